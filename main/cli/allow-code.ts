@@ -1,7 +1,7 @@
 /** How a user agrees, on the command line, to run the code that a file mentions: by a flag, or by an answer. */
 import { statSync } from "node:fs";
 import { Option } from "commander";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import type { World } from "../../shared/contract/studio.ts";
 import { codeFilesOf, codePathsOf } from "../../shared/scenario/code-files.ts";
 import { whyOnlyReal } from "../../shared/scenario/only-real.ts";
@@ -44,7 +44,7 @@ export async function agreeToCode(
 ): Promise<void> {
   const missing = paths.find((file) => statSync(file, { throwIfNoEntry: false }) === undefined);
   if (missing !== undefined)
-    throw new LabError("bad_input", `${mentioner} names ${missing}, which does not exist: correct the path.`);
+    throw badInput(`${mentioner} names ${missing}, which does not exist: correct the path.`);
   if (files.length === 0 || allowCode === true) return;
   // A system file comes with its commands, which have commas and spaces of their own.
   const shown = files.some(isSystemFile)

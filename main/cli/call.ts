@@ -4,7 +4,7 @@
  */
 import { Argument, Command } from "commander";
 import { type CommandName, commandSchemas } from "../../shared/contract/contract.ts";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import { parseJson } from "../../shared/text/json.ts";
 import { listed } from "../../shared/text/listed.ts";
 import { matchName, suggestion } from "../../shared/text/names.ts";
@@ -46,10 +46,7 @@ function withKnownNames(command: CommandName, given: unknown): unknown {
     const matched = matchName(name, known);
     if (matched !== undefined) return [matched, value];
     const takes = known.length === 0 ? "it takes none" : `it takes ${listed(known)}`;
-    throw new LabError(
-      "bad_input",
-      `${command} has no parameter "${name}"${suggestion(name, known) || `: ${takes}.`}`,
-    );
+    throw badInput(`${command} has no parameter "${name}"${suggestion(name, known) || `: ${takes}.`}`);
   });
   return Object.fromEntries(named);
 }
@@ -57,8 +54,7 @@ function withKnownNames(command: CommandName, given: unknown): unknown {
 function jsonParams(text: string): unknown {
   const params = parseJson(text);
   if (params !== undefined) return params;
-  throw new LabError(
-    "bad_input",
+  throw badInput(
     `The parameters are not JSON: ${text}. Write them like node=node-1 or, where the shell leaves quotes alone, like '{"node":"node-1"}'.`,
   );
 }

@@ -14,7 +14,7 @@ import {
 } from "../../shared/trace/compare/comparison.ts";
 import type { Change } from "../../shared/trace/compare/likeness.ts";
 import { type PairedRun, pairs } from "../../shared/trace/compare/pairs.ts";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
 import { EventLog } from "../../shared/trace/event-log.ts";
@@ -64,7 +64,7 @@ export function compareCommand(version: string): Command {
           report({ left: simulated(pair.left, version), right: simulated(pair.right, version) }, flags);
         else if (pair === undefined && left !== undefined && right !== undefined)
           withRun(left, (one) => withRun(right, (other) => report({ left: one, right: other }, flags)));
-        else throw new LabError("bad_input", "Name either two sessions, or one pair with --pair.");
+        else throw badInput("Name either two sessions, or one pair with --pair.");
       }),
     );
 }

@@ -1,6 +1,6 @@
 /** Finds the session that `lightcone export` reads. A scenario is simulated or played from its recording, and a sketch is imported. */
 import { basename, join, resolve } from "node:path";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import { isSketch } from "../../shared/formats/import/sketch.ts";
 import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import { hasScenarioEnding } from "../../shared/scenario/recognise.ts";
@@ -42,7 +42,7 @@ export async function withSessionOf(
   };
   const make = makerOf(path);
   if (wish.seed !== undefined && make !== simulated && make !== replayed)
-    throw new LabError("bad_input", `${basename(path)} is not a scenario, so it takes no --seed.`);
+    throw badInput(`${basename(path)} is not a scenario, so it takes no --seed.`);
   if (make === null) await open(path);
   else await wish.work.inFolder(scratchDir(), async (folder) => open(await make(path, folder, wish)));
 }

@@ -1,7 +1,7 @@
 /** Writes slides or a diagram for `lightcone export`: one file, or a folder with a file for each slide or page. */
 import { mkdirSync, statSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import type { PictureFormatName, SessionPart } from "../../shared/contract/transfer.ts";
 import type { Handout } from "../../shared/pictures/handouts/handout.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
@@ -74,8 +74,7 @@ export async function writePictures(
     (format !== "pdf" && !output.toLowerCase().endsWith(`.${format}`));
   const { files, notes } = await handoutFor(session, wish, isFolder, work);
   if (!isFolder && files.length > 1)
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `${output} cannot hold ${files.length} slides: name a folder, as in --format ${format} --output slides, choose one with --slide, or ask for --diagram.`,
     );
   const placed = files.map(({ name, content }) => ({
@@ -95,9 +94,6 @@ function makeFolder(path: string): void {
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code !== "EEXIST")
-      throw new LabError(
-        "bad_input",
-        `The folder ${path} cannot be made (${message.split(",")[0]!}): choose another place.`,
-      );
+      throw badInput(`The folder ${path} cannot be made (${message.split(",")[0]!}): choose another place.`);
   }
 }

@@ -1,7 +1,7 @@
 /** `lightcone export`: a session, lesson or sketch as a web page, as slides or a diagram, as a scenario, or in the format of another tool. */
 import { basename } from "node:path";
 import { Command, InvalidArgumentError, Option } from "commander";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import {
   diagramWidthsCm,
   exportFormatNames,
@@ -136,21 +136,16 @@ function assertFitting(format: FormatName, flags: ExportFlags, part: SessionPart
   const isBinary = isPicture || format === "session" || format === "perfetto";
   const orFolder = format === "svg" || format === "png" ? ", or --output FOLDER for several" : "";
   if (flags.output === undefined && (isBinary || (format === "html" && process.stdout.isTTY)))
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `The format ${format} needs a file: add --output NAME.${allFormats[format].extension}${orFolder}.`,
     );
   const [forSlides, forDiagram] = [slideOption(flags), diagramOption(flags, isPicture ? part : {})];
   if (!isPicture && (forSlides ?? forDiagram) !== undefined)
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `${forSlides ?? forDiagram!} is only for pictures: choose ${pictureFormatNames.join(", ")}.`,
     );
   if (forSlides !== undefined && forDiagram !== undefined)
-    throw new LabError(
-      "bad_input",
-      `${forSlides} asks for slides, and ${forDiagram} for a diagram: leave out one of them.`,
-    );
+    throw badInput(`${forSlides} asks for slides, and ${forDiagram} for a diagram: leave out one of them.`);
 }
 
 /** `.knossos.edn` stands behind `.edn`, with which it ends too. */
@@ -161,8 +156,7 @@ function formatOf(output = ""): FormatName {
       .replace(/\.yml$/, ".yaml")
       .endsWith(`.${allFormats[name].extension}`),
   );
-  if (format === undefined)
-    throw new LabError("bad_input", `Choose a format with --format: ${formatNames.join(", ")}.`);
+  if (format === undefined) throw badInput(`Choose a format with --format: ${formatNames.join(", ")}.`);
   return format;
 }
 

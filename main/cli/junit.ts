@@ -5,7 +5,7 @@
 import { readSync, statSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { Option } from "commander";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import type { ExpectationResult, RunVerdict } from "../../shared/scenario/run.types.ts";
 import { markupOf } from "../../shared/text/escape.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
@@ -34,7 +34,7 @@ export class JunitReport {
   /** `name` is that of a suite without a verdict. Throws LabError when the file holds something other than XML. */
   constructor(file: string | undefined, name: string) {
     if (file !== undefined && !isReplaceable(file))
-      throw new LabError("bad_input", `${file} exists and is not a JUnit report: give --junit another name.`);
+      throw badInput(`${file} exists and is not a JUnit report: give --junit another name.`);
     this.#file = file;
     this.#name = name;
   }
@@ -60,7 +60,7 @@ export class JunitReport {
       writeFileSync(this.#file, junitXml(suites));
     } catch (error) {
       const why = messageOf(error).split(",")[0]!;
-      throw new LabError("bad_input", `${this.#file} cannot be written (${why}): give --junit another name.`);
+      throw badInput(`${this.#file} cannot be written (${why}): give --junit another name.`);
     }
   }
 }

@@ -7,7 +7,7 @@ import { platform } from "node:os";
 import { join, resolve } from "node:path";
 import { Command, InvalidArgumentError, Option } from "commander";
 import type { CommandName, CommandParams, CommandResults } from "../../shared/contract/contract.ts";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import { type ClockStoreKind, type Pace, paces, presets } from "../../shared/contract/state.ts";
 import { storageFlags, type StorageSettings } from "../../shared/contract/storage.ts";
 import { bytesOf } from "../../shared/contract/tidy.ts";
@@ -334,7 +334,7 @@ async function showLabThere(address: string, flags: LabFlags, command: Command):
 /** Reports each file that cannot be opened. Rejects with LabError when that is true of all. */
 async function sessionsOf(files: readonly string[], call: CallLab) {
   const { sessions, problems } = await openFiles(call, files);
-  if (problems.length > 0 && sessions.length === 0) throw new LabError("bad_input", problems.join("\n"));
+  if (problems.length > 0 && sessions.length === 0) throw badInput(problems.join("\n"));
   for (const problem of problems) tell(problem);
   return sessions;
 }

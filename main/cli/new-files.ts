@@ -1,6 +1,6 @@
 /** Writes the files that a user starts from. None is ever overwritten. */
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 
 export function commandLines(next: readonly (readonly [command: string, about: string])[]): string[] {
   const width = Math.max(...next.map(([command]) => command.length));
@@ -13,8 +13,7 @@ export const writeNew = (file: string, text: string, mode = 0o666) =>
 /** An empty folder counts as new. */
 export function writeNewFolder(folder: string): void {
   making(folder, () => mkdirSync(folder, { recursive: true }));
-  if (readdirSync(folder).length > 0)
-    throw new LabError("bad_input", `${folder} exists already: choose another name.`);
+  if (readdirSync(folder).length > 0) throw badInput(`${folder} exists already: choose another name.`);
 }
 
 function making(file: string, make: () => void): void {
@@ -23,6 +22,6 @@ function making(file: string, make: () => void): void {
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     const why = code === "EEXIST" ? "exists already" : `cannot be written (${message.split(",")[0]!})`;
-    throw new LabError("bad_input", `${file} ${why}: choose another name.`);
+    throw badInput(`${file} ${why}: choose another name.`);
   }
 }

@@ -1,6 +1,6 @@
 /** Turns the argument of `simulate`, `run`, `hunt` and `export` into a scenario. It may name an algorithm instead. */
 import { Option } from "commander";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import type { World } from "../../shared/contract/studio.ts";
 import { settingsFlagSchema } from "../../shared/lab/flags.ts";
 import { shellWord } from "../files/path.ts";
@@ -42,16 +42,10 @@ export async function scenarioFromArgument(
   const algorithm = namesAlgorithm(typed) ? typed : publishedBugPath(typed);
   if (algorithm !== null) return scenarioOfAlgorithm(algorithm, flags.settings ?? {});
   if (otherCode.test(typed))
-    throw new LabError(
-      "bad_input",
-      `${typed} cannot be run: an algorithm is a file whose name ends in ".ts" or ".js".`,
-    );
+    throw badInput(`${typed} cannot be run: an algorithm is a file whose name ends in ".ts" or ".js".`);
   const file = scenarioPath(typed);
   if (flags.settings !== undefined)
-    throw new LabError(
-      "bad_input",
-      `--settings is for an algorithm's file: for ${file}, edit its "cluster".`,
-    );
+    throw badInput(`--settings is for an algorithm's file: for ${file}, edit its "cluster".`);
   return withCodeLoaded(await readAgreedScenario(file, flags, world), file);
 }
 

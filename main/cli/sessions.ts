@@ -4,7 +4,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Command, Option } from "commander";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import { format } from "../../shared/clock/vector-clock.ts";
 import { Causality } from "../../shared/trace/causality.ts";
@@ -47,7 +47,7 @@ export function sessionsCommand(): Command {
 function sessionsIn(dataDir: string): SessionInfo[] {
   const dir = join(dataDir, "sessions");
   if (!existsSync(dir)) {
-    throw new LabError("bad_input", `There are no sessions in ${dataDir}: no lab has run there yet.`);
+    throw badInput(`There are no sessions in ${dataDir}: no lab has run there yet.`);
   }
   return new Sessions(dir, "").list();
 }
@@ -124,7 +124,7 @@ export function eventsCommand(): Command {
 function printHistory(eventLog: EventLog, flags: EventFlags): void {
   const causality = new Causality(eventLog);
   const { isMatch, problem } = queryOf(termsOf(flags.filter ?? ""), { eventLog, order: causality });
-  if (problem !== null) throw new LabError("bad_input", problem);
+  if (problem !== null) throw badInput(problem);
   const describe = flags.sentences
     ? (event: RecordedEvent) => walkSentence(event, eventLog, causality)
     : eventFormatter(eventLog);

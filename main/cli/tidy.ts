@@ -7,7 +7,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Command } from "commander";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import type { ClusterInfo, SessionInfo } from "../../shared/contract/state.ts";
 import { bytesOf, planTidying, type TidyPlan } from "../../shared/contract/tidy.ts";
 import { parseDuration } from "../../shared/text/duration.ts";
@@ -83,7 +83,7 @@ interface Inventory {
 async function tidy(flags: TidyFlags): Promise<void> {
   const { dataDir, olderThan: olderThanMs, downTo: bytesMax = null, recordings = false } = flags;
   if (!existsSync(join(dataDir, "nodes")))
-    throw new LabError("bad_input", `There is nothing to tidy up in ${dataDir}: no lab has run there yet.`);
+    throw badInput(`There is nothing to tidy up in ${dataDir}: no lab has run there yet.`);
   const inventory = await openInventory(dataDir);
   try {
     const plan = planTidying(

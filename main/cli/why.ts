@@ -10,7 +10,7 @@ import { lossesOf } from "../../shared/explain/causes/row-questions.ts";
 import { explainCheck, explainVerdict } from "../../shared/explain/causes/verdict.ts";
 import { finish } from "../../shared/work.ts";
 import { models } from "../../shared/checks/check-model.ts";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import { isForeign } from "../../shared/pictures/story/steps.ts";
 import { Causality } from "../../shared/trace/causality.ts";
 import { carriesDataIn } from "../../shared/trace/data-messages.ts";
@@ -67,7 +67,7 @@ export function whyCommand(): Command {
     .action(
       refusing((file: string, event: string | undefined, other: string | undefined, flags: WhyFlags) => {
         if (event !== undefined && (flags.verdict || flags.model))
-          throw new LabError("bad_input", "A verdict is about the whole run: leave out the event.");
+          throw badInput("A verdict is about the whole run: leave out the event.");
         const path = sessionPath(file);
         const named = [event, other].filter((words) => words !== undefined);
         withRecorded(path, (eventLog) =>
@@ -109,8 +109,7 @@ function eventNamed({ eventLog, causality }: Inquiry, words: string): RecordedEv
   const { isMatch, problem } = queryOf(termsOf(query), { eventLog, order: causality });
   const event = eventLog.all.find(isMatch);
   if (event !== undefined) return event;
-  throw new LabError(
-    "bad_input",
+  throw badInput(
     problem ?? `None of the ${eventLog.size} events matches “${words}”: "lightcone events" lists them.`,
   );
 }
@@ -193,8 +192,7 @@ function resultsBeside(session: string): z.infer<typeof resultsSchema>["results"
   const path = join(dirname(session), runFiles.verdict);
   const verdict = readJsonFile(path, resultsSchema);
   if (verdict !== undefined) return verdict.results;
-  throw new LabError(
-    "bad_input",
+  throw badInput(
     `${path} is missing or damaged: name the folder of a run, or check the session with --model.`,
   );
 }

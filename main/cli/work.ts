@@ -11,7 +11,7 @@ import {
 import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { setImmediate } from "node:timers/promises";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import { rename } from "../files/rename.ts";
 import { scratchDir } from "../files/scratch.ts";
 import { StatusLine } from "../terminal/print.ts";
@@ -79,27 +79,20 @@ export class Work {
     } catch (error) {
       const { syscall, message } = error as NodeJS.ErrnoException;
       if (syscall === undefined) throw error;
-      throw new LabError(
-        "bad_input",
-        `${path} cannot be written (${message.split(",")[0]!}): choose another place.`,
-      );
+      throw badInput(`${path} cannot be written (${message.split(",")[0]!}): choose another place.`);
     }
   }
 }
 
 /** Throws LabError unless an output may be written to `path`. */
 export function assertFree(path: string, force: boolean, inputs: readonly string[]): void {
-  const refusal = (why: string) => new LabError("bad_input", `${path} ${why}: choose another name.`);
+  const refusal = (why: string) => badInput(`${path} ${why}: choose another name.`);
   if (existsSync(`${path}-wal`)) throw refusal("is a session that has not been closed");
   if (!existsSync(path)) return;
   if (statSync(path).isDirectory()) throw refusal("is a folder");
   if (!isStream(path) && inputs.some((input) => realpathSync(input) === realpathSync(path)))
     throw refusal("is the input");
-  if (!force)
-    throw new LabError(
-      "bad_input",
-      `There is a file ${path}: choose another name, or replace it with --force.`,
-    );
+  if (!force) throw badInput(`There is a file ${path}: choose another name, or replace it with --force.`);
 }
 
 /** Whether this is a pipe or a device, which must be written to and never replaced. */

@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { isatty } from "node:tty";
 import { app, type BrowserWindow, protocol, session, shell } from "electron";
 import type { LabState } from "../../shared/contract/contract.ts";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import type { LabService } from "../../shared/contract/server.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { connect } from "../client/main.ts";
@@ -107,8 +107,7 @@ function useDataDir(dataDir: string): void {
     mkdirSync(ownDir, { recursive: true, mode: 0o700 });
     accessSync(ownDir, constants.W_OK);
   } catch (error) {
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `The data folder ${dataDir} cannot be written (${messageOf(error)}): check its permissions and the room on its disk, or choose another with --data-dir.`,
     );
   }

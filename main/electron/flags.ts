@@ -2,7 +2,7 @@
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { z } from "zod";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import { clockStoreSchema, paces, presets } from "../../shared/contract/state.ts";
 import { storageDefaults, storageSettingsSchema } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
@@ -93,25 +93,18 @@ export function readFlags(args: string[], defaultDataDir: string): DesktopFlags 
   const { values } = parseArgs({ args, options, strict: false, allowPositionals: true });
   const lacking = flagsOfCommand.find((name) => name in values);
   if (lacking !== undefined)
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `The application has no --${lacking}: give it to the command "lightcone lab". Here, --kind and --settings choose the nodes, as in --kind etcd.`,
     );
   const parsed = flagsSchema.safeParse(values);
   if (!parsed.success) {
     const where = parsed.error.issues[0]?.path.join(".") ?? "flag";
-    throw new LabError(
-      "bad_input",
-      `--${where} has a value the lab does not know: see lightcone lab --help.`,
-    );
+    throw badInput(`--${where} has a value the lab does not know: see lightcone lab --help.`);
   }
   const { join, "token-file": tokenFile, "tls-ca": tlsCa, ...starting } = parsed.data;
   const senseless = join === undefined ? undefined : flagsAgainstJoin.find((name) => name in values);
   if (senseless !== undefined)
-    throw new LabError(
-      "bad_input",
-      `--${senseless} is for a cluster that the lab starts: leave it out with --join.`,
-    );
+    throw badInput(`--${senseless} is for a cluster that the lab starts: leave it out with --join.`);
   const {
     load,
     "data-dir": dataDir,

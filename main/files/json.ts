@@ -3,7 +3,7 @@
  * says so.
  */
 import type { ZodType } from "zod";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import { readText, typedText } from "./text.ts";
 
 /** `what` names the place, such as `--replication`; `example` is valid JSON for it. Throws LabError. */
@@ -12,10 +12,7 @@ export function typedJson(text: string, what: string, example: string): unknown 
   try {
     return JSON.parse(written);
   } catch {
-    throw new LabError(
-      "bad_input",
-      `${what} must be JSON like ${example}, not ${shortened(written)}${hint(written)}.`,
-    );
+    throw badInput(`${what} must be JSON like ${example}, not ${shortened(written)}${hint(written)}.`);
   }
 }
 

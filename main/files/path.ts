@@ -4,15 +4,14 @@
  */
 import { homedir } from "node:os";
 import { join } from "node:path";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 
 /** Replaces a leading `~` by the home folder. Throws LabError for `~somebody`, which only a shell can resolve. */
 export function userPath(text: string): string {
   if (!text.startsWith("~")) return text;
   const [first = "", ...others] = text.split(/[/\\]/);
   if (first === "~") return join(homedir(), ...others);
-  throw new LabError(
-    "bad_input",
+  throw badInput(
     `${text} is not understood: write the whole path of that home folder, or ./${text} for a file of this name.`,
   );
 }

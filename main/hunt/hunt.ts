@@ -5,7 +5,7 @@
  * second of work. Results are written to the ledger before anything else is done with them. A hunt that stops at the
  * first failure still runs every lower seed: so the first failure does not depend on the number of cores, or on a kill.
  */
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import { CodeError } from "../../shared/guard/types.ts";
 import { groupFailures, signatureOf } from "./groups.ts";
 import {
@@ -291,7 +291,7 @@ class Hunt {
 
   /** The user's file cannot be loaded, hangs, or does not repeat a run. No retry mends that. */
   #codeFailed({ work }: Thread, { message }: CodeError): void {
-    this.#fail(new LabError("bad_input", `${message} The hunt ended ${describeWork(work)}.`));
+    this.#fail(badInput(`${message} The hunt ended ${describeWork(work)}.`));
   }
 
   #threadDied({ work }: Thread, why: string): void {

@@ -9,7 +9,7 @@ import { createHash } from "node:crypto";
 import { readSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { z } from "zod";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, type LabError } from "../../shared/contract/errors.ts";
 import type { Source } from "../../shared/guard/types.ts";
 import { coverageSchema } from "../../shared/simulation/coverage.ts";
 import { parseJson } from "../../shared/text/json.ts";
@@ -191,10 +191,7 @@ export class LedgerProblem extends Error {
   }
 
   advising(advice: string): LabError {
-    return new LabError(
-      "bad_input",
-      `${this.message}; ${isForbidden(this.cause) ? permissionAdvice : advice}.`,
-    );
+    return badInput(`${this.message}; ${isForbidden(this.cause) ? permissionAdvice : advice}.`);
   }
 }
 

@@ -4,7 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import { isOnlyReal } from "../../shared/scenario/only-real.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
@@ -121,8 +121,7 @@ const runsOf = (batches: readonly FinishedBatch[]) => batches.reduce((sum, { run
 function assertSameHunt(one: LedgerContents, other: LedgerContents): void {
   const [a, b] = [one.head.hunt, other.head.hunt];
   const refuse = (how: string): never => {
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `${one.folder} and ${other.folder} are not shards of one hunt (${how}): name only the folders of one.`,
     );
   };
@@ -142,8 +141,7 @@ function commonShardCount(ledgers: readonly LedgerContents[]): number {
   return counts.reduce((common, count) => {
     const multiple = (common / commonDivisor(common, count)) * count;
     if (multiple <= shardsMax) return multiple;
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `These hunts were divided in too many ways (into ${counts.join(", ")} shards): merge those of one division.`,
     );
   });

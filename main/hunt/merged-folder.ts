@@ -4,7 +4,7 @@
  */
 import { closeSync, cpSync, existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { namesIn } from "../files/size.ts";
 import { runFiles } from "../scenario/run-files.ts";
@@ -34,14 +34,10 @@ export function findLedgers(folders: readonly string[]): LedgerContents[] {
   const found = folders.flatMap((folder) => {
     if (isFolder(folder)) return ledgersIn(folder, 0);
     const why = existsSync(folder) ? "is not a folder" : "does not exist";
-    throw new LabError(
-      "bad_input",
-      `${folder} ${why}: name the folder of a hunt, or the one with its shards.`,
-    );
+    throw badInput(`${folder} ${why}: name the folder of a hunt, or the one with its shards.`);
   });
   if (found.length === 0) {
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `There is no hunt in ${folders.join(", ")}: name a folder that has a ${ledgerName}, or the one with the shards.`,
     );
   }
@@ -131,7 +127,7 @@ function earlierMerge(folder: string): LedgerContents | null {
   } catch (error) {
     throw error instanceof LedgerProblem ? error.advising(elsewhere) : error;
   }
-  throw new LabError("bad_input", `${folder} holds a hunt that is not a merged one: ${elsewhere}.`);
+  throw badInput(`${folder} holds a hunt that is not a merged one: ${elsewhere}.`);
 }
 
 /** The folders of the groups' runs, by their names in the merged folder. */

@@ -7,7 +7,7 @@
  * Seeds and minimising take turns, because servers that share the cores with more runs fail in other ways. A hunt that
  * collects failures begins to minimise when its seeds are done or half of its time is over.
  */
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import { scenarioToYaml } from "../../shared/scenario/write.ts";
@@ -238,8 +238,7 @@ class RealHunt {
     if (verdicts.length !== unjudgedMax || verdicts.some((verdict) => verdict !== "unknown")) return;
     if (!this.#options.stopAtFirst || this.#done === this.#queue.total) return;
     const { seed, found } = this.#failures[0]!;
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `The first ${unjudgedMax} runs had no verdict, so the hunt ends: look at the run in ${this.#options.folder}, or go on with --collect.\nSeed ${seed}: ${found}`,
     );
   }

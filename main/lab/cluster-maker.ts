@@ -4,7 +4,7 @@
  * The cluster gets its folder, its record and its session here, but no process is started. If that fails, because the
  * disk is full or the data is damaged, the running cluster goes on, and nothing of the attempt remains.
  */
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import type { ClockStoreKind, Pace } from "../../shared/contract/state.ts";
 import type { StorageSettings } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
@@ -129,8 +129,7 @@ export class ClusterMaker {
     });
     const { cluster: name, settings, clockStore, storage } = meeting;
     if (name === own)
-      throw new LabError(
-        "bad_input",
+      throw badInput(
         "These nodes are the lab's own, and joining would end them: give the address of another cluster.",
       );
     const finder = new JoinedNodes(meeting);
@@ -180,7 +179,7 @@ export class ClusterMaker {
     const [last, ...others] = this.#clusters.list();
     if (last === undefined) {
       const { path } = this.#options.dataDir;
-      throw new LabError("bad_input", `There is no cluster to resume in ${path}: start without --resume.`);
+      throw badInput(`There is no cluster to resume in ${path}: start without --resume.`);
     }
     const other = others.find(({ problem }) => problem === null);
     if (last.problem === null || other === undefined) return last.name;

@@ -16,7 +16,7 @@
  */
 import { mkdirSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import type { ClusterInfo } from "../../shared/contract/state.ts";
 import { kindOfFolder, markFolder, markName } from "../files/mark.ts";
 import { bytesAt } from "../files/size.ts";
@@ -215,7 +215,7 @@ export class Clusters {
 
   #mustExist(name: string): void {
     if (this.#names().includes(name)) return;
-    throw new LabError("bad_input", `There is no cluster "${name}" in ${this.#folder}.`);
+    throw badInput(`There is no cluster "${name}" in ${this.#folder}.`);
   }
 
   /** Nodes that the record names, and those whose database says that they belong to this cluster. */

@@ -7,7 +7,7 @@
 import { existsSync } from "node:fs";
 import { homedir, platform } from "node:os";
 import { isAbsolute, join } from "node:path";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import { userPath } from "../files/path.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
 import { Clusters } from "./clusters.ts";
@@ -60,8 +60,7 @@ export class DataDir {
       makeDirectory(this.sessions);
       makeDirectory(nodes);
     } catch (error) {
-      throw new LabError(
-        "bad_input",
+      throw badInput(
         `The lab cannot use the folder ${path} (${(error as Error).message}): choose another with --data-dir.`,
       );
     }

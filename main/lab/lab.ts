@@ -18,7 +18,7 @@ import {
   type LabState,
   withoutCluster,
 } from "../../shared/contract/contract.ts";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import { type Handlers, paramsOf } from "../../shared/contract/handlers.ts";
 import type { ClockStoreKind, Pace } from "../../shared/contract/state.ts";
 import type { StorageSettings } from "../../shared/contract/storage.ts";
@@ -103,10 +103,7 @@ export function openLab(options: LabOptions): Lab {
   const first = firstCluster(options);
   (hostOf(first).check ?? kindSettingsFor)(first);
   if (!existsSync(options.workerEntry)) {
-    throw new LabError(
-      "bad_input",
-      `The node program ${options.workerEntry} is missing: build Lightcone again.`,
-    );
+    throw badInput(`The node program ${options.workerEntry} is missing: build Lightcone again.`);
   }
   return new RunningLab(options);
 }
@@ -220,7 +217,7 @@ class RunningLab implements Lab {
       throw new LabError("refused", "Joining was cancelled.");
     if (this.#closing !== null) throw new LabError("wrong_state", "The lab is closing.");
     if (!Object.hasOwn(commandSchemas, name)) {
-      throw new LabError("bad_input", `There is no command "${name}".`);
+      throw badInput(`There is no command "${name}".`);
     }
     const params = paramsOf(name as CommandName, rawParams);
     if (this.#cluster !== null) checkCommand(this.#cluster.backend, name as CommandName, params as object);

@@ -3,7 +3,7 @@
  * releases it however the process ends, and no pid has to be trusted.
  */
 import Database from "better-sqlite3";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import { holdLock } from "../storage/held-locks.ts";
 import { isFull } from "../storage/refused-access.ts";
 
@@ -28,8 +28,7 @@ export function takeLock(file: string, inUse: string): Lock {
     if (isFull(error)) {
       throw new LabError("refused", `The disk is full: make room for ${file}, or choose another folder.`);
     }
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `${file} cannot be locked (${(error as Error).message}): move it away, or choose another folder.`,
     );
   }

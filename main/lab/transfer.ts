@@ -7,7 +7,7 @@ import { mkdtempSync } from "node:fs";
 import { appendFile, mkdir, mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import {
   type ExportFormatName,
   type HistoryWish,
@@ -101,8 +101,7 @@ export class Transfer {
 
   async write(file: number, name: string, bytes: Buffer): Promise<void> {
     this.#uploadedBytes += bytes.length;
-    if (this.#uploadedBytes > uploadBytesMax)
-      throw new LabError("bad_input", "An import may hold at most 4 GiB.");
+    if (this.#uploadedBytes > uploadBytesMax) throw badInput("An import may hold at most 4 GiB.");
     const folder = join(this.folder, String(file));
     const path = join(folder, fileNameOf(name, "file"));
     if (!this.uploads.has(path)) await mkdir(folder);
@@ -130,8 +129,7 @@ export class Transfer {
         await rm(folder, { recursive: true, force: true, maxRetries: 5 });
       }
     }
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       "The import ended unexpectedly, also with a small part of its input, perhaps for lack of memory: give it more, or import a smaller file.",
     );
   }

@@ -4,7 +4,7 @@ import { createReadStream, statSync } from "node:fs";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import type { Handlers } from "../../shared/contract/handlers.ts";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import { pieceBytes, type TransferResults } from "../../shared/contract/transfer.ts";
 import { type AsyncCheck, type CheckedSession, isLong } from "../sessions/check.ts";
 import type { Sessions } from "../sessions/sessions.ts";
@@ -93,7 +93,7 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
     "transfer.check"({ transfer: id, ...wish }) {
       const transfer = find(id);
       const { uploads, output } = transfer;
-      if (uploads.size !== 1) throw new LabError("bad_input", "A check takes one file: write it first.");
+      if (uploads.size !== 1) throw badInput("A check takes one file: write it first.");
       const [path, name] = [...uploads][0]!;
       transfer.start(async () => {
         const { model } = await transfer.run(entry, { kind: "history", path, name, output, ...wish });

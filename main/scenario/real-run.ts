@@ -8,7 +8,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir, totalmem } from "node:os";
 import { join } from "node:path";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import type { KindSettings } from "../../shared/kinds/labs.ts";
 import { checkScenario } from "../../shared/lab/needs.ts";
 import { judge, judgeEndedEarly } from "../../shared/scenario/expectations/judge.ts";
@@ -107,8 +107,7 @@ export function assertPlayable(scenario: Scenario, bytes = totalmem()): void {
   const needed = cluster.nodes.length * (isOnlyReal(cluster) ? programBytes : nodeBytes);
   if (needed <= bytes) return;
   const other = isOnlyReal(cluster) ? "" : ", or play the scenario with lightcone simulate";
-  throw new LabError(
-    "bad_input",
+  throw badInput(
     `The ${cluster.nodes.length} nodes are as many processes and need about ${gibibytes(needed)} GiB, and this machine has ${gibibytes(bytes)}: take fewer${other}.`,
   );
 }
@@ -214,10 +213,7 @@ function logDirFor({ cluster }: Scenario): string | undefined {
     makeDirectory(parent);
     return mkdtempSync(join(parent, "lightcone-run-"));
   } catch (error) {
-    throw new LabError(
-      "bad_input",
-      `The logs cannot be kept in ${parent} (${messageOf(error)}): change "logDir".`,
-    );
+    throw badInput(`The logs cannot be kept in ${parent} (${messageOf(error)}): change "logDir".`);
   }
 }
 

@@ -23,7 +23,7 @@ import { lstatSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { z } from "zod";
 import { historyToJsonLines } from "../../shared/checks/json-lines.ts";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import { type Source, sourceOfRun } from "../../shared/contract/source.ts";
 import type { World } from "../../shared/contract/studio.ts";
 import { isOnlyReal } from "../../shared/scenario/only-real.ts";
@@ -146,14 +146,13 @@ export interface RunFolder {
  */
 export function openRunFolder(folder: string, options: RunFolderOptions): RunFolder {
   const { text, force = false } = options;
-  if (folder === "") throw new LabError("bad_input", "The folder of a run needs a name: give --out one.");
+  if (folder === "") throw badInput("The folder of a run needs a name: give --out one.");
   try {
     makeDirectory(folder);
     const files = new RunFiles(folder, text);
     const isOurs = readdirSync(folder).length === 0 || files.isRun;
     if (!isOurs && !force) {
-      throw new LabError(
-        "bad_input",
+      throw badInput(
         `${folder} holds something other than a run: name another folder with --out, or use --force to set aside what is in the way.`,
       );
     }
@@ -210,10 +209,7 @@ function quarantineForeignFiles(folder: string, source: CodeSource | undefined):
 }
 
 const cannotBeWritten = (folder: string, cause: unknown) =>
-  new LabError(
-    "bad_input",
-    `${folder} cannot be written (${(cause as Error).message}): name another with --out.`,
-  );
+  badInput(`${folder} cannot be written (${(cause as Error).message}): name another with --out.`);
 
 /** run.json is written last, so a folder that has it is complete. */
 function writeRunFolder(folder: string, run: FinishedRun, options: RunFolderOptions): LeftRun {
@@ -365,7 +361,7 @@ export function readRunFolder(folder: string): {
     run = readRunFacts(folder);
   } catch (error) {
     const why = error instanceof z.ZodError ? "it is not what a run writes" : (error as Error).message;
-    throw new LabError("bad_input", `${path} cannot be read (${why}): name a folder that a run has left.`);
+    throw badInput(`${path} cannot be read (${why}): name a folder that a run has left.`);
   }
   return closing(SessionFile.open(join(folder, runFiles.session), true), (session) => ({
     ...run,

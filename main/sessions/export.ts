@@ -5,21 +5,21 @@
  */
 import { lstatSync, realpathSync, rmSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import { companions, SessionFile } from "./file.ts";
 
 /** The file to write; `path` may be a link to it. Throws LabError when it may not be written. */
 export function exportTarget(path: string, ownDir: string, force: boolean): string {
   // On Windows, a name with a colon would write to a hidden stream of another file.
   if (process.platform === "win32" && basename(path).includes(":")) {
-    throw new LabError("bad_input", `${path} cannot be a file's name on Windows: leave out the colon.`);
+    throw badInput(`${path} cannot be a file's name on Windows: leave out the colon.`);
   }
   const target = followed(path);
   if (relative(real(ownDir), dirname(target)) === "") {
-    throw new LabError("bad_input", "That is the lab's own folder of sessions: export to another place.");
+    throw badInput("That is the lab's own folder of sessions: export to another place.");
   }
   const found = lstatSync(target, { throwIfNoEntry: false });
-  if (found?.isDirectory()) throw new LabError("bad_input", `${path} is a folder: choose another name.`);
+  if (found?.isDirectory()) throw badInput(`${path} is a folder: choose another name.`);
   const log = companions.map((companion) => target + companion).find((name) => exists(name));
   // Programs reserve a name with an empty file, as mktemp makes it. Replacing that loses nothing.
   const isFree = found === undefined || (found.isFile() && found.size === 0);
@@ -44,7 +44,7 @@ function followed(path: string): string {
     return realpathSync(path);
   } catch (error) {
     if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()) {
-      throw new LabError("bad_input", `${path} is a link that leads nowhere: choose another name.`);
+      throw badInput(`${path} is a link that leads nowhere: choose another name.`);
     }
     if ((error as NodeJS.ErrnoException).code !== "ENOENT") return path;
     return join(real(dirname(path)), basename(path));

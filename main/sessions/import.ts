@@ -12,7 +12,7 @@ import {
 } from "node:fs";
 import { copyFile } from "node:fs/promises";
 import { basename, isAbsolute } from "node:path";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import { rename } from "../files/rename.ts";
 import { withFile } from "../files/with-file.ts";
 import { indexSuffix } from "./index-file.ts";
@@ -33,7 +33,7 @@ export class SessionImport {
   constructor(from: string, pathOf: (fingerprint: string) => string, live: readonly SessionFile[]) {
     assertAbsolute(from);
     if (!existsSync(from) || !statSync(from).isFile())
-      throw new LabError("bad_input", `There is no file ${from}: give the whole path of a session file.`);
+      throw badInput(`There is no file ${from}: give the whole path of a session file.`);
     this.#end = live.some(({ path }) => isSameFile(path, from)) ? "recording" : SessionFile.endAt(from);
     if (this.#end === "recording")
       throw new LabError(
@@ -115,7 +115,7 @@ export class SessionImport {
 }
 
 export function assertAbsolute(path: string): void {
-  if (!isAbsolute(path)) throw new LabError("bad_input", `${path} is not a whole path: begin at the root.`);
+  if (!isAbsolute(path)) throw badInput(`${path} is not a whole path: begin at the root.`);
 }
 
 export function isSameFile(one: string, other: string): boolean {

@@ -1,7 +1,7 @@
 /** Finds words in a whole session, also in the part that no window holds. Other work of the lab goes on in between. */
 import { setImmediate } from "node:timers/promises";
 import type { CommandParams } from "../../shared/contract/contract.ts";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import { plainTermsOf, queryOf, requiredWords, termsOf } from "../../shared/trace/query.ts";
 import type { SessionFile } from "./file.ts";
 
@@ -20,7 +20,7 @@ export async function findIn(
   if (terms.length === 0) return null;
   const eventOf = (id: number) => fileOf().events([id])[0];
   const { isMatch, problem } = queryOf(terms, { eventLog: { first: eventOf(1)?.at ?? 0, event: eventOf } });
-  if (problem !== null) throw new LabError("bad_input", problem);
+  if (problem !== null) throw badInput(problem);
   const words = requiredWords(terms);
   for (const [first, last] of chunksOf(from, fileOf().last, backward, chunkSize)) {
     for (const event of fileOf().containing(words, first, last, backward))

@@ -9,7 +9,7 @@ import { existsSync, readdirSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { type AnnotationChange, type Annotations, withChange } from "../../shared/contract/annotations.ts";
 import type { CommandParams, CommandResults } from "../../shared/contract/contract.ts";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import type { Source } from "../../shared/contract/source.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { RecordedEvent, TraceEvent } from "../../shared/trace/event.ts";
@@ -378,8 +378,7 @@ export class Sessions {
     try {
       await file.copyTo(target, file.meta);
     } catch (error) {
-      throw new LabError(
-        "bad_input",
+      throw badInput(
         `The session cannot be written to ${target} (${(error as Error).message}): choose another place.`,
       );
     }

@@ -1,6 +1,6 @@
 /** The code files that the user has allowed each scenario to run. The lab forgets them when it ends. */
 import { existsSync } from "node:fs";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import type { LoadedScenario } from "../../shared/contract/runs.ts";
 import { codeFilesOf, codePathsOf } from "../../shared/scenario/code-files.ts";
 
@@ -13,8 +13,7 @@ export class AllowedCode {
     const files = codeFilesOf(scenario);
     const missing = codePathsOf(scenario).find((file) => !existsSync(file));
     if (missing !== undefined)
-      throw new LabError(
-        "bad_input",
+      throw badInput(
         `${path} names ${missing}, which does not exist: put the file there, or write its full path into the scenario.`,
       );
     if (!files.every((file) => agreed.includes(file) || this.#allowed.get(id)?.has(file)))

@@ -1,6 +1,6 @@
 /** The window's hunt: one at a time, on the cores that the running cluster leaves free, until it is cancelled. */
 import { join, resolve } from "node:path";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import type { LoadedScenario } from "../../shared/contract/runs.ts";
 import type { HuntFailure, HuntState, KeptHunt } from "../../shared/contract/studio.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
@@ -66,10 +66,7 @@ export class Hunts {
   start(loaded: LoadedScenario, { from, to, stopAtFirst }: HuntWish): void {
     this.#assertIdle();
     if (from > to)
-      throw new LabError(
-        "bad_input",
-        `The seeds ${from} to ${to} are not a range: the first is larger than the last.`,
-      );
+      throw badInput(`The seeds ${from} to ${to} are not a range: the first is larger than the last.`);
     const { scenario, text, source } = withAlgorithm(loaded, loaded.path);
     const folder = nextHuntFolder(this.#folder, new Date());
     const ending = new AbortController();

@@ -5,7 +5,7 @@
 import { readdirSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { setImmediate } from "node:timers/promises";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import { type LoadedScenario, openedId, scenarioInfoOf } from "../../shared/contract/runs.ts";
 import type { ScenarioInfo } from "../../shared/contract/studio.ts";
 import { systemFileAdvice } from "../../shared/scenario/recognise.ts";
@@ -74,7 +74,7 @@ export class Library {
     const opened = this.#opened.get(id);
     if (opened !== undefined) return asBadInput(() => withFreshSystem(opened));
     const path = this.#paths().get(id);
-    if (path === undefined) throw new LabError("bad_input", `There is no scenario "${id}" any more.`);
+    if (path === undefined) throw badInput(`There is no scenario "${id}" any more.`);
     return asBadInput(() => loadFile(id, path));
   }
 
@@ -133,6 +133,6 @@ function asBadInput<Result>(read: () => Result, adviceOn = (_mistake: string) =>
   try {
     return read();
   } catch (error) {
-    throw new LabError("bad_input", messageOf(error) + adviceOn(messageOf(error)));
+    throw badInput(messageOf(error) + adviceOn(messageOf(error)));
   }
 }

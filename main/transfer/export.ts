@@ -1,6 +1,6 @@
 /** Exports a session file, or a part of it. The command line and the window both use this. */
 import { closeSync, openSync, writeFileSync } from "node:fs";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import type { PageView, SessionPart } from "../../shared/contract/transfer.ts";
 import { tikz } from "../../shared/formats/export/tikz.ts";
 import { needsOrder, writers } from "../../shared/formats/export/writers.ts";
@@ -33,8 +33,7 @@ export async function piecesOf(
   wish: ExportWish,
 ): Promise<Iterable<string | Uint8Array>> {
   const { format, part, report, warn } = wish;
-  if (format === "session")
-    throw new LabError("bad_input", "A session file cannot be printed: name a file for it.");
+  if (format === "session") throw badInput("A session file cannot be printed: name a file for it.");
   if (format === "scenario") return [await scenarioOf(session, part, report, warn)];
   if (isPictureFormat(format)) {
     const { diagramOfSession } = await import("./handouts.ts");

@@ -1,5 +1,5 @@
 /** Makes the slides or the diagram of a session, without a browser. This module is large, so it is loaded on demand. */
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import type { SessionPart } from "../../shared/contract/transfer.ts";
 import {
   diagramHandoutOf,
@@ -59,10 +59,7 @@ export async function slidesOfSession(session: SessionFile, wish: HandoutWish & 
   const { slide, report } = wish;
   const deck = await deckOfSession(session, report);
   if (slide !== undefined && slide >= deck.slides.length)
-    throw new LabError(
-      "bad_input",
-      `There is no slide ${slide + 1}: choose one from 1 to ${deck.slides.length}.`,
-    );
+    throw badInput(`There is no slide ${slide + 1}: choose one from 1 to ${deck.slides.length}.`);
   const handout = await handoutOf(deck, wish, pressOf(wish));
   if (session.source!.holds) return handout;
   const unexpected = "Not all expectations of this run hold, so the slides do not show the answer.";
@@ -72,17 +69,13 @@ export async function slidesOfSession(session: SessionFile, wish: HandoutWish & 
 async function deckOfSession(session: SessionFile, report: Report): Promise<Deck> {
   const { source } = session;
   if (source === null)
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       "This session has no slides: export a lesson, a sketch, or the whole run of a scenario with captions.",
     );
   const { eventLog } = await readPart(session, {}, true, report);
   await report({ words: "Making the slides", share: null });
   const deck = deckOf(source, eventLog, source.holds ? playChanges(source) : []);
   if (deck === null)
-    throw new LabError(
-      "bad_input",
-      `${source.file} has no slides: give its steps a "caption", or its answer a "proof".`,
-    );
+    throw badInput(`${source.file} has no slides: give its steps a "caption", or its answer a "proof".`);
   return deck;
 }

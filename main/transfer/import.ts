@@ -4,7 +4,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { getHeapStatistics } from "node:v8";
 import { createContext, runInContext } from "node:vm";
 import { noAnnotations } from "../../shared/contract/annotations.ts";
-import { LabError, unsupportedFormat } from "../../shared/contract/errors.ts";
+import { badInput, LabError, unsupportedFormat } from "../../shared/contract/errors.ts";
 import type { LogSyntax } from "../../shared/contract/transfer.ts";
 import { isPage } from "../../shared/formats/import/page.ts";
 import { type InputFile, namesOf, Problems } from "../../shared/formats/import/problems.ts";
@@ -35,9 +35,8 @@ const patternMs = 5_000;
 /** Throws LabError when there is no such file. */
 export function isSessionFile(path: string): boolean {
   const found = statSync(path, { throwIfNoEntry: false });
-  if (found?.isDirectory() === true)
-    throw new LabError("bad_input", `${path} is a folder: name the files in it.`);
-  if (found?.isFile() !== true) throw new LabError("bad_input", `There is no file ${path}.`);
+  if (found?.isDirectory() === true) throw badInput(`${path} is a folder: name the files in it.`);
+  if (found?.isFile() !== true) throw badInput(`There is no file ${path}.`);
   return path.endsWith(".lightcone") || isSqlite(path);
 }
 

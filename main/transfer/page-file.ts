@@ -1,6 +1,6 @@
 /** Writes and reads the one HTML file that holds viewer and session. */
 import { gunzipSync } from "node:zlib";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import type { Source } from "../../shared/contract/source.ts";
 import type { PageView } from "../../shared/contract/transfer.ts";
 import { readPage, unpackedBytesMax } from "../../shared/formats/import/page.ts";
@@ -48,8 +48,7 @@ export function* pageOf(
   rendererDir: string,
 ): Generator<string> {
   if (events.length > pageEventsMax)
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `A page holds up to ${pageEventsMax} events, and these are ${events.length}: choose a part.`,
     );
   const scenario = scenarioOf(source);

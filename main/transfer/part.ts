@@ -1,6 +1,6 @@
 /** Reads the part of a session file that is exported, and makes a session of it. */
 import { getHeapStatistics } from "node:v8";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import type { PageView, SessionPart } from "../../shared/contract/transfer.ts";
 import { choosePart, type Chosen, isSetting } from "../../shared/formats/export/part.ts";
 import type { WholeSession } from "../../shared/formats/import/session.ts";
@@ -18,8 +18,7 @@ export function readPart(
   return choosePart(session, part, needsOrder, (share, kept) => {
     const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
     if (used > limit / 2)
-      throw new LabError(
-        "bad_input",
+      throw badInput(
         `Only ${kept} of ${session.last} events fit into memory: export a shorter time as a session file first.`,
       );
     return report({ words: "Reading the session", share });

@@ -1,5 +1,5 @@
 /** Exports a session as the scenario of what was done in it by hand. */
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import type { SessionPart } from "../../shared/contract/transfer.ts";
 import { HandEvents } from "../../shared/scenario/from-session/hand-events.ts";
 import { savedScenario } from "../../shared/scenario/from-session/saved-scenario.ts";
@@ -15,8 +15,7 @@ export async function scenarioOf(
 ): Promise<string> {
   const [other] = Object.keys(others);
   if (other !== undefined)
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `A scenario needs every fault from the beginning, so --${other} cannot choose a part of it: use --key or --to.`,
     );
   const manual = new HandEvents();

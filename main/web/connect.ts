@@ -1,7 +1,7 @@
 /** Connects programs outside of the lab's process to the lab: the command line, a script, a test. */
 import { createConnection, type Schedule } from "../../shared/contract/client.ts";
 import type { LabConnection } from "../../shared/contract/contract.ts";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import { labProtocol, type SocketLike, webSocketChannel } from "../../shared/contract/web-socket.ts";
 
 const connectTimeoutMs = 5_000;
@@ -18,8 +18,7 @@ export async function connectToLab(address: string, openSocket: OpenSocket): Pro
   const { origin, hash } = new URL(address);
   const url = new URL("/lab", origin.replace(/^http/, "ws"));
   const token = new URLSearchParams(hash.slice(1)).get("token");
-  if (token === null)
-    throw new LabError("bad_input", "The address ends before its token. Copy the whole line.");
+  if (token === null) throw badInput("The address ends before its token. Copy the whole line.");
   const channel = webSocketChannel(() => openSocket(url, [labProtocol, token], { origin }), scheduleInNode);
   const connection = createConnection(channel, { schedule: scheduleInNode });
   await new Promise<void>((resolve, reject) => {

@@ -11,7 +11,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import type { CommandResults } from "../../shared/contract/contract.ts";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import type { LabService } from "../../shared/contract/server.ts";
 import { sessionFileName } from "../../shared/text/session-file-name.ts";
 import { scratchDir } from "../files/scratch.ts";
@@ -92,8 +92,7 @@ async function* limited(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   let bytes = 0;
   for await (const chunk of chunks) {
     bytes += chunk.length;
-    if (bytes > sessionFileBytesMax)
-      throw new LabError("bad_input", "A session file may hold at most 4 GiB.");
+    if (bytes > sessionFileBytesMax) throw badInput("A session file may hold at most 4 GiB.");
     yield chunk;
   }
 }

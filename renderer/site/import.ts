@@ -1,5 +1,5 @@
 /** Reads the files that the site can open as recordings. Nothing in them is ever run. */
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import { isPage, packedBlocksOf, readPage, unpackedBytesMax } from "../../shared/formats/import/page.ts";
 import type { InputFile } from "../../shared/formats/import/problems.ts";
 import type { WholeSession } from "../../shared/formats/import/session.ts";
@@ -25,12 +25,11 @@ export async function readFile(name: string, bytes: Uint8Array, version: string)
   const text = textOf(bytes);
   const file = { name, text: text ?? "" };
   if (!isPage(file) && isSketch(file)) {
-    if (text === null) throw new LabError("bad_input", `${name} is not a text in UTF-8: save it as UTF-8.`);
+    if (text === null) throw badInput(`${name} is not a text in UTF-8: save it as UTF-8.`);
     return readSketch(file, version, Date.now());
   }
   if (!isPage(file))
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `${name} is not an exported page, a scenario or a sketch. To open session files and logs, install Lightcone on your computer.`,
     );
   const blocks = await blocksOf(file);

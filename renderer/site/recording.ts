@@ -1,7 +1,7 @@
 /** A session in the page's memory. It is read in the same pieces as a session file of the installed lab. */
 import { type Annotations, noAnnotations } from "../../shared/contract/annotations.ts";
 import type { CommandParams, CommandResults } from "../../shared/contract/contract.ts";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import type { Source } from "../../shared/contract/source.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { TimeMs } from "../../shared/ids.ts";
@@ -138,7 +138,7 @@ export class Recording {
     if (terms.length === 0) return { found: null };
     const eventLog = { first: this.#beganAt ?? events[0]?.at ?? 0, event: (id: number) => this.event(id) };
     const { isMatch, problem } = queryOf(terms, { eventLog });
-    if (problem !== null) throw new LabError("bad_input", problem);
+    if (problem !== null) throw badInput(problem);
     const event =
       backward === true
         ? (events.findLast((each) => each.id < from && isMatch(each)) ??

@@ -1,7 +1,7 @@
 /** The scenarios of the site: those that come with it and those that somebody opened, and their runs. */
 import { scenarios as built } from "virtual:site";
 import type { LabState } from "../../shared/contract/contract.ts";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import type { Handlers } from "../../shared/contract/handlers.ts";
 import {
   type LoadedScenario,
@@ -81,7 +81,7 @@ export class Scenarios implements SitePart {
   async #open(name: string, bytes: Uint8Array): Promise<string | null> {
     const text = textOf(bytes);
     if (!hasScenarioEnding(name) && !looksLikeScenario(text ?? "")) return null;
-    if (text === null) throw new LabError("bad_input", `${name} is not a text in UTF-8: save it as UTF-8.`);
+    if (text === null) throw badInput(`${name} is not a text in UTF-8: save it as UTF-8.`);
     const loaded = (await simulator()).load(openedId(name), name, text);
     this.#opened.set(loaded.id, loaded);
     return loaded.id;
@@ -91,7 +91,7 @@ export class Scenarios implements SitePart {
     const opened = this.#opened.get(id);
     if (opened !== undefined) return opened;
     const info = built.find((each) => each.id === id);
-    if (info === undefined) throw new LabError("bad_input", `There is no scenario "${id}".`);
+    if (info === undefined) throw badInput(`There is no scenario "${id}".`);
     return { ...(await simulator()).load(id, info.path), isRecorded: info.isRecorded === true };
   }
 

@@ -2,7 +2,7 @@
 import { texts } from "virtual:site/texts";
 import { isSystemFile } from "../../shared/text/code-file.ts";
 import type { Work } from "../../shared/work.ts";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../shared/contract/errors.ts";
 import { type LoadedScenario, stepAt } from "../../shared/contract/runs.ts";
 import type { ScenarioRunState } from "../../shared/contract/studio.ts";
 import { codeFilesOf } from "../../shared/scenario/code-files.ts";
@@ -32,7 +32,7 @@ export function load(id: string, path: string, text: string = texts[id]!): Loade
       `${path} names code in other files (${code.join(", ")}), which a web page cannot read. Drop an algorithm's own file here, or install Lightcone to run the scenario.`,
     );
   } catch (error) {
-    throw error instanceof ScenarioError ? new LabError("bad_input", error.message) : error;
+    throw error instanceof ScenarioError ? badInput(error.message) : error;
   }
 }
 

@@ -60,4 +60,5 @@ export interface SentError {
 export const unsupportedFormat = (message: string): LabError =>
   new LabError("bad_input", message, true, "unsupported_format");
 
+/** The error for something that the user typed, sent or chose. */
 export const badInput = (sentence: string): LabError => new LabError("bad_input", sentence);

@@ -3,7 +3,7 @@ import type { z } from "zod";
 import { sentence } from "../text/settings/problem.ts";
 import { parseBySchema } from "../text/settings/shape.ts";
 import { type CommandName, type CommandParams, type CommandResults, commandSchemas } from "./contract.ts";
-import { LabError } from "./errors.ts";
+import { badInput } from "./errors.ts";
 
 /** A handler may return nothing instead of an empty result: whoever calls it then answers `{}`. */
 type Result<Value> = Value extends Record<string, never> ? Value | void : Value;
@@ -23,9 +23,9 @@ export function parsedOrRefused<Value>(schema: z.ZodType<Value>, raw: unknown, w
   const parsed = schema.safeParse(raw);
   if (parsed.success) return parsed.data;
   // A schema that takes nothing says why.
-  if (schema.def.type === "never") throw new LabError("bad_input", parsed.error.issues[0]!.message);
+  if (schema.def.type === "never") throw badInput(parsed.error.issues[0]!.message);
   const shape = parseBySchema(schema, { source: raw }, whole);
   if ("value" in shape) return shape.value;
   const sentences = shape.problems.map(({ message }) => sentence(message.replace(/^the /, "The ")));
-  throw new LabError("bad_input", sentences.join(" "));
+  throw badInput(sentences.join(" "));
 }

@@ -13,7 +13,7 @@ import {
   type LabEventName,
   type LabEvents,
 } from "./contract.ts";
-import { LabError, type SentError } from "./errors.ts";
+import { badInput, LabError, type SentError } from "./errors.ts";
 
 /** The part of a lab that is needed to serve windows. */
 export interface LabService {
@@ -54,7 +54,7 @@ async function answer(lab: LabService, frame: unknown): Promise<HostFrame> {
   }
   try {
     if (!isCommandName(command)) {
-      throw new LabError("bad_input", `There is no command "${String(command)}". Reload the window.`);
+      throw badInput(`There is no command "${String(command)}". Reload the window.`);
     }
     return { id, result: await lab.dispatch(command, params) };
   } catch (error) {

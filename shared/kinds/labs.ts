@@ -1,6 +1,6 @@
 /** The kinds of node in the lab. Each fills in a `KindLab` (../lab/kind-lab.ts). */
 import { z } from "zod";
-import { LabError } from "../contract/errors.ts";
+import { badInput } from "../contract/errors.ts";
 import type { KindInfo } from "../contract/state.ts";
 import { type KindLab, namedSettingsSchema, type NewCluster, plainLab } from "../lab/kind-lab.ts";
 import type { LabKind } from "../lab/types.ts";
@@ -47,17 +47,14 @@ function coreNamed(name: string): NodeKind {
   try {
     return kindNamed(name);
   } catch (error) {
-    throw new LabError("bad_input", messageOf(error));
+    throw badInput(messageOf(error));
   }
 }
 
 /** `algorithm` describes a user's file. Throws LabError when the parameters do not fit the kind. */
 export function kindSettingsFor(params: NewCluster, algorithm?: AlgorithmInfo): KindSettings {
   if (params.clientsAt !== undefined)
-    throw new LabError(
-      "bad_input",
-      'Only the clients of real servers have a location: leave out "clientsAt".',
-    );
+    throw badInput('Only the clients of real servers have a location: leave out "clientsAt".');
   const known = { ...knownOf(params.kind), algorithm };
   return labOf(known).settingsFor(params, known);
 }

@@ -5,7 +5,7 @@
  * another cluster. It would make future writes count as already read, and they would disappear without a sibling. A
  * single node cannot detect this, because others may be ahead of what it has heard. The lab hears all nodes.
  */
-import { LabError } from "../contract/errors.ts";
+import { badInput } from "../contract/errors.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 
 export class ContextCheck {
@@ -34,8 +34,7 @@ export class ContextCheck {
   expectReached(context: Readonly<Record<string, number>>): void {
     const ahead = this.aheadIn(context);
     if (ahead === null) return;
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `This context is of another cluster (${ahead}): read the key and send back the context you get.`,
     );
   }

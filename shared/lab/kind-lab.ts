@@ -1,7 +1,7 @@
 /** What a kind of node tells the lab: its settings, its nodes and its refusals. ../kinds/labs.ts has one for each kind. */
 import { z } from "zod";
 import { type CommandParams, withoutCluster } from "../contract/contract.ts";
-import { LabError } from "../contract/errors.ts";
+import { badInput } from "../contract/errors.ts";
 import { parsedOrRefused } from "../contract/handlers.ts";
 import type { KindInfo } from "../contract/state.ts";
 import { withoutAbsent } from "../fields.ts";
@@ -53,8 +53,7 @@ export const plainLab = (traitsOf: (kind: string) => Traits): KindLab<NamedSetti
 
 export function numberedNodes({ nodes = usualNodes }: NewCluster): number {
   if (typeof nodes === "number") return nodes;
-  throw new LabError(
-    "bad_input",
+  throw badInput(
     'Only the nodes of an algorithm, a program or a system take names: give a number as "nodes".',
   );
 }
@@ -70,7 +69,7 @@ export function refuseStoreSettings(params: NewCluster, subject: string): void {
   const { preset, n, r, w, replication } = params;
   const [foreign] = Object.keys({ ...withoutAbsent({ preset, n, r, w }), ...replication });
   if (foreign !== undefined)
-    throw new LabError("bad_input", `"${foreign}" is a setting of the store: leave it out for ${subject}.`);
+    throw badInput(`"${foreign}" is a setting of the store: leave it out for ${subject}.`);
 }
 
 export function fieldsOf(settings: z.ZodType): KindInfo["settings"] {

@@ -3,7 +3,7 @@
  * can play again. Each step is checked as that of a file is.
  */
 import { parse } from "yaml";
-import { LabError } from "../../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../../shared/contract/errors.ts";
 import { codePathsOf } from "../../../shared/scenario/code-files.ts";
 import { describeCondition } from "../../../shared/scenario/describe.ts";
 import { parseStep } from "../../../shared/scenario/parse/open-step.ts";
@@ -51,12 +51,12 @@ export class Script implements StepSource {
       const read = scenarioIn(text, origin, process.cwd());
       await agreeToCode(origin, [], {}, codePathsOf(read.scenario));
       if (read.scenario.cluster.system === undefined)
-        throw new LabError("bad_input", `"system" must name a shipped system or a system file.`);
+        throw badInput(`"system" must name a shipped system or a system file.`);
       return new Script(await withCodeLoaded(read, origin), isLoadOpen, send);
     } catch (error) {
       // The test has never seen the text, so a line of it would not help.
       if (!(error instanceof ScenarioError) || error.file !== origin) throw error;
-      throw new LabError("bad_input", error.message.replace(`${origin}:${error.line}:`, `${origin}:`));
+      throw badInput(error.message.replace(`${origin}:${error.line}:`, `${origin}:`));
     }
   }
 
@@ -151,7 +151,7 @@ export class Script implements StepSource {
 
   #wait(id: number, written: unknown): void {
     const { data: ms } = duration.safeParse(written);
-    if (ms === undefined) throw new LabError("bad_input", 'wait() takes a duration like 250 or "5s".');
+    if (ms === undefined) throw badInput('wait() takes a duration like 250 or "5s".');
     setTimeout(() => this.#send({ kind: "reply", id }), ms).unref();
   }
 

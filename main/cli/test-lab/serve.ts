@@ -6,7 +6,7 @@
  */
 import { once } from "node:events";
 import packageJson from "../../../package.json" with { type: "json" };
-import { LabError } from "../../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../../shared/contract/errors.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
 import { loadSqlite } from "../../storage/sqlite-binary.ts";
 import { isProcess } from "../../web/running.ts";
@@ -56,7 +56,7 @@ async function play(opening: Opening, signal: AbortSignal): Promise<Outcome> {
   loadSqlite();
   const { seed = 1 } = opening;
   if (!Number.isSafeInteger(seed) || seed < 0)
-    throw new LabError("bad_input", `"seed" must be a whole number from 0, like 7.`);
+    throw badInput(`"seed" must be a whole number from 0, like 7.`);
   const script = opening.kind === "system" ? await Script.open(opening.source, send) : undefined;
   const named = opening.kind === "system" ? script!.named : await agreedScenario(opening);
   process.on("message", (asked: Asked) => script?.take(asked));
@@ -73,8 +73,5 @@ async function agreedScenario({ file, allowCode }: Opening & { kind: "scenario" 
     throw new LabError(error.code, error.message.replace(/--allow-code\.$/, '"allowCode: true".'));
   });
   if (named.scenario.expect.length > 0) return named;
-  throw new LabError(
-    "bad_input",
-    `${file} expects nothing, so it cannot fail: give it "expect" or a "load".`,
-  );
+  throw badInput(`${file} expects nothing, so it cannot fail: give it "expect" or a "load".`);
 }

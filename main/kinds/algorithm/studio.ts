@@ -9,7 +9,7 @@ import {
   type JobName,
 } from "../../../shared/contract/algorithm.ts";
 import type { Schedule } from "../../../shared/contract/client.ts";
-import { LabError } from "../../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../../shared/contract/errors.ts";
 import type { Handlers } from "../../../shared/contract/handlers.ts";
 import { JobQueue, type JobThread, type ThreadListener } from "../../../shared/kinds/algorithm/lab/queue.ts";
 import { isAlgorithmFile } from "../../../shared/text/code-file.ts";
@@ -73,13 +73,13 @@ export class Algorithms {
 
   #watch(path: string): void {
     if (!isAlgorithmFile(basename(path)))
-      throw new LabError("bad_input", `${path} is not an algorithm: its name must end with .ts or .js.`);
+      throw badInput(`${path} is not an algorithm: its name must end with .ts or .js.`);
     const stop = watchFiles([path], () => this.#readAgain(path), lookEveryMs);
     try {
       this.#read(path);
     } catch (error) {
       stop();
-      throw new LabError("bad_input", messageOf(error));
+      throw badInput(messageOf(error));
     }
     this.#stopWatching();
     this.#stopWatching = stop;

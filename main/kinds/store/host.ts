@@ -1,12 +1,12 @@
 /** The store in the lab over real processes. */
 import type { KindHost } from "../../lab/kind-host.ts";
 import { StoreBackend, storeSettingsOf } from "./lab/backend.ts";
-import { LabError } from "../../../shared/contract/errors.ts";
+import { badInput } from "../../../shared/contract/errors.ts";
 
 export const storeHost: KindHost = {
   backend(settings, from) {
     if (settings.kind === undefined) return new StoreBackend(settings, from);
-    throw new LabError("bad_input", 'The settings of the store name no "kind": leave that field out.');
+    throw badInput('The settings of the store name no "kind": leave that field out.');
   },
   recordFormat: 1,
   scenarioSettings: storeSettingsOf,

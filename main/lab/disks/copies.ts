@@ -8,7 +8,7 @@
  */
 import { cpSync, existsSync, mkdirSync, readdirSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { LabError } from "../../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../../shared/contract/errors.ts";
 import type { DiskCopy } from "../../../shared/contract/storage.ts";
 import { rename } from "../../files/rename.ts";
 import { bytesAt } from "../../files/size.ts";
@@ -59,10 +59,7 @@ export function copyDirectory(dataDir: string, label: string): void {
 /** Throws LabError when there is no such copy. */
 export function expectCopy(dataDir: string, label: string): void {
   if (existsSync(join(copiesOf(dataDir), label))) return;
-  throw new LabError(
-    "bad_input",
-    `There is no copy "${label}" of the disk of ${basename(dataDir)}: take one first.`,
-  );
+  throw badInput(`There is no copy "${label}" of the disk of ${basename(dataDir)}: take one first.`);
 }
 
 /**

@@ -9,7 +9,7 @@
  */
 import { fstatSync, ftruncateSync, lstatSync, readSync, realpathSync, writeSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, sep } from "node:path";
-import { LabError } from "../../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../../shared/contract/errors.ts";
 import type { FileDamage } from "../../../shared/contract/storage.ts";
 import { isNodeFile } from "../../storage/directory-contents.ts";
 import { withFile } from "../../files/with-file.ts";
@@ -54,10 +54,7 @@ export function pathWithin(dataDir: string, name: string): string {
   const path = join(dataDir, name);
   const inside = relative(dataDir, path);
   if (isAbsolute(name) || inside === "" || inside.split(sep)[0] === "..") {
-    throw new LabError(
-      "bad_input",
-      `"${name}" is not in the data directory: name a file as its listing does.`,
-    );
+    throw badInput(`"${name}" is not in the data directory: name a file as its listing does.`);
   }
   try {
     // A file with a second name (a hard link) may also be in use somewhere else.
@@ -70,10 +67,9 @@ export function pathWithin(dataDir: string, name: string): string {
     if (isFile && isWithin && isNodeFile(inside)) return path;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw unusable(name, error);
-    throw new LabError("bad_input", `There is no file ${name} in ${dataDir}: look at the storage again.`);
+    throw badInput(`There is no file ${name} in ${dataDir}: look at the storage again.`);
   }
-  throw new LabError(
-    "bad_input",
+  throw badInput(
     `${name} is not a file that this node has written: choose one of those that its storage lists.`,
   );
 }
@@ -91,7 +87,7 @@ function stretchesOf(file: number, damage: Exclude<ByteDamage, { readonly kind: 
     case "swap": {
       const { offset, other, bytes } = damage;
       if (Math.abs(offset - other) < bytes)
-        throw new LabError("bad_input", `The two blocks overlap: they must be ${bytes} bytes apart or more.`);
+        throw badInput(`The two blocks overlap: they must be ${bytes} bytes apart or more.`);
       const [one, two] = [bytesAt(file, damage, offset, bytes), bytesAt(file, damage, other, bytes)];
       return [
         { offset, before: one, after: two },
@@ -103,7 +99,7 @@ function stretchesOf(file: number, damage: Exclude<ByteDamage, { readonly kind: 
 
 function overwriting(path: string, stretches: readonly Stretch[]): PlannedDamage {
   if (stretches.every(({ before, after }) => before.equals(after)))
-    throw new LabError("bad_input", "That would change nothing: these bytes are so already.");
+    throw badInput("That would change nothing: these bytes are so already.");
   const write = (which: "before" | "after") =>
     withNodeFile(path, "r+", (file) => {
       for (const stretch of stretches) writeAll(file, stretch[which], stretch.offset);
@@ -121,13 +117,9 @@ function overwriting(path: string, stretches: readonly Stretch[]): PlannedDamage
 function cutting(path: string, name: string, bytes: number): PlannedDamage {
   const tail = withNodeFile(path, "r", (file) => {
     const { size } = fstatSync(file);
-    if (bytes >= size)
-      throw new LabError("bad_input", `${name} has ${size} bytes: cut it to fewer than that.`);
+    if (bytes >= size) throw badInput(`${name} has ${size} bytes: cut it to fewer than that.`);
     if (size - bytes > keptBytesMax)
-      throw new LabError(
-        "bad_input",
-        `That would cut off ${size - bytes} bytes, and the lab keeps at most ${keptBytesMax}.`,
-      );
+      throw badInput(`That would cut off ${size - bytes} bytes, and the lab keeps at most ${keptBytesMax}.`);
     return readAt(file, bytes, size - bytes);
   });
   return {
@@ -140,10 +132,9 @@ function cutting(path: string, name: string, bytes: number): PlannedDamage {
 function bytesAt(file: number, { file: name }: ByteDamage, offset: number, bytes: number): Buffer {
   const { size } = fstatSync(file);
   if (bytes > stretchBytesMax)
-    throw new LabError("bad_input", `${bytes} bytes are too many at once: at most ${stretchBytesMax}.`);
+    throw badInput(`${bytes} bytes are too many at once: at most ${stretchBytesMax}.`);
   if (offset + bytes > size)
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `${name} has ${size} bytes, and the damage would reach to byte ${offset + bytes}: choose a place within.`,
     );
   return readAt(file, offset, bytes);

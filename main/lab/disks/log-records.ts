@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import Database from "better-sqlite3";
 import type { CommandResults } from "../../../shared/contract/contract.ts";
-import { LabError } from "../../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../../shared/contract/errors.ts";
 import type { RecordView } from "../../../shared/contract/storage.ts";
 import { closing } from "../../files/with-file.ts";
 import { RealDisk } from "../../storage/disk/real-disk.ts";
@@ -47,8 +47,7 @@ export function withRecords<Result>(
   try {
     if (file !== logTable) {
       const path = pathWithin(dataDir, file);
-      if (!segmentName.test(file))
-        throw new LabError("bad_input", `${file} holds no log: name a segment or ${logTable}.`);
+      if (!segmentName.test(file)) throw badInput(`${file} holds no log: name a segment or ${logTable}.`);
       return read(segmentRecords(new RealDisk(), path, file, after));
     }
     return closing(openQuietly(databasePath(dataDir), isRunning), ({ database }) =>
@@ -67,10 +66,7 @@ export function planRecordDamage(of: RecordsOf, offset: number): PlannedDamage {
   if (of.file === logTable) return planRowDamage(of.dataDir, offset);
   const record = withRecords(of, { offset: offset - 1, ordinal: Number.MAX_SAFE_INTEGER }, firstOf);
   if (record?.offset !== offset)
-    throw new LabError(
-      "bad_input",
-      `No record begins at byte ${offset} of ${of.file}: look at the storage again.`,
-    );
+    throw badInput(`No record begins at byte ${offset} of ${of.file}: look at the storage again.`);
   const middle = offset + Math.floor(record.bytes / 2);
   return planDamage(of.dataDir, { kind: "flip-bit", file: of.file, offset: middle, bit: 0 });
 }
@@ -84,10 +80,7 @@ function firstOf(records: Iterable<RecordView>): RecordView | null {
 function planRowDamage(dataDir: string, position: number): PlannedDamage {
   const before = attempt(dataDir, true, (rows) => rows.get(position));
   if (before === null || before.length === 0)
-    throw new LabError(
-      "bad_input",
-      `There is no transaction ${position} in ${logTable}: look at the storage again.`,
-    );
+    throw badInput(`There is no transaction ${position} in ${logTable}: look at the storage again.`);
   const after = Buffer.from(before);
   const middle = Math.floor(after.length / 2);
   after[middle] = after[middle]! ^ 1;

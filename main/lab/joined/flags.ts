@@ -1,6 +1,6 @@
 /** The flags `--join`, `--token-file` and `--tls-ca`, which `lightcone lab` and the desktop application read alike. */
 import type { CommandParams } from "../../../shared/contract/contract.ts";
-import { LabError } from "../../../shared/contract/errors.ts";
+import { badInput } from "../../../shared/contract/errors.ts";
 import { TextError } from "../../files/text.ts";
 import { type CredentialFlags, readCredentials } from "../../http/credentials.ts";
 import { clientsOf } from "./meeting.ts";
@@ -13,13 +13,13 @@ export function joinParamsOf(
   if (addresses === undefined) {
     if (flags.tokenFile === undefined && flags.tlsCa === undefined) return undefined;
     const flag = flags.tokenFile === undefined ? "--tls-ca" : "--token-file";
-    throw new LabError("bad_input", `${flag} is for a cluster that runs already: add --join HOST:PORT.`);
+    throw badInput(`${flag} is for a cluster that runs already: add --join HOST:PORT.`);
   }
   try {
     const params = { addresses, ...readCredentials(flags) };
     clientsOf(params);
     return params;
   } catch (error) {
-    throw error instanceof TextError ? new LabError("bad_input", error.message) : error;
+    throw error instanceof TextError ? badInput(error.message) : error;
   }
 }

@@ -4,7 +4,7 @@
  */
 import { z } from "zod";
 import type { CommandParams } from "../../../shared/contract/contract.ts";
-import { LabError } from "../../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../../shared/contract/errors.ts";
 import { clockStoreKinds } from "../../../shared/contract/state.ts";
 import { storageDefaults, storageSettingsSchema } from "../../../shared/contract/storage.ts";
 import { differenceOf, type Introduction } from "../../../shared/lab/joined/members.ts";
@@ -61,8 +61,7 @@ export function clientsOf({ addresses, token, ca }: CommandParams<"cluster.join"
     const clients = addresses.map((address) => new NodeClient(address, credentials));
     return [...new Map(clients.map((client) => [client.url, client])).values()];
   } catch (error) {
-    if (error instanceof CallError || error instanceof TextError)
-      throw new LabError("bad_input", error.message);
+    if (error instanceof CallError || error instanceof TextError) throw badInput(error.message);
     throw error;
   }
 }
@@ -83,8 +82,7 @@ function checkOneCluster(met: readonly { client: NodeClient; hello: Hello }[]): 
     for (const other of met.slice(index + 1)) {
       const difference = differenceOf(one.hello, other.hello);
       if (difference === null) continue;
-      throw new LabError(
-        "bad_input",
+      throw badInput(
         `${one.client.address} and ${other.client.address} belong to different clusters (${difference}): join one cluster at a time.`,
       );
     }

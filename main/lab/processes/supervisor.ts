@@ -9,7 +9,7 @@
  * So no message can cross a partition while a node starts.
  */
 import { randomBytes } from "node:crypto";
-import { LabError } from "../../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../../shared/contract/errors.ts";
 import type { ClockStoreKind, LinkSettings, NodeStatus } from "../../../shared/contract/state.ts";
 import { storageDefaults, type StorageSettings } from "../../../shared/contract/storage.ts";
 import { asNodeId } from "../../../shared/ids.ts";
@@ -130,9 +130,9 @@ export class Supervisor implements NodeOwner {
         ? Array.from({ length: wanted }, () => `node-${(this.#number += 1)}`)
         : wanted;
     const taken = names.find((name) => this.#nodes.has(name));
-    if (taken !== undefined) throw new LabError("bad_input", `There is a node "${taken}" already.`);
+    if (taken !== undefined) throw badInput(`There is a node "${taken}" already.`);
     const problem = problemOfFolders([...this.#nodes.keys(), ...names]);
-    if (problem !== null) throw new LabError("bad_input", `${problem}.`);
+    if (problem !== null) throw badInput(`${problem}.`);
     const ports = await reservePorts(names.length);
     const { clockStore } = this.#options.settings;
     const storage = { ...storageDefaults, ...this.#options.settings.storage };

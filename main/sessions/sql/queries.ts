@@ -1,7 +1,7 @@
 /** The SQL queries that run for a lab. Each has a process of its own, so none can block the lab or its recording. */
 import { fork } from "node:child_process";
 import { join } from "node:path";
-import { LabError } from "../../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../../shared/contract/errors.ts";
 import type { SqlAnswer } from "../../../shared/contract/sql.ts";
 import { assertInstalled, installedPath, nodeProgram } from "../../files/installation.ts";
 import type { SqlOutcome, SqlTask } from "./process.ts";
@@ -55,7 +55,7 @@ export class SqlQueries {
     clearTimeout(timer);
     this.#running.delete(running);
     const [outcome = { error: "The process of the query ended without an answer." }] = outcomes;
-    if ("error" in outcome) throw new LabError("bad_input", outcome.error);
+    if ("error" in outcome) throw badInput(outcome.error);
     return outcome;
   }
 

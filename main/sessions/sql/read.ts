@@ -1,6 +1,6 @@
 /** Runs one SQL statement on a session file that is opened read-only. */
 import Database from "better-sqlite3";
-import { LabError } from "../../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../../shared/contract/errors.ts";
 import type { SqlValue } from "../../../shared/contract/sql.ts";
 
 /** Calls `use` with the rows as they are found. Throws LabError when the statement is wrong, or would write. */
@@ -16,12 +16,12 @@ export function withRows<Result>(
     const statement = db.prepare<[], unknown[]>(sql);
     // ATTACH and VACUUM INTO leave this file alone, but could make others. They return no rows.
     if (!statement.reader || !statement.readonly)
-      throw new LabError("bad_input", "A session can only be read: begin the query with SELECT or WITH.");
+      throw badInput("A session can only be read: begin the query with SELECT or WITH.");
     const columns = statement.columns().map(({ name }) => name);
     return use(columns, rowsOf(statement));
   } catch (error) {
     if (error instanceof LabError) throw error;
-    throw new LabError("bad_input", `The query failed: ${(error as Error).message}.`);
+    throw badInput(`The query failed: ${(error as Error).message}.`);
   } finally {
     db?.close();
   }

@@ -1,5 +1,5 @@
 /** Chooses the part of a session that is exported. Events that the export does not need stay out of the memory. */
-import { LabError } from "../../contract/errors.ts";
+import { badInput } from "../../contract/errors.ts";
 import type { SessionPart } from "../../contract/transfer.ts";
 import { Causality } from "../../trace/causality.ts";
 import { startsCluster } from "../../trace/cluster.ts";
@@ -54,9 +54,9 @@ export async function choosePart(
   }
   const causality = new Causality(eventLog);
   const query = queryOf(termsOf(filter), { eventLog, order: causality });
-  if (query.problem !== null) throw new LabError("bad_input", query.problem);
+  if (query.problem !== null) throw badInput(query.problem);
   const isWanted = (event: RecordedEvent) => isInPart(event) && query.isMatch(event);
   if (!eventLog.all.some(isWanted))
-    throw new LabError("bad_input", `No event of this session fits: choose from ${session.last}.`);
+    throw badInput(`No event of this session fits: choose from ${session.last}.`);
   return { eventLog, causality, isWanted, part };
 }

@@ -1,6 +1,6 @@
 /** Reads the session out of a page that Lightcone exported, in this version or an earlier one. */
 import { parseAnnotations } from "../../contract/annotations.ts";
-import { LabError, unsupportedFormat } from "../../contract/errors.ts";
+import { badInput, LabError, unsupportedFormat } from "../../contract/errors.ts";
 import { parseSource } from "../../contract/source.ts";
 import { aboutSchema, blockTypes, type PageAbout, pageEventsMax, pageVersion } from "../html-page/blocks.ts";
 import { type Columns, fromColumns } from "../html-page/columns.ts";
@@ -77,7 +77,7 @@ export function readPage(file: InputFile, unpack: Unpack, room = new MemoryBudge
   const { events, notes } = executionOf("", (problems) =>
     ownDrafts(room.takeEvents([values(problems)], problems), problems),
   );
-  if (events.length === 0) throw new LabError("bad_input", notes[0] ?? `${file.name} has no events.`);
+  if (events.length === 0) throw badInput(notes[0] ?? `${file.name} has no events.`);
   const note = [about.note ?? [], notes].flat().join(" ");
   return {
     meta: { name, createdAt, recordedBy, ...(note !== "" && { note }) },

@@ -1,5 +1,5 @@
 /** Applies a user's regular expression to a log, within a limit of time. */
-import { LabError } from "../../contract/errors.ts";
+import { badInput } from "../../contract/errors.ts";
 import type { LogSyntax } from "../../contract/transfer.ts";
 import { listed } from "../../text/listed.ts";
 import { dateOrders } from "./date.ts";
@@ -23,15 +23,12 @@ export function compiled(source: string, what: string, needed: readonly string[]
   const plain = source.replaceAll("(?P<", "(?<");
   const missing = needed.map((name) => `(?<${name}>`).filter((group) => !plain.includes(group));
   if (missing.length > 0)
-    throw new LabError(
-      "bad_input",
-      `The ${what} needs ${listed(missing.map((group) => `a group ${group}…)`))}.`,
-    );
+    throw badInput(`The ${what} needs ${listed(missing.map((group) => `a group ${group}…)`))}.`);
   try {
     return new RegExp(plain, "dgm");
   } catch (error) {
     const reason = (error as Error).message.split(": ").at(-1)!.toLowerCase();
-    throw new LabError("bad_input", `The ${what} is not a regular expression: ${reason}.`);
+    throw badInput(`The ${what} is not a regular expression: ${reason}.`);
   }
 }
 

@@ -1,5 +1,5 @@
 /** What is wrong with an imported file. An import keeps all that it can, and reports the first problem of each kind. */
-import { LabError } from "../../contract/errors.ts";
+import { badInput, type LabError } from "../../contract/errors.ts";
 
 export interface InputFile {
   readonly name: string;
@@ -28,7 +28,7 @@ function formatLocation({ file: { name, text, bytes }, offset }: FileLocation): 
 }
 
 export const refusal = (place: FileLocation, message: string): LabError =>
-  new LabError("bad_input", `${formatLocation(place)}: ${message}.`);
+  badInput(`${formatLocation(place)}: ${message}.`);
 
 export class Problems {
   readonly #found = new Map<string, { readonly place: FileLocation; more: number }>();

@@ -1,5 +1,5 @@
 /** Reads the files of an import. Their content tells their format. Several files are parts of the same run. */
-import { LabError, unsupportedFormat } from "../../contract/errors.ts";
+import { badInput, unsupportedFormat } from "../../contract/errors.ts";
 import { isRecord } from "../../trace/detail.ts";
 import { isOrdered, ownDrafts } from "./events.ts";
 import { type Execution, executionOf } from "./execution.ts";
@@ -45,7 +45,7 @@ const hasContent = ({ text, bytes }: InputFile) => bytes !== undefined || /\S/.t
 export function readExecutions(given: readonly InputFile[], options: ReadOptions): Execution[] {
   const files = given.filter(hasContent);
   const [first] = files;
-  if (first === undefined) throw new LabError("bad_input", `${given[0]!.name} is empty.`);
+  if (first === undefined) throw badInput(`${given[0]!.name} is empty.`);
   const { pattern, room = new MemoryBudget() } = options;
   const binary = files.find(({ bytes }) => bytes !== undefined);
   if (pattern !== undefined && binary !== undefined)
@@ -75,14 +75,11 @@ export function readExecutions(given: readonly InputFile[], options: ReadOptions
   if (found.length > 0) return found.map((each) => ({ ...each, notes: [...unused, ...each.notes] }));
   const notes = all.flatMap((execution) => execution.notes);
   const cut = notes.find((note) => note.includes(tooLarge));
-  if (cut !== undefined) throw new LabError("bad_input", `No event was imported. ${cut}`);
+  if (cut !== undefined) throw badInput(`No event was imported. ${cut}`);
   if (notes.length === 1 && notes[0]!.includes(otherSignals))
     throw unsupportedFormat(`${first.name} ${onlyMetricsOrLogs}.`);
   if (recognised[0]?.kind === "unknown") refuseJson(first);
-  throw new LabError(
-    "bad_input",
-    `No event was found in ${first.name}. ${advice[format]} ${notes[0] ?? ""}`.trim(),
-  );
+  throw badInput(`No event was found in ${first.name}. ${advice[format]} ${notes[0] ?? ""}`.trim());
 }
 
 /** Throws LabError for a pattern that finds nothing to order the events by. */
@@ -90,7 +87,7 @@ function formatOfPattern(pattern: string): Format {
   const groups = groupsOf(pattern);
   if (groups.includes("clock")) return "log";
   if (groups.some((name) => roleOf(name) === "time")) return "plain";
-  throw new LabError("bad_input", "The pattern needs a group (?<clock>…) or a group (?<timestamp>…).");
+  throw badInput("The pattern needs a group (?<clock>…) or a group (?<timestamp>…).");
 }
 
 /**
@@ -144,8 +141,7 @@ function needsOrder(streams: readonly Stream[], hasPlain: boolean, room: MemoryB
 function refuseJson(file: InputFile): void {
   const is = unknownJson(file);
   if (is !== null)
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `${file.name} ${is}. Lightcone reads traces of OpenTelemetry, Jaeger and Zipkin, and events with "node" and "name". ${advice.log}`,
     );
   const start = behindSpace(file.text, 0);

@@ -4,7 +4,7 @@
  * Guarantees: every node has a valid id, no two events have the same place in a lane, no event is its own cause, and
  * time does not run backwards in a lane or along a message. Each repair is reported.
  */
-import { LabError } from "../../contract/errors.ts";
+import { badInput } from "../../contract/errors.ts";
 import { asNodeId, isNodeId, type NodeId } from "../../ids.ts";
 import type { Mutable } from "../../mutable.ts";
 import { causeFirst } from "../../trace/cause-first.ts";
@@ -37,8 +37,7 @@ export function settle(drafts: readonly Draft[], problems: Problems): TraceEvent
   );
   if (lanes.length > nodesMax) {
     const { name } = drafts[0]!.place.file;
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `${name} names ${lanes.length} nodes, and a session can have ${nodesMax}: import a part of it.`,
     );
   }

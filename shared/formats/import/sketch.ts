@@ -1,6 +1,6 @@
 /** Makes a recording of a sketch. It keeps the text, so its slides can be shown and exported like those of a lesson. */
 import { noAnnotations } from "../../contract/annotations.ts";
-import { LabError } from "../../contract/errors.ts";
+import { badInput } from "../../contract/errors.ts";
 import { sketchEvents } from "../../pictures/sketch/events.ts";
 import { problemText, validSketch } from "../../pictures/sketch/parse.ts";
 import type { InputFile } from "./problems.ts";
@@ -21,10 +21,9 @@ export function readSketch(
   createdAt: number,
 ): WholeSession {
   if (text.length > charsMax)
-    throw new LabError("bad_input", `${file} is too long for a sketch: write a long run as JSON Lines.`);
+    throw badInput(`${file} is too long for a sketch: write a long run as JSON Lines.`);
   const { sketch, problems } = validSketch(text, file);
-  if (sketch.items.length === 0)
-    throw new LabError("bad_input", `${file} has no event. Write one as in "P: a".`);
+  if (sketch.items.length === 0) throw badInput(`${file} has no event. Write one as in "P: a".`);
   const note = problems.map((problem) => problemText(file, problem)).join(" ");
   const order = sketch.lanes.map(({ id }) => id);
   return {

@@ -6,7 +6,7 @@
  * a new recording. Its events are in the columns of an exported page.
  */
 import { z } from "zod";
-import { LabError } from "../../contract/errors.ts";
+import { badInput, LabError } from "../../contract/errors.ts";
 import { recordedEventsSchema } from "../../contract/source.ts";
 import type { CallRecord, RunRecord } from "../../scenario/run.types.ts";
 import { canonicalText } from "../../text/canonical.ts";
@@ -120,7 +120,6 @@ export function readLessonRecording(text: string, file: string): LessonRecording
 }
 
 export const damagedRecording = (file: string, flaw: string): LabError =>
-  new LabError(
-    "bad_input",
+  badInput(
     `${file} is damaged: ${flaw}. Get it again, or play its scenario on real servers with "lightcone run".`,
   );

@@ -1,6 +1,6 @@
 /** Plays a lesson from its recording: judges the recorded runs, and makes the session that its slides are drawn from. */
 import { noAnnotations } from "../../contract/annotations.ts";
-import { LabError } from "../../contract/errors.ts";
+import { badInput, LabError } from "../../contract/errors.ts";
 import { usualSeed } from "../../contract/runs.ts";
 import type { Source } from "../../contract/source.ts";
 import { explainRun } from "../../report/explained.ts";
@@ -28,8 +28,7 @@ export function replay(file: string, text: string, recording: LessonRecording, s
     );
   const { scenario, twins } = parseLesson(text, file);
   if (script !== scriptOf(text, file) || runs.length !== twins.length + 1)
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `${recordingFileOf(file)} was recorded with another cluster or other steps than ${file} has now: record it again, or delete it.`,
     );
   const record = runs[0]!;

@@ -1,5 +1,5 @@
 /** The plan of one node: the files and commands of a system file that apply to it, with all placeholders filled in. */
-import { LabError } from "../../contract/errors.ts";
+import { badInput, type LabError } from "../../contract/errors.ts";
 import { listed } from "../../text/listed.ts";
 import { filled, type Meaning, meaningOf } from "./placeholders.ts";
 import type { Placed, System, SystemCommand, SystemSettings } from "./schema.ts";
@@ -243,7 +243,7 @@ class Planner {
   }
 
   #refusal(clause: string): LabError {
-    return new LabError("bad_input", `The system file of ${this.#system.name} ${clause}.`);
+    return badInput(`The system file of ${this.#system.name} ${clause}.`);
   }
 }
 

@@ -1,5 +1,5 @@
 /** What a scenario or a user may know of a system, and choose for it. */
-import { LabError } from "../../contract/errors.ts";
+import { badInput } from "../../contract/errors.ts";
 import { listed } from "../../text/listed.ts";
 import { matchName, suggestion } from "../../text/names.ts";
 import { sentence } from "../../text/settings/problem.ts";
@@ -48,11 +48,10 @@ export function settingsOf(
     const name = matchName(written, names);
     if (name === undefined) {
       const hint = suggestion(written, names) || `: it has ${listed(names)}`;
-      throw new LabError("bad_input", sentence(`"${written}" is not a setting of ${info.name}${hint}`));
+      throw badInput(sentence(`"${written}" is not a setting of ${info.name}${hint}`));
     }
     const read = readSetting(info.settings[name]!, value);
-    if ("problem" in read)
-      throw new LabError("bad_input", sentence(`The setting "${name}" of ${info.name} ${read.problem}`));
+    if ("problem" in read) throw badInput(sentence(`The setting "${name}" of ${info.name} ${read.problem}`));
     settings[name] = read.value;
   }
   return settings;

@@ -9,7 +9,7 @@
  * restarted.
  */
 import { type LinkCounts, type LinkState, type PartitionState, restingLink } from "../../contract/state.ts";
-import { LabError } from "../../contract/errors.ts";
+import { badInput, LabError } from "../../contract/errors.ts";
 import { isSameJson } from "../../text/canonical.ts";
 import type { LabEventDetails } from "../../trace/names.ts";
 import { type LinkFaults, noCounts } from "./link.ts";
@@ -101,7 +101,7 @@ export class LinkTable {
     // Other kinds of node, and older nodes, never see this field.
     const settings: LinkFaults = bandwidth ? { ...others, bandwidth } : others;
     if (settings.latency?.kind === "uniform" && settings.latency.minMs > settings.latency.maxMs) {
-      throw new LabError("bad_input", "The smallest latency must not be above the largest.");
+      throw badInput("The smallest latency must not be above the largest.");
     }
     this.#apply(link, settings);
     if (!settings.blocked && !this.#options.keepsOpenedCuts) this.#forgetCut(pairName(from, to));

@@ -9,7 +9,7 @@
  *
  * Source: Kingsbury, Jepsen, `jepsen.nemesis`: bisect, split-one, bridge, majorities-ring.
  */
-import { LabError } from "../../contract/errors.ts";
+import { badInput, LabError } from "../../contract/errors.ts";
 import type { PartitionKind } from "../../contract/state.ts";
 
 export interface PartitionPlan {
@@ -38,8 +38,7 @@ export function planPartition(nodes: readonly string[], request: PartitionReques
   }
   const plan = planOf(nodes, request);
   if (plan.cut.length > 0) return plan;
-  throw new LabError(
-    "bad_input",
+  throw badInput(
     request.kind === "custom" || request.kind === "isolate"
       ? "This partition cuts nothing: its sides must be different nodes."
       : `A partition of the kind "${request.kind}" cuts nothing among ${nodes.length} nodes: add nodes or choose another.`,
@@ -48,7 +47,7 @@ export function planPartition(nodes: readonly string[], request: PartitionReques
 
 function planOf(nodes: readonly string[], { kind, node, groups }: PartitionRequest): PartitionPlan {
   if (kind === "custom" && groups === undefined) {
-    throw new LabError("bad_input", "A custom partition needs its sides: give groups of nodes.");
+    throw badInput("A custom partition needs its sides: give groups of nodes.");
   }
   if (kind === "majorities-ring") return majoritiesRing(groups?.flat() ?? nodes);
   if (groups !== undefined && kind !== "one-way") return between(nodes, withTheRest(nodes, groups));

@@ -2,7 +2,7 @@
  * Makes a sketch of its text. It never throws: a line with an error is left out, and gets a sentence that says what to
  * do. So an editor can show all mistakes at once.
  */
-import { LabError } from "../../contract/errors.ts";
+import { badInput } from "../../contract/errors.ts";
 import { itemsOf } from "./items.ts";
 import { lanesOf } from "./lanes.ts";
 import { Problems } from "./problems.ts";
@@ -39,5 +39,5 @@ export function validSketch(text: string, file: string): ParsedSketch {
   const [first, ...more] = parsed.problems.filter(isError);
   if (first === undefined) return parsed;
   const others = more.length === 0 ? "" : ` The next mistake is in line ${more[0]!.line}.`;
-  throw new LabError("bad_input", problemText(file, first) + others);
+  throw badInput(problemText(file, first) + others);
 }

@@ -5,7 +5,7 @@
  * Guarantees: whatever the file leaves out is named in a comment and in the notes, and its expectations have held in
  * simulated runs with several seeds.
  */
-import { badInput, LabError } from "../../contract/errors.ts";
+import { badInput, type LabError } from "../../contract/errors.ts";
 import { isActOnNode } from "../../faults/table.ts";
 import { withoutAbsent } from "../../fields.ts";
 import { dialectOf } from "../../kinds/dialects.ts";

@@ -1,6 +1,6 @@
 /** An algorithm that is named where a command takes a scenario stands for its default scenario. */
 import { statSync } from "node:fs";
-import { LabError } from "../../../../shared/contract/errors.ts";
+import { badInput } from "../../../../shared/contract/errors.ts";
 import { infoOf } from "../../../../shared/kinds/algorithm/info.ts";
 import {
   defaultScenario,
@@ -39,7 +39,7 @@ export async function scenarioOfAlgorithm(
     // The user has not seen the scenario, so its line would mislead.
     const subject =
       Object.keys(variant).length > 0 ? `--settings does not fit ${file}` : `${file} cannot be run`;
-    throw new LabError("bad_input", `${subject}: ${error.message.replace(/^(:\d+)?: /, "")}`);
+    throw badInput(`${subject}: ${error.message.replace(/^(:\d+)?: /, "")}`);
   }
 }
 
@@ -47,5 +47,5 @@ export async function scenarioOfAlgorithm(
 function variantOf(settings: Readonly<Record<string, unknown>>): Variant {
   const shape = parseBySchema(variantSchema, parseText(JSON.stringify(settings), "--settings"), "--settings");
   if ("value" in shape) return shape.value;
-  throw new LabError("bad_input", new ScenarioError("--settings", null, shape.problems[0]!.message).message);
+  throw badInput(new ScenarioError("--settings", null, shape.problems[0]!.message).message);
 }

@@ -2,7 +2,7 @@
 import { basename, extname, join } from "node:path";
 import { Command } from "commander";
 import { handSeed } from "../../../../shared/contract/by-hand.ts";
-import { LabError } from "../../../../shared/contract/errors.ts";
+import { badInput } from "../../../../shared/contract/errors.ts";
 import { type GivenBounds, usualBounds } from "../../../../shared/kinds/algorithm/explore/bounds.ts";
 import type { Progress } from "../../../../shared/kinds/algorithm/explore/exploration.ts";
 import { type Outcome, type Stop, widthText } from "../../../../shared/kinds/algorithm/explore/outcome.ts";
@@ -110,8 +110,7 @@ function progressTo(status: StatusLine): (progress: Progress) => void {
 
 async function runExploration(file: string, flags: ExploreFlags, version: string, report: JunitReport) {
   if (!namesAlgorithm(file))
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `${file} is not an algorithm: explore takes a file whose name ends in ".ts" or ".js", or the name of a shipped one, such as paxos.`,
     );
   const named = await scenarioOfAlgorithm(file, flags.settings ?? {});

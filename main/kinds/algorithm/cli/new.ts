@@ -1,7 +1,7 @@
 /** `lightcone new algorithm`, and `simulate --write-scenario`. */
 import { basename, dirname, relative, sep } from "node:path";
 import { Command, Option } from "commander";
-import { LabError } from "../../../../shared/contract/errors.ts";
+import { badInput } from "../../../../shared/contract/errors.ts";
 import { defaultScenario } from "../../../../shared/kinds/algorithm/scenario/default.ts";
 import { shippedAlgorithms } from "../../../../shared/kinds/algorithm/shipped.ts";
 import { hasScenarioEnding } from "../../../../shared/scenario/recognise.ts";
@@ -29,7 +29,7 @@ export const newAlgorithmCommand = (): Command =>
 async function newAlgorithm(name: string, from: string | undefined): Promise<void> {
   const file = name + (isAlgorithmFile(name) ? "" : ".ts");
   if (!/^[^.-]/.test(basename(file)))
-    throw new LabError("bad_input", `"${name}" is not a name for an algorithm: write one such as mutex.`);
+    throw badInput(`"${name}" is not a name for an algorithm: write one such as mutex.`);
   const template = installedPath("assets", "algorithms", from === undefined ? "new/lock.ts" : `${from}.ts`);
   // The copy is named by its file, so that its runs are not taken for those of the original.
   const text = readAlgorithm(template).text.replace(/^ {2}name: .*\n/m, "");
@@ -63,9 +63,9 @@ export function writeScenario(
   isJson = false,
 ): number {
   if (info === undefined || variant === undefined)
-    throw new LabError("bad_input", `--write-scenario is for an algorithm: ${file} is a scenario already.`);
+    throw badInput(`--write-scenario is for an algorithm: ${file} is a scenario already.`);
   if (!hasScenarioEnding(path))
-    throw new LabError("bad_input", `The name of a scenario must end in .yaml, and ${path} does not.`);
+    throw badInput(`The name of a scenario must end in .yaml, and ${path} does not.`);
   const fromScenario = relative(dirname(path), file).replaceAll(sep, "/");
   const kind =
     source === undefined ? file : /^(\.\.\/|\w:)/.test(fromScenario) ? fromScenario : `./${fromScenario}`;

@@ -6,7 +6,7 @@ import { mkdirSync, rmSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import type { AlgorithmInfo, AlgorithmSource } from "../../../../shared/kinds/algorithm/types.ts";
 import type { CommandParams } from "../../../../shared/contract/contract.ts";
-import { LabError } from "../../../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../../../shared/contract/errors.ts";
 import { CodeError } from "../../../../shared/guard/types.ts";
 import type { KindSettings } from "../../../../shared/kinds/labs.ts";
 import { isAlgorithmFile } from "../../../../shared/text/code-file.ts";
@@ -30,7 +30,7 @@ export interface Described {
 export async function describeNamed(params: CommandParams<"cluster.new">): Promise<Described | undefined> {
   const { kind, source, allowCode = [] } = params;
   if (source !== undefined && kind !== undefined)
-    throw new LabError("bad_input", 'A cluster takes "kind" or "source", not both: leave one out.');
+    throw badInput('A cluster takes "kind" or "source", not both: leave one out.');
   if (source !== undefined) return described(() => source);
   if (!isAlgorithmFile(kind)) return undefined;
   const path = resolve(userPath(kind));
@@ -73,8 +73,6 @@ async function described(read: () => AlgorithmSource): Promise<Described> {
     const source = read();
     return { source, info: await describeAlgorithm(source) };
   } catch (error) {
-    throw error instanceof CodeError || error instanceof TextError
-      ? new LabError("bad_input", error.message)
-      : error;
+    throw error instanceof CodeError || error instanceof TextError ? badInput(error.message) : error;
   }
 }

@@ -1,6 +1,6 @@
 /** `lightcone maelstrom`: Maelstrom's command `test`, and for its other commands a sentence about what to use instead. */
 import { Command } from "commander";
-import { LabError } from "../../../../shared/contract/errors.ts";
+import { badInput } from "../../../../shared/contract/errors.ts";
 import { refusing } from "../../../cli/refuse.ts";
 import { commandWithFlags, type TestFlags } from "./flags.ts";
 import { runTests } from "./test.ts";
@@ -34,7 +34,7 @@ Exit code 0: valid. 1: invalid. 2: unknown, or the flags or the program cannot b
     .addCommand(test);
   for (const [name, sentence] of Object.entries(replacements)) {
     const refuse = refusing(() => {
-      throw new LabError("bad_input", sentence);
+      throw badInput(sentence);
     });
     const command = new Command(name).helpOption(false).allowUnknownOption().allowExcessArguments();
     maelstrom.addCommand(command.action(refuse), { hidden: true });

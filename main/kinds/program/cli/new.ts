@@ -1,7 +1,7 @@
 /** `lightcone new program`. */
 import { basename, extname, isAbsolute } from "node:path";
 import { Command, Option } from "commander";
-import { LabError } from "../../../../shared/contract/errors.ts";
+import { badInput } from "../../../../shared/contract/errors.ts";
 import { typedPath } from "../../../cli/arguments.ts";
 import { writeNew } from "../../../cli/new-files.ts";
 import { refusing } from "../../../cli/refuse.ts";
@@ -38,16 +38,15 @@ const languages: Readonly<Record<string, Language>> = {
 
 function newProgram(name: string, wanted: string | undefined): void {
   if (!/^[^.-]/.test(basename(name)) || /[/\\]$/.test(name))
-    throw new LabError("bad_input", `"${name}" is not a name for a program: write one such as node.py.`);
+    throw badInput(`"${name}" is not a name for a program: write one such as node.py.`);
   const byEnding = Object.keys(languages).find((each) => languages[each]!.endings.includes(extname(name)));
   const language = wanted ?? byEnding;
   if (language === undefined)
-    throw new LabError(
-      "bad_input",
+    throw badInput(
       `The language of ${name} is not clear: end the name with .js, .py or .go, or add --language javascript, python or go.`,
     );
   if (byEnding !== undefined && byEnding !== language)
-    throw new LabError("bad_input", `${name} is a name for ${byEnding}: change its ending, or --language.`);
+    throw badInput(`${name} is a name for ${byEnding}: change its ending, or --language.`);
   const { endings, interpreter } = languages[language]!;
   const file = byEnding === undefined ? name + endings[0]! : name;
   const text = readText(installedPath("assets", "programs", `node${endings[0]!}`), { bytesMax: 2 ** 16 });

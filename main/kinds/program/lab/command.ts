@@ -4,7 +4,7 @@
  */
 import { statSync } from "node:fs";
 import { extname, isAbsolute, resolve } from "node:path";
-import { LabError } from "../../../../shared/contract/errors.ts";
+import { badInput } from "../../../../shared/contract/errors.ts";
 import { escapeLine } from "../../../../shared/text/escape.ts";
 import { userPath } from "../../../files/path.ts";
 import {
@@ -52,7 +52,7 @@ export function resolveCommand(command: readonly string[], folder: string): stri
   return [file, ...resolved];
 }
 
-const refusal = (sentence: string) => new LabError("bad_input", escapeLine(sentence));
+const refusal = (sentence: string) => badInput(escapeLine(sentence));
 
 const notFound = (name: string, path: string, folder: string): string =>
   hasFolder(name) || extname(name) !== ""

@@ -2,7 +2,7 @@
 import { basename, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { Command } from "commander";
-import { LabError } from "../../../../shared/contract/errors.ts";
+import { badInput } from "../../../../shared/contract/errors.ts";
 import { typedPath } from "../../../cli/arguments.ts";
 import { commandLines, writeNew, writeNewFolder } from "../../../cli/new-files.ts";
 import { refusing } from "../../../cli/refuse.ts";
@@ -58,10 +58,7 @@ const systemFiles = {
 function writeExample(folder: string, example: string, files: Readonly<Record<string, string>>): string[] {
   const name = basename(resolve(folder));
   if (!/^[\p{L}\d].{0,99}$/u.test(name) || /\.ya?ml$/i.test(name))
-    throw new LabError(
-      "bad_input",
-      `"${folder}" is not a name for a system: write that of a new folder, such as tiny.`,
-    );
+    throw badInput(`"${folder}" is not a name for a system: write that of a new folder, such as tiny.`);
   writeNewFolder(folder);
   for (const file of Object.keys(files)) {
     const text = readText(installedPath("assets", "systems", example, file), { bytesMax: 2 ** 16 })

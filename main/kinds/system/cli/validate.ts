@@ -1,7 +1,7 @@
 /** `lightcone validate` for a system file: its mistakes, or what each node would run. It starts nothing. */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { LabError } from "../../../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../../../shared/contract/errors.ts";
 import { addressWarnings } from "../../../../shared/kinds/system/addresses.ts";
 import { commandLine } from "../../../../shared/kinds/system/commands.ts";
 import { examplePortsOf, type Part, partsOf } from "../../../../shared/kinds/system/composition.ts";
@@ -40,8 +40,7 @@ interface Report {
 
 /** Returns the exit code. Throws LabError when there is no such file. */
 export async function validateSystem(path: string, isJson: boolean): Promise<number> {
-  if (!existsSync(path) && !isShippedSystem(path))
-    throw new LabError("bad_input", `There is nothing at ${path}.`);
+  if (!existsSync(path) && !isShippedSystem(path)) throw badInput(`There is nothing at ${path}.`);
   const inFolder = join(path, "system.yaml");
   try {
     const report = await reportOf(loadSystem(existsSync(inFolder) ? inFolder : path));

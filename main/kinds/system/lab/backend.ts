@@ -3,7 +3,7 @@
  * clients and the recording all live in the lab's process (docs/design/kinds.md).
  */
 import type { DataAnswer } from "../../../../shared/contract/contract.ts";
-import { LabError } from "../../../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../../../shared/contract/errors.ts";
 import { withoutAbsent } from "../../../../shared/fields.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
 import { type KindSettings, labKindOf } from "../../../../shared/kinds/labs.ts";
@@ -75,7 +75,7 @@ export class SystemBackend implements NodeBackend, NodeStarter {
     this.kind = labKindOf({ kind, settings: this.#settings, system: this.info });
     this.#options = options;
     const missing = missingPrograms(this.#loaded, this.#settings);
-    if (missing.length > 0) throw new LabError("bad_input", sentenceOfMissing(missing));
+    if (missing.length > 0) throw badInput(sentenceOfMissing(missing));
   }
 
   /** In the order of their first cases. They stay when the cluster has ended. */
@@ -194,7 +194,7 @@ export class SystemBackend implements NodeBackend, NodeStarter {
     const isOwn = Object.hasOwn(this.#options.workload?.access ?? {}, operation.f);
     if (!isOwn && !operations.includes(operation.f)) {
       const advice = operations.length === 0 ? "use a client of your own" : `it has ${listed(operations)}`;
-      throw new LabError("bad_input", `${name} has no operation "${operation.f}": ${advice}.`);
+      throw badInput(`${name} has no operation "${operation.f}": ${advice}.`);
     }
     const clients = this.#host?.opened?.clients ?? null;
     if (clients === null || this.#lives.get(node)?.stage !== "ready")

@@ -1,7 +1,7 @@
 /** Finds and reads a system file. It runs nothing, not even the driver. */
 import { realpathSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { LabError } from "../../../../shared/contract/errors.ts";
+import { badInput } from "../../../../shared/contract/errors.ts";
 import { commandLinesOf } from "../../../../shared/kinds/system/commands.ts";
 import { partsOf } from "../../../../shared/kinds/system/composition.ts";
 import { isShippedSystem, shippedSystems } from "../../../../shared/kinds/system/kind.ts";
@@ -23,8 +23,7 @@ export function loadSystem(kindOrPath: string): LoadedSystem {
   try {
     return readSystem(fileOf(kindOrPath), []);
   } catch (error) {
-    if (error instanceof ScenarioError || error instanceof TextError)
-      throw new LabError("bad_input", error.message);
+    if (error instanceof ScenarioError || error instanceof TextError) throw badInput(error.message);
     throw error;
   }
 }
@@ -69,7 +68,7 @@ function fileOf(kindOrPath: string): string {
   const hint =
     suggestion(kindOrPath, shippedSystems) ||
     `: name ${listed(shippedSystems, "or")}, or a system file whose name ends in .yaml`;
-  throw new LabError("bad_input", sentence(`"${kindOrPath}" is not a system${hint}`));
+  throw badInput(sentence(`"${kindOrPath}" is not a system${hint}`));
 }
 
 /** The full path of the driver; null when the system has none. */

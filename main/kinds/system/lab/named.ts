@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import type { CommandParams } from "../../../../shared/contract/contract.ts";
-import { LabError } from "../../../../shared/contract/errors.ts";
+import { badInput } from "../../../../shared/contract/errors.ts";
 import type { KindInfo, SystemDescription } from "../../../../shared/contract/state.ts";
 import type { KindSettings } from "../../../../shared/kinds/labs.ts";
 import { refuseStoreSettings } from "../../../../shared/lab/kind-lab.ts";
@@ -51,7 +51,7 @@ function versionOf(loaded: LoadedSystem): string {
     try {
       hash.update(readFileSync(driver));
     } catch (error) {
-      throw new LabError("bad_input", `The driver ${driver} cannot be read: ${messageOf(error)}.`);
+      throw badInput(`The driver ${driver} cannot be read: ${messageOf(error)}.`);
     }
   }
   return `${loaded.path}#${hash.digest("hex")}`;
@@ -66,7 +66,7 @@ interface NamedSystem extends SystemDescription {
 export function systemNamed(params: CommandParams<"cluster.new"> & { readonly kind: string }): NamedSystem {
   const described = describeSystem(params);
   const { kind, system, missing } = described;
-  if (missing !== undefined) throw new LabError("bad_input", missing);
+  if (missing !== undefined) throw badInput(missing);
   refuseStoreSettings(params, system.name);
   if (params.clientsAt !== undefined) checkLocation(params.clientsAt, systemNodes(system, params.nodes));
   return { ...described, settings: { kind, settings: settingsOf(system, params.settings), system } };
@@ -75,5 +75,5 @@ export function systemNamed(params: CommandParams<"cluster.new"> & { readonly ki
 /** Throws LabError. */
 export function checkLocation(node: string, nodes: readonly string[]): void {
   if (!nodes.includes(node))
-    throw new LabError("bad_input", `Clients cannot be located at "${node}": name ${listed(nodes, "or")}.`);
+    throw badInput(`Clients cannot be located at "${node}": name ${listed(nodes, "or")}.`);
 }

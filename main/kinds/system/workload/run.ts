@@ -1,6 +1,6 @@
 /** Prepares a run of real servers whose load names the file of a workload. */
 import { resolve } from "node:path";
-import { LabError } from "../../../../shared/contract/errors.ts";
+import { badInput } from "../../../../shared/contract/errors.ts";
 import { unknownCallIn } from "../../../../shared/kinds/system/scenario/problems.ts";
 import type { Scenario } from "../../../../shared/scenario/schema.ts";
 import { workloadFileOf } from "../../../../shared/scenario/workload/named.ts";
@@ -19,7 +19,7 @@ export async function workloadRunOf(scenario: Scenario, judgeMs: number): Promis
   try {
     const workload = opened.workload(judgeMs);
     const problem = unknownCallIn(scenario, Object.keys(workload.access));
-    if (problem !== null) throw new LabError("bad_input", sentence(`In the scenario, ${problem}`));
+    if (problem !== null) throw badInput(sentence(`In the scenario, ${problem}`));
     const source = workloadSourceOf(scenario)!;
     const { kind, settings = {} } = scenario.cluster;
     return {

@@ -9,7 +9,7 @@ import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "
 import type { OwnModel } from "../../../../shared/checks/own/judge.ts";
 import { asJson } from "../../../../shared/checks/own/mistake.ts";
 import type { History } from "../../../../shared/checks/types.ts";
-import { LabError } from "../../../../shared/contract/errors.ts";
+import { badInput } from "../../../../shared/contract/errors.ts";
 import type { SystemOutcome } from "../../../../shared/kinds/system/types.ts";
 import type { OwnWorkload } from "../../../../shared/workloads/types.ts";
 import { type Call, programAt } from "../lab/driver/messages.ts";
@@ -39,7 +39,7 @@ export class WorkloadProcess {
     const [problem] = (await once(opened.#worker, "message")) as [string | null];
     if (problem === null) return opened;
     await opened.close();
-    throw new LabError("bad_input", problem);
+    throw badInput(problem);
   }
 
   private constructor(path: string, busySecondsMax: number) {
@@ -93,10 +93,7 @@ export class WorkloadProcess {
     const outcome = this.#exchange(call, timeoutMs + 5_000);
     if (outcome?.ok === true) return outcome.value as ReturnType<Answers[Name]>;
     const isSilent = outcome === undefined || outcome.code === "timeout";
-    throw new LabError(
-      "bad_input",
-      isSilent ? `${this.#path}: the workload does not answer.` : outcome.message,
-    );
+    throw badInput(isSilent ? `${this.#path}: the workload does not answer.` : outcome.message);
   }
 
   #exchange(call: Call | null, waitMs: number): SystemOutcome | undefined {

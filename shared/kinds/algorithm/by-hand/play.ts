@@ -13,7 +13,7 @@ import {
   type StepByHand,
   type PropertyState,
 } from "../../../contract/by-hand.ts";
-import { LabError } from "../../../contract/errors.ts";
+import { badInput } from "../../../contract/errors.ts";
 import { assumptionsOf } from "../scenario/default.ts";
 import { describeStep } from "../../../scenario/describe.ts";
 import { semanticProblems } from "../../../scenario/parse/problems.ts";
@@ -74,7 +74,7 @@ export function playByHand(algorithm: LoadedAlgorithm, kind: string, choices: Ha
 /** The first step that names something which the algorithm or its cluster does not have. */
 function firstMisfit(scenario: Scenario, info: AlgorithmInfo): Stuck | null {
   const misfits = semanticProblems(scenario, undefined, info).map(({ path: [part, index], message }) => {
-    if (part !== "steps" || typeof index !== "number") throw new LabError("bad_input", sentence(message));
+    if (part !== "steps" || typeof index !== "number") throw badInput(sentence(message));
     return {
       index,
       why: `Step ${index + 1} (${describeStep(scenario.steps[index]!)}) is not possible: ${message.replace(/([^?])$/, "$1.")}`,

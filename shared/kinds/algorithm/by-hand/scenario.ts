@@ -9,7 +9,7 @@
  */
 import type { AlgorithmInfo } from "../types.ts";
 import { type HandChoices, handStepsMax, type NamedStep } from "../../../contract/by-hand.ts";
-import { LabError } from "../../../contract/errors.ts";
+import { badInput } from "../../../contract/errors.ts";
 import { isByHand } from "../scenario/by-hand.ts";
 import { calmMsOf, clusterOf, expectationsOf, variantSchema } from "../scenario/default.ts";
 import { type Scenario, scenarioSchema } from "../../../scenario/schema.ts";
@@ -36,7 +36,7 @@ export function scenarioByHand(
     expect: expectationsOf(info),
   };
   const shape = parseBySchema(scenarioSchema, { source }, "the scenario");
-  if ("problems" in shape) throw new LabError("bad_input", sentence(shape.problems[0]!.message));
+  if ("problems" in shape) throw badInput(sentence(shape.problems[0]!.message));
   return shape.value;
 }
 
@@ -59,14 +59,11 @@ export const asSaved = (scenario: Scenario): Scenario =>
 export function choicesIn(scenario: Scenario): HandChoices<NamedStep> {
   const { name, cluster, byHand, exact, steps } = scenario;
   if (!isByHand(scenario))
-    throw new LabError("bad_input", `"${name}" is not a scenario by hand: it lacks the line "byHand: true".`);
+    throw badInput(`"${name}" is not a scenario by hand: it lacks the line "byHand: true".`);
   if (scenario.whatIf !== undefined)
-    throw new LabError(
-      "bad_input",
-      `"${name}" has "whatIf", which steps by hand cannot keep: use lightcone simulate.`,
-    );
+    throw badInput(`"${name}" has "whatIf", which steps by hand cannot keep: use lightcone simulate.`);
   if (steps.length > handStepsMax)
-    throw new LabError("bad_input", `"${name}" has more than ${handStepsMax} steps: use lightcone simulate.`);
+    throw badInput(`"${name}" has more than ${handStepsMax} steps: use lightcone simulate.`);
   const variant = variantSchema.parse({ ...cluster.settings, nodes: cluster.nodes });
   return { variant, holdsAll: byHand === "all", ...(exact && { exact }), steps: steps.map(namedStep) };
 }

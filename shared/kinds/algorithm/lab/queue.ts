@@ -11,7 +11,7 @@ import {
   mistakeOf,
 } from "../../../contract/algorithm.ts";
 import type { Schedule } from "../../../contract/client.ts";
-import { LabError } from "../../../contract/errors.ts";
+import { badInput, LabError } from "../../../contract/errors.ts";
 import type { Handlers } from "../../../contract/handlers.ts";
 import { messageOf } from "../../../text/phrases.ts";
 
@@ -73,7 +73,7 @@ export class JobQueue {
   /** Like `run`, but a mistake rejects too. */
   async simulate(params: JobParams<"algorithm.simulate">): Promise<AlgorithmRun> {
     const answer = await this.run("algorithm.simulate", params);
-    if ("mistake" in answer) throw new LabError("bad_input", answer.mistake.text);
+    if ("mistake" in answer) throw badInput(answer.mistake.text);
     return answer;
   }
 

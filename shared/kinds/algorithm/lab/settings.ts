@@ -8,7 +8,7 @@ import { type AlgorithmSettings, linksSchema } from "../settings.ts";
 import { shippedAlgorithm } from "../shipped.ts";
 import type { AlgorithmInfo } from "../types.ts";
 import { clusterNodes, type CommandParams } from "../../../contract/contract.ts";
-import { LabError } from "../../../contract/errors.ts";
+import { badInput } from "../../../contract/errors.ts";
 import { parsedOrRefused } from "../../../contract/handlers.ts";
 import { withoutAbsent } from "../../../fields.ts";
 import { variantSchema } from "../scenario/default.ts";
@@ -61,10 +61,7 @@ export function algorithmSettingsFor(info: AlgorithmInfo, given: unknown): Algor
   const known = Object.keys(info.options);
   const unknown = Object.keys(options ?? {}).find((name) => !known.includes(name));
   if (unknown === undefined) return withoutAbsent({ links, disk, options });
-  throw new LabError(
-    "bad_input",
-    `${info.name} has no option "${unknown}": it has ${listed(known) || "none"}.`,
-  );
+  throw badInput(`${info.name} has no option "${unknown}": it has ${listed(known) || "none"}.`);
 }
 
 /** Throws LabError. */

@@ -1,5 +1,5 @@
 /** The commands that only the store has. */
-import { LabError } from "../../../contract/errors.ts";
+import { badInput } from "../../../contract/errors.ts";
 import type { Handlers } from "../../../contract/handlers.ts";
 import type { LabCluster } from "../../../lab/cluster.ts";
 import { runningNode } from "../../../lab/node-checks.ts";
@@ -17,7 +17,7 @@ export function storeHandlers(
   return {
     ...raftHandlers(cluster, faults),
     "merkle.compare": async ({ from, to }) => {
-      if (from === to) throw new LabError("bad_input", "A node is compared with another one: choose two.");
+      if (from === to) throw badInput("A node is compared with another one: choose two.");
       const [asker, peer] = [runningNode(cluster(), from), cluster().supervisor.get(to).id];
       await allowComparison(cluster(), [from, to]);
       return cluster().backend.compare(asker, peer);

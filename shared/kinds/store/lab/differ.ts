@@ -5,7 +5,7 @@
  * written with an N that is one less: the last owner is not asked, and nobody knows that it lacks the write. Message
  * rules then keep the nodes' own comparisons away from that owner until somebody asks for one.
  */
-import { LabError } from "../../../contract/errors.ts";
+import { badInput, LabError } from "../../../contract/errors.ts";
 import { keepingApart, keptApartName } from "../trace/divergence/kept-apart.ts";
 import { asKey, asNodeId } from "../../../ids.ts";
 import { sendRequest } from "../../../lab/requests.ts";
@@ -63,7 +63,7 @@ async function release({ network, supervisor }: StoreCluster): Promise<void> {
 }
 
 function checkPair(cluster: StoreCluster, from: string, to: string): void {
-  if (from === to) throw new LabError("bad_input", "A node cannot differ from itself: choose two.");
+  if (from === to) throw badInput("A node cannot differ from itself: choose two.");
   for (const { id, status } of [from, to].map((node) => cluster.supervisor.get(node))) {
     if (status === "running") continue;
     const help = status === "paused" ? "resume it" : "restart it";

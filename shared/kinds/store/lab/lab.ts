@@ -1,5 +1,5 @@
 /** The store as the lab knows it. It is the default kind, so its settings name no kind. */
-import { LabError } from "../../../contract/errors.ts";
+import { badInput } from "../../../contract/errors.ts";
 import { type KindLab, numberedNodes } from "../../../lab/kind-lab.ts";
 import { store } from "../replica/kind.ts";
 import { type StoreSettings, storeSettingsFor, storeTimers } from "./settings.ts";
@@ -8,7 +8,7 @@ export const storeLab: KindLab<StoreSettings> = {
   owns: ({ kind }) => kind === undefined,
   settingsFor(params) {
     if (Object.keys(params.settings ?? {}).length === 0) return storeSettingsFor(params);
-    throw new LabError("bad_input", 'The store takes no "settings": use preset, n, r, w and replication.');
+    throw badInput('The store takes no "settings": use preset, n, r, w and replication.');
   },
   nodesFor: numberedNodes,
   labKindOf(settings) {

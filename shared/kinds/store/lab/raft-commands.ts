@@ -1,5 +1,5 @@
 /** The commands `raft.*`. They ask the nodes as an operator would. */
-import { LabError } from "../../../contract/errors.ts";
+import { badInput, LabError } from "../../../contract/errors.ts";
 import type { Handlers } from "../../../contract/handlers.ts";
 import type { RaftResults } from "../../../contract/raft.ts";
 import type { GroupStatus, StoreCluster, RaftOrder } from "./types.ts";
@@ -16,7 +16,7 @@ async function findLeader({ supervisor, backend }: StoreCluster, group: number):
   );
   const count = Math.max(0, ...answers.map(({ length }) => length));
   if (count > 0 && group >= count)
-    throw new LabError("bad_input", `There is no Raft group ${group}: the highest is ${count - 1}.`);
+    throw badInput(`There is no Raft group ${group}: the highest is ${count - 1}.`);
   return answers
     .flatMap((groups) => groups[group] ?? [])
     .filter(({ role }) => role === "leader")

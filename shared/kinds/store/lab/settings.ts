@@ -1,7 +1,7 @@
 /** The settings of a cluster of the store: their defaults, how the lab shows them, and its timers at each pace. */
 import { z } from "zod";
 import type { CommandParams } from "../../../contract/contract.ts";
-import { LabError } from "../../../contract/errors.ts";
+import { badInput } from "../../../contract/errors.ts";
 import { parsedOrRefused } from "../../../contract/handlers.ts";
 import { presets } from "../../../contract/state.ts";
 import { withoutAbsent } from "../../../fields.ts";
@@ -53,7 +53,7 @@ function quorumFor({ nodes, n = nodes === 1 ? 1 : 3, r, w }: CommandParams<"clus
   const majority = Math.floor(n / 2) + 1;
   const quorum = { n, r: r ?? majority, w: w ?? majority };
   const problem = problemOf(quorum, Number.POSITIVE_INFINITY);
-  if (problem !== null) throw new LabError("bad_input", problem);
+  if (problem !== null) throw badInput(problem);
   return quorum;
 }
 

@@ -8,7 +8,7 @@
  * A reset follows the bytes, not who dialled. etcd sends Raft messages in the response to a request of their receiver,
  * and a user cannot know that.
  */
-import { LabError } from "../../../../../shared/contract/errors.ts";
+import { badInput, LabError } from "../../../../../shared/contract/errors.ts";
 import type { LinkCounts, Traffic } from "../../../../../shared/contract/state.ts";
 import type { AnswerLoss } from "../../../../../shared/faults/answers.ts";
 import type { System } from "../../../../../shared/kinds/system/schema.ts";
@@ -154,7 +154,7 @@ class ProxyNetwork implements SystemNetwork {
 
   async portFrom(from: string, to: string, port: string): Promise<number> {
     const numbers = this.ports[to]?.[port];
-    if (numbers === undefined) throw new LabError("bad_input", `The node ${to} has no port "${port}".`);
+    if (numbers === undefined) throw badInput(`The node ${to} has no port "${port}".`);
     if (from === to && !this.#hasOwnDoors) return numbers.listen;
     const key = `${from} ${to} ${port}`;
     if (!this.#doors.has(key)) this.#doors.set(key, this.#openDoor(from, this.#targetOf(to, port)));

@@ -1,7 +1,7 @@
 /** The store's options and operator's requests in a simulated cluster, checked and answered as by its HTTP API. */
 import { formatDot, liveVersions } from "../../../../clock/dotted.ts";
 import type { CommandResults, DataAnswer } from "../../../../contract/contract.ts";
-import { LabError } from "../../../../contract/errors.ts";
+import { badInput, LabError } from "../../../../contract/errors.ts";
 import { withoutAbsent } from "../../../../fields.ts";
 import type { Key } from "../../../../ids.ts";
 import { refusalOf, shownBeside } from "../../../../lab/answers.ts";
@@ -38,7 +38,7 @@ function storeWorld(world: WorldSettings, settings: StoreSettings): WorldSetting
     { ...replicationDefaults, ...withoutAbsent(replication) },
     world.requestTimeout,
   );
-  if (problem !== null) throw new LabError("bad_input", problem);
+  if (problem !== null) throw badInput(problem);
   return {
     ...world,
     preset,
@@ -137,10 +137,7 @@ class SimulatedStoreBackend extends SimulatedBackend implements StoreOperator {
     ...given
   }: DataRequest): NodeRequest {
     if (typeof context === "string")
-      throw new LabError(
-        "bad_input",
-        "This context is of another cluster: read the key and send back the context you get.",
-      );
+      throw badInput("This context is of another cluster: read the key and send back the context you get.");
     const consistency = given.consistency ?? (name === undefined ? undefined : "causal");
     const session =
       name === undefined ? (consistency === "causal" ? {} : undefined) : this.#sessions.named(name);
@@ -189,6 +186,6 @@ class ClientSessions {
   named(name: string): Session {
     const session = this.#kept.get(name);
     if (session !== undefined) return session;
-    throw new LabError("bad_input", "This session is too old, or of another cluster: begin a new one.");
+    throw badInput("This session is too old, or of another cluster: begin a new one.");
   }
 }
