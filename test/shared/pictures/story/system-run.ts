@@ -1,7 +1,6 @@
 /** Writes the events of a run of real servers by hand. */
 import type { Detail, Json, RecordedEvent } from "../../../../shared/trace/event.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
-import type { Proof } from "../../../../shared/trace/proof.ts";
 
 const nodes = ["A", "B", "C"];
 
@@ -130,17 +129,6 @@ export class SystemRun {
   }
 }
 
-const proofOf = (writes: readonly RecordedEvent[], read: RecordedEvent): Proof => ({
-  headline: "A read has missed a write",
-  text: "A read has missed a write.",
-  value: null,
-  nodes: [],
-  steps: [
-    ...writes.map(({ id }) => ({ event: id, role: "write" as const, label: "" })),
-    { event: read.id, role: "wrong", label: "" },
-  ],
-});
-
 /** The old leader answers with the old value. */
 export function staleRead() {
   const run = new SystemRun();
@@ -152,7 +140,7 @@ export function staleRead() {
   const write = run.call("B", "put", "new");
   run.idle(500);
   const read = run.call("A", "get", "old");
-  return { run, old, elected, write, read, proof: proofOf([write], read) };
+  return { run, old, elected, write, read };
 }
 
 /** A leader that is cut off acknowledges so many additions. Then the other side goes on without them. */
@@ -170,5 +158,5 @@ export function lostWrites(count: number) {
   run.role("A", "follower");
   run.idle(200);
   const read = run.call("A", "read", [0], { servedBy: "C" });
-  return { run, lost, read, proof: proofOf([lost[0]!, lost.at(-1)!], read) };
+  return { run, lost, read };
 }
