@@ -9,23 +9,23 @@ await redis.ping();
 const firstMaster = redis.stream.remotePort;
 const isAtFirstMaster = () => redis.stream.remotePort === firstMaster;
 
-/** An INCR of the first master is lost if a later master lacks its count. */
-function compare(key, count, entry) {
-  const entries = share(`${key} ${count}`, entry);
-  const step = entries.find((each) => each !== "lacking");
-  if (step !== undefined && entries.includes("lacking")) noteBug(step);
+/** An INCR of the first master is lost if a later master has had a lower count. */
+function noteLosses(key, entry) {
+  const entries = share(key, entry);
+  const kept = Math.min(...entries.flatMap(({ found }) => found ?? []));
+  for (const { count, step } of entries) if (count > kept) noteBug(step);
 }
 
 async function like(key) {
   const from = Date.now();
   const count = await redis.incr(key);
-  compare(key, count, isAtFirstMaster() ? stepSince(from, `INCR ${key}`) : "lacking");
+  noteLosses(key, isAtFirstMaster() ? { count, step: stepSince(from, `INCR ${key}`) } : { found: count - 1 });
   return count;
 }
 
 async function likes(key) {
   const count = Number(await redis.get(key));
-  if (!isAtFirstMaster()) compare(key, count + 1, "lacking");
+  if (!isAtFirstMaster()) noteLosses(key, { found: count });
   return count;
 }
 
