@@ -10,10 +10,12 @@ export const exitCodes: Readonly<Record<VerdictName, number>> = { holds: 0, viol
 export const terminalColumns = ({ isTTY, columns } = process.stdout): number =>
   isTTY && columns > 40 ? Math.min(readableColumns, columns - 1) : Infinity;
 
-/** `more`: lines of the command's own. The path of the report stays last. */
+/** `more`: lines of the command's own. Scripts read them from the end, so only the page of a failure follows them. */
 export function runLines(left: LeftRun, columns = Infinity, more: readonly string[] = []): string[] {
   const { report, events, ms, world, folder, reportFile, output } = left;
   const time = `${(ms / 1_000).toFixed(1)} s${world === "simulated" ? " of virtual time" : ""}`;
+  const page = reportFile === null ? [] : [reportLine(reportFile)];
+  const hasFailure = report.findings.some(({ explanation }) => explanation !== undefined);
   return [
     ...reportLines(report, columns),
     "",
@@ -21,8 +23,7 @@ export function runLines(left: LeftRun, columns = Infinity, more: readonly strin
     ...(output === null || report.verdict === "holds" ? [] : [`output:   ${output}`]),
     timelineLine(folder),
     ...againLines(report.again, columns),
-    ...more,
-    ...(reportFile === null ? [] : [reportLine(reportFile)]),
+    ...(hasFailure ? [...more, ...page] : [...page, ...more]),
   ];
 }
 

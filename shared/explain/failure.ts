@@ -31,13 +31,9 @@ export function failuresIn(eventLog: EventLog): { event: RecordedEvent; explanat
 export const explainReported = (eventLog: EventLog, event: RecordedEvent): Explanation =>
   storedExplanation(event) ?? explainFailedRun(eventLog, failureReportedBy(event));
 
-/** The explanation of the result that has `found` this, if the recording reports it. A judge may add to a proof's text. */
-export function explainFound(eventLog: EventLog, found: string): Explanation | undefined {
-  const report = eventLog.lab.find(
-    (event) => reportsFailure(event) && found.startsWith(failureReportedBy(event).found),
-  );
-  return report && explainReported(eventLog, report);
-}
+/** The event that reports the result which has `found` this. A judge may add to a proof's text. */
+export const findReport = (eventLog: EventLog, found: string): RecordedEvent | undefined =>
+  eventLog.lab.find((event) => reportsFailure(event) && found.startsWith(failureReportedBy(event).found));
 
 function failureReportedBy(event: RecordedEvent): Failure {
   const stored = isProof(event) ? proofOf(event.detail) : null;

@@ -50,8 +50,8 @@ describe("a hunt", () => {
     const core = brokenCores.find(({ name }) => name === "sibling-explosion")!;
     const { small } = (await huntCore(core, { ...first, minimiseBudget: 5 }))!;
     const open = small!.explanation!.list!.steps.filter(({ fold }) => fold === undefined);
-    expect(open.map(({ text }) => text)).toContainEqual(
-      expect.stringMatching(/^stored “milk \+ bread”.*sibling/),
+    expect(open.map(({ text }) => text)).toContain(
+      "stored “milk + bread” for cart, beside 2 concurrent ones",
     );
   });
 

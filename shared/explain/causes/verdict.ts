@@ -5,7 +5,8 @@ import { SessionHistory } from "../../checks/session-history.ts";
 import type { History, Limits, Verdict } from "../../checks/types.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import type { Explanation, Inquiry } from "../explanation.ts";
-import { explainFailedRun, explainFound } from "../failure.ts";
+import { explainFailedRun, explainReported, findReport } from "../failure.ts";
+import { storedExplanation } from "../stored.ts";
 import { remark } from "../claims/sentence.ts";
 
 export interface Judged {
@@ -23,8 +24,8 @@ const questions = {
 
 export function explainVerdict(inquiry: Inquiry, { words, verdict, found, proof }: Judged): Explanation {
   const question = `${questions[verdict]}: ${words}?`;
-  const reported = explainFound(inquiry.eventLog, found);
-  if (reported !== undefined) return { ...reported, question };
+  const report = findReport(inquiry.eventLog, found);
+  if (report !== undefined) return { ...explainReported(inquiry.eventLog, report), question };
   const events = [...new Set(proof)].flatMap((id) => inquiry.eventLog.event(id) ?? []).sort(timeOrder);
   return inquiry.checked({
     question,
@@ -42,10 +43,10 @@ export function explainRefuted(
 ): Explanation {
   const { why = [], events = [] } = refuted.counterExample ?? {};
   const found = [refuted.summary, ...why].join(" ");
+  const report = findReport(eventLog, foundByRun ?? found);
   const proof = events.flatMap((ref) => eventAt(eventLog, ref)?.id ?? []);
   return (
-    explainFound(eventLog, foundByRun ?? found) ??
-    explainFailedRun(eventLog, { found, proof, refuted, history })
+    (report && storedExplanation(report)) ?? explainFailedRun(eventLog, { found, proof, refuted, history })
   );
 }
 

@@ -44,7 +44,7 @@ it("keeps the steps of the proof, whole messages and the faults, and says that i
       seq: stage.events[event - 1]!.seq,
     })),
   );
-  expect(steps.map(({ role }) => role)).toEqual(["fault", "write", "dropped", "wrong"]);
+  expect(steps.map(({ role }) => role)).toEqual(["fault", "write", "fault", "wrong"]);
   const ends = Map.groupBy(page.events, ({ message, request }) => message ?? request);
   ends.delete(undefined);
   expect(new Set(ends.values().map(({ length }) => length))).toEqual(new Set([2]));
