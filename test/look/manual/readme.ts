@@ -24,6 +24,11 @@ async function openPageOf(page: Page, command: string, pattern: string): Promise
   }
 }
 
+const proofOn = (page: Page) => [
+  page.locator("article > header"),
+  page.getByRole("region", { name: "Proof" }),
+];
+
 export const tryLesson: Scene = {
   pictures: ["try-lesson"],
   size: [1024, 640],
@@ -37,20 +42,20 @@ export const tryLesson: Scene = {
 
 export const tryHunt: Scene = {
   pictures: ["try-hunt"],
-  size: [1440, 800],
+  size: [1200, 1400],
   async play({ page, take }) {
-    await openPageOf(page, "hunt", "hunt-*/seed-*/violation.html");
+    await openPageOf(page, "hunt", "hunt-*/seed-*/report.html");
     await page.getByRole("list", { name: "Steps" }).waitFor();
-    await take("try-hunt");
+    await take("try-hunt", ...proofOn(page));
   },
 };
 
 export const tryServer: Scene = {
   pictures: ["try-server"],
-  size: [1240, 700],
+  size: [1200, 1400],
   async play({ page, take }) {
-    await openPageOf(page, "run", "**/violation.html");
+    await openPageOf(page, "run", "**/report.html");
     await page.getByRole("list", { name: "Steps" }).waitFor();
-    await take("try-server");
+    await take("try-server", ...proofOn(page));
   },
 };
