@@ -3,6 +3,7 @@ import type { Chosen } from "../../../pictures/story/chosen.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { valueText } from "../../../trace/words.ts";
 import { diskAtStart } from "../trace/states.ts";
+import { violationsIn } from "../trace/verdicts.ts";
 import { localText } from "../trace/words.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
@@ -32,7 +33,12 @@ export function algorithmMeaning(
   const times = chosen.repeats?.get(cause.id);
   if (outputs.length === 0)
     return { ...plain, kind, label: times === undefined ? label : `${label} ×${times}` };
-  const all = outputs.map((output) => valueText(detailOf(output, "output").value)).join(", ");
+  // The label may be cut, so it has only the outputs that a broken property needs, if there are any.
+  const proof = outputs.length > 1 ? violationsIn(eventLog).flatMap((violation) => violation.proof) : [];
+  const needed = outputs.filter(({ id }) => proof.includes(id));
+  const all = (needed.length > 0 ? needed : outputs)
+    .map((output) => valueText(detailOf(output, "output").value))
+    .join(", ");
   // A band that says the same needs no second label.
   if (value?.id.includes(all) === true && kind !== "start") return { ...plain, kind: "output", label };
   const told = shortened(`output: ${all}`, lettersMax);

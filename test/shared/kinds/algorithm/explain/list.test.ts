@@ -63,6 +63,8 @@ describe("a minimised run", () => {
     expect(story.explanation.sentences[0]!.words).toBe(
       "B output index 2, term 2, value v3; then C output index 2, term 1, value v2.",
     );
+    const { marks } = storyOfKeys(story.eventLog, []).breaches[0]!;
+    expect(marks.map(({ label }) => label?.startsWith("output: {index: 2"))).toEqual([true, true]);
     expect(markedIn(story)).toMatchObject([
       { effects: ["outputs index 2, term 2, value v3"] },
       {
