@@ -106,8 +106,10 @@ export function operationSteps(traced: TracedOperation, focus: Focus, isSplit: b
   } as const;
   if (!isSplit || (isRoutine && !focus.cited.includes(operation)))
     return [{ ...common, ...words, events: [...new Set([request.id, reply.id])] }];
+  // The answer of a transaction repeats its steps.
+  const subject = operation.f === "txn" && operation.outcome === "ok" ? "the transaction" : words.text;
   return [
     { ...common, text: `${words.text} is called`, events: [request.id] },
-    { ...common, ...words, text: `${words.text} returns`, events: [reply.id] },
+    { ...common, ...words, text: `${subject} returns`, events: [reply.id] },
   ];
 }
