@@ -29,6 +29,7 @@ import { callerText, sentText } from "./words.ts";
 const notableDelayMs = 200;
 /** A statement that gets such an answer again and again is waiting for something, such as a lock. */
 const emptyAnswer = /^(?:0|0 rows|nil|nothing)$/u;
+const readsOnly = /^(?:SELECT|GET) /iu;
 /** These replace the data of all keys, or change the node that has it. */
 const concernsAllKeys = /^(?:FLUSHALL|FLUSHDB|TRUNCATE|REPLICAOF|SLAVEOF|RDB|MSG_SNAP)\b/iu;
 
@@ -85,7 +86,7 @@ function groupWithRetries(eventLog: EventLog, statements: readonly Statement[]):
   return groups;
 }
 
-/** A statement touches the topic if it or its answer names it. */
+/** A statement touches the topic if it or its answer names it. The retry of a write is folded last. */
 function statementSteps(eventLog: EventLog, { topic, from, to }: Scope): Candidate[] {
   const all = readStatements(eventLog);
   const isInScope = ({ send, answers }: Statement) =>
@@ -100,7 +101,10 @@ function statementSteps(eventLog: EventLog, { topic, from, to }: Scope): Candida
       const { send, text, answers, unit } = statement;
       const isNamed = names(text) || answers.some((answer) => namesInWords(answer.text));
       const touches = concernsAllKeys.test(text) || (isNamed && !isPreparation(send));
-      return { ...describeStatement(eventLog, statement), group: groups.get(unit)!, touches };
+      const group = groups.get(unit)!;
+      const isRetry = group !== unit;
+      const isNotable = isRetry && !readsOnly.test(text) && (touches || !statement.isInTransaction);
+      return { ...describeStatement(eventLog, statement), group, touches, isNotable };
     });
 }
 

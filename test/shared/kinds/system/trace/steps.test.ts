@@ -53,7 +53,10 @@ it.each(["message", "answer"] as const)("shows a lost %s, and its retry on anoth
   run.ask(2, "BEGIN");
   run.ask(2, "COMMIT");
   run.ask(2, "COMMIT", "WARNING");
-  expect(run.stepsSince(first).slice(1)).toMatchObject([{ arrow: { lost } }, { answer: "WARNING" }]);
+  expect(run.stepsSince(first).slice(1)).toMatchObject([
+    { arrow: { lost } },
+    { answer: "WARNING", isNotable: true },
+  ]);
 });
 
 it("keeps a transaction without an answer together with its retry", () => {
