@@ -129,7 +129,7 @@ function Stretch({ row: { opens, steps }, opened, toggle }: Folds & { readonly r
 
 /** The folds whose steps lie all over the list. */
 const scattered = [
-  ["unrelated", "the unrelated steps"],
+  ["unrelated", "the other steps"],
   ["undelivered", "the messages that never arrived"],
 ] as const;
 

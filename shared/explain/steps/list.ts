@@ -20,11 +20,10 @@ import { faultSteps, logDelayMs, logSteps } from "./surroundings.ts";
 import type { StepList } from "./types.ts";
 import { describeTopic } from "./words.ts";
 
-export function describeRule({ topic, lastRight }: Focus): string {
+export function describeRule({ topic, lastRight }: Focus, hasContext = false): string {
   const steps = isEverything(topic) ? "all steps" : `all steps that touch ${describeTopic(topic)}`;
-  return lastRight === undefined
-    ? `These are ${steps} in the time of the violation.`
-    : `These are ${steps} since the last right answer.`;
+  const span = lastRight === undefined ? "in the time of the violation" : "since the last right answer";
+  return `These are ${steps} ${span}${hasContext ? ", and those around them that may matter" : ""}.`;
 }
 
 /** The kind's steps in a scope, with the faults and the log lines. */
@@ -47,13 +46,45 @@ export function gatherSteps(
 const eventsOf = (operations: readonly TracedOperation[]): Set<number> =>
   new Set(operations.flatMap(({ request, reply }) => [request.id, reply.id]));
 
-/** Number of writes after the last right answer whose steps fold late. */
-const nextWritesMax = 4;
+/** Number of writes at each end of the span whose steps fold late. */
+const outerWritesMax = 3;
 
-const nextWrites = (operations: readonly TracedOperation[], { lastRight }: Focus): TracedOperation[] =>
-  operations
-    .filter(({ operation }) => lastRight && isWrite(operation) && operation.returned > lastRight.invoked)
-    .slice(0, nextWritesMax);
+/** The first writes after the last right answer, and the last before the end. */
+function outerWrites(operations: readonly TracedOperation[], { lastRight }: Focus): TracedOperation[] {
+  const writes = operations.filter(({ operation }) => isWrite(operation));
+  const next = writes.filter(({ operation }) => lastRight && operation.returned > lastRight.invoked);
+  return [...next.slice(0, outerWritesMax), ...writes.slice(-outerWritesMax)];
+}
+
+/** Number of steps that a cited operation brings from its own node, although they do not touch the topic. */
+const servedMax = 8;
+/** A list with fewer steps of nodes than this is filled up. */
+const filledTo = 20;
+
+/**
+ * Adds what a node did while it served a cited operation: a query need not name the element that it misses. A short list
+ * also gets what the other nodes did meanwhile.
+ */
+function withContext(
+  steps: readonly Candidate[],
+  cited: readonly TracedOperation[],
+  timeOf: (step: Candidate) => number,
+): Candidate[] {
+  const related = new Set(touching(steps));
+  const meanwhile = steps.filter(
+    (step) =>
+      !related.has(step) &&
+      cited.some(({ request, reply }) => request.at <= timeOf(step) && timeOf(step) <= reply.at),
+  );
+  const servedFor = (traced: TracedOperation, among: Iterable<Candidate>) =>
+    [...among].filter((step) => isServing([traced], step.lane, timeOf(step))).slice(0, servedMax);
+  // Where some of its steps name the topic, the others are likely to be for other requests.
+  const unexplained = cited.filter((each) => !servedFor(each, related).some(({ arrow }) => arrow));
+  const added = new Set(unexplained.flatMap((each) => servedFor(each, meanwhile)));
+  for (const step of [...cited.flatMap((each) => servedFor(each, meanwhile)), ...meanwhile])
+    if (related.size + added.size < filledTo) added.add(step);
+  return steps.map((step) => (added.has(step) ? { ...step, touches: true } : step));
+}
 
 /** The list is empty when the recording has none of the cited operations. */
 export function listSteps(eventLog: EventLog, focus: Focus, source: StepSource | undefined): StepList {
@@ -72,9 +103,11 @@ export function listSteps(eventLog: EventLog, focus: Focus, source: StepSource |
   const start = operations[earlier.length]?.request.at ?? from;
   const isInTime = (at: number) =>
     at >= start || earlier.some(({ request, reply }) => request.at <= at && at <= reply.at);
-  const steps = gatherSteps(eventLog, { topic, from, to, operations }, source, cited).filter(
+  const gathered = gatherSteps(eventLog, { topic, from, to, operations }, source, cited).filter(
     (step) => step.kind === "fault" || momentOf(step).at < from || isInTime(momentOf(step).at),
   );
+  const doubted = cited.filter(({ operation }) => operation !== lastRight);
+  const steps = withContext(gathered, doubted, (step) => momentOf(step).at);
   const moments = [
     ...touching(steps).map(momentOf),
     ...operations.flatMap(({ request, reply }) => [request, reply]),
@@ -83,13 +116,10 @@ export function listSteps(eventLog: EventLog, focus: Focus, source: StepSource |
     const next = moments[lowerBound(moments, (each) => timeOrder(each, traced.request) <= 0)];
     return operationSteps(traced, focus, next !== undefined && timeOrder(next, traced.reply) < 0);
   });
-  const inQuestion = [
-    ...cited.filter(({ operation }) => operation !== lastRight),
-    ...nextWrites(operations, focus),
-  ];
+  const inQuestion = [...doubted, ...outerWrites(operations, focus)];
   const serving = steps.filter((step) => isServing(inQuestion, step.lane, momentOf(step).at));
   const caveat = blindnessOf(eventLog, from, to) === null ? "" : " The recording may lack some of them.";
-  return foldSteps(eventLog, describeRule(focus) + caveat, [...calls, ...steps], {
+  return foldSteps(eventLog, describeRule(focus, !isEverything(topic)) + caveat, [...calls, ...steps], {
     landmarks: eventsOf(cited),
     serving: new Set(serving),
     minor: eventsOf(operations.filter(({ operation }) => !isWrite(operation))),

@@ -17,7 +17,9 @@ const isFault = (event: RecordedEvent): boolean =>
 /** Changes of links within this time belong to one fault, if they are equal. */
 const togetherMs = 20;
 
-function joinLinks(faults: readonly RecordedEvent[]): RecordedEvent[][] {
+function joinFaults(eventLog: EventLog, faults: readonly RecordedEvent[]): RecordedEvent[][] {
+  const isRepeat = (event: RecordedEvent, before: RecordedEvent | undefined) =>
+    before?.name === "heal" && sentenceOf(before, eventLog) === sentenceOf(event, eventLog);
   const groups: RecordedEvent[][] = [];
   for (const event of faults) {
     const before = groups.at(-1)?.[0];
@@ -27,7 +29,8 @@ function joinLinks(faults: readonly RecordedEvent[]): RecordedEvent[][] {
       event.at - before.at <= togetherMs &&
       isSameJson(detailOf(event, "link").settings ?? {}, detailOf(before, "link").settings ?? {});
     if (isAlike) groups.at(-1)!.push(event);
-    else groups.push([event]);
+    // A run heals the network before its final reads, also when its scenario has just done so.
+    else if (!isRepeat(event, before)) groups.push([event]);
   }
   return groups;
 }
@@ -38,7 +41,7 @@ export function faultSteps(eventLog: EventLog, { from, to }: Pick<Scope, "from" 
   const inForce = bands(eventLog)
     .filter((band) => band.from < from && (band.to ?? Infinity) > from)
     .flatMap(({ event }) => eventLog.event(event) ?? []);
-  return joinLinks([...new Set([...inForce, ...events])].filter(isFault)).map((joined) => {
+  return joinFaults(eventLog, [...new Set([...inForce, ...events])].filter(isFault)).map((joined) => {
     const [first, ...others] = joined.map((event) => sentenceOf(event, eventLog).replace(/\.$/, ""));
     return {
       kind: "fault",

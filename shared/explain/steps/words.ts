@@ -53,11 +53,11 @@ export function describeStretch(steps: readonly Step[]): string {
 
 const foldedNouns: Readonly<Record<Fold, string>> = {
   stretch: "step",
-  unrelated: "unrelated step",
+  unrelated: "other step",
   undelivered: "undelivered message",
 };
 
-/** A sentence for the foot of a list: "212 unrelated steps are folded." Null when nothing is folded for that reason. */
+/** A sentence for the foot of a list: "212 other steps are folded." Null when nothing is folded for that reason. */
 export function describeFold({ steps, omitted }: StepList, fold: Fold): string | null {
   const absent = omitted?.[fold] ?? 0;
   const count = steps.filter((step) => step.fold === fold).length + absent;

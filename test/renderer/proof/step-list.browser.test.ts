@@ -129,7 +129,7 @@ it.each([
   };
   await measure(false);
   await page.locator("ol > li > button").click();
-  await page.getByRole("button", { name: "Show the unrelated steps" }).click();
+  await page.getByRole("button", { name: "Show the other steps" }).click();
   await stepsIn(page).nth(10).getByRole("button").click();
   await measure(true);
 

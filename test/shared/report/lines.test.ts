@@ -60,7 +60,7 @@ it("prints whole steps, says what is folded, and keeps a user's text on its line
     "  1.500 s  A → B  PING (n 1) [message lost]",
     "                    state: waiting",
     "* 1.500 s  A      read x ⇒ 1",
-    "1 unrelated step is folded.",
+    "1 other step is folded.",
   ]);
 });
 

@@ -56,7 +56,7 @@ it("keeps a loss, its fault and a log line open among hundreds of repeats, and b
     { fields: "key 3, value 2", arrow: { lost: "message" } },
   ]);
   expect(describeFold(stage.explanation().list!, "unrelated")).toBe(
-    "401 unrelated steps are folded; only the timeline has 101 of them.",
+    "401 other steps are folded; only the timeline has 101 of them.",
   );
 });
 
@@ -122,6 +122,21 @@ it("shows the transaction that interfered, also with one node", () => {
   stage.call("n0", { kind: "txn", txn: [["w", 1, 2]] }, [["w", 1, 2]]);
   stage.answer(victim, [first, ["r", 1, 2]]);
   expect(stage.openSteps()).toMatchObject([{}, { text: "write 2 to key 1" }, { verdict: "wrong" }]);
+});
+
+it("shows what a node asked for a wrong answer, although that does not name the element", () => {
+  const stage = new Stage("broadcast", 2);
+  stage.call("n0", { kind: "broadcast", message: 7 }, null, () =>
+    stage.use("n0", "lin-kv", { type: "write", key: "a", value: 7 }),
+  );
+  stage.heal();
+  stage.heal();
+  stage.call("n1", { kind: "read", final: true }, [], () =>
+    stage.use("n1", "lin-kv", { type: "read", key: "b" }, { code: 20 }),
+  );
+  const open = stage.openSteps();
+  expect(open.map(({ fields }) => fields)).toContain("key b");
+  expect(open.filter(({ kind }) => kind === "fault")).toHaveLength(1);
 });
 
 it("finds a key only as a whole word", () => {
