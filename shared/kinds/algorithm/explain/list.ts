@@ -27,7 +27,9 @@ interface Run {
 export function listRun(eventLog: EventLog, failure: Failure): StepList {
   const needed = failure.found.includes(noStepNeeded) ? [] : failure.proof;
   const run = stepsUntilFailure(eventLog, failure.found, needed);
-  const { open, rule } = chooseOpen(run, failure.isMinimised === true);
+  const { open, rule: choice } = chooseOpen(run, failure.isMinimised === true);
+  const rule =
+    run.marked.length > 0 ? `${choice} Marked steps show the failure; its cause may lie in another.` : choice;
   const omitted = new Set(run.steps.filter((step) => !open.has(step)).slice(0, -foldedMax));
   const ended = new Set(run.steps.map(([cause]) => cause.message));
   const overtaken = findOvertaken(eventLog, run.steps);

@@ -10,7 +10,7 @@ import { fieldsText, outputText } from "../describe-blame.ts";
 import { handlerOf } from "../trace/sentences.ts";
 import { diskAtStart, fieldsBetween, snapshotAfter, snapshotBefore } from "../trace/states.ts";
 import { localText } from "../trace/words.ts";
-import { isFirstStart, nodeOf, type RunStep } from "./steps.ts";
+import { changesNode, isFirstStart, nodeOf, type RunStep } from "./steps.ts";
 
 type Row = Omit<Step, "at">;
 type Opening = Pick<Step, "kind" | "text" | "fields" | "notes" | "arrow">;
@@ -119,6 +119,7 @@ function describeEffects(
       effects.push(text);
     else notes.push(isEarlierOutput ? `before that, ${text}` : text);
   }
+  if (!changesNode(step)) notes.push("no change of state");
   return { ...(effects.length > 0 && { effects }), ...(notes.length > 0 && { notes }) };
 }
 

@@ -126,6 +126,7 @@ it("a long run that was not minimised keeps the steps open that lead to the fail
 it("a long run folds the steps that only repeat", () => {
   const eventLog = played([act("Z", "beat"), ...waits(20), act("A", "enter"), act("B", "enter")]);
   const { steps } = failuresIn(eventLog)[0]!.explanation.list!;
+  expect(steps[0]!.notes).toEqual(["no change of state"]);
   expect(steps.length).toBeGreaterThan(80);
   expect(steps.filter(({ fold }) => fold === undefined).map(({ text }) => text)).toEqual([
     "beat",
