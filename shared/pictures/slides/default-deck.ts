@@ -7,6 +7,7 @@ import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { stepText } from "../../trace/sentences.ts";
 import { shortened } from "../story/labels.ts";
+import type { Story } from "../story/types.ts";
 import { Diagram } from "./diagram/diagram.ts";
 import { clientsOf } from "./diagram/figure.ts";
 import { Run } from "./shot.ts";
@@ -93,11 +94,18 @@ function proofDiagram(run: Run, proof: readonly RecordedEvent[]): Diagram {
   const look = [...new Set([...proof, ...ends])].sort(timeOrder);
   const eventLog = run.until(look.at(-1));
   const keys = [...new Set(look.flatMap(({ key }) => key ?? []))];
-  const script = { from: run.start, keys, look, clients: clientsOf(run.scenario, eventLog) };
-  const whole = new Diagram(eventLog, script);
-  if (whole.story.marks.length <= marksMax) return whole;
-  return new Diagram(eventLog, { ...script, from: look[0]!, only: look });
+  const whole = { from: run.start, keys, look };
+  const fits = new Diagram(eventLog, whole).story.marks.length <= marksMax;
+  const script = fits ? whole : { ...whole, from: look[0]!, only: look };
+  const withBars = new Diagram(eventLog, { ...script, clients: clientsOf(run.scenario, eventLog) });
+  return hasOverlappingBars(withBars.story) ? new Diagram(eventLog, script) : withBars;
 }
+
+/** Clients without a name share one row, in which concurrent requests would cover each other. */
+const hasOverlappingBars = ({ bars }: Story): boolean =>
+  bars.some((a) =>
+    bars.some((b) => a !== b && a.client === b.client && a.from <= b.from && b.from < (a.to ?? Infinity)),
+  );
 
 /** As many whole sentences as have room. */
 function firstSentences(text: string): string {

@@ -106,6 +106,28 @@ describe("the last slide", () => {
     expect(drawnOn(deckOfText(minting("memory", later)), -1).match(/A:1|late/g)).toEqual(["A:1", "A:1"]);
   });
 
+  it.each([
+    ["client", 0],
+    ["bob", 2],
+  ])("has bars only if none covers another: an unnamed client and %s write at once", (client, bars) => {
+    const text = `
+name: Two writes
+cluster: { nodes: [A, B, C] }
+expect: []
+steps:
+  - do: { put: { node: A, key: k, value: x } }
+    background: true
+  - do: { put: { node: B, key: k, value: y, client: ${client} } }
+`;
+    const scenario = parseScenario(text, "x.yaml");
+    const { record } = simulate({ scenario, seed: 1, version: "", buggify: false, hasher: null });
+    const proof = record.events.filter(({ name }) => name === "reply").map(({ id }) => id);
+    const deck = deckOfText(text, {
+      finding: { verdict: "violated", expected: "one write", found: "Two.", proof },
+    });
+    expect(drawnOn(deck, -1).match(/(client|bob): /g) ?? []).toHaveLength(bars);
+  });
+
   it("says why a run cannot be judged", () => {
     const never = "  - when: { event: { node: B, name: minted } }\n    do: { note: Never. }\n";
     expect(lastOf(minting("durable", never))).toMatchObject({
