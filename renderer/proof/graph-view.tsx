@@ -21,8 +21,10 @@ export function GraphView(props: { readonly segments: readonly Segment[]; readon
 }
 
 function SegmentView({ segment, layout }: { readonly segment: Segment; readonly layout: Layout }) {
-  const { kind, fromRow, toRow, fromX, toX, lane, endsAtDot = false } = segment;
+  const { kind, fromRow, toRow, fromX, toX, viaX, lane, endsAtDot = false } = segment;
   const marker = useId();
+  const x = (position: number) => percentAt(layout, position);
+  const head = { x2: x(toX), markerEnd: `url(#${marker})` };
   const isLevel = fromRow === toRow;
   const gridRow = `${fromRow + 1} / span ${Math.max(1, toRow - fromRow)}`;
   return (
@@ -37,12 +39,18 @@ function SegmentView({ segment, layout }: { readonly segment: Segment; readonly 
         {kind === "arrow" && <path d={`M${endsAtDot ? -7 : -1} 0l-7 -3v6z`} />}
         {(kind === "lost message" || kind === "lost answer") && <path d="M-4 -4l8 8m0 -8l-8 8" />}
       </marker>
-      <line
-        x1={percentAt(layout, fromX)}
-        x2={percentAt(layout, toX)}
-        y2={isLevel ? 0 : "100%"}
-        markerEnd={`url(#${marker})`}
-      />
+      {viaX === undefined ? (
+        <line x1={x(fromX)} y2={isLevel ? 0 : "100%"} {...head} />
+      ) : (
+        <>
+          {/* It crosses lanes only in its first and last row, which have no other dots. */}
+          <line x1={x(fromX)} x2={x(viaX)} y2="1em" />
+          <line x1={x(viaX)} x2={x(viaX)} y1="2em" y2="100%" style={{ transform: "translateY(-1em)" }} />
+          <svg y="100%" style={{ overflow: "visible" }}>
+            <line x1={x(viaX)} y1="-1em" {...head} />
+          </svg>
+        </>
+      )}
     </svg>
   );
 }

@@ -13,6 +13,8 @@ export interface Segment {
   /** The lane whose colour it has. Null is grey. */
   readonly lane: string | null;
   readonly kind: "arrow" | "lost message" | "lost answer" | "transaction";
+  /** It runs down here, between two lanes, because a straight line would touch a dot or lie on a lane. */
+  readonly viaX?: number;
   readonly endsAtDot?: boolean;
 }
 
@@ -20,7 +22,7 @@ export interface Graph {
   readonly segments: readonly Segment[];
   /** By row. */
   readonly dots: ReadonlyMap<number, number>;
-  /** By row, a number for each transaction that shares its lane with another open one. */
+  /** By row, a number for each transaction that shares its lane with other statements. */
   readonly transactions: ReadonlyMap<number, number>;
 }
 
@@ -33,6 +35,10 @@ interface Placed {
 const barOffsets = [0, 0.2, -0.2, 0.4, -0.4];
 /** In lanes: what is lost ends so far before its goal. */
 const lossGap = 0.45;
+/** In lanes: the least distance of a straight arrow from the dots that it passes, if all rows were equally high. */
+const dotClearance = 0.3;
+/** In lanes: bent arrows take these offsets in turn, so that they do not merge between the same two lanes. */
+const tracks = [0, 0.1, -0.1, 0.2, -0.2];
 
 export function graphOf(rows: readonly Row[], lanes: readonly string[], opened: ReadonlySet<string>): Graph {
   const shown = rows.flatMap((each, row) =>
@@ -79,7 +85,16 @@ function barsOf(placed: readonly Placed[]): Bar[] {
     let slot = 0;
     while (taken.has(slot)) slot += 1;
     for (const bar of open) bar.isOverlapped = true;
-    bars.push({ members, slot, isOverlapped: open.length > 0 });
+    // A statement of another connection has its dot on the bar, and must not pass for a part of it.
+    const coversOthers = placed.some(
+      (other) =>
+        row < other.row &&
+        other.row < members.at(-1)!.row &&
+        other.step.lane === step.lane &&
+        other.step.kind === "statement" &&
+        other.step.transaction !== step.transaction,
+    );
+    bars.push({ members, slot, isOverlapped: open.length > 0 || coversOthers });
   }
   return bars;
 }
@@ -89,6 +104,7 @@ function arrowsOf(shown: readonly Placed[], lanes: readonly string[], dots: Grap
   const byEvent = new Map(shown.toReversed().flatMap((each) => each.step.events.map((id) => [id, each])));
   const xOf = ({ row, step }: Placed, lane: string) =>
     step.lane === lane ? dots.get(row)! : lanes.indexOf(lane);
+  let bends = 0;
   return shown.flatMap((end): Segment[] => {
     const { arrow, kind } = end.step;
     if (arrow === undefined || !lanes.includes(arrow.from) || !lanes.includes(arrow.to)) return [];
@@ -101,8 +117,16 @@ function arrowsOf(shown: readonly Placed[], lanes: readonly string[], dots: Grap
     const lane = kind === "statement" ? arrow.from : null;
     const endsAtDot = end.step.lane === arrow.to;
     const whole: Segment = { kind: "arrow", fromRow: start.row, toRow: end.row, fromX, toX, lane, endsAtDot };
-    if (arrow.lost === undefined) return [whole];
+    const between = start === end ? [] : shown.slice(shown.indexOf(start) + 1, shown.indexOf(end));
+    const touchesDot = between.some(({ row }, index) => {
+      const x = fromX + ((toX - fromX) * (index + 1)) / (between.length + 1);
+      return Math.abs((dots.get(row) ?? Infinity) - x) < dotClearance;
+    });
+    const isBent = touchesDot || arrow.from === arrow.to;
+    const track = isBent ? tracks[bends++ % tracks.length]! : 0;
+    const arriving = isBent ? { ...whole, viaX: toX + (fromX < toX ? -0.5 : 0.5) + track } : whole;
+    if (arrow.lost === undefined) return [arriving];
     if (arrow.lost === "message") return [{ ...whole, kind: "lost message", toX: toX - gap }];
-    return [whole, { ...whole, kind: "lost answer", fromRow: end.row, fromX: toX, toX: fromX + gap }];
+    return [arriving, { ...whole, kind: "lost answer", fromRow: end.row, fromX: toX, toX: fromX + gap }];
   });
 }

@@ -88,8 +88,9 @@ it("a lesson opens with its question on a phone, and plays to the run with one t
   expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
 });
 
-it("the page of an algorithm opens at the step that broke its property", async () => {
+it("the page of an algorithm opens at its proof, which leads to the step that broke its property", async () => {
   const page = await open("lock.html");
+  await page.getByRole("button", { name: "Open in the timeline" }).click();
   await page.waitForURL(/[#&]at=/);
   expect(await page.getByRole("row", { name: /^mode/ }).innerText()).toMatch(/inside\b.*inside\b.*idle/s);
 });

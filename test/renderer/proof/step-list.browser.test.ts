@@ -91,8 +91,10 @@ function arrowEnds(proof: Element): number[][] {
   const dots = [...proof.querySelectorAll("li[data-kind]")].map((row) =>
     row.querySelector("[data-dot]")?.getBoundingClientRect(),
   );
-  return [...proof.querySelectorAll<SVGLineElement>('[data-segment="arrow"] line')].map((line) =>
-    [0, line.getTotalLength()].map((length) => {
+  return [...proof.querySelectorAll('[data-segment="arrow"]')].map((arrow) =>
+    [0, -1].map((end) => {
+      const line = [...arrow.querySelectorAll("line")].at(end)!;
+      const length = end === 0 ? 0 : line.getTotalLength();
       const { x, y } = line.getPointAtLength(length).matrixTransform(line.getScreenCTM()!);
       return dots.findIndex(
         (dot) => dot && Math.hypot(dot.x + dot.width / 2 - x, dot.y + dot.height / 2 - y) < 1.5,
