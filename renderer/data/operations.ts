@@ -122,8 +122,16 @@ export function contextFor(
   return read === null ? {} : { context: sentBack(read) };
 }
 
-/** Only the quorum fields that contain a number. */
-function quorumFor(fields: DataStore["quorum"]): { n?: number; r?: number; w?: number } {
+/**
+ * The numbers that the form of this operation shows. The other one plays no part, but a node refuses it if it exceeds N.
+ * A write with a token also reads.
+ */
+export function quorumFor(
+  op: DataOperation,
+  { quorum, asked }: DataStore,
+): { n?: number; r?: number; w?: number } {
+  const unused = op === "get" ? "w" : asked.token === "" ? "r" : null;
+  const fields = { ...quorum, ...(unused && { [unused]: quorum.n && "1" }) };
   const given = Object.entries(fields).filter(([, text]) => /^\d+$/.test(text.trim()));
   return Object.fromEntries(given.map(([name, text]) => [name, Number(text)]));
 }
@@ -163,11 +171,11 @@ const withoutChoice = ({ asked }: DataStore): Partial<DataStore> => ({
 
 /** The settings of the form that apply. A write with a context replaces siblings, which only eventual keys have. */
 function settingsFor(op: DataOperation, key: string, hasContext: boolean) {
-  const { quorum, asked: chosen, condition, expected, operations } = useData.getState();
+  const { asked: chosen, condition, expected, operations } = useData.getState();
   if (!isSupported({ needs: ["ring"] })) return {};
   const { consistency, isStrong } = consistencyOf(key);
   const asked = { ...chosen, consistency };
-  if (!isStrong) return { ...quorumFor(quorum), ...askedFor(asked, op, operations) };
+  if (!isStrong) return { ...quorumFor(op, useData.getState()), ...askedFor(asked, op, operations) };
   if (hasContext) return { consistency: "eventual" as const };
   const version = op === "get" ? undefined : expectedVersion(condition, operations, key);
   return {

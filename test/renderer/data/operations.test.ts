@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from "vitest";
 import { labStore } from "../../../renderer/base/store.ts";
-import { contextFor, runningOf, useData } from "../../../renderer/data/operations.ts";
+import { contextFor, quorumFor, runningOf, useData } from "../../../renderer/data/operations.ts";
 import type { Operation } from "../../../renderer/data/answers.ts";
 import { sessionOf, stateOf } from "../fake-lab.ts";
 
@@ -54,4 +54,13 @@ it("a node that does not run is not asked", () => {
   const running = [{ node: "node-1" }, { node: "node-3" }];
   expect(runningOf(running, "node-3")).toBe("node-3");
   expect(runningOf(running, "node-2")).toBe("node-1");
+});
+
+it("a quorum that the form does not show cannot fail a request", () => {
+  expect(quorumFor("put", { ...firstData, quorum: { n: "1", r: "3", w: "1" } })).toEqual({
+    n: 1,
+    r: 1,
+    w: 1,
+  });
+  expect(quorumFor("get", { ...firstData, quorum: { n: "", r: "2", w: "5" } })).toEqual({ r: 2 });
 });
