@@ -17,6 +17,8 @@ const keptMax = 5;
 
 /** In multiples of the font size: what the room for a line of text can spare. */
 const slack = 0.12;
+/** In the same unit: the margin below the last lane, where the line of its fault lies. */
+const marginMin = 0.4;
 
 const sumOf = (gaps: readonly number[]): number => gaps.reduce((sum, gap) => sum + gap, 0);
 
@@ -99,7 +101,8 @@ function tightened({ em, frame, story }: BlankSheet, gaps: number[], room: numbe
   const excess = Math.ceil(sumOf(gaps) - room);
   const each = Math.min(slack * em, excess / gaps.length);
   const rest = excess - each * gaps.length;
-  if (frame.air !== undefined || story.columns.length === 0 || excess <= 0 || rest + each > heights.text * em)
+  const spare = (heights.text - marginMin) * em;
+  if (frame.air !== undefined || story.columns.length === 0 || excess <= 0 || rest + each > spare)
     return gaps;
   return gaps.map((gap, index) => gap - each - (index === gaps.length - 1 ? rest : 0));
 }
