@@ -37,7 +37,7 @@ export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowled
     common.length === 0
       ? claiming("The two quorums have no replica in common.", ...quorums)
       : claiming(`${listed(common)} no longer had ${version}.`, ...common.map(kept), lacking(read, missed));
-  const absences = answers.flatMap((answer) => absenceAt(inquiry, answer, missed));
+  const absences = answers.flatMap((answer) => absenceAt(inquiry, read, answer, missed));
   return {
     question: `Why did the read of ${flow.key} at ${flow.node} miss ${version}?`,
     answer: [
@@ -80,7 +80,7 @@ const keeping = ({ write, reply }: Acknowledged, node: string) =>
 const lacking = ({ reply }: Read, { write }: Acknowledged): Claim =>
   is(reply, { name: "reply", lacks: write.value === null ? [] : [write.value] });
 
-function absenceAt(inquiry: Inquiry, { node, event }: Answer, missed: Acknowledged): Sentence[] {
+function absenceAt(inquiry: Inquiry, read: Read, { node, event }: Answer, missed: Acknowledged): Sentence[] {
   const { write, reply } = missed;
   const { eventLog } = inquiry;
   const events = eventsOfRequest(eventLog, reply.request!);
@@ -107,10 +107,11 @@ function absenceAt(inquiry: Inquiry, { node, event }: Answer, missed: Acknowledg
   );
   const stored = eventLog.event(write.stored);
   // A node that got the key only later was not avoided.
-  const wasOwner = flowOf(eventLog, reply.request!)?.owners.includes(node) === true;
+  const isNewOwner =
+    read.flow.owners.includes(node) && flowOf(eventLog, reply.request!)?.owners.includes(node) === false;
   const reasons = copy
     ? explainUndelivered(inquiry, copy, event)
-    : stored && wasOwner
+    : stored && !isNewOwner
       ? avoidanceOf(inquiry, node, stored, stored)
       : [];
   if (reasons.length > 0) return reasons;
