@@ -5,6 +5,7 @@
 import type { CSSProperties } from "react";
 import type { Step, StepList } from "../../shared/explain/steps/types.ts";
 import { nodeTone, type ValueTone } from "../../shared/pictures/story/tones.ts";
+import { elapsed } from "../../shared/text/time.ts";
 import { naturalOrder } from "../../shared/trace/event-log.ts";
 
 export interface Layout {
@@ -30,7 +31,7 @@ const lanePitch = { usual: 3.6, close: 2, least: 1.15 };
 const graphShare = { usual: 0.22, most: 0.38 };
 
 export const atText = ({ at }: Step, unit: StepList["unit"]): string =>
-  unit === "ms" ? (at / 1_000).toFixed(3) : String(at);
+  unit === "ms" ? elapsed(at, 1) : String(at);
 
 const widthOf = (texts: readonly (string | null | undefined)[], most: number): number =>
   Math.min(most, texts.reduce((longest, text) => Math.max(longest, text?.length ?? 0), 0) * letter);

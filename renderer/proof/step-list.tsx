@@ -94,7 +94,7 @@ function Head({ layout }: { readonly layout: Layout }) {
   const { unit, lanes, laneNames, isNarrow, hasAnswers, stateColumns } = layout;
   return (
     <div className={styles["head"]} aria-hidden>
-      <span className={styles["at"]}>{unit === "ms" ? "s" : unit}</span>
+      <span className={styles["at"]}>{unit === "ms" ? "time" : unit}</span>
       <div className={styles["lanes"]} data-names={laneNames}>
         {lanes.map((lane) => (
           <b key={lane} style={laneStyle(layout, lane)}>
