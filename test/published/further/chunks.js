@@ -14,7 +14,7 @@ export default algorithm()({
   on: {
     CHUNK({ state: s, options }, { i, c }) {
       if (options.bug) {
-        s.text += c;
+        s.text = s.text.concat(c);
         return;
       }
       s.parts[i] = c;

@@ -18,11 +18,11 @@ const register = [{ check: { model: "register" as const } }];
 const start = (options: Partial<SystemOptions>) =>
   startSystem({ system: tiny, nodes: ["A", "B"], ...options });
 
-/** The rows of a report's proof, without their times. */
+/** The red row of a proof, without what differs between real runs: times, and whether a step lies within the call. */
 const proofOf = (text: string) =>
   /^\* .*\n.*/m
     .exec(text)![0]
-    .replaceAll(/[\d.]+ m?s\b/g, "")
+    .replaceAll(/[\d.]+ m?s\b| returns\b/g, "")
     .replaceAll(/ +/g, " ");
 
 describe("a system in a test", () => {
