@@ -5,7 +5,7 @@
 import type { CSSProperties } from "react";
 import type { Step, StepList } from "../../shared/explain/steps/types.ts";
 import { nodeTone, type ValueTone } from "../../shared/pictures/story/tones.ts";
-import { elapsed } from "../../shared/text/time.ts";
+import { describePosition } from "../../shared/explain/steps/words.ts";
 import { naturalOrder } from "../../shared/trace/event-log.ts";
 
 export interface Layout {
@@ -20,6 +20,7 @@ export interface Layout {
   readonly hasAnswers: boolean;
   /** The lane of each column of states. Null is one column for all lanes. */
   readonly stateColumns: readonly (string | null)[];
+  readonly position: (step: Step) => string;
   readonly stateTone: (state: string) => ValueTone;
   readonly style: CSSProperties;
 }
@@ -29,9 +30,6 @@ const textMin = 22;
 const lanePitch = { usual: 3.6, close: 2, least: 1.15 };
 /** The shares of the width that the lanes take as a rule, and at most. */
 const graphShare = { usual: 0.22, most: 0.38 };
-
-export const atText = ({ at }: Step, unit: StepList["unit"]): string =>
-  unit === "ms" ? elapsed(at, 1) : String(at);
 
 const widthOf = (texts: readonly (string | null | undefined)[], most: number): number =>
   Math.min(most, texts.reduce((longest, text) => Math.max(longest, text?.length ?? 0), 0) * letter);
@@ -46,8 +44,8 @@ export function layoutOf(
   const { unit } = list;
   const used = new Set(shown.flatMap(({ lane, arrow }) => [lane, arrow?.from, arrow?.to]));
   const lanes = list.lanes.filter((lane) => used.has(lane));
-  const positions = list.steps.map((step) => atText(step, unit));
-  const at = Math.max(2.6, widthOf(positions, Infinity) + 0.7);
+  const position = (step: Step) => describePosition(list, step);
+  const at = Math.max(2.6, widthOf(list.steps.map(position), Infinity) + 0.7);
   const name = widthOf(lanes, 9) + 1.2;
   const { graph, laneNames } = fitLanes(lanes, width);
 
@@ -72,6 +70,7 @@ export function layoutOf(
   const isNarrow = free < state / 2;
   return {
     unit,
+    position,
     nodes: [...new Set([...(timelineLanes ?? []), ...list.lanes.toSorted(naturalOrder)])],
     lanes: graph === 0 ? [] : lanes,
     laneNames,

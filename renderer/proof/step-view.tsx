@@ -3,7 +3,7 @@ import { memo, type ReactNode, useEffect, useLayoutEffect, useRef, useState } fr
 import { flushSync } from "react-dom";
 import type { Step } from "../../shared/explain/steps/types.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
-import { atText, laneStyle, type Layout, percentAt } from "./layout.ts";
+import { laneStyle, type Layout, percentAt } from "./layout.ts";
 import type { StepRow } from "./rows.ts";
 import styles from "./step-list.module.css";
 
@@ -51,7 +51,7 @@ export const StepView = memo(function StepView(props: StepProps) {
   }, [isSelected, item]);
   const hasLink = step.events.length > 0 && timelineLink !== undefined;
   const hasDetails = hasLink || (step.details ?? []).length > 0;
-  const at = atText(step, layout.unit);
+  const at = layout.position(step);
   return (
     <li
       ref={item}

@@ -30,15 +30,17 @@ export function ReportView({ page }: { readonly page: ReportPage }) {
   const [headline, ...more] =
     failure === undefined ? headlineOf(page) : [failure.explanation!.answer, ...page.reasons];
   const others = findings.filter((finding) => finding !== failure);
-  const Icon = icons[verdict];
+  const isExpected = verdict === "holds" && failure !== undefined;
+  const tone = isExpected ? "violated" : verdict;
+  const Icon = icons[tone];
   const scrolled = useScrollFocus<HTMLElement>();
   return (
     <article ref={scrolled} className={styles["report"]} aria-label="Report">
       <header>
         <p className={styles["title"]}>
-          <strong className={styles["verdict"]} data-verdict={verdict}>
+          <strong className={styles["verdict"]} data-verdict={tone}>
             <Icon aria-hidden />
-            {capitalised(word)}
+            {isExpected ? "Expected failure" : capitalised(word)}
           </strong>
           {title}
         </p>

@@ -1,7 +1,7 @@
 /** The explanation of a failure as lines of text. Every command prints it with these functions. */
 import type { Explanation } from "../explain/explanation.ts";
 import type { Fold, Step, StepList } from "../explain/steps/types.ts";
-import { describeFold, describeStretch } from "../explain/steps/words.ts";
+import { describeFold, describePosition, describeStretch } from "../explain/steps/words.ts";
 import { escapeLine } from "../text/escape.ts";
 import { wrapped } from "../text/layout.ts";
 
@@ -24,7 +24,7 @@ export function proofLines({ sentences, list }: Explanation, columns = Infinity)
 function listLines(list: StepList, columns: number): string[] {
   const rows = foldedRows(list.steps);
   const steps = rows.filter((row): row is Step => !Array.isArray(row));
-  const position = (step: Step) => positionText(list, step);
+  const position = (step: Step) => describePosition(list, step);
   const positionWidth = Math.max(0, ...steps.map((step) => position(step).length));
   const laneWidth = Math.max(0, ...steps.map((step) => laneText(step).length));
   const indent = " ".repeat(positionWidth + laneWidth + 6);
@@ -86,11 +86,4 @@ function hiddenLines(list: StepList): string[] {
     ? ["stretch", "unrelated", "undelivered"]
     : ["unrelated", "undelivered"];
   return folds.flatMap((fold) => describeFold(list, fold) ?? []);
-}
-
-/** Seconds, with enough digits for a history that is over in a few milliseconds. */
-function positionText({ unit, steps }: StepList, { at }: Step): string {
-  if (unit !== "ms") return String(at);
-  const isBrief = steps.at(-1)!.at < 10;
-  return `${(at / 1_000).toFixed(isBrief ? 6 : 3)} s`;
 }

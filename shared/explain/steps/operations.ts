@@ -102,6 +102,8 @@ export function operationSteps(traced: TracedOperation, focus: Focus, isSplit: b
     kind: "operation",
     lane: node,
     touches: true,
+    // The checker names the place of the client, which may have dialled another server.
+    ...(node !== request.node && { fields: `client at ${request.node}` }),
     ...(isRoutine && { likeness: words.text }),
   } as const;
   if (!isSplit || (isRoutine && !focus.cited.includes(operation)))

@@ -3,6 +3,7 @@ import { keyName } from "../../checks/describe.ts";
 import { canonical, isList, isMap, type Value } from "../../checks/value.ts";
 import { listed } from "../../text/listed.ts";
 import { withCommas } from "../../text/phrases.ts";
+import { elapsed } from "../../text/time.ts";
 import { isEverything, type Topic } from "./source.ts";
 import type { Fold, Step, StepList } from "./types.ts";
 
@@ -64,4 +65,9 @@ export function describeFold({ steps, omitted }: StepList, fold: Fold): string |
   if (count === 0) return null;
   const rest = absent === 0 ? "" : `; only the timeline has ${withCommas(absent)} of them`;
   return `${counted(count, foldedNouns[fold])} ${count === 1 ? "is" : "are"} folded${rest}.`;
+}
+
+/** The number, line or time of a step. A history that is over in a few milliseconds gets more digits. */
+export function describePosition({ unit, steps }: StepList, { at }: Step): string {
+  return unit === "ms" ? elapsed(at, steps.at(-1)!.at < 10 ? 0.001 : 1) : String(at);
 }

@@ -64,7 +64,8 @@ export function drawLanes(bars: readonly Bar[], earlier: Operation | undefined, 
 /** The client, and under it the node to which it sent all of these operations. */
 function nameOf(own: readonly Bar[], measure: Measure): Block {
   const { process, node } = own[0]!.operation;
-  const hasNode = node !== undefined && own.every(({ operation }) => operation.node === node);
+  const hasNode =
+    node !== undefined && process !== `at ${node}` && own.every(({ operation }) => operation.node === node);
   const isGuilty = own.some(({ tone }) => tone === "danger");
   const look = {
     font: isGuilty ? fonts.badge : fonts.quiet,

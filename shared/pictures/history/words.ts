@@ -41,9 +41,9 @@ export function focusOf({ anomaly, blame, cases }: CounterExample): Focus {
   };
 }
 
-/** A number or a letter alone would be read as a value. */
+/** A number or a letter alone would be read as a value, and "at A" is no noun. */
 export const clientName = (process: string): string =>
-  /^(\d+|.)$/.test(process) ? `process ${process}` : process;
+  /^(\d+|.|at .+)$/.test(process) ? `process ${process}` : process;
 
 export function subjectOf({ f, process, access, isFinal, node }: Operation): string {
   // The name of a user's operation, such as "book" or "charges", need not be a noun in the singular.
