@@ -42,7 +42,7 @@ export const tryLesson: Scene = {
 
 export const tryHunt: Scene = {
   pictures: ["try-hunt"],
-  size: [1200, 1400],
+  size: [1200, 1500],
   async play({ page, take }) {
     await openPageOf(page, "hunt", "hunt-*/seed-*/report.html");
     await page.getByRole("list", { name: "Steps" }).waitFor();
@@ -52,7 +52,7 @@ export const tryHunt: Scene = {
 
 export const tryServer: Scene = {
   pictures: ["try-server"],
-  size: [1200, 1400],
+  size: [1200, 1500],
   async play({ page, take }) {
     await openPageOf(page, "run", "**/report.html");
     await page.getByRole("list", { name: "Steps" }).waitFor();
