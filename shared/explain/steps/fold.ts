@@ -12,8 +12,8 @@ import type { Fold, Step, StepList } from "./types.ts";
 
 /** Number of open rows. Where landmarks take more than half of them, the others still get their half. */
 const openMax = 40;
-/** A list of this length is not folded, except for its repeats. */
-const wholeMax = 56;
+/** A list of this length is not folded, except for its repeats and settled steps. */
+const wholeMax = 80;
 /** A shorter stretch is not worth a fold. */
 const stretchMin = 3;
 /** Number of faults, losses and notable steps that come right after the landmarks. */
@@ -24,7 +24,7 @@ const groupMax = 12;
 const foldedMax = { steps: 300, letters: 100_000 };
 
 /** Distances, in rows. */
-const distances = { notable: 0.1, fault: 2, loss: 2, firstOfSort: 3, minor: 3, repeat: 1_000 };
+const distances = { notable: 0.1, fault: 2, loss: 2, firstOfSort: 3, minor: 3, settled: 100, repeat: 1_000 };
 
 /** The distance of a step that is `serving` counts by this factor. */
 const servingFactor = 1 / 4;
@@ -36,6 +36,8 @@ export interface Emphasis {
   readonly minor?: ReadonlySet<number>;
   /** The steps of a node while it served an operation that is in question. */
   readonly serving?: ReadonlySet<Candidate>;
+  /** The steps before the last right answer, except those of a write that was still under way. */
+  readonly settled?: ReadonlySet<Candidate>;
 }
 
 const groupOf = (step: Candidate): unknown => step.group ?? step.transaction ?? step;
@@ -69,7 +71,7 @@ function findRepeats(steps: readonly Candidate[], isLandmark: (step: Candidate) 
 /** The distance of each step from the nearest landmark. Repeats hardly lengthen the way. */
 function measure(
   steps: readonly Candidate[],
-  { landmarks, minor, serving }: Emphasis,
+  { landmarks, minor, serving, settled = new Set() }: Emphasis,
 ): Map<Candidate, number> {
   const isLandmark = ({ events }: Candidate) => events.some((id) => landmarks.has(id));
   const repeats = findRepeats(steps, isLandmark);
@@ -87,7 +89,8 @@ function measure(
       found.set(step, Math.min(found.get(step) ?? Infinity, own));
     }
   }
-  const ofNodes = steps.filter(({ kind }) => kind !== "operation");
+  for (const step of settled) if (found.has(step)) found.set(step, found.get(step)! + distances.settled);
+  const ofNodes = steps.filter((step) => step.kind !== "operation" && !settled.has(step));
   for (const [first] of Map.groupBy(ofNodes, sortOf).values())
     found.set(first!, Math.min(found.get(first!)!, distances.firstOfSort));
   const notable = steps
@@ -123,10 +126,11 @@ function divide(
     .sort((a, b) => a.distance - b.distance);
   const positions = new Map(steps.map((step, position) => [step, position]));
   let open = new Set<number>();
-  const isShort = steps.filter((step) => found.get(step)! < distances.repeat).length <= wholeMax;
+  const isShort = steps.filter((step) => found.get(step)! < distances.settled).length <= wholeMax;
   let limit = isShort ? wholeMax : openMax;
   for (const { members, distance } of units) {
     const wider = withShortStretches([...open, ...members.map((step) => positions.get(step)!)], steps.length);
+    if (distance >= distances.settled) limit = openMax;
     if (distance === 0) limit = Math.max(limit, wider.size + openMax / 2);
     else if (wider.size > limit || (distance >= distances.repeat && steps.length > openMax)) break;
     open = wider;

@@ -56,6 +56,19 @@ function outerWrites(operations: readonly TracedOperation[], { lastRight }: Focu
   return [...next.slice(0, outerWritesMax), ...writes.slice(-outerWritesMax)];
 }
 
+/** Tells whether a step lies before the last right answer, and serves no write that was still under way then. */
+function settledTest(
+  operations: readonly TracedOperation[],
+  { lastRight }: Focus,
+): (step: Candidate, at: number) => boolean {
+  const answer = operations.find(({ operation }) => operation === lastRight);
+  if (answer === undefined) return () => false;
+  const pending = operations.filter(
+    ({ operation }) => isWrite(operation) && operation.returned > answer.operation.returned,
+  );
+  return ({ kind, lane }, at) => kind !== "fault" && at < answer.request.at && !isServing(pending, lane, at);
+}
+
 /** Number of steps that a cited operation brings from its own node, although they do not touch the topic. */
 const servedMax = 8;
 /** A list with fewer steps of nodes than this is filled up. */
@@ -118,10 +131,12 @@ export function listSteps(eventLog: EventLog, focus: Focus, source: StepSource |
   });
   const inQuestion = [...doubted, ...outerWrites(operations, focus)];
   const serving = steps.filter((step) => isServing(inQuestion, step.lane, momentOf(step).at));
+  const isSettled = settledTest(operations, focus);
   const caveat = blindnessOf(eventLog, from, to) === null ? "" : " The recording may lack some of them.";
   return foldSteps(eventLog, describeRule(focus, !isEverything(topic)) + caveat, [...calls, ...steps], {
     landmarks: eventsOf(cited),
     serving: new Set(serving),
+    settled: new Set(steps.filter((step) => isSettled(step, momentOf(step).at))),
     minor: eventsOf(operations.filter(({ operation }) => !isWrite(operation))),
   });
 }
