@@ -16,8 +16,8 @@ export const firstApplication: Scene = {
       for (const instruction of instructionsOf("first-application.md"))
         if (reports().length === 0) follow(instruction, folder);
       await page.goto(pathToFileURL(reports()[0]!).href);
-await page.getByRole("list", { name: "Steps" }).waitFor();
-await take("first-application", page.getByRole("region", { name: "Proof" }));
+      await page.getByRole("list", { name: "Steps" }).waitFor();
+      await take("first-application", page.getByRole("region", { name: "Proof" }));
     } finally {
       rmSync(folder, { recursive: true });
     }

@@ -144,9 +144,9 @@ it("a hunt's page leads to the report of its failure, whose command repeats it",
   const page = await open(join(cwd, "hunt-lock", "report.html"));
   expect(await page.locator("header").innerText()).toMatch(/\d+ of \d+ runs? violated an expectation\./);
   await page.getByRole("link", { name: "Open the report of this run" }).click();
-await page.waitForURL(/seed-\d+/);
-const steps = page.getByRole("list", { name: "Steps" }).getByRole("listitem");
-await steps.filter({ hasText: "Server" }).first().waitFor();
+  await page.waitForURL(/seed-\d+/);
+  const steps = page.getByRole("list", { name: "Steps" }).getByRole("listitem");
+  await steps.filter({ hasText: "Server" }).first().waitFor();
   const again = await page.getByRole("region", { name: "To repeat it" }).locator("pre").innerText();
   const folder = join(cwd, "hunt-lock", /seed-\d+/.exec(page.url())![0]);
   expect(lightcone(folder, `${again.replace("lightcone ", "")} --compare .`)).toMatchObject({
@@ -154,8 +154,8 @@ await steps.filter({ hasText: "Server" }).first().waitFor();
     stdout: expect.not.stringContaining("differs"),
   });
 
-const count = await steps.count();
-await page.getByRole("link", { name: "Open in the timeline" }).click();
-await page.locator('[data-part="why"] li[aria-current="true"]').waitFor();
-expect(await steps.count()).toBe(count);
+  const count = await steps.count();
+  await page.getByRole("link", { name: "Open in the timeline" }).click();
+  await page.locator('[data-part="why"] li[aria-current="true"]').waitFor();
+  expect(await steps.count()).toBe(count);
 });
