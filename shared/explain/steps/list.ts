@@ -71,31 +71,20 @@ function settledTest(
 
 /** Number of steps that a cited operation brings from its own node, although they do not touch the topic. */
 const servedMax = 8;
-/** A list with fewer steps of nodes than this is filled up. */
-const filledTo = 20;
 
-/**
- * Adds what a node did while it served a cited operation: a query need not name the element that it misses. A short list
- * also gets what the other nodes did meanwhile.
- */
+/** Adds what a node did while it served a cited operation: a query need not name the element that it misses. */
 function withContext(
   steps: readonly Candidate[],
   cited: readonly TracedOperation[],
   timeOf: (step: Candidate) => number,
 ): Candidate[] {
   const related = new Set(touching(steps));
-  const meanwhile = steps.filter(
-    (step) =>
-      !related.has(step) &&
-      cited.some(({ request, reply }) => request.at <= timeOf(step) && timeOf(step) <= reply.at),
-  );
+  const others = steps.filter((step) => !related.has(step));
   const servedFor = (traced: TracedOperation, among: Iterable<Candidate>) =>
     [...among].filter((step) => isServing([traced], step.lane, timeOf(step))).slice(0, servedMax);
   // Where some of its steps name the topic, the others are likely to be for other requests.
   const unexplained = cited.filter((each) => !servedFor(each, related).some(({ arrow }) => arrow));
-  const added = new Set(unexplained.flatMap((each) => servedFor(each, meanwhile)));
-  for (const step of [...cited.flatMap((each) => servedFor(each, meanwhile)), ...meanwhile])
-    if (related.size + added.size < filledTo) added.add(step);
+  const added = new Set(unexplained.flatMap((each) => servedFor(each, others)));
   return steps.map((step) => (added.has(step) ? { ...step, touches: true } : step));
 }
 

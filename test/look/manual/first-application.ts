@@ -17,7 +17,11 @@ export const firstApplication: Scene = {
         if (reports().length === 0) follow(instruction, folder);
       await page.goto(pathToFileURL(reports()[0]!).href);
       await page.getByRole("list", { name: "Steps" }).waitFor();
-      await take("first-application", page.getByRole("region", { name: "Proof" }));
+      await take(
+        "first-application",
+        page.locator("article > header"),
+        page.getByRole("region", { name: "Proof" }),
+      );
     } finally {
       rmSync(folder, { recursive: true });
     }

@@ -68,6 +68,21 @@ it("folds the middle of a long span as one stretch", () => {
   expect(folds.join("")).toMatch(/^o{15,25}-+o{15,25}$/);
 });
 
+it("folds what precedes the last right answer before any step that follows it", () => {
+  const stage = new Stage("g-counter", 3);
+  const gossip = (type: string) => {
+    for (let count = 0; count < 50; count++) stage.pass("n1", "n2", { type, count });
+  };
+  const slow = stage.ask("n0", add(20));
+  gossip("early");
+  stage.call("n0", { kind: "read" }, 0);
+  gossip("late");
+  stage.answer(slow);
+  stage.call("n0", { kind: "read", final: true }, 0);
+  const count = (type: string) => stage.openSteps().filter(({ text }) => text.includes(type)).length;
+  expect([count("EARLY"), count("LATE")]).toEqual([0, 50]);
+});
+
 it("leads with a refused write that took effect, and calls no answer stale", () => {
   const stage = new Stage("lin-kv", 2);
   stage.call("n0", write(1));
