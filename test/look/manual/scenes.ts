@@ -59,8 +59,8 @@ const partition: Scene = {
       lab.call("data.put", { node: "node-1", key: `item-${index}`, value: "x", w: 3 });
     for (let index = 0; index < 700; index += 100)
       await Promise.all(Array.from({ length: 100 }, (_, more) => put(index + more)));
-    // The outline takes requests that follow at once for a part of the same load.
-    await page.waitForTimeout(3_000);
+    // The outline takes requests that follow within six seconds for a part of the same load.
+    await page.waitForTimeout(7_000);
     await writeOnBothSides(page);
     await page.mouse.move(0, 0);
     await sees(page, "Two concurrent writes");
