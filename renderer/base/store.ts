@@ -82,14 +82,14 @@ export interface LabStore extends Prefs {
   /** Id of the session that is shown; null before the first one. */
   readonly session: string | null;
   /**
-   * The events, or of a long session a part of them. The object grows in place, so draw again when `historyVersion`
+   * The events, or of a long session a part of them. The object grows in place, so draw again when `eventLogVersion`
    * changes. Each session has a new object, and each part of it too.
    */
   readonly eventLog: EventLog;
   readonly causality: Causality;
   /** The causal order by messages that carry data. */
   readonly dataCausality: Causality;
-  readonly historyVersion: number;
+  readonly eventLogVersion: number;
   /** How many of the session's events have been read; null when all are here. */
   readonly loading: { readonly loaded: number; readonly last: number } | null;
   readonly rates: Rates;
@@ -195,7 +195,7 @@ export const emptyHistory = (opening: Opening | null = null) => {
     eventLog,
     causality: new Causality(eventLog),
     dataCausality: new Causality(eventLog, carriesDataIn(eventLog)),
-    historyVersion: 0,
+    eventLogVersion: 0,
     clocksFrom: null as TimeMs | null,
   };
 };

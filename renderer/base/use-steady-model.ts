@@ -17,7 +17,7 @@ export function useSteadyModel(everyMs = 100): SessionModel {
     };
     const unsubscribe = store.subscribe((state, before) => {
       if (state.cursor !== before.cursor || state.eventLog !== before.eventLog) redraw();
-      else if (state.historyVersion !== before.historyVersion && timer === null)
+      else if (state.eventLogVersion !== before.eventLogVersion && timer === null)
         timer = setTimeout(fire, everyMs);
     });
     redraw();

@@ -53,7 +53,7 @@ export function MessageDots({ layout, size }: { readonly layout: MapLayout; read
 
     const unsubscribe = labStore.subscribe((state, before) => {
       if (state.eventLog !== before.eventLog) seen = 0;
-      if (state.historyVersion === before.historyVersion && state.eventLog === before.eventLog) return;
+      if (state.eventLogVersion === before.eventLogVersion && state.eventLog === before.eventLog) return;
       const { eventLog } = state;
       const isNow = isGoingOn(state) && state.cursor === null && state.loading === null;
       const newest = isNow && mayMove() ? eventLog.all.slice(-400) : [];

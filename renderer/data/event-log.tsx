@@ -111,7 +111,7 @@ function useFilter(terms: FilterTerms): EventFilter {
     };
     advance();
     const unsubscribe = labStore.subscribe((state, before) => {
-      if (state.historyVersion !== before.historyVersion) timer ??= setTimeout(advance, everyMs);
+      if (state.eventLogVersion !== before.eventLogVersion) timer ??= setTimeout(advance, everyMs);
     });
     return () => {
       unsubscribe();

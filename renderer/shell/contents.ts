@@ -57,7 +57,7 @@ export function useContents(): Contents {
         state.session === before.session && state.eventLog.isPart && before.eventLog.size > 0;
       const isOtherSubject = state.subject !== before.subject || state.selection !== before.selection;
       if (isOtherSubject || ((state.eventLog !== before.eventLog || isRead) && !isOtherPart)) update();
-      else if (isRead || state.cursor !== before.cursor || state.historyVersion !== before.historyVersion)
+      else if (isRead || state.cursor !== before.cursor || state.eventLogVersion !== before.eventLogVersion)
         timer ??= setTimeout(update, updateEveryMs);
     });
     update();

@@ -28,7 +28,7 @@ export interface LevelProps {
 }
 
 /** The store without what changes in every frame. The engine watches the events by itself. */
-function steadyPart({ historyVersion: _version, lab: _lab, loading: _loading, ...state }: LabStore) {
+function steadyPart({ eventLogVersion: _version, lab: _lab, loading: _loading, ...state }: LabStore) {
   return { ...state, lanes: state.eventLog.lanes };
 }
 

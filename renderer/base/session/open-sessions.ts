@@ -128,7 +128,8 @@ export class OpenSessions implements Readings {
     }
     this.pager.takeIn();
     const { shown } = this;
-    if (shown !== null) labStore.setState({ historyVersion: shown.eventLog.version, loading: shown.loading });
+    if (shown !== null)
+      labStore.setState({ eventLogVersion: shown.eventLog.version, loading: shown.loading });
     if (this.#isSettled) for (const resolve of this.#settledWaiters.splice(0)) resolve();
   }
 

@@ -129,7 +129,7 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
     // Index now, so that the first click on an event does not stall.
     if (pieces.length > 0 && !isFirst) indexed(this.events);
     else if (pieces.length > 0) void indexLater(this.events);
-    this.events = { ...this.events, historyVersion: this.eventLog.version };
+    this.events = { ...this.events, eventLogVersion: this.eventLog.version };
     this.loading = this.#loading;
     for (const resolve of this.#resting.splice(0)) resolve();
   }
@@ -170,7 +170,7 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
         if (done < eventLog.size) await this.#rested();
         if (eventLog !== this.eventLog) return false;
       }
-      this.events = { ...next, clocksFrom: this.events.clocksFrom, historyVersion: next.eventLog.version };
+      this.events = { ...next, clocksFrom: this.events.clocksFrom, eventLogVersion: next.eventLog.version };
       return true;
     } catch {
       return false;

@@ -70,6 +70,6 @@ labStore.subscribe((state, before) => {
   if (state.session !== before.session) useShown.setState({ outline: emptyOutline });
   const isRead = state.loading === null && before.loading !== null;
   if (state.session !== before.session || state.eventLog !== before.eventLog || isRead) refresh();
-  else if (state.historyVersion !== before.historyVersion && !sent.isAsking) refreshIn(everyMs.page);
+  else if (state.eventLogVersion !== before.eventLogVersion && !sent.isAsking) refreshIn(everyMs.page);
 });
 refresh();

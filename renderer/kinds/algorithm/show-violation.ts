@@ -47,7 +47,7 @@ export function watchViolations(): () => void {
       opened = mode;
       // The place Algorithm decides for itself what its runs show.
       if (slides === "off" && state.place === "lab" && isUntouched(state)) showFirstFailure();
-    } else if (state.historyVersion !== before.historyVersion || eventLog !== before.eventLog) {
+    } else if (state.eventLogVersion !== before.eventLogVersion || eventLog !== before.eventLog) {
       const [all, count] = [violationsIn(eventLog), known];
       known = all.length;
       const isNews = all.length > count && eventLog === before.eventLog && before.eventLog.size > 0;

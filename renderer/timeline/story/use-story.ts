@@ -201,7 +201,7 @@ export function useStory(
       if (restMs > 0 || tookMs > slowMs) timer = setTimeout(look, Math.max(restMs, tookMs * restFactor));
     };
     const unsubscribe = labStore.subscribe((now, before) => {
-      if (now.historyVersion !== before.historyVersion && timer === null) look();
+      if (now.eventLogVersion !== before.eventLogVersion && timer === null) look();
     });
     return () => {
       unsubscribe();

@@ -127,7 +127,7 @@ labStore.setState({
   connected: "open",
   eventLog,
   causality: new Causality(eventLog),
-  historyVersion: eventLog.version,
+  eventLogVersion: eventLog.version,
   mode: query.has("recorded") ? { kind: "recorded", session } : { kind: "live" },
   lab: {
     pace: "real",

@@ -73,7 +73,7 @@ function PairChoice(props: {
 function Proof({ keyName, a, b }: { readonly keyName: string; readonly a: string; readonly b: string }) {
   const eventLog = useLab((state) => state.eventLog);
   const causality = useLab((state) => state.causality);
-  const version = useLab((state) => state.historyVersion);
+  const version = useLab((state) => state.eventLogVersion);
   // A finished proof does not change. A proof that lacked an event is searched for again when events arrive.
   const explanation = useMemo(
     () => {

@@ -104,7 +104,7 @@ function Item({
 
 function ShowCut({ snapshot: { id, at, nodes } }: { readonly snapshot: SnapshotSummary }): ReactNode {
   const eventLog = useLab((state) => state.eventLog);
-  useLab((state) => state.historyVersion);
+  useLab((state) => state.eventLogVersion);
   const cut = cutsIn(eventLog).get(epochOfSnapshot(id));
   const times = nodes.flatMap((node) => cut?.get(node)?.at ?? []);
   // A snapshot of an earlier cluster may have the same epoch.

@@ -56,11 +56,11 @@ describe("the window's tie to the lab", () => {
     const { fake, loop } = await start();
     expect(idsShown()).toEqual([1, 2, 3]);
     expect(labStore.getState()).toMatchObject({ connected: "open", loading: null, mode: { kind: "live" } });
-    const version = labStore.getState().historyVersion;
+    const version = labStore.getState().eventLogVersion;
     fake.push("live", range(4, 5));
     await loop.settled();
     expect(idsShown()).toEqual([1, 2, 3, 4, 5]);
-    expect(labStore.getState().historyVersion).toBeGreaterThan(version);
+    expect(labStore.getState().eventLogVersion).toBeGreaterThan(version);
   });
 
   it("lets probes wait while they are not shown, but not for ever, and not behind other events", async () => {
