@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
+import type { ShippedSystem } from "../../../shared/kinds/system/kind.ts";
 import type { RunVerdict } from "../../../shared/scenario/run.types.ts";
 import { proofIn } from "../../../shared/scenario/verdict-events.ts";
 import { cliEntry } from "../../entries.ts";
@@ -21,6 +22,10 @@ export interface Case {
   readonly says: RegExp | undefined;
   /** What the open rows of the proof must have. */
   readonly shows?: RegExp | undefined;
+  /** What the whole output must have, as one line. */
+  readonly prints?: RegExp | undefined;
+  /** The database that must be installed. */
+  readonly needs?: ShippedSystem | undefined;
 }
 
 export interface Outcome {
@@ -101,7 +106,7 @@ function reasonsIn(output: string): string {
 
 /** How an outcome differs from what its case wants, if it does. */
 export function complaintAbout(
-  { verdict, says, shows }: Case,
+  { verdict, says, shows, prints }: Case,
   { status, output, refuted }: Outcome,
 ): string | undefined {
   const wanted = verdicts[verdict];
@@ -111,5 +116,6 @@ export function complaintAbout(
   // The report leaves such a sentence out, but that is only the safety net.
   if (refuted.length > 0) return `The explanation made claims that fail: ${refuted.join("; ")}`;
   if (shows?.test(rowsIn(output)) === false) return `The steps must match ${shows}.`;
+  if (prints?.test(output.replaceAll(/\s+/g, " ")) === false) return `The output must match ${prints}.`;
   return says?.test(reasonsIn(output)) === false ? `The reasons must match ${says}.` : undefined;
 }

@@ -91,3 +91,33 @@ export function server(load: string | Record<string, number>, rows: readonly Row
     return { title, kind: "server", input: { scenario }, verdict, says, shows };
   });
 }
+
+interface ApplicationRun extends Pick<Case, "shows" | "prints"> {
+  readonly script?: Script;
+  /** Tells apart rows with the same mistake and script. */
+  readonly name?: string;
+  /** Further fields of the load, and of the scenario. */
+  readonly load?: object;
+  readonly fields?: object;
+}
+
+/** An application in a folder beside this file: `system.yaml`, which has the setting `mistake`, and `workload.mjs`. */
+export function application(
+  folder: string,
+  needs: Case["needs"],
+  rows: readonly Row<ApplicationRun>[],
+): Case[] {
+  const pathOf = (file: string): string => join(import.meta.dirname, folder, file);
+  return rows.map(([mistake, verdict, says, { script, name, load, fields, shows, prints } = {}]) => {
+    const title = titleOf(`application: ${folder}`, mistake, script?.name, name);
+    const scenario = {
+      name: title,
+      cluster: { kind: pathOf("system.yaml"), settings: { mistake } },
+      load: { workload: pathOf("workload.mjs"), for: script?.loadFor ?? "2s", rate: 30, ...load },
+      steps: script?.steps,
+      calm: 0,
+      ...fields,
+    };
+    return { title, kind: "server", input: { scenario }, verdict, says, shows, prints, needs };
+  });
+}

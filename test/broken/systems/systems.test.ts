@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, it, vi } from "vitest";
+import { isServerMissing } from "../../installed.ts";
 import { complaintAbout, play } from "./case.ts";
 import { examineProof, type Showing, summarise } from "./fired.ts";
 import { program } from "./rows.ts";
@@ -20,7 +21,8 @@ const folder = (): string => mkdtempSync(join(root, "case-"));
 const proofs = new Map<string, Showing>();
 
 for (const wanted of cases) {
-  it.concurrent(`${wanted.title} is ${wanted.verdict}`, async ({ expect }) => {
+  it.concurrent(`${wanted.title} is ${wanted.verdict}`, async ({ expect, skip }) => {
+    skip(wanted.needs !== undefined && isServerMissing(wanted.needs));
     const cwd = folder();
     const outcome = await play(wanted, cwd);
     expect(complaintAbout(wanted, outcome), outcome.output).toBeUndefined();
