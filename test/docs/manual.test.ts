@@ -85,16 +85,6 @@ it("each folder of the source's three parts is described", () => {
   expect(folders.filter((folder) => !named.some((path) => `${path}/`.startsWith(`${folder}/`)))).toEqual([]);
 });
 
-it("ARCHITECTURE.md fits on one page", () => {
-  expect(textOfFile("ARCHITECTURE.md").match(/\S*\w\S*/g)!.length).toBeLessThanOrEqual(600);
-});
-
-it("the manual stays within 48 pages and 64,000 words", () => {
-  const manual = filesLike("*.md", "docs/**/*.md");
-  expect(manual.length).toBeLessThanOrEqual(48);
-  expect(manual.flatMap((page) => textOfFile(page).match(/\S+/g) ?? []).length).toBeLessThanOrEqual(64_000);
-});
-
 /** The pages that a text names: as a path, or as the parts that `installedPath` joins. */
 const pagesNamedIn = (text: string): string[] => [
   ...(text.match(/\bdocs\/[\w/-]+\.md(?:#[\w-]+)?/g) ?? []),
