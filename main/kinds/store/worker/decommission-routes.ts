@@ -1,6 +1,5 @@
 /** The routes of a decommission while the node is still a member. main/worker/decommission.ts answers afterwards. */
 import { z } from "zod";
-import { plural } from "../../../../shared/text/phrases.ts";
 import { decommissionPath, type DecommissionView } from "../../../worker/decommission.ts";
 import { HttpError } from "../../../worker/http/http.ts";
 import type { HandlerWith, Routes } from "../../../worker/http/router.ts";
@@ -17,29 +16,11 @@ function view({ subject: { node, replica }, store }: Service): DecommissionView 
   return { node_id: node, status: "decommissioning", progress };
 }
 
-/** Why the node may not be decommissioned now; null when it may. */
-function obstacleOf(
-  { subject: { node, options, replica }, drain }: Service,
-  isForced: boolean,
-): string | null {
-  if (options.controlFd !== null) return `${node} belongs to a lab: remove it there.`;
-  if (drain.hasBegun || replica.leave !== null) return `${node} is stopping: start it again first.`;
-  const { length } = replica.topology.nodes.filter((each) => each.node !== node && each.phase === "serving");
-  if (length === 0) return `No other node serves, so none could take over the keys of ${node}.`;
-  if (length >= options.n || isForced) return null;
-  return `Without ${node}, ${plural(length, "node")} would serve, and each key should have ${options.n} replicas. Add a node first, or use --force ({"force": true}).`;
-}
-
 const body = z.strictObject({ force: z.boolean().default(false) });
 
 const begin: HandlerWith<Service> = async (service, _query, request) => {
   const { force } = await readBody(request, body, `{"force": true}, or empty`);
-  if (view(service).status === "member") {
-    const obstacle = obstacleOf(service, force);
-    if (obstacle !== null) throw new HttpError("refused", obstacle);
-    service.store.decommission = { phase: "begun" };
-    service.decommission();
-  }
+  await service.decommission.begin(force);
   return view(service);
 };
 

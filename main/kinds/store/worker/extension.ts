@@ -28,7 +28,7 @@ export function extendStore(parts: NodeParts, own: StoreParts): Extension {
   const { options, schema, dataLimit } = own;
   const { notice } = own.callbacks;
   const service = serviceOf(parts, own);
-  const { host, seeds, snapshots, replication } = service;
+  const { host, seeds, messenger, replication } = service;
   const { replica } = service.subject;
   const strategies = options.replication.conflicts ?? {};
   const oneWay = new OneWay(node, address, notice);
@@ -71,9 +71,9 @@ export function extendStore(parts: NodeParts, own: StoreParts): Extension {
     received(envelope) {
       const body = envelope.body as MessageBody;
       oneWay.received(envelope.from, now);
-      if (isPartMessage(body)) void snapshots.messenger.received(envelope.from, body);
+      if (isPartMessage(body)) void messenger.received(envelope.from, body);
     },
-    unreachable: (to) => snapshots.messenger.unreachable(to.node),
+    unreachable: (to) => messenger.unreachable(to.node),
     namesake: (at, isOlder) => host.command({ kind: "namesake", address: at, isOlder }),
     silent(to, why, wasRefused) {
       if (to.node !== null) return oneWay.failed(to.node, to.address, why, now());

@@ -24,6 +24,9 @@ import type { Metric } from "../../../worker/http/metrics.ts";
 import type { NodeCallbacks, NodeParts } from "../../../worker/adapter.ts";
 import type { DataLimit } from "./data-limit.ts";
 import type { DataService } from "./data-routes.ts";
+import { DecommissionGuard } from "./decommission-guard.ts";
+import { Messenger } from "./messenger.ts";
+import { Keeper } from "./snapshots/keeper.ts";
 import type { Merges } from "./merges/merges.ts";
 import type { StoreOptions } from "./options.ts";
 import { ClusterSnapshots } from "./snapshots/service.ts";
@@ -47,15 +50,16 @@ export interface Service {
   readonly seeds: Seeds;
   readonly store: NodeStore;
   readonly drain: Drain;
+  readonly messenger: Messenger;
+  readonly decommission: DecommissionGuard;
   leave(): void;
-  decommission(): void;
   metrics(): Metric[];
   /** Resolves at once unless the node is paused. */
   awake(): Promise<void> | undefined;
 }
 
 export function serviceOf(parts: NodeParts, own: StoreParts): Service {
-  const { node, address, life, storage, connections } = parts;
+  const { node, address, life, storage, connections, drain } = parts;
   const { options, schema, callbacks } = own;
   const { store } = storage;
   const host: StoreHost = parts.host;
@@ -64,6 +68,17 @@ export function serviceOf(parts: NodeParts, own: StoreParts): Service {
   const seeds = new Seeds(node, options.seeds, callbacks.notice);
   const operations = new OperationMetrics();
   const replication = new ReplicationMetrics();
+  const keeper = new Keeper(subject, schema.versions);
+  const messenger: Messenger = new Messenger(subject, host, (question) =>
+    question.kind === "intention" ? Promise.resolve(guard.intention) : keeper.answer(question),
+  );
+  const guard = new DecommissionGuard({
+    subject,
+    store,
+    drain,
+    messenger,
+    decommission: callbacks.decommission,
+  });
   const isAlone = () => replica.members().length === 1;
   return {
     subject,
@@ -87,14 +102,15 @@ export function serviceOf(parts: NodeParts, own: StoreParts): Service {
       },
       modules: schema.modules,
     },
-    snapshots: new ClusterSnapshots(subject, host, schema),
+    snapshots: new ClusterSnapshots(subject, host, schema, keeper, messenger),
     replication,
     host,
     seeds,
     store,
-    drain: parts.drain,
+    drain,
+    messenger,
     leave: callbacks.leave,
-    decommission: callbacks.decommission,
+    decommission: guard,
     awake: () => host.awake(),
     metrics: () => [
       ...operations.metrics(),

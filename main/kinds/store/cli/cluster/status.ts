@@ -5,11 +5,12 @@ import { plural } from "../../../../../shared/text/phrases.ts";
 import { CallError, type NodeClient } from "../../../../http/node-client.ts";
 import { aligned } from "../../../../../shared/text/layout.ts";
 import type { raftStatus } from "../../worker/raft-view.ts";
-import type { gossipMembers, topology } from "../../worker/views.ts";
+import type { gossipMembers, status as nodeStatus, topology } from "../../worker/views.ts";
 import { ask, type Progress, type Report } from "./asking.ts";
 
 export type Topology = ReturnType<typeof topology>;
 export type Members = ReturnType<typeof gossipMembers>;
+type NodeStatus = ReturnType<typeof nodeStatus>;
 
 interface Member {
   readonly node_id: string;
@@ -32,10 +33,11 @@ export const status = (client: NodeClient, progress: Progress): Promise<Report> 
   });
 
 async function look(client: NodeClient) {
-  const [{ cluster_members: known }, ring, raft] = await Promise.all([
+  const [{ cluster_members: known }, ring, raft, { quorum }] = await Promise.all([
     ask<Members>(client, "GET", "/gossip/members"),
     ask<Topology>(client, "GET", "/api/v1/topology"),
     ask<ReturnType<typeof raftStatus>>(client, "GET", "/api/v1/raft"),
+    ask<NodeStatus>(client, "GET", "/api/v1/status"),
   ]);
   const members = await Promise.all(
     Object.values(known)
@@ -46,11 +48,17 @@ async function look(client: NodeClient) {
         return { node_id, address, status, phase, ...readiness };
       }),
   );
-  const groups = raft.groups.map(({ group, leader, voters }) => ({ group, leader, voters }));
+  const groups = raft.groups.map(({ group, leader, voters }) => ({
+    group,
+    leader,
+    voters,
+    left_voters: voters.filter((voter) => ring.nodes[voter]?.phase === "left"),
+  }));
   // From behind a port forward, no other member can be asked, and that says nothing about them.
   const reachesOthers = members.some(({ node_id, ready }) => node_id !== ring.node_id && ready !== null);
   const problems = [
     ...members.flatMap((member) => problemsOf(member, reachesOthers)),
+    ...unmetQuorums(members.length, quorum),
     ...groups
       .filter(({ leader }) => leader === null)
       .map(({ group }) => `Raft group ${group} has no leader.`),
@@ -64,6 +72,15 @@ async function look(client: NodeClient) {
     members,
     raft_groups: groups,
     problems,
+    warnings: [
+      ...missingReplicas(members.length, quorum),
+      ...groups.flatMap(({ group, voters, left_voters }) =>
+        left_voters.map(
+          (voter) =>
+            `${voter} has left, but still counts among the ${voters.length} voters of Raft group ${group}: add a node to take over its vote.`,
+        ),
+      ),
+    ],
     may_be_lost,
   };
 }
@@ -90,6 +107,18 @@ function problemsOf(
   return ready === false ? [`${node} is not ready. ${reasons.join(" ")}`] : [];
 }
 
+/** Members that do not serve are problems of their own, so only the size of the ring counts here. */
+function unmetQuorums(size: number, { r, w }: NodeStatus["quorum"]): string[] {
+  const unmet = [...(size < r ? [`R = ${r}`] : []), ...(size < w ? [`W = ${w}`] : [])];
+  if (unmet.length === 0) return [];
+  return [
+    `The ring has ${plural(size, "node")}, too few for ${listed(unmet)}. Such requests fail until more nodes join.`,
+  ];
+}
+
+const missingReplicas = (size: number, { n }: NodeStatus["quorum"]): string[] =>
+  size < n ? [`Each key has only ${size} of its ${n} replicas: add ${plural(n - size, "node")}.`] : [];
+
 function linesOf(result: Awaited<ReturnType<typeof look>>): string[] {
   const { node_id: node, members, raft_groups: groups, problems } = result;
   const rows = members.map(({ node_id, address, status, phase, ready }) => [
@@ -102,10 +131,14 @@ function linesOf(result: Awaited<ReturnType<typeof look>>): string[] {
   return [
     `${node} knows ${plural(members.length, "member")}:`,
     ...aligned([["NODE", "ADDRESS", "STATUS", "RING", "READY"], ...rows]),
-    ...groups.flatMap(({ group, leader, voters }) =>
-      leader === null ? [] : [`${leader} leads Raft group ${group}, in which ${listed(voters)} can vote.`],
-    ),
+    ...groups.flatMap(({ group, leader, voters, left_voters: left }) => {
+      const present = voters.filter((voter) => !left.includes(voter));
+      return leader === null
+        ? []
+        : [`${leader} leads Raft group ${group}, in which ${listed(present)} can vote.`];
+    }),
     ...lossesIn(result),
+    ...result.warnings,
     ...(problems.length === 0 ? ["The cluster is healthy."] : problems),
   ];
 }

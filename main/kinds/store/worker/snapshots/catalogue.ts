@@ -12,7 +12,7 @@ import {
 import { SnapshotError } from "../../../../storage/snapshots/snapshot-store.ts";
 import { HttpError } from "../../../../worker/http/http.ts";
 import { chunkBytes, type Holding } from "./keeper.ts";
-import type { Messenger } from "./messenger.ts";
+import type { Messenger } from "../messenger.ts";
 
 type StoredSnapshot = Holding & { readonly holder: NodeId };
 

@@ -24,7 +24,7 @@ export interface Holding {
   readonly parts: readonly string[];
 }
 
-export type Question =
+export type KeeperQuestion =
   | { readonly kind: "list" }
   | { readonly kind: "restoring" }
   | { readonly kind: "raises-versions" }
@@ -33,7 +33,7 @@ export type Question =
   | { readonly kind: "read"; readonly id: string; readonly node: NodeId; readonly offset: number }
   | { readonly kind: "delete"; readonly id: string };
 
-export interface Answers {
+export interface KeeperAnswers {
   list: readonly Holding[];
   restoring: boolean;
   /** Whether the node can apply the write `raise-versions`. Version 0.1.0 answers null. */
@@ -69,7 +69,7 @@ export class Keeper {
     return new SnapshotFolder(join(this.#dir, id));
   }
 
-  async answer(question: Question): Promise<Answers[Question["kind"]]> {
+  async answer(question: KeeperQuestion): Promise<KeeperAnswers[KeeperQuestion["kind"]]> {
     switch (question.kind) {
       case "list":
         return snapshotsIn(this.#dir).map((id) => {

@@ -4,8 +4,8 @@ import type { StoreHost } from "../ask-strong.ts";
 import { HttpError } from "../../../../worker/http/http.ts";
 import type { Subject } from "../views.ts";
 import { Catalogue } from "./catalogue.ts";
-import { Keeper } from "./keeper.ts";
-import { Messenger } from "./messenger.ts";
+import type { Keeper } from "./keeper.ts";
+import type { Messenger } from "../messenger.ts";
 import { Restore } from "./restore.ts";
 import type { SnapshotNode } from "./snapshot-node.ts";
 
@@ -18,12 +18,12 @@ export class ClusterSnapshots implements SnapshotNode {
   /** The last restore that this process coordinated. */
   restore: Restore | null = null;
 
-  constructor(subject: Subject, host: StoreHost, schema: Schema) {
+  constructor(subject: Subject, host: StoreHost, schema: Schema, keeper: Keeper, messenger: Messenger) {
     this.subject = subject;
     this.host = host;
     this.schema = schema;
-    this.keeper = new Keeper(subject, schema.versions);
-    this.messenger = new Messenger(subject, host, this.keeper);
+    this.keeper = keeper;
+    this.messenger = messenger;
   }
 
   catalogue(): Promise<Catalogue> {

@@ -3,7 +3,7 @@ import type { Schema } from "../../../../../shared/node/tables/schema.ts";
 import type { StoreHost } from "../ask-strong.ts";
 import type { Subject } from "../views.ts";
 import type { Keeper } from "./keeper.ts";
-import type { Messenger } from "./messenger.ts";
+import type { Messenger } from "../messenger.ts";
 
 export interface SnapshotNode {
   readonly subject: Subject;

@@ -10,7 +10,7 @@ import { type Manifest, sealed } from "../../storage/cluster-snapshots/manifest.
 import { HttpError } from "../../../../worker/http/http.ts";
 import { askStrong } from "../ask-strong.ts";
 import type { StoredPart } from "./keeper.ts";
-import type { Messenger } from "./messenger.ts";
+import type { Messenger } from "../messenger.ts";
 import type { SnapshotNode } from "./snapshot-node.ts";
 
 /** Rejects with HttpError, and then leaves no part on the nodes in reach. */

@@ -13,7 +13,7 @@ it("a decommission that nobody can take over fails, and the node serves again wi
   await Promise.all(keys.map((key) => one.put(key, key)));
   await one.signal("SIGKILL");
 
-  const args = [cliEntry, "cluster", "decommission", `--url=${two.address}`];
+  const args = [cliEntry, "cluster", "decommission", "--force", `--url=${two.address}`];
   const { status, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
   expect(stderr).toMatch(/keys are still to be handed over, and it waits for node-1\.\n/);
   expect(stderr).toMatch(

@@ -1,14 +1,26 @@
 /**
- * Carries questions to the keepers of other nodes, and their answers back. The messages pass through the core, so they
+ * Carries questions to other nodes, and their answers back. The messages pass through the core, so they
  * carry the epoch, appear in the trace, and suffer the faults of the links. A question is repeated until it is answered.
  */
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { NodeId } from "../../../../../shared/ids.ts";
-import type { PartMessage } from "../../../../../shared/kinds/store/cluster-snapshots/cutter.ts";
-import type { StoreHost } from "../ask-strong.ts";
-import type { Subject } from "../views.ts";
-import type { Answers, Keeper, Question } from "./keeper.ts";
+import type { NodeId } from "../../../../shared/ids.ts";
+import type { PartMessage } from "../../../../shared/kinds/store/cluster-snapshots/cutter.ts";
+import type { StoreHost } from "./ask-strong.ts";
+import type { Subject } from "./views.ts";
+import type { KeeperAnswers, KeeperQuestion } from "./snapshots/keeper.ts";
+
+/** Whether a node stays in the cluster (./decommission-guard). */
+export type Intention = "staying" | "asking" | "going";
+
+type Question = KeeperQuestion | { readonly kind: "intention" };
+
+interface Answers extends KeeperAnswers {
+  /** Versions up to 0.5.0 answer null. */
+  intention: Intention | null;
+}
+
+type Responder = (question: Question) => Promise<unknown>;
 
 /** `problem` is a sentence. */
 export type Reply<Answer> = { readonly answer: Answer } | { readonly problem: string };
@@ -21,16 +33,16 @@ const silence = (node: NodeId): Reply<never> => ({ problem: `${node} does not an
 export class Messenger {
   readonly #subject: Subject;
   readonly #host: StoreHost;
-  readonly #keeper: Keeper;
+  readonly #respond: Responder;
   readonly #waiting = new Map<
     string,
     { readonly node: NodeId; readonly resolve: (reply: unknown) => void }
   >();
 
-  constructor(subject: Subject, host: StoreHost, keeper: Keeper) {
+  constructor(subject: Subject, host: StoreHost, respond: Responder) {
     this.#subject = subject;
     this.#host = host;
-    this.#keeper = keeper;
+    this.#respond = respond;
   }
 
   /** Called after the message was given to the core. */
@@ -84,7 +96,7 @@ export class Messenger {
   }
 
   #answer(question: Question): Promise<Reply<unknown>> {
-    return this.#keeper.answer(question).then(
+    return this.#respond(question).then(
       (answer) => ({ answer: answer ?? null }),
       (error: Error) => ({ problem: error.message }),
     );
