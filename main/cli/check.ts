@@ -57,6 +57,12 @@ export function checkCommand(): Command {
     .addOption(consistencyModelsOption())
     .addOption(maelstromRulesOption())
     .addOption(
+      new Option(
+        "--require-evidence",
+        "answer unknown if the evidence has gaps, such as a key that was never read",
+      ).conflicts("maelstromRules"),
+    )
+    .addOption(
       new Option("--time <duration>", "give up after this long: 500ms, 30s, 10m")
         .argParser(timeLimit(0))
         .default(usualLimits.time, "30s"),

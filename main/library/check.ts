@@ -79,6 +79,8 @@ export interface CheckOptions {
   readonly total?: Value;
   /** Judges by Maelstrom's rules, which ask for less evidence and pass more. */
   readonly maelstromRules?: boolean;
+  /** Makes the verdict "unknown" if the evidence has gaps. By default they are warnings among the notes. */
+  readonly requireEvidence?: boolean;
   /** After this time the verdict is "unknown". By default 30 seconds. */
   readonly timeMs?: number;
   /** The same for the memory of the search. By default 512 MiB. */
@@ -86,8 +88,8 @@ export interface CheckOptions {
 }
 
 /**
- * Checks whether the model explains every answer in the history, and whether the answers prove that. It blocks until it
- * has a verdict. Throws an Error when there is no such model, or when the model does not know an operation.
+ * Checks whether the model explains every answer in the history. It blocks until it has a verdict. Throws an Error
+ * when there is no such model, or when the model does not know an operation.
  */
 export function checkHistory(history: History, options: CheckOptions): Verdict {
   const {
@@ -96,18 +98,22 @@ export function checkHistory(history: History, options: CheckOptions): Verdict {
     total,
     consistency,
     maelstromRules,
+    requireEvidence = false,
     timeMs = 30_000,
     memoryBytes = 512 * 2 ** 20,
   } = options;
   if (!Array.isArray(history) || history.some((operation) => operation?.outcome === undefined))
     throw new TypeError("This is not a history: make one with historyOf or parseHistory.");
+  if (requireEvidence && maelstromRules)
+    throw new TypeError("requireEvidence contradicts maelstromRules: leave one out.");
   const deadline = performance.now() + timeMs;
   const states = Math.floor(memoryBytes / stateBytes);
   const { faults, notes = [] } = extrasOf.get(history) ?? {};
   const limits = { states, isTimeUp: () => performance.now() >= deadline };
+  const circumstances = { faults, allowsGaps: !requireEvidence };
   const verdict =
     typeof model === "object"
-      ? ownModelOf("workload", model).judge(history, limits, { faults })
-      : checkModel(model, history, limits, { initial, total, consistency, maelstromRules, faults });
+      ? ownModelOf("workload", model).judge(history, limits, circumstances)
+      : checkModel(model, history, limits, { initial, total, consistency, maelstromRules, ...circumstances });
   return withNotes(verdict, notes);
 }

@@ -54,6 +54,7 @@ export interface CheckOptions {
   readonly consistencyModels?: readonly string[];
   readonly total?: Value;
   readonly maelstromRules?: boolean;
+  readonly requireEvidence?: boolean;
   readonly order?: LineOrder;
   /** What the file is called in the verdict and in errors; by default the end of its path. */
   readonly name?: string;
@@ -111,7 +112,7 @@ export async function checkFileUnder(model: OwnModel, path: string, options: Che
     history,
     faults,
     timedFaults,
-    verdict: withNotes(model.judge(history, limits, { faults }), notes),
+    verdict: withNotes(model.judge(history, limits, { faults, allowsGaps: !options.requireEvidence }), notes),
   };
 }
 
@@ -139,6 +140,7 @@ function judge(model: ModelName, read: Read, options: CheckOptions, limits: Limi
     consistency,
     maelstromRules,
     faults,
+    allowsGaps: !options.requireEvidence,
     onInvalid: limit ? undefined : options.onInvalid,
   };
   const found = checkModel(model, history, limits, given);
@@ -316,6 +318,7 @@ export function commandOf(path: string, flags: CheckOptions & { model: string })
     total !== undefined && `--total ${typed(total)}`,
     order !== undefined && `--order ${order}`,
     maelstromRules === true && "--maelstrom-rules",
+    flags.requireEvidence === true && "--require-evidence",
     time !== usualLimits.time && `--time ${time % 1_000 === 0 ? `${time / 1_000}s` : `${time}ms`}`,
     memory !== usualLimits.memory && `--memory ${Math.ceil(memory / 2 ** 20)}M`,
   ];

@@ -29,12 +29,14 @@ export function checkBank(history: History, limits: Limits, options: ModelOption
   return inTime(verdicts, limits, (tick) => {
     const notes = notesOnTransfers(history.filter(({ f }) => f === "transfer"));
     const totals: string[] = [];
+    let hasBalances = false;
     let doubt: string | null = null;
     for (const operations of Map.groupBy(history, ({ key }) => key).values()) {
       const transfers = operations.filter(({ f }) => f === "transfer").map(transferOf);
       const readings = readingsIn(operations, given, tick);
       if ("why" in readings) return withNotes(verdicts.refuted(readings), notes);
       for (const { balances } of readings) totals.push(totalOf(balances));
+      hasBalances ||= readings.some(({ balances }) => balances.size > 0);
       doubt ??= doubtAbout(readings, given);
       if (options.maelstromRules || readings.every(({ balances }) => balances.size === 0)) continue;
       const found =
@@ -43,7 +45,8 @@ export function checkBank(history: History, limits: Limits, options: ModelOption
       if (typeof found === "string") doubt ??= found;
       else if (found !== null) return withNotes(verdicts.refuted(found), notes);
     }
-    if (doubt !== null || totals.length === 0) return withNotes(verdicts.unknown(doubt ?? unread), notes);
+    if (!hasBalances) return withNotes(verdicts.unknown(unread), notes);
+    if (doubt !== null) return withNotes(verdicts.withGap(doubt, options.onGap), notes);
     const total = new Set(totals).size === 1 ? totals[0]! : "the total of their key";
     const all = totals.length === 1 ? "The only read adds" : `All ${plural(totals.length, "read")} add`;
     return withNotes(verdicts.valid(`${all} up to ${total}.`), notes);

@@ -1,6 +1,13 @@
-/** The verdict on a history: the model must explain every answer, and the answers must prove something. */
+/**
+ * The verdict on a history, with its evidence.
+ *
+ * The model must explain every answer. A load that Lightcone drives must also leave no gap in the evidence, because it
+ * could have made the missing reads. Nobody can add reads to a stored history, so there the gaps are warnings.
+ */
 import { checkAnswers } from "./check-answers.ts";
+import { comparedWithRequests } from "./compare-answers.ts";
 import { withNotes } from "./describe.ts";
+import { errorsAsReads } from "./errors.ts";
 import { evidenceOf } from "./evidence.ts";
 import { hasAnsweredRead } from "./evidence/missing.ts";
 import type { Circumstances } from "./evidence/types.ts";
@@ -15,7 +22,7 @@ export const stricterThanMaelstrom =
   "This verdict is stricter than Maelstrom's, whose rules would pass it. --maelstrom-rules judges by those.";
 
 /**
- * Checks a history under the model with this name. Where the evidence does not suffice, "valid" becomes "unknown".
+ * Checks a history under the model with this name. A gap in the evidence makes "valid" "unknown", unless `allowsGaps`.
  *
  * Throws a RangeError when there is no such model. Throws an Error when the model does not understand an operation of
  * the history or takes no initial value. Each has one sentence.
@@ -29,16 +36,27 @@ export function checkModel(
   if (!isModelName(name)) {
     throw new RangeError(`There is no model "${name}"; choose one of ${Object.keys(models).join(", ")}.`);
   }
-  const verdict = checkAnswers(name, history, limits, options);
-  const found = evidenceOf(name, history, options);
-  const isExcused = options.maelstromRules === true && hasAnsweredRead(history);
-  const evidence = isExcused ? { ...found, missing: [] } : found;
-  return weighed(verdict, evidence);
+  const { maelstromRules = false, missing = [] } = options;
+  const allowsGaps = options.allowsGaps === true && !maelstromRules;
+  const gaps: string[] = [];
+  const onGap = allowsGaps ? (gap: string) => void gaps.push(gap) : undefined;
+  const verdict = checkAnswers(name, history, limits, { ...options, onGap });
+  // An answer that the model has ignored is no evidence.
+  const { history: compared } = comparedWithRequests(history, name);
+  const found = evidenceOf(name, compared, options);
+  if (maelstromRules && hasAnsweredRead(compared)) return weighed(verdict, { ...found, missing: [] });
+  const evidence = { ...found, missing: [...found.missing, ...gaps] };
+  const onlyWarns = allowsGaps && missing.length === 0 && hasAnsweredRead(errorsAsReads(compared, name));
+  return weighed(verdict, evidence, onlyWarns);
 }
 
-/** Where the evidence does not suffice, "valid" becomes "unknown". */
-export function weighed(verdict: Verdict, evidence: Evidence): Verdict {
+/** Adds the evidence to a verdict. Its gaps make "valid" "unknown", or become warnings if they are allowed. */
+export function weighed(verdict: Verdict, evidence: Evidence, allowsGaps = false): Verdict {
   if (verdict.verdict === "invalid" || evidence.missing.length === 0) return { ...verdict, evidence };
+  if (allowsGaps) {
+    const warnings = evidence.missing.map((gap) => `Warning: ${gap}`);
+    return withNotes({ ...verdict, evidence }, warnings);
+  }
   const unknown = { ...verdict, verdict: "unknown" as const, summary: evidence.missing.join(" "), evidence };
   // A checker that gave up has a reason of its own.
   return verdict.verdict === "valid" ? unknown : withNotes(unknown, [verdict.summary]);

@@ -4,7 +4,7 @@ import { asRecorded, errorName, noSuchKey, preconditionFailed } from "./errors.t
 import { isReading } from "./functions.ts";
 import { placeOf } from "./models/model.ts";
 import { inShort, type Value } from "./value.ts";
-import type { Blame, EventRef, History, Operation, Refutation, Verdict } from "./types.ts";
+import type { Blame, EventRef, History, ModelOptions, Operation, Refutation, Verdict } from "./types.ts";
 
 /** The request in a few words: "write 1 to x". */
 export const asked = (operation: Operation): string =>
@@ -123,9 +123,16 @@ export function verdictsOf(checker: string, operations: number) {
     };
     return withNotes({ verdict: "invalid", checker, summary, operations, counterExample }, notes);
   };
+  const valid = (summary: string): Verdict => ({ verdict: "valid", checker, summary, operations });
   return {
-    valid: (summary: string): Verdict => ({ verdict: "valid", checker, summary, operations }),
+    valid,
     unknown,
+    /** No answer is wrong, but further reads might have shown a fault. */
+    withGap(gap: string, onGap: ModelOptions["onGap"]): Verdict {
+      if (onGap === undefined) return unknown(gap);
+      onGap(gap);
+      return valid("The model explains every answer.");
+    },
     outOfTime: () =>
       unknown("The limits were reached before the check was done; allow it more time or memory."),
     refuted,

@@ -34,7 +34,7 @@ export function checkEventualCounter(
   checker: string,
   history: History,
   limits: Limits,
-  { initial = 0, maelstromRules = false }: ModelOptions,
+  { initial = 0, maelstromRules = false, onGap }: ModelOptions,
 ): Verdict {
   const first = amountIn(initial);
   if (first === null) throw wrongInitial("a number", initial);
@@ -56,9 +56,12 @@ export function checkEventualCounter(
     }
     const finals = counters.flatMap((counter) => counter.finals).length;
     if (finals === 0)
-      return verdicts.unknown("No final read was answered; let each client read once more at the end.");
+      return verdicts.withGap(
+        "No final read was answered; let each client read once more at the end.",
+        onGap,
+      );
     const doubt = maelstromRules ? null : doubtAbout(counters);
-    if (doubt !== null) return withNotes(verdicts.unknown(doubt), notes);
+    if (doubt !== null) return withNotes(verdicts.withGap(doubt, onGap), notes);
     const others = maelstromRules ? 0 : counters.flatMap(({ answers }) => answers).length - finals;
     const rest = others === 0 ? "" : `, and ${plural(others, "other answer")} that may be stale`;
     return withNotes(verdicts.valid(`The additions explain ${plural(finals, "final read")}${rest}.`), notes);

@@ -21,7 +21,7 @@ import { inShort, isList } from "./value.ts";
 
 /** `checker` is the name of the model. */
 export function checkSet(checker: string, history: History, limits: Limits, options: ModelOptions): Verdict {
-  const { maelstromRules = false } = options;
+  const { maelstromRules = false, onGap } = options;
   const initial = options.initial ?? [];
   if (!isList(initial)) throw wrongInitial("a list of elements", initial);
   const verdicts = verdictsOf(checker, history.length);
@@ -40,14 +40,14 @@ export function checkSet(checker: string, history: History, limits: Limits, opti
       if (unexpected) return withNotes(verdicts.refuted(unexplained(unexpected)), notes);
       if (doubled.length > 0) return verdicts.refuted(duplicateAmong(doubled));
       const doubt = doubtAbout(sets, endings, noun);
-      if (doubt !== null) return withNotes(verdicts.unknown(doubt), notes);
+      if (doubt !== null) return withNotes(verdicts.withGap(doubt, onGap), notes);
     }
     const checked = sets.flatMap(({ all, reads }) =>
       all.filter((element) => isChecked(element, reads.at(-1))),
     );
     if (checked.length > 0) return withNotes(verdicts.valid(summaryOf(checked, noun, maelstromRules)), notes);
     const summary = `No ${noun} is in the last read, so nothing shows that any was kept; add some, and read at the end.`;
-    return withNotes(verdicts.unknown(summary), notes);
+    return withNotes(verdicts.withGap(summary, onGap), notes);
   });
 }
 

@@ -112,6 +112,8 @@ export interface ModelOptions {
   readonly consistency?: readonly string[] | undefined;
   /** Leaves out each check that Maelstrom does not make. */
   readonly maelstromRules?: boolean | undefined;
+  /** Gets a gap in the evidence that only the model's checker can see. Without it, a gap makes the verdict unknown. */
+  readonly onGap?: ((gap: string) => void) | undefined;
   /** Gets the summary of an invalid verdict before a long search for its smallest proof begins. */
   readonly onInvalid?: ((summary: string) => void) | undefined;
 }
@@ -297,6 +299,6 @@ export interface Evidence {
   /** The nodes, or else the processes, that have answered all their final reads. */
   readonly readFinally: readonly string[];
   readonly leftOut: readonly { readonly name: string; readonly count: number }[];
-  /** What a pass needs and the history lacks, each with what to change. Any of these makes "valid" "unknown". */
+  /** The gaps in the evidence, each with what to change. Where evidence is required, any makes "valid" "unknown". */
   readonly missing: readonly string[];
 }

@@ -12,7 +12,7 @@ export const uniqueIdsFunctions = ["generate", "mint"] as const;
 export function checkUniqueIds(
   history: History,
   limits: Limits = { states: Infinity, isTimeUp: () => false },
-  { maelstromRules = false }: ModelOptions = {},
+  { maelstromRules = false, onGap }: ModelOptions = {},
 ): Verdict {
   const verdicts = verdictsOf("unique-ids", history.length);
   return inTime(verdicts, limits, (tick) => {
@@ -28,8 +28,9 @@ export function checkUniqueIds(
     }
     const empty = first.get(identityOf(null));
     if (first.size < (maelstromRules ? 1 : 2)) {
-      const some = first.size === 0 || empty ? "No id" : "Only one id";
-      return verdicts.unknown(`${some} was handed out, so there is nothing to compare.`);
+      return first.size === 0 || empty
+        ? verdicts.unknown("No id was handed out, so there is nothing to compare.")
+        : verdicts.withGap("Only one id was handed out, so there is nothing to compare.", onGap);
     }
     if (empty !== undefined && !maelstromRules) return verdicts.refuted(missing(empty));
     return verdicts.valid(`All ${plural(first.size, "id")} differ.`);

@@ -3,6 +3,8 @@ import type { FaultInterval, History } from "../types.ts";
 
 /** What is known of a history beyond its operations. */
 export interface Circumstances {
+  /** Makes warnings of the gaps in the evidence, provided that an answer was compared and nothing is in `missing`. */
+  readonly allowsGaps?: boolean | undefined;
   readonly faults?: readonly FaultInterval[] | undefined;
   /** The nodes that should be up at the end, if each was to read everything that was written. */
   readonly nodes?: readonly string[] | undefined;

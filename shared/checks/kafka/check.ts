@@ -21,7 +21,7 @@ export const kafkaFunctions = ["send", "poll", "assign", "commit_offsets", "cras
 export function checkKafka(
   history: History,
   limits: Limits,
-  { maelstromRules = false }: ModelOptions,
+  { maelstromRules = false, onGap }: ModelOptions,
 ): Verdict {
   const verdicts = verdictsOf("kafka", history.length);
   return inTime(verdicts, limits, (tick) => {
@@ -43,7 +43,7 @@ export function checkKafka(
     const open =
       count === 0 ? "No message was acknowledged or polled, so there is nothing to compare." : doubt;
     const summary = `Checked ${plural(count, "message")} in ${plural(logs.size, "log")}: none was lost, duplicated, skipped or out of order.`;
-    const verdict = open === null ? verdicts.valid(summary) : verdicts.unknown(open);
+    const verdict = open === null ? verdicts.valid(summary) : verdicts.withGap(open, onGap);
     return withNotes(verdict, wrong === null ? notes : [wrong.summary, ...notes]);
   });
 }

@@ -27,6 +27,9 @@ export interface OwnModel {
 /** A verdict on the answers, and why its pass would mean nothing. */
 type Part = readonly [verdict: Verdict, ...missing: string[]];
 
+/** The only gap of a part that has compared answers. */
+const unchanged = "No operation has changed the state of the model, so there was nothing to lose.";
+
 /** Without `access`, all operations are known, and any but read and get may change something. */
 export const ownModel = (
   name: string,
@@ -57,7 +60,12 @@ export const ownModel = (
         : []),
       ...(verdict.verdict === "valid" && !isUnread ? gapsIn(history, rules, parts) : []),
     ];
-    return weighed(verdict, evidenceOf(name, asReadsSee(history), { ...circumstances, missing }));
+    const evidence = evidenceOf(name, asReadsSee(history), { ...circumstances, missing });
+    const isJudged =
+      !isUnread &&
+      history.some(({ outcome }) => outcome === "ok") &&
+      parts.every(([, gap = unchanged]) => gap === unchanged);
+    return weighed(verdict, evidence, circumstances.allowsGaps && isJudged && !circumstances.missing?.length);
   },
 });
 
@@ -93,9 +101,7 @@ function modelPart(history: History, model: SequentialModel, limits: Limits): Pa
   const holds = { ...verdict, summary: "linearizability" };
   if (!exercise.hasCompared)
     return [holds, "The model was compared with no answer, so it could not fail: let step return an output."];
-  return exercise.hasChanged
-    ? [holds]
-    : [holds, "No operation has changed the state of the model, so there was nothing to lose."];
+  return exercise.hasChanged ? [holds] : [holds, unchanged];
 }
 
 /** The summary of a valid part is only its name. */

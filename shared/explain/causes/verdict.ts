@@ -61,14 +61,16 @@ export function explainCheck(
   const reader = new SessionHistory(name);
   for (const event of eventLog.all) reader.add(event);
   const operations = reader.finish(models[model].needsSessions, model);
-  const checked = reader.limit(checkModel(model, operations, limits, { faults: reader.faults }));
+  const checked = reader.limit(
+    checkModel(model, operations, limits, { faults: reader.faults, allowsGaps: true }),
+  );
   const { verdict, summary, counterExample } = checked;
   const leftOut = reader.leftOut.map((key) => `The values of ${key} were not recorded.`);
   const explanation = explainVerdict(inquiry, {
     words: `the history is valid under the model ${model}`,
     verdict:
       verdict === "invalid" ? "violated" : verdict === "valid" && leftOut.length === 0 ? "holds" : "unknown",
-    found: [summary, ...(counterExample?.why ?? []), ...leftOut].join(" "),
+    found: [summary, ...(counterExample?.why ?? checked.notes ?? []), ...leftOut].join(" "),
     proof: (counterExample?.events ?? []).flatMap((ref) => eventAt(eventLog, ref)?.id ?? []),
   });
   const list = verdict === "invalid" && explainRefuted(eventLog, checked, operations).list;

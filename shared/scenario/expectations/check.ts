@@ -67,8 +67,12 @@ function circumstancesOf(
     ...(isCalm ? ["No fault took place: give the storm more time."] : []),
     ...(record.ending?.unready ? [`${record.ending.unready} So the final reads prove nothing.`] : []),
   ];
-  return { faults, nodes: record.ending?.nodes, others, leftOut, missing };
+  return { faults, nodes: record.ending?.nodes, others, leftOut, missing, allowsGaps: isPlainSteps(subject) };
 }
+
+/** True when the user wrote every request and every fault, so that Lightcone drives nothing. */
+const isPlainSteps = ({ scenario: { load, storm, planned }, client }: Subject): boolean =>
+  (load ?? storm ?? planned ?? client.own) === undefined;
 
 /** True when final reads were due, and the run ended before it had made them. */
 export const isCutShort = ({ scenario, record, client }: Subject): boolean =>

@@ -22,7 +22,10 @@ const historyIn = (lines: readonly Line[]) =>
 const call = () => null;
 const operations = { add: { call }, list: { call, reads: true } };
 const judge = (rules: object, lines: readonly Line[]) =>
-  checkHistory(historyIn(lines), { model: { operations, finalReads: ["list"], ...rules } });
+  checkHistory(historyIn(lines), {
+    model: { operations, finalReads: ["list"], ...rules },
+    requireEvidence: true,
+  });
 const final = { "final?": true };
 
 /** It changes its state in place. */
