@@ -1,12 +1,12 @@
 import { applyTheme, onSystemTheme } from "./base/theme.ts";
 import { createRoot } from "react-dom/client";
-import { pageOfText, reportBlock } from "../shared/report/page-data.ts";
+import { reportBlock, type ReportPage } from "../shared/report/types.ts";
 import { ReportView } from "./report/report-view.tsx";
 
 /** The loader of the page defines this (main/transfer/viewer.ts). */
 declare function lightconeUnpack(block: Element): Promise<string>;
 
-const page = pageOfText(await lightconeUnpack(document.querySelector(`[type="${reportBlock}"]`)!));
+const page = JSON.parse(await lightconeUnpack(document.querySelector(`[type="${reportBlock}"]`)!)) as ReportPage;
 applyTheme("system");
 onSystemTheme(() => applyTheme("system"));
 createRoot(document.querySelector("#lab")!).render(

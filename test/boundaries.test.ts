@@ -155,11 +155,6 @@ const allowed: Record<string, readonly string[]> = {
     "shared/pictures/part",
     "shared/kinds/messages.ts",
   ],
-  "shared/pictures/history": [
-    "shared/checks",
-    "shared/pictures/handouts/sheet.ts",
-    "shared/pictures/drawing",
-  ],
   "shared/formats/export": [
     "shared/trace",
     "shared/checks",
@@ -362,7 +357,6 @@ const allowed: Record<string, readonly string[]> = {
     "shared",
     "renderer/base",
     "renderer/proof",
-    "renderer/slides/use-measure.ts",
     "renderer/timeline",
   ],
   "renderer/history": ["shared", "renderer/base", "renderer/compare/comparing.ts", "renderer/report"],

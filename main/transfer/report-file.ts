@@ -1,8 +1,7 @@
 /** Writes a report as one HTML file. Where scripts may not run, as in some CI servers, it shows the report's text. */
 import { lstatSync, readSync, writeFileSync } from "node:fs";
 import { againLines, reportLines } from "../../shared/report/lines.ts";
-import { reportBlock, textOfPage } from "../../shared/report/page-data.ts";
-import type { ReportPage } from "../../shared/report/types.ts";
+import { reportBlock, type ReportPage } from "../../shared/report/types.ts";
 import { markupOf } from "../../shared/text/escape.ts";
 import { withFile } from "../files/with-file.ts";
 import { block, headOf, tailOf } from "./page-frame.ts";
@@ -15,7 +14,7 @@ export function writeReportFile(path: string, page: ReportPage, rendererDir: str
   const text = `<noscript><pre style="white-space: pre-wrap">${lines.join("\n")}</pre></noscript>`;
   const parts = [
     headOf(`${page.word}: ${page.title}`, text, mark),
-    block(reportBlock, textOfPage(page)),
+    block(reportBlock, JSON.stringify(page)),
     ...tailOf(viewerIn(rendererDir, [], "report.html")),
   ];
   writeFileSync(path, parts.join(""));

@@ -1,7 +1,6 @@
 /** Reads the two files of a check: the beginning of a history, and its report. It is loaded on demand. */
 import { isHistory } from "../../shared/checks/read-history.ts";
-import { pageOfText, reportBlock } from "../../shared/report/page-data.ts";
-import type { ReportPage } from "../../shared/report/types.ts";
+import { reportBlock, type ReportPage } from "../../shared/report/types.ts";
 import { fromBase64, roughTextOf } from "../base/bytes.ts";
 
 const headBytes = 2 ** 17;
@@ -38,5 +37,5 @@ export async function pageIn(report: Blob): Promise<ReportPage> {
   const [text, opening] = [await report.text(), `<script type="${reportBlock}">`];
   const start = text.indexOf(opening) + opening.length;
   const packed = new Blob([fromBase64(text.slice(start, text.indexOf("<", start)))]);
-  return pageOfText(await new Response(unpacked(packed)).text());
+  return (await new Response(unpacked(packed)).json()) as ReportPage;
 }

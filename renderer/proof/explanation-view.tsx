@@ -1,18 +1,17 @@
-/** The explanation of a failure below its headline: the sentences, a picture if there is one, and the list of steps. */
-import type { ReactNode } from "react";
+/** The explanation of a failure below its headline: the sentences, a figure if there is one, and the list of steps. */
 import type { Explanation } from "../../shared/explain/explanation.ts";
 import styles from "./explanation.module.css";
+import { FigureView } from "./figure-view.tsx";
 import { type ListProps, StepListView } from "./step-list.tsx";
 
 interface ExplanationProps extends Omit<ListProps, "list"> {
   readonly explanation: Explanation;
-  readonly picture?: ReactNode;
 }
 
 /** Longer reasoning would push the steps out of sight, so it follows them. */
 const leadLettersMax = 600;
 
-export function ExplanationView({ explanation: { sentences, list }, picture, ...rest }: ExplanationProps) {
+export function ExplanationView({ explanation: { sentences, list, figure }, ...rest }: ExplanationProps) {
   const isBrief = sentences.reduce((sum, { words }) => sum + words.length, 0) <= leadLettersMax;
   const reasoning = sentences.length > 0 && (
     <div className={styles["sentences"]} data-brief={isBrief}>
@@ -24,7 +23,7 @@ export function ExplanationView({ explanation: { sentences, list }, picture, ...
   return (
     <div className={styles["explanation"]}>
       {isBrief && reasoning}
-      {picture}
+      {figure && <FigureView {...figure} />}
       {list !== undefined && list.steps.length > 0 && (
         <>
           <p className={styles["rule"]}>{list.rule}</p>

@@ -7,7 +7,6 @@ import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
 import { ExplanationView } from "../proof/explanation-view.tsx";
 import type { TimelineLink } from "../proof/step-view.tsx";
 import { CourseView } from "./course-view.tsx";
-import { HistoryPicture } from "./history-picture.tsx";
 import styles from "./report.module.css";
 import { EvidenceSection, Section } from "./tables.tsx";
 
@@ -66,7 +65,7 @@ export function ReportView({ page }: { readonly page: ReportPage }) {
 }
 
 function Proof({ finding, timeline }: { readonly finding: Finding; readonly timeline: string | undefined }) {
-  const { explanation, refuted, words, notes, link } = finding;
+  const { explanation, words, notes, link } = finding;
   const timelineLink: TimelineLink = (step, text) => (
     <a href={`${timeline}#step=${explanation!.list!.steps.indexOf(step)}`}>{text}</a>
   );
@@ -74,7 +73,6 @@ function Proof({ finding, timeline }: { readonly finding: Finding; readonly time
     <section className={styles["proof"]} aria-label="Proof">
       <ExplanationView
         explanation={explanation!}
-        picture={refuted && <HistoryPicture refuted={refuted} />}
         timelineLink={timeline === undefined ? undefined : timelineLink}
       />
       {[`Expected: ${words}.`, ...notes].map((note, index) => (

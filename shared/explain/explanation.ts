@@ -13,6 +13,7 @@ import type { RecordedEvent } from "../trace/event.ts";
 import { describeGaps, gapSentence, gapsDuring } from "../trace/gaps.ts";
 import { type EventLog, lowerBound, programOrder, timeOrder } from "../trace/event-log.ts";
 import { sentenceOf } from "../trace/sentences.ts";
+import type { ProofFigure } from "./figure/types.ts";
 import type { StepList } from "./steps/types.ts";
 
 /** What is printed and stored of a sentence, once its claims have been tested. */
@@ -28,6 +29,8 @@ export interface Explanation {
   readonly guesses?: readonly ShownSentence[];
   /** The proof of a failure. */
   readonly list?: StepList;
+  /** For an invalid history: the bars or the cycle above the list. */
+  readonly figure?: ProofFigure;
 }
 
 /** An explanation that has not been checked. Its answer is in sentences, so that one can be left out. */

@@ -15,10 +15,11 @@ import { detailOf } from "../trace/typed.ts";
 import { questionTitles } from "./causes/question.ts";
 import type { Explanation, ShownSentence } from "./explanation.ts";
 import type { Failure } from "./failure.types.ts";
+import { proofFigure } from "./figure/figure.ts";
 import { focusOn } from "./steps/focus.ts";
 import { listSteps } from "./steps/list.ts";
 import type { Step, StepList } from "./steps/types.ts";
-import { bounded, storedExplanation } from "./stored.ts";
+import { bounded, fitsEvent, storedExplanation } from "./stored.ts";
 
 /** The failures of a session, each with the lab's event that reports it. The first is the one to show. */
 export function failuresIn(eventLog: EventLog): { event: RecordedEvent; explanation: Explanation }[] {
@@ -54,7 +55,8 @@ export function explainWithList(failure: Failure, makeList: () => StepList): Exp
     sentences,
   };
   try {
-    return { ...explanation, list: bounded(makeList()) };
+    const figure = failure.refuted && proofFigure(failure.refuted.checker, failure.refuted.counterExample);
+    return { ...explanation, list: bounded(makeList()), ...(figure && fitsEvent(figure) && { figure }) };
   } catch (error) {
     const words = `Lightcone could not list the steps, because of a bug of its own: ${messageOf(error)}`;
     return { ...explanation, sentences: [...explanation.sentences, { words, events: [] }] };

@@ -1,12 +1,16 @@
 /** An explanation as it is stored in the lab's event that reports a failure: limited in size, and validated when read. */
 import type { Json, RecordedEvent } from "../trace/event.ts";
 import { proofWithNewIds, reportsFailure } from "../trace/proof.ts";
-import { list, nullable, number, object, oneOf, pair, type ReadBy, text, texts } from "../trace/schema.ts";
+import { boolean, list, nullable, number, object, oneOf, pair, type ReadBy, text, texts } from "../trace/schema.ts";
 import type { Explanation } from "./explanation.ts";
+import { type ProofFigure, tones } from "./figure/types.ts";
 import type { Step, StepList } from "./steps/types.ts";
 
 /** Maximum size of a list's steps as JSON. Its event stays below a mebibyte, which pages and imports read at once. */
 const listCharsMax = 900_000;
+const figureCharsMax = 100_000;
+
+export const fitsEvent = (figure: ProofFigure): boolean => JSON.stringify(figure).length <= figureCharsMax;
 
 const sizeOf = (step: Step) => JSON.stringify(step).length;
 const worthOf = ({ verdict, fold }: Step) => (verdict ? 3 : !fold ? 2 : fold === "unrelated" ? 0 : 1);
@@ -53,11 +57,21 @@ const listSchema = object({
   omitted: object({ stretch: number, unrelated: number, undelivered: number }),
 } satisfies Record<keyof StepList, unknown>);
 
+const label = { text, badge: text, tone: oneOf(...tones) };
+
+const figureSchema = object({
+  bars: list(object({ ...label, client: text, from: number, to: nullable(number), after: number })),
+  chains: list(object({ heading: text, links: list(object({ ...label, note: text })), isCycle: boolean })),
+  objections: texts,
+  notes: texts,
+} satisfies Record<keyof ProofFigure, unknown>);
+
 const explanationSchema = object({
   question: text,
   answer: text,
   sentences: list(object({ words: text, events: list(number) })),
   list: listSchema,
+  figure: figureSchema,
 });
 
 const completeStep = ({ arrow, ...step }: ReadBy<typeof stepSchema>): Step => ({
@@ -74,6 +88,18 @@ function completeList({ steps = [], ...rest }: ReadBy<typeof listSchema>): StepL
   return { rule: "", unit: "ms", lanes: [], ...rest, steps: steps.map(completeStep) };
 }
 
+const completeFigure = ({ bars = [], chains = [], ...rest }: ReadBy<typeof figureSchema>): ProofFigure => ({
+  objections: [],
+  notes: [],
+  ...rest,
+  bars: bars.map((bar) => ({ text: "", client: "", from: 0, to: null, ...bar })),
+  chains: chains.map(({ heading = "", links = [], isCycle = false }) => ({
+    heading,
+    links: links.map((link) => ({ text: "", note: "", ...link })),
+    isCycle,
+  })),
+});
+
 /** Needs no other event. The event may come from any file. Null when it holds no explanation. */
 export function storedExplanation(event: RecordedEvent): Explanation | null {
   if (!reportsFailure(event)) return null;
@@ -84,6 +110,7 @@ export function storedExplanation(event: RecordedEvent): Explanation | null {
     answer: read.answer,
     sentences: (read.sentences ?? []).map(({ words = "", events = [] }) => ({ words, events })),
     ...(read.list && { list: completeList(read.list) }),
+    ...(read.figure && { figure: completeFigure(read.figure) }),
   };
 }
 

@@ -45,12 +45,12 @@ const msOf = (ns: number) => Math.round(ns) / 1e6;
  */
 export function courseOfHistory(
   history: History,
-  proof: History,
+  calls: readonly number[],
   faults: readonly Band[],
   isVirtual = false,
 ): Course {
   const isTimed = hasTimes(history);
-  const guilty = new Set(proof.map(({ invoked }) => invoked));
+  const guilty = new Set(calls);
   const spanOf = ({ invoked, returned, invokedNs, returnedNs }: Operation): [number, number | null] =>
     isTimed
       ? [msOf(invokedNs), returnedNs === null && returned === Infinity ? null : msOf(returnedNs ?? invokedNs)]

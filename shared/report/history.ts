@@ -5,7 +5,7 @@ import type { Explanation } from "../explain/explanation.ts";
 import { explainWithList } from "../explain/failure.ts";
 import { listHistory } from "../explain/history-steps.ts";
 import { lowerBound } from "../trace/event-log.ts";
-import { later, refutedLater } from "./clock.ts";
+import { later } from "./clock.ts";
 import { bandOf, courseOfHistory } from "./course.ts";
 import { hasTimes, timingOf } from "./timing.ts";
 import type { Again, Band, Report, ReportPage } from "./types.ts";
@@ -42,19 +42,19 @@ function explainHistory(file: Checked, example: CounterExample): Explanation {
 }
 
 export function historyReport(file: Checked, again: Again): Report {
-  const { name, verdict: checked, history, startMs = 0 } = file;
+  const { name, verdict: checked, history } = file;
   const { checker, summary, counterExample, evidence, notes = [] } = checked;
   const verdict = verdictNames[checked.verdict];
   const words = `the history is valid under the model ${checker}`;
   const found = [summary, ...(counterExample?.why ?? [])].join("\n");
-  const refuted = counterExample && refutedLater({ checker, summary, counterExample }, startMs);
+  const calls = counterExample?.operations.map(({ invoked }) => invoked);
   const explanation = counterExample && explainHistory(file, counterExample);
   return {
     title: name,
     verdict,
     word: checked.verdict,
     reasons: [],
-    findings: [{ verdict, words, found, notes, refuted, explanation }],
+    findings: [{ verdict, words, found, notes, calls, explanation }],
     evidence: evidence === undefined ? [] : [evidenceRows(evidence)],
     timing: timingOf(history),
     figures: [],
@@ -83,8 +83,8 @@ export function historyPage(
   report = historyReport(checked, again),
 ): ReportPage {
   const { history } = checked;
-  const proof = report.findings[0]!.refuted?.counterExample?.operations ?? [];
+  const { calls = [] } = report.findings[0]!;
   const course =
-    history.length === 0 ? null : courseOfHistory(onRecordedClock(checked), proof, bandsOf(checked));
+    history.length === 0 ? null : courseOfHistory(onRecordedClock(checked), calls, bandsOf(checked));
   return { ...report, course };
 }

@@ -8,7 +8,7 @@ import { showsFailure } from "../scenario/verdict-events.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { EventLog } from "../trace/event-log.ts";
 import { sentenceOf } from "../trace/sentences.ts";
-import { later, refutedLater } from "./clock.ts";
+import { later } from "./clock.ts";
 import { bandOf, courseOfEvents, courseOfHistory } from "./course.ts";
 import { byUrgency, type ExplainedRun } from "./explained.ts";
 import { timingOf } from "./timing.ts";
@@ -28,17 +28,17 @@ export function clockOf(record: RunRecord): { first: number; readyMs: number } {
   return { first, readyMs: startOf(record) - first };
 }
 
-function findingsOf({ results, broken }: RunVerdict, { record, explanations }: Judged): Finding[] {
+function findingsOf({ results, broken }: RunVerdict, { explanations }: Judged): Finding[] {
   return byUrgency(results).map((result) => {
     const { verdict, words, found, notes = [], proof } = result;
-    const refuted = result.refuted && refutedLater(result.refuted, clockOf(record).readyMs);
+    const calls = result.refuted?.counterExample?.operations.map(({ invoked }) => invoked);
     const isFailure = verdict === "violated" || showsFailure(result);
     return {
       verdict,
       words,
       found: isFailure || broken === null ? found : null,
       notes,
-      ...(isFailure && { refuted, proof, explanation: explanations.get(result) }),
+      ...(isFailure && { calls, proof, explanation: explanations.get(result) }),
     };
   });
 }
@@ -80,7 +80,7 @@ interface Recorded extends Judged {
 }
 
 export function runPage(report: Report, { record, history, events, isVirtual }: Recorded): ReportPage {
-  const { refuted, proof = [] } = report.findings.find((finding) => finding.proof !== undefined) ?? {};
+  const { calls, proof = [] } = report.findings.find((finding) => finding.proof !== undefined) ?? {};
   const { first, readyMs } = clockOf(record);
   const faults = faultsIn(record).map(({ name, from, to }) =>
     bandOf({ name, from: from + readyMs, to: to + readyMs }),
@@ -90,7 +90,7 @@ export function runPage(report: Report, { record, history, events, isVirtual }: 
     history.length > 0
       ? courseOfHistory(
           later(history, readyMs),
-          refuted?.counterExample?.operations ?? operationsAt(proof, history, events),
+          calls ?? operationsAt(proof, history, events).map(({ invoked }) => invoked),
           faults,
           isVirtual,
         )

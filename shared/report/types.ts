@@ -2,13 +2,10 @@
  * The report of a verdict: on a history file, a run or a hunt. The terminal prints a `Report`, and its page adds the
  * pictures. Both are plain data, so they tell the same.
  */
-import type { Outcome, Verdict } from "../checks/types.ts";
+import type { Outcome } from "../checks/types.ts";
 import type { Explanation } from "../explain/explanation.ts";
 
 export type VerdictName = "holds" | "violated" | "unknown";
-
-/** The operations that refute a model. */
-export type Refuted = Pick<Verdict, "checker" | "summary" | "counterExample">;
 
 /** One thing that was judged. */
 export interface Finding {
@@ -18,7 +15,8 @@ export interface Finding {
   /** Null when the run could not be judged, because the reason for that says all. */
   readonly found: string | null;
   readonly notes: readonly string[];
-  readonly refuted?: Refuted | undefined;
+  /** The operations that refute a model, each by its `invoked`. */
+  readonly calls?: readonly number[] | undefined;
   /** Of a failure: `found` as a headline and sentences, and the list of steps. */
   readonly explanation?: Explanation | undefined;
   /** The ids of the events that show a failure. */
@@ -121,3 +119,6 @@ export interface ReportPage extends Report {
   /** The page beside this one that has the run's timeline. */
   readonly timeline?: string | undefined;
 }
+
+/** The `type` attribute of the element that holds a `ReportPage` as JSON. */
+export const reportBlock = "application/x-lightcone-report";

@@ -73,6 +73,7 @@ export function explainCheck(
     found: [summary, ...(counterExample?.why ?? checked.notes ?? []), ...leftOut].join(" "),
     proof: (counterExample?.events ?? []).flatMap((ref) => eventAt(eventLog, ref)?.id ?? []),
   });
-  const list = verdict === "invalid" && explainRefuted(eventLog, checked, operations).list;
-  return list ? { ...explanation, list } : explanation;
+  if (verdict !== "invalid") return explanation;
+  const { list, figure } = explainRefuted(eventLog, checked, operations);
+  return { ...explanation, ...(list && { list }), ...(figure && { figure }) };
 }

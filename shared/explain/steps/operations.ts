@@ -32,7 +32,7 @@ export function traceOperations(eventLog: EventLog, operations: History): Traced
 
 const inFull: Format = { key: keyName, value: describeValue };
 
-const hasSteps = ({ f, access }: Operation): boolean =>
+export const hasSteps = ({ f, access }: Operation): boolean =>
   access === undefined && ["txn", "send", "poll"].includes(f);
 
 /** "append 3 to key 1, read key 2: [1, 2]". */
@@ -48,7 +48,7 @@ function describeSteps(steps: Value, isAnswered: boolean): string {
   return phrases.join(", ");
 }
 
-function describeCall(operation: Operation): string {
+export function describeCall(operation: Operation): string {
   const call = hasSteps(operation) ? describeSteps(operation.input, false) : formatRequest(operation, inFull);
   return operation.isFinal ? `final ${call}` : call;
 }
@@ -56,7 +56,7 @@ function describeCall(operation: Operation): string {
 /** A longer answer about an element is counted in its row, and whole in the row's details. */
 const elementsMax = 12;
 
-function describeAnswer(operation: Operation, { elements }: Topic): Pick<Candidate, "answer" | "details"> {
+export function describeAnswer(operation: Operation, { elements }: Topic): Pick<Candidate, "answer" | "details"> {
   const { f, input, output, outcome, error, reason } = operation;
   if (outcome !== "ok") {
     const why = reason?.replace(/^The node answered with |\.$/g, "") ?? error;

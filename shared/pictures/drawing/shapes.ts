@@ -125,7 +125,7 @@ export function arrowhead(neck: Point, tip: Point, spread: number, look: Look): 
   return { kind: "path", points, isClosed: true, ...look };
 }
 
-export const arrowheadLength = (lineWidth: number): number => 7 + lineWidth * 2.2;
+const arrowheadLength = (lineWidth: number): number => 7 + lineWidth * 2.2;
 
 /** A line through the points, with a head at the last one. The last segment must be longer than the head. */
 export function arrowAlong(

@@ -404,7 +404,7 @@ const report: Scene = {
   size: [1100, 930],
   async play({ page, take }) {
     await dropFile(page, "history.txt", Buffer.from(staleRead));
-    await page.getByRole("region", { name: "Proof" }).getByRole("img").waitFor();
+    await page.getByRole("region", { name: "Proof" }).getByRole("figure").waitFor();
     await take("report");
   },
 };

@@ -7,8 +7,7 @@ import { afterAll, expect, it } from "vitest";
 import { readPageFile } from "../../../main/transfer/page-file.ts";
 import { failuresIn } from "../../../shared/explain/failure.ts";
 import { explanationLines } from "../../../shared/report/explanation-lines.ts";
-import { pageOfText, reportBlock } from "../../../shared/report/page-data.ts";
-import type { Finding } from "../../../shared/report/types.ts";
+import { type Finding, reportBlock, type ReportPage } from "../../../shared/report/types.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import { paste } from "../../docs/paste.ts";
 import { binOf } from "../kinds/program/cli/student.ts";
@@ -21,15 +20,14 @@ writeFileSync(join(cwd, "stale.yaml"), scenario.replace("expect: []", "expect: [
 
 const printed = (command: string) => paste(`lightcone ${command}`, cwd).stdout;
 const read = (path: string) => readFileSync(join(cwd, path), "utf8");
-const callTimes = ({ refuted }: Finding) =>
-  refuted!.counterExample!.operations.map(({ invokedNs }) => invokedNs);
 
-function failureOn(page: string): Finding {
+function pageAt(page: string): ReportPage {
   const data = new RegExp(`<script type="${reportBlock}"[^>]*>([^<]*)<`).exec(read(page))![1]!;
-  return pageOfText(gunzipSync(Buffer.from(data, "base64")).toString()).findings.find(
-    ({ explanation }) => explanation,
-  )!;
+  return JSON.parse(gunzipSync(Buffer.from(data, "base64")).toString()) as ReportPage;
 }
+
+const failureOn = (page: string): Finding => pageAt(page).findings.find(({ explanation }) => explanation)!;
+const callTimes = ({ course }: ReportPage) => course!.proof.map((place) => course!.bars[place]![1]);
 
 const flood = `-w broadcast ${binOf("wrong/broadcast-flood")} --node-count 3 --topology line --final-wait 0.3`;
 
@@ -43,6 +41,7 @@ it.each([
   const terminal = printed(`${command} --out ${model}`);
   const failure = failureOn(join(model, "report.html"));
   const explanation = failure.explanation!;
+  expect(explanation.figure!.bars).not.toEqual([]);
   const text = explanationLines(explanation).join("\n");
   expect(text).toMatch(/\[message lost\][^]*\n\* /);
   expect(terminal).toContain(`\n${text}\n\nverdict: `);
@@ -55,7 +54,7 @@ it.each([
 
   expect(printed(`check ${model} --model ${model} --report check.html`)).toContain(text);
   expect(failureOn("check.html").explanation).toEqual(explanation);
-  expect(callTimes(failureOn("check.html"))).toEqual(callTimes(failure));
+  expect(callTimes(pageAt("check.html"))).toEqual(callTimes(pageAt(join(model, "report.html"))));
 });
 
 it("a hunt begins with its proof, and ends with one page, which has it", () => {

@@ -32,7 +32,7 @@ it("is checked against a guessed model, again as the user says, and saved as a p
 
   await dropFile(page, "skew (1).edn.gz", gzipSync(writeSkew));
   await verdict("Invalid");
-  await place.getByRole("region", { name: "Proof" }).getByRole("img").waitFor();
+  await place.getByRole("region", { name: "Proof" }).getByRole("figure").waitFor();
   await guessed.waitFor();
   expect(await model.inputValue()).toBe("txn-rw-register");
   await place.getByLabel("Consistency model").selectOption("snapshot-isolation");

@@ -5,6 +5,7 @@ import axe from "axe-core";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { writeReportFile } from "../../../main/transfer/report-file.ts";
+import type { ProofFigure } from "../../../shared/explain/figure/types.ts";
 import type { StepList } from "../../../shared/explain/steps/types.ts";
 import type { ReportPage } from "../../../shared/report/types.ts";
 import { launchBrowser } from "../../browser.ts";
@@ -17,8 +18,8 @@ let browser: Browser;
 beforeAll(async () => void (browser = await launchBrowser()));
 afterAll(() => browser.close());
 
-function reportOf(list: StepList): ReportPage {
-  const explanation = { question: "", answer: hostile, sentences: [{ words: hostile, events: [] }], list };
+function reportOf(list: StepList, figure?: ProofFigure): ReportPage {
+  const explanation = { question: "", answer: hostile, sentences: [{ words: hostile, events: [] }], list, ...(figure && { figure }) };
   return {
     title: "generated",
     verdict: "violated",
@@ -36,9 +37,9 @@ function reportOf(list: StepList): ReportPage {
   };
 }
 
-async function open(list: StepList, width = 1240): Promise<Page> {
+async function open(list: StepList, width = 1240, figure?: ProofFigure): Promise<Page> {
   const path = join(temporaryDir(), "report.html");
-  writeReportFile(path, reportOf(list), rendererDir);
+  writeReportFile(path, reportOf(list, figure), rendererDir);
   const page = await browser.newPage({ viewport: { width, height: 900 }, offline: true });
   const complaints: string[] = [];
   page.on("pageerror", (error) => complaints.push(String(error)));
@@ -64,7 +65,7 @@ function misplacedWords(proof: Element): string[] {
   for (let node = texts.nextNode(); node !== null; node = texts.nextNode()) {
     const parent = node.parentElement!;
     if (parent.closest("[hidden]") !== null || getComputedStyle(parent).clipPath !== "none") continue;
-    const row = (parent.closest("li") ?? proof).getBoundingClientRect();
+    const row = (parent.closest("li, [data-bar]") ?? proof).getBoundingClientRect();
     for (const { 0: word, index } of node.textContent!.matchAll(/\S+/g)) {
       const range = new Range();
       range.setStart(node, index);
@@ -141,20 +142,49 @@ it.each([
   expect(await page.locator("#evil").count()).toBe(0);
 });
 
+function generateFigure(count: number): ProofFigure {
+  const bars = Array.from({ length: count }, (_, index) => ({
+    client: long[index % 3]!,
+    from: index * 4,
+    to: index === 1 ? null : index * 4 + [1, 4, 7][index % 3]!,
+    text: ["read: 1", "W".repeat(200), hostile, "many words ".repeat(9).trim()][index % 4]!,
+    badge: `T${index}`,
+    ...(index === 2 && { tone: "danger" as const, after: 1 }),
+  }));
+  const links = bars.slice(0, 4).map((bar) => ({ ...bar, note: hostile }));
+  const chains = [true, false].map((isCycle) => ({ heading: hostile, links, isCycle }));
+  return { bars, chains, objections: [hostile], notes: [hostile] };
+}
+
+it.each([
+  { count: 6, width: 1240 },
+  { count: 6, width: 360 },
+  { count: 20, width: 1240 },
+])("$count bars at $width px have their whole text, and overlap as their operations did", async (given) => {
+  const figure = generateFigure(given.count);
+  const page = await open(generateList(1, few), given.width, figure);
+  expect(await page.getByRole("region", { name: "Proof" }).evaluate(misplacedWords)).toEqual([]);
+  const boxes = await page.locator("[data-bar]").evaluateAll((bars) =>
+    bars.map((bar) => bar.getBoundingClientRect().toJSON() as DOMRect).sort((a, b) => a.left - b.left),
+  );
+  expect(boxes.map((a) => boxes.map((b) => a.right < b.left + 2))).toEqual(
+    figure.bars.map((a) => figure.bars.map((b) => (a.to ?? Infinity) < b.from)),
+  );
+  expect(await page.getByRole("figure").innerText()).toContain("W".repeat(200));
+  expect(await page.locator("#evil").count()).toBe(0);
+});
+
 it("opens a fold in which the browser finds a text", async () => {
   const page = await open(generateList(1, few));
   const folded = () => page.locator("li[hidden]").count();
   expect(await folded()).toBe(9);
-  // A test cannot open the browser's search. A link to an element reveals it in the same way.
-  await page.getByText("step-22-").evaluate((text) => {
-    text.id = "found";
-    location.hash = "found";
-  });
+  // A test cannot press Ctrl+F in the browser's own window. A link to a text makes the browser search for it too.
+  await page.goto(`${page.url()}#:~:text=step%2D22`);
   await expect.poll(folded).toBe(4);
 });
 
 it("works with the keys and a screen reader, in both themes", async () => {
-  const page = await open(generateList(1, few));
+  const page = await open(generateList(1, few), 1240, generateFigure(4));
   for (const key of ["Tab", "End", "Home", ...Array<string>(8).fill("ArrowDown"), "Enter", "Tab"])
     await page.keyboard.press(key);
   // Step 8 is folded.

@@ -64,7 +64,7 @@ it("an invalid history has each part in its order, and a user's text stays text"
   const cwd = staleRead();
   expect(lightcone(cwd, "check h.jsonl --model register --report h.html").status).toBe(1);
   const page = await open(join(cwd, "h.html"));
-  await page.getByRole("region", { name: "Proof" }).getByRole("img").waitFor();
+  await page.getByRole("region", { name: "Proof" }).getByRole("figure").waitFor();
   expect(await page.locator("h1").innerText()).toMatch(/^Not linearizable: a read found 1/);
   expect(await page.locator("h2").allInnerTexts()).toEqual([
     "Evidence",

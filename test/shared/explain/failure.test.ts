@@ -42,6 +42,17 @@ it("ignores the fields of a stored list that have a wrong type", () => {
   ]);
 });
 
+it("ignores the fields of a stored figure that have a wrong type", () => {
+  const figure = { bars: [1, { tone: "url(x)", from: "1" }], chains: [{ links: [{ text: {} }] }], notes: 1 };
+  const detail = { explanation: { answer: "Lost.", figure } };
+  expect(storedExplanation({ ...oldFailure("program").event, detail })!.figure).toEqual({
+    bars: [{ text: "", client: "", from: 0, to: null }],
+    chains: [{ heading: "", links: [{ text: "", note: "" }], isCycle: false }],
+    objections: [],
+    notes: [],
+  });
+});
+
 it("drops folded steps from a list that is too large, and counts them", () => {
   const open: Step = { kind: "local", events: [], at: 0, lane: "A", text: "x".repeat(400_000) };
   const steps: Step[] = [open, { ...open, fold: "stretch" }, { ...open, fold: "unrelated" }];

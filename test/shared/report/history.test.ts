@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { checkModel } from "../../../shared/checks/check-model.ts";
 import { HistoryReader } from "../../../shared/checks/read-history.ts";
 import { historyPage } from "../../../shared/report/history.ts";
-import { pageOfText, textOfPage } from "../../../shared/report/page-data.ts";
+
 
 function pageOf(...lines: string[]) {
   const reader = new HistoryReader("h.edn");
@@ -24,9 +24,9 @@ it("a proof keeps its exact numbers and its open operations on the way to the pa
     line(1, "invoke", "read", "nil"),
     line(1, "ok", "read", "nil"),
   );
-  const { operations } = page.findings[0]!.refuted!.counterExample!;
-  expect(operations[0]).toMatchObject({ returned: Infinity, input: { text: "9007199254740993" } });
-  expect(pageOfText(textOfPage(page)).findings[0]!.refuted).toEqual(page.findings[0]!.refuted);
+  const { bars } = page.findings[0]!.explanation!.figure!;
+  expect(bars[0]).toMatchObject({ to: null, text: "write 9007199254740993: unknown outcome" });
+  expect(JSON.parse(JSON.stringify(page))).toEqual(page);
 });
 
 it("bars and faults have the times of their lines, however small, and an answer ends its bar", () => {

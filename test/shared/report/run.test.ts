@@ -4,7 +4,6 @@ import { recordingOf } from "../../../main/scenario/recorded-lesson.ts";
 import { eventAt } from "../../../shared/checks/event-refs.ts";
 import { runHistory } from "../../../shared/kinds/dialects.ts";
 import { explainRun } from "../../../shared/report/explained.ts";
-import { pageOfText, textOfPage } from "../../../shared/report/page-data.ts";
 import { runPage, runReport } from "../../../shared/report/run.ts";
 import { judge } from "../../../shared/scenario/expectations/judge.ts";
 import { parseLesson } from "../../../shared/scenario/parse.ts";
@@ -24,9 +23,8 @@ it.each(recordedLessons)("%s: the proof's bars are its operations, on the clock 
     isVirtual: false,
   };
   const page = runPage(runReport(file, verdict, run, { again: { command: "" } }), run);
-  const { findings, course } = pageOfText(textOfPage(page));
-  const { operations } = findings[0]!.refuted!.counterExample!;
-  expect(operations).toEqual(page.findings[0]!.refuted!.counterExample!.operations);
+  const { course } = page;
+  const { operations } = verdict.results.find(({ refuted }) => refuted)!.refuted!.counterExample!;
   const bars = course!.proof.map((place) => course!.bars[place]!);
   expect(bars.map(([lane]) => course!.lanes[lane])).toEqual(operations.map(({ process }) => process));
   for (const [index, { events }] of operations.entries())

@@ -78,7 +78,7 @@ it.each(objects)("$model from $initial", ({ model, twin, initial, spec }) => {
 function checkRings(verdict: Verdict, words: string): void {
   const { operations, anomaly, cases } = verdict.counterExample!;
   const numberOf = (id: number) => 1 + operations.findIndex((operation) => operation.id === id);
-  const edges = (cases?.first.slice(0, 3).flatMap(({ cycle }) => cycle) ?? anomaly!.cycle!).map(
+  const edges = (cases?.first.flatMap(({ cycle }) => cycle) ?? anomaly!.cycle!).map(
     ({ from, to, why, key, value }) => ({ why, key, value, from: numberOf(from), to: numberOf(to) }),
   );
   expect(edgesIn(words)).toHaveLength(edges.length);
@@ -105,8 +105,6 @@ it.each(transactions)("%s", (model, writing) => {
 });
 
 it.each(Object.keys(systems) as (keyof typeof systems)[])("%s", (model) => {
-  /** Some mistakes are rare, and drawing takes most of the time. So each wording is drawn only a few times. */
-  const drawn = new Map<string, number>();
   fc.assert(
     fc.property(
       seeds.map((random) => wrongHistory(model, random)),
@@ -116,9 +114,7 @@ it.each(Object.keys(systems) as (keyof typeof systems)[])("%s", (model) => {
         const named = [blame!.operation, blame!.against ?? [], blame!.causes ?? []].flat();
         expect(operations.map(({ id }) => id)).toEqual(expect.arrayContaining(named));
         checkBlame(history, blame!);
-        const wording = blame!.reason.replaceAll(/\d+/g, "");
-        drawn.set(wording, (drawn.get(wording) ?? 0) + 1);
-        if (drawn.get(wording)! <= 8) readWholeProof(verdict);
+        readWholeProof(verdict);
       },
     ),
     { numRuns: 10 * numRuns },

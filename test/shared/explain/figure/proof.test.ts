@@ -1,15 +1,15 @@
-/** The picture of a proof, for the anomalies that have a name and for inputs that are hard to draw. */
+/** The figure of a proof, for the anomalies that have a name and for inputs that are hard to draw. */
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { checkAnswers } from "../../../../shared/checks/check-answers.ts";
 import { verdictsOf } from "../../../../shared/checks/describe.ts";
 import type { ModelName } from "../../../../shared/checks/model-table.ts";
 import type { ModelOptions } from "../../../../shared/checks/types.ts";
-import { historyProofSheet } from "../../../../shared/pictures/history/proof.ts";
+import { proofFigure } from "../../../../shared/explain/figure/figure.ts";
 import { anyCourse, noLimits, scheduled, timed } from "../../checks/histories.ts";
 import { historyOf } from "../../checks/linearizability/histories.ts";
 import { historyOf as transactions, type Step } from "../../checks/transactions/twin.ts";
-import { measure, readProof, readWholeProof } from "./reader.ts";
+import { readWholeProof } from "./reader.ts";
 
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at);
 const times = (count: number, text: (at: number) => string) => upTo(count).map(text).join(";");
@@ -25,9 +25,8 @@ const atOnce = (all: readonly Step[][]) =>
 it("tells a stale read as an order that it cannot follow", () => {
   expect(drawn("kv", "0 put@x 1; 0 ok; 1 put@x 2; 1 ok; 2 get@x; 2 ok 1").words).toBe(
     [
-      "process 0 process 1 process 2 then 1 put 1 to x 2 put 2 to x ✗ get x: 1",
       "The longest order of these operations that works:",
-      "1 put 1 to x x holds 1 2 put 2 to x x holds 2 ✗ get x: 1 cannot be next",
+      "1 put 1 to x: ok x holds 1 2 put 2 to x: ok x holds 2 ✗ get x: 1 cannot be next",
       "The get by process 2 found 1, although 2 had been written before it began.",
     ].join(" "),
   );
@@ -39,9 +38,9 @@ it("does not blame a refused cas that a write outside the proof explains", () =>
     "A write 1; A ok; B cas [1,3]; C write 2; B ok false; D read; D ok 1",
   );
   expect(picture.bars.map(({ words }) => words)).toEqual([
-    "1 write 1",
-    "3 cas from 1 to 3: refused",
-    "2 write 2: no answer",
+    "1 write 1: ok",
+    "3 cas from 1 to 3: found another value",
+    "2 write 2: unknown outcome",
     "✗ read: 1",
   ]);
 });
@@ -81,7 +80,7 @@ it.each(["set-full", "set", "list-append"] as const)("%s: shows the gap in a lon
   const f = model === "list-append" ? "append" : "add";
   const text = `${times(300, (at) => `A ${f} ${at}; A ok`)}; B read; B ok [${upTo(300).toSpliced(150, 1).join()}]`;
   const picture = drawn(model, text);
-  expect(redIn(picture)).toContain("read: […, 148, 149, 151, 152, 153, …]");
+  expect(redIn(picture)).toContain("read: 299 elements, without 150");
   expect(picture.words).toMatch(/(lacks|did not find) 150/);
 });
 
@@ -167,25 +166,22 @@ it.each<[string, Step[][]]>([
   expect(readWholeProof(checkAnswers("txn-list-append", atOnce(steps), noLimits)).words).toContain(name);
 });
 
-it("draws twenty transactions of a longer cycle, and says so", () => {
+it("has every transaction of a long cycle", () => {
   const ring = upTo(30).map((at): Step[] => [
     ["r", `k${at}`, null],
     ["w", `k${(at + 1) % 30}`, 1],
   ]);
-  const { bars, words } = readProof(checkAnswers("txn-rw-register", atOnce(ring), noLimits));
-  expect(bars).toHaveLength(20);
-  expect(words).toContain("11 more dependencies lead back");
+  const { bars, words } = readWholeProof(checkAnswers("txn-rw-register", atOnce(ring), noLimits));
+  expect(bars).toHaveLength(30);
+  expect(words.match(/did not see/g)).toHaveLength(30);
 });
 
-it.each([1, 18])(
-  "keeps the words of the guilty operation in its bar among twenty, on %i lanes",
-  (clients) => {
-    const adds = times(19, (at) => `${at % clients} add 4; ${at % clients} ok`);
-    const picture = drawn("counter", `X add 1; ${adds}; Y add -100; Z read; Z ok 72`);
-    expect(picture.bars).toHaveLength(20);
-    expect(redIn(picture)).toBe("✗ read: 72");
-  },
-);
+it("cuts no key or value, and refers to the list for a very long answer", () => {
+  const key = "k".repeat(80);
+  const stale = (value: string) => drawn("kv", `A put@${key} "${value}"; A ok; A put@${key} 2; A ok; B get@${key}; B ok "${value}"`);
+  expect(redIn(stale("v".repeat(300)))).toBe(`✗ get ${key}: ${"v".repeat(300)}`);
+  expect(redIn(stale("v".repeat(500)))).toBe(`✗ get ${key}: a long answer (see the list)`);
+});
 
 it("says when there was no time to make the proof smaller", () => {
   let isLate = false;
@@ -199,10 +195,10 @@ it("says when there was no time to make the proof smaller", () => {
 });
 
 it("has no picture without operations", () => {
-  expect(historyProofSheet(verdictsOf("raft", 0).invalid("Two leaders.", [], []), measure)).toBeNull();
+  expect(proofFigure("raft", { operations: [], why: [], events: [] })).toBeUndefined();
 });
 
-it("stays legible whatever the operations are", () => {
+it("has a figure whatever the operations are", () => {
   const text = fc.oneof(
     fc.string({ unit: "binary" }),
     fc.constantFrom(
