@@ -54,12 +54,18 @@ export const foreignKind = (head: Uint8Array): string | null =>
 const encodingOf = (bytes: Uint8Array): Encoding =>
   marks.find((mark) => begins(bytes, mark.bytes))?.encoding ?? "utf-8";
 
+interface DecodingOptions {
+  /** Passes zero bytes on instead of refusing the text, for a caller that skips damaged lines. */
+  readonly keepsZeros?: boolean;
+}
+
 /**
  * Decodes a text that arrives in pieces. `push` and `end` throw TextError with `name`, and with the line if a byte
  * cannot be read.
  */
 export class TextDecoding {
   readonly #name: string;
+  readonly #keepsZeros: boolean;
   /** The first bytes, collected until there are enough to recognise the encoding. */
   #head: Buffer | null = Buffer.alloc(0);
   #decoder = new TextDecoder("utf-8", { fatal: true });
@@ -71,8 +77,9 @@ export class TextDecoding {
   /** Carriage returns at the end of a piece, held back until the next character decides what they mean. */
   #pendingReturns = "";
 
-  constructor(name: string) {
+  constructor(name: string, { keepsZeros = false }: DecodingOptions = {}) {
     this.#name = name;
+    this.#keepsZeros = keepsZeros;
   }
 
   push(bytes: Buffer): string {
@@ -102,7 +109,7 @@ export class TextDecoding {
     } catch {
       throw new TextError(this.#notText(bytes));
     }
-    if (text.includes("\0")) throw new TextError(this.#withZeros(text));
+    if (!this.#keepsZeros && text.includes("\0")) throw new TextError(this.#withZeros(text));
     text = this.#withLineEnds(text, stream);
     this.#lines += countLines(text);
     return this.#withoutMarks(text);
@@ -259,8 +266,8 @@ export function readAtMost(path: string, length: number): Buffer {
 }
 
 /** Reads a large text piece by piece, packed with gzip or Zstandard or not. Throws TextError. */
-export async function* textOf(path: string, name: string): AsyncGenerator<string> {
-  const decoding = new TextDecoding(name);
+export async function* textOf(path: string, name: string, options?: DecodingOptions): AsyncGenerator<string> {
+  const decoding = new TextDecoding(name, options);
   const packing = packingOfFile(path);
   try {
     for await (const bytes of unpacked(path, packing)) yield decoding.push(bytes);

@@ -45,13 +45,25 @@ export async function readTexts(
     }
   }
   return all.map(({ name, pieces, isCut }) => {
-    const text = pieces.splice(0).join("");
+    const text = blankDamagedLines({ name, text: pieces.splice(0).join("") }, problems);
     if (!isCut) return { name, text };
     const lineStart = text.lastIndexOf("\n") + 1;
     const isLineKept = lineStart === 0 || text.trimEnd().length - lineStart > lineCharsMax;
     const file = { name, text: isLineKept ? text : text.slice(0, lineStart), isCut };
     problems.add({ file, offset: file.text.length }, tooLarge);
     return file;
+  });
+}
+
+/** Empties each line with a zero byte, as a crash leaves them in a log. The other lines keep their numbers. */
+function blankDamagedLines(file: InputFile, problems: Problems): string {
+  if (!file.text.includes("\0")) return file.text;
+  return file.text.replaceAll(/(?<![^\n])[^\n\0]*\0[^\n]*/g, (line: string, offset: number) => {
+    problems.add(
+      { file, offset: offset + line.indexOf("\0") },
+      "the line holds a zero byte and was left out",
+    );
+    return "";
   });
 }
 
@@ -116,12 +128,19 @@ function firstMessage(bytes: Buffer): number[] {
   return at <= end ? fields : [];
 }
 
+/** A damaged log has fewer runs of zero bytes than lines. UTF-16 and binary files have more. */
+function isMostlyText(head: Buffer): boolean {
+  const written = head.toString("latin1");
+  return written.split(/\0+/).length < written.split("\n").length;
+}
+
 async function* piecesOf(path: string, name: string): AsyncGenerator<string> {
+  const head = await headOf(path);
+  const is = binaryKind(head);
   try {
-    yield* textOf(path, name);
+    yield* textOf(path, name, { keepsZeros: is === null && isMostlyText(head) });
   } catch (error) {
     if (!(error instanceof TextError)) throw error;
-    const is = binaryKind(await headOf(path));
     throw unsupportedFormat(is === null ? error.message : `${name} ${is}.`);
   }
 }

@@ -1,14 +1,15 @@
 /**
  * Compares the answers that no model looks at with their requests.
  *
- * A model takes the value of a write from its request. If the answer has another one, nobody knows which was written,
- * so the history is refused. Transactions and logs have answers of their own form, which their checkers compare.
+ * A model takes the value of a write from its request. Servers answer with a status, a count or the old value, so a
+ * note names such an answer. The history is refused only if the answer leaves open whether or what the operation wrote.
+ * Transactions and logs have answers of their own form, which their checkers compare.
  */
 import { asked } from "./describe.ts";
 import { isReading, isUpdating } from "./functions.ts";
 import { isAcknowledgement, placeOf } from "./models/model.ts";
 import type { History, Operation } from "./types.ts";
-import { inShort, isList, isMap, isSame } from "./value.ts";
+import { inShort, isList, isMap, isSame, type Value } from "./value.ts";
 
 export interface Compared {
   /** Its reads have no input, and its writes no answers that a model would have to guess at. */
@@ -34,13 +35,16 @@ function isJudged({ f, input, output }: Operation, model: string): boolean {
   return output === false && (f === "cas" || f === "add" || f === "remove");
 }
 
-/** True when the answer is not meant to repeat the request: a whole reply, or the new content after an append. */
-function saysMore({ f, input, output }: Operation): boolean {
-  if (f === "delete") return true;
-  if (isMap(output)) return f !== "cas" && !isMap(input) && isSame(output["value"] ?? input, input);
-  if (f !== "append") return false;
-  if (isList(output)) return output.length > 0 && isSame(output.at(-1), input);
-  return typeof output === "string" && typeof input === "string" && output.endsWith(input);
+/** One changed row, or a successful HTTP status. */
+const isSuccessCode = (answer: Value): boolean =>
+  typeof answer === "number" && (answer === 1 || (answer >= 200 && answer < 300));
+
+/** True when the answer leaves open whether or what the operation wrote. */
+function isAmbiguous({ f, input, output }: Operation): boolean {
+  if (output === false) return true;
+  if (f === "cas") return !isSuccessCode(output) && !(isList(input) && isSame(input[1], output));
+  if (f === "transfer") return isMap(output) && "amount" in output;
+  return input === null && f !== "delete";
 }
 
 function refusal(operation: Operation): Error {
@@ -56,7 +60,7 @@ function refusal(operation: Operation): Error {
   );
 }
 
-/** The operation without what no model reads. Throws an Error when its answer contradicts its request. */
+/** The operation without what no model reads. Throws an Error when its answer is ambiguous. */
 function compared(operation: Operation, model: string, notes: Map<string, string>): Operation {
   const { f, outcome, input, output } = operation;
   const note = (sentence: string) => notes.has(f) || notes.set(f, sentence);
@@ -71,13 +75,13 @@ function compared(operation: Operation, model: string, notes: Map<string, string
   if (output === null || (!isUpdating(f) && f !== "delete")) return operation;
   if (isAcknowledgement(operation) || isJudged(operation, model)) return operation;
   if (!agrees(operation)) {
-    if (output === false || !saysMore(operation)) throw refusal(operation);
+    if (isAmbiguous(operation)) throw refusal(operation);
     note(`The answers to ${f} were not checked, such as ${inShort(output)} (${placeOf(operation)}).`);
   }
   return { ...operation, output: null };
 }
 
-/** Throws an Error with one sentence when a write is acknowledged with another value than it asked for. */
+/** Throws an Error with one sentence when the answer to a write is ambiguous. */
 export function comparedWithRequests(history: History, model: string): Compared {
   const notes = new Map<string, string>();
   return {

@@ -1,8 +1,9 @@
 /**
  * Converts one map of a history file, in EDN or JSON, to a line of the history.
  *
- * A known field that cannot be used is refused, because a verdict without it would be about another history. A field
- * with the value null counts as absent. ./other-fields.ts looks at the fields that are not known.
+ * A known field that cannot be used is refused if it says what was asked or answered, because a verdict without it
+ * would be about another history. Any other is ignored with a note. A field with the value null counts as absent.
+ * ./other-fields.ts looks at the fields that are not known.
  */
 import type { Mutable } from "../mutable.ts";
 import { conditionIn } from "./conditions.ts";
@@ -76,6 +77,9 @@ export class FieldError extends Error {
   }
 }
 
+/** A field without which the line can still be judged. A recorder may use its name for something else. */
+export class UnusableField extends FieldError {}
+
 type Line = Mutable<HistoryLine>;
 
 /** The fields that every line has, or may leave out without a consequence. */
@@ -89,16 +93,24 @@ export const commonFields: ReadonlySet<string> = new Set([
   "index",
 ]);
 
+const isStep = (step: Value): boolean =>
+  isList(step) && ["r", "w", "append"].some((kind) => kind === step[0]);
+
+/** The field `f`. Elle's histories of transactions may leave it out. */
+export const functionIn = ({ f, value = null }: Fields): Value | undefined =>
+  f ?? (isList(value) && value.every(isStep) ? "txn" : undefined);
+
 /** Reads the common fields, and all that count on a line of the nemesis. Throws FieldError. */
-export function historyLine(line: number, fields: Fields): Line {
-  const { process = null, type, f, key = null, value = null, time = null, index = null } = fields;
+export function historyLine(line: number, fields: Fields, notation: Notation): Line {
+  const { process = null, type, key = null, value = null, time = null, index = null } = fields;
+  const f = functionIn(fields);
   const name = processName(process);
   if (name === null) throw new FieldError("process", "must be a whole number or a name");
   const lineType = lineTypes.find((known) => known === type);
   if (lineType === undefined) throw new FieldError("type", "must be invoke, ok, fail or info");
   if (typeof f !== "string" || f === "")
     throw new FieldError("f", "must name the operation, such as read or write");
-  if (isMap(key)) throw new FieldError("key", "must be a string or a number");
+  if (isMap(key) && notation === json) throw new FieldError("key", "must be a string or a number");
   const found: Line = {
     line,
     process: name,
@@ -153,20 +165,20 @@ function placeIn(field: string, value: Value, isGood: (value: number) => boolean
 
 function nameIn(field: string, value: Value): string {
   if (typeof value === "string" || isNumber(value)) return nameOf(value);
-  throw new FieldError(field, "must be a string or a number");
+  throw new UnusableField(field, "must be a string or a number");
 }
 
 function markFinal(line: Line, field: string, value: Value): void {
-  if (typeof value !== "boolean") throw new FieldError(field, "must be true or false");
+  if (typeof value !== "boolean") throw new UnusableField(field, "must be true or false");
   if (!value) return;
   if (isUpdating(line.f) || line.f === "delete" || line.f === "inc")
-    throw new FieldError(field, `marks a read, so take it off this ${line.f}`);
+    throw new UnusableField(field, `marks a read, so take it off this ${line.f}`);
   line.isFinal = true;
 }
 
 function tokenIn({ f }: Line, value: Value): string {
   if (isReading(f) || f === "contains" || f === "poll" || f === "echo")
-    throw new FieldError("token", `names a write that is repeated, so take it off this ${f}`);
+    throw new UnusableField("token", `names a write that is repeated, so take it off this ${f}`);
   return nameIn("token", value);
 }
 
@@ -183,11 +195,12 @@ function conditionOf({ f }: Line, value: Value): Condition {
 }
 
 function versionIn({ type, f }: Line, value: Value): number {
-  if (type !== "ok")
+  if (type === "invoke" && takesCondition(f) && isVersion(value))
     throw new FieldError("version", 'belongs on an ok; a version that a write expects is "if":{"version":7}');
+  if (type !== "ok") throw new UnusableField("version", "belongs on an ok");
   if (!isReading(f) && !takesCondition(f) && f !== "cas" && f !== "txn")
-    throw new FieldError("version", `is that of a key's value, so take it off this ${f}`);
-  if (!isVersion(value)) throw new FieldError("version", "must be a whole number from 0 up");
+    throw new UnusableField("version", `is that of a key's value, so take it off this ${f}`);
+  if (!isVersion(value)) throw new UnusableField("version", "must be a whole number from 0 up");
   return value;
 }
 
@@ -202,7 +215,8 @@ function takeError(line: Line, value: Value): void {
     return;
   }
   const isEmpty = answer === null || (isList(answer) && answer.length === 2 && answer[1] === null);
-  const agrees = error === noSuchKey ? isReading(f) && isEmpty : f === "cas" && answer === false;
+  const agrees =
+    error === noSuchKey ? (isReading(f) || f === "delete") && isEmpty : f === "cas" && answer === false;
   if (type !== "ok" || !agrees)
     throw new FieldError("error", `is ${error}, so the type of this line must be fail`);
 }
@@ -210,7 +224,7 @@ function takeError(line: Line, value: Value): void {
 function eventsIn(value: Value): EventRef[] {
   const refs = isList(value) ? value.filter(isEventRef) : [];
   if (!isList(value) || refs.length < value.length)
-    throw new FieldError("events", 'must be a list of {"node":"node-1","life":1,"seq":1}');
+    throw new UnusableField("events", 'must be a list of {"node":"node-1","life":1,"seq":1}');
   return refs.map(refOf);
 }
 

@@ -8,6 +8,7 @@ import {
   historyLine,
   type Notation,
   rareFields,
+  UnusableField,
 } from "./history-line.ts";
 import type { LineOrder } from "./line-order.ts";
 import { nemesis, type NemesisLine } from "./nemesis.ts";
@@ -22,6 +23,8 @@ export abstract class HistoryParser {
   readonly #notation: Notation;
   readonly #pairing: Pairing;
   readonly #others: OtherFields;
+  /** One note for each known field that was ignored. */
+  readonly #ignored = new Map<string, string>();
 
   constructor(file: string, notation: Notation, order?: LineOrder, slackNs = 0) {
     this.file = file;
@@ -38,7 +41,7 @@ export abstract class HistoryParser {
   }
 
   get notes(): readonly string[] {
-    return [...this.#others.notes, ...this.#pairing.notes];
+    return [...this.#others.notes, ...this.#ignored.values(), ...this.#pairing.notes];
   }
 
   protected add(map: Value, line: number): void {
@@ -64,13 +67,19 @@ export abstract class HistoryParser {
   }
 
   #lineOf(fields: Fields, number: number): HistoryLine {
-    const line = historyLine(number, fields);
+    const line = historyLine(number, fields, this.#notation);
     if (line.process === nemesis) return line;
     for (const field in fields) {
       if (commonFields.has(field) || fields[field] === null) continue;
       const take = rareFields.get(field);
-      if (take === undefined) this.#others.add(field, fields, line);
-      else take(line, fields[field]!);
+      try {
+        if (take === undefined) this.#others.add(field, fields, line);
+        else take(line, fields[field]!);
+      } catch (error) {
+        if (!(error instanceof UnusableField)) throw error;
+        const note = `The field ${this.#notation.name(field)} (line ${number}) was ignored: it ${error.message}.`;
+        if (!this.#ignored.has(field)) this.#ignored.set(field, note);
+      }
     }
     return line;
   }

@@ -6,7 +6,7 @@
  * such a history is refused.
  */
 import { listed } from "../text/listed.ts";
-import { answersWithValue, asksWithValue, isReading } from "./functions.ts";
+import { answersWithValue, asksWithValue, isReading, isUpdating } from "./functions.ts";
 import {
   commonFields,
   FieldError,
@@ -15,6 +15,7 @@ import {
   type Notation,
   rareFields,
 } from "./history-line.ts";
+import type { Value } from "./value.ts";
 
 /** Jepsen, Maelstrom and Lightcone's exports write these for people. */
 const usual = new Set(["exception", "faults", "op-index", "poll-ms", "sub-via", "rebalance-log", "debug"]);
@@ -39,6 +40,15 @@ const conditionWords =
 /** These are conditions in a request. In an answer they say what a write has replaced. */
 const formerWords = /^(?:prev|previous|old)\b/;
 const successWords = /^(?:is )?(?:ok|result|output|success|succeeded|swapped|applied)$/;
+
+/** Whether the verdict may depend on this field of the line. */
+function isNeeded(field: string, value: Value, { type, f }: HistoryLine): boolean {
+  if (type === "fail" || type === "info") return field === "error";
+  if (field !== "value") return !["node", "events", "reason"].includes(field);
+  if (type === "invoke") return !isReading(f);
+  // The value of a write is in its request.
+  return value === false || f === "cas" || !(isUpdating(f) || f === "delete");
+}
 
 interface Meaning {
   /** The known field that the name stands for. */
@@ -69,7 +79,7 @@ export class OtherFields {
     const { type, f } = line;
     const { name } = this.#notation;
     const isFailure = type === "fail" || type === "info";
-    if (alias !== undefined && (fields[alias] ?? null) === null && !(isFailure && alias !== "error"))
+    if (alias !== undefined && (fields[alias] ?? null) === null && isNeeded(alias, fields[field]!, line))
       throw new FieldError(field, `is not a field of a history; name it ${name(alias)}`);
     if (isFailure) return;
     if (!isReading(f) && (conditionWords.test(words) || (type === "invoke" && formerWords.test(words))))

@@ -33,10 +33,10 @@ const slackShare = 0.1;
 /** The field of a request that its return has too, but with another value. */
 function changedField(operation: Operation, ending: HistoryLine): string | null {
   const { clientName, isFinal, token, if: condition } = ending;
+  if (condition !== undefined && canonical(condition) !== canonical(operation.if ?? null)) return "if";
   if (clientName !== undefined && clientName !== operation.process) return "client-name";
   if (isFinal === true && operation.isFinal !== true) return "final?";
-  if (token !== undefined && token !== operation.token) return "token";
-  return condition !== undefined && canonical(condition) !== canonical(operation.if ?? null) ? "if" : null;
+  return token !== undefined && token !== operation.token ? "token" : null;
 }
 
 export class Pairing {
@@ -49,8 +49,8 @@ export class Pairing {
   readonly #operations: Mutable<Operation>[] = [];
   readonly #underWay = new Map<string, Mutable<Operation>>();
   readonly #keys: IndependentKeys;
-  /** The first line with an error although its operation did not fail. */
-  #strayError: HistoryLine | null = null;
+  /** For each field, a note on the first line where it was ignored. */
+  readonly #ignored = new Map<string, string>();
   #position = 0;
   /** The latest times so far: of any line, of an invocation, and of a return. */
   #time = 0;
@@ -67,12 +67,7 @@ export class Pairing {
 
   /** What was not used, or could have been read in another way. They are complete after `finish`. */
   get notes(): readonly string[] {
-    if (this.#strayError === null) return this.#keys.notes;
-    const { line, type } = this.#strayError;
-    return [
-      `Line ${line} has an error, which was not checked, because its type is ${type}: an operation that failed is fail or info.`,
-      ...this.#keys.notes,
-    ];
+    return [...this.#ignored.values(), ...this.#keys.notes];
   }
 
   /** Takes the lines in the order of the file. Throws a HistoryError at the first line that breaks a rule. */
@@ -112,7 +107,11 @@ export class Pairing {
     this.#time = Math.max(this.#time, line.time ?? 0);
     if (line.type === "invoke") this.#invokedTime = Math.max(this.#invokedTime, line.time ?? 0);
     else this.#returnedTime = Math.max(this.#returnedTime, line.time ?? 0);
-    if (line.error !== undefined && (line.type === "invoke" || line.type === "ok")) this.#strayError ??= line;
+    if (line.error !== undefined && (line.type === "invoke" || line.type === "ok"))
+      this.#ignore(
+        "error",
+        `Line ${line.line} has an error, which was not checked, because its type is ${line.type}: an operation that failed is fail or info.`,
+      );
     if (line.type === "invoke") this.#invoke(line);
     else this.#return(line);
   }
@@ -191,12 +190,14 @@ export class Pairing {
       );
     }
     const changed = changedField(operation, ending);
-    if (changed !== null) {
+    if (changed === "if") {
       throw this.#error(
         line,
-        `the field ${changed} belongs on the invocation, and a return may only repeat it; see ${asked()}`,
+        `the field if belongs on the invocation, and a return may only repeat it; see ${asked()}`,
       );
     }
+    if (changed !== null)
+      this.#ignore(changed, `The field ${changed} (line ${line}) was ignored: it belongs on the invocation.`);
     this.#keys.returned(operation, ending);
     this.#underWay.delete(process);
     operation.returnedNs = time;
@@ -210,6 +211,10 @@ export class Pairing {
     if (type === "ok" && version !== undefined) operation.version = version;
     if (type === "fail" && error === preconditionFailed && operation.if !== undefined)
       operation.isMismatch = true;
+  }
+
+  #ignore(field: string, note: string): void {
+    if (!this.#ignored.has(field)) this.#ignored.set(field, note);
   }
 
   #error(line: number, problem: string): HistoryError {

@@ -5,6 +5,7 @@
 import { parseEdn } from "./edn.ts";
 import { Forms } from "./forms.ts";
 import { HistoryError } from "./history-error.ts";
+import { functionIn } from "./history-line.ts";
 import type { HistoryParser } from "./history-parser.ts";
 import { JepsenLogReader, JepsenReader, JepsenTextReader, logPrefix, textLine } from "./jepsen.ts";
 import { JsonFormsReader, JsonLinesReader } from "./json-lines.ts";
@@ -157,7 +158,7 @@ export function isHistory(text: string): boolean {
   if (format === null || isRefused(format)) return false;
   if (format === "text" || format === "log") return true;
   const first = firstMap(head.replace(introduction, ""), format === "edn" ? "edn" : "json");
-  if (!isMap(first) || !("process" in first && "f" in first)) return false;
+  if (!isMap(first) || !("process" in first) || functionIn(first) === undefined) return false;
   return typeof first["type"] === "string" && /^:?(invoke|ok|fail|info)$/.test(first["type"]);
 }
 

@@ -24,7 +24,7 @@ interface Case extends HistoryFile {
   readonly verdict: string;
 }
 
-function casesIn(checkout: string): readonly Case[] {
+export function casesIn(checkout: string): readonly Case[] {
   const source = readFileSync(join(checkout, "porcupine_test.go"), "utf8");
   const tests =
     /func Test(\w+)\(t \*testing\.T\) \{\s*check(Kv|Jepsen)\(t, "?([\w-]+)"?, (true|false)(?:, true)?\)/g;

@@ -5,6 +5,7 @@
 import setup from "../setup.ts";
 import { checkKvSound, checkKvUnsound, checkRegister } from "./check.ts";
 import { checkPorcupine } from "./check-porcupine.ts";
+import { checkPublic } from "./check-public.ts";
 import { clockSave, clockSaveBatch, clockSize } from "./clocks.ts";
 import { explore } from "./explore.ts";
 import { faults } from "./faults.ts";
@@ -79,6 +80,7 @@ const benches: Record<string, () => Promise<void>> = {
   "check-kv-unsound": checkKvUnsound,
   "check-register": checkRegister,
   "check-porcupine": checkPorcupine,
+  "check-public": checkPublic,
   "sim-5": simulateFive,
   "hunt-release": huntBesideRelease,
   "hunt-algorithm": huntAlgorithm,

@@ -102,11 +102,6 @@ describe("bad files", () => {
     ["a time in words", line3(invoke(0, "read", { time: "noon" })), /line 3: "time" must be/],
     ["half an index", line3(invoke(0, "read", { index: 5.5 })), /line 3: "index" must be/],
     [
-      "events that are none",
-      line3(invoke(0, "read", { events: [{ node: 1 }] })),
-      /line 3: "events" must be a list/,
-    ],
-    [
       "a number out of any range",
       line3('{"process":0,"type":"invoke","f":"write","value":1e99999}'),
       /line 3: the number 1e99999 is out of any range/,

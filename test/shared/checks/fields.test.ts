@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { checkAnswers } from "../../../shared/checks/check-answers.ts";
 import type { ModelName } from "../../../shared/checks/model-table.ts";
+import { isHistory } from "../../../shared/checks/read-history.ts";
 import { noLimits } from "./histories.ts";
 import { invoke, jsonLines, notesOn, ok, read, refusal } from "./history-files.ts";
 
@@ -59,20 +60,34 @@ describe("a known field", () => {
     [put({}, { if: { version: 0 } }), /line 2: the field if belongs on the invocation/],
     [put({ if: { version: 1 } }, { if: { version: 0 } }), /line 2: the field if belongs/],
     [put({ version: 7 }), /line 1: "version" belongs on an ok/],
-    [put({}, { version: "7" }), /line 2: "version" must be a whole number/],
-    [put({ token: [1] }), /line 1: "token" must be/],
-    [put({}, { token: "t" }), /line 2: the field token belongs/],
-    [call("read", { token: "t" }), /line 1: "token" names a write/],
-    [call("read", { "final?": "yes" }), /line 1: "final\?" must be true or false/],
-    [call("read", {}, { "final?": true }), /line 2: the field final\? belongs/],
-    [put({ "final?": true }), /line 1: "final\?" marks a read/],
-    [put({ "client-name": ["a"] }), /line 1: "client-name" must be/],
     [
       put({ if: { version: 0 } }, { error: "compare_failed" }),
       /line 2: "error" is precondition-failed, so the type/,
     ],
   ])("is refused in %s", (text, sentence) => {
     expect(refusal(text)).toMatch(sentence);
+  });
+
+  it.each([
+    [put({ node: { host: "a" } }), /"node" \(line 1\) was ignored: it must be a string/],
+    [put({}, { version: "7" }), /"version" \(line 2\) .* must be a whole number/],
+    [put({ token: [1] }), /"token" \(line 1\) .* must be/],
+    [put({}, { token: "t" }), /token \(line 2\) .* belongs on the invocation/],
+    [call("read", { token: "t" }), /"token" \(line 1\) .* names a write/],
+    [call("read", { "final?": "yes" }), /must be true or false/],
+    [call("read", {}, { "final?": true }), /belongs on the invocation/],
+    [put({ "final?": true }), /marks a read/],
+    [put({ "client-name": ["a"] }), /"client-name" \(line 1\) .* must be/],
+    [put({ events: [{ node: 1 }] }), /"events" \(line 1\) .* must be a list/],
+  ])("is ignored with one note in %s", (text, sentence) => {
+    expect(notesOn(text + text)).toEqual([expect.stringMatching(sentence)]);
+  });
+
+  it("may be left out if it is the f of a transaction, as in Elle", () => {
+    const text = "{:process 0 :type :invoke :value [[:r 1 nil]]}\n{:process 0 :type :ok :value [[:r 1 [2]]]}";
+    expect(isHistory(text)).toBe(true);
+    expect(check("txn-list-append", text).verdict).toBe("invalid");
+    expect(refusal("{:process 0 :type :invoke :value [1 2]}")).toMatch(/:f must name/);
   });
 
   it("may be repeated by the return, as Jepsen does", () => {
@@ -118,17 +133,11 @@ describe("an acknowledgement", () => {
   const transfer = { from: 0, to: 1, amount: 5 };
 
   it.each<[ModelName, string, unknown, unknown]>([
-    ["register", "write", 1, 2],
-    ["register", "write", 1, "1"],
     ["register", "write", 1, false],
     ["register", "write", null, 1],
-    ["session", "put", "a", "b"],
     ["register-cas", "cas", [1, 2], [1, 3]],
     ["register-cas", "cas", [1, 2], 0],
-    ["kv-append", "append", "a", "b"],
-    ["queue", "enqueue", 1, 2],
-    ["set-full", "add", 1, 2],
-    ["broadcast", "broadcast", 1, 2],
+    ["broadcast", "broadcast", 1, false],
     ["bank", "transfer", transfer, { ...transfer, amount: 6 }],
   ])("in %s of %s %j with %j is refused", (model, f, value, answer) => {
     expect(() => check(model, answered(f, value, answer))).toThrow(/\(line 1\) was acknowledged with/);
@@ -141,6 +150,11 @@ describe("an acknowledgement", () => {
     ["register-cas", "cas", [1, 2], false, false],
     ["kv-append", "append", "b", "ab", true],
     ["kv-append", "append", "b", "", false],
+    ["register", "write", 1, 2, true],
+    ["register", "write", 1, "1", true],
+    ["session", "put", "a", "b", true],
+    ["kv-append", "append", "a", "b", true],
+    ["queue", "enqueue", 1, 2, true],
     ["kv", "delete", null, 1, true],
     ["register", "read", 1, null, true],
   ])("in %s of %s %j with %j is taken, with a note: %s", (model, f, value, answer, hasNote) => {
