@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { KindInfo } from "../../../shared/contract/state.ts";
 import { settingFieldsOf } from "../../../shared/kinds/system/lab/settings.ts";
 import { usualOperations } from "../../../shared/kinds/system/live-operations.ts";
-import { clientNodesOf } from "../../../shared/kinds/system/traits.ts";
+import { ownNodesOf } from "../../../shared/kinds/system/traits.ts";
 import { calmRate } from "../../../shared/lab/load.ts";
 import { isSystemFile } from "../../../shared/text/code-file.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
@@ -49,7 +49,7 @@ function useDescribed(path: string, onNodes: (count: string) => void): Found {
     else if (next.system.parts !== undefined)
       onNodes(
         String(
-          clientNodesOf(
+          ownNodesOf(
             next.system,
             lab.nodes.map(({ id }) => id),
           ).length,

@@ -70,7 +70,8 @@ function ownMeaningOf(system: System, placeholder: string): OwnMeaning | null {
   if (head !== "first" && !system.nodes.includes(head)) return portOf(system, placeholder);
   if (rest === "node" || rest === "index") return { kind: "plain", name: rest, of: head };
   const port = portOf(system, rest);
-  return port && { ...port, of: head };
+  // A node and a port may have the same name.
+  return port === null ? portOf(system, placeholder) : { ...port, of: head };
 }
 
 function split(placeholder: string): [head: string, rest: string] {

@@ -2,6 +2,7 @@
 import { badInput, type LabError } from "../../contract/errors.ts";
 import { listed } from "../../text/listed.ts";
 import { filled, type Meaning, meaningOf } from "./placeholders.ts";
+import { portsToldTo } from "./process-roles.ts";
 import type { Placed, System, SystemCommand, SystemSettings } from "./schema.ts";
 import { readSetting } from "./settings.ts";
 import type { PortTable } from "./types.ts";
@@ -47,6 +48,8 @@ export interface PlannedProcess extends PlannedCommand {
   readonly listens: readonly string[];
   /** The signal that ends it gracefully, unless that is SIGTERM. */
   readonly stop?: NonNullable<System["processes"][string]["stop"]>;
+  /** It is started again when it ends by itself. */
+  readonly restart?: true;
 }
 
 export interface PlannedCheck extends PlannedCommand {
@@ -229,13 +232,14 @@ class Planner {
       if (planned.has(process.name)) return;
       const before = own.filter(({ name }) => process.after.includes(name));
       before.forEach(add);
-      const listens = process.listens ?? (own.length === 1 ? Object.keys(ports) : []);
+      const listens = process.listens ?? (own.length === 1 ? portsToldTo(this.#system, process.name) : []);
       planned.set(process.name, {
         name: process.name,
         ...this.command(process),
         after: before.map(({ name }) => name),
         listens: listens.filter((port) => ports[port]!["between-nodes"] !== "udp"),
         ...(process.stop !== undefined && { stop: process.stop }),
+        ...(process.restart === true && { restart: true as const }),
       });
     };
     own.forEach(add);

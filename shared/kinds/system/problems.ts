@@ -40,7 +40,7 @@ function* names(system: System): Problems {
       yield { path, message: `the node ${node} is listed twice: keep one` };
   }
   for (const port of Object.keys(system.ports)) {
-    if (reservedNames.has(port) || system.nodes.includes(port))
+    if (reservedNames.has(port))
       yield {
         path: ["ports", port],
         message: `"${port}" has another meaning in placeholders: rename the port`,

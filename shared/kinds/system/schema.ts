@@ -72,7 +72,14 @@ const processSchema = z.strictObject({
   listens: z
     .array(name)
     .optional()
-    .describe("The ports that it opens. By default all, for a single process."),
+    .describe("The ports that it opens. For a single process, by default all that it is told."),
+  clients: z
+    .boolean()
+    .optional()
+    .describe(
+      "Whether a load sends requests to it. By default true, except for an application's process without a port.",
+    ),
+  restart: z.boolean().optional().describe("Starts it again when it ends by itself, as a supervisor would."),
   stop: z.enum(stopSignals).optional().describe("The signal that ends it gracefully. By default SIGTERM."),
 });
 
@@ -189,6 +196,12 @@ export type System = z.infer<typeof systemSchema> & {
 };
 export type SystemSettings = Readonly<Record<string, string | number | boolean>>;
 
+/** The nodes that have a process. */
+export interface ProcessPlace {
+  readonly only?: readonly string[] | undefined;
+  readonly except?: readonly string[] | undefined;
+}
+
 /** What is known of an included system. `name` is its name under `include`, after those of the includes above it. */
 export interface PartInfo extends Pick<System, "name" | "nodes" | "operations" | "leaders"> {
   /** The name that its own file gives it. */
@@ -205,8 +218,10 @@ export interface SystemInfo extends Pick<
 > {
   readonly hasDriver: boolean;
   readonly hasUdp: boolean;
-  /** The file's own nodes, at which the clients of a load are located. Absent when it includes nothing. */
+  /** The file's own nodes, workers included. Absent when it includes nothing. */
   readonly clientNodes?: readonly string[] | undefined;
+  /** Where each process that serves clients runs. Absent when every node has clients. */
+  readonly serving?: readonly ProcessPlace[] | undefined;
   readonly parts?: readonly PartInfo[] | undefined;
 }
 

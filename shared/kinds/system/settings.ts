@@ -5,6 +5,7 @@ import { matchName, suggestion } from "../../text/names.ts";
 import { sentence } from "../../text/settings/problem.ts";
 import { shown } from "../../text/settings/shape.ts";
 import { normaliseBoolean } from "../../text/spelling.ts";
+import { servingPlacesOf } from "./process-roles.ts";
 import type { PartInfo, System, SystemInfo, SystemSettings } from "./schema.ts";
 
 type Setting = System["settings"][string];
@@ -13,6 +14,7 @@ type Value = SystemSettings[string];
 export function infoOf(system: System): SystemInfo {
   const { name, about, nodes, settings, operations, leaders } = system;
   const parts = partInfosOf(system, "");
+  const serving = servingPlacesOf(system);
   return {
     name,
     about,
@@ -23,6 +25,7 @@ export function infoOf(system: System): SystemInfo {
     hasDriver: system.driver !== undefined,
     hasUdp: hasUdp(system),
     ...(parts.length > 0 && { clientNodes: nodes, parts }),
+    ...(serving && { serving }),
   };
 }
 

@@ -21,11 +21,22 @@ type Composed = Pick<SystemInfo, "parts">;
 export const partAt = ({ parts = [] }: Composed, node: string | undefined): PartInfo | undefined =>
   parts.find(({ nodes }) => nodes.some((each) => each === node));
 
-/** The nodes of a cluster at which the clients of a load are located: all but those of included systems. */
-export const clientNodesOf = <Node extends string>(
-  info: Composed | undefined,
+/** The nodes of a cluster but those of included systems. */
+export const ownNodesOf = <Node extends string>(info: Composed | undefined, nodes: readonly Node[]): Node[] =>
+  nodes.filter((node) => partAt(info ?? {}, node) === undefined);
+
+/** The nodes at which the clients of a load are located: the file's own, without workers. `first` is the cluster's first node. */
+export function clientNodesOf<Node extends string>(
+  info: Pick<SystemInfo, "parts" | "serving"> | undefined,
   nodes: readonly Node[],
-): Node[] => nodes.filter((node) => partAt(info ?? {}, node) === undefined);
+  first: string | undefined = nodes[0],
+): Node[] {
+  const isAmong = (node: string, names: readonly string[]) =>
+    names.includes(node) || (node === first && names.includes("first"));
+  const serves = (node: string) =>
+    info?.serving?.some(({ only = [node], except = [] }) => isAmong(node, only) && !isAmong(node, except));
+  return ownNodesOf(info, nodes).filter((node) => serves(node) ?? true);
+}
 
 /** The name of the system that answers at this node, and its operations. */
 export function servedAt(
@@ -43,7 +54,7 @@ export function systemNodes(
 ): string[] {
   const { nodes, clientNodes = nodes, parts = [] } = info;
   const included = parts.flatMap((part) => part.nodes);
-  const named = typeof wanted === "object" ? clientNodesOf(info, wanted) : [];
+  const named = typeof wanted === "object" ? ownNodesOf(info, wanted) : [];
   if (named.length > 0) return [...named, ...included];
   const count = typeof wanted === "number" ? wanted : clientNodes.length;
   // After app-1 and app-2 comes app-3. Otherwise further nodes are letters, and then n27, n28 and so on.
@@ -51,5 +62,5 @@ export function systemNodes(
   const further = Array.from({ length: count + included.length }, (_, index) =>
     stem === undefined && index < 26 ? String.fromCodePoint(65 + index) : `${stem ?? "n"}${index + 1}`,
   );
-  return [...clientNodesOf(info, [...new Set([...clientNodes, ...further])]).slice(0, count), ...included];
+  return [...ownNodesOf(info, [...new Set([...clientNodes, ...further])]).slice(0, count), ...included];
 }

@@ -21,7 +21,8 @@ export interface Meaning extends Mutable<Pick<Operation, "f" | "key" | "input" |
 }
 
 /** What a kind needs to know of a cluster to be its client. A scenario has it, and so has the record of a run. */
-export type ClientSetting = Pick<Scenario["cluster"], "settings" | "system"> & Pick<RunRecord, "workload">;
+export type ClientSetting = Pick<Scenario["cluster"], "settings" | "system"> &
+  Partial<Pick<RunRecord, "workload" | "nodes">>;
 
 export interface Client {
   /** The functions that the kind answers, by their type. */

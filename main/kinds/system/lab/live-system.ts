@@ -3,7 +3,7 @@ import type { SystemState } from "../../../../shared/contract/state.ts";
 import type { LabRecorder, LabSupervisor, LabWorkload } from "../../../../shared/lab/types.ts";
 import type { Tagged } from "../../../../shared/node/types.ts";
 import { LiveOperations } from "../../../../shared/kinds/system/live-operations.ts";
-import { clientNodesOf, partAt } from "../../../../shared/kinds/system/traits.ts";
+import { clientNodesOf } from "../../../../shared/kinds/system/traits.ts";
 import type { SystemBackend } from "./backend.ts";
 import { checkLocation } from "./named.ts";
 
@@ -34,9 +34,9 @@ export class LiveSystem implements LabWorkload {
 
   async operate(chosen: string): Promise<true | null> {
     const running = this.#supervisor.all().flatMap(({ id, status }) => (status === "running" ? id : []));
-    // The load is for the application, and not for its database.
-    const own = clientNodesOf(this.#backend.info, running);
-    const node = partAt(this.#backend.info, chosen) ? own[Math.floor(Math.random() * own.length)] : chosen;
+    // The load is for the application, and not for its database or its workers.
+    const serving = clientNodesOf<string>(this.#backend.info, running, this.#nodes[0]);
+    const node = serving.includes(chosen) ? chosen : serving[Math.floor(Math.random() * serving.length)];
     if (node === undefined) return null;
     await this.#backend.invokeAs("load", node, this.#operations.next());
     return true;

@@ -21,6 +21,7 @@ export const systemInfoSchema: z.ZodType<SystemInfo> = z.object({
   hasDriver: z.boolean(),
   hasUdp: z.boolean(),
   clientNodes: names.optional(),
+  serving: z.array(z.object({ only: names.optional(), except: names.optional() })).optional(),
   parts: z
     .array(
       z.object({ name: z.string(), system: z.string(), nodes: names, operations: names, leaders: names }),

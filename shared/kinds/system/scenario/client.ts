@@ -18,7 +18,7 @@ export function operationOf({ request }: Pick<ClientCall, "request">): SystemOpe
   return { f, ...others };
 }
 
-export function systemClient({ system, workload }: ClientSetting): Client {
+export function systemClient({ system, workload, nodes: all }: ClientSetting): Client {
   const has = ([name]: [string, string]) => system?.info.operations.includes(name) ?? true;
   const access = new Map(Object.entries(workload?.access ?? {}));
   return {
@@ -34,7 +34,7 @@ export function systemClient({ system, workload }: ClientSetting): Client {
       ),
     },
     apart: ["own", ...types],
-    locations: (nodes) => clientNodesOf(system?.info, nodes),
+    locations: (nodes) => clientNodesOf(system?.info, nodes, all?.[0]),
     realTime: { calmMs: 2_000, restarts: false, showsEnding: true },
     encode(invocation, node) {
       const { type, f, key, value } = invocation;

@@ -2,7 +2,7 @@
 import { shippedWorkloadOf, workloadFileOf } from "../../../scenario/workload/named.ts";
 import type { SystemInfo } from "../schema.ts";
 import { operationFor } from "../operations.ts";
-import { servedAt } from "../traits.ts";
+import { clientNodesOf, servedAt } from "../traits.ts";
 import { listed } from "../../../text/listed.ts";
 import { suggestion } from "../../../text/names.ts";
 import type { Path, Problem } from "../../../text/settings/problem.ts";
@@ -52,6 +52,11 @@ export function* systemProblems(
     if (when !== undefined && "role" in when)
       yield* names.inFields(when.role, ["node"], ["steps", index, "when", "role"]);
   if (cluster.system === undefined) return;
+  if (scenario.load !== undefined && clientNodesOf(cluster.system.info, cluster.nodes).length === 0)
+    yield {
+      path: ["load"],
+      message: `no node serves clients: add one that does, or give a process "clients: true" in the system file`,
+    };
   // A load without `expect` may only write. Its verdict then says that nothing was read.
   if (workloadFileOf(scenario) === undefined)
     yield* operationProblems(

@@ -6,7 +6,7 @@ import type { StormFault, KindStorm } from "../../../scenario/plan/fault.ts";
 import { isLeaderFault } from "../../../scenario/run/leader-faults.ts";
 import type { Action, Scenario } from "../../../scenario/schema.ts";
 import type { PartInfo } from "../schema.ts";
-import { clientNodesOf } from "../traits.ts";
+import { ownNodesOf } from "../traits.ts";
 
 /** A shorter fault would end before real servers have noticed it and held an election. */
 const leastMs = 2_500;
@@ -17,7 +17,7 @@ export function systemStorm(
 ): KindStorm {
   const { cluster, load, network, storm } = scenario;
   const info = cluster.system?.info;
-  const instances = clientNodesOf(info, cluster.nodes);
+  const instances = ownNodesOf(info, cluster.nodes);
   const busy = busyLinks(instances, info?.parts ?? []);
   const someLinks = (nodes: readonly NodeId[]) => {
     if (draw.below(2) === 0) return {};
