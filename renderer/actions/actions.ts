@@ -5,7 +5,8 @@
 import type { CommandName, CommandParams, LabState } from "../../shared/contract/contract.ts";
 import { refusalIn } from "../../shared/contract/needs.ts";
 import { type LinkSettings, type NodeStatus, restingLink } from "../../shared/contract/state.ts";
-import type { FaultCommand } from "../../shared/faults/table.ts";
+import type { MenuCall } from "../../shared/faults/row.ts";
+import { type FaultCommand, faultMenus } from "../../shared/faults/table.ts";
 import { listed } from "../../shared/text/listed.ts";
 import { isImpaired, pairName } from "../base/nodes.ts";
 import { kindWith } from "../base/kind-views.ts";
@@ -100,17 +101,29 @@ export const setAll = (links: readonly Link[], settings: Partial<LinkSettings>):
   params: { links: links.map(({ from, to }) => ({ from, to })), settings },
 });
 
-/** For real servers. Each connection carries bytes both ways, so one direction reaches all of them. */
-const reset = (lab: Lab, title: string, label: string, params: Partial<Link>): Action => ({
-  id: params.from === undefined ? "network.reset" : "fault.reset",
-  title: `Reset ${title}`,
-  label: `Reset ${label}`,
-  group: "network",
-  ...(params.from !== undefined && { keys: "Shift+X" }),
-  keywords: "tcp rst drop close sockets",
-  problem: kindOf(lab).streams === undefined ? "Only real servers have connections to reset." : null,
-  calls: [{ command: "link.reset", params }],
-});
+/** The actions that the table of faults declares for one target. */
+function tableActions(
+  lab: Lab,
+  prefix: "fault" | "network",
+  callOf: (menu: (typeof faultMenus)[number]) => MenuCall | undefined,
+): Action[] {
+  return faultMenus.flatMap((menu): Action | [] => {
+    const call = callOf(menu);
+    if (call === undefined) return [];
+    const { name, keys, keywords, command, onlyServersHave } = menu;
+    const isPossible = onlyServersHave === undefined || kindOf(lab).streams !== undefined;
+    return {
+      id: `${prefix}.${name}`,
+      title: call.title,
+      label: call.label,
+      group: "network",
+      ...(prefix === "fault" && keys !== undefined && { keys }),
+      keywords,
+      problem: isPossible ? null : `Only real servers have ${onlyServersHave}.`,
+      calls: [{ command, params: call.params } as Call],
+    };
+  });
+}
 
 const linksAround = (node: string, { links }: Lab) =>
   links.filter(({ from, to }) => from === node || to === node);
@@ -219,16 +232,7 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
       problem: cut.length > 0 ? null : `No link of ${node} is cut.`,
       calls: cut.length === 0 ? [] : [setAll(cut, { blocked: false })],
     },
-    reset(lab, `the connections of ${node}`, "its connections", { from: node }),
-    {
-      id: "fault.lose-answer",
-      title: `Lose the next answer of ${node} to a write`,
-      label: "Lose its next answer to a write",
-      group: "network",
-      keywords: "drop reply response commit retry twice",
-      problem: kindOf(lab).streams === undefined ? "Only real servers have answers to lose." : null,
-      calls: [{ command: "answers.lose", params: { to: node, times: 1 } }],
-    },
+    ...tableActions(lab, "fault", (menu) => menu.node(node)),
     {
       id: "partition.bridge",
       title: `Leave ${node} as the only bridge`,
@@ -328,7 +332,7 @@ function linkActions(a: string, b: string, lab: Lab): readonly Action[] {
     },
     oneWay(a, b, there),
     oneWay(b, a, back),
-    reset(lab, `the connections of ${link}`, "its connections", { from: a, to: b }),
+    ...tableActions(lab, "fault", (menu) => menu.link?.(a, b)),
     {
       id: "link.rest",
       title: `End latency and loss of ${link}`,
@@ -374,7 +378,7 @@ function networkActions(lab: Lab): readonly Action[] {
       problem: needs(4),
       calls: [{ command: "partition.make", params: { kind: "majorities-ring" } }],
     },
-    reset(lab, "all connections", "all connections", {}),
+    ...tableActions(lab, "network", (menu) => menu.network),
     ...healActions(lab),
   ];
 }

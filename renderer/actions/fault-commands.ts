@@ -1,5 +1,6 @@
 /** The actions of actions.ts as commands: by key for the selected target, and by name in the palette. */
 import type { NodeState } from "../../shared/contract/contract.ts";
+import { faultMenus } from "../../shared/faults/table.ts";
 import { editToUndo, undoEdit } from "../base/session/annotations.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { labStore, type LabStore } from "../base/store.ts";
@@ -34,6 +35,22 @@ export async function undoInLab(): Promise<void> {
   if (answer?.now != null) showToast({ level: "info", text: `Undone: ${answer.now}.` });
 }
 
+/** What a command takes over from its action, whatever the target is. */
+const commandFor = ({ id, title, keywords, calls }: Action) => ({
+  id,
+  title,
+  group: "Faults" as const,
+  ...(keywords !== undefined && { keywords }),
+  live: true as const,
+  needs: needsOf({ calls }),
+});
+
+/** A command without a key is only offered when it is possible, because nobody could ask why it does nothing. */
+function offering({ keys }: Action, actionNow: (state: LabStore) => Action | undefined) {
+  const ready = (state: LabStore) => actionNow(state)?.problem === null;
+  return keys === undefined ? { ready, enabled: ready } : { ready, keys: [keys] };
+}
+
 type Chosen = Extract<Target["kind"], "node" | "link">;
 
 /** An action on the selected target. Its key always works: without a target it says what to select. */
@@ -43,18 +60,11 @@ function onSelected(id: string, ...kinds: readonly Chosen[]): WindowCommand {
     kinds[0] === "link"
       ? { kind: "link", from: "the selected", to: "link" }
       : { kind: "node", node: "the selected node" };
-  const { keys, keywords, title, calls } = find(example, noLab, id)!;
+  const declared = find(example, noLab, id)!;
   return {
-    id,
-    title: (state) => actionNow(state)?.title ?? title,
-    group: "Faults",
-    ...(keys === undefined ? {} : { keys: [keys] }),
-    ...(keywords === undefined ? {} : { keywords }),
-    live: true,
-    needs: needsOf({ calls }),
-    // A command without a key is only offered when it is possible, because nobody could ask why it does nothing.
-    ...(keys === undefined ? { enabled: (state: LabStore) => actionNow(state)?.problem === null } : {}),
-    ready: (state) => actionNow(state)?.problem === null,
+    ...commandFor(declared),
+    ...offering(declared, actionNow),
+    title: (state) => (actionNow(state) ?? declared).title,
     // Nobody is asked to select a node for an action that no node allows.
     refusal: (state) => (actionNow(state) ?? find(example, labOf(state), id))?.refusal ?? null,
     async run(state) {
@@ -70,18 +80,12 @@ function onSelected(id: string, ...kinds: readonly Chosen[]): WindowCommand {
   };
 }
 
-function onNetwork({ id, title, group, keys, keywords, calls }: Action): WindowCommand {
-  const actionNow = (state: LabStore) => find({ kind: "network" }, labOf(state), id)!;
+function onNetwork(declared: Action): WindowCommand {
+  const actionNow = (state: LabStore) => find({ kind: "network" }, labOf(state), declared.id)!;
   return {
-    id,
-    title,
-    group: group === "run" ? "Cluster" : "Faults",
-    ...(keys === undefined ? {} : { keys: [keys] }),
-    ...(keywords === undefined ? {} : { keywords }),
-    live: true,
-    needs: needsOf({ calls }),
-    ...(keys === undefined ? { enabled: (state: LabStore) => actionNow(state).problem === null } : {}),
-    ready: (state) => actionNow(state).problem === null,
+    ...commandFor(declared),
+    ...offering(declared, actionNow),
+    group: declared.group === "run" ? "Cluster" : "Faults",
     refusal: (state) => actionNow(state).refusal ?? null,
     run: (state) => perform(actionNow(state)),
   };
@@ -95,8 +99,9 @@ export const faultCommands: readonly WindowCommand[] = [
   onSelected("node.restart", "node"),
   onSelected("node.restart-without-clock", "node"),
   onSelected("fault.cut", "node", "link"),
-  onSelected("fault.reset", "node", "link"),
-  onSelected("fault.lose-answer", "node"),
+  ...faultMenus.map(({ name, link }) =>
+    link ? onSelected(`fault.${name}`, "node", "link") : onSelected(`fault.${name}`, "node"),
+  ),
   onSelected("node.reconnect", "node"),
   onSelected("link.reconnect", "link"),
   onSelected("node.wipe", "node"),
@@ -119,24 +124,22 @@ export const faultCommands: readonly WindowCommand[] = [
 ];
 
 /** Actions that the palette also offers for every node by name. */
-const byName = ["fault.cut", "fault.reset", "fault.lose-answer", "partition.bridge", "partition.one-way"];
+const byName = [
+  "fault.cut",
+  ...faultMenus.map(({ name }) => `fault.${name}`),
+  "partition.bridge",
+  "partition.one-way",
+];
 
 /** These actions for one node. */
 export function faultsOfNode(node: string): readonly WindowCommand[] {
   const target: Target = { kind: "node", node };
-  const commands = byName.map((id): WindowCommand => {
-    const { title, keywords, calls } = find(target, noLab, id)!;
-    return {
-      id: `${id}.${node}`,
-      title,
-      group: "Faults",
-      ...(keywords === undefined ? {} : { keywords }),
-      live: true,
-      needs: needsOf({ calls }),
-      refusal: (state) => find(target, labOf(state), id)!.refusal ?? null,
-      run: () => perform(find(target, labOf(labStore.getState()), id)!),
-    };
-  });
+  const commands = byName.map((id): WindowCommand => ({
+    ...commandFor(find(target, noLab, id)!),
+    id: `${id}.${node}`,
+    refusal: (state) => find(target, labOf(state), id)!.refusal ?? null,
+    run: () => perform(find(target, labOf(labStore.getState()), id)!),
+  }));
   return [
     ...commands,
     {

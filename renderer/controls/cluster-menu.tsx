@@ -1,6 +1,7 @@
 /** The menu behind the cluster's description: its nodes, its load, and the faults that are rarely needed. */
 import { ChevronDown } from "lucide-react";
 import { useState } from "react";
+import { faultMenus } from "../../shared/faults/table.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import type { Link } from "../actions/actions.ts";
 import { diskEntries } from "../actions/disk-commands.ts";
@@ -64,12 +65,11 @@ function clusterEntries(openLink: (link: Link) => void): MenuEntry[] {
     { label: "Rate of the load", needs: item("load.toggle").needs, entries: rateEntries() },
     "separator",
     ...linkMenu(openLink),
-    {
-      label: "Reset connections",
-      needs: ["system"],
-      entries: [...actionOnEachNode("fault.reset"), item("network.reset", "All")],
-    },
-    { label: "Lose a node’s next answer", needs: ["system"], entries: actionOnEachNode("fault.lose-answer") },
+    ...faultMenus.map(({ name, heading, needs, network }) => ({
+      label: heading,
+      needs,
+      entries: [...actionOnEachNode(`fault.${name}`), ...(network ? [item(`network.${name}`, "All")] : [])],
+    })),
     {
       label: "Break a disk",
       needs: ["storage"],

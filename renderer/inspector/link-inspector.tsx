@@ -2,6 +2,7 @@
 import { useCallback, useState } from "react";
 import { linksOf } from "../../shared/trace/fault-labels.ts";
 import type { Fault } from "../../shared/trace/faults.ts";
+import { faultMenus } from "../../shared/faults/table.ts";
 import { actionOf, linkRefusal, perform } from "../actions/act.ts";
 import type { Link } from "../actions/actions.ts";
 import { useFaults } from "../actions/use-faults.ts";
@@ -81,7 +82,11 @@ function Actions({ from, to, edit }: Link & { readonly edit: () => void }) {
     "link.reconnect",
     `link.cut.${from}.${to}`,
     `link.cut.${to}.${from}`,
-    ...(hasStreams ? ["fault.reset"] : []),
+    ...faultMenus
+      .filter(
+        ({ link, onlyServersHave }) => link !== undefined && (hasStreams || onlyServersHave === undefined),
+      )
+      .map(({ name }) => `fault.${name}`),
   ];
   return (
     <div className={cx(styles["actions"], parts["pairs"])}>

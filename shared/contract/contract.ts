@@ -5,7 +5,7 @@
  * and events come from our own code, so they are typed but not validated.
  */
 import { z } from "zod";
-import { answerLossSchema } from "../faults/answers.ts";
+import { answerLossSchema } from "../faults/connections.ts";
 import type { AlgorithmInfo, SystemInfo } from "../kinds/contracts.ts";
 import type { Feature } from "../node/features.ts";
 import { consistency, requestToken } from "../scenario/schema/terms.ts";

@@ -2,7 +2,9 @@
 import { z } from "zod";
 import { quoted } from "../scenario/phrases.ts";
 import { label, nodeId } from "../scenario/schema/terms.ts";
-import { row } from "./row.ts";
+import { killFault, restart } from "./process.ts";
+import { action, row } from "./row.ts";
+import { onNode } from "./storm.ts";
 
 export const dataFaults = {
   wipe: row(nodeId.describe("Empties the disk of a node that is down."), {
@@ -11,6 +13,16 @@ export const dataFaults = {
     family: "wipe",
     commands: ["node.wipe"],
     describe: (node) => `wipe the disk of ${node}`,
+    storms: {
+      wipe: {
+        ...onNode("A server is killed, and starts again with an empty folder.", (node) => ({
+          ...killFault(node),
+          isLoss: true,
+          end: [action("wipe", node), restart(node)],
+        })),
+        needs: ["system"],
+      },
+    },
     events: {
       wipe: {
         sentence: (node) => `The lab wiped the disk of ${node}.`,

@@ -1,5 +1,4 @@
 /** Describes the lab's acts on the network, for the timeline, the inspector and recordings. */
-import { plural } from "../text/phrases.ts";
 import { bytesText } from "../text/size.ts";
 import { duration } from "../text/time.ts";
 import { isRecord, number } from "../trace/detail.ts";
@@ -35,14 +34,8 @@ export function describeLink(settings: Detail): string {
 }
 
 /** Each word with its value, where there is one: " from A to B". */
-const termsOf = (terms: Record<string, string | undefined>): string[] =>
+export const termsOf = (terms: Record<string, string | undefined>): string[] =>
   Object.entries(terms).flatMap(([word, value]) => (value === undefined ? [] : ` ${word} ${value}`));
-
-export function resetSentence({ from, to, connections = 0 }: DetailOf<"reset">): string {
-  const ends = termsOf({ from, to });
-  const links = ends.length === 0 ? "all links" : `the link${ends.length === 1 ? "s" : ""}${ends.join("")}`;
-  return `The lab reset ${plural(connections, "connection")} on ${links}.`;
-}
 
 export function ruleSentence({
   do: what = "change",

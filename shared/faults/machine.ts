@@ -1,5 +1,7 @@
 /** The faults of the machine under a node: its wall clock and its disk. */
 import { z } from "zod";
+import type { Draw } from "../draw.ts";
+import type { NodeId } from "../ids.ts";
 import { formatDuration } from "../scenario/phrases.ts";
 import { count, nodeId } from "../scenario/schema/terms.ts";
 import { duration, offset } from "../text/duration.ts";
@@ -7,7 +9,9 @@ import { listed } from "../text/listed.ts";
 import { duration as durationText } from "../text/time.ts";
 import type { DetailOf } from "../trace/typed.ts";
 import { describeDamage, diskFlag, diskSentence, operationLabels } from "./describe-disk.ts";
-import { nothingToDo, row } from "./row.ts";
+import { killFault, restart } from "./process.ts";
+import { action, nothingToDo, row } from "./row.ts";
+import { onNode } from "./storm.ts";
 
 const failureSchema = z.strictObject({
   operation: z.enum(["write", "sync", "rename"]).describe("Simulated disks do not rename files."),
@@ -44,6 +48,8 @@ const diskSchema = z.strictObject({
   rot: count.optional().describe("Flips a bit in this many stored values. The next start finds that."),
 });
 
+const setClock = (node: NodeId, ms: number, drift: number) => action("clock", { node, offset: ms, drift });
+
 export const machineFaults = {
   clock: row(
     z
@@ -61,7 +67,14 @@ export const machineFaults = {
         const drifting = drift === 0 ? "" : `, drifting by ${drift} ppm`;
         return `set the clock of ${node} ${ms < 0 ? "back" : "forward"} by ${formatDuration(Math.abs(ms))}${drifting}`;
       },
-      undo: ({ node }) => ({ name: "clock", value: { node, offset: 0, drift: 0 } }) as const,
+      undo: ({ node }) => setClock(node, 0, 0),
+      storms: {
+        clock: onNode("The wall clock of a node is wrong by up to 10 s, and drifts.", (node, draw) => ({
+          places: [`clock ${node}`],
+          begin: [setClock(node, draw.between(-10_000, 10_000), draw.between(-500, 500))],
+          end: [setClock(node, 0, 0)],
+        })),
+      },
       events: {
         clock: {
           sentence: (node, clock) =>
@@ -78,6 +91,21 @@ export const machineFaults = {
     commands: ["disk.fault", "disk.damage"],
     describe: describeDiskChange,
     problems: nothingToDo,
+    storms: {
+      "slow-disk": onNode("Each flush of a node takes 5 to 100 ms.", (node, draw) => ({
+        places: [`disk ${node}`],
+        begin: [action("disk", { node, slow: draw.between(5, 100) })],
+        end: [action("disk", { node, slow: 0 })],
+      })),
+      tear: onNode("A node has a power cut, which may tear its last write, and starts again.", (node) => ({
+        ...killFault(node),
+        begin: [action("disk", { node, tear: true }), action("kill", node)],
+      })),
+      "disk-error": onNode(
+        "A write or a flush of a node fails, or its disk is full. Then it starts again.",
+        planDiskError,
+      ),
+    },
     events: {
       disk: { sentence: diskSentence, flag: diskFlag, isMomentary: true },
       damage: {
@@ -88,6 +116,22 @@ export const machineFaults = {
     },
   }),
 };
+
+function planDiskError(node: NodeId, draw: Draw) {
+  const operation = draw.one(["write", "sync", null] as const);
+  const error =
+    operation === null
+      ? { full: true }
+      : { fail: { operation, nth: draw.between(1, 5), lasts: "once" as const } };
+  return {
+    // On a node that is down, the error would wait for its next life, and so outlast the fault.
+    places: [`process ${node}`, `disk ${node}`, `running ${node}`],
+    isAway: true,
+    isCrash: true,
+    begin: [action("disk", { node, ...error })],
+    end: [action("disk", { node, full: false }), restart(node)],
+  };
+}
 
 function describeClock({ offset: ms = 0, drift = 0 }: DetailOf<"clock">): string {
   const errors = [

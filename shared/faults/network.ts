@@ -6,13 +6,15 @@ import { duration } from "../text/duration.ts";
 import { listed } from "../text/listed.ts";
 import { describeValue, type Path, type Problem } from "../text/settings/problem.ts";
 import { bytesText } from "../text/size.ts";
-import { linkSentence, partitionSentence, resetSentence, ruleSentence } from "./describe-network.ts";
-import { type NodeNames, nothingToDo, row } from "./row.ts";
+import { linkSentence, partitionSentence, ruleSentence } from "./describe-network.ts";
+import { action, type NodeNames, nothingToDo, row } from "./row.ts";
+import { drawLinks, onLinks, type StormContext } from "./storm.ts";
 
 const oneLink = z.strictObject({ from: nodeId, to: nodeId });
-const someLinks = z.strictObject({ from: nodeId.optional(), to: nodeId.optional() });
+export const someLinks = z.strictObject({ from: nodeId.optional(), to: nodeId.optional() });
 type Links = z.infer<typeof someLinks>;
 const linkSchema = z.strictObject({ ...someLinks.shape, ...link });
+type LinkChange = z.infer<typeof linkSchema>;
 const flapSchema = z.strictObject({ ...oneLink.shape, up: duration, down: duration });
 
 const partitionSchema = z.strictObject({
@@ -55,6 +57,31 @@ const cutting = {
   events: {},
 } as const;
 
+/** A storm has one cut at a time, because healing cannot end a single one. */
+const cutFault = <Begin>(begin: Begin, healed: "cuts" | "all" = "cuts") => ({
+  places: ["network"],
+  isAway: true,
+  begin: [begin],
+  end: [action("heal", healed)],
+});
+
+const restingSettings = { loss: 0, duplicate: 0, reorder: 0, latency: null, bandwidth: null };
+
+/** In a storm: one setting of some links has this value for a while. */
+function linkFault<Setting extends keyof typeof restingSettings>(
+  storm: StormContext,
+  setting: Setting,
+  value: LinkChange[Setting],
+  links: Links = drawLinks(storm),
+) {
+  const set = (to: unknown) => [action<"link", LinkChange>("link", { ...links, [setting]: to })];
+  return {
+    places: [setting],
+    begin: set(value),
+    end: set(storm.network[setting] ?? restingSettings[setting]),
+  };
+}
+
 export const networkFaults = {
   partition: row(
     partitionSchema.describe("Every link between nodes of different groups is cut, both ways."),
@@ -66,23 +93,46 @@ export const networkFaults = {
           ? `keep only the links ${listed(groups.map((side) => side.join("–")))}`
           : `partition ${groups.map((side) => side.join(" ")).join(" | ")}`,
       problems: partitionProblems,
+      storms: {
+        partition: onLinks("The nodes are split into two groups.", ({ draw, nodes }) => {
+          const mixed = draw.shuffled(nodes);
+          const size = draw.between(1, nodes.length - 1);
+          return cutFault(action("partition", { groups: [mixed.slice(0, size), mixed.slice(size)] }));
+        }),
+      },
       events: { partition: { sentence: (_, partition) => partitionSentence(partition) } },
     },
   ),
   isolate: row(nodeId.describe("Cuts every link of the node, both ways."), {
     ...cutting,
     describe: (node) => `isolate ${node}`,
+    storms: {
+      isolate: onLinks("One node is cut off.", ({ draw, nodes }) =>
+        cutFault(action("isolate", draw.one(nodes))),
+      ),
+    },
   }),
   cut: row(oneLink.describe("Cuts one link in one direction."), {
     ...cutting,
     describe: ({ from, to }) => `cut ${from} → ${to}`,
     problems: pairProblems,
+    storms: {
+      "one-way": onLinks("One link is cut in one direction.", (storm) =>
+        cutFault(action("cut", storm.drawLink())),
+      ),
+    },
   }),
   flap: row(flapSchema.describe("Cuts and heals the links between these two nodes in turn, until a heal."), {
     ...cutting,
     describe: ({ from, to, up, down }) =>
       `flap ${from} ↔ ${to}, ${formatDuration(down)} down and ${formatDuration(up)} up`,
     problems: (flap, path) => [...pairProblems(flap, path), ...flapProblems(flap, path)],
+    storms: {
+      flap: onLinks("The link between two nodes goes down and up, every 20 to 500 ms.", (storm) => {
+        const times = { up: storm.draw.between(20, 500), down: storm.draw.between(20, 500) };
+        return cutFault(action("flap", { ...storm.drawLink(), ...times }));
+      }),
+    },
   }),
   heal: row(
     z
@@ -110,6 +160,27 @@ export const networkFaults = {
         ...nothingToDo(change, path),
         ...latencyProblems(change.latency, [...path, "latency"]),
       ],
+      storms: {
+        loss: onLinks("One link or all links lose 5 to 50 % of their messages.", (storm) =>
+          linkFault(storm, "loss", storm.draw.share(0.05, 0.5)),
+        ),
+        duplicate: onLinks("One link or all links duplicate 5 to 50 % of their messages.", (storm) =>
+          linkFault(storm, "duplicate", storm.draw.share(0.05, 0.5)),
+        ),
+        reorder: onLinks("One link or all links reorder 10 to 50 % of their messages.", (storm) =>
+          linkFault(storm, "reorder", storm.draw.share(0.1, 0.5)),
+        ),
+        delay: onLinks("One link or all links delay their messages by up to 300 ms.", (storm) =>
+          linkFault(storm, "latency", { kind: "uniform", minMs: 0, maxMs: storm.draw.between(20, 300) }),
+        ),
+        "slow-link": {
+          ...onLinks("One link or all links carry only 1 to 50 KB a second.", (storm) => {
+            const links = drawLinks(storm);
+            return linkFault(storm, "bandwidth", 1_000 * storm.draw.between(1, 50), links);
+          }),
+          needs: ["system"],
+        },
+      },
       events: {
         link: {
           sentence: (_, change) => linkSentence(change),
@@ -123,26 +194,12 @@ export const networkFaults = {
     describe: ({ from, to }) => `clog ${from} → ${to}`,
     problems: pairProblems,
     undo: () => ({ name: "heal", value: "all" }) as const,
-  }),
-  reset: row(
-    someLinks.describe(
-      "Resets the TCP connections that carry bytes on a link. Without from or to, those from or to any node.",
-    ),
-    {
-      needs: ["system"],
-      family: "link",
-      commands: ["link.reset"],
-      describe: (links) => `reset the connections of ${linksText(links)}`,
-      problems: pairProblems,
-      events: {
-        reset: {
-          sentence: (_, reset) => resetSentence(reset),
-          flag: (_, { from, to }) => `reset ${from ?? "all"} → ${to ?? "all"}`,
-          isMomentary: true,
-        },
-      },
+    storms: {
+      clog: onLinks("The messages on one link wait, and then arrive together.", (storm) =>
+        cutFault(action("clog", storm.drawLink()), "all"),
+      ),
     },
-  ),
+  }),
   rule: row(ruleSchema.describe("Drops, delays, duplicates or holds back the messages that match."), {
     needs: [],
     family: "link",
@@ -153,6 +210,7 @@ export const networkFaults = {
       rule: {
         sentence: (_, rule) => ruleSentence(rule),
         flag: (_, rule) => `${rule.do ?? "rule for"} ${rule.message ?? "messages"}`,
+        outline: ({ name }, id) => ({ begins: `rule ${name ?? id}` }),
         isMomentary: true,
       },
     },
@@ -167,15 +225,16 @@ export const networkFaults = {
       "end-rule": {
         sentence: (_, { name }) => `The lab ended the rule “${name ?? "?"}”.`,
         flag: (_, { name }) => `end the rule “${name ?? ""}”`,
+        outline: ({ name }) => ({ ends: [`rule ${name}`] }),
       },
     },
   }),
 };
 
-const linksText = ({ from, to }: Links) =>
+export const linksText = ({ from, to }: Links) =>
   from === undefined && to === undefined ? "every link" : `link ${from ?? "any"} → ${to ?? "any"}`;
 
-function describeLinkChange(change: z.infer<typeof linkSchema>): string {
+function describeLinkChange(change: LinkChange): string {
   const { latency, loss, duplicate, reorder, blocked, bandwidth } = change;
   const changes: string[] = [];
   if (latency === null) changes.push("no delay");
@@ -205,7 +264,7 @@ function describeRule({ do: what, message, from, to, key: about, nth, times, by 
   return words.join(" ");
 }
 
-function pairProblems({ from, to }: Links, path: Path): Problem[] {
+export function pairProblems({ from, to }: Links, path: Path): Problem[] {
   if (from === undefined || from !== to) return [];
   return [
     { path: [...path, "to"], message: `a link leads from one node to another, and both are "${from}"` },
@@ -235,10 +294,10 @@ function delayProblems({ do: what, by }: MessageRule, path: Path): Problem[] {
 
 function partitionProblems(
   { groups, partial }: z.infer<typeof partitionSchema>,
-  action: Path,
+  at: Path,
   names: NodeNames,
 ): Problem[] {
-  const path = [...action, "groups"];
+  const path = [...at, "groups"];
   if (partial === true) return names.unknownNodes(groups.flat(), path);
   const problems = groups.flatMap((group, index) => names.unknownNodes(group, [...path, index]));
   const seen = new Set<string>();

@@ -2,7 +2,8 @@
 import { z } from "zod";
 import type { NodeId } from "../ids.ts";
 import { nodeId } from "../scenario/schema/terms.ts";
-import { row } from "./row.ts";
+import { action, row } from "./row.ts";
+import { onCluster, onNode } from "./storm.ts";
 
 const restartSchema = z.union([
   nodeId.transform((node) => ({ node, clock: "keep" as const })),
@@ -14,6 +15,40 @@ export const restart = (node: NodeId) => ({ name: "restart", value: { node, cloc
 const withClock = (node: string, clock: string | undefined) =>
   `${node}${clock === "lose" ? " without its clock" : ""}`;
 
+/** In a storm: the node is killed, and starts again. */
+export const killFault = (node: NodeId) => ({
+  places: [`process ${node}`],
+  isAway: true,
+  isCrash: true,
+  begin: [action("kill", node)],
+  end: [restart(node)],
+});
+
+/** Time for a leave. A node can only come back after it has left. */
+export const moveMs = 3_000;
+/** Pause between two changes of the ring. */
+export const ringRestMs = 2_000;
+
+/** One change of the ring at a time, followed by a pause in which its keys can move. */
+export const ringFault = <const Begin, const End>(node: NodeId, begin: Begin, end: End) => ({
+  places: ["ring", `process ${node}`],
+  rest: ringRestMs,
+  least: moveMs,
+  isAway: true,
+  begin: [begin],
+  end: [end],
+});
+
+/** The nodes are stopped gracefully at the same moment, and started again. */
+export const stopTogether = <const Action>(nodes: readonly NodeId[], meanwhile: readonly Action[]) => ({
+  places: ["ring", "network", ...nodes.map((node) => `process ${node}`)],
+  rest: ringRestMs,
+  least: moveMs,
+  isAway: true,
+  begin: nodes.map((node) => action("stop", node)),
+  end: [...meanwhile, ...nodes.map(restart)],
+});
+
 export const processFaults = {
   kill: row(nodeId.describe("Ends the process of the node at once, as SIGKILL does."), {
     needs: [],
@@ -22,6 +57,7 @@ export const processFaults = {
     describe: (node) => `kill ${node}`,
     undo: restart,
     offer: (node) => ({ label: `Restart ${node}`, now: `${node} is running again`, status: "killed" }),
+    storms: { kill: onNode("A node is killed, and starts again.", killFault) },
     events: {
       kill: {
         sentence: (node, _, isSimulated) => `The lab killed ${node}${isSimulated ? "" : " (SIGKILL)"}.`,
@@ -35,6 +71,14 @@ export const processFaults = {
     describe: (node) => `pause ${node}`,
     undo: (node) => ({ name: "resume", value: node }) as const,
     offer: (node) => ({ label: `Resume ${node}`, now: `${node} is running again`, status: "paused" }),
+    storms: {
+      pause: onNode("A node is paused, and resumed.", (node) => ({
+        places: [`process ${node}`],
+        isAway: true,
+        begin: [action("pause", node)],
+        end: [action("resume", node)],
+      })),
+    },
     events: { pause: { sentence: (node) => `The lab paused ${node}.` } },
   }),
   resume: row(nodeId.describe("Lets a paused node continue."), {
@@ -54,6 +98,23 @@ export const processFaults = {
     describe: (node) => `stop ${node}`,
     undo: restart,
     offer: (node) => ({ label: `Start ${node} again`, now: `${node} is running again`, status: "stopped" }),
+    storms: {
+      stop: onCluster("A node stops gracefully, and starts again.", ({ draw, nodes }) => {
+        const node = draw.one(nodes);
+        return ringFault(node, action("stop", node), restart(node));
+      }),
+      "stop-all": onCluster(
+        "All nodes stop gracefully at the same moment, and start again.",
+        ({ draw, nodes }) => stopTogether<never>(draw.shuffled(nodes), []),
+      ),
+      "stop-several": onCluster(
+        "At least two nodes, but not all, stop gracefully at the same moment, and start again.",
+        ({ draw, nodes }) => {
+          if (nodes.length < 3) return null;
+          return stopTogether<never>(draw.shuffled(nodes).slice(0, draw.between(2, nodes.length - 1)), []);
+        },
+      ),
+    },
     events: { stop: { sentence: (node) => `The lab asked ${node} to stop.`, movesKeys: true } },
   }),
   restart: row(
@@ -65,6 +126,15 @@ export const processFaults = {
       family: "kill",
       commands: ["node.restart"],
       describe: ({ node, clock }) => `restart ${withClock(node, clock)}`,
+      storms: {
+        "lose-clock": {
+          ...onNode("A node is killed, and starts again with an empty clock store.", (node) => ({
+            ...killFault(node),
+            end: [action("restart", { node, clock: "lose" as const })],
+          })),
+          needs: ["storage"],
+        },
+      },
       events: {
         restart: {
           sentence: (node, { clock }) => `The lab restarted ${withClock(node, clock)}.`,

@@ -5,33 +5,68 @@ import { nodeId } from "../scenario/schema/terms.ts";
 import { describeValue, type Path, type Problem } from "../text/settings/problem.ts";
 import type { LabEventDetails } from "../trace/names.ts";
 import type { DetailOf } from "../trace/typed.ts";
+import type { StormChoice } from "./storm.ts";
 
 /** A backend causes all faults of a family, or none of them. */
 export const faultFamilies = ["kill", "pause", "stop", "wipe", "disk", "link", "clock"] as const;
 export type FaultFamily = (typeof faultFamilies)[number];
 
 /** `Value` is the value of its action in a scenario. */
-export interface Row<Value, Undoing = object> {
+export interface Row<Value, Action = object> {
   /** What the kind of node must have. */
   readonly needs: readonly Requirement[];
   /** For a fault that needs nodes which keep data: the sentence that refuses its command for the others. */
   readonly withoutFolder?: string;
+  /** For a fault of real servers: the end of its refusal for other kinds, "Only real servers have …". */
+  readonly onlyServersHave?: string;
   /** What the backend must be able to do. Null when every backend can do it. */
   readonly family: FaultFamily | null;
   /** The lab's commands that cause it. They have the same needs. */
   readonly commands: readonly string[];
   /** True when the size of a scenario counts it among the operations, and not among the faults. */
   readonly isOperation?: true;
+  /** True when it is over at once, so that no later action ends it. */
+  readonly isInstant?: true;
+  /** Whether this value ends the fault instead of beginning it. */
+  isEnd?(value: Value): boolean;
   /** The action in the words of a step: "kill A". */
   describe(value: Value): string;
   /** What its schema cannot check. The nodes under "node", "from" and "to" are checked for every action. */
   problems?(value: Value, path: Path, names: NodeNames): Problem[];
   /** The action that takes it back. */
-  undo?(value: Value): Undoing;
+  undo?(value: Value): Action;
   /** How Ctrl+Z offers that action. */
   offer?(node: string): Offer;
+  /** The ways in which storms cause it, by their names. */
+  readonly storms?: Readonly<Record<string, StormChoice<Action>>>;
+  readonly menu?: FaultMenu;
   /** The events that record it on the lab's lane. Those that another row has are not repeated. */
   readonly events: { readonly [Name in keyof LabEventDetails]?: FaultEvent<DetailOf<Name>> };
+}
+
+/**
+ * Puts the row's first command into the palette and all menus, among the actions on the network. Actions that depend on
+ * the state of their target, such as pause and resume, are in renderer/actions/actions.ts.
+ */
+interface FaultMenu {
+  /** The window's commands are "fault.NAME" for a node or a link, and "network.NAME". */
+  readonly name: string;
+  /** The title of its list of nodes in the cluster's menu. */
+  readonly heading: string;
+  /** More words by which the palette finds it. */
+  readonly keywords: string;
+  /** The shortcut for the selected node or link. */
+  readonly keys?: string;
+  readonly node: (node: string) => MenuCall;
+  readonly link?: (from: string, to: string) => MenuCall;
+  readonly network?: MenuCall;
+}
+
+/** `title` names the target, and `label` stands in the target's own menu. */
+export interface MenuCall {
+  readonly title: string;
+  readonly label: string;
+  readonly params: object;
 }
 
 export interface NodeNames {
@@ -52,6 +87,8 @@ export interface FaultEvent<Detail = object> {
   sentence(node: string, detail: Detail, isSimulated: boolean): string;
   /** A few words above the timeline, if not the event's name and its node. */
   flag?(node: string, detail: Detail): string;
+  /** The names of the faults that it begins and ends in the outline. `id` is that of the event. */
+  outline?(detail: Detail, id: number): { readonly begins?: string; readonly ends?: readonly string[] };
   /**
    * For a setting of one part of a node. It lasts until the next event of this name about the node, or until the node
    * is removed. Its chip reads "node-2: clock 5 s ahead". `how` returns "" when the part is sound again.
@@ -68,6 +105,9 @@ export const row = <Schema extends z.ZodType, const Fields extends Row<z.output<
   schema: Schema,
   fields: Fields,
 ): Fields & { readonly schema: Schema } => ({ ...fields, schema });
+
+/** An action of a scenario. ./table.ts checks its type, which is made of the rows. */
+export const action = <const Name extends string, Value>(name: Name, value: Value) => ({ name, value });
 
 /** Whether the value of an action is just a node. A description copies a schema, but shares its definition. */
 export const isNodeSchema = (schema: z.ZodType): boolean => schema.def === nodeId.def;

@@ -1,9 +1,7 @@
 /**
- * The table of faults. A row has the schema of a fault's action, its needs, its undoing, its sentence and its chip
- * (./row.ts). The parser, the lab, the trace and the window read it, and a backend only applies it.
- *
- * To add a fault, declare the fields of its event in ../trace/names.ts, and then add its row. The compiler names the
- * two backends that must apply it: shared/simulation/faults.ts and main/scenario/real-faults.ts.
+ * The table of faults. A row has the schema of a fault's action, its needs, its undoing, its sentences, its storms and its
+ * menu (./row.ts). The parser, the lab, the trace and the window read it, and a backend only applies it.
+ * docs/design/lab.md says how to add one.
  *
  * Every window and every exported page loads the table, so it must not import the interpreter or the code of a kind.
  */
@@ -12,19 +10,20 @@ import type { NodeId } from "../ids.ts";
 import type { Path, Problem } from "../text/settings/problem.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { fieldOf, typed } from "../trace/typed.ts";
-import { answerFaults } from "./answers.ts";
+import { connectionFaults } from "./connections.ts";
 import { dataFaults } from "./data.ts";
 import { machineFaults } from "./machine.ts";
 import { networkFaults } from "./network.ts";
 import { processFaults } from "./process.ts";
 import { type FaultEvent, isNodeSchema, type NodeNames, type Row } from "./row.ts";
+import type { StormChoice } from "./storm.ts";
 
 /** By the name of the action. The order is that of the schema of scenarios. */
 export const faultTable = {
   ...processFaults,
   ...dataFaults,
   ...networkFaults,
-  ...answerFaults,
+  ...connectionFaults,
   ...machineFaults,
 };
 
@@ -50,7 +49,7 @@ const isFaultName = (name: string): name is FaultName => Object.hasOwn(rows, nam
 export const isFault = (action: { readonly name: string }): action is ActionOf => isFaultName(action.name);
 
 /** What a row says of its fault, whatever the value of the action. */
-type FaultFacts = Omit<Row<never>, "describe" | "problems" | "undo">;
+type FaultFacts = Omit<Row<never, ActionOf>, "describe" | "problems" | "undo" | "isEnd">;
 
 export const faultNamed = (name: string): FaultFacts | undefined =>
   isFaultName(name) ? rows[name] : undefined;
@@ -77,6 +76,10 @@ export const faultProblems = <Name extends FaultName>(
   names: NodeNames,
 ): Problem[] => rows[name].problems?.(value, path, names) ?? [];
 
+/** Whether the action ends the earlier ones of its name. */
+export const isEndOfFault = <Name extends FaultName>({ name, value }: ActionOf<Name>): boolean =>
+  rows[name].isEnd?.(value) ?? false;
+
 /** The action that takes this one back. */
 export const undoingOf = <Name extends FaultWith<"undo">>({ name, value }: ActionOf<Name>): ActionOf =>
   rows[name].undo!(value);
@@ -84,6 +87,30 @@ export const undoingOf = <Name extends FaultWith<"undo">>({ name, value }: Actio
 const facts: readonly FaultFacts[] = Object.values(rows);
 const byCommand = new Map(facts.flatMap((row) => row.commands.map((command) => [command, row])));
 const byEvent = new Map<string, FaultEvent>(facts.flatMap(({ events }) => Object.entries(events)));
+
+type StormName = { [Name in FaultWith<"storms">]: keyof Table[Name]["storms"] }[FaultWith<"storms">];
+
+/** What storms can choose from, besides the faults that a kind of node plans itself. */
+export const stormChoices = Object.fromEntries(
+  facts.flatMap(({ needs, storms = {} }) =>
+    Object.entries(storms).map(([name, choice]) => [name, { needs, ...choice }]),
+  ),
+) as Readonly<Record<StormName, Required<StormChoice<ActionOf>>>>;
+
+export const isStormChoice = (name: string): name is StormName => Object.hasOwn(stormChoices, name);
+
+/** One entry for each of these choices. */
+export const byStormChoice = <Entry>(
+  entryOf: (choice: (typeof stormChoices)[StormName]) => Entry,
+): Record<StormName, Entry> =>
+  Object.fromEntries(Object.entries(stormChoices).map(([name, choice]) => [name, entryOf(choice)])) as never;
+
+export const faultMenus = facts.flatMap(({ menu, commands, needs, onlyServersHave }) =>
+  menu === undefined ? [] : [{ ...menu, command: commands[0] as FaultCommand, needs, onlyServersHave }],
+);
+
+/** "connections to reset", and the like. */
+export const serverOnlyPhrases: readonly string[] = facts.flatMap((row) => row.onlyServersHave ?? []);
 
 /** The fault that a command of the lab causes. */
 export const faultOfCommand = (command: string): FaultFacts | undefined => byCommand.get(command);

@@ -3,7 +3,7 @@ import { type CommandName, commandSchemas, type Refusals } from "../contract/con
 import { LabError } from "../contract/errors.ts";
 import { featuresNeededBy, refusalForProgram } from "../contract/needs.ts";
 import type { FaultFamily } from "../faults/row.ts";
-import { faultNamed, faultOfCommand } from "../faults/table.ts";
+import { faultNamed, faultOfCommand, serverOnlyPhrases } from "../faults/table.ts";
 import { describeNeed, type Feature, isAble, missingFeature, type Requirement } from "../node/features.ts";
 import { allActionsOf } from "../scenario/parse/names.ts";
 import { expand } from "../scenario/plan.ts";
@@ -134,7 +134,7 @@ function lackedFeature(
   const { kind, features } = backend.kind.state;
   if (feature === undefined || isAble(features, feature)) return null;
   if (feature === "system")
-    return `Only real servers have connections to reset, answers to lose and a bandwidth to limit: cut or delay the link instead.`;
+    return `Only real servers have ${serverOnlyPhrases.join(", ")} and a bandwidth to limit: cut or delay the link instead.`;
   const name = describeNeed(feature);
   return backend.kind.lacking?.(subject, name) ?? `${subject} is not possible: a ${kind} has no ${name}.`;
 }

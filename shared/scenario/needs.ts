@@ -2,7 +2,7 @@
  * The features that each part of a scenario needs from its kind of node. A scenario that uses a part without them is
  * refused (parse/features.ts). The types make every table complete, so a new part does not compile without its line.
  */
-import { byFault } from "../faults/table.ts";
+import { byFault, byStormChoice } from "../faults/table.ts";
 import type { Requirement } from "../node/features.ts";
 import type {
   Action,
@@ -80,29 +80,8 @@ export const conditionNeeds: Needs<keyof typeof conditionSchemas> = {
 };
 
 export const faultNeeds: Needs<FaultKind> = {
-  ...needing(
-    [],
-    [
-      "kill",
-      "pause",
-      "partition",
-      "isolate",
-      "one-way",
-      "flap",
-      "loss",
-      "duplicate",
-      "reorder",
-      "delay",
-      "clog",
-      "clock",
-      "stop",
-      "stop-all",
-      "stop-several",
-    ],
-  ),
-  ...needing(["system"], ["slow-link", "reset", "lose-answers", "wipe"]),
+  ...byStormChoice(({ needs }) => needs),
   crash: ["algorithm"],
-  ...needing(["storage"], ["lose-clock", "slow-disk", "tear", "disk-error"]),
   ...needing(["membership"], ["join", "leave"]),
   ...needing(["ring"], ["slow-leave", "settings"]),
   ...needing(["ring", "storage"], ["lose-disk", "lose-owners", "rot"]),

@@ -7,6 +7,7 @@
  * members.
  */
 import { z } from "zod";
+import { byStormChoice } from "../faults/table.ts";
 import type { NodeId } from "../ids.ts";
 import { codeFileEnding } from "../text/code-file.ts";
 import { duration } from "../text/duration.ts";
@@ -72,28 +73,7 @@ const stepSchema = z.strictObject({
 export type Step = z.infer<typeof stepSchema>;
 
 /** The faults of a storm, each with its description. */
-export const stormFaults = {
-  kill: "A node is killed, and starts again.",
-  pause: "A node is paused, and resumed.",
-  partition: "The nodes are split into two groups.",
-  isolate: "One node is cut off.",
-  "one-way": "One link is cut in one direction.",
-  flap: "The link between two nodes goes down and up, every 20 to 500 ms.",
-  loss: "One link or all links lose 5 to 50 % of their messages.",
-  duplicate: "One link or all links duplicate 5 to 50 % of their messages.",
-  reorder: "One link or all links reorder 10 to 50 % of their messages.",
-  delay: "One link or all links delay their messages by up to 300 ms.",
-  clog: "The messages on one link wait, and then arrive together.",
-  clock: "The wall clock of a node is wrong by up to 10 s, and drifts.",
-  "lose-clock": "A node is killed, and starts again with an empty clock store.",
-  "slow-disk": "Each flush of a node takes 5 to 100 ms.",
-  tear: "A node has a power cut, which may tear its last write, and starts again.",
-  "disk-error": "A write or a flush of a node fails, or its disk is full. Then it starts again.",
-  stop: "A node stops gracefully, and starts again.",
-  "stop-all": "All nodes stop gracefully at the same moment, and start again.",
-  "stop-several": "At least two nodes, but not all, stop gracefully at the same moment, and start again.",
-  ...kindFormat.faults,
-};
+export const stormFaults = { ...byStormChoice(({ description }) => description), ...kindFormat.faults };
 export type FaultKind = keyof typeof stormFaults;
 export type KindFault = keyof typeof kindFormat.faults;
 export const faultKinds = Object.keys(stormFaults) as FaultKind[];

@@ -1,5 +1,5 @@
 /** The faults of a run or a session, from the events of the lab: when each was in force, and which messages it stopped. */
-import { describeAnswerLoss } from "../faults/answers.ts";
+import { describeAnswerLoss } from "../faults/connections.ts";
 import { faultEvent } from "../faults/table.ts";
 import type { TimeMs } from "../ids.ts";
 import { isSameJson } from "../text/canonical.ts";

@@ -1,5 +1,6 @@
 /** Where each command stands in the menu bar of the desktop shell. All else about it comes from its declaration. */
 import type { MenuName } from "../../../shared/contract/bridge.ts";
+import { faultMenus } from "../../../shared/faults/table.ts";
 import { type Spot, submenu } from "../../base/commands.ts";
 import { kindPlace, kinds, type KindViews, liveKind } from "../../base/kind-views.ts";
 import type { LabStore } from "../../base/store.ts";
@@ -81,7 +82,9 @@ const cluster = (node: string | null, { hosting, streams }: Partial<KindViews>):
     "partition.halves",
     "partition.majorities-ring",
     ...(node === null ? [] : [`partition.*.${node}`]),
-    ...(streams ? ["fault.reset", "network.reset", "fault.lose-answer"] : []),
+    ...faultMenus
+      .filter(({ onlyServersHave }) => streams !== undefined || onlyServersHave === undefined)
+      .flatMap(({ name, network }) => [`fault.${name}`, ...(network ? [`network.${name}`] : [])]),
     "-",
     "node.reconnect",
     named("link.reconnect", "Reconnect the selected link"),

@@ -4,7 +4,7 @@
  */
 import { LabError } from "../../contract/errors.ts";
 import { type LinkState, type PartitionState, restingLink } from "../../contract/state.ts";
-import type { AnswerLoss } from "../../faults/answers.ts";
+import type { AnswerLoss, connectionFaults } from "../../faults/connections.ts";
 import type { MessageRule, networkFaults } from "../../faults/network.ts";
 import type { ActionOf } from "../../faults/table.ts";
 import { withoutAbsent } from "../../fields.ts";
@@ -16,7 +16,9 @@ import type { LinkFaults } from "./link.ts";
 import { orderedPairs, pairName, type PartitionRequest, planPartition } from "./partition.ts";
 import type { RuleTable } from "./rule-table.ts";
 
-export type NetworkAction = ActionOf<Exclude<keyof typeof networkFaults, "flap"> | "lose-answers">;
+export type NetworkAction = ActionOf<
+  Exclude<keyof typeof networkFaults, "flap"> | keyof typeof connectionFaults
+>;
 
 /** The nodes, which follow the tables from the moment at which they are sent to them. */
 interface Senders {

@@ -6,6 +6,7 @@ import { formatDuration } from "../phrases.ts";
 import type { FaultKind, Scenario } from "../schema.ts";
 import { settingWithoutFiles } from "../schema/storage.ts";
 import { latencyProblems } from "../../faults/network.ts";
+import { isStormChoice, stormChoices } from "../../faults/table.ts";
 import type { Problem } from "../../text/settings/problem.ts";
 import { formatOf } from "../../kinds/formats.ts";
 
@@ -14,19 +15,10 @@ const operationsMax = 1_000_000;
 const faultsMax = 100_000;
 const rateMin = 0.1;
 
-const onOneNode: ReadonlySet<FaultKind> = new Set<FaultKind>([
-  "kill",
-  "join",
-  "pause",
-  "clock",
-  "lose-clock",
-  "slow-disk",
-  "tear",
-  "disk-error",
-  "kill-leader",
-  "pause-leader",
-  "wipe",
-]);
+const worksOnOneNode = (kind: FaultKind): boolean =>
+  isStormChoice(kind)
+    ? stormChoices[kind].worksOnOneNode
+    : ["join", "kill-leader", "pause-leader"].includes(kind);
 
 export function* clusterProblems(scenario: Scenario): Generator<Problem> {
   const { cluster, network, calm, storm, planned } = scenario;
@@ -105,7 +97,7 @@ function* stormProblems({ storm, cluster }: Scenario): Generator<Problem> {
     };
   }
   if (cluster.nodes.length > 1) return;
-  const [between] = storm.faults.filter((kind) => !onOneNode.has(kind));
+  const [between] = storm.faults.filter((kind) => !worksOnOneNode(kind));
   if (between === undefined) return;
   yield {
     path: ["storm", "faults", storm.faults.indexOf(between)],

@@ -1,5 +1,12 @@
 /** A reduction of a scenario on real processes: some of the faults that one seed has drawn, and a stretch of its load. */
-import { faultNamed, type FaultWith, type ActionOf, undoingOf } from "../../faults/table.ts";
+import {
+  faultNamed,
+  type FaultWith,
+  type ActionOf,
+  isEndOfFault,
+  isFault,
+  undoingOf,
+} from "../../faults/table.ts";
 import type { TimeMs } from "../../ids.ts";
 import { planOf } from "../plan.ts";
 import { playedPart } from "../played-part.ts";
@@ -53,7 +60,7 @@ function wholeFaultsOf({ faults, until }: Plan): WholeFault[] {
 
 /** How long an action lasts that needs no other to end it. */
 function lengthOf({ name, value }: Action): TimeMs | null {
-  if (name === "reset") return 0;
+  if (faultNamed(name)?.isInstant) return 0;
   return typeof value === "object" && "for" in value && typeof value.for === "number" ? value.for : null;
 }
 
@@ -63,8 +70,7 @@ function ends(action: Action, begin: Action): boolean {
     if (action.name === "heal") return action.value === "all" || begin.value.blocked === true;
     return action.name === "link" && settingsOf(action.value) === settingsOf(begin.value);
   }
-  if (action.name === begin.name)
-    return typeof action.value === "object" && "share" in action.value && action.value.share === 0;
+  if (action.name === begin.name) return isFault(action) && isEndOfFault(action);
   if (!("undo" in (faultNamed(begin.name) ?? {}))) return false;
   const undoing = undoingOf(begin as ActionOf<FaultWith<"undo">>);
   if (undoing.name !== action.name) return false;

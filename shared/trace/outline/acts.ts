@@ -1,7 +1,7 @@
 /** What each event of the lab is called in the outline, and which faults it begins and ends. */
 import { describeDiskFaults } from "../../faults/describe-disk.ts";
 import { describeLink } from "../../faults/describe-network.ts";
-import { chipOf, faultSentence } from "../../faults/table.ts";
+import { chipOf, faultEvent, faultSentence } from "../../faults/table.ts";
 import { memoise } from "../../memoise.ts";
 import { capitalised } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../event.ts";
@@ -37,9 +37,11 @@ export function actOf(event: RecordedEvent): Act | null {
   const node = fieldOf(event, "node") ?? "a node";
   const act = processAct(event, node) ?? networkAct(event) ?? otherAct(event, node);
   if (act !== null) return act;
-  const [sentence, chip] = [faultSentence(event), chipOf(event)];
+  const sentence = faultSentence(event);
   if (sentence === null) return null;
-  return fault(shortened(sentence), chip === null ? {} : replacing(`${chip.kind} ${node}`, chip.how !== ""));
+  const chip = chipOf(event);
+  if (chip !== null) return fault(shortened(sentence), replacing(`${chip.kind} ${node}`, chip.how !== ""));
+  return fault(shortened(sentence), faultEvent(event.name)?.outline?.(typed(event).detail, event.id));
 }
 
 function processAct(event: RecordedEvent, node: string): Act | null {
@@ -89,7 +91,6 @@ export function linksTitle(events: readonly RecordedEvent[]): string {
 
 function networkAct(event: RecordedEvent): Act | null {
   const { name, detail } = typed(event);
-  const told = () => shortened(faultSentence(event)!);
   switch (name) {
     case "partition": {
       const network: NetworkState = { partition: null, links: new Map() };
@@ -104,14 +105,6 @@ function networkAct(event: RecordedEvent): Act | null {
         linksTitle([event]),
         replacing(`link ${linkOf(detail)}`, describeLink(detail.settings ?? {}) !== ""),
       );
-    case "rule":
-      return fault(told(), { begins: `rule ${detail.name ?? event.id}` });
-    case "end-rule":
-      return fault(told(), { ends: [`rule ${detail.name}`] });
-    case "lose-answers":
-      return fault(told(), { begins: `answers ${detail.id}` });
-    case "end-answer-loss":
-      return fault(told(), { ends: (detail.ids ?? []).map((id) => `answers ${id}`) });
     default:
       return null;
   }

@@ -6,12 +6,11 @@ import {
   scenarioSchema,
   type ScenarioSource,
 } from "../../../shared/scenario/schema.ts";
-import { systemFormat } from "../../../shared/kinds/system/scenario/format.ts";
-import { algorithmFormat } from "../../../shared/kinds/algorithm/scenario/format.ts";
+import { faultNeeds } from "../../../shared/scenario/needs.ts";
 
 /** Without those that only algorithms or real servers have. */
 export const storeFaults = faultKinds.filter(
-  (kind) => !(kind in { ...algorithmFormat.faults, ...systemFormat.faults }),
+  (kind) => !faultNeeds[kind].some((need) => need === "algorithm" || need === "system"),
 );
 
 /** A scenario of three nodes A, B and C, with what else is said. */

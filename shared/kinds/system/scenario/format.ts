@@ -49,12 +49,6 @@ export const systemFormat = {
     add: weight.describe("For real servers: adds a new number to one set."),
     read: weight.describe("For real servers: reads that set."),
   },
-  faults: {
-    "slow-link": "One link or all links carry only 1 to 50 KB a second.",
-    reset: "The connections between two nodes, or between all, are reset.",
-    "lose-answers": "Writes are carried out, and a share of their answers is lost.",
-    wipe: "A server is killed, and starts again with an empty folder.",
-  },
   /** The names under which the expectation "operations" finds a driver's operations, besides put, get and delete. */
   operations: ["cas", "add", "read"],
 } as const satisfies KindFormat;

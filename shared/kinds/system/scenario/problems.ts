@@ -7,8 +7,10 @@ import { listed } from "../../../text/listed.ts";
 import { suggestion } from "../../../text/names.ts";
 import type { Path, Problem } from "../../../text/settings/problem.ts";
 import { allActionsOf, type Names } from "../../../scenario/parse/names.ts";
-import { isLeaderFault, leaderFaultNames } from "../../../scenario/run/leader-faults.ts";
-import type { Action, Scenario, ScenarioSource } from "../../../scenario/schema.ts";
+import { isLeaderFault } from "../../../scenario/run/leader-faults.ts";
+import { isAble } from "../../../node/features.ts";
+import { faultNeeds } from "../../../scenario/needs.ts";
+import { type Action, faultKinds, type Scenario, type ScenarioSource } from "../../../scenario/schema.ts";
 import { workloadOfModel, workloads } from "../../../workloads/all.ts";
 
 const noRules = `the lab does not touch single messages of real servers: use "cut", "link" or "reset"`;
@@ -37,7 +39,7 @@ export function* systemProblems(
   for (const { action, path } of allActionsOf(scenario))
     if (Object.hasOwn(missingActions, action.name)) yield { path, message: missingActions[action.name]! };
   for (const [index, fault] of (storm?.faults ?? []).entries())
-    if (!systemFaults.some((known) => known === fault))
+    if (!systemFaults.includes(fault))
       yield {
         path: ["storm", "faults", index],
         message: `a storm of real servers has no fault "${fault}": choose from ${listed(systemFaults)}`,
@@ -162,21 +164,6 @@ function* udpProblems(scenario: Scenario, { name, hasUdp }: SystemInfo): Generat
 /** TCP never loses, duplicates or reorders bytes. */
 const udpFaults = ["loss", "duplicate", "reorder"] as const;
 
-export const systemFaults = [
-  "partition",
-  "isolate",
-  "one-way",
-  "flap",
-  "delay",
-  "slow-link",
-  "reset",
-  "lose-answers",
-  "kill",
-  "pause",
-  "stop",
-  "stop-several",
-  "stop-all",
-  "wipe",
-  ...leaderFaultNames,
-  ...udpFaults,
-] as const;
+export const systemFaults = faultKinds.filter(
+  (kind) => !(kind in missingActions) && faultNeeds[kind].every((need) => isAble(["system"], need)),
+);

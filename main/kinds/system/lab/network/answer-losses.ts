@@ -8,7 +8,7 @@
  * A reset is the default: it needs no time-out in the caller. A silent connection is reset when the fault is ended, so
  * that a caller without a time-out recovers.
  */
-import type { AnswerLoss } from "../../../../../shared/faults/answers.ts";
+import type { AnswerLoss } from "../../../../../shared/faults/connections.ts";
 import { type Exchange, matcherOf } from "../../../../../shared/kinds/system/exchange.ts";
 import type { Links, Party } from "./links.ts";
 import type { Target } from "./target.ts";

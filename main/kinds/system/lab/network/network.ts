@@ -10,7 +10,7 @@
  */
 import { badInput, LabError } from "../../../../../shared/contract/errors.ts";
 import type { LinkCounts, Traffic } from "../../../../../shared/contract/state.ts";
-import type { AnswerLoss } from "../../../../../shared/faults/answers.ts";
+import type { AnswerLoss } from "../../../../../shared/faults/connections.ts";
 import type { System } from "../../../../../shared/kinds/system/schema.ts";
 import type { LinkFaults } from "../../../../../shared/lab/network/link.ts";
 import { decoderFor } from "../../../../../shared/kinds/system/decoders/all.ts";

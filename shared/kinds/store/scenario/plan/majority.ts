@@ -7,7 +7,7 @@ import type { StormFault } from "../../../../scenario/plan/fault.ts";
 import { strongSettingsOf } from "../../replication/strong-settings.ts";
 import type { Scenario } from "../../../../scenario/schema.ts";
 
-const linkPlaces: ReadonlySet<string> = new Set(["network", "loss", "delay"]);
+const linkPlaces: ReadonlySet<string> = new Set(["network", "loss", "latency"]);
 
 /** How many nodes the fault takes out of reach. A fault of the links can cut off any number. */
 function nodesHitBy({ places, isAway = false }: StormFault): number {

@@ -2,14 +2,14 @@
  * Faults by operators: nodes join, leave and return, disks are lost, machines are lost for good, and all nodes are
  * stopped and started with other settings.
  */
-import { restart } from "../../../../faults/process.ts";
+import { moveMs, restart, ringFault, ringRestMs, stopTogether } from "../../../../faults/process.ts";
 import type { NodeId } from "../../../../ids.ts";
 import type { StormFault } from "../../../../scenario/plan/fault.ts";
 import { asksForRaft } from "../../replication/strong-settings.ts";
 import { quorumOf } from "../quorum.ts";
 import type { Action, Scenario } from "../../../../scenario/schema.ts";
 import type { Draw } from "../../../../draw.ts";
-import { moveMs, ringFault, ringRestMs, stopTogether } from "../../../../scenario/plan/stops.ts";
+
 import type { RaftFault } from "./raft.ts";
 import type { StoreFault } from "../format.ts";
 

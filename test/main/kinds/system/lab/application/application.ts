@@ -1,7 +1,7 @@
 /** Two instances of a tiny application in front of a real database, and what must hold for any database. */
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { AnswerLoss } from "../../../../../../shared/faults/answers.ts";
+import type { AnswerLoss } from "../../../../../../shared/faults/connections.ts";
 import type { SystemCluster } from "../cluster.ts";
 
 export const applicationOn = (database: "postgres" | "redis" | "etcd"): string =>

@@ -1,0 +1,187 @@
+/** The faults of real servers' connections: a reset, and the loss of the answer to a request that was carried out. */
+import { z } from "zod";
+import { label, nodeId, share } from "../scenario/schema/terms.ts";
+import { plural } from "../text/phrases.ts";
+import type { Path, Problem } from "../text/settings/problem.ts";
+import type { DetailOf } from "../trace/typed.ts";
+import { termsOf } from "./describe-network.ts";
+import { linksText, pairProblems, someLinks } from "./network.ts";
+import { action, type MenuCall, row } from "./row.ts";
+import { drawLinks, onCluster, onLinks, type StormContext } from "./storm.ts";
+
+export const answerLossSchema = z.strictObject({
+  from: nodeId
+    .optional()
+    .describe("The node that has dialled, or the location of the client. By default any."),
+  to: nodeId.optional().describe("The node that answers. By default any."),
+  callers: z
+    .enum(["clients", "nodes"])
+    .optional()
+    .describe("Only the connections of these. By default of both."),
+  after: label
+    .optional()
+    .describe(
+      'Words in the request, such as "COMMIT" or "POST /pay|POST /book". By default any request that writes.',
+    ),
+  share: share
+    .optional()
+    .describe(
+      "The share of these answers that is lost: 1 by default. 0 ends the losses with this from and to.",
+    ),
+  times: z.number().int().min(1).optional().describe("It ends after so many lost answers."),
+  as: z
+    .enum(["reset", "timeout"])
+    .optional()
+    .describe("What the caller sees: a reset of its connection, which is the default, or silence."),
+});
+export type AnswerLoss = Omit<z.infer<typeof answerLossSchema>, "from" | "to"> & {
+  readonly [End in "from" | "to"]?: string | undefined;
+};
+
+/** A recording may have any text in these fields. */
+type RecordedLoss = { readonly [Field in "from" | "to" | "callers" | "after"]?: string | undefined } & Pick<
+  AnswerLoss,
+  "share" | "times"
+>;
+
+function callersText({ from, callers }: RecordedLoss): string {
+  if (from === undefined) return callers === undefined ? "" : ` to ${callers}`;
+  if (callers === undefined) return ` to ${from} and its clients`;
+  return ` to ${callers === "clients" ? "the clients at " : ""}${from}`;
+}
+
+const waysText = (loss: RecordedLoss): string =>
+  `${loss.to === undefined ? "" : ` of ${loss.to}`}${callersText(loss)}`;
+
+/** "lose 30 % of the answers of db to app-1 after COMMIT". */
+export function describeAnswerLoss(loss: RecordedLoss): string {
+  const { share: part = 1, times, after = "a write" } = loss;
+  if (part === 0) return `stop losing the answers${waysText(loss)}`;
+  const amount = part === 1 ? "" : `${Number((100 * part).toFixed(2))} % of `;
+  const which = times === undefined ? "answers" : times === 1 ? "next answer" : `next ${times} answers`;
+  const limit = part < 1 && times !== undefined;
+  return `lose ${amount}the ${limit ? "answers" : which}${waysText(loss)} after ${after}${limit ? `, at most ${times}` : ""}`;
+}
+
+function problems({ from, to, callers, after }: AnswerLoss, path: Path): Problem[] {
+  if (callers === "nodes" && from !== undefined && from === to)
+    return [
+      { path: [...path, "to"], message: `only a client at ${from} dials ${from}: write callers: clients` },
+    ];
+  return after?.split("|").some((words) => words.trim() === "")
+    ? [{ path: [...path, "after"], message: '"after" needs words on both sides of each |' }]
+    : [];
+}
+
+/**
+ * It names no receiver, because only the run knows which node takes the writes. A caller that waits for its time-out
+ * sends nothing meanwhile, so most losses are resets.
+ */
+function planAnswerLoss({ draw, hasClients, instances }: StormContext) {
+  const ways: z.infer<typeof answerLossSchema>[] = [
+    {},
+    ...(hasClients ? [{ callers: "clients" as const }] : []),
+    ...(instances.length > 0 ? [{ callers: "nodes" as const, from: draw.one(instances) }] : []),
+  ];
+  const as: AnswerLoss["as"] = draw.below(5) === 0 ? "timeout" : "reset";
+  return {
+    places: ["answers"],
+    begin: [action("lose-answers", { ...draw.one(ways), share: draw.between(3, 7) / 10, as })],
+    end: [action("lose-answers", { share: 0 })],
+  };
+}
+
+function resetSentence({ from, to, connections = 0 }: DetailOf<"reset">): string {
+  const ends = termsOf({ from, to });
+  const links = ends.length === 0 ? "all links" : `the link${ends.length === 1 ? "s" : ""}${ends.join("")}`;
+  return `The lab reset ${plural(connections, "connection")} on ${links}.`;
+}
+
+/** Each connection carries bytes both ways, so one direction reaches all of them. */
+const resetCall = (target: string, params: object): MenuCall => ({
+  title: `Reset the connections of ${target}`,
+  label: "Reset its connections",
+  params,
+});
+
+export const connectionFaults = {
+  reset: row(
+    someLinks.describe(
+      "Resets the TCP connections that carry bytes on a link. Without from or to, those from or to any node.",
+    ),
+    {
+      needs: ["system"],
+      onlyServersHave: "connections to reset",
+      family: "link",
+      commands: ["link.reset"],
+      isInstant: true,
+      describe: (links) => `reset the connections of ${linksText(links)}`,
+      problems: pairProblems,
+      storms: {
+        reset: onLinks("The connections between two nodes, or between all, are reset.", (storm) => ({
+          places: [],
+          begin: [action("reset", drawLinks(storm))],
+          end: [],
+        })),
+      },
+      menu: {
+        name: "reset",
+        heading: "Reset connections",
+        keywords: "tcp rst drop close sockets",
+        keys: "Shift+X",
+        node: (node) => resetCall(node, { from: node }),
+        link: (from, to) => resetCall(`${from} – ${to}`, { from, to }),
+        network: { title: "Reset all connections", label: "Reset all connections", params: {} },
+      },
+      events: {
+        reset: {
+          sentence: (_, reset) => resetSentence(reset),
+          flag: (_, { from, to }) => `reset ${from ?? "all"} → ${to ?? "all"}`,
+          isMomentary: true,
+        },
+      },
+    },
+  ),
+  "lose-answers": row(
+    answerLossSchema.describe(
+      "Requests arrive and are carried out, and their answers are lost, until everything is healed.",
+    ),
+    {
+      needs: ["system"],
+      onlyServersHave: "answers to lose",
+      family: "link",
+      commands: ["answers.lose"],
+      isEnd: (loss) => loss.share === 0,
+      describe: describeAnswerLoss,
+      problems,
+      storms: {
+        "lose-answers": onCluster(
+          "Writes are carried out, and a share of their answers is lost.",
+          planAnswerLoss,
+        ),
+      },
+      menu: {
+        name: "lose-answer",
+        heading: "Lose a node’s next answer",
+        keywords: "drop reply response commit retry twice",
+        node: (node) => ({
+          title: `Lose the next answer of ${node} to a write`,
+          label: "Lose its next answer to a write",
+          params: { to: node, times: 1 },
+        }),
+      },
+      events: {
+        "lose-answers": {
+          sentence: (_, loss) => `The lab began to ${describeAnswerLoss(loss)}.`,
+          flag: (_, loss) => `lose answers${waysText(loss)}`,
+          outline: ({ id }) => ({ begins: `answers ${id}` }),
+        },
+        "end-answer-loss": {
+          sentence: () => "The lab stopped losing answers.",
+          flag: () => "answers pass again",
+          outline: ({ ids = [] }) => ({ ends: ids.map((id) => `answers ${id}`) }),
+        },
+      },
+    },
+  ),
+};
