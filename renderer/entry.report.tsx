@@ -6,7 +6,9 @@ import { ReportView } from "./report/report-view.tsx";
 /** The loader of the page defines this (main/transfer/viewer.ts). */
 declare function lightconeUnpack(block: Element): Promise<string>;
 
-const page = JSON.parse(await lightconeUnpack(document.querySelector(`[type="${reportBlock}"]`)!)) as ReportPage;
+const page = JSON.parse(
+  await lightconeUnpack(document.querySelector(`[type="${reportBlock}"]`)!),
+) as ReportPage;
 applyTheme("system");
 onSystemTheme(() => applyTheme("system"));
 createRoot(document.querySelector("#lab")!).render(

@@ -353,12 +353,7 @@ const allowed: Record<string, readonly string[]> = {
     "renderer/timeline",
     "renderer/transfer",
   ],
-  "renderer/report": [
-    "shared",
-    "renderer/base",
-    "renderer/proof",
-    "renderer/timeline",
-  ],
+  "renderer/report": ["shared", "renderer/base", "renderer/proof", "renderer/timeline"],
   "renderer/history": ["shared", "renderer/base", "renderer/compare/comparing.ts", "renderer/report"],
   "renderer/sql": ["shared", "renderer/base"],
   "renderer/transfer": [

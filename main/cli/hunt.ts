@@ -258,7 +258,6 @@ async function huntNamed(
 ): Promise<number> {
   const { file, text, scenario } = named;
   const isReal = isOnlyReal(scenario.cluster);
-  if (!flags.json) print(...(playingOf(scenario.cluster).aboutLines?.(named) ?? []));
   if (scenario.expect.length === 0 && named.variant === undefined && !flags.json) {
     tell(`${file} expects nothing, so only a crash of the code can be found.`);
   }
@@ -466,6 +465,7 @@ function outcomeLines(outcome: Outcome, { resumeOrBegin, collect }: HuntFlags): 
   const lines = isGrouped
     ? [...groupLines(groups, ({ example }) => runLines(outcome, example)), aboutGroups]
     : seedLines(outcome);
+  lines.push(...(playingOf(named.scenario.cluster).aboutLines?.(named) ?? []));
   const paths = Object.entries(reached).toSorted((a, b) => a[1] - b[1]);
   if (paths.length > 0) {
     lines.push(`rare paths reached (runs of ${done}):`);

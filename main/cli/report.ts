@@ -11,7 +11,12 @@ export const terminalColumns = ({ isTTY, columns } = process.stdout): number =>
   isTTY && columns > 40 ? Math.min(readableColumns, columns - 1) : Infinity;
 
 /** `more`: lines of the command's own. Scripts read them from the end, so only the page of a failure follows them. */
-export function runLines(left: LeftRun, columns = Infinity, more: readonly string[] = []): string[] {
+export function runLines(
+  left: LeftRun,
+  columns = Infinity,
+  more: readonly string[] = [],
+  assumptions: readonly string[] = [],
+): string[] {
   const { report, events, ms, world, folder, reportFile, output } = left;
   const time = `${(ms / 1_000).toFixed(1)} s${world === "simulated" ? " of virtual time" : ""}`;
   const page = reportFile === null ? [] : [reportLine(reportFile)];
@@ -19,6 +24,7 @@ export function runLines(left: LeftRun, columns = Infinity, more: readonly strin
   return [
     ...reportLines(report, columns),
     "",
+    ...assumptions,
     `${events} events in ${time}, left in ${folder}`,
     ...(output === null || report.verdict === "holds" ? [] : [`output:   ${output}`]),
     timelineLine(folder),

@@ -35,7 +35,6 @@ async function run(file: string, flags: RunFlags, version: string, report: Junit
   // Checked before the folder of an earlier run is replaced.
   assertPlayable(scenario);
   const kind = playingOf(scenario.cluster);
-  if (!flags.json) print(...(kind.aboutLines?.(named) ?? []));
   const { result, left } = await withRunFolder(named, flags, async () => {
     report.begin();
     return playOnProcesses(named, {
@@ -53,7 +52,7 @@ async function run(file: string, flags: RunFlags, version: string, report: Junit
   else
     print(
       ...(kind.printedLines?.(named, { events: record.events, outside: [] }, left.folder) ?? []),
-      ...runLines(left, terminalColumns()),
+      ...runLines(left, terminalColumns(), [], kind.aboutLines?.(named)),
     );
   return exitCodes[verdict.verdict];
 }

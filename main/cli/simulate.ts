@@ -74,7 +74,6 @@ async function runSimulation(
   const earlier = flags.compare === undefined ? null : readRunFolder(flags.compare);
   const rarePaths = flags.rarePaths ?? takesRarePaths(scenario);
   const kind = playingOf(scenario.cluster);
-  if (!flags.json) print(...(kind.aboutLines?.(named) ?? []));
   const startedAt = performance.now();
   const paths = rarePaths === takesRarePaths(scenario) ? "" : ` --${rarePaths ? "" : "no-"}rare-paths`;
   const told = { again: { command: againCommand("simulate", named, seed) + paths } };
@@ -111,7 +110,7 @@ async function runSimulation(
   else
     print(
       ...(kind.printedLines?.(named, { events: result.record.events, outside: printed }, left.folder) ?? []),
-      ...runLines(left, terminalColumns(), trace),
+      ...runLines(left, terminalColumns(), trace, kind.aboutLines?.(named)),
     );
   const source = sourceOfRun({ file, text, seed }, verdict);
   for (const warning of await lessonWarnings(source, () => EventLog.of(result.record.events))) tell(warning);

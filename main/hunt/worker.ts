@@ -8,7 +8,7 @@ import { stepAt } from "../../shared/contract/runs.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { expand } from "../../shared/scenario/plan.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
-import { scenarioToYaml } from "../../shared/scenario/write.ts";
+import { minimisedToYaml } from "../../shared/scenario/write.ts";
 import { huntsRarePaths, takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import { minimise, type Sizes, sizesOf } from "../../shared/simulation/minimise.ts";
@@ -76,25 +76,15 @@ function postStep(event: RecordedEvent): void {
   if (step !== null) post({ kind: "playing", ...step });
 }
 
-function keep(
-  folder: string,
-  source: string,
-  result: SimulationResult,
-  rarePaths: boolean,
-  isMinimised = false,
-): void {
+function keep(folder: string, source: string, result: SimulationResult, rarePaths: boolean): void {
   const name = `${scenario.name}, seed ${result.seed}, simulated`;
-  leaveRun(
-    folder,
-    { ...simulatedRun(name, source, result, rarePaths), isMinimised },
-    {
-      force: true,
-      rendererDir,
-      hasCode: codeFilesOf(scenario).length > 0,
-      source: code,
-      ...(source === text && { file }),
-    },
-  );
+  leaveRun(folder, simulatedRun(name, source, result, rarePaths), {
+    force: true,
+    rendererDir,
+    hasCode: codeFilesOf(scenario).length > 0,
+    source: code,
+    ...(source === text && { file }),
+  });
 }
 
 /** Runs one seed for its verdict. */
@@ -186,7 +176,7 @@ function minimiseFailure(job: MinimiseJob): void {
       isMinimal: false,
     };
   const { source, result, before, after, isMinimal } = small;
-  keep(folder, source, result, buggify, source !== text);
+  keep(folder, source, result, buggify);
   const { results } = result.verdict;
   const steps = "steps" in small && { steps: small.steps };
   const proof = results.find(({ verdict }) => verdict === "violated")?.proof[0] ?? null;
@@ -197,7 +187,7 @@ function minimiseFailure(job: MinimiseJob): void {
 function fewestSteps({ seed, budget }: MinimiseJob, before: Sizes) {
   const story = searcher?.story(seed, ended(scenario, seed).result, budget);
   if (!story) return null;
-  const source = scenarioToYaml(story.scenario);
+  const source = minimisedToYaml(story.scenario);
   const { result } = ended(parseScenario(source, file), seed);
   return result.verdict.verdict === "violated"
     ? { ...story, source, result, before, after: sizesOf(story.scenario) }
@@ -229,7 +219,7 @@ function smallest({ seed, expectation, budget }: MinimiseJob) {
   try {
     const eventsOf = (candidate: Scenario) => ended(candidate, seed).result.record.events;
     const small = minimise({ scenario: alone, seed, budget, fails, eventsOf, goOn });
-    const source = scenarioToYaml(small.scenario);
+    const source = minimisedToYaml(small.scenario);
     const { result } = ended(parseScenario(source, file), seed);
     return result.verdict.verdict === "violated" ? { ...small, source, result } : null;
   } catch (error) {

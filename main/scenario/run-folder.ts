@@ -28,6 +28,7 @@ import { type Source, sourceOfRun } from "../../shared/contract/source.ts";
 import type { World } from "../../shared/contract/studio.ts";
 import { isOnlyReal } from "../../shared/scenario/only-real.ts";
 import type { RunRecord, RunVerdict } from "../../shared/scenario/run.types.ts";
+import { isMinimisedYaml } from "../../shared/scenario/write.ts";
 import type { SimulationResult } from "../../shared/simulation/types.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
@@ -76,8 +77,6 @@ export interface FinishedRun {
   readonly reached?: Readonly<Record<string, number>>;
   /** For a simulated run: whether rare paths were switched on by seed. */
   readonly rarePaths?: boolean;
-  /** A hunt or an exploration has made it as small as it can be, so its proof lists all steps. */
-  readonly isMinimised?: boolean;
   /** For its report. Without it, the command that repeats the run names the folder's copy of the scenario. */
   readonly told?: CommandFacts;
 }
@@ -241,7 +240,11 @@ export function reportOfRun({ name, verdict, record }: FinishedRun, told: Comman
 function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): LeftRun {
   const { file: scenarioFile = runFiles.scenario, rendererDir } = options;
   const { name, text, world, seed, version, verdict, record, traceSha256, ms, reached, rarePaths } = run;
-  const { events, explanations } = explainRun(record, verdict, run.isMinimised);
+  const { events, explanations } = explainRun(
+    record,
+    verdict,
+    world === "simulated" && isMinimisedYaml(text),
+  );
   const workload = record.workload?.source;
   const copy = workload && !holdsCopy(folder, workload) ? workload : undefined;
   if (copy !== undefined) quarantineForeignFiles(folder, copy);

@@ -42,7 +42,10 @@ function Badge({ badge }: Label) {
 function Lanes(grid: BarGrid) {
   const tracks = grid.columns.map(({ width, grows }) => (grows ? `minmax(${width}em, auto)` : `${width}em`));
   return (
-    <div className={styles["lanes"]} style={{ gridTemplateColumns: `fit-content(${namesWidth}em) ${tracks.join(" ")}` }}>
+    <div
+      className={styles["lanes"]}
+      style={{ gridTemplateColumns: `fit-content(${namesWidth}em) ${tracks.join(" ")}` }}
+    >
       <ThenArrow {...grid} />
       {grid.rows.map((row, index) => (
         <Fragment key={index}>
@@ -70,7 +73,11 @@ function ThenArrow({ bars, rows }: BarGrid) {
   return (
     <>
       <i className={styles["moment"]} style={{ gridArea: `1 / ${earlier.end} / ${rows.length + 1}` }} />
-      <small className={styles["then"]} style={{ gridArea: `${row + 1} / ${earlier.end} / auto / ${later.start}` }} aria-hidden>
+      <small
+        className={styles["then"]}
+        style={{ gridArea: `${row + 1} / ${earlier.end} / auto / ${later.start}` }}
+        aria-hidden
+      >
         then
       </small>
     </>

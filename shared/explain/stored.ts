@@ -1,7 +1,18 @@
 /** An explanation as it is stored in the lab's event that reports a failure: limited in size, and validated when read. */
 import type { Json, RecordedEvent } from "../trace/event.ts";
 import { proofWithNewIds, reportsFailure } from "../trace/proof.ts";
-import { boolean, list, nullable, number, object, oneOf, pair, type ReadBy, text, texts } from "../trace/schema.ts";
+import {
+  boolean,
+  list,
+  nullable,
+  number,
+  object,
+  oneOf,
+  pair,
+  type ReadBy,
+  text,
+  texts,
+} from "../trace/schema.ts";
 import type { Explanation } from "./explanation.ts";
 import { type ProofFigure, tones } from "./figure/types.ts";
 import type { Step, StepList } from "./steps/types.ts";

@@ -18,6 +18,9 @@ export interface ExplainedRun {
   readonly events: readonly RecordedEvent[];
 }
 
+export const isFailure = (result: ExpectationResult): boolean =>
+  result.verdict === "violated" || showsFailure(result);
+
 const urgency = { violated: 0, unknown: 1, holds: 2 } as const;
 
 /** Among results with one verdict, an expected failure is the point of the run, and then the check of its history. */
@@ -31,14 +34,14 @@ export const byUrgency = (results: readonly ExpectationResult[]): ExpectationRes
 export function explainRun(record: RunRecord, { results }: RunVerdict, isMinimised = false): ExplainedRun {
   const reported = byUrgency(results).flatMap((result) => {
     const report = reportOfResult(result);
-    if (report === null && result.verdict !== "violated") return [];
+    if (report === null && !isFailure(result)) return [];
     return { result, report: report ?? (["workload-failed", plainProof(result)] as const) };
   });
   const plain = withReports(
     record.events,
     reported.map(({ report }) => report),
   );
-  const failed = results.filter((result) => result.verdict === "violated" || showsFailure(result));
+  const failed = results.filter(isFailure);
   if (failed.length === 0) return { explanations: new Map(), events: plain };
 
   const eventLog = EventLog.of(plain);
@@ -68,9 +71,9 @@ function withHeadline(result: ExpectationResult, record: RunRecord): string {
   return standsAlone ? found : `It is not true that ${words}. ${found}`;
 }
 
-/** For a violated expectation whose judge makes no proof of its own. */
-const plainProof = ({ words, found, proof }: ExpectationResult): Proof => ({
-  headline: `Violated: ${words}`,
+/** For a failure whose judge makes no proof of its own. */
+const plainProof = ({ verdict, words, found, proof }: ExpectationResult): Proof => ({
+  headline: `${verdict === "violated" ? "Violated" : "As expected"}: ${words}`,
   text: found,
   value: null,
   steps: proof.map((event) => ({ event, role: "context", label: "" })),

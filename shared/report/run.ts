@@ -10,7 +10,7 @@ import { EventLog } from "../trace/event-log.ts";
 import { sentenceOf } from "../trace/sentences.ts";
 import { later } from "./clock.ts";
 import { bandOf, courseOfEvents, courseOfHistory } from "./course.ts";
-import { byUrgency, type ExplainedRun } from "./explained.ts";
+import { byUrgency, type ExplainedRun, isFailure } from "./explained.ts";
 import { timingOf } from "./timing.ts";
 import type { Finding, Report, ReportPage } from "./types.ts";
 
@@ -32,13 +32,12 @@ function findingsOf({ results, broken }: RunVerdict, { explanations }: Judged): 
   return byUrgency(results).map((result) => {
     const { verdict, words, found, notes = [], proof } = result;
     const calls = result.refuted?.counterExample?.operations.map(({ invoked }) => invoked);
-    const isFailure = verdict === "violated" || showsFailure(result);
     return {
       verdict,
       words,
-      found: isFailure || broken === null ? found : null,
+      found: isFailure(result) || broken === null ? found : null,
       notes,
-      ...(isFailure && { calls, proof, explanation: explanations.get(result) }),
+      ...(isFailure(result) && { calls, proof, explanation: explanations.get(result) }),
     };
   });
 }

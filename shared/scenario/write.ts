@@ -19,6 +19,15 @@ export function scenarioToYaml(scenario: Scenario): string {
   return yamlOf(sourceOf(scenario));
 }
 
+/** A comment, so that earlier versions still read the file. */
+const minimisedMark = "# Minimised: the proof of its failure lists all steps.";
+
+/** The file says that it is minimised, so its failure has the same proof wherever it is replayed. */
+export const minimisedToYaml = (scenario: Scenario): string =>
+  `${minimisedMark}\n${scenarioToYaml(scenario)}`;
+
+export const isMinimisedYaml = (text: string): boolean => text.startsWith(minimisedMark);
+
 function sourceOf(scenario: Scenario): ScenarioSource {
   const { name, about, lesson, setting, predict, answer, rarePaths, cluster, network } = scenario;
   const { byHand, exact, search, load, storm, planned, calm, steps, end, label, expect } = scenario;

@@ -5,7 +5,7 @@ import { storyOfTrails } from "../../../shared/kinds/algorithm/explore/outcome.t
 import { rulesOf } from "../../../shared/kinds/algorithm/search/rules.ts";
 import { shippedAlgorithm } from "../../../shared/kinds/algorithm/shipped.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
-import { scenarioToYaml } from "../../../shared/scenario/write.ts";
+import { minimisedToYaml } from "../../../shared/scenario/write.ts";
 import type { ExploreSetup, FromExplorer, ToExplorer } from "./explore.ts";
 import { loadForHunt } from "./hunt.ts";
 
@@ -19,7 +19,7 @@ const port = parentPort!;
 function answerTo(message: ToExplorer): FromExplorer {
   if ("task" in message) return { answer: expander.answer(message.task), rss: process.memoryUsage.rss() };
   const story = storyOfTrails(expander, message.trails);
-  return { story: story && scenarioToYaml(story.scenario) };
+  return { story: story && minimisedToYaml(story.scenario) };
 }
 
 port.on("message", (message: ToExplorer) => port.postMessage(answerTo(message)));

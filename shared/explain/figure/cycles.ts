@@ -21,7 +21,12 @@ function fromBlame(cycle: readonly Dependency[], { blame }: CounterExample): rea
   return at < 0 ? cycle : [...cycle.slice(at), ...cycle.slice(0, at)];
 }
 
-function describeDependency({ why, key = "", value = null }: Dependency, first: string, second: string, checker: string): string {
+function describeDependency(
+  { why, key = "", value = null }: Dependency,
+  first: string,
+  second: string,
+  checker: string,
+): string {
   const write = checker.endsWith("list-append")
     ? `append of ${describeValue(value)} to ${keyName(key)}`
     : `write of ${describeValue(value)} to ${keyName(key)}`;
@@ -67,11 +72,15 @@ export function argueByCycles(example: CounterExample, checker: string): Argumen
     chains:
       cases === undefined
         ? [chain(`${capitalised(usualName(anomaly!.name!, cycle))}: no order fits`, cycle)]
-        : cases.first.map((each) => chain(`If ${each.condition}: ${usualName(each.name, each.cycle)}`, each.cycle)),
+        : cases.first.map((each) =>
+            chain(`If ${each.condition}: ${usualName(each.name, each.cycle)}`, each.cycle),
+          ),
     objections: cases === undefined ? [] : ["Every order of the writes makes a cycle."],
     notes: [
       ...new Set(cycle.flatMap(({ basis }) => (basis === undefined ? [] : renamed(basis)))),
-      ...(more > 0 ? [`${plural(more, "more case")} like these ${more === 1 ? "is" : "are"} not drawn.`] : []),
+      ...(more > 0
+        ? [`${plural(more, "more case")} like these ${more === 1 ? "is" : "are"} not drawn.`]
+        : []),
     ],
   };
 }

@@ -37,7 +37,9 @@ const describeFailure = (failure: Operation): string =>
 export function proofFigure(checker: string, example: CounterExample | undefined): ProofFigure | undefined {
   if (example === undefined || example.operations.length === 0) return undefined;
   const { anomaly, cases, order, blame, failures = [] } = example;
-  const operations = [...example.operations, ...(order?.others ?? []), ...failures].sort((a, b) => a.invoked - b.invoked);
+  const operations = [...example.operations, ...(order?.others ?? []), ...failures].sort(
+    (a, b) => a.invoked - b.invoked,
+  );
   const { topic } = focusOn(example, operations);
   const describe = (operation: Operation) => describeBar(operation, topic, example);
   const { labels, earlier, chains, objections, notes } =
@@ -69,7 +71,9 @@ export function proofFigure(checker: string, example: CounterExample | undefined
     notes: [
       ...notes,
       ...(example.isAbridged ? ["The whole proof has more operations than are drawn."] : []),
-      ...(example.isCutShort ? ["The search for a smaller proof was cut short. This is the best that it found."] : []),
+      ...(example.isCutShort
+        ? ["The search for a smaller proof was cut short. This is the best that it found."]
+        : []),
     ],
   };
 }

@@ -63,7 +63,11 @@ export function argueByOrder(example: CounterExample, order: Order, describe: De
     chains: [{ heading: "The longest order of these operations that works:", links, isCycle: false }],
     objections: [
       `${subjectOf(guilty)} ${reason === blocked[0]!.reason ? "cannot be next: it " : ""}${reason}.`,
-      ...blocked.slice(1).map((other) => `${subjectOf(byId.get(other.operation)!)} cannot be next either: it ${other.reason}.`),
+      ...blocked
+        .slice(1)
+        .map(
+          (other) => `${subjectOf(byId.get(other.operation)!)} cannot be next either: it ${other.reason}.`,
+        ),
     ],
     notes: doubtsAbout(example, operations),
   };
@@ -75,7 +79,8 @@ export function argueByBlame(example: CounterExample, describe: Describe): Argum
   const withId = (id: number | undefined) => operations.find((operation) => operation.id === id);
   const guilty = withId(blame?.operation);
   const against = withId(blame?.against);
-  const causes = blame?.causes === undefined ? [] : [...blame.causes, blame.operation].map((id) => withId(id)!);
+  const causes =
+    blame?.causes === undefined ? [] : [...blame.causes, blame.operation].map((id) => withId(id)!);
   const label = (operation: Operation): Omit<Label, "text"> => ({
     badge: causes.includes(operation) ? String(causes.indexOf(operation) + 1) : undefined,
     tone: operation === guilty ? "danger" : operation === against ? valueTones[0] : undefined,
@@ -88,7 +93,8 @@ export function argueByBlame(example: CounterExample, describe: Describe): Argum
   return {
     labels: new Map(operations.map((operation) => [operation.id, label(operation)])),
     earlier: guilty && against && causes.length === 0 && precedes(against, guilty) ? against.id : undefined,
-    chains: links.length === 0 ? [] : [{ heading: "Each of these leads to the next:", links, isCycle: false }],
+    chains:
+      links.length === 0 ? [] : [{ heading: "Each of these leads to the next:", links, isCycle: false }],
     objections: blame === undefined ? [] : [`${name}${subjectOf(guilty!)} ${blame.reason}.`],
     notes: doubtsAbout(example, []),
   };

@@ -43,4 +43,3 @@ export function usualName(name: string, cycle: readonly Dependency[] = []): stri
     : (patterns[pattern] ?? classes[name.replace(/-(realtime|process)$/, "")]);
   return usual === undefined || !name.startsWith("G") ? name : `${usual} (${name})`;
 }
-

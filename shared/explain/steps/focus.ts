@@ -1,5 +1,6 @@
 /** The focus of a proof: the violated key or element, its last right answer, and the operations on it since then. */
 import { nameOf } from "../../checks/edn.ts";
+import { isReading } from "../../checks/functions.ts";
 import { suspectsOf } from "../../checks/suspects.ts";
 import { isWrite, keysReadBy } from "../../checks/touches.ts";
 import type { CounterExample, History, Operation } from "../../checks/types.ts";
@@ -42,13 +43,19 @@ export const contains = (whole: Value, part: Value): boolean =>
     : (typeof part === "object" && isSame(whole, part)) ||
       ((isList(whole) || isMap(whole)) && Object.values(whole).some((item) => contains(item, part)));
 
+/** Tells a register from a collection. All operations on a register matter, whichever values they have. */
+function showsOneValue({ f, access, output }: Operation): boolean {
+  if (access === undefined && ["write", "put", "cas"].includes(f)) return true;
+  return (access === "read" || isReading(f)) && typeof output === "string";
+}
+
 function findTopic({ anomaly, blame }: CounterExample, cited: History, guilty: Operation): Topic {
   const element = anomaly?.value ?? blame?.value;
   const isOfSet = isList(guilty.output) && guilty.f === "read" && !isList(element ?? null);
   if (element != null && (isOfSet || guilty.f === "generate")) return { keys: [], elements: [element] };
   const named = [anomaly, ...(anomaly?.cycle ?? [])].flatMap((each) => each?.key ?? []);
   const keys = [...new Set(named.length > 0 ? named : cited.flatMap(keysOf))];
-  if (keys.length > 0) return { keys, elements: [] };
+  if (keys.length > 0 || cited.some(showsOneValue)) return { keys, elements: [] };
   // Without keys, a text that was written is the name of an element. A number may be an amount.
   const texts = cited.filter(isWrite).flatMap(({ input }) => (typeof input === "string" ? input : []));
   return { keys, elements: [...new Set(texts)] };

@@ -56,7 +56,10 @@ export function describeCall(operation: Operation): string {
 /** A longer answer about an element is counted in its row, and whole in the row's details. */
 const elementsMax = 12;
 
-export function describeAnswer(operation: Operation, { elements }: Topic): Pick<Candidate, "answer" | "details"> {
+export function describeAnswer(
+  operation: Operation,
+  { elements }: Topic,
+): Pick<Candidate, "answer" | "details"> {
   const { f, input, output, outcome, error, reason } = operation;
   if (outcome !== "ok") {
     const why = reason?.replace(/^The node answered with |\.$/g, "") ?? error;

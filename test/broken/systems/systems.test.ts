@@ -41,7 +41,7 @@ it.concurrent("the history keeps 64-bit ids exact", async ({ expect }) => {
   expect(new Set(ids.map(Number)).size).toBeLessThan(ids.length);
 });
 
-// It runs after all cases. The target is 95 %, but which operations a checker cites depends on the timing of a run.
+// It runs after all cases. Which operations a checker cites depends on timing: about three proofs miss, and seven may.
 it("the proofs show where the mistakes fired", ({ expect, skip }) => {
   skip(proofs.size < cases.length / 2, "Too few cases have run.");
   const { share, medianRows, words } = summarise([...proofs.values()]);
@@ -49,6 +49,6 @@ it("the proofs show where the mistakes fired", ({ expect, skip }) => {
     showsMistake ? [] : `  not shown: ${title}`,
   );
   process.stdout.write(`${[words, ...missed].join("\n")}\n`);
-  expect(share).toBeGreaterThanOrEqual(0.9);
+  expect(share).toBeGreaterThanOrEqual(0.95);
   expect(medianRows).toBeLessThanOrEqual(40);
 });

@@ -65,3 +65,21 @@ it("a hunt begins with its proof, and ends with one page, which has it", () => {
   expect(terminal.split("\n\nverdict: violated\n")[0]).toBe(explanationLines(explanation).join("\n"));
   expect(failureOn(join("hunt", "report.html")).explanation).toEqual(explanation);
 });
+
+it.each([
+  ["register", "hunt stale.yaml --seeds 1..1 --budget 20"],
+  ["algorithm", `hunt paxos --settings '{"disk":false}' --jobs 1`],
+])("%s: the command that repeats a minimised run prints the hunt's proof", (name, command) => {
+  const hunted = printed(`${command} --out ${name}`);
+  const again = printed(/again: lightcone (.*)/.exec(hunted)![1]!);
+  const proof = hunted.split("\nverdict: ")[0]!;
+  expect(proof).toContain("all steps of the minimised run");
+  expect(proof).not.toContain("assumptions");
+  expect(again.split("\nverdict: ")[0]!.trim()).toBe(proof.trim());
+});
+
+it("why explains the failure that a lesson expects", () => {
+  printed("simulate quorum-not-linearizable --out lesson");
+  const { explanation } = failureOn(join("lesson", "report.html"));
+  expect(printed("why lesson")).toContain(explanationLines(explanation!).join("\n"));
+});

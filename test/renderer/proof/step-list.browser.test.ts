@@ -19,7 +19,13 @@ beforeAll(async () => void (browser = await launchBrowser()));
 afterAll(() => browser.close());
 
 function reportOf(list: StepList, figure?: ProofFigure): ReportPage {
-  const explanation = { question: "", answer: hostile, sentences: [{ words: hostile, events: [] }], list, ...(figure && { figure }) };
+  const explanation = {
+    question: "",
+    answer: hostile,
+    sentences: [{ words: hostile, events: [] }],
+    list,
+    ...(figure && { figure }),
+  };
   return {
     title: "generated",
     verdict: "violated",
@@ -164,9 +170,11 @@ it.each([
   const figure = generateFigure(given.count);
   const page = await open(generateList(1, few), given.width, figure);
   expect(await page.getByRole("region", { name: "Proof" }).evaluate(misplacedWords)).toEqual([]);
-  const boxes = await page.locator("[data-bar]").evaluateAll((bars) =>
-    bars.map((bar) => bar.getBoundingClientRect().toJSON() as DOMRect).sort((a, b) => a.left - b.left),
-  );
+  const boxes = await page
+    .locator("[data-bar]")
+    .evaluateAll((bars) =>
+      bars.map((bar) => bar.getBoundingClientRect().toJSON() as DOMRect).sort((a, b) => a.left - b.left),
+    );
   expect(boxes.map((a) => boxes.map((b) => a.right < b.left + 2))).toEqual(
     figure.bars.map((a) => figure.bars.map((b) => (a.to ?? Infinity) < b.from)),
   );

@@ -3,7 +3,6 @@ import { checkModel } from "../../../shared/checks/check-model.ts";
 import { HistoryReader } from "../../../shared/checks/read-history.ts";
 import { historyPage } from "../../../shared/report/history.ts";
 
-
 function pageOf(...lines: string[]) {
   const reader = new HistoryReader("h.edn");
   reader.push(lines.join("\n"));

@@ -117,7 +117,6 @@ async function runExploration(file: string, flags: ExploreFlags, version: string
   const { actions, timeouts, crashes, waiting, depth, json } = flags;
   const { time: timeMs = usualTimeMs, memory: bytesMax = Math.floor(process.availableMemory() / 2) } = flags;
   const jobs = Math.min(flags.jobs ?? Infinity, usableCores(), Math.ceil(bytesMax / bytesPerJob));
-  if (!json) print(...aboutAlgorithm(named));
   const signal = endingAfter(timeMs);
   report.begin();
   const [status, startedAt] = [new StatusLine(), performance.now()];
@@ -138,6 +137,7 @@ async function runExploration(file: string, flags: ExploreFlags, version: string
     `verdict: ${outcome.verdict}`,
     ...outcome.sentences,
     used,
+    ...aboutAlgorithm(named),
     ...(kept?.paths ?? []),
   ];
   report.add({
@@ -178,7 +178,6 @@ async function keep(found: NamedScenario, text: string, out: string, version: st
       result,
       run: {
         ...simulatedRun(scenario.name, text, result, buggify),
-        isMinimised: true,
         told: { again: { command } },
       },
     };

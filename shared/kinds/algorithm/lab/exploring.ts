@@ -3,7 +3,7 @@
  * series. Any other job ends it, which frees its memory.
  */
 import type { JobParams, JobResults } from "../../../contract/algorithm.ts";
-import { scenarioToYaml } from "../../../scenario/write.ts";
+import { minimisedToYaml } from "../../../scenario/write.ts";
 import { chunkStatesAlone, exploreAlone } from "../explore/alone.ts";
 import { Expander } from "../explore/expander.ts";
 import { Exploration } from "../explore/exploration.ts";
@@ -49,6 +49,6 @@ export function exploreOn(job: Job, params: Params): JobResults["algorithm.explo
   const story = exploration.trails && storyOfTrails(expander, exploration.trails);
   const ending = { info: job.info, maxDelay, stop: "interrupted", isConfirmed: story !== null } as const;
   const { verdict, sentences, states, depth, bounds } = outcomeOf(exploration, ending);
-  const scenario = story && scenarioToYaml(story.scenario);
+  const scenario = story && minimisedToYaml(story.scenario);
   return { isOver, verdict, sentences, states, depth, width: widthText(bounds), scenario };
 }

@@ -16,7 +16,7 @@ import { parseScenario } from "../../../scenario/parse.ts";
 import { playedPart } from "../../../scenario/played-part.ts";
 import { takesRarePaths } from "../../../scenario/rare-paths.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
-import { scenarioToYaml } from "../../../scenario/write.ts";
+import { isMinimisedYaml, minimisedToYaml, scenarioToYaml } from "../../../scenario/write.ts";
 import type { Hasher } from "../../../simulation/canonical.ts";
 import { messageOf } from "../../../text/phrases.ts";
 import { sentence } from "../../../text/settings/problem.ts";
@@ -84,5 +84,5 @@ export function scenarioOf(job: Job, variant?: Variant, given?: string): Written
   const [problem] = algorithmProblems(scenario, info);
   if (problem !== undefined)
     throw new RangeError(`The scenario does not fit the code: ${sentence(problem.message)}`);
-  return { text: scenarioToYaml(scenario), scenario };
+  return { text: isMinimisedYaml(given) ? minimisedToYaml(scenario) : scenarioToYaml(scenario), scenario };
 }

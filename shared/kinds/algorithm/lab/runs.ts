@@ -1,10 +1,11 @@
 /** The jobs that simulate: one run, the seeds of a hunt, and the minimising of a failure. */
 import type { JobParams, JobResults, MinimisedRun, Unseen } from "../../../contract/algorithm.ts";
+import { explainRun } from "../../../report/explained.ts";
 import { withVerdicts } from "../../../scenario/verdict-events.ts";
 import { huntsRarePaths, takesRarePaths } from "../../../scenario/rare-paths.ts";
 import type { RunVerdict } from "../../../scenario/run.types.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
-import { scenarioToYaml } from "../../../scenario/write.ts";
+import { isMinimisedYaml, minimisedToYaml } from "../../../scenario/write.ts";
 import { expand } from "../../../scenario/plan.ts";
 import { minimise, type Sizes, sizesOf } from "../../../simulation/minimise.ts";
 import { Lookout } from "../search/lookout.ts";
@@ -42,7 +43,11 @@ export function simulateRun(
   if (typeof code !== "string" && verdict.broken === null)
     assertSameRun(job.algorithm, result, play(job, scenario, seed));
   const name = `${scenario.name}, seed ${seed}, simulated`;
-  return { name, scenario: text, events: withVerdicts(record, verdict), verdict, traceSha256, printed };
+  // The window explains any other run from its events, when somebody asks.
+  const events = isMinimisedYaml(text)
+    ? explainRun(record, verdict, true).events
+    : withVerdicts(record, verdict);
+  return { name, scenario: text, events, verdict, traceSha256, printed };
 }
 
 function judged({ algorithm, version }: Job, scenario: Scenario, seed: number): SimulationResult {
@@ -81,7 +86,7 @@ function unseenBy({ coverage: { sometimes, unreached } }: Lookout): { unseen?: U
 }
 
 const minimisedRun = (scenario: Scenario, before: Sizes, after: Sizes): MinimisedRun => ({
-  scenario: scenarioToYaml(scenario),
+  scenario: minimisedToYaml(scenario),
   faults: [before.faults, after.faults],
   actions: [before.operations, after.operations],
 });

@@ -24,7 +24,10 @@ export function readWholeProof({ checker, counterExample }: Verdict): Reading {
   for (const { from, after = -1 } of bars) expect(after).toBeLessThan(from);
   for (const [at, { operation }] of order?.steps.entries() ?? [])
     expect(bars[all.findIndex(({ id }) => id === operation)]!.badge).toBe(String(at + 1));
-  const links = chains.flatMap((chain) => [chain.heading, ...chain.links.map((link) => `${labelText(link)} ${link.note}`)]);
+  const links = chains.flatMap((chain) => [
+    chain.heading,
+    ...chain.links.map((link) => `${labelText(link)} ${link.note}`),
+  ]);
   return {
     bars: bars.map((bar) => ({ words: labelText(bar), isRed: bar.tone === "danger" })),
     words: [...links, ...objections, ...notes].join(" "),

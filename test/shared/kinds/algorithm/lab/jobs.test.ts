@@ -1,4 +1,6 @@
 import { expect, it } from "vitest";
+import { failuresIn } from "../../../../../shared/explain/failure.ts";
+import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { loadAlgorithm } from "../../../../../shared/kinds/algorithm/load.ts";
 import type { JobName, JobParams, JobResults } from "../../../../../shared/contract/algorithm.ts";
 import { answerJob } from "../../../../../shared/kinds/algorithm/lab/jobs.ts";
@@ -26,6 +28,8 @@ it("finds a failure when an assumption is taken away, and minimises it to a scen
   const { scenario, actions } = result("algorithm.minimise", { code, variant, seed });
   expect(actions[1]).toBeLessThan(actions[0]);
   expect(verdictsOf({ code, seed, scenario: scenario! }).join()).toContain("violated");
+  const { events } = result("algorithm.simulate", { code, seed, scenario: scenario! });
+  expect(failuresIn(EventLog.of(events))[0]!.explanation.list!.rule).toContain("of the minimised run");
 });
 
 it("says which property under sometimes and which handler no seed has reached", () => {
