@@ -1,6 +1,7 @@
 /** `lightcone run`: plays a scenario on real processes, judges it, and leaves everything that happened in a folder. */
 import { join } from "node:path";
 import { Command } from "commander";
+import { idleFaultWarnings } from "../../shared/scenario/expectations/idle-faults.ts";
 import { aboutSeeds } from "../../shared/report/run.ts";
 import { playingOf } from "../kinds/playing.ts";
 import { assertPlayable, type RealRunOptions, runScenario } from "../scenario/real-run.ts";
@@ -66,11 +67,10 @@ export async function playOnProcesses(
   const { seed, version } = options;
   const workerEntry = join(import.meta.dirname, "worker.js");
   const result = await runScenario({ ...options, scenario, source, info, workerEntry });
-  const {
-    effects,
-    sentences = [],
-    warnings = [],
-  } = playingOf(scenario.cluster).faultsOf?.(scenario, result) ?? {};
+  const kind = playingOf(scenario.cluster);
+  const { effects, sentences = [], warnings: ofKind = [] } = kind.faultsOf?.(scenario, result) ?? {};
+  // The messages of an algorithm may wait at a cut without an event.
+  const warnings = [...(kind.hasActions ? [] : idleFaultWarnings(result.record, result.verdict)), ...ofKind];
   const again = { command: againCommand("run", named, seed), caveat: aboutSeeds };
   const run = realRun(scenario.name, text, { seed, version, ...result });
   return { result: { ...result, effects }, run: { ...run, told: { again, faults: sentences, warnings } } };

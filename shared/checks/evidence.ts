@@ -45,6 +45,7 @@ export function evidenceOf(model: string, history: History, circumstances: Circu
       name,
       times: same.length,
       tested: same.filter((fault) => tested.has(fault)).length,
+      ...(same.some(({ isByHand }) => isByHand) && { isByHand: true }),
     })),
     readFinally: [...openFinalReads(answers)].flatMap(([reader, open]) => (open.length === 0 ? reader : [])),
     leftOut: [...Map.groupBy(leftOut, String)].map(([name, { length }]) => ({ name, count: length })),

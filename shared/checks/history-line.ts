@@ -5,6 +5,7 @@
  * would be about another history. Any other is ignored with a note. A field with the value null counts as absent.
  * ./other-fields.ts looks at the fields that are not known.
  */
+import { faultImpacts } from "../trace/fault-cases.ts";
 import type { Mutable } from "../mutable.ts";
 import { conditionIn } from "./conditions.ts";
 import { nameOf } from "./edn.ts";
@@ -42,7 +43,7 @@ export interface HistoryLine {
   readonly events?: readonly EventRef[];
   /** On a line of the nemesis that names the kind of its fault. */
   readonly kind?: FaultInterval["kind"] | undefined;
-  readonly isIdle?: boolean;
+  readonly impact?: FaultInterval["impact"];
 }
 
 /** How a notation writes a name, and the example that errors show. */
@@ -125,7 +126,7 @@ export function historyLine(line: number, fields: Fields, notation: Notation): L
   return {
     ...found,
     kind: faultKinds.find((kind) => kind === fields["kind"]),
-    isIdle: fields["idle"] === true,
+    impact: faultImpacts.find((name) => fields[name] === true),
   };
 }
 

@@ -104,9 +104,12 @@ export function historyToJsonLines(history: History, faults: readonly FaultInter
       lines.push({ process: nemesis, type: "info", ...changes[next]!.fields, time, index: lines.length });
     }
   };
+  let latest = 0;
   for (const written of inOrder(history)) {
     const { type, operation } = written;
-    if (type !== "info") writeChangesBefore(type === "invoke" ? operation.invoked : operation.returned);
+    if (type !== "info") latest = type === "invoke" ? operation.invoked : operation.returned;
+    // An unknown outcome has no position of its own. In the run, it took the next one at the earliest.
+    writeChangesBefore(type === "info" ? latest + 1 : latest);
     const line = lineOf(written, lines.length);
     time = line.time ?? time;
     lines.push(line);
@@ -118,8 +121,8 @@ export function historyToJsonLines(history: History, faults: readonly FaultInter
 /** The beginnings and ends of the faults, in the order of their positions. */
 const changesOf = (faults: readonly FaultInterval[]) =>
   faults
-    .flatMap(({ name, kind, from, to, isIdle }) => [
-      { at: from, fields: { f: "start", value: name, kind, ...(isIdle && { idle: true }) } },
+    .flatMap(({ name, kind, from, to, impact }) => [
+      { at: from, fields: { f: "start", value: name, kind, ...(impact && { [impact]: true }) } },
       ...(to === Infinity ? [] : [{ at: to, fields: { f: "stop", value: name, kind } }]),
     ])
     .sort((a, b) => a.at - b.at);

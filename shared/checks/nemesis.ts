@@ -20,7 +20,7 @@ export interface NemesisLine {
   readonly f: string;
   readonly value: Value;
   readonly kind?: FaultInterval["kind"] | undefined;
-  readonly isIdle?: boolean | undefined;
+  readonly impact?: FaultInterval["impact"];
   /** The position among the invocations and returns of the clients. */
   readonly at: number;
   /** Nanoseconds, if the line has them. */
@@ -38,10 +38,9 @@ const textOf = (value: Value): string => (typeof value === "string" ? value : in
 
 function ownFaults(lines: readonly NemesisLine[]): FaultInterval[] {
   const faults: Mutable<FaultInterval>[] = [];
-  for (const { f, value, kind, isIdle, at } of lines) {
+  for (const { f, value, kind, impact, at } of lines) {
     const name = textOf(value);
-    if (f === "start")
-      faults.push({ name, kind: kind!, from: at, to: Infinity, ...(isIdle === true && { isIdle }) });
+    if (f === "start") faults.push({ name, kind: kind!, from: at, to: Infinity, ...(impact && { impact }) });
     else {
       const open = faults.find((fault) => fault.name === name && fault.to === Infinity);
       if (open !== undefined) open.to = at;

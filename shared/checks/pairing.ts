@@ -100,8 +100,8 @@ export class Pairing {
 
   #take(line: HistoryLine): void {
     if (line.process === nemesis) {
-      const { f, value, kind, isIdle, time } = line;
-      this.nemesisLines.push({ f, value, kind, isIdle, time, at: this.#position - 0.5 });
+      const { f, value, kind, impact, time } = line;
+      this.nemesisLines.push({ f, value, kind, impact, time, at: this.#position - 0.5 });
       return;
     }
     this.#time = Math.max(this.#time, line.time ?? 0);

@@ -6,6 +6,7 @@
  * "Linearizability". The outcomes follow Jepsen: an operation that certainly failed never happened, and one that timed
  * out may have happened at any later time, or never.
  */
+import type { FaultImpact } from "../trace/fault-cases.ts";
 import type { Value } from "./value.ts";
 
 export type Outcome = "ok" | "fail" | "unknown";
@@ -88,8 +89,9 @@ export interface FaultInterval {
   /** Positions, as `invoked` and `returned` of an operation, but they may be fractions. Infinity: it never ended. */
   readonly from: number;
   readonly to: number;
-  /** Marks a cut that stopped no message, although the nodes talk to each other. */
-  readonly isIdle?: true;
+  readonly impact?: FaultImpact;
+  /** Marks a fault that a step made, and not a storm. */
+  readonly isByHand?: true;
 }
 
 /**
@@ -294,8 +296,13 @@ export interface Evidence {
   readonly nodes: readonly Tally[];
   /** "before" the first fault, "during" the time until the last has ended, and "after". Empty without faults. */
   readonly phases: readonly Tally[];
-  /** `tested`: how many of them could have shown something. */
-  readonly faults: readonly { readonly name: string; readonly times: number; readonly tested: number }[];
+  /** `tested`: how many of them could have shown something. `isByHand`: a step made one of them. */
+  readonly faults: readonly {
+    readonly name: string;
+    readonly times: number;
+    readonly tested: number;
+    readonly isByHand?: true;
+  }[];
   /** The nodes, or else the processes, that have answered all their final reads. */
   readonly readFinally: readonly string[];
   readonly leftOut: readonly { readonly name: string; readonly count: number }[];

@@ -158,6 +158,7 @@ export class ScenarioRun {
       final: this.#final.length > 0 ? this.#final : final,
       nodes: [...this.#cluster.everyNode],
       span: { from: this.startedAt, to: this.startedAt + this.#timers.now },
+      stepFaults: this.#steps.faults,
       ...(this.#ended && { ending: this.#ended }),
     };
   }

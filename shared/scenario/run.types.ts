@@ -136,6 +136,8 @@ export interface RunRecord {
   readonly nodes: readonly NodeId[];
   /** When the run began and ended, on the clock of its events. Calls count their times from that beginning. */
   readonly span?: { readonly from: TimeMs; readonly to: TimeMs };
+  /** When each action of a step that makes a fault began, and when it had taken effect. These are times of calls. */
+  readonly stepFaults?: readonly { readonly from: TimeMs; readonly to: TimeMs }[];
   /** Present when the run has made all its final reads. */
   readonly ending?: EndingRecord;
 }

@@ -255,6 +255,16 @@ export function bands(eventLog: EventLog): readonly Band[] {
   return folded.all;
 }
 
+/** The bands that have begun at this moment, and have not ended. */
+export const bandsAt = (eventLog: EventLog, at: TimeMs): Band[] =>
+  bands(eventLog).filter(({ from, to }) => from <= at && at < (to ?? Infinity));
+
+/** Whether the band cuts the link "a>b". With `at`, the link must not have been opened by then. */
+export const stopsLink = (band: Band, link: string, at: TimeMs = -Infinity): boolean =>
+  band.kind === "partition"
+    ? band.cut.includes(link) && at < (band.opened[link] ?? Infinity)
+    : band.kind === "link" && band.isBlocked && band.link === link;
+
 /** When a band stops being a fault; null while it is one. A removed node stays down, but nobody misses it. */
 export const faultEndOf = (band: Band): TimeMs | null =>
   (band.kind === "down" ? band.signs.find(({ how }) => how === "removed")?.at : undefined) ?? band.to;

@@ -1,4 +1,7 @@
-/** The faults of a run or a session, from the events of the lab: when each was in force, and which messages it stopped. */
+/**
+ * Fault cases: for each fault of a run or a session, when it was in force and what it hit. The rule of evidence, the
+ * history file, the report and the test runner all read this record, so they cannot disagree.
+ */
 import { describeAnswerLoss } from "../faults/connections.ts";
 import { faultEvent } from "../faults/table.ts";
 import type { TimeMs } from "../ids.ts";
@@ -6,9 +9,20 @@ import { isSameJson } from "../text/canonical.ts";
 import { listed } from "../text/listed.ts";
 import { type Band, bands } from "./bands.ts";
 import { detailOf, fieldOf } from "./typed.ts";
-import { labLane, type RecordedEvent, type TraceEvent } from "./event.ts";
+import { labLane, type RecordedEvent } from "./event.ts";
 import { EventLog } from "./event-log.ts";
-import { blindnessOf, isBlindSpot, isHeld, isLostAnswer } from "./outside.ts";
+import { type Hits, Traffic } from "./fault-hits.ts";
+import { blindnessOf, isBlindSpot } from "./outside.ts";
+
+/**
+ * What a recording knows of a fault, and a history cannot show.
+ *
+ * - hit: it lost an answer, or it began during an operation that then got none.
+ * - idle: it met no traffic, or its node was never used.
+ * - moot: it is a fault of links, and the nodes never talk to each other. No other run could make it hit.
+ */
+export const faultImpacts = ["hit", "idle", "moot"] as const;
+export type FaultImpact = (typeof faultImpacts)[number];
 
 /** One fault, from its beginning to its end. Times are those of the run's calls. */
 export interface FaultCase {
@@ -31,10 +45,23 @@ export interface FaultCase {
   readonly event: RecordedEvent;
   /** The links "a>b" that it cut or impaired. */
   readonly links: ReadonlySet<string>;
-  /** The recorded messages that a cut has dropped, and those that a cut or a pause has held; or the lost answers. */
-  readonly stopped: readonly RecordedEvent[];
-  /** True when the recording may lack some of them. */
+  /** The number of operations that were under way meanwhile. */
+  readonly operations: number;
+  readonly hits: Hits;
+  /** True when the recording may lack some of its messages. */
   readonly isPartial: boolean;
+  /** True when nothing in the whole run used its node or its links. */
+  readonly isUnused: boolean;
+  readonly impact: FaultImpact | undefined;
+  /** For a fault that was written by hand: its index in the record's `stepFaults`. */
+  readonly action: number | undefined;
+}
+
+/** A fault before its hits are counted. `end` is a time of the events. */
+interface Interval extends Pick<FaultCase, "name" | "kind" | "event" | "links"> {
+  readonly end: TimeMs;
+  /** Its bands, or the hits of a fault that has none. */
+  readonly source: Band[] | Hits;
 }
 
 /** What the faults need of a run's record. The times of calls count from the beginning of `span`. */
@@ -45,15 +72,21 @@ export interface RecordedRun {
     readonly returned: number;
     readonly invokedAt: TimeMs;
     readonly returnedAt: TimeMs | null;
+    readonly outcome?: string;
     readonly answer?: { readonly request?: string } | null;
   }[];
   readonly span?: { readonly from: TimeMs; readonly to: TimeMs };
+  readonly stepFaults?: readonly { readonly from: TimeMs; readonly to: TimeMs }[];
 }
 
 type LinkBand = Extract<Band, { kind: "link" }>;
 
 /** One change of many links has a band for each. They begin within this time. */
 const togetherMs = 50;
+/** Shorter than any two moments are apart, and longer than the rounding of a time since 1970. */
+export const nearlyMs = 5e-4;
+/** The clocks of calls and events are read one after the other, so they may differ by this much. */
+const skewMs = 1;
 
 /** The time of the events at which the run began. Older records do not have it, but their requests tell. */
 export function startOf({ span, calls, events }: RecordedRun): TimeMs {
@@ -63,76 +96,74 @@ export function startOf({ span, calls, events }: RecordedRun): TimeMs {
   return asked === undefined ? 0 : asked.at - first!.invokedAt;
 }
 
-export const isStopped = (event: TraceEvent): boolean =>
-  event.type === "lost" ? detailOf(event, "lost").reason === "blocked" : isHeld(event) || isLostAnswer(event);
-
 /** In the order of their beginnings. */
 export function faultsIn(record: RecordedRun): FaultCase[] {
   const start = startOf(record);
-  const end = record.span?.to ?? Infinity;
-  const ofLab: RecordedEvent[] = [];
-  const stopped: RecordedEvent[] = [];
-  for (const event of record.events) {
-    if (event.node === labLane ? event.at <= end : isBlindSpot(event)) ofLab.push(event);
-    else if (isStopped(event)) stopped.push(event);
-  }
+  const { from: first = Infinity, to: last = Infinity } = record.span ?? {};
+  const ofLab = record.events.filter((event) =>
+    event.node === labLane ? event.at <= last : isBlindSpot(event),
+  );
   const eventLog = EventLog.of(withoutUsualLinks(ofLab, start));
-  const caseOf = (
-    event: RecordedEvent,
-    to: TimeMs,
-    rest: Pick<FaultCase, "name" | "kind" | "links">,
-  ): FaultCase => ({
-    ...rest,
-    event,
-    from: event.at - start,
-    to: to - start,
-    stopped: stopped.filter((each) => each.at >= event.at && each.at <= to && stops(rest, event, each)),
-    isPartial: blindnessOf(eventLog, event.at, to) !== null,
+  const traffic = new Traffic(record.events, start);
+  const lasting = together(bands(eventLog)).flatMap((source): Interval[] => {
+    const event = eventLog.event(source[0]!.event)!;
+    const named = describe(source, event);
+    const end = Math.max(...source.map(({ to }) => to ?? Infinity));
+    return named === null ? [] : [{ ...named, event, end, source }];
   });
-  const lasting = together(bands(eventLog)).flatMap((group) => {
-    const event = eventLog.event(group[0]!.event)!;
-    const named = describe(group, event);
-    return named === null ? [] : caseOf(event, Math.max(...group.map(({ to }) => to ?? Infinity)), named);
-  });
-  const first = record.span?.from ?? Infinity;
-  const others = ofLab
-    // The nodes of the cluster are added before the run begins.
-    .filter(
-      ({ name, node, at }) =>
-        node === labLane && faultEvent(name)?.isMomentary === true && (name !== "node-added" || at > first),
-    )
-    .map((event) => caseOf(event, event.at, { name: nameOfAct(event), kind: "other", links: new Set() }));
-  const losses = ofLab
-    .filter(({ name }) => name === "lose-answers")
-    .map((event) => {
-      const name = describeAnswerLoss(detailOf(event, "lose-answers"));
-      return caseOf(event, endOfLoss(event, ofLab, stopped), { name, kind: "answers", links: new Set() });
-    });
-  return [...lasting, ...others, ...losses].sort((a, b) => a.from - b.from);
+  // The nodes of the cluster are added before the run begins.
+  const acts = eventLog.lab.filter(({ name, at }) => name !== "node-added" || at > first);
+  return [...lasting, ...acts.flatMap((act) => intervalOfAct(act, acts, traffic) ?? [])]
+    .map((interval) => withHits(interval, record, eventLog, traffic))
+    .sort((a, b) => a.from - b.from);
 }
 
-const isTakenBy = (begin: RecordedEvent, event: RecordedEvent): boolean =>
-  isLostAnswer(event) && detailOf(event, "answer-lost").loss === detailOf(begin, "lose-answers").id;
-
-/** A loss of answers lasts until the lab ends it, or until it has taken as many as it may. */
-function endOfLoss(
-  begin: RecordedEvent,
-  ofLab: readonly RecordedEvent[],
-  stopped: readonly RecordedEvent[],
-): TimeMs {
-  const { id = 0, times = Infinity } = detailOf(begin, "lose-answers");
-  const end = ofLab.find((event) => detailOf(event, "end-answer-loss").ids?.includes(id));
-  return (stopped.filter((event) => isTakenBy(begin, event))[times - 1] ?? end)?.at ?? Infinity;
+/** For the faults without a band. Null for any other event. */
+function intervalOfAct(
+  event: RecordedEvent,
+  acts: readonly RecordedEvent[],
+  traffic: Traffic,
+): Interval | null {
+  const links = new Set<string>();
+  if (faultEvent(event.name)?.isMomentary === true) {
+    const { connections } = detailOf(event, "reset");
+    const source = connections === undefined ? {} : { resetConnections: connections };
+    return { name: nameOfAct(event), kind: "other", event, end: event.at, links, source };
+  }
+  if (event.name !== "lose-answers") return null;
+  // A loss of answers lasts until the lab ends it, or until it has taken as many as it may.
+  const loss = detailOf(event, "lose-answers");
+  const lost = traffic.answersLostBy(event);
+  const ending = acts.find((act) => detailOf(act, "end-answer-loss").ids?.includes(loss.id ?? 0));
+  const end = (lost[(loss.times ?? Infinity) - 1] ?? ending)?.at ?? Infinity;
+  const source = { lostAnswers: lost.length };
+  return { name: describeAnswerLoss(loss), kind: "answers", event, end, links, source };
 }
 
-function stops(
-  { kind, links }: Pick<FaultCase, "kind" | "links">,
-  begin: RecordedEvent,
-  message: RecordedEvent,
-) {
-  if (kind === "answers") return isTakenBy(begin, message);
-  if (kind === "pause") return message.type === "send" && message.peer === fieldOf(begin, "node");
-  return kind !== "link" && links.has(`${message.node}>${message.peer}`);
+function withHits(interval: Interval, record: RecordedRun, eventLog: EventLog, traffic: Traffic): FaultCase {
+  const { source, end, ...named } = interval;
+  const { event, links } = named;
+  const from = event.at - startOf(record);
+  const to = end - startOf(record);
+  const calls = record.calls.filter(
+    ({ invokedAt, returnedAt }) => invokedAt < to - nearlyMs && (returnedAt ?? invokedAt) > from + nearlyMs,
+  );
+  const requests = calls.flatMap(({ answer }) => answer?.request ?? []);
+  const hits = Array.isArray(source) ? traffic.hitsOf(source, end, links, requests) : source;
+  const isPartial = Array.isArray(source) && blindnessOf(eventLog, event.at, end) !== null;
+  const isUnused = !isPartial && traffic.isUnused(fieldOf(event, "node") ?? event.node, links);
+  // A pause also stops a node's timers, so it needs no traffic.
+  const hasMissed = links.size > 0 && hits.messages === 0 && !hits.clientRequests && !isPartial;
+  let impact: FaultImpact | undefined;
+  if (hasMissed && traffic.areIndependent) impact = "moot";
+  else if (hasMissed || isUnused || (hits.lostAnswers ?? hits.resetConnections) === 0) impact = "idle";
+  else if (hits.lostAnswers || calls.some((call) => call.outcome === "unknown" && call.invokedAt < from))
+    impact = "hit";
+  const index = record.stepFaults?.findLastIndex(
+    (act) => act.from - nearlyMs <= from && from <= act.to + skewMs,
+  );
+  const action = index === -1 ? undefined : index;
+  return { ...named, from, to, operations: calls.length, hits, isPartial, isUnused, impact, action };
 }
 
 const settingsOf = (event: RecordedEvent) => detailOf(event, "link").settings ?? {};

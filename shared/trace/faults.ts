@@ -84,6 +84,31 @@ export function faultsDuring(eventLog: EventLog, from: TimeMs, to: TimeMs): Peri
   });
 }
 
+interface FaultSpan<Item> {
+  /** As the last of its periods has it. */
+  item: Item;
+  readonly begin: Moment;
+  end: Moment | null;
+}
+
+/** Joins consecutive periods that have an item of the same name. In the order of their beginnings. */
+export function spansOf<Item>(
+  periods: readonly Period[],
+  itemsOf: (period: Period) => (readonly [name: string, item: Item])[],
+): FaultSpan<Item>[] {
+  const spans: FaultSpan<Item>[] = [];
+  const latest = new Map<string, FaultSpan<Item>>();
+  for (const [index, period] of periods.entries()) {
+    const end = periods[index + 1]?.from ?? null;
+    for (const [name, item] of new Map(itemsOf(period))) {
+      const open = latest.get(name);
+      if (open?.end === period.from) Object.assign(open, { item, end });
+      else spans.push(latest.set(name, { item, begin: period.from, end }).get(name)!);
+    }
+  }
+  return spans;
+}
+
 const periodsOf = memoise((_changes: readonly RecordedEvent[]) => new Periods());
 
 /** Each change of the faults, in the order of time. */

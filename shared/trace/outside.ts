@@ -17,6 +17,8 @@ export const isHeartbeat = ({ op, message }: RecordedEvent): boolean =>
 export const isHeld = (event: TraceEvent): boolean =>
   event.type === "send" && fieldOf(event, "held") === true && fieldOf(event, "bytes") !== undefined;
 
+export const bytesOf = (event: RecordedEvent): number => fieldOf(event, "bytes") ?? 0;
+
 /** A line of a server's log that the system file has not chosen. It is listed, but not drawn. */
 export const isPlainLine = (event: Partial<Pick<RecordedEvent, "name" | "detail">>): boolean =>
   event.name === "log" && fieldOf(event, "process") !== undefined && fieldOf(event, "note") === undefined;

@@ -1,16 +1,34 @@
 /** What the faults of a run did to the traffic of real servers. */
-import { describeFaultEffect, faultEffectsOf } from "../../../shared/kinds/system/scenario/fault-figures.ts";
+import {
+  describeFaultEffect,
+  faultEffectsOf,
+  sparedWrites,
+} from "../../../shared/kinds/system/scenario/fault-figures.ts";
+import { historiesOf } from "../../../shared/scenario/workload/history.ts";
+import { systemClient } from "../../../shared/kinds/system/scenario/client.ts";
+import { faultsIn } from "../../../shared/trace/fault-cases.ts";
 import type { KindPlaying } from "../../cli/kind-playing.ts";
 
 export const systemPlaying: KindPlaying = {
   faultsOf({ storm }, { record, verdict, endedAt, warnings }) {
-    const effects = faultEffectsOf(record, endedAt);
+    const effects = faultEffectsOf(faultsIn(record), endedAt);
     // A check says so itself.
     const isStormEmpty = storm !== undefined && effects.length === 0 && verdict.verdict === "holds";
+    const spared =
+      verdict.verdict === "holds"
+        ? sparedWrites(
+            record,
+            historiesOf(record, systemClient(record)).flatMap(([, history]) => history),
+          )
+        : [];
     return {
       effects,
       sentences: effects.map(describeFaultEffect),
-      warnings: [...(isStormEmpty ? ["No fault took place: give the storm more time."] : []), ...warnings],
+      warnings: [
+        ...(isStormEmpty ? ["No fault took place: give the storm more time."] : []),
+        ...spared,
+        ...warnings,
+      ],
     };
   },
 };

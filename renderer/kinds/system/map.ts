@@ -1,15 +1,15 @@
 /** What the cluster picture shows of real servers: their roles, their warnings, and the bytes that faults hold. */
 import type { TimeMs } from "../../../shared/ids.ts";
 import { listed } from "../../../shared/text/listed.ts";
-import { bands } from "../../../shared/trace/bands.ts";
-import { bytesOf, heldBy } from "../../../shared/kinds/system/trace/held.ts";
+import { bandsAt } from "../../../shared/trace/bands.ts";
+import { heldBy } from "../../../shared/kinds/system/trace/held.ts";
 import { roleSpans } from "../../../shared/kinds/system/trace/roles.ts";
 import { detailOf } from "../../../shared/trace/typed.ts";
 import type { Held, MapMoment, NodeMarks } from "../../base/kind-views.ts";
 import { pairName, type ShownNode } from "../../base/nodes.ts";
 import type { LabStore } from "../../base/store.ts";
 import { heldText } from "../../cluster/held.ts";
-import { isWarning, lastingList } from "../../../shared/trace/outside.ts";
+import { bytesOf, isWarning, lastingList } from "../../../shared/trace/outside.ts";
 
 /** A live lab knows what waits now. For any other moment, it is what the faults in force have held so far. */
 export function heldAt({ mode, cursor, lab, eventLog }: LabStore, at: TimeMs): Held {
@@ -19,9 +19,8 @@ export function heldAt({ mode, cursor, lab, eventLog }: LabStore, at: TimeMs): H
         waiting === undefined || waiting.bytes === 0 ? [] : [[pairName(from, to), waiting.bytes] as const],
       ),
     );
-  const standing = bands(eventLog).filter(({ from, to }) => from <= at && at < (to ?? Infinity));
   const held = new Map<string, number>();
-  for (const send of new Set(standing.flatMap((band) => heldBy(eventLog, band, at)))) {
+  for (const send of new Set(bandsAt(eventLog, at).flatMap((band) => heldBy(eventLog, band, at)))) {
     const pair = pairName(send.node, send.peer!);
     held.set(pair, (held.get(pair) ?? 0) + bytesOf(send));
   }

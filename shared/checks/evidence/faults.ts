@@ -14,6 +14,7 @@ export const healedAt = (faults: readonly FaultInterval[]): number =>
 /**
  * A fault has tested something if a write had begun by its end, so that there was something to lose, and if it met
  * an operation. A crash also tests what survives it, which any later read shows, or a look into the nodes.
+ * Where the recording knows the impact of a fault, that decides.
  */
 export function testedFaults(
   history: History,
@@ -27,7 +28,8 @@ export function testedFaults(
   const lastRead = history.findLast((each) => each.outcome === "ok" && keysReadBy(each).length > 0);
   const meets = meetingIn(history);
   return faults.filter((fault) => {
-    if (fault.isIdle === true || firstWrite > fault.to) return false;
+    if (fault.impact !== undefined) return fault.impact === "hit";
+    if (firstWrite > fault.to) return false;
     const lasts = fault.kind === "crash" || fault.kind === "other";
     return meets(fault) || (lasts && (seesNodes || (lastRead?.invoked ?? -Infinity) > fault.from));
   });

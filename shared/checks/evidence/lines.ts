@@ -25,8 +25,10 @@ function ofNodes(nodes: readonly Tally[]): string {
 
 function ofFaults(faults: Evidence["faults"]): string {
   const count = (field: "times" | "tested") => faults.reduce((sum, fault) => sum + fault[field], 0);
-  const idle = faults.filter(({ tested }) => tested === 0).map(({ name }) => name);
-  const named = idle.length === 0 || idle.length > 3 ? "" : `; nothing was tested by ${listed(idle)}`;
+  const idle = faults.filter(({ tested }) => tested === 0);
+  // A storm may have many.
+  const names = idle.filter(({ isByHand }) => isByHand === true || idle.length <= 3).map(({ name }) => name);
+  const named = names.length === 0 ? "" : `; nothing was tested by ${listed(names)}`;
   return `${count("tested")} of ${count("times")} tested something${named}`;
 }
 

@@ -205,10 +205,12 @@ function unreadKeys({ history, answers, faults }: Observed): string[] {
   ];
 }
 
-function untestedFaults({ faults, tested }: Observed): string[] {
-  if (faults.length === 0 || tested.size > 0) return [];
+function untestedFaults({ faults, tested, missing = [] }: Observed): string[] {
+  // The run has better advice for them.
+  if (faults.every(({ name }) => missing.some((gap) => gap.includes(`"${name}"`)))) return [];
+  if (tested.size > 0 || faults.some(({ impact }) => impact === "moot")) return [];
   const names = some([...new Set(faults.map(({ name }) => name))]);
-  const why = faults.every(({ isIdle }) => isIdle)
+  const why = faults.every(({ impact }) => impact === "idle")
     ? "stopped a message"
     : "met an operation of a client after the first write";
   return [

@@ -1,6 +1,6 @@
 /** Why a message did not arrive in time: what became of it, and which fault was in its way. */
 import { duration } from "../../text/time.ts";
-import { type Band, bands } from "../../trace/bands.ts";
+import { type Band, bands, stopsLink } from "../../trace/bands.ts";
 import type { Claim } from "../claims/claim.ts";
 import { claiming, remark, type Sentence } from "../claims/sentence.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
@@ -27,7 +27,7 @@ function faultsOn(eventLog: EventLog, { sender, receiver, from, to }: Way): Band
   const found = bands(eventLog).filter((band) => {
     if (band.kind === "restart" || band.kind === "gap") return false;
     if (band.from > to || (band.to !== null && band.to <= from)) return false;
-    if (band.kind === "partition") return band.cut.includes(link) && (band.opened[link] ?? Infinity) > from;
+    if (band.kind === "partition") return stopsLink(band, link, from);
     return band.kind === "link" ? band.link === link : band.node === receiver;
   });
   return [...found.filter(closes), ...found.filter((band) => !closes(band))];

@@ -2,7 +2,7 @@
 import type { NodeId } from "../../ids.ts";
 import type { Band } from "../../trace/bands.ts";
 import { diskLabel, faultLabel } from "../../trace/fault-labels.ts";
-import { type Fault, periodsIn } from "../../trace/faults.ts";
+import { type Fault, periodsIn, spansOf } from "../../trace/faults.ts";
 import { gapLabels } from "../../trace/gaps.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { fieldOf } from "../../trace/typed.ts";
@@ -64,24 +64,16 @@ function settingOf(fault: Fault, event: number): TimedFault["fault"] | null {
     : null;
 }
 
+/** The words of a rule change when a second one gets its name. */
+const nameOf = (fault: Fault): string => (fault.kind === "rule" ? fault.name : null) ?? faultLabel(fault);
+
 /** The faults of disks and wall clocks, and the rules for messages. */
 function settingsOf(eventLog: EventLog, { from, to, showsOrders = false }: Chosen): TimedFault[] {
-  const ended: TimedFault[] = [];
-  let open = new Map<string, TimedFault>();
-  for (const { from: moment, standing } of periodsIn(eventLog)) {
-    if (moment.at > to) break;
-    const before = open;
-    open = new Map();
-    for (const each of standing) {
-      const fault = settingOf(each, moment.id);
-      if (fault === null || (fault.kind === "rule" && !showsOrders)) continue;
-      // The words of a rule change when a second one gets its name.
-      const name = (each.kind === "rule" ? each.name : null) ?? faultLabel(each);
-      const { begin = moment } = before.get(name) ?? {};
-      open.set(name, { fault: { ...fault, event: begin.id }, begin, end: null });
-    }
-    for (const [name, timed] of before)
-      if (!open.has(name) && moment.at >= from) ended.push({ ...timed, end: moment });
-  }
-  return [...ended, ...open.values()];
+  const periods = periodsIn(eventLog).filter((period) => period.from.at <= to);
+  return spansOf(periods, ({ standing }) => standing.map((fault) => [nameOf(fault), fault]))
+    .filter(({ item, end }) => (item.kind !== "rule" || showsOrders) && (end === null || end.at >= from))
+    .flatMap(({ item, begin, end }) => {
+      const fault = settingOf(item, begin.id);
+      return fault === null ? [] : { fault, begin, end };
+    });
 }

@@ -13,6 +13,7 @@ import { finalReadersOf } from "../workload/final-readers.ts";
 import { placedFaults } from "../../checks/recorded-faults.ts";
 import { checkedType } from "../workload/named.ts";
 import { historyFor, historyOf } from "../workload/history.ts";
+import { misaimedFaults } from "./idle-faults.ts";
 import { nameOfCall } from "./clients.ts";
 import { asResult, type Judge, perSubject, result, type Subject, withNotes } from "./subject.ts";
 import { inShort } from "../../checks/value.ts";
@@ -21,9 +22,7 @@ import { hasAnsweredRead } from "../../checks/evidence/missing.ts";
 import { hasSucceeded, isWrite } from "../../checks/touches.ts";
 import { mixTypes } from "../../workloads/mix.ts";
 
-const faultsOf = perSubject(({ record, faults, client }) =>
-  placedFaults(record, faults, client.realTime === undefined),
-);
+const faultsOf = perSubject(({ record, faults }) => placedFaults(record, faults));
 
 /** A load that waits for slow servers may end before it has drawn some operation of its mix. */
 function neverSent(
@@ -63,6 +62,7 @@ function circumstancesOf(
   const isCalm = scenario.storm !== undefined && faults.length === 0 && !hasOperator && more.length === 0;
   const missing = [
     ...more,
+    ...(scenario.cluster.system === undefined ? [] : misaimedFaults(subject.faults)),
     ...neverSent(subject, type),
     ...(isCalm ? ["No fault took place: give the storm more time."] : []),
     ...(record.ending?.unready ? [`${record.ending.unready} So the final reads prove nothing.`] : []),

@@ -1,14 +1,16 @@
 /** Plays the steps of a scenario one after the other. Steps in the background continue beside the next ones. */
+import { faultNamed } from "../../faults/table.ts";
 import type { TimeMs } from "../../ids.ts";
 import { plural } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { CallAnswer } from "../run.types.ts";
-import type { Show, Step } from "../schema.ts";
+import type { Action, Show, Step } from "../schema.ts";
 import { describeAction, describeCondition, describeStep } from "../describe.ts";
 import { formatDuration } from "../phrases.ts";
 import type { Acts } from "./acts.ts";
 import type { ClusterWatch } from "./cluster.ts";
 import { Watch } from "./conditions.ts";
+import { isLeaderFault } from "./leader-faults.ts";
 import type { Timers } from "./timers.ts";
 
 /** Time-out for a `when` if the step does not set one. */
@@ -40,6 +42,8 @@ export interface StepsOptions {
 }
 
 export class Steps {
+  /** The times of the actions that make a fault. They tell these faults from those of a storm. */
+  readonly faults: { readonly from: TimeMs; readonly to: TimeMs }[] = [];
   readonly #options: StepsOptions;
   readonly #steps: Step[];
   #isOpen: boolean;
@@ -198,7 +202,10 @@ export class Steps {
   ): void {
     const action = step.do[index];
     if (action === undefined) return done(undefined, last);
-    this.#options.acts.perform(action, (error, answer) => {
+    const { acts, timers } = this.#options;
+    const from = timers.now;
+    acts.perform(action, (error, answer) => {
+      if (makesFault(action)) this.faults.push({ from, to: timers.now });
       if (step.repeat?.until === "ok" && answer?.ok === false) done(answer.message);
       else if (error === undefined) this.#perform(step, index + 1, done, answer);
       else {
@@ -209,5 +216,10 @@ export class Steps {
     });
   }
 }
+
+const makesFault = ({ name }: Action): boolean =>
+  faultNamed(name) === undefined
+    ? name === "flap" || isLeaderFault(name)
+    : !["heal", "resume", "restart"].includes(name);
 
 const withoutStop = (sentence: string) => sentence.replace(/\.$/, "");

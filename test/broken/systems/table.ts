@@ -5,6 +5,7 @@
  * and in server/mistakes.mjs.
  */
 import type { Case } from "./case.ts";
+import { idleFaults } from "./idle-faults.ts";
 import { program, type Script, server } from "./rows.ts";
 
 const one = "--node-count 1 --time-limit 2 --rate 75 --final-wait 0.2";
@@ -427,6 +428,7 @@ const servers = [
 
 export const cases: readonly Case[] = [
   ...servers,
+  ...idleFaults,
   ...linKv,
   ...kafka,
   ...transactions,

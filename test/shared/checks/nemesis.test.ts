@@ -62,7 +62,7 @@ describe("Jepsen's nemesis", () => {
 it("the faults of a run are read as they were written, also where they overlap", () => {
   const faults: FaultInterval[] = [
     { name: "partition A | B C", kind: "network", from: -0.5, to: 2.5 },
-    { name: "partition B | A C", kind: "network", from: 0.5, to: 1.5, isIdle: true },
+    { name: "partition B | A C", kind: "network", from: 0.5, to: 1.5, impact: "idle" },
     { name: "kill B", kind: "crash", from: 1.5, to: 3.5 },
     { name: "kill B", kind: "crash", from: 3.5, to: Infinity },
   ];

@@ -5,7 +5,7 @@ import { nameLabel, shortened } from "../../../pictures/story/labels.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
 import { plainStyle, type StoryStyle } from "../../../pictures/story/style.ts";
 import type { MessageWords } from "../../../pictures/story/types.ts";
-import { bands } from "../../../trace/bands.ts";
+import { bandsAt, stopsLink } from "../../../trace/bands.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { Json, RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
@@ -29,15 +29,12 @@ function messageWords(send: RecordedEvent): MessageWords {
 }
 
 /** Whether the link was cut when the message was sent. Unless the message is lost, it waits there until the heal. */
-function meetsCut(eventLog: EventLog, send: RecordedEvent): boolean {
-  const link = `${send.node}>${send.peer}`;
-  return bands(eventLog).some((band) => {
-    if (timeOrder({ at: band.from, id: band.event }, send) > 0 || (band.to ?? Infinity) <= send.at)
-      return false;
-    if (band.kind === "link") return band.isBlocked && band.link === link;
-    return band.kind === "partition" && band.cut.includes(link) && (band.opened[link] ?? Infinity) > send.at;
-  });
-}
+const meetsCut = (eventLog: EventLog, send: RecordedEvent): boolean =>
+  bandsAt(eventLog, send.at).some(
+    (band) =>
+      timeOrder({ at: band.from, id: band.event }, send) <= 0 &&
+      stopsLink(band, `${send.node}>${send.peer}`, send.at),
+  );
 
 /** A timer is drawn only when it does something: it sends, outputs, or changes the state. */
 const isPlot = (event: RecordedEvent): boolean =>

@@ -20,7 +20,7 @@
  * Source: Preguiça et al. 2012, "Dotted Version Vectors", §3 (a version's past is what was read, not what was there).
  */
 import type { Key, TimeMs } from "../../../ids.ts";
-import { type Band, bands } from "../../../trace/bands.ts";
+import { type Band, bandsAt, stopsLink } from "../../../trace/bands.ts";
 import type { Causality, Relation } from "../../../trace/causality.ts";
 import type { Write } from "../../../trace/versions.ts";
 import { dottedCopiesAt, isSeen, partsOf, seenOf } from "./copies.ts";
@@ -163,7 +163,7 @@ function blindnessOf(
 function reasonsOf(eventLog: EventLog, key: Key, write: Write, other: Write): Reason[] {
   // A version that had not been written yet needs no explanation.
   if (other.at > write.at) return [];
-  const faults = bands(eventLog).flatMap((band) => {
+  const faults = bandsAt(eventLog, other.at).flatMap((band) => {
     const kind = stoodBetween(band, write, other);
     return kind === null ? [] : [{ kind, event: band.event, from: band.from, to: band.to }];
   });
@@ -172,15 +172,8 @@ function reasonsOf(eventLog: EventLog, key: Key, write: Write, other: Write): Re
 
 /** How a fault stopped the news of `other`, which would have left for the node of `write` at once. */
 function stoodBetween(band: Band, write: Write, other: Write): "cut" | "down" | "paused" | null {
-  if (band.kind === "restart" || band.kind === "gap") return null;
-  const isInForce = (to: TimeMs | null) => band.from <= other.at && (to === null || other.at < to);
-  const link = `${other.node}>${write.node}`;
-  if (band.kind === "partition")
-    return band.cut.includes(link) && isInForce(band.opened[link] ?? band.to) ? "cut" : null;
-  if (!isInForce(band.to)) return null;
-  if (band.kind === "link") return band.link === link && band.isBlocked ? "cut" : null;
-  if (band.node !== write.node) return null;
-  return band.kind === "down" ? "down" : "paused";
+  if (band.kind === "down" || band.kind === "paused") return band.node === write.node ? band.kind : null;
+  return stopsLink(band, `${other.node}>${write.node}`, other.at) ? "cut" : null;
 }
 
 /** Messages that carried `other` to the node of `write`, but were lost or arrived after that write. */

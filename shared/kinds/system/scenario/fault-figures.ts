@@ -1,106 +1,102 @@
-/** The faults of a run of real servers, with the bytes and connections that they met. */
+/** Fault figures: sums up what the faults of a run of real servers hit, for its report and for `--json`. */
+import { isWrite } from "../../../checks/touches.ts";
+import type { History } from "../../../checks/types.ts";
 import type { TimeMs } from "../../../ids.ts";
+import { roughDuration } from "../../../scenario/phrases.ts";
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
 import { bytesText } from "../../../text/size.ts";
-import { type RecordedEvent } from "../../../trace/event.ts";
-import { isHeld } from "../../../trace/outside.ts";
-import { bytesOf } from "../trace/held.ts";
-import { roughDuration } from "../../../scenario/phrases.ts";
-import type { RunRecord } from "../../../scenario/run.types.ts";
-import { type FaultCase, faultsIn } from "../../../trace/fault-cases.ts";
+import { type FaultCase, type RecordedRun, startOf } from "../../../trace/fault-cases.ts";
+import type { Hits } from "../../../trace/fault-hits.ts";
+import { isLostAnswer } from "../../../trace/outside.ts";
 import { detailOf } from "../../../trace/typed.ts";
 
 /** All cases of one fault. */
-export interface FaultEffect {
+export interface FaultEffect extends Hits {
   /** "partition A | B C", "kill B". */
   readonly fault: string;
   readonly times: number;
   /** How long they lasted together. */
   readonly ms: TimeMs;
-  /** The bytes between nodes that a cut or a pause has held, or that have passed a slow or lossy link. */
-  readonly heldBytes?: number;
-  readonly passedBytes?: number;
-  readonly droppedDatagrams?: number;
-  readonly resetConnections?: number;
-  readonly lostAnswers?: number;
+  /** The operations that were under way meanwhile. */
+  readonly operations: number;
   /** The recording was limited, so the amounts are lower bounds. */
   readonly isPartial?: true;
+  /** Nothing in the whole run used its node or its links. */
+  readonly isUnused?: true;
 }
 
-const sum = (numbers: readonly number[]) => numbers.reduce((all, one) => all + one, 0);
-const amounts = ["heldBytes", "passedBytes", "droppedDatagrams", "resetConnections", "lostAnswers"] as const;
-
 /** In the order of their first cases. A fault that was not undone lasts until `end`, a time of the events. */
-export function faultEffectsOf(
-  record: Pick<RunRecord, "events" | "calls" | "span">,
-  end: TimeMs,
-): FaultEffect[] {
-  const byName = Map.groupBy(faultsIn(record), ({ name }) => name);
-  return [...byName].map(([fault, cases]) => {
-    const met = cases.map((each) => amountsOf(each, record.events, lengthOf(each, end)));
-    const had = amounts.filter((name) => name in met[0]!);
+export function faultEffectsOf(faults: readonly FaultCase[], end: TimeMs): FaultEffect[] {
+  return [...Map.groupBy(faults, ({ name }) => name)].map(([fault, cases]) => {
+    const sum = (count: (each: FaultCase) => number) => cases.reduce((all, each) => all + count(each), 0);
+    const counts = Object.keys(cases[0]!.hits) as (keyof Hits)[];
     return {
       fault,
       times: cases.length,
-      ms: Math.round(sum(cases.map((each) => lengthOf(each, end)))),
-      ...Object.fromEntries(had.map((name) => [name, sum(met.map((one) => one[name] ?? 0))])),
-      ...(cases.some(({ isPartial, kind }) => isPartial && kind !== "other" && kind !== "answers") && {
-        isPartial: true,
-      }),
+      ms: Math.round(sum(({ from, to, event }) => Math.min(to - from, end - event.at))),
+      operations: sum(({ operations }) => operations),
+      ...Object.fromEntries(counts.map((name) => [name, sum(({ hits }) => hits[name] ?? 0)])),
+      ...(cases.some(({ isPartial }) => isPartial) && { isPartial: true }),
+      ...(cases.every(({ isUnused }) => isUnused) && { isUnused: true }),
     };
   });
 }
 
-const lengthOf = ({ from, to, event }: FaultCase, end: TimeMs): TimeMs => Math.min(to - from, end - event.at);
-
-function amountsOf(
-  { kind, event, links, stopped }: FaultCase,
-  events: readonly RecordedEvent[],
-  ms: TimeMs,
-): Pick<FaultEffect, (typeof amounts)[number]> {
-  if (event.name === "reset") return { resetConnections: detailOf(event, "reset").connections ?? 0 };
-  if (kind === "answers") return { lostAnswers: stopped.length };
-  if (links.size === 0 && kind !== "pause") return {};
-  const met = events.filter(
-    ({ at, node, peer }) => at >= event.at && at <= event.at + ms && links.has(`${node}>${peer}`),
-  );
-  // Bytes of TCP are lost too, when their connection ends while they are held. Only a datagram is dropped at once.
-  const unheld = met.filter((each) => each.type === "send" && !isHeld(each));
-  const messages = new Set(unheld.map(({ message }) => message));
-  const droppedDatagrams = met.filter(
-    (each) =>
-      each.type === "lost" && messages.has(each.message) && detailOf(each, "lost").reason !== "unreachable",
-  ).length;
-  return kind === "link"
-    ? { droppedDatagrams, passedBytes: sum(met.filter(({ type }) => type === "send").map(bytesOf)) }
-    : { droppedDatagrams, heldBytes: sum(stopped.filter(isHeld).map(bytesOf)) };
+/** "partition A | B C for 3.1 s: held 12 kB". */
+export function describeFaultEffect(effect: FaultEffect): string {
+  const { fault, times, ms } = effect;
+  const length = ms === 0 ? "" : ` for ${roughDuration(ms)}`;
+  const when = times === 1 ? length : `, ${times} times${length === "" ? "" : `,${length} in all`}`;
+  return [`${fault}${when}`, describeHits(effect) ?? []].flat().join(": ");
 }
 
-/** "partition A | B C, for 3.1 s: held 12 kB". */
-export function describeFaultEffect(effect: FaultEffect): string {
-  const {
-    fault,
-    times,
-    ms,
-    heldBytes,
-    passedBytes,
-    droppedDatagrams = 0,
-    resetConnections,
-    lostAnswers,
-    isPartial,
-  } = effect;
+function describeHits(effect: FaultEffect): string | null {
+  const { messages, heldBytes, passedBytes, droppedDatagrams, clientRequests, isPartial } = effect;
+  if (effect.lostAnswers !== undefined) return `lost ${plural(effect.lostAnswers, "answer")}`;
+  if (effect.resetConnections !== undefined) return `ended ${plural(effect.resetConnections, "connection")}`;
+  // Only a fault of links has this count.
+  const isOfLinks = clientRequests !== undefined;
+  if (effect.isUnused && !isOfLinks) return "the application never used this node";
+  if (effect.isUnused && messages) return "the application never used these links";
+  if (messages === undefined) return null;
   const amount = (bytes: number) => `${isPartial ? "at least " : ""}${bytesText(bytes)}`;
   const parts = [
     heldBytes ? `held ${amount(heldBytes)}` : [],
     passedBytes ? `${amount(passedBytes)} passed` : [],
-    droppedDatagrams > 0 ? `dropped ${plural(droppedDatagrams, "datagram")}` : [],
-    resetConnections === undefined ? [] : `ended ${plural(resetConnections, "connection")}`,
-    lostAnswers === undefined ? [] : `lost ${plural(lostAnswers, "answer")}`,
+    droppedDatagrams ? `dropped ${plural(droppedDatagrams, "datagram")}` : [],
+    clientRequests ? `met ${plural(clientRequests, "request")} of clients` : [],
   ].flat();
-  if (parts.length === 0 && (heldBytes ?? passedBytes) !== undefined)
-    parts.push(isPartial ? "its traffic was not recorded" : "met no traffic between nodes");
-  const length = ms === 0 ? "" : ` for ${roughDuration(ms)}`;
-  const when = times === 1 ? length : `, ${times} times${length === "" ? "" : `,${length} in all`}`;
-  return `${fault}${when}${parts.length === 0 ? "" : `: ${listed(parts)}`}`;
+  if (parts.length > 0) return listed(parts) + (effect.operations > 0 ? "" : ", with no operation under way");
+  if (messages > 0) return `stopped ${plural(messages, "message")}`;
+  if (!isOfLinks) return `${plural(effect.operations, "operation")} under way`;
+  return isPartial ? "its traffic was not recorded" : "met no traffic between nodes";
+}
+
+/**
+ * A warning that names the writes which never lost an answer, if enough answers were lost for each to get one.
+ *
+ * The lab cannot see for which operation a server sent a statement. The candidates are the writes under way at the
+ * caller. An answer counts for all of them, unless one is known to lose answers because it was once the only candidate.
+ */
+export function sparedWrites(record: RecordedRun, history: History): string[] {
+  const start = startOf(record);
+  const writes = history.filter(isWrite);
+  const candidates = record.events.filter(isLostAnswer).map((event) => {
+    const { caller } = detailOf(event, "answer-lost");
+    const ns = (event.at - start) * 1e6;
+    const underWay = writes.filter(
+      ({ node, invokedNs, returnedNs }) =>
+        node === caller && invokedNs <= ns && ns <= (returnedNs ?? Infinity),
+    );
+    return [...new Set(underWay.map(({ f }) => f))];
+  });
+  const certain = new Set(candidates.filter(({ length }) => length === 1).flat());
+  const possible = new Set(candidates.filter((names) => !names.some((f) => certain.has(f))).flat());
+  const all = [...new Set(writes.map(({ f }) => f))].sort();
+  const spared = all.filter((f) => !certain.has(f) && !possible.has(f));
+  if (spared.length === 0 || candidates.filter(({ length }) => length > 0).length < all.length) return [];
+  return [
+    `No lost answer was traced to ${listed(spared, "or")}, so a wrong retry there may not show: lose more answers, or name its request with "after".`,
+  ];
 }

@@ -4,7 +4,7 @@
  * network has its first successful write, its first failure, and its first read of an old value.
  */
 import type { TimeMs } from "../../../ids.ts";
-import { type Band, bands } from "../../../trace/bands.ts";
+import { bands, bandsAt } from "../../../trace/bands.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -19,9 +19,6 @@ const calmAfterMs = 30_000;
 const electionMs = 10_000;
 const replacingMs = 4_000;
 
-const standing = (eventLog: EventLog, at: TimeMs): Band[] =>
-  bands(eventLog).filter(({ from, to }) => from <= at && at < (to ?? Infinity));
-
 /** The latest moment up to `at` at which a fault began or ended. */
 const turnBefore = (eventLog: EventLog, at: TimeMs): TimeMs =>
   bands(eventLog)
@@ -30,7 +27,7 @@ const turnBefore = (eventLog: EventLog, at: TimeMs): TimeMs =>
 
 /** Equal for the nodes that the faults hinder in the same way. */
 function sideOf(eventLog: EventLog, { node, at }: RecordedEvent): string {
-  const hindrances = standing(eventLog, at).flatMap((band) =>
+  const hindrances = bandsAt(eventLog, at).flatMap((band) =>
     (band.kind === "partition" ? band.cut : band.kind === "link" ? [band.link] : [])
       .filter((link) => link.startsWith(`${node}>`))
       .map((link) => link.slice(node.length)),
@@ -49,13 +46,13 @@ export function calmReader(eventLog: EventLog): (event: RecordedEvent) => boolea
     }
     const { at } = operationOf(eventLog, event).asked ?? event;
     const latest = Math.max(turnBefore(eventLog, at), byHand <= at ? byHand : -Infinity);
-    return at - latest > calmAfterMs && standing(eventLog, at).length === 0;
+    return at - latest > calmAfterMs && bandsAt(eventLog, at).length === 0;
   };
 }
 
 /** Whether the node could reach one that had reported to lead. True in a system without leaders. */
 function hasLeader(eventLog: EventLog, { node, at }: RecordedEvent): boolean {
-  const cut = standing(eventLog, at).flatMap((band) => (band.kind === "partition" ? band.cut : []));
+  const cut = bandsAt(eventLog, at).flatMap((band) => (band.kind === "partition" ? band.cut : []));
   return (
     leadersIn(eventLog).length === 0 ||
     leadersAt(eventLog, at).some((leader) => !cut.includes(`${node}>${leader.node}`))

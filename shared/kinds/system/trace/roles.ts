@@ -1,6 +1,6 @@
 /** The roles of real servers over time. Each is a sample of what its node believes, so two nodes may lead at once. */
 import type { NodeId, TimeMs } from "../../../ids.ts";
-import { bands } from "../../../trace/bands.ts";
+import { bands, bandsAt, stopsLink } from "../../../trace/bands.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { lastingList } from "../../../trace/outside.ts";
@@ -31,10 +31,7 @@ export const samplesIn = lastingList((event) => isLocal(event, "role"));
 export const roleOf = (event: RecordedEvent): string | null => detailOf(event, "role").role ?? null;
 
 const isCut = (eventLog: EventLog, link: string, at: TimeMs): boolean =>
-  bands(eventLog).some(
-    (band) =>
-      band.kind === "partition" && band.cut.includes(link) && band.from <= at && at < (band.to ?? Infinity),
-  );
+  bandsAt(eventLog, at).some((band) => stopsLink(band, link, at));
 
 /** In the order in which they began. A node that is down or does not answer has none. */
 export function roleSpans(eventLog: EventLog): RoleSpan[] {

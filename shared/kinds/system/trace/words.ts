@@ -6,7 +6,7 @@ import { operationOf } from "../../../trace/clients.ts";
 import { linesOf, valueText } from "../../../trace/words.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { bytesOf } from "./held.ts";
+import { bytesOf } from "../../../trace/outside.ts";
 import { roleOf } from "./roles.ts";
 import { detailOf } from "../../../trace/typed.ts";
 

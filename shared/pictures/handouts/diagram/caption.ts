@@ -1,7 +1,7 @@
 /** The sentences under a page of a diagram: how to read it, the faults in force, and what it does not show. */
 import type { TimeMs } from "../../../ids.ts";
 import { quotedList } from "../../../text/listed.ts";
-import { faultsDuring } from "../../../trace/faults.ts";
+import { faultsDuring, spansOf } from "../../../trace/faults.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import type { DrawnStrip } from "./draw-strip.ts";
 
@@ -24,15 +24,11 @@ export function faultSentences(
   timeText: (at: TimeMs) => string,
 ): string[] {
   const periods = faultsDuring(eventLog, Number.NEGATIVE_INFINITY, to);
-  const phrases = periods.flatMap((period, index) =>
-    period.faults.flatMap((fault) => {
-      if (periods[index - 1]?.faults.includes(fault) === true) return [];
-      const end = periods.find(({ faults }, later) => later > index && !faults.includes(fault))?.from.at;
-      if (end !== undefined && end < from) return [];
-      const until = end === undefined ? "" : ` to ${timeText(end)}`;
-      return `${fault} (from ${timeText(period.from.at)}${until})`;
-    }),
-  );
+  const phrases = spansOf(periods, ({ faults }) => faults.map((fault) => [fault, fault]))
+    .filter(({ end }) => end === null || end.at >= from)
+    .map(
+      ({ item, begin, end }) => `${item} (from ${timeText(begin.at)}${end ? ` to ${timeText(end.at)}` : ""})`,
+    );
   let letters = 0;
   const named = phrases.filter(
     (phrase, index) => (letters += phrase.length) <= faultLettersMax || index === 0,

@@ -31,7 +31,8 @@ function judged({
   counts,
 }: Case) {
   const scenario = scenarioOf(workload, 3, rest);
-  const recorded = events.map((event, id) => ({
+  const cluster = lab("cluster", { nodes: [...scenario.cluster.nodes], features: ["program"] });
+  const recorded = [cluster, ...events].map((event, id) => ({
     id,
     at: 100 + id,
     seq: id,

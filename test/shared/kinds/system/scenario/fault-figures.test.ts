@@ -1,11 +1,12 @@
 import { expect, it } from "vitest";
 import { faultEffectsOf } from "../../../../../shared/kinds/system/scenario/fault-figures.ts";
+import { faultsIn } from "../../../../../shared/trace/fault-cases.ts";
 import { SystemRun } from "../../../pictures/story/system-run.ts";
 
 const exit = (run: SystemRun, node: string, expected = true) =>
   run.lab("exited", { node, code: expected ? 0 : 1, signal: null, expected });
 const effectsOf = (run: SystemRun) =>
-  faultEffectsOf({ events: run.events, calls: [] }, run.events.at(-1)!.at + 100);
+  faultEffectsOf(faultsIn({ events: run.events, calls: [] }), run.events.at(-1)!.at + 100);
 
 it("lets a fault last until the end of the run, with all that it has held", () => {
   const run = new SystemRun();

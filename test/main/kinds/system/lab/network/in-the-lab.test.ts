@@ -2,6 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { faultEffectsOf } from "../../../../../../shared/kinds/system/scenario/fault-figures.ts";
+import { faultsIn } from "../../../../../../shared/trace/fault-cases.ts";
 import { eventually } from "../../../../../eventually.ts";
 import { SystemCluster } from "../cluster.ts";
 
@@ -18,7 +19,7 @@ test("the recording has what a cut and a pause have held, also of a sender that 
   const lastDetail = async (name: string) => (await cluster.recorded(name)).at(-1)?.detail;
   const effectOf = async (fault: string) => {
     await cluster.lab.recordAll();
-    return faultEffectsOf({ events: cluster.events, calls: [] }, Infinity).find((effect) =>
+    return faultEffectsOf(faultsIn({ events: cluster.events, calls: [] }), Infinity).find((effect) =>
       effect.fault.startsWith(fault),
     );
   };

@@ -1,0 +1,127 @@
+/** Fault hits: counts the messages, bytes and answers that a fault met. */
+import type { TimeMs } from "../ids.ts";
+import { type Band, stopsLink } from "./bands.ts";
+import { isRecord, texts } from "./detail.ts";
+import type { RecordedEvent, TraceEvent } from "./event.ts";
+import { bytesOf, isHeld, isLostAnswer } from "./outside.ts";
+import { detailOf, fieldOf, isLab, isLocal } from "./typed.ts";
+
+/** A count is absent when the fault cannot have it. Only real servers have bytes and datagrams. */
+export interface Hits {
+  /** The messages between nodes that a cut or a pause has stopped, or that took a slow or lossy link. */
+  readonly messages?: number;
+  readonly heldBytes?: number;
+  readonly passedBytes?: number;
+  readonly droppedDatagrams?: number;
+  /** The operations whose client dialled another node over one of its links. Their bytes are not recorded. */
+  readonly clientRequests?: number;
+  readonly resetConnections?: number;
+  readonly lostAnswers?: number;
+}
+
+export const isStopped = (event: TraceEvent): boolean =>
+  event.type === "lost" ? detailOf(event, "lost").reason === "blocked" : isHeld(event) || isLostAnswer(event);
+
+const linkOf = ({ node, peer }: TraceEvent): string => `${node}>${peer}`;
+
+/** Whether this cut or pause is a reason why the message was dropped or held. */
+export const isStoppedBy = (band: Band, message: RecordedEvent): boolean =>
+  band.kind === "paused"
+    ? message.type === "send" && message.peer === band.node
+    : stopsLink(band, linkOf(message));
+
+/** The links that the event shows to be in use. A client of its own node, or an unknown sender, uses ">node". */
+export function linksUsedBy(event: TraceEvent): string[] {
+  if (event.type === "send" || event.type === "lost") return [linkOf(event)];
+  if (!isLocal(event, "reply", "unknown-sender")) return [];
+  const server = fieldOf(event, "servedBy");
+  return server === undefined ? [`>${event.node}`] : [`${event.node}>${server}`, `${server}>${event.node}`];
+}
+
+export const totalBytes = (sends: readonly RecordedEvent[]): number =>
+  sends.reduce((sum, send) => sum + bytesOf(send), 0);
+
+/** The traffic of one run or session. */
+export class Traffic {
+  /** The lab carries the messages of programs and real servers, so it also knows those that no fault has stopped. */
+  readonly #isCarried: boolean;
+  /** The nodes of included systems that neither a client nor a node outside of them has talked to. */
+  readonly #unusedNodes: ReadonlySet<string>;
+  /** The other links that have carried something. */
+  readonly #usedLinks: ReadonlySet<string>;
+  readonly #cluster: RecordedEvent | undefined;
+  readonly #events: readonly RecordedEvent[];
+  readonly #stopped: readonly RecordedEvent[];
+  /** By request: the links over which its client has dialled. */
+  readonly #dialled = new Map<string | undefined, readonly string[]>();
+
+  /** `start`: the end of the set-up, whose traffic is no use of a database. */
+  constructor(events: readonly RecordedEvent[], start: TimeMs) {
+    this.#cluster = events.find((event) => isLab(event, "cluster"));
+    const { features = [], system = {} } = detailOf(this.#cluster, "cluster");
+    this.#isCarried = features.includes("system") || features.includes("program");
+    this.#events = events;
+    this.#stopped = events.filter(isStopped);
+    const parts = [system["parts"]].flat().filter(isRecord);
+    const used = new Set<string>();
+    for (const event of this.#isCarried ? events : []) {
+      const links = parts.length > 0 && event.at < start ? [] : linksUsedBy(event);
+      for (const link of links) used.add(link);
+      if (links.length > 1) this.#dialled.set(event.request, links);
+    }
+    const ends = [...used].map((link) => link.split(">") as [string, string]);
+    const isUnused = (nodes: string[]) => ends.every(([a, b]) => nodes.includes(a) === nodes.includes(b));
+    this.#unusedNodes = new Set(
+      parts
+        .map((part) => texts(part["nodes"]))
+        .filter(isUnused)
+        .flat(),
+    );
+    this.#usedLinks = new Set(ends.flatMap(([a, b]) => (this.#unusedNodes.has(a) ? [] : `${a}>${b}`)));
+  }
+
+  /** Whether the nodes never talk to each other, and need not. A hunt keeps no sends, so nodes that can be simulated always do. */
+  get areIndependent(): boolean {
+    const { nodes = [] } = detailOf(this.#cluster, "cluster");
+    if (!this.#isCarried || this.#unusedNodes.size > 0) return false;
+    return !nodes.some((a) => nodes.some((b) => a !== b && this.#usedLinks.has(`${a}>${b}`)));
+  }
+
+  /** Whether nothing has used the links of a fault, or its node if it has no links. */
+  isUnused(node: string, links: ReadonlySet<string>): boolean {
+    if (links.size === 0) return this.#unusedNodes.has(node);
+    return this.#isCarried && ![...links].some((link) => this.#usedLinks.has(link));
+  }
+
+  answersLostBy(loss: RecordedEvent): RecordedEvent[] {
+    const { id } = detailOf(loss, "lose-answers");
+    return this.#stopped.filter((event) => isLostAnswer(event) && detailOf(event, "answer-lost").loss === id);
+  }
+
+  /** `bands` are those of one fault, which ends at `to`. `requests` were under way meanwhile. */
+  hitsOf(bands: readonly Band[], to: TimeMs, links: ReadonlySet<string>, requests: readonly string[]): Hits {
+    const first = bands[0]!;
+    const isImpaired = first.kind === "link" && !first.isBlocked;
+    if (first.kind === "down" || (isImpaired && !this.#isCarried)) return {};
+    const isMeanwhile = ({ at }: RecordedEvent) => first.from <= at && at <= to;
+    const stopped = this.#stopped.filter(
+      (each) => isMeanwhile(each) && bands.some((band) => isStoppedBy(band, each)),
+    );
+    if (!this.#isCarried) return { messages: stopped.length };
+    const met = this.#events.filter((each) => isMeanwhile(each) && links.has(linkOf(each)));
+    const sends = met.filter(({ type }) => type === "send");
+    // Bytes of TCP are lost too, when their connection ends. Only a datagram is dropped at once.
+    const unheld = new Set(sends.flatMap((send) => (isHeld(send) ? [] : send.message)));
+    const isDropped = (each: RecordedEvent) =>
+      unheld.has(each.message) && ["blocked", "loss"].includes(detailOf(each, "lost").reason ?? "");
+    const isOverLinks = (request: string) => this.#dialled.get(request)?.some((link) => links.has(link));
+    return {
+      messages: new Set((isImpaired ? sends : stopped).map(({ message, id }) => message ?? id)).size,
+      droppedDatagrams: met.filter(isDropped).length,
+      ...(links.size > 0 && { clientRequests: requests.filter(isOverLinks).length }),
+      ...(isImpaired
+        ? { passedBytes: totalBytes(sends) }
+        : { heldBytes: totalBytes(stopped.filter(isHeld)) }),
+    };
+  }
+}

@@ -1,0 +1,85 @@
+/** Faults that hit nothing, each beside one that comes near it and passes. */
+import type { Case } from "./case.ts";
+import { application, type Script } from "./rows.ts";
+
+const call = (kind: string) => ({ call: { node: "app-1", request: { kind } } });
+/** The steps make their own requests, so that a busy machine cannot make a fault miss. */
+const writes = [call("like"), call("view")];
+const heal = { heal: "all" };
+const during = (fault: object) => [fault, ...writes, heal];
+const delay = during({ link: { latency: "5ms" } });
+const loss = (from: string, to: string, times?: number) => ({ "lose-answers": { from, to, times } });
+
+const script = (name: string, ...actions: object[]): Script => ({
+  name,
+  loadFor: "0s",
+  steps: [...writes, ...actions, ...writes].map((action) => ({ do: action })),
+});
+
+const eachLost = script("each answer lost", loss("app-1", "db"), ...writes, ...writes, heal);
+const lostUnderWay: Script = {
+  name: "one answer lost to a request under way",
+  loadFor: "0s",
+  steps: [
+    { do: writes },
+    { do: call("like"), background: true },
+    { after: "20ms", do: [loss("app-1", "db", 1), ...writes] },
+  ],
+};
+const slowLink = (to: string) => during({ link: { from: "app-1", to, latency: "9ms" } });
+const restart = [{ kill: "db" }, { restart: "db" }];
+const noWarning = (pattern: string) => new RegExp(`^(?!.* warning ).*${pattern}`);
+
+export const idleFaults: Case[] = application("tally", undefined, [
+  [
+    "retries",
+    "unknown",
+    /answers of app-1 to db .* lost no answer/,
+    { script: script("a swapped loss", ...delay, ...during(loss("db", "app-1"))) },
+  ],
+  [
+    "none",
+    "valid",
+    undefined,
+    {
+      script: script("one answer lost", ...delay, ...during(loss("app-1", "db", 1))),
+      prints: noWarning("(\\d) of \\1 tested.* lost 1 answer"),
+    },
+  ],
+  ["slow", "valid", undefined, { script: lostUnderWay, prints: /1 of 1 tested.* lost 1 answer/ }],
+  [
+    "retries",
+    "unknown",
+    /"impaired app-1 → app-2" hit nothing/,
+    { script: script("an unused link", ...delay, ...slowLink("app-2")) },
+  ],
+  [
+    "none",
+    "valid",
+    undefined,
+    {
+      script: script("a cut at a quiet moment", ...slowLink("db"), { isolate: "db" }, heal),
+      prints: /1 of 2 tested.* met no traffic.* warning The fault "partition .*" tested nothing/,
+    },
+  ],
+  [
+    "own-counts",
+    "unknown",
+    /"db killed" hit nothing/,
+    {
+      script: script("the database cut off and killed", ...during({ isolate: "db" }), ...restart),
+      prints: /0 of 2 tested/,
+    },
+  ],
+  [
+    "none",
+    "valid",
+    undefined,
+    {
+      script: script("the database killed between requests", ...restart),
+      prints: noWarning("1 of 1 tested"),
+    },
+  ],
+  ["retries-a-get", "valid", undefined, { script: eachLost, prints: /No lost answer was traced to view,/ }],
+  ["none", "valid", undefined, { script: eachLost, prints: noWarning("lost 4 answers") }],
+]);

@@ -1,0 +1,69 @@
+import { expect, it } from "vitest";
+import { misaimedFaults } from "../../../shared/scenario/expectations/idle-faults.ts";
+import { faultsIn, type RecordedRun } from "../../../shared/trace/fault-cases.ts";
+import { SystemRun } from "../pictures/story/system-run.ts";
+
+const faultsOf = ({ events }: SystemRun, more: Partial<RecordedRun> = {}) =>
+  faultsIn({ events, calls: [], ...more });
+const impactsOf = (run: SystemRun, more?: Partial<RecordedRun>) =>
+  faultsOf(run, more).map(({ impact }) => impact);
+
+it("tells a cut of unused links from one between nodes that never talk", () => {
+  const run = new SystemRun();
+  run.block("B", "C");
+  expect(impactsOf(run)).toEqual(["moot"]);
+  run.send("A", "B", "APPEND");
+  expect(faultsOf(run)).toMatchObject([{ impact: "idle", isUnused: true }]);
+  run.send("B", "C", "APPEND");
+  expect(faultsOf(run)).toMatchObject([{ impact: undefined, hits: { messages: 1, heldBytes: 50 } }]);
+});
+
+it("counts a client that dials over a cut", () => {
+  const run = new SystemRun();
+  run.send("A", "B", "APPEND");
+  const cut = run.isolate("C");
+  const reply = run.call("C", "get", null, { servedBy: "A" });
+  const call = {
+    invoked: 1,
+    returned: 2,
+    invokedAt: cut.at,
+    returnedAt: reply.at,
+    answer: { request: reply.request! },
+  };
+  expect(faultsOf(run, { calls: [call], span: { from: 0, to: Infinity } })).toMatchObject([
+    { impact: undefined, operations: 1, hits: { clientRequests: 1 } },
+  ]);
+});
+
+it("takes neither the set-up nor the replication of an included database for its use", () => {
+  const run = new SystemRun();
+  const [cluster] = run.events;
+  run.events[0] = { ...cluster!, detail: { ...cluster!.detail, system: { parts: [{ nodes: ["B", "C"] }] } } };
+  run.send("A", "B", "CREATE");
+  const span = { from: run.isolate("C").at, to: Infinity };
+  run.send("B", "C", "PING");
+  run.lab("kill", { node: "C" });
+  expect(impactsOf(run, { span })).toEqual(["idle", "idle"]);
+  run.send("A", "B", "INSERT");
+  expect(impactsOf(run, { span })).toEqual([undefined, undefined]);
+});
+
+it("calls a reset idle that ended no connection, but no cut whose traffic was left out", () => {
+  const run = new SystemRun();
+  run.local("A", "limited", { what: "messages", text: "" });
+  run.isolate("A");
+  run.lab("reset", { connections: 0 });
+  run.lab("reset", { connections: 1 });
+  expect(impactsOf(run)).toEqual([undefined, "idle", undefined]);
+});
+
+it("demands a hit of a step's fault, and not of a storm's beside it", () => {
+  const run = new SystemRun();
+  const { at } = run.lab("lose-answers", { id: 1, to: "A" });
+  run.idle(100);
+  run.lab("lose-answers", { id: 2, to: "B" });
+  const stepFaults = [{ from: at, to: at }];
+  expect(misaimedFaults(faultsOf(run, { stepFaults }))).toEqual([expect.stringContaining("answers of A")]);
+  run.loseAnswer("A", "B", "INSERT 0 1");
+  expect(misaimedFaults(faultsOf(run, { stepFaults }))).toEqual([]);
+});
