@@ -29,6 +29,45 @@ it("takes only what has changed something for good as a write", () => {
   );
 });
 
+it.each([
+  ["with p as (insert into t values (1) returning *) select * from p", "SELECT 1", true],
+  ["select pay (1)", "SELECT 1", true],
+  ['select * from "pay"(1)', "SELECT 1", true],
+  ["select shop.count(1)", "SELECT 1", true],
+  ["select * into u from t", "SELECT 1", true],
+  ["execute pay", "SELECT 1", true],
+  ["do $$ begin perform pay(1); end $$", "DO", true],
+  ["truncate t", "TRUNCATE TABLE", true],
+  ["with p as (select count(*) from t where a in (1, 2)) select updated_at from p", "SELECT 1", false],
+  ["set search_path = shop", "SET", false],
+  ["commit", "ROLLBACK", false],
+])("%s with the tag %s is a write: %s", (statement, tag, isWrite) => {
+  expect(sql(statement, tag, "I")!.isWrite).toBe(isWrite);
+});
+
+it("knows a bound statement as a read only with its text, and waits for the end of its answer", () => {
+  const bind = frame("B", "\0s\0") + frame("S", "");
+  const complete = frame("C", "SELECT 1\0");
+  const isWrite = (request: string) => exchangeOf("postgres", request, complete + frame("Z", "I"))!.isWrite;
+  expect([bind, frame("P", "s\0select 1\0") + bind].map(isWrite)).toEqual([true, false]);
+  expect(exchangeOf("postgres", bind, complete)).toBeNull();
+});
+
+it.each([
+  ["JSON.SET k $ 1", true],
+  ["ZRANGESTORE a b 0 1", true],
+  ["PUBLISH orders 1", true],
+  ["PUBLISH __sentinel__:hello 1", false],
+  ["ZRANGEBYSCORE a 0 1", false],
+])("Redis' %s is a write: %s", (command, isWrite) => {
+  expect(redis(command.split(" "))!.isWrite).toBe(isWrite);
+});
+
+it("finds a write behind a read in a pipeline", () => {
+  expect(http("GET / HTTP/1.1\r\n\r\nPOST /pay")!.isWrite).toBe(true);
+  expect(exchangeOf("resp", "GET k\r\nINCR k\r\n", ":1\r\n")!.isWrite).toBe(true);
+});
+
 it("leaves handshakes alone, and requests that have not been carried out", () => {
   expect(
     exchangeOf("postgres", "\0\0\0\u0009\0\u0003\0\0\0", frame("R", "\0\0\0\0") + frame("Z", "I")),

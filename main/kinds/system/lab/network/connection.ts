@@ -7,15 +7,12 @@
  * After a lost answer the caller gets no further byte, because a gap in its stream would be a fault that TCP never has.
  */
 import type { Socket } from "node:net";
-import { exchangeOf } from "../../../../../shared/kinds/system/exchange.ts";
+import { exchangeOf, isUnfinished, seenBytes } from "../../../../../shared/kinds/system/exchange.ts";
 import type { LossInForce } from "./answer-losses.ts";
 import type { Party, SystemLink } from "./links.ts";
 import { Pipe, type PipeParts } from "./pipe.ts";
 import { adopt, dial, reset } from "./sockets.ts";
 import { streamsOf, type Target } from "./target.ts";
-
-/** So much of a request, and of the first chunk of its answer, is looked at. */
-const seenBytes = 16_384;
 
 export class Connection {
   /** The loss that has taken one of its answers. */
@@ -32,6 +29,8 @@ export class Connection {
   #openSockets = 0;
   /** What the caller has sent since the last answer began, while answers may be lost. */
   #request = "";
+  /** The end of what has come of its answer. */
+  #answer = "";
 
   /** Does nothing before the first `refresh`. */
   constructor(parts: PipeParts, accepted: Socket, caller: Party, target: Target, onClosed: () => void) {
@@ -94,17 +93,21 @@ export class Connection {
 
   readonly #takeAnswer = (bytes: Buffer, size: number): void => {
     const lostRequest =
-      this.#request === "" ? null : this.#judge(bytes.toString("latin1", 0, Math.min(size, seenBytes)));
+      this.#request === ""
+        ? null
+        : this.#judge(bytes.toString("latin1", Math.max(0, size - seenBytes), size));
     if (this.loss === undefined) return this.back.take(bytes, size);
     this.back.discard(bytes, size);
     if (lostRequest !== null) this.#parts.losses.report(this.loss, this.#caller, this.#target, lostRequest);
   };
 
   /** Returns the name of the request when its answer is lost. */
-  #judge(answer: string): string | null {
+  #judge(chunk: string): string | null {
+    const answer = (this.#answer + chunk).slice(-seenBytes);
     const exchange = exchangeOf(this.#target.protocol, this.#request, answer);
-    // After "100 Continue", the rest of the same request follows.
-    if (!answer.startsWith("HTTP/1.1 100 ")) this.#request = "";
+    const goesOn = this.#parts.losses.isActive && isUnfinished(this.#target.protocol, answer);
+    this.#answer = goesOn ? answer : "";
+    if (!goesOn) this.#request = "";
     if (exchange === null) return null;
     if (this.loss !== undefined) return exchange.name;
     this.loss = this.#parts.losses.take(this.#caller, this.#target, exchange);
