@@ -35,6 +35,7 @@ const postgres = globSync("/usr/lib/postgresql/*/bin/postgres").sort().at(-1) ??
 const servers: Record<ShippedSystem, readonly [name: string, program: string]> = {
   etcd: ["etcd", "etcd"],
   "redis-sentinel": ["Redis", "redis-server"],
+  redis: ["Redis", "redis-server"],
   postgres: ["PostgreSQL", postgres],
 };
 

@@ -26,7 +26,7 @@ async function warningsOf(system: string, old: string | RegExp = "", changed = "
   return warnings.filter((warning) => !/install|not found/.test(warning));
 }
 
-it.each(["etcd", "redis-sentinel", "postgres", "new"])("%s has none", async (system) => {
+it.each(["etcd", "redis-sentinel", "postgres", "redis", "new"])("%s has none", async (system) => {
   expect(await warningsOf(system)).toEqual([]);
 });
 

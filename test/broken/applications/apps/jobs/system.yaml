@@ -1,7 +1,7 @@
 name: jobs
 include:
   db: { system: postgres, nodes: [db] }
-  cache: { system: redis-sentinel, nodes: [cache] }
+  cache: { system: redis }
 nodes: [api, worker-1, worker-2]
 ports: { http: {} }
 setup:
@@ -14,9 +14,8 @@ processes:
   api:
     only: [api]
     run: ["{lightcone.node}", "{here}/api.js"]
-    listens: [http]
     env:
-      &env {
+      {
         DATABASE_URL: "postgres://lab@{db.sql.advertise}/postgres",
         REDIS_URL: "redis://{cache.redis.advertise}",
         PORT: "{http.listen.port}",
@@ -24,6 +23,10 @@ processes:
       }
   worker:
     except: [api]
-    listens: []
     run: ["{lightcone.node}", "{here}/worker.js"]
-    env: *env
+    env:
+      {
+        DATABASE_URL: "postgres://lab@{db.sql.advertise}/postgres",
+        REDIS_URL: "redis://{cache.redis.advertise}",
+        NAME: "{node}",
+      }

@@ -6,12 +6,12 @@ export default workload({
   operations: {
     order: operation({
       key: (draw) => `order-${draw.unique()}`,
-      call: async ({ key }, lab) => void (await ask(lab, `/orders/${key}`, {}, "api")),
+      call: async ({ key }, lab) => void (await ask(lab, `/orders/${key}`, {})),
     }),
     mails: operation({
       reads: true,
       weight: 0,
-      call: async ({ key }, lab) => await ask(lab, `/orders/${key}/mails`, undefined, "api"),
+      call: async ({ key }, lab) => await ask(lab, `/orders/${key}/mails`),
     }),
   },
   finalReads: (history) => history.map(({ key }) => ({ f: "mails", key })),

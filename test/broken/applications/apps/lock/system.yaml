@@ -1,7 +1,7 @@
 name: lock
 include:
   db: { system: postgres, nodes: [db] }
-  cache: { system: redis-sentinel, nodes: [cache] }
+  cache: { system: redis }
 nodes: [app-1, app-2]
 ports:
   http: {}

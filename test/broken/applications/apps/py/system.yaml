@@ -1,6 +1,6 @@
 name: flask
 include:
-  cache: { system: redis-sentinel, nodes: [cache] }
+  cache: { system: redis }
 nodes: [app-1, app-2]
 ports: { http: {} }
 processes:

@@ -1,0 +1,33 @@
+name: Redis
+about: One server, which keeps its data over a kill. Further nodes are its replicas, and nothing promotes them.
+nodes: [redis]
+
+ports:
+  redis: { between-nodes: tcp, decode: resp }
+
+programs:
+  redis-server:
+    install: { debian: sudo apt install redis-server, macos: brew install redis }
+
+files:
+  - path: redis.conf
+    text: |
+      bind 127.0.0.1
+      port {redis.listen.port}
+      dir "{dir}"
+      save ""
+      appendonly yes
+      appendfsync always
+      repl-diskless-sync-delay 0
+  - path: redis.conf
+    except: [first]
+    text: |
+      replicaof 127.0.0.1 {first.redis.advertise.port}
+
+processes:
+  redis:
+    run: [redis-server, "{dir}/redis.conf"]
+
+driver: ./driver.mjs
+operations: [put, get, delete, add, read]
+leaders: [master]
