@@ -10,6 +10,7 @@ import { programSteps } from "./program/trace/steps.ts";
 import { programQuestions } from "./program/trace/questions.ts";
 import { explainStoreRow } from "./store/trace/causes/rows.ts";
 import { findingOf, storeQuestions } from "./store/trace/causes/questions.ts";
+import { listCrash } from "./system/trace/crash.ts";
 import { explainKnown, systemQuestions } from "./system/trace/questions.ts";
 import { systemSteps } from "./system/trace/steps.ts";
 
@@ -19,7 +20,12 @@ const explainers: Readonly<Record<string, Explainer>> = {
   store: { questions: storeQuestions, findingOf, explainRow: explainStoreRow, ...ofCores },
   algorithm: { questions: valueQuestions, listFailure: listRun },
   program: { questions: programQuestions, steps: programSteps, listFailure: listBreakdown },
-  system: { questions: systemQuestions, explainAny: explainKnown, steps: systemSteps },
+  system: {
+    questions: systemQuestions,
+    explainAny: explainKnown,
+    steps: systemSteps,
+    listFailure: listCrash,
+  },
 };
 const plainExplainer: Explainer = { questions: valueQuestions, ...ofCores };
 

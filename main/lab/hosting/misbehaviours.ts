@@ -42,11 +42,12 @@ export class Misbehaviours {
     this.#notify(text);
   }
 
-  fail(node: NodeId, kind: string, text: string): void {
+  /** `fields` are added to the event. */
+  fail(node: NodeId, kind: string, text: string, fields: object = {}): void {
     const known = this.#kinds.get(kind);
     if (known === undefined) this.#kinds.set(kind, { kind, node, text, isFatal: true, count: 1 });
     else known.count += 1;
-    this.#trace.local(node, "misbehaved", { kind, text, isFatal: true });
+    this.#trace.local(node, "misbehaved", { ...fields, kind, text, isFatal: true });
     if (performance.now() - (this.#noticedAt.get(kind) ?? -Infinity) < noticeAgainMs) return;
     this.#noticedAt.set(kind, performance.now());
     this.#notify(text);

@@ -7,6 +7,7 @@
 import type { Case } from "./case.ts";
 import { idleFaults } from "./idle-faults.ts";
 import { program, type Script, server } from "./rows.ts";
+import { till } from "./till.ts";
 
 const one = "--node-count 1 --time-limit 2 --rate 75 --final-wait 0.2";
 const two = `${one} --node-count 2`;
@@ -429,6 +430,7 @@ const servers = [
 export const cases: readonly Case[] = [
   ...servers,
   ...idleFaults,
+  ...till,
   ...linKv,
   ...kafka,
   ...transactions,

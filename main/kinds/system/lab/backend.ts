@@ -16,7 +16,7 @@ import type { CallAnswer, ClientCall } from "../../../../shared/scenario/run.typ
 import type { LoadedSystem, SystemInfo, SystemSettings } from "../../../../shared/kinds/system/schema.ts";
 import { infoOf, settingsOf } from "../../../../shared/kinds/system/settings.ts";
 import { servedAt } from "../../../../shared/kinds/system/traits.ts";
-import type { SystemOperation } from "../../../../shared/kinds/system/types.ts";
+import type { PortTable, SystemOperation } from "../../../../shared/kinds/system/types.ts";
 import type { PortAddresses, SystemView } from "../../../../shared/kinds/system/view.ts";
 import { listed } from "../../../../shared/text/listed.ts";
 import { messageOf } from "../../../../shared/text/phrases.ts";
@@ -202,12 +202,16 @@ export class SystemBackend implements NodeBackend, NodeStarter {
     return clients.invoke(asNodeId(node), client, operation);
   }
 
+  portsOf(node: string): PortTable[string] {
+    return this.#host?.opened ? this.#host.portsOf(node) : {};
+  }
+
   /** Also of a node that starts or is down. Null until the cluster has its ports. */
   viewOf(node: string): SystemView | null {
-    const { network, folders } = this.#host?.opened ?? {};
+    const folders = this.#host?.opened?.folders;
     const life = this.#lives.get(node);
-    if (network === undefined || folders === undefined || life === undefined) return null;
-    const addresses = Object.entries(network.ports[node] ?? {}).map(
+    if (folders === undefined || life === undefined) return null;
+    const addresses = Object.entries(this.portsOf(node)).map(
       ([name, { listen, advertise }]): [string, PortAddresses] => [
         name,
         {
@@ -236,8 +240,9 @@ export class SystemBackend implements NodeBackend, NodeStarter {
 
   /** The driver's `ready`: true, or a clause that says what is missing. */
   async readinessOf(node: string): Promise<true | string> {
-    if (this.#lives.get(node)?.stage !== "ready") return "it does not run";
-    return (await this.#host!.opened!.drivers.get(node)?.ready(node)) ?? true;
+    const life = this.#lives.get(node);
+    if (life?.stage !== "ready") return "it does not run";
+    return (await life.unsteadiness()) ?? (await this.#host!.opened!.drivers.get(node)?.ready(node)) ?? true;
   }
 
   async act({ name }: KindAction): Promise<void> {

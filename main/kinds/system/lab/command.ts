@@ -17,16 +17,19 @@ export type Exit = Awaited<Spawned["exited"]>;
 
 export class Command {
   readonly name: string;
+  readonly cwd: string;
   readonly pid: number;
   readonly tree: ProcessTree;
   /** Resolves when all its processes have ended, and its output was read. */
   readonly ended: Promise<Exit>;
+  readonly startedAt = performance.now();
   hasExited = false;
   readonly #readers: readonly LineReader[];
   readonly #tail = new LogTail();
 
-  constructor(name: string, spawned: Spawned, log: NodeLog) {
+  constructor(name: string, cwd: string, spawned: Spawned, log: NodeLog) {
     this.name = name;
+    this.cwd = cwd;
     this.pid = spawned.pid;
     this.tree = spawned.tree;
     const take = (text: string) => {

@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { NodeId } from "../../../../shared/ids.ts";
 import { type Part, partsOf } from "../../../../shared/kinds/system/composition.ts";
 import { type NodePlan, planOf } from "../../../../shared/kinds/system/plan.ts";
+import { portsToldTo } from "../../../../shared/kinds/system/process-roles.ts";
 import type { LoadedSystem, SystemSettings } from "../../../../shared/kinds/system/schema.ts";
 import type { PortTable } from "../../../../shared/kinds/system/types.ts";
 import { KeptLog } from "../../../../shared/text/log.ts";
@@ -81,6 +82,8 @@ export class Host {
   opened: Opened | null = null;
   isClosed = false;
   readonly #parts: readonly Part[];
+  /** By node, from its first start on. */
+  readonly #openedPorts = new Map<string, readonly string[]>();
   #opening: Promise<Opened> | null = null;
   #workload: WorkloadCalls | null = null;
 
@@ -128,6 +131,20 @@ export class Host {
       runtime: nodeProgram(process.platform),
     };
     return planOf(system, { node, nodes, ports, settings, ...place });
+  }
+
+  /** Every node has numbers for all ports of its file. These are the ones that its processes may open. */
+  portsOf(node: string): PortTable[string] {
+    const all = Object.entries(this.opened!.network.ports[node] ?? {});
+    return Object.fromEntries(all.filter(([port]) => this.#openedPorts.get(node)?.includes(port) ?? true));
+  }
+
+  notePlan(node: string, { processes }: NodePlan): void {
+    const { system } = this.partOf(node);
+    this.#openedPorts.set(
+      node,
+      processes.flatMap(({ name, listens }) => [...listens, ...portsToldTo(system, name)]),
+    );
   }
 
   /** Empties the node's folder, and gives this port another number. False when another node is told the old one. */

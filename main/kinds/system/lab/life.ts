@@ -1,7 +1,9 @@
 /**
  * One life of a node that is a real server: all its processes, from the set-up to the end of the last one. The server
- * knows nothing of the lab, so this class answers the lab in its place. When one process ends, the node ends.
+ * knows nothing of the lab, so this class answers the lab in its place. When one process ends, the node ends,
+ * unless that process has `restart`.
  */
+import { constants } from "node:os";
 import { setTimeout as wait } from "node:timers/promises";
 import type { NodeId } from "../../../../shared/ids.ts";
 import type { LinkFaults } from "../../../../shared/lab/network/link.ts";
@@ -16,7 +18,7 @@ import type { Command, Exit } from "./command.ts";
 import type { Host, Hosted, Opened } from "./host.ts";
 import { type Listener, listenersOf } from "./listeners.ts";
 import { RoleSamples } from "./role-samples.ts";
-import { endedByItself, listensInPublic, neverStops } from "./sentences.ts";
+import { endedByItself, listensInPublic, neverStops, restarts } from "./sentences.ts";
 import { PortTaken, Start, StartFailure } from "./start.ts";
 
 const beatMs = 1_000;
@@ -24,10 +26,22 @@ const startTriesMax = 3;
 const usualStopMs = 10_000;
 /** A server may open further ports a while after it is ready, so it is looked at once more at this beat. */
 const secondLookBeat = 5;
+/** The wait before a restart. A process is in a loop if it ends soon after its last restart. */
+const restartMs = { first: 100, inLoop: 1_000 };
+/** A restarted process must run this long to count as back: in a loop, twice as long as the last time. */
+const steadyMs = { least: 2_000, most: 10_000 };
 
 type Ending = Pick<NodeExit, "code" | "signal">;
 const killed: Ending = { code: null, signal: "SIGKILL" };
 const stopped: Ending = { code: 0, signal: null };
+
+const isDaemonised = ({ code, hasLeftProcesses }: Exit): boolean => code === 0 && hasLeftProcesses;
+
+/** A shell reports the signal of its child as 128 plus its number. */
+const isEndedFromOutside = ({ code, signal }: Exit): boolean =>
+  (["SIGKILL", "SIGTERM", "SIGINT", "SIGHUP"] as const).some(
+    (name) => signal === name || code === 128 + constants.signals[name],
+  );
 
 export class Life implements NodeProcess, Hosted {
   readonly #node: NodeId;
@@ -35,6 +49,8 @@ export class Life implements NodeProcess, Hosted {
   readonly #listener: NodeListener;
   /** The commands that have not ended, each with its plan unless it belongs to the set-up. */
   readonly #commands = new Map<Command, PlannedProcess | null>();
+  /** For each process that was restarted, the time from which it counts as running again. */
+  readonly #steadyAt = new Map<PlannedProcess, number>();
   readonly #ending = new AbortController();
   readonly #beat = setInterval(() => this.#onBeat(), beatMs);
   /** Aborts when a start is given up for a port that is taken. */
@@ -55,15 +71,7 @@ export class Life implements NodeProcess, Hosted {
     host.trace.local(node, "start", {});
     const isNew = !host.lives.has(node);
     host.lives.set(node, this);
-    this.#begin(life, isNew).catch((error: unknown) => {
-      if (error instanceof StartFailure) this.#fail(error.kind, error.message, killed);
-      else
-        this.#fail(
-          "cannot-start",
-          `${node} cannot be started: ${messageOf(error).replace(/\.$/, "")}.`,
-          killed,
-        );
-    });
+    this.#begin(life, isNew).catch((error: unknown) => this.#failToStart(error));
   }
 
   /** That of its first process, or of the set-up command that runs. Null while the set-up waits. */
@@ -86,6 +94,15 @@ export class Life implements NodeProcess, Hosted {
 
   get pids(): Record<string, number> {
     return Object.fromEntries(this.#running.map(({ name, pid }) => [name, pid]));
+  }
+
+  /** A clause about a process that is not back from its restart, or null. */
+  async unsteadiness(): Promise<string | null> {
+    for (const [planned, at] of this.#steadyAt) {
+      if (performance.now() < at) return `${planned.name} has just been restarted`;
+      if (!(await this.#start!.listens(planned))) return `${planned.name} does not listen since its restart`;
+    }
+    return null;
   }
 
   processesIn(table: readonly ProcessFacts[]): number[] {
@@ -200,6 +217,8 @@ export class Life implements NodeProcess, Hosted {
     const exit = await command.ended;
     this.#commands.delete(command);
     if (planned === null) return;
+    if (planned.restart && this.#host.served.has(this.#node) && !isDaemonised(exit))
+      return this.#restart(command, planned, exit).catch((error: unknown) => this.#failToStart(error));
     const mayLackPort = this.stage !== "ready" && !this.#hasEnded && exit.signal === null && exit.code !== 0;
     const taken = mayLackPort ? await this.#start!.takenPortOf(planned) : null;
     if (taken !== null && this.stage !== "ready") attempt.abort(taken);
@@ -210,14 +229,37 @@ export class Life implements NodeProcess, Hosted {
     if (this.#isStopping || this.#hasEnded) return;
     const culprit = { node: this.#node, name: command.name, lines: command.lastLines() };
     const hasServed = this.stage === "ready";
-    const sentence = endedByItself(
-      culprit,
-      exit,
-      hasServed,
-      this.#host.opened!.folders.hasOtherAccount(this.#node),
-    );
+    const sentence = endedByItself(culprit, exit, hasServed, this.#start!.surroundingsOf(command));
     // A kill from outside leaves the node "killed", as it does for other kinds.
-    this.#fail("ended", sentence, exit, exit.signal !== "SIGKILL" || !hasServed);
+    const isError = exit.signal !== "SIGKILL" || !hasServed;
+    this.#fail("ended", sentence, exit, isError, this.#isCrash(exit) ? { crashed: command.name } : {});
+  }
+
+  /** A cluster that never started, an included database and a signal from outside say nothing about the system under test. */
+  #isCrash(exit: Exit): boolean {
+    const { served, setup } = this.#host;
+    const isUnderTest = served.size === setup.nodes.length && this.#host.partOf(this.#node).name === "";
+    return isUnderTest && !isDaemonised(exit) && !isEndedFromOutside(exit);
+  }
+
+  /** The node's life goes on, and so do its other processes. */
+  async #restart(ended: Command, planned: PlannedProcess, exit: Exit): Promise<void> {
+    if (this.#isStopping || this.#hasEnded) return;
+    const node = this.#node;
+    const { network } = this.#host.opened!;
+    const text = escapeLine(restarts({ node, name: ended.name, lines: ended.lastLines() }, exit));
+    this.#host.trace.local(node, "misbehaved", { kind: "restarted", text });
+    const ranMs = performance.now() - ended.startedAt;
+    const isInLoop = this.#steadyAt.has(planned) && 2 * ranMs < steadyMs.most;
+    this.#steadyAt.set(planned, Infinity);
+    if (this.#commands.size === 0) network.setStatus(node, "down");
+    do await wait(isInLoop ? restartMs.inLoop : restartMs.first, undefined, { signal: this.#ending.signal });
+    while (this.#isPaused);
+    if (this.#isStopping) return;
+    const { pid } = await this.#start!.relaunch(planned);
+    if (this.#pid === ended.pid) this.#pid = pid;
+    this.#steadyAt.set(planned, performance.now() + Math.max(steadyMs.least, isInLoop ? 2 * ranMs : 0));
+    network.setStatus(node, "running");
   }
 
   async #setPaused(isPaused: boolean): Promise<void> {
@@ -275,10 +317,16 @@ export class Life implements NodeProcess, Hosted {
     this.#listener.onMessage({ kind: "links", counts: this.#host.opened!.network.countsFrom(this.#node) });
   }
 
-  #fail(kind: string, text: string, ending: Ending, isError = true): void {
+  #failToStart(error: unknown): void {
+    if (error instanceof StartFailure) return this.#fail(error.kind, error.message, killed);
+    const reason = messageOf(error).replace(/\.$/, "");
+    this.#fail("cannot-start", `${this.#node} cannot be started: ${reason}.`, killed);
+  }
+
+  #fail(kind: string, text: string, ending: Ending, isError = true, fields: { crashed?: string } = {}): void {
     if (this.#hasEnded) return;
     const sentence = escapeLine(text);
-    this.#host.misbehaviours.fail(this.#node, kind, sentence);
+    this.#host.misbehaviours.fail(this.#node, kind, sentence, fields);
     if (isError) this.#listener.onMessage({ kind: "failed", message: sentence });
     this.#end(ending);
   }

@@ -14,13 +14,24 @@ export interface Culprit {
   readonly lines: readonly string[];
 }
 
+/** Where and as whom a command ran. */
+export interface Surroundings {
+  readonly cwd: string;
+  /** The system file names no other folder than the node's. */
+  readonly isNodeFolder: boolean;
+  readonly isNobody: boolean;
+}
+
 const seconds = (ms: number) => `${ms / 1_000} s`;
 const howOf = ({ code, signal }: Exit) =>
   signal === null ? `ended with exit code ${code}` : `was ended by ${signal}`;
 
+const subjectOf = ({ name, node }: Culprit) => (name === node ? name : `${name} on ${node}`);
+
 const show = (shown: readonly string[]) => shown.map((line) => quoted(line.trim(), quoteCharsMax)).join(", ");
 
 const portInUse = /address (?:already )?in use/i;
+const notFound = /no such file|missing script/i;
 const complaint =
   /error\b|exception\b|\b(?:fatal|panic|denied|cannot|can't|could not|failed|invalid|unknown|unrecognized|not defined|in use)\b/i;
 
@@ -29,7 +40,7 @@ function outputOf({ lines }: Culprit): string {
   if (lines.length === 0) return "It has printed nothing.";
   const usage = lines.findIndex((line) => /^\s*usage\b/i.test(line));
   const said = lines.slice(0, usage > 0 ? usage : undefined);
-  const [reason] = [portInUse, crashLine, complaint].flatMap(
+  const [reason] = [portInUse, crashLine, notFound, complaint].flatMap(
     (pattern) => said.findLast((line) => pattern.test(line)) ?? [],
   );
   const end = lines.slice(-3);
@@ -42,7 +53,7 @@ const hasPortInUse = ({ lines }: Culprit) => lines.some((line) => portInUse.test
 const ownPorts =
   'Each node needs ports of its own: name every port of the server under "ports", and pass it on as {NAME.listen.port}, or turn it off.';
 
-function adviceOn(culprit: Culprit, exit: Exit, isNobody: boolean): string {
+function adviceOn(culprit: Culprit, exit: Exit, { cwd, isNodeFolder, isNobody }: Surroundings): string {
   const says = (pattern: RegExp) => culprit.lines.some((line) => pattern.test(line));
   if (exit.signal === "SIGKILL")
     return "The lab did not do that: check whether the machine ran out of memory.";
@@ -51,22 +62,33 @@ function adviceOn(culprit: Culprit, exit: Exit, isNobody: boolean): string {
     return 'It runs as "nobody": let that account read its files, or run the lab as an ordinary user.';
   if (process.getuid?.() === 0 && !isNobody && says(/\b(?:as|with) "?root\b|"root" execution/i))
     return 'Set "root: false" in the system file, or run the lab as an ordinary user.';
-  return "Check its command and its files in the system file.";
+  const folder = isNodeFolder
+    ? `It ran in the node's own folder, ${cwd}. To run it beside the system file, add cwd: "{here}".`
+    : `It ran in ${cwd}.`;
+  return `Check its command and its files in the system file. ${folder}`;
 }
 
-export function endedByItself(culprit: Culprit, exit: Exit, hasServed: boolean, isNobody: boolean): string {
-  const { node, name } = culprit;
+export function endedByItself(
+  culprit: Culprit,
+  exit: Exit,
+  hasServed: boolean,
+  around: Surroundings,
+): string {
   const foreground = "Use the server's flag or setting that keeps it in the foreground.";
   if (exit.code === 0 && exit.hasLeftProcesses)
-    return `${name} on ${node} went to the background, and was ended. ${outputOf(culprit)} ${foreground}`;
-  const ended = `${name} on ${node} ${howOf(exit)}${hasServed ? "" : " before it was ready"}. ${outputOf(culprit)}`;
-  if (hasServed && exit.signal !== "SIGKILL") return `${ended} Look for the reason in its output.`;
+    return `${subjectOf(culprit)} went to the background, and was ended. ${outputOf(culprit)} ${foreground}`;
+  const ended = `${subjectOf(culprit)} ${howOf(exit)}${hasServed ? "" : " before it was ready"}. ${outputOf(culprit)}`;
+  if (hasServed && exit.signal !== "SIGKILL")
+    return culprit.lines.length === 0 ? ended : `${ended} Look for the reason in its output.`;
   if (exit.code === 0) return `${ended} A server must keep running. ${foreground}`;
-  return `${ended} ${adviceOn(culprit, exit, isNobody)}`;
+  return `${ended} ${adviceOn(culprit, exit, around)}`;
 }
 
-export const setUpFailed = (culprit: Culprit, exit: Exit, isNobody: boolean): string =>
-  `The set-up command ${culprit.name} on ${culprit.node} ${howOf(exit)}. ${outputOf(culprit)} ${adviceOn(culprit, exit, isNobody)}`;
+export const restarts = (culprit: Culprit, exit: Exit): string =>
+  `${subjectOf(culprit)} ${howOf(exit)}, and is started again. ${outputOf(culprit)}`;
+
+export const setUpFailed = (culprit: Culprit, exit: Exit, around: Surroundings): string =>
+  `The set-up command ${culprit.name} on ${culprit.node} ${howOf(exit)}. ${outputOf(culprit)} ${adviceOn(culprit, exit, around)}`;
 
 export const setUpHangs = (culprit: Culprit, ms: number): string =>
   `The set-up command ${culprit.name} on ${culprit.node} has not ended within ${seconds(ms)}. ${outputOf(culprit)} Put a server under "processes", or raise "ready-within".`;
@@ -83,6 +105,8 @@ export const neededInCircle = (node: string, needed: string): string =>
 export const portTaken = (node: string, port: string, address: string): string =>
   `${node} cannot start, because another program has taken its port "${port}", ${address}: end that program, or start a new cluster.`;
 
+const forWorkers = 'If it is a worker, give it "listens: []" and "clients: false".';
+
 /** `others`: the addresses on which it listens instead. */
 export function neverListens(
   culprit: Culprit,
@@ -94,7 +118,7 @@ export function neverListens(
   const instead = others.length === 0 ? "" : ` It listens on ${listed(others)}.`;
   const advice = hasPortInUse(culprit)
     ? ownPorts
-    : `Pass it {${port}.listen} or {${port}.listen.port}${others.length === 0 ? ', or raise "ready-within"' : ""}.`;
+    : `Pass it {${port}.listen} or {${port}.listen.port}${others.length === 0 ? ', or raise "ready-within"' : ""}. ${forWorkers}`;
   return `${culprit.name} on ${culprit.node} does not listen on its port "${port}", ${address}, after ${seconds(ms)}.${instead} ${outputOf(culprit)} ${advice}`;
 }
 

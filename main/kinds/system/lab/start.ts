@@ -9,7 +9,7 @@
  * folder, and has three tries. The other nodes do not notice, because its advertised ports stay. The start fails
  * instead, and says why, if the node has data to lose, or if another node's commands or files have the old number.
  */
-import { basename } from "node:path";
+import { basename, resolve as resolvePath } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import type { NodeId } from "../../../../shared/ids.ts";
 import type { Part } from "../../../../shared/kinds/system/composition.ts";
@@ -85,6 +85,7 @@ export class Start {
     if (isFirst)
       for (const node of this.#part.needs) await this.#waitFor(node, () => this.#host.served.has(node));
     const plan = this.#host.planOf(this.#node);
+    this.#host.notePlan(this.#node, plan);
     if (!this.#parts.folders.isSetUp(this.#node)) await this.#setUp(plan);
     const driver = this.#parts.drivers.get(this.#node) ?? null;
     const problem = driver === null ? null : await this.#within(driver.loaded);
@@ -97,7 +98,7 @@ export class Start {
       const before = Promise.all(planned.after.map((name) => launches.get(name)!));
       launches.set(
         planned.name,
-        before.then(() => this.#launch(planned)),
+        before.then(() => this.#launch(planned, isFirst)),
       );
     }
     const commands = await Promise.all(launches.values());
@@ -105,6 +106,21 @@ export class Start {
     if (!isFirst) return;
     for (const check of plan.ready) await this.#untilTrue(() => this.#check(check), commands);
     if (driver !== null) await this.#untilTrue(() => driver.ready(this.#node), commands);
+  }
+
+  /** Starts a process that has ended. It does not wait for its ports. */
+  relaunch(planned: PlannedProcess): Promise<Command> {
+    return this.#spawn(planned);
+  }
+
+  async listens(planned: PlannedProcess): Promise<boolean> {
+    return (await Promise.all(this.#portsOf(planned).map(({ port }) => isListening(port)))).every(Boolean);
+  }
+
+  surroundingsOf({ cwd }: Command): say.Surroundings {
+    const { folders } = this.#parts;
+    const isNodeFolder = cwd === folders.pathOf(this.#node);
+    return { cwd: resolvePath(cwd), isNodeFolder, isNobody: folders.hasOtherAccount(this.#node) };
   }
 
   /** Null when the process, which does not run, could bind its TCP ports. */
@@ -157,7 +173,7 @@ export class Start {
       if (retryMs === null)
         throw new StartFailure(
           "set-up",
-          say.setUpFailed(this.#culprit(command), exit, this.#parts.folders.hasOtherAccount(this.#node)),
+          say.setUpFailed(this.#culprit(command), exit, this.surroundingsOf(command)),
         );
       await this.#wait(retryMs);
     }
@@ -177,13 +193,15 @@ export class Start {
   }
 
   /** Resolves when the process listens on its TCP ports. */
-  async #launch(planned: PlannedProcess): Promise<Command> {
+  async #launch(planned: PlannedProcess, isFirst: boolean): Promise<Command> {
     const taken = await this.takenPortOf(planned);
     if (taken !== null) throw taken;
     const command = await this.#spawn(planned);
     const deadline = performance.now() + this.#limitMs;
     for (const { name, port } of this.#portsOf(planned)) {
       while (!(await isListening(port))) {
+        // It may end again and again until a later step brings its database back.
+        if (planned.restart && !isFirst && command.hasExited) return command;
         if (performance.now() > deadline) throw await this.#neverListens(command, name, port);
         await this.#wait(pollMs);
       }
@@ -237,7 +255,7 @@ export class Start {
     log.begin(name, planned.run);
     const spawned = this.#parts.launcher.spawn(this.#node, planned);
     if (spawned instanceof Promise) throw new StartFailure("cannot-start", await spawned);
-    const command = new Command(name, spawned, log);
+    const command = new Command(name, planned.cwd, spawned, log);
     // A process keeps its input, because some servers end with it.
     if (!isProcess) spawned.stdin.end(planned.stdin ?? "");
     this.#owner.adopt(command, isProcess ? planned : null);

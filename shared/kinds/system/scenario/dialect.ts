@@ -4,6 +4,7 @@ import type { Dialect } from "../../../scenario/dialect.ts";
 import type { Scenario, ScenarioSource } from "../../../scenario/schema.ts";
 import { fatalIn, isMisbehaviour } from "../../../trace/misbehaviour.ts";
 import { clientNodesOf, systemNodes } from "../traits.ts";
+import { crashIn } from "./crash.ts";
 import { systemProblems } from "./problems.ts";
 import { systemStorm } from "./storm.ts";
 import { SystemWatch } from "./watch.ts";
@@ -60,7 +61,9 @@ export const systemDialect: Dialect = {
   storm: systemStorm,
   client: systemClient,
   operationOf,
+  mistakeIn: crashIn,
   real: {
+    isMistakeResult: true,
     needsInstalling: true,
     // Faults do not reach nodes that talk past the lab, so the rest of such a run would prove nothing.
     fatalIn(event) {

@@ -75,8 +75,11 @@ export const systemEvents = {
   },
   /** A line of a process's output. It arrives late, so it is never a cause. `note`: the part that `log.show` chose. */
   log: { process: text, text, note: optional(text), more: optional(number) },
-  /** `text` is a sentence that says what to do. Kinds include "bypass", "unknown-sender", "ended" and "driver-hangs". */
-  misbehaved: { kind: text, text, isFatal: mark },
+  /**
+   * `text` is a sentence that says what to do. Kinds include "bypass", "unknown-sender", "ended", "restarted" and
+   * "driver-hangs". `crashed`: the process that has ended, if that is a finding about the system under test.
+   */
+  misbehaved: { kind: text, text, isFatal: mark, crashed: optional(text) },
   /**
    * From here on, the recording lacks something, until an event with the same `what` and `isOver`. "excerpt": the page
    * of a long run leaves out messages, operations and log lines.

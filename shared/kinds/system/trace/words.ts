@@ -76,6 +76,7 @@ export function callerText(event: RecordedEvent): string {
 const warnings: ReadonlyMap<string, string> = new Map([
   ["bypass", "talks past the lab"],
   ["ended", "ended by itself"],
+  ["restarted", "ended, and restarts"],
 ]);
 
 /** The words for any event on a lane. */

@@ -45,6 +45,11 @@ describe.skipIf(process.platform !== "linux").concurrent("a start fails", () => 
       "The set-up command sh on A ended with exit code 1. Its output ends with `no space`.",
     ],
     [
+      "when a set-up command misses its project",
+      { setup: [shell("cat package.json; seq 5; echo error: see the log; exit 1")] },
+      /package\.json: No such file.* It ran in the node's own folder, \S+\/A\. .* add cwd: "\{here\}"/,
+    ],
+    [
       "when a set-up command hangs",
       { setup: [shell("sleep 600")], "ready-within": "200ms" },
       "The set-up command sh on A has not ended within 0.2 s. It has printed nothing.",
@@ -116,8 +121,31 @@ describe.skipIf(process.platform !== "linux").concurrent("a node", () => {
       "ending on A ended with exit code 7. Its output ends with `disk full`. Look for the reason in its output.";
     expect(cluster.notices).toEqual([text]);
     expect(await cluster.recorded("misbehaved")).toMatchObject([
-      { detail: { kind: "ended", text, isFatal: true } },
+      { detail: { kind: "ended", text, isFatal: true, crashed: "ending" } },
     ]);
+  });
+
+  it("has not crashed when it was killed from outside", async () => {
+    await using cluster = await SystemCluster.start(idle());
+    process.kill(cluster.view("A").pids["server"]!, "SIGKILL");
+    await eventually(() => expect(cluster.state("A").status).toBe("killed"));
+    expect((await cluster.recorded("misbehaved"))[0]!.detail).not.toHaveProperty("crashed");
+  });
+
+  it("restarts a process that ends by itself, and stays within the lab's reach", async () => {
+    await using cluster = await SystemCluster.start({
+      processes: { server: { ...puppet(), restart: true } },
+    });
+    const pidNow = () => cluster.view("A").pids["server"];
+    const first = pidNow()!;
+    process.kill(first, "SIGKILL");
+    await eventually(() => expect(pidNow() ?? first).not.toBe(first));
+    const second = pidNow()!;
+    await cluster.lab.faults.pause("A");
+    await untilAll([second], "paused");
+    await cluster.lab.faults.kill("A");
+    await untilAll([second], "ended");
+    expect(await cluster.recorded("misbehaved")).toMatchObject([{ detail: { kind: "restarted" } }]);
   });
 
   it("is killed when it ignores the signal to stop", async () => {
