@@ -56,14 +56,16 @@ async function opened(lab: LabProcess, opening: Opening): Promise<Reply> {
   }
 }
 
-function systemOf(lab: LabProcess, { nodes, actions }: Ready): System {
+function systemOf(lab: LabProcess, { nodes, ports, actions }: Ready): System {
   const ask = async (request: Request) => resultOf(await lab.ask(request));
   const faults = actions.map((name) => [
     name.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase()),
     async (value: unknown = {}) => void (await ask({ kind: "act", name, value })),
   ]);
-  const own: Pick<System, "nodes" | "call" | "wait" | "waitFor" | "verify" | "close"> & AsyncDisposable = {
+  const own: Pick<System, "nodes" | "address" | "call" | "wait" | "waitFor" | "verify" | "close"> &
+    AsyncDisposable = {
     nodes,
+    address: (node, port) => addressIn(ports, node, port),
     call: async (node, kind, { client, ...argument } = {}) =>
       (await ask({ kind: "call", node, client, request: { ...argument, kind } })) as Answer,
     wait: async (duration) => void (await ask({ kind: "wait", duration })),
@@ -73,6 +75,15 @@ function systemOf(lab: LabProcess, { nodes, actions }: Ready): System {
     [Symbol.asyncDispose]: () => lab.close(),
   };
   return { ...Object.fromEntries(faults), ...own } as System;
+}
+
+function addressIn(ports: Ready["ports"], node: string, port: string): ReturnType<System["address"]> {
+  if (!Object.hasOwn(ports, node))
+    throw new TypeError(`There is no node "${node}": name one of ${Object.keys(ports).join(", ")}.`);
+  const own = ports[node]!;
+  if (!Object.hasOwn(own, port))
+    throw new TypeError(`${node} has no port "${port}": it has ${Object.keys(own).join(", ") || "none"}.`);
+  return { host: "127.0.0.1", port: own[port]!.listen };
 }
 
 function resultOf(reply: Reply): Ready | Answer | undefined {

@@ -32,7 +32,7 @@ import type { NodeBackend } from "../lab/backend.ts";
 import { backendFor, kindSettingsOf } from "../kinds/hosts.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
 import { now } from "../time.ts";
-import { type Audience, RealWorld } from "./real-world.ts";
+import { type Audience, RealWorld, type ServerPorts } from "./real-world.ts";
 import type { AlgorithmInfo } from "../../shared/kinds/formats.ts";
 import type { Source } from "../../shared/guard/types.ts";
 import { kindRunOf, workloadRunOf } from "../kinds/runs.ts";
@@ -43,6 +43,7 @@ export interface StepSource {
   ready(
     scenario: Scenario,
     give: (input: RunInput & { readonly kind: "next-step" | "no-more-steps" }) => void,
+    ports: ServerPorts,
   ): void;
   /** The step with this number, from 1, has ended. `answer` is that of its last action, if that is a request. */
   played(number: number, answer: CallAnswer | undefined): void;
@@ -253,7 +254,11 @@ class Player {
       this.#world.onEvents = (events) => this.#feed({ kind: "events", events });
       this.#world.onBroken = (why) => this.#feed({ kind: "broken", why });
       this.#feed({ kind: "tick" });
-      this.#options.stepSource?.ready(this.#options.scenario, (input) => this.#feed(input));
+      this.#options.stepSource?.ready(
+        this.#options.scenario,
+        (input) => this.#feed(input),
+        this.#world.ports,
+      );
       await this.#over.promise;
     } finally {
       signal?.removeEventListener("abort", cancel);

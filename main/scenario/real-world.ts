@@ -33,6 +33,8 @@ export interface Audience {
   onRecorded(session: string, events: RecordedEvent[]): void;
 }
 
+export type ServerPorts = Readonly<Record<string, ReturnType<NonNullable<NodeBackend["portsOf"]>>>>;
+
 export interface RealWorldOptions {
   readonly scenario: Scenario;
   readonly backend: NodeBackend;
@@ -118,6 +120,12 @@ export class RealWorld {
     return this.#cluster.isReady && this.watch.isReady
       ? null
       : `The cluster was not ready after ${readyMs / 1000} s.`;
+  }
+
+  /** By node and name, the ports that real servers bind. */
+  get ports(): ServerPorts {
+    const { backend } = this.#cluster;
+    return Object.fromEntries(this.#nodes().map(({ id }) => [id, backend.portsOf?.(id) ?? {}]));
   }
 
   get starting(): string[] {

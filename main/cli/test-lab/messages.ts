@@ -8,6 +8,9 @@ import type { Json } from "../../../shared/trace/event.ts";
  */
 export const testLabFlag = "--lab-of-a-test";
 
+/** With this message, the test ends the run and still hears where it was kept. */
+export const cancellation = "cancel";
+
 /** The verdict of a run. */
 export interface Outcome {
   readonly verdict: "holds" | "violated" | "unknown";
@@ -53,6 +56,8 @@ export interface Asked {
 
 export interface Ready {
   readonly nodes: readonly string[];
+  /** By node and name, the ports that the servers bind. */
+  readonly ports: Readonly<Record<string, Readonly<Record<string, { readonly listen: number }>>>>;
   /** The names of the actions that become methods. */
   readonly actions: readonly string[];
 }
@@ -62,4 +67,5 @@ export type FromLab =
   | { readonly kind: "reply"; readonly id: number; readonly result?: Ready | Answer | undefined }
   | { readonly kind: "refusal"; readonly id: number; readonly message: string }
   | { readonly kind: "end"; readonly outcome: Outcome }
-  | { readonly kind: "failure"; readonly message: string };
+  /** `page`: the report of a run that was cancelled, and kept. */
+  | { readonly kind: "failure"; readonly message: string; readonly page?: string | null };

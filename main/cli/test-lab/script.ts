@@ -19,7 +19,7 @@ import { agreeToCode } from "../allow-code.ts";
 import type { NamedScenario } from "../kind-playing.ts";
 import { withCodeLoaded } from "../scenario-argument.ts";
 import { duration } from "../../../shared/text/duration.ts";
-import type { Answer, Asked, FromLab, Request } from "./messages.ts";
+import type { Answer, Asked, FromLab, Ready, Request } from "./messages.ts";
 
 /** Messages name this instead of a file. */
 const origin = "startSystem";
@@ -79,14 +79,18 @@ export class Script implements StepSource {
     return yamlOf({ ...source, ...load, steps: [...this.#written, last] });
   }
 
+  get hasBegun(): boolean {
+    return this.#run !== undefined;
+  }
+
   get #nowMs(): number {
     return this.#run === undefined ? 0 : Math.round(performance.now() - this.#run.readyAt);
   }
 
-  ready(scenario: Scenario, give: Give): void {
+  ready(scenario: Scenario, give: Give, ports: Ready["ports"]): void {
     this.#run = { scenario, give, readyAt: performance.now() };
     const { nodes } = scenario.cluster;
-    this.#send({ kind: "reply", id: 0, result: { nodes, actions: testActionNames } });
+    this.#send({ kind: "reply", id: 0, result: { nodes, ports, actions: testActionNames } });
   }
 
   played(number: number, answer: CallAnswer | undefined): void {

@@ -13,12 +13,12 @@ import { isProcess } from "../../web/running.ts";
 import { abortOnInterrupt } from "../../worker/interrupts.ts";
 import { playOnProcesses } from "../run.ts";
 import { scenarioFromArgument } from "../scenario-argument.ts";
-import type { Asked, FromLab, Opening, Outcome } from "./messages.ts";
+import { type Asked, cancellation, type FromLab, type Opening } from "./messages.ts";
 import { outcomeOf } from "./outcome.ts";
 import { Script } from "./script.ts";
 
-/** Nobody reads the verdict of a run whose test has gone. After this time, the guard ends what is left of it. */
-const orphanMs = 10_000;
+/** A run whose test has gone has this time to write its folder. Then the guard ends what is left of it. */
+const orphanMs = 30_000;
 const lookEveryMs = 500;
 
 /** When the test is gone, "disconnect" says so. */
@@ -32,6 +32,7 @@ function endOfTest(runnerPid: string | undefined): AbortSignal {
     setTimeout(() => process.exit(1), orphanMs).unref();
   };
   process.once("disconnect", () => end("its test has ended"));
+  process.on("message", (message) => message === cancellation && end("its test has ended"));
   abortOnInterrupt(130).addEventListener("abort", () => end("its lab was told to end"));
   // A runner that is killed leaves the processes of its tests running.
   if (runnerPid !== undefined)
@@ -43,7 +44,7 @@ export async function serveTest(runnerPid: string | undefined): Promise<void> {
   const signal = endOfTest(runnerPid);
   try {
     const [opening] = (await once(process, "message", { signal })) as [Opening];
-    send({ kind: "end", outcome: await play(opening, signal) });
+    send(await play(opening, signal));
   } catch (error) {
     send({ kind: "failure", message: messageOf(error) });
   }
@@ -51,20 +52,26 @@ export async function serveTest(runnerPid: string | undefined): Promise<void> {
   if (process.connected) await once(process, "disconnect");
 }
 
-/** Rejects when the run cannot begin, or is cancelled. */
-async function play(opening: Opening, signal: AbortSignal): Promise<Outcome> {
+/** Returns the last message. Rejects when the run cannot begin, or is cancelled and not kept. */
+async function play(opening: Opening, signal: AbortSignal): Promise<FromLab> {
   loadSqlite();
   const { seed = 1 } = opening;
   if (!Number.isSafeInteger(seed) || seed < 0)
     throw badInput(`"seed" must be a whole number from 0, like 7.`);
   const script = opening.kind === "system" ? await Script.open(opening.source, send) : undefined;
   const named = opening.kind === "system" ? script!.named : await agreedScenario(opening);
-  process.on("message", (asked: Asked) => script?.take(asked));
+  process.on(
+    "message",
+    (asked: Asked | typeof cancellation) => asked !== cancellation && script?.take(asked),
+  );
   signal.throwIfAborted();
   const { version } = packageJson;
   const { run } = await playOnProcesses(named, { seed, version, signal, stepSource: script });
-  signal.throwIfAborted();
-  return outcomeOf(named, script ? { ...run, text: script.text } : run, opening);
+  // A test that ends before its verdict has probably failed an assertion of its own.
+  if (script?.hasBegun !== true || opening.keep === false) signal.throwIfAborted();
+  const outcome = await outcomeOf(named, script ? { ...run, text: script.text } : run, opening);
+  if (!signal.aborted) return { kind: "end", outcome };
+  return { kind: "failure", message: messageOf(signal.reason), page: outcome.page };
 }
 
 async function agreedScenario({ file, allowCode }: Opening & { kind: "scenario" }) {

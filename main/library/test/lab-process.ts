@@ -10,6 +10,7 @@ import type { Socket } from "node:net";
 import { dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import {
+  cancellation,
   type FromLab,
   type Opening,
   type Outcome,
@@ -73,7 +74,7 @@ export class LabProcess {
       .on("data", (text: string) => (stderr = (stderr + text).slice(-stderrCharsMax)));
     (child.stderr as Socket | null)?.unref();
     child.on("message", (message: FromLab) =>
-      "id" in message ? this.#reply(message.id, message) : this.#stop(message),
+      "id" in message ? this.#reply(message.id, message) : this.#takeLast(message),
     );
     const abort = () => this.#stop({ kind: "abort", reason: signal!.reason });
     signal?.addEventListener("abort", abort);
@@ -102,7 +103,7 @@ export class LabProcess {
     return this.#end === undefined ? this.#send(id, { id, request }) : this.#exited;
   }
 
-  /** Resolves when nothing of the run is left. */
+  /** Resolves when no process of the run is left. */
   async close(): Promise<void> {
     this.#stop({ kind: "failure", message: "The system is closed: await each step before the test ends." });
     await this.#exited;
@@ -122,9 +123,18 @@ export class LabProcess {
     this.#holdRunner();
   }
 
+  #takeLast(message: Exclude<FromLab, { readonly id: number }>): void {
+    const isAwaited = message.kind === "end" && this.#end === undefined && this.#waiting.size > 0;
+    const { page } = message.kind === "end" ? message.outcome : message;
+    // oxlint-disable-next-line no-console -- runners show the console's output with the test that made it
+    if (page && !isAwaited) console.error(`The run ended before verify(). Its report: ${page}`);
+    if (this.#child.connected) this.#child.disconnect();
+    this.#stop(message);
+  }
+
   #stop(end: End): void {
     this.#end ??= end;
-    if (this.#child.connected) this.#child.disconnect();
+    if (this.#child.connected) this.#child.send(cancellation, () => undefined);
     this.#holdRunner();
   }
 

@@ -88,5 +88,5 @@ export async function expectNothingLeft(
   if (ending.says !== undefined) expect(output).toMatch(ending.says);
   if (ending.exitCode !== undefined) expect(code, output).toBe(ending.exitCode);
   await eventually(() => expect(project.leftovers(sharedMemory)).toEqual([]));
-  expect(existsSync(project.at("lightcone-runs"))).toBe(name === "fails");
+  expect(existsSync(project.at("lightcone-runs"))).toBe(name !== "has its lab killed");
 }

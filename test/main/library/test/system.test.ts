@@ -1,7 +1,9 @@
 /** `lightcone/test` with the system of `lightcone new system`. */
 import { spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { connect } from "node:net";
+import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { SystemOptions } from "../../../../main/library/test.ts";
@@ -16,7 +18,7 @@ const staleRead = new URL("stale-read.yaml", tiny);
 const register = [{ check: { model: "register" as const } }];
 
 const start = (options: Partial<SystemOptions>) =>
-  startSystem({ system: tiny, nodes: ["A", "B"], ...options });
+  startSystem({ system: tiny, nodes: ["A", "B"], keep: false, ...options });
 
 /** The red row of a proof, without what differs between real runs: times, and whether a step lies within the call. */
 const proofOf = (text: string) =>
@@ -103,6 +105,23 @@ describe("a system in a test", () => {
     expect(second.message).toContain("waited 100 ms for B to be primary");
     expect(readdirSync(out)).toHaveLength(2);
     await expect(waiting.verify()).rejects.toThrow(second.message);
+  });
+
+  it("gives its addresses, and keeps a run that ends before verify()", async () => {
+    const printed = vi.spyOn(console, "error").mockReturnValue();
+    onTestFinished(() => printed.mockRestore());
+    const system = await start({ out: temporaryDir(), keep: undefined });
+    const socket = connect(system.address("A", "http"));
+    await once(socket, "connect");
+    socket.destroy();
+    expect(() => system.address("Z", "http")).toThrow('There is no node "Z": name one of A, B.');
+    expect(() => system.address("A", "sql")).toThrow('A has no port "sql": it has');
+    await system.call("A", "put", { key: "colour", value: "blue" });
+    await system.close();
+
+    const [, page = ""] = String(printed.mock.lastCall).split("Its report: ");
+    expect([page, join(dirname(page), "nodes", "A.log")].map(existsSync)).toEqual([true, true]);
+    expect(readFileSync(join(dirname(page), "history.jsonl"), "utf8")).toContain("blue");
   });
 
   it("ends at its signal, also while it starts", async () => {
