@@ -2,15 +2,16 @@
 import type { CommandParams } from "../../contract/contract.ts";
 import { LabError } from "../../contract/errors.ts";
 import type { Handlers } from "../../contract/handlers.ts";
+import { connectionFaults } from "../../faults/connections.ts";
 import { withoutAbsent } from "../../fields.ts";
 import type { LabCluster } from "../cluster.ts";
+import type { ConnectionAction } from "./network.ts";
 
 export function networkHandlers(cluster: () => LabCluster) {
   return {
     "link.set": ({ from, to, settings }) => setLinks(cluster(), [{ from, to }], settings),
     "links.set": ({ links, settings }) => setLinks(cluster(), links, settings),
-    "link.reset": ({ from, to }) => ({ connections: cluster().network.reset(from, to) }),
-    "answers.lose": (loss) => cluster().network.loseAnswers(loss),
+    ...connectionHandlers(cluster),
     "partition.make": (params) => {
       const { network, undo } = cluster();
       const isFirst = network.partition === null;
@@ -32,6 +33,17 @@ export function networkHandlers(cluster: () => LabCluster) {
       network.endRule(name);
     },
   } satisfies Partial<Handlers>;
+}
+
+type ConnectionCommand = (typeof connectionFaults)[ConnectionAction["name"]]["commands"][0];
+
+/** The parameters of such a command are the value of its action. */
+function connectionHandlers(cluster: () => LabCluster): Pick<Handlers, ConnectionCommand> {
+  const entries = Object.entries(connectionFaults).map(([name, { commands }]) => [
+    commands[0],
+    (value: object) => cluster().network.breakConnections({ name, value } as ConnectionAction),
+  ]);
+  return Object.fromEntries(entries) as Pick<Handlers, ConnectionCommand>;
 }
 
 type LinkPair = CommandParams<"links.set">["links"][number];

@@ -4,7 +4,7 @@
  */
 import { LabError } from "../../contract/errors.ts";
 import { type LinkState, type PartitionState, restingLink } from "../../contract/state.ts";
-import type { AnswerLoss, connectionFaults } from "../../faults/connections.ts";
+import { connectionFaults } from "../../faults/connections.ts";
 import type { MessageRule, networkFaults } from "../../faults/network.ts";
 import type { ActionOf } from "../../faults/table.ts";
 import { withoutAbsent } from "../../fields.ts";
@@ -16,9 +16,8 @@ import type { LinkFaults } from "./link.ts";
 import { orderedPairs, pairName, type PartitionRequest, planPartition } from "./partition.ts";
 import type { RuleTable } from "./rule-table.ts";
 
-export type NetworkAction = ActionOf<
-  Exclude<keyof typeof networkFaults, "flap"> | keyof typeof connectionFaults
->;
+export type ConnectionAction = ActionOf<keyof typeof connectionFaults>;
+export type NetworkAction = ActionOf<Exclude<keyof typeof networkFaults, "flap">> | ConnectionAction;
 
 /** The nodes, which follow the tables from the moment at which they are sent to them. */
 interface Senders {
@@ -32,11 +31,10 @@ interface Senders {
 export interface Proxies {
   /** Takes the links of the nodes that are down, which nobody else is sent. */
   follow(links: Pick<LinkTable, "outgoing">): void;
-  /** Returns the number of connections. */
-  reset(from?: string, to?: string): number;
-  loseAnswers(id: number, loss: AnswerLoss): void;
-  /** Ends the losses with this `from` and `to`; a missing one means any. Returns the ids of those that were in force. */
-  endAnswerLosses(from?: string, to?: string): number[];
+  /** Applies and records the fault. Returns the result of its command. */
+  apply(action: ConnectionAction, recorder: LabRecorder, links: Pick<LinkTable, "settings">): object;
+  /** Ends all these faults. */
+  heal(recorder: LabRecorder): void;
 }
 
 export interface NetworkParts {
@@ -56,7 +54,6 @@ export class Network {
   readonly #onChange: (() => void) | undefined;
   readonly #proxies: Proxies | undefined;
   #partitions = 0;
-  #answerLosses = 0;
 
   constructor({ links, rules, recorder, supervisor, onChange, proxies }: NetworkParts) {
     this.#proxies = proxies;
@@ -90,16 +87,12 @@ export class Network {
         return this.#setMatching({ ...value, clogged: true });
       case "link":
         return this.#setMatching(withoutAbsent(value));
-      case "reset":
-        return void this.reset(value.from, value.to);
-      case "lose-answers":
-        return this.loseAnswers(value);
       case "rule":
         return this.addRule(value);
       case "end-rule":
         return this.endRule(value);
       default:
-        return name satisfies never;
+        return void this.breakConnections({ name, value } as ActionOf<typeof name>);
     }
   }
 
@@ -122,30 +115,16 @@ export class Network {
     this.#apply();
   }
 
-  /** Resets the connections of one link, of all links from or to a node, or of all links. Returns their number. */
-  reset(from?: string, to?: string): number {
-    for (const node of [from, to]) if (node !== undefined) this.#supervisor.get(node);
-    if (from !== undefined && to !== undefined) this.#links.settings(from, to);
+  /** Hands a fault to the proxies of real servers. Returns the result of its command. */
+  breakConnections(action: ConnectionAction): object {
+    for (const node of [action.value.from, action.value.to])
+      if (node !== undefined) this.#supervisor.get(node);
     if (this.#proxies === undefined)
-      throw new LabError("refused", "Only real servers have connections to reset.");
-    const connections = this.#proxies.reset(from, to);
-    this.#recorder.lab("reset", { ...withoutAbsent({ from, to }), connections });
-    return connections;
-  }
-
-  loseAnswers(loss: AnswerLoss): void {
-    const { from, to, share } = loss;
-    for (const node of [from, to]) if (node !== undefined) this.#supervisor.get(node);
-    if (this.#proxies === undefined) throw new LabError("refused", "Only real servers have answers to lose.");
-    if (share === 0) return this.#endAnswerLosses(from, to);
-    const id = (this.#answerLosses += 1);
-    this.#recorder.lab("lose-answers", { id, ...withoutAbsent(loss) });
-    this.#proxies.loseAnswers(id, loss);
-  }
-
-  #endAnswerLosses(from?: string, to?: string): void {
-    const ids = this.#proxies?.endAnswerLosses(from, to) ?? [];
-    if (ids.length > 0) this.#recorder.lab("end-answer-loss", { ids });
+      throw new LabError(
+        "refused",
+        `Only real servers have ${connectionFaults[action.name].onlyServersHave}.`,
+      );
+    return this.#proxies.apply(action, this.#recorder, this.#links);
   }
 
   /**
@@ -215,7 +194,7 @@ export class Network {
     this.#apply();
   }
 
-  /** Unblocks every link. With `all`, removes every fault of links and ends every message rule, clog and loss of answers. */
+  /** Unblocks every link. With `all`, removes every fault of links and ends every message rule, clog and fault of connections. */
   heal(all: boolean): void {
     const hadRules = all && this.#rules.wasUsed;
     const ended = this.#links.partition;
@@ -224,7 +203,7 @@ export class Network {
     this.#links.heal(all);
     this.#recordChanged(before, ended, null);
     this.#apply();
-    if (all) this.#endAnswerLosses();
+    if (all) this.#proxies?.heal(this.#recorder);
     if (!hadRules) return;
     this.#rules.clear();
     this.#supervisor.sendRules();

@@ -34,6 +34,7 @@ import type {
 import { loopback } from "../../../lab/processes/ports.ts";
 import { noProcess } from "../../../lab/processes/process-host.ts";
 import type { Completion } from "./clients.ts";
+import { connectionFaultsOf } from "./connection-faults.ts";
 import { Host, type HostOptions } from "./host.ts";
 import { Life } from "./life.ts";
 import { loadSystem } from "./load.ts";
@@ -51,13 +52,10 @@ export class SystemBackend implements NodeBackend, NodeStarter {
       for (const [node, { stage }] of this.#lives)
         if (stage === "ended") this.#network?.setLinks(node, links.outgoing(node));
     },
-    reset: (from, to) => this.#network?.reset(from, to) ?? 0,
-    loseAnswers: (id, loss) => {
-      this.#network?.loseAnswers(id, loss);
-      // A client may have reached its own node directly so far.
-      this.#host?.renewAddresses();
-    },
-    endAnswerLosses: (from, to) => this.#network?.endAnswerLosses(from, to) ?? [],
+    ...connectionFaultsOf(
+      () => this.#network,
+      () => this.#host?.renewAddresses(),
+    ),
   };
   readonly #loaded: LoadedSystem;
   readonly #settings: SystemSettings;

@@ -1,7 +1,7 @@
 /** The network of real servers, as their backend sees it: proxies on loopback, which know the sender of each byte. */
 import type { LinkCounts } from "../../../../../shared/contract/state.ts";
 import type { LinkFaults } from "../../../../../shared/lab/network/link.ts";
-import type { Proxies } from "../../../../../shared/lab/network/network.ts";
+import type { AnswerLoss } from "../../../../../shared/faults/connections.ts";
 import type { System } from "../../../../../shared/kinds/system/schema.ts";
 import type { PortTable } from "../../../../../shared/kinds/system/types.ts";
 import type { SystemEventDetails } from "../../../../../shared/kinds/system/trace/names.ts";
@@ -32,7 +32,12 @@ export interface NetworkSetup {
   readonly listener: TrafficListener;
 }
 
-export interface SystemNetwork extends Omit<Proxies, "follow"> {
+export interface SystemNetwork {
+  /** Returns the number of connections. */
+  reset(from?: string, to?: string): number;
+  loseAnswers(id: number, loss: AnswerLoss): void;
+  /** Ends the losses with this `from` and `to`; a missing one means any. Returns the ids of those that were in force. */
+  endAnswerLosses(from?: string, to?: string): number[];
   /** The lab holds the advertised ports, and has chosen free ones for the servers. */
   readonly ports: PortTable;
   /** Gives the server another number for this port, if `isSafe` accepts the table with it. Rejects with LabError. */

@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { z } from "zod";
+import { type AnswerLoss, answerLossSchema } from "../../../../../shared/faults/connections.ts";
 import { Cluster } from "../../../../../main/lab/cluster.ts";
 import { DataDir } from "../../../../../main/lab/data-dir.ts";
 import { SystemBackend } from "../../../../../main/kinds/system/lab/backend.ts";
@@ -80,6 +81,10 @@ export class SystemCluster {
       headers: { connection: "close" },
     });
     return (await response.json()) as Result;
+  }
+
+  loseAnswers(loss: AnswerLoss): void {
+    this.lab.network.act({ name: "lose-answers", value: answerLossSchema.parse(loss) });
   }
 
   view(node: string) {

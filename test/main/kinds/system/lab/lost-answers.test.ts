@@ -5,7 +5,7 @@ it("loses an answer between a client and its own node, in a system that includes
   await using cluster = await SystemCluster.start(driven);
   const put = (value: string) => cluster.backend.invoke("A", "client", { f: "put", key: "k", value });
   expect(await put("old")).toMatchObject({ ok: true });
-  cluster.lab.network.loseAnswers({ to: "A", times: 1 });
+  cluster.loseAnswers({ to: "A", times: 1 });
   expect(await put("new")).toMatchObject({ ok: false, definite: false });
   expect(await cluster.backend.invoke("A", "client", { f: "get", key: "k" })).toMatchObject({ value: "new" });
   expect(await cluster.recorded("answer-lost")).toMatchObject([

@@ -40,7 +40,7 @@ export async function expectDoneButUnanswered(
   lost: { readonly node: string; readonly detail: object },
 ): Promise<void> {
   const before = (await cluster.recorded("answer-lost")).length;
-  cluster.lab.network.loseAnswers(loss);
+  cluster.loseAnswers(loss);
   expect(await numbersAt(cluster, "app-1")).not.toContain(value);
   expect(await add(cluster, "app-1", value)).toMatchObject({ ok: false, definite: false });
   cluster.lab.network.heal(true);

@@ -39,13 +39,13 @@ describe.skipIf(isServerMissing("postgres"))("an application in front of Postgre
   });
 
   it("keeps a client waiting, and resets its connection when the loss ends", async () => {
-    cluster.lab.network.loseAnswers({ callers: "clients", as: "timeout" });
+    cluster.loseAnswers({ callers: "clients", as: "timeout" });
     let outcome: unknown;
     void add(cluster, "app-2", 40).then((answer) => (outcome = answer));
     await expect.poll(() => numbersAt(cluster, "app-1")).toContain(40);
     await expect.poll(async () => (await cluster.recorded("answer-lost")).at(-1)?.node).toBe("app-2");
     expect(outcome).toBeUndefined();
-    cluster.lab.network.loseAnswers({ share: 0 });
+    cluster.loseAnswers({ share: 0 });
     await expect
       .poll(() => outcome)
       .toMatchObject({ ok: false, message: expect.stringContaining("ECONNRESET") });

@@ -1,6 +1,7 @@
 /** The network behind the lab's own link table, and what it puts into the recording. */
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
+import { asNodeId } from "../../../../../../shared/ids.ts";
 import { faultEffectsOf } from "../../../../../../shared/kinds/system/scenario/fault-figures.ts";
 import { faultsIn } from "../../../../../../shared/trace/fault-cases.ts";
 import { eventually } from "../../../../../eventually.ts";
@@ -30,9 +31,12 @@ test("the recording has what a cut and a pause have held, also of a sender that 
   await eventually(async () => expect((await effectOf("pause"))?.heldBytes).toBe(4));
   await faults.resume("B");
 
-  expect(network.reset("A", "B")).toBe(1);
+  const reset = (to: string) =>
+    network.breakConnections({ name: "reset", value: { from: asNodeId("A"), to: asNodeId(to) } });
+  expect(reset("B")).toEqual({ connections: 1 });
   expect(await lastDetail("reset")).toEqual({ from: "A", to: "B", connections: 1 });
-  expect(() => network.reset("A", "Z")).toThrow(/Z/u);
+  expect(() => reset("Z")).toThrow(/Z/u);
+  expect(() => reset("A")).toThrow(/link/u);
 
   network.makePartition({ kind: "isolate", node: "A" });
   const lastWords = request("globalThis.hasHeard = true");
