@@ -3,7 +3,7 @@ import type { TimeMs } from "../ids.ts";
 import { type Band, stopsLink } from "./bands.ts";
 import { isRecord, texts } from "./detail.ts";
 import type { RecordedEvent, TraceEvent } from "./event.ts";
-import { bytesOf, isHeld, isLostAnswer } from "./outside.ts";
+import { bytesOf, isHeld } from "./outside.ts";
 import { detailOf, fieldOf, isLab, isLocal } from "./typed.ts";
 
 /** A count is absent when the fault cannot have it. Only real servers have bytes and datagrams. */
@@ -18,6 +18,9 @@ export interface Hits {
   readonly resetConnections?: number;
   readonly lostAnswers?: number;
 }
+
+/** A real server has answered, and the lab has thrown the answer away. */
+export const isLostAnswer = (event: TraceEvent): boolean => isLocal(event, "answer-lost");
 
 export const isStopped = (event: TraceEvent): boolean =>
   event.type === "lost" ? detailOf(event, "lost").reason === "blocked" : isHeld(event) || isLostAnswer(event);

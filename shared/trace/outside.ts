@@ -28,9 +28,6 @@ export const isObservation = (event: RecordedEvent): boolean => isLocal(event, "
 
 export const isWarning = (event: TraceEvent): boolean => isLocal(event, "misbehaved", "limited");
 
-/** A real server has answered, and the lab has thrown the answer away. */
-export const isLostAnswer = (event: TraceEvent): boolean => isLocal(event, "answer-lost");
-
 /** Returns the events of one kind in the order of time, with those from before the part that is held. */
 export function lastingList(
   isWanted: (event: RecordedEvent) => boolean,

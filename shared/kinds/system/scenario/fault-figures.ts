@@ -7,8 +7,7 @@ import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
 import { bytesText } from "../../../text/size.ts";
 import { type FaultCase, type RecordedRun, startOf } from "../../../trace/fault-cases.ts";
-import type { Hits } from "../../../trace/fault-hits.ts";
-import { isLostAnswer } from "../../../trace/outside.ts";
+import { type Hits, isLostAnswer } from "../../../trace/fault-hits.ts";
 import { detailOf } from "../../../trace/typed.ts";
 
 /** All cases of one fault. */

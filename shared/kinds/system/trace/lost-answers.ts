@@ -2,7 +2,8 @@
 import type { TimeMs } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, lowerBound } from "../../../trace/event-log.ts";
-import { isLostAnswer, lastingList } from "../../../trace/outside.ts";
+import { isLostAnswer } from "../../../trace/fault-hits.ts";
+import { lastingList } from "../../../trace/outside.ts";
 import { detailOf } from "../../../trace/typed.ts";
 
 const lostAnswersIn = lastingList(isLostAnswer);

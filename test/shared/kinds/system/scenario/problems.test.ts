@@ -14,7 +14,7 @@ it.each([
   ["steps: [{ do: { link: { loss: 0.1 } } }]", {}, '"loss" is for UDP'],
   ["network: { reorder: 0.1 }", {}, '"reorder" is for UDP'],
   ["storm: { for: 5s, faults: [duplicate] }", {}, '"duplicate" is for UDP'],
-  ["storm: { for: 5s, faults: [clog] }", {}, 'has no fault "clog": choose from partition'],
+  ["storm: { for: 5s, faults: [clog] }", {}, 'has no fault "clog": choose from kill'],
   ["storm: { for: 5s, faults: [kill-leader] }", { leaders: [] }, "cannot tell which node of tiny leads"],
   ["steps: [{ when: { role: { is: master, count: 4 } }, do: { kill: A } }]", {}, "more than there are nodes"],
   ["steps: [{ when: { role: { is: master, node: D } }, do: { kill: A } }]", {}, "there is no such node"],
