@@ -1,5 +1,6 @@
 /** The tables of a report: its evidence, its latencies and its errors. */
 import type { ReactNode } from "react";
+import { describeError } from "../../shared/checks/error-counts.ts";
 import { msText } from "../../shared/report/timing.ts";
 import type { Report, Row, Timing } from "../../shared/report/types.ts";
 import { capitalised } from "../../shared/text/phrases.ts";
@@ -91,7 +92,12 @@ export function TimingTables({ timing: { latencies, errors } }: { readonly timin
       <Table
         caption="Errors"
         head={["Operation", "Count", "Error", "Outcome"]}
-        rows={errors.map(({ f, count, error, outcome }) => [f, String(count), error, outcomeWords[outcome]])}
+        rows={errors.map((each) => [
+          each.f,
+          String(each.count),
+          describeError(each),
+          outcomeWords[each.outcome],
+        ])}
       />
     </div>
   );

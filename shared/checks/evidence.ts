@@ -1,5 +1,7 @@
 /** Counts what the clients of a history did, and asks ./evidence/missing.ts what a pass would still need. */
+import { countErrors } from "./error-counts.ts";
 import { errorsAsReads } from "./errors.ts";
+import { isOfFinalClient } from "./final-reads.ts";
 import type { Evidence, History, Operation, Tally } from "./types.ts";
 import { testedFaults } from "./evidence/faults.ts";
 import { missingIn, type Observed, openFinalReads } from "./evidence/missing.ts";
@@ -37,10 +39,14 @@ export function evidenceOf(model: string, history: History, circumstances: Circu
     [answers, ...others].flatMap((each) => testedFaults(each, faults, circumstances.seesNodes)),
   );
   const observed = { ...circumstances, history, answers, faults, tested };
+  // A run reads each key at each node, which would hide a node that has answered little else.
+  const load = history.filter((each) => !isOfFinalClient(each));
+  const [finalReads] = tallies(history.filter(isOfFinalClient), () => "final reads");
+  const errors = countErrors(history);
   return {
     operations: tallies(history, ({ f }) => f),
-    nodes: tallies(history, ({ node }) => node).sort(byName),
-    phases: phasesOf(observed),
+    nodes: tallies(load, ({ node }) => node).sort(byName),
+    phases: phasesOf({ ...observed, history: load }),
     faults: [...Map.groupBy(faults, ({ name }) => name)].map(([name, same]) => ({
       name,
       times: same.length,
@@ -48,6 +54,8 @@ export function evidenceOf(model: string, history: History, circumstances: Circu
       ...(same.some(({ isByHand }) => isByHand) && { isByHand: true }),
     })),
     readFinally: [...openFinalReads(answers)].flatMap(([reader, open]) => (open.length === 0 ? reader : [])),
+    ...(finalReads && { finalReads }),
+    ...(errors.length > 0 && { errors }),
     leftOut: [...Map.groupBy(leftOut, String)].map(([name, { length }]) => ({ name, count: length })),
     missing: missingIn(observed),
   };

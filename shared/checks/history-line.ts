@@ -38,6 +38,8 @@ export interface HistoryLine {
   readonly token?: string;
   readonly if?: Condition;
   readonly error?: string;
+  /** The text of the error. It is only shown, so any other form of this field is ignored. */
+  readonly reason?: string;
   readonly version?: number;
   readonly node?: string;
   readonly events?: readonly EventRef[];
@@ -122,6 +124,7 @@ export function historyLine(line: number, fields: Fields, notation: Notation): L
     time: placeIn("time", time, Number.isFinite),
     index: placeIn("index", index, Number.isSafeInteger),
   };
+  if (typeof fields["reason"] === "string") found.reason = fields["reason"];
   if (name !== nemesis) return found;
   return {
     ...found,

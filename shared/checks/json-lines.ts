@@ -9,6 +9,7 @@
  * beginning. `key`, `value`, `time` and `index` may be left out; ./history-line.ts has the other fields. Empty lines and
  * lines that begin with # or // are ignored.
  */
+import { errorTextOf } from "./error-counts.ts";
 import { Forms } from "./forms.ts";
 import { json } from "./history-line.ts";
 import { HistoryParser } from "./history-parser.ts";
@@ -131,6 +132,7 @@ function lineOf({ type, operation }: Written, index: number) {
   const { process, f, key, input, output, invokedNs, returnedNs, token, node, events } = operation;
   const isInvoke = type === "invoke";
   const error = operation.isMismatch ? "compare_failed" : operation.error;
+  const reason = errorTextOf(operation);
   const time = isInvoke ? invokedNs : returnedNs;
   return {
     process: /^(0|[1-9]\d{0,14})$/.test(process) ? Number(process) : process,
@@ -143,6 +145,7 @@ function lineOf({ type, operation }: Written, index: number) {
     ...(isInvoke && token !== undefined && { token }),
     ...(isInvoke && typeof operation.if === "object" && { if: operation.if }),
     ...(!isInvoke && error !== undefined && { error }),
+    ...(!isInvoke && reason !== undefined && { reason }),
     ...(type === "ok" && operation.version !== undefined && { version: operation.version }),
     ...(isInvoke && operation.isFinal && { "final?": true }),
     ...(isInvoke && node !== undefined && { node }),

@@ -18,7 +18,16 @@ import {
 import type { Value } from "./value.ts";
 
 /** Jepsen, Maelstrom and Lightcone's exports write these for people. */
-const usual = new Set(["exception", "faults", "op-index", "poll-ms", "sub-via", "rebalance-log", "debug"]);
+const usual = new Set([
+  "exception",
+  "reason",
+  "faults",
+  "op-index",
+  "poll-ms",
+  "sub-via",
+  "rebalance-log",
+  "debug",
+]);
 
 const namedMax = 5;
 

@@ -173,7 +173,7 @@ export class Pairing {
   }
 
   #return(ending: HistoryLine): void {
-    const { line, process, type, f, key, value, time, error, version, node, events } = ending;
+    const { line, process, type, f, key, value, time, error, reason, version, node, events } = ending;
     const operation = this.#underWay.get(process);
     if (operation === undefined) {
       throw this.#error(
@@ -204,6 +204,7 @@ export class Pairing {
     if (node !== undefined) operation.node = node;
     if (events !== undefined) operation.events = [...(operation.events ?? []), ...events];
     if (type !== "ok" && error !== undefined) operation.error = error;
+    if (type !== "ok" && reason !== undefined) operation.reason = reason;
     if (type !== "ok" && type !== "fail") return;
     operation.outcome = type;
     operation.returned = this.#position++;

@@ -1,7 +1,7 @@
-/** The latencies of a history, and its errors by name. */
-import { errorName } from "../checks/errors.ts";
-import type { History, Operation } from "../checks/types.ts";
-import type { ErrorCount, Latency, Row, Timing } from "./types.ts";
+/** The latencies of a history, and its errors. */
+import { countErrors, describeError } from "../checks/error-counts.ts";
+import type { History } from "../checks/types.ts";
+import type { Latency, Row, Timing } from "./types.ts";
 
 /** A file may give no times. Its operations are then all at 0. */
 export const hasTimes = (history: History): boolean =>
@@ -14,28 +14,12 @@ function latencyOf(f: string, operations: History): Latency {
   return { f, count: all.length, median: at(0.5), p95: at(0.95), p99: at(0.99), max: at(1) };
 }
 
-const nameOfError = ({ error, outcome }: Operation): string =>
-  error === undefined ? (outcome === "fail" ? "failed" : "no answer") : errorName(error);
-
-function errorsOf(history: History): ErrorCount[] {
-  const alike = Map.groupBy(
-    history.filter(({ outcome }) => outcome !== "ok"),
-    (operation) => JSON.stringify([operation.f, operation.outcome, nameOfError(operation)]),
-  );
-  return [...alike.values()]
-    .map(({ 0: first, length: count }): ErrorCount => {
-      const outcome = first!.outcome === "fail" ? "fail" : "unknown";
-      return { f: first!.f, error: nameOfError(first!), outcome, count };
-    })
-    .sort((a, b) => b.count - a.count);
-}
-
 export function timingOf(history: History): Timing {
   const answered = hasTimes(history)
     ? history.filter(({ outcome, returnedNs }) => outcome === "ok" && returnedNs !== null)
     : [];
   const latencies = [...Map.groupBy(answered, ({ f }) => f)].map(([f, some]) => latencyOf(f, some));
-  return { latencies: latencies.sort((a, b) => b.count - a.count), errors: errorsOf(history) };
+  return { latencies: latencies.sort((a, b) => b.count - a.count), errors: countErrors(history) };
 }
 
 /** With three digits at most, unless more stand before the point. */
@@ -59,8 +43,8 @@ export function timingRows({ latencies, errors }: Timing): Row[] {
       `${f}: median ${msText(median)}, 99 % ${msText(p99)}, slowest ${msText(max)}`,
   );
   const failed = errors.map(
-    ({ f, error, outcome, count }) =>
-      `${f}: ${count} × ${error}${outcome === "unknown" ? " (outcome unknown)" : ""}`,
+    (each) =>
+      `${each.f}: ${each.count} × ${describeError(each)}${each.outcome === "unknown" ? " (outcome unknown)" : ""}`,
   );
   return [
     ...labelled("latency", withRest(slow, "functions")),

@@ -2,7 +2,7 @@
  * The report of a verdict: on a history file, a run or a hunt. The terminal prints a `Report`, and its page adds the
  * pictures. Both are plain data, so they tell the same.
  */
-import type { Outcome } from "../checks/types.ts";
+import type { ErrorCount, Outcome } from "../checks/types.ts";
 import type { Explanation } from "../explain/explanation.ts";
 
 export type VerdictName = "holds" | "violated" | "unknown";
@@ -35,13 +35,6 @@ export interface Latency {
   readonly p95: number;
   readonly p99: number;
   readonly max: number;
-}
-
-export interface ErrorCount {
-  readonly f: string;
-  readonly error: string;
-  readonly outcome: Exclude<Outcome, "ok">;
-  readonly count: number;
 }
 
 export interface Timing {

@@ -71,6 +71,8 @@ export interface KindFormat extends Partial<Additions> {
   readonly ownDefaults?: readonly ("nodes" | "clients" | "mix" | "every")[];
   /** The nodes of a file that gives only their number, if they are not node-1, node-2 and so on. */
   numberedNodes?(count: number): readonly string[];
+  /** True when a user's files name further operations. Its dialect then checks the names in a scenario. */
+  readonly hasOwnOperations?: true;
   /** The names under which the expectation "operations" finds its requests. */
   readonly operations?: readonly string[];
   /** The end of the description of a put or a delete with its `writeOptions`. */

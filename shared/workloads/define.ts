@@ -48,7 +48,7 @@ export interface WorkloadDefinition<All extends Operations = Operations, State =
   readonly finalReads:
     | readonly FinalRead<keyof All & string>[]
     | ((history: RecordedOf<All>[]) => readonly FinalRead<keyof All & string>[]);
-  /** True when nodes may lag behind. The final reads are then repeated until they agree, for up to 10 s. */
+  /** True when nodes lag behind or work in the background. The final reads are repeated until they pass, for up to 10 s. */
   readonly isEventual?: boolean;
 }
 

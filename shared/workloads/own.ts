@@ -1,4 +1,5 @@
 /** Makes a workload of a user's definition. From here on, a run treats it like a shipped one. All of it throws Mistake. */
+import { isOfFinalClient } from "../checks/final-reads.ts";
 import { recordedOf } from "../checks/own/invariants.ts";
 import { type OwnModel, ownModel } from "../checks/own/judge.ts";
 import { asJson, calling, isRecord, kindOfValue, Mistake } from "../checks/own/mistake.ts";
@@ -36,7 +37,11 @@ export function ownWorkloadOf(name: string, exported: unknown): OwnWorkload {
     model: ownModelOf(name, definition),
     ...(isEventual === true && { isEventual }),
     generator: ({ draw }) => (latest = new OwnGenerator(operations, draw)),
-    finalReads: (history) => finalReadsOf(definition, history),
+    finalReads: (history) =>
+      finalReadsOf(
+        definition,
+        history.filter((each) => !isOfFinalClient(each)),
+      ),
     retry: ({ f }) => (operations[f]!.weight === 0 ? [] : [latest?.drawn(f) ?? []].flat()),
   };
 }

@@ -34,15 +34,19 @@ function ofFaults(faults: Evidence["faults"]): string {
 
 /** A label and a text for each line. */
 export function evidenceRows(evidence: Evidence): (readonly [label: string, text: string])[] {
-  const { operations, nodes, phases, faults, readFinally, leftOut } = evidence;
+  const { operations, nodes, phases, faults, readFinally, finalReads, leftOut } = evidence;
   const readers =
     readFinally.length > namedMax ? `${readFinally.length} readers` : listed(readFinally.toSorted());
+  const finals = [
+    readFinally.length === 0 ? [] : `answered by ${readers}`,
+    finalReads ? results(finalReads) : [],
+  ];
   const rows = [
     ["operations", each(operations)],
     ["by node", ofNodes(nodes)],
     ["by phase", each(phases)],
     ["faults", faults.length === 0 ? "" : ofFaults(faults)],
-    ["final reads", readFinally.length === 0 ? "" : `answered by ${readers}`],
+    ["final reads", finals.flat().join("; ")],
     ["not judged", leftOut.map(({ name, count }) => `${name}: ${plural(count, "request")}`).join("; ")],
   ] as const;
   return rows.filter(([, text]) => text !== "");

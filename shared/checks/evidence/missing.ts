@@ -97,6 +97,8 @@ function failingKinds(history: History, answers: History): [string, History][] {
 export const onlyAtTheEnd = (kind: string, attempts: History): string =>
   `No ${kind} succeeded in ${plural(attempts.length, "attempt")} of the load, but only after it, so that kind of operation was hardly tested: let the load run longer, or find out why.${lastError(attempts)}`;
 
+const isOwnRefusal = ({ access, error }: Operation): boolean => access !== undefined && error === "refused";
+
 function kindsWithoutSuccess({ history, answers, faults }: Observed): string[] {
   const isShown = shownIn(answers);
   const isProved = (each: Operation) => each.outcome === "unknown" && each.input !== null && isShown(each);
@@ -118,7 +120,7 @@ function kindsWithoutSuccess({ history, answers, faults }: Observed): string[] {
     ...late.map(([kind, all]) => onlyAtTheEnd(kind, all)),
     ...stopped.map(
       ([kind, all]) =>
-        `No ${kind} succeeded at the end, in ${plural(all.length, "attempt")}, ${when}: find out why.${lastError(all)}`,
+        `No ${kind} succeeded at the end, in ${plural(all.length, "attempt")}, ${when}: find out why${all.every(isOwnRefusal) ? ", or return an answer where a refusal is right" : ""}.${lastError(all)}`,
     ),
   ];
 }

@@ -8,6 +8,7 @@
  */
 import { plural } from "../../text/phrases.ts";
 import { beginningWith, type Model, type Pace } from "../models/model.ts";
+import { isWrite } from "../touches.ts";
 import type { History, Limits, ModelOptions, Operation, Refutation, Verdict } from "../types.ts";
 import { Budget, inTime } from "./budget.ts";
 import { readOutOfBoundsIn } from "./counter-bounds.ts";
@@ -58,7 +59,7 @@ export function checkLinearizable(
     const summary = `Linearizable: ${plural(history.length, "operation")}${keys} can be put in an order that explains every answer.`;
     return { ...about, verdict: "valid", summary };
   }
-  if ("open" in found) return { ...about, verdict: "unknown", summary: gaveUp(found, limits, objects.size) };
+  if ("open" in found) return { ...about, verdict: "unknown", summary: gaveUp(found, limits, objects) };
   const plainSummary =
     "summary" in found.found
       ? found.found.summary
@@ -190,10 +191,21 @@ function decideObject(
   return found === "valid" ? "unknown" : found;
 }
 
-function gaveUp({ shortage, open }: Undecided, limits: Limits, keys: number): string {
+function gaveUp({ shortage, open }: Undecided, limits: Limits, objects: Objects): string {
   const why =
     shortage === "time" ? "the time was up" : `${plural(limits.states, "search state")} did not suffice`;
   const where =
-    open[0] === null ? "" : ` Undecided: ${open.length} of ${plural(keys, "key")}, the first is ${open[0]}.`;
-  return `Not decided: ${why}.${where}`;
+    open[0] === null
+      ? ""
+      : ` Undecided: ${open.length} of ${plural(objects.size, "key")}, the first is ${open[0]}.`;
+  return `Not decided: ${why}.${where}${adviceOn(open.flatMap((key) => objects.get(key)!))}`;
+}
+
+/** Names the writes with an unknown outcome, which stay open until the end. Begins with a space, unless it is empty. */
+function adviceOn(undecided: History): string {
+  const unknown = undecided.filter((each) => each.outcome === "unknown" && isWrite(each));
+  if (unknown.length === 0) return "";
+  const kinds = [...Map.groupBy(unknown, ({ f }) => f)].map(([f, { length }]) => `${length} × ${f}`);
+  const other = unknown[0]!.access === undefined ? "" : ", or write a check instead of the model";
+  return ` ${plural(unknown.length, "write has", "writes have")} an unknown outcome (${kinds.join(", ")}), and each can double the search of its key: let the clients move on to fresh keys${other}.`;
 }

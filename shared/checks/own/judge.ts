@@ -8,6 +8,7 @@ import { weighed } from "../check-model.ts";
 import { verdictsOf, withNotes } from "../describe.ts";
 import { evidenceOf } from "../evidence.ts";
 import type { Circumstances } from "../evidence/types.ts";
+import { isOfFinalClient } from "../final-reads.ts";
 import { isReading } from "../functions.ts";
 import { checkLinearizable } from "../linearizability/check.ts";
 import { unknownFunction } from "../models/model.ts";
@@ -38,12 +39,14 @@ export const ownModel = (
 ): OwnModel => ({
   name,
   judge(given, limits, circumstances) {
-    const history = given.map((operation) => {
+    const whole = given.map((operation) => {
       const { f } = operation;
       if (access === undefined) return { ...operation, access: isReading(f) ? "read" : "both" } as const;
       if (!Object.hasOwn(access, f)) throw unknownFunction(name, Object.keys(access), operation);
       return { ...operation, access: access[f]! };
     });
+    // A final read that was repeated came too early, and an invariant may take each such read for the last word.
+    const history = whole.filter((each) => !isOfFinalClient(each) || each.isFinal);
     // An invariant may rely on its final reads. Without them it would find all writes lost, or nothing at all.
     const isUnread =
       "finalReads" in rules && !history.some(({ isFinal, outcome }) => isFinal && outcome === "ok");
@@ -60,7 +63,7 @@ export const ownModel = (
         : []),
       ...(verdict.verdict === "valid" && !isUnread ? gapsIn(history, rules, parts) : []),
     ];
-    const evidence = evidenceOf(name, asReadsSee(history), { ...circumstances, missing });
+    const evidence = evidenceOf(name, asReadsSee(whole), { ...circumstances, missing });
     const isJudged =
       !isUnread &&
       history.some(({ outcome }) => outcome === "ok") &&

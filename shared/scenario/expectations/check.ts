@@ -9,7 +9,8 @@ import { resultFieldsOf } from "../../trace/proof.ts";
 import { workloadOfModel } from "../../workloads/all.ts";
 import type { DataType } from "../../workloads/types.ts";
 import type { ExpectationResult } from "../run.types.ts";
-import { finalReadersOf } from "../workload/final-readers.ts";
+import { formatDuration } from "../phrases.ts";
+import { catchUpMs, finalReadersOf } from "../workload/final-readers.ts";
 import { placedFaults } from "../../checks/recorded-faults.ts";
 import { checkedType } from "../workload/named.ts";
 import { historyFor, historyOf } from "../workload/history.ts";
@@ -62,6 +63,7 @@ function circumstancesOf(
   const isCalm = scenario.storm !== undefined && faults.length === 0 && !hasOperator && more.length === 0;
   const missing = [
     ...more,
+    ...(dialect.gaps?.(history, subject).missing ?? []),
     ...(scenario.cluster.system === undefined ? [] : misaimedFaults(subject.faults)),
     ...neverSent(subject, type),
     ...(isCalm ? ["No fault took place: give the storm more time."] : []),
@@ -111,6 +113,15 @@ export function checkRun(
   }
 }
 
+/** Why the final reads may have come too early. */
+function notesOnEnding({ counterExample }: Verdict, { scenario, record }: Subject): string[] {
+  if (record.ending?.unready) return [record.ending.unready];
+  const isOfFinalRead = counterExample?.operations.some(({ isFinal }) => isFinal);
+  if (!isOfFinalRead || !scenario.cluster.workload?.isEventual) return [];
+  const time = formatDuration(scenario.calm ?? catchUpMs);
+  return [`Background work had ${time} to finish. If it needs longer, give the scenario a longer "calm".`];
+}
+
 /** An invalid history gets its proof, also where it was expected. */
 export function resultOfCheck(
   words: string,
@@ -122,8 +133,11 @@ export function resultOfCheck(
   const { evidence, notes = [] } = verdict;
   const proof = verdict.verdict === "invalid" && subject.client.explain?.(verdict, history, subject.record);
   const judged = { ...asResult(words, verdict, subject, wanted), ...(proof && resultFieldsOf(proof)) };
-  const unready = verdict.verdict === "invalid" ? subject.record.ending?.unready : null;
-  return withNotes({ ...judged, ...(evidence && { evidence }) }, unready ? [...notes, unready] : notes);
+  const more =
+    verdict.verdict === "invalid"
+      ? notesOnEnding(verdict, subject)
+      : (subject.dialect.gaps?.(history, subject).notes ?? []);
+  return withNotes({ ...judged, ...(evidence && { evidence }) }, [...notes, ...more]);
 }
 
 function judgeOwn(is: "valid" | "invalid", subject: Subject): ExpectationResult {

@@ -1,4 +1,5 @@
 /** Expectations about the requests of clients and their answers. */
+import { finalClientAt, retryClientAt } from "../../checks/final-reads.ts";
 import { isRecord } from "../../trace/detail.ts";
 import type { Json } from "../../trace/event.ts";
 import { timeOrder } from "../../trace/event-log.ts";
@@ -6,7 +7,7 @@ import { isSameJson } from "../../text/canonical.ts";
 import { formatDuration } from "../phrases.ts";
 import type { CallRecord, ClientCall } from "../run.types.ts";
 import { operationsFound, describeOperations } from "./describe-operations.ts";
-import { rangeOf, verdictOn } from "./ranges.ts";
+import { rangeOf, rangeOfShare, verdictOn } from "./ranges.ts";
 import { result, type Judge, type Judging } from "./subject.ts";
 
 const keyOf = ({ call: { request } }: CallRecord) => (request.kind === "data" ? request.key : undefined);
@@ -36,9 +37,11 @@ function nameOfRequest({ request }: ClientCall, dialect: Judging): string {
 export const nameOfCall = (call: ClientCall, dialect: Judging): string =>
   dialect.operationOf?.(call).f ?? nameOfRequest(call, dialect);
 
+const isOfEnding = ({ client, node }: ClientCall): boolean =>
+  client === finalClientAt(node) || client === retryClientAt(node);
+
 export const judgeOperations: Judge<"operations"> = (value, { record, dialect }) => {
-  const { f, key, node, client, outcome, error, value: wanted, values: exactly, as } = value;
-  const range = rangeOf(value);
+  const { f, key, node, client, outcome, error, value: wanted, values: exactly, as, share } = value;
   const functionOf = ({ call }: CallRecord): string =>
     f === "call" ? nameOfRequest(call, dialect) : nameOfCall(call, dialect);
   const asked = record.calls.filter(
@@ -47,8 +50,10 @@ export const judgeOperations: Judge<"operations"> = (value, { record, dialect })
       (key === undefined || (dialect.operationOf?.(call.call).key ?? keyOf(call)) === key) &&
       (node === undefined || call.call.node === node) &&
       (client === undefined || call.call.client === client) &&
-      (as === undefined || call.as === as),
+      (as === undefined || call.as === as) &&
+      (share === undefined || !isOfEnding(call.call)),
   );
+  const range = share === undefined ? rangeOf(value) : rangeOfShare(share, asked.length);
   let [sure, open] = [0, 0];
   for (const call of asked) {
     const isUnderWay = call.returnedAt === null;
@@ -64,7 +69,8 @@ export const judgeOperations: Judge<"operations"> = (value, { record, dialect })
   const kinds = new Set(asked.map(functionOf));
   const kind = f ?? (kinds.size === 1 ? [...kinds][0]! : "operation");
   const found = operationsFound(value, asked, sure, open, kind);
-  return result(describeOperations(value, range, kind), verdictOn(range, sure, open), found);
+  const verdict = share !== undefined && asked.length === 0 ? "unknown" : verdictOn(range, sure, open);
+  return result(describeOperations(value, range, kind), verdict, found);
 };
 
 export const isWrite = ({ call: { request } }: CallRecord): boolean =>

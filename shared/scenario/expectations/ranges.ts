@@ -25,6 +25,13 @@ export function rangeOf(numbers: Numbers, usual = 1): Range {
   return { least, most, text: atLeast === undefined ? `at most ${most}` : `${least} to ${most}` };
 }
 
+/** Without the rounding, 7 % of 100 would be a little more than 7. */
+export const rangeOfShare = (share: number, total: number): Range => ({
+  least: Number((share * total).toFixed(6)),
+  most: Infinity,
+  text: share === 1 ? "all" : `at least ${Number((share * 100).toFixed(4))} % of the`,
+});
+
 const isWithin = (count: number, { least, most }: Range) => count >= least && count <= most;
 
 /** `more`: how many further ones there may be, of which the record cannot say. */

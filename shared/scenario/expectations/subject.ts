@@ -1,6 +1,6 @@
 /** The data that all expectations share: the record with its indexes, and the labelled events. */
 import { eventAt } from "../../checks/event-refs.ts";
-import type { EventRef, Limits, Verdict } from "../../checks/types.ts";
+import type { EventRef, History, Limits, Verdict } from "../../checks/types.ts";
 import { Causality } from "../../trace/causality.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { EventLog, timeOrder } from "../../trace/event-log.ts";
@@ -35,6 +35,12 @@ export type Judges<Names extends ExpectationName, View extends NodeView = NodeVi
   readonly [Name in Names]: JudgeEntry<Name, View>;
 };
 
+/** What a pass still needs, and warnings that do not change the verdict. */
+export interface Gaps {
+  readonly missing: readonly string[];
+  readonly notes: readonly string[];
+}
+
 /** The part of a dialect that the general judges ask. */
 export interface Judging {
   /** Without it, the kind has put, get and delete. */
@@ -45,6 +51,8 @@ export interface Judging {
     calls: readonly CallRecord[],
     cluster: Scenario["cluster"],
   ): { calls: readonly CallRecord[]; unjudged: string | null };
+  /** What the kind adds to the rule of evidence. */
+  gaps?(history: History, subject: Subject): Gaps;
   /** The name under which the expectation "operations" finds a request. */
   nameOf?(request: KindRequest): string;
   /** The name and the key by which it finds a request, if these are not the usual ones. */

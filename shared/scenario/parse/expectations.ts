@@ -1,5 +1,7 @@
 /** Checks whether labels and expectations refer to things that exist. */
 import type { Expectation, Scenario } from "../schema.ts";
+import { formatOf } from "../../kinds/formats.ts";
+import { operationNames } from "../schema/expectations.ts";
 import { labActions } from "../schema/actions.ts";
 import { suggestion } from "../../text/names.ts";
 import { type Path, type Problem } from "../../text/settings/problem.ts";
@@ -28,7 +30,30 @@ export function* expectationProblems(scenario: Scenario, names: Names): Generato
   }
   for (const [index, expectation] of scenario.expect.entries()) {
     yield* problemsOf(expectation, ["expect", index], names);
+    if ("operations" in expectation)
+      yield* operationsProblems(expectation.operations, ["expect", index, "operations"], scenario);
   }
+}
+
+function* operationsProblems(
+  wanted: Extract<Expectation, { operations: unknown }>["operations"],
+  path: Path,
+  { cluster }: Scenario,
+): Generator<Problem> {
+  const { f, share } = wanted;
+  if (f !== undefined && !formatOf(cluster).hasOwnOperations && !operationNames.some((name) => name === f)) {
+    const choice = suggestion(f, operationNames) || `: choose from ${operationNames.join(", ")}`;
+    yield { path: [...path, "f"], message: `there is no operation "${f}"${choice}` };
+  }
+  if (share === undefined) return;
+  const has = (...fields: (keyof typeof wanted)[]) => fields.some((field) => wanted[field] !== undefined);
+  if (has("count", "at-least", "at-most"))
+    yield {
+      path: [...path, "share"],
+      message: `"share" replaces "count", "at-least" and "at-most": keep one`,
+    };
+  if (!has("outcome", "error", "value", "values", "result"))
+    yield { path: [...path, "share"], message: `say what this share must do, such as "outcome: ok"` };
 }
 
 function* problemsOf(expectation: Expectation, base: Path, names: Names): Generator<Problem> {

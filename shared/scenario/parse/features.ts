@@ -19,6 +19,7 @@ import {
   scenarioSchema,
   type ScenarioSource,
 } from "../schema.ts";
+import { operationNames } from "../schema/expectations.ts";
 import { shotsOf } from "../slide-labels.ts";
 import { allActionsOf } from "./names.ts";
 import { checkedType } from "../workload/named.ts";
@@ -121,7 +122,8 @@ function* usesOf(scenario: Scenario, written: readonly string[]): Generator<Use>
         `the action "${wanted.action}"`,
       ];
   }
-  for (const [index, expectation] of expect.entries()) yield* expectationUses(expectation, ["expect", index]);
+  for (const [index, expectation] of expect.entries())
+    yield* expectationUses(expectation, ["expect", index], formatOf(cluster).hasOwnOperations === true);
   for (const { shot, path } of shotsOf(scenario))
     yield* fieldUses(shot.picture ?? {}, [...path, "picture"], needs.figureNeeds);
 }
@@ -147,10 +149,10 @@ function* actionUses({ name, value }: Action, path: Path): Generator<Use> {
 }
 
 /** An expectation about the results of an action needs what that action needs. */
-function* expectationUses(expectation: Expectation, path: Path): Generator<Use> {
+function* expectationUses(expectation: Expectation, path: Path, hasOwnNames: boolean): Generator<Use> {
   yield* fieldUses(expectation, path, needs.expectationNeeds);
-  if ("operations" in expectation && expectation.operations.f !== undefined) {
-    const { f } = expectation.operations;
+  const f = operationNames.find((name) => "operations" in expectation && expectation.operations.f === name);
+  if (f !== undefined && !hasOwnNames) {
     const needed = f === "cas" || f === "add" || f === "read" ? needs.mixNeeds.add : needs.actionNeeds[f];
     yield [[...path, "operations", "f"], needed, `the operation "${f}"`];
   }

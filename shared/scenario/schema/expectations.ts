@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { duration } from "../../text/duration.ts";
 import { kindFormat } from "../../kinds/formats.ts";
-import { eventMatchSchema, isolationLevels, key, label, nodeId, numbers, oneOf } from "./terms.ts";
+import { eventMatchSchema, isolationLevels, key, label, nodeId, numbers, oneOf, share } from "./terms.ts";
 
 const modelNames = [
   "register",
@@ -28,6 +28,8 @@ const modelNames = [
   "txn-rw-register",
 ] as const;
 
+export const operationNames = ["put", "get", "delete", "call", ...kindFormat.operations] as const;
+
 const labels = z.array(label).min(2);
 
 export const expectationSchemas = {
@@ -42,7 +44,10 @@ export const expectationSchemas = {
     .describe("Of all labelled events, exactly these are in the past of one."),
   operations: z
     .strictObject({
-      f: z.enum(["put", "get", "delete", "call", ...kindFormat.operations]).optional(),
+      f: z
+        .union([z.enum(operationNames), z.string().min(1)])
+        .optional()
+        .describe("Real servers also have the operations of their driver, and of your workload."),
       key: key.optional(),
       node: nodeId.optional(),
       client: z.string().optional(),
@@ -60,6 +65,11 @@ export const expectationSchemas = {
           "A call, a reducer or a query succeeds with this result. An object may have other fields too.",
         ),
       as: label.optional().describe("The name that an action gave to the operation."),
+      share: share
+        .optional()
+        .describe(
+          "Instead of a number: at least this share has the outcome or result. Final reads and retries do not count.",
+        ),
       ...numbers,
     })
     .describe("The number of operations of clients that match."),

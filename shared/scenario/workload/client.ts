@@ -33,6 +33,11 @@ export interface Client {
   decode(call: CallRecord, type?: DataType): Meaning | null;
   /** Those of these nodes at which the load and the final reads have their clients. Without it, all. */
   locations?(nodes: readonly NodeId[]): NodeId[];
+  /**
+   * Only for real servers, each of which must answer writes at the end. "instances" are those of an application: they
+   * may share their data, so their agreement does not show that their work is done.
+   */
+  readonly servers?: "replicas" | "instances";
   /** The workload for which the nodes were started, if they answer only one. */
   readonly own?: KeySettings & { readonly workload: WorkloadName };
   /** Types whose functions have the same names, so that each needs a file of its own. */

@@ -7,10 +7,11 @@
  *
  * Source: Kingsbury, Jepsen, for the final reads after the nemesis has stopped.
  */
+import { checkAnswers } from "../../checks/check-answers.ts";
 import { errorsAsReads } from "../../checks/errors.ts";
-import { finalClientAt, retryClientAt, unluckyMax } from "../../checks/final-reads.ts";
+import { finalClientAt, retryClientAt } from "../../checks/final-reads.ts";
 import { hasSucceeded, isWrite, keysReadBy, kindOf } from "../../checks/touches.ts";
-import type { History, Operation } from "../../checks/types.ts";
+import type { History, Limits, Operation, Outcome, Verdict } from "../../checks/types.ts";
 import { canonical, isList } from "../../checks/value.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Invocation } from "../../workloads/types.ts";
@@ -20,7 +21,8 @@ import type { ClusterWatch } from "../run/cluster.ts";
 import { Planned } from "../run/planned.ts";
 import type { Scenario } from "../schema.ts";
 import type { Client } from "./client.ts";
-import { historyOf } from "./history.ts";
+import { historyFor, historyOf } from "./history.ts";
+import { needsRetry, Retries, type RetrySetting } from "./retries.ts";
 import type { Dialect } from "../dialect.ts";
 import { catchUpMs, type FinalReader, finalReadersOf } from "./final-readers.ts";
 
@@ -28,6 +30,8 @@ const readyWithinMs = 30_000;
 const askEveryMs = 250;
 /** How long a node may go without an answer. After faults, that must be enough for several elections. */
 const patienceMs = { calm: 5_000, afterFaults: 20_000 };
+/** The nodes wait while the ending asks for a verdict. */
+const quickLimits: Limits = { states: 200_000, isTimeUp: () => false };
 
 export interface EndingParts {
   readonly scenario: Scenario;
@@ -91,17 +95,22 @@ export class Ending {
     let healed = this.#now;
     yield* this.#calm(calmMs);
     yield* this.#awaitReady();
+    const unread = new Set(this.#workloads);
     for (const workload of this.#workloads) {
-      if (!(yield* this.#retryWrites(workload)) || !workload.isEventual) continue;
+      const retries = this.#retriesOf(workload);
+      // A user's write may overwrite a value and so hide its loss. Therefore the clients also read before it.
+      if (workload.type === "own" && retries.length > 0) {
+        const isAnswered = yield* this.#readFinally(workload, healed);
+        if (!isAnswered || ["invalid", "broken"].includes(this.#verdictSoFar(workload))) {
+          unread.delete(workload);
+          continue;
+        }
+      }
+      if (!(yield* this.#retryWrites(workload, retries)) || !workload.isEventual) continue;
       healed = this.#now;
       yield* this.#calm(calmMs);
     }
-    this.doing = "the clients read at every node";
-    for (const workload of this.#workloads) {
-      const latest = workload.isEventual && scenario.calm === undefined ? healed + catchUpMs : -Infinity;
-      while (!(yield* this.#readEverywhere(workload)) && this.#now < latest)
-        yield* this.#wait(2 * askEveryMs);
-    }
+    for (const workload of unread) yield* this.#readFinally(workload, healed);
   }
 
   *#wait(ms: TimeMs): Steps {
@@ -164,59 +173,91 @@ export class Ending {
     return historyOf({ calls: [acts.calls.lastOf(name)], events: [] }, client, invocation.type)[0]!;
   }
 
-  /** The last attempt of each kind of write, where it has failed and another one may tell more. */
-  #failedWrites(history: History): Operation[] {
-    const { acts, cluster } = this.#parts;
-    // While a node stays down, the others may rightly refuse all writes.
-    const isWhole = cluster.in("down").length === 0;
-    return [...Map.groupBy(history.filter(isWrite), kindOf).values()].flatMap((all) => {
-      const isWorthIt = all.some(hasSucceeded)
-        ? isWhole && !hasSucceeded(all.at(-1)!)
-        : all.length < unluckyMax || acts.hasHadFaults;
-      return isWorthIt && this.nodes.length > 0 ? all.at(-1)! : [];
-    });
+  #retriesOf(workload: FinalReader): Retries[] {
+    const { acts, cluster, client, scenario } = this.#parts;
+    if (workload.retry === undefined || this.nodes.length === 0) return [];
+    const setting: RetrySetting = {
+      servers: client.servers,
+      isWhole: cluster.in("down").length === 0,
+      hasHadFaults: acts.hasHadFaults,
+      hasLoad: scenario.load?.for !== 0,
+    };
+    return [...Map.groupBy(this.#history(workload).filter(isWrite), kindOf).values()]
+      .filter((attempts) => needsRetry(attempts, setting))
+      .map((attempts) => new Retries(attempts, this.nodes, setting));
   }
 
   /** Tells bad luck from a system that has not recovered. Returns true when it has written something. */
-  *#retryWrites(workload: FinalReader): Steps<boolean> {
-    if (workload.retry === undefined) return false;
+  *#retryWrites(workload: FinalReader, kinds: readonly Retries[]): Steps<boolean> {
     const latest = this.#now + this.#patienceMs;
-    let hasWritten = false;
-    for (const failed of this.#failedWrites(this.#history(workload))) {
-      this.doing = `the clients try ${failed.f} again`;
-      for (let turn = 0; turn === 0 || this.#now < latest; turn++) {
-        const invocations = workload.retry(failed, (this.#unused += 2));
-        const isDone = yield* this.#write(invocations, this.nodes[turn % this.nodes.length]!, failed);
-        hasWritten ||= isDone;
-        if (isDone) break;
-        yield* this.#wait(askEveryMs);
+    for (const retries of kinds) {
+      const { like } = retries;
+      this.doing = `the clients try ${like.f} again`;
+      for (let node = retries.next(false); node !== undefined; node = retries.next(this.#now >= latest)) {
+        const outcome = yield* this.#write(workload.retry!(like, (this.#unused += 2)), node, like);
+        retries.add(node, outcome);
+        if (outcome !== "ok") yield* this.#wait(askEveryMs);
       }
     }
-    return hasWritten;
+    return kinds.some(({ hasWritten }) => hasWritten);
   }
 
-  *#write(invocations: readonly Invocation[], node: NodeId, like: Operation): Steps<boolean> {
+  *#write(invocations: readonly Invocation[], node: NodeId, like: Operation): Steps<Outcome> {
     for (const invocation of invocations) {
       const operation = yield* this.#ask(invocation, node, retryClientAt(node), like);
-      if (!hasSucceeded(operation) || !isWrite(operation)) return false;
+      if (operation.outcome === "unknown") return "unknown";
+      if (!hasSucceeded(operation) || !isWrite(operation)) return "fail";
     }
-    return true;
+    return "ok";
   }
 
-  /** Returns false when all nodes have answered, but not all alike. */
-  *#readEverywhere(workload: FinalReader): Steps<boolean> {
+  /** "broken": the checker has thrown. It will do so again when the run is judged, which then says why. */
+  #verdictSoFar(workload: FinalReader): Verdict["verdict"] | "broken" {
+    const { acts, client } = this.#parts;
+    const { model } = workload;
+    try {
+      if (typeof model !== "string") return model.judge(this.#history(workload), quickLimits, {}).verdict;
+      const history = historyFor(model, { calls: acts.calls.records, events: [] }, client);
+      return checkAnswers(model, history, quickLimits).verdict;
+    } catch {
+      return "broken";
+    }
+  }
+
+  /** Repeats the reads while nodes may still catch up. Returns false when a node has not answered. */
+  *#readFinally(workload: FinalReader, healed: TimeMs): Steps<boolean> {
+    const { scenario, client } = this.#parts;
+    const latest = workload.isEventual && scenario.calm === undefined ? healed + catchUpMs : -Infinity;
+    const areInstances = client.servers === "instances";
+    this.doing = "the clients read at every node";
+    for (;;) {
+      const began = this.#now;
+      const answers = yield* this.#readEverywhere(workload);
+      if (answers.has(null)) return false;
+      // An application may have many keys, and the first that is read must have had its time too.
+      if ((areInstances ? began : this.#now) >= latest) return true;
+      const isBehind =
+        answers.size > 1 || (areInstances && ["invalid", "unknown"].includes(this.#verdictSoFar(workload)));
+      if (!isBehind) return true;
+      // Each round is in the proof of a failure, so an application is asked less and less often.
+      yield* this.#wait(areInstances ? Math.min(this.#now - healed, latest - this.#now) : 2 * askEveryMs);
+    }
+  }
+
+  /** Returns the different answers of the nodes, and null for a node that gave none. */
+  *#readEverywhere(workload: FinalReader): Steps<ReadonlySet<string | null>> {
     const history = this.#history(workload);
     const reads = workload.finalReads(history);
     // A read of a key shows which options its readers have, such as their quorum.
     const likes = new Map(history.toSorted((a, b) => isRead(a) - isRead(b)).map((each) => [each.key, each]));
     const answers = new Set<string | null>();
     let open = this.nodes.length;
-    if (open === 0 || reads.length === 0) return true;
+    if (open === 0 || reads.length === 0) return answers;
     yield (over) => {
       for (const node of this.nodes)
         play(this.#readAt(node, workload.model, reads, likes, answers), () => --open === 0 && over());
     };
-    return answers.size === 1 || answers.has(null);
+    return answers;
   }
 
   /** Adds all that the node has answered to `answers`, or null. A node that gives up one read is not asked the others. */

@@ -8,6 +8,7 @@ import type { Case } from "./case.ts";
 import { idleFaults } from "./idle-faults.ts";
 import { program, type Script, server } from "./rows.ts";
 import { till } from "./till.ts";
+import { shops } from "./shop.ts";
 
 const one = "--node-count 1 --time-limit 2 --rate 75 --final-wait 0.2";
 const two = `${one} --node-count 2`;
@@ -431,6 +432,7 @@ export const cases: readonly Case[] = [
   ...servers,
   ...idleFaults,
   ...till,
+  ...shops,
   ...linKv,
   ...kafka,
   ...transactions,

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { historyToJsonLines, JsonLinesReader } from "../../../shared/checks/json-lines.ts";
 import type { Operation } from "../../../shared/checks/types.ts";
 import { timingOf, timingRows } from "../../../shared/report/timing.ts";
 
@@ -36,6 +37,26 @@ it("counts errors by function and name, however a name is spelled", () => {
     ["errors", "cas: 2 × precondition-failed"],
     ["", "read: 1 × no answer (outcome unknown)"],
     ["", "cas: 1 × abort"],
+  ]);
+});
+
+it("groups what a call has thrown by its text, without ids, also after the way through a file", () => {
+  const texts = [
+    "status 500",
+    "status 503",
+    "a\n  \u001Bb",
+    ...[1, 2, 3, 4].map((id) => `409: seat-${id} is taken`),
+  ];
+  const history = texts.map((reason, id) =>
+    operation(0, { id, invoked: 2 * id, returned: 2 * id + 1, outcome: "fail", error: "error", reason }),
+  );
+  const reader = new JsonLinesReader("history.jsonl");
+  reader.push(historyToJsonLines(history));
+  expect(timingRows(timingOf(reader.end())).map(([, text]) => text)).toEqual([
+    "read: 4 × error: 409: … is taken",
+    "read: 1 × error: status 500",
+    "read: 1 × error: status 503",
+    "read: 1 × error: a \\u001bb",
   ]);
 });
 

@@ -195,6 +195,7 @@ export class Host {
       nodes,
       portsOf,
       hasOwnDoors: this.#parts.length > 1,
+      warnsOfOutside: this.#parts.length > 1,
       processes,
       listener: this.#listener(),
     });

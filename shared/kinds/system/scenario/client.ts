@@ -35,6 +35,7 @@ export function systemClient({ system, workload, nodes: all }: ClientSetting): C
     },
     apart: ["own", ...types],
     locations: (nodes) => clientNodesOf(system?.info, nodes, all?.[0]),
+    servers: workload === undefined && system?.info.parts === undefined ? "replicas" : "instances",
     realTime: { calmMs: 2_000, restarts: false, showsEnding: true },
     encode(invocation, node) {
       const { type, f, key, value } = invocation;

@@ -1,10 +1,16 @@
 /** What real servers add to the checking, playing and judging of scenarios. */
 import type { NodeId } from "../../../ids.ts";
 import type { Dialect } from "../../../scenario/dialect.ts";
-import type { Scenario, ScenarioSource } from "../../../scenario/schema.ts";
+import type { History } from "../../../checks/types.ts";
+import type { Gaps, Subject } from "../../../scenario/expectations/subject.ts";
+import { checksOf } from "../../../scenario/workload/defaults.ts";
+import { startOf } from "../../../trace/fault-cases.ts";
+import type { Expectation, Scenario, ScenarioSource } from "../../../scenario/schema.ts";
 import { fatalIn, isMisbehaviour } from "../../../trace/misbehaviour.ts";
 import { clientNodesOf, systemNodes } from "../traits.ts";
 import { crashIn } from "./crash.ts";
+import { failingWrites, refusedWrites, unrecoveredNodes } from "./availability.ts";
+import { unusedParts } from "./unused-parts.ts";
 import { systemProblems } from "./problems.ts";
 import { systemStorm } from "./storm.ts";
 import { SystemWatch } from "./watch.ts";
@@ -25,7 +31,7 @@ function withSystemDefaults(scenario: Scenario, source: ScenarioSource): Scenari
   const nodes = (
     info ? systemNodes(info, isUnnamed ? written : cluster.nodes) : isUnnamed ? [] : cluster.nodes
   ) as NodeId[];
-  return {
+  const completed: Scenario = {
     ...scenario,
     cluster: { ...cluster, nodes },
     ...(load && {
@@ -37,6 +43,7 @@ function withSystemDefaults(scenario: Scenario, source: ScenarioSource): Scenari
     }),
     ...(storm && source.storm?.every === undefined && { storm: { ...storm, every: usualEveryMs } }),
   };
+  return { ...completed, expect: expectationsOf(completed) };
 }
 
 /** A mix that is written has only what it names. Without one, a driver that has a set and no keys adds to the set. */
@@ -54,7 +61,32 @@ function mixOf(
   return operations.includes("add") && !operations.includes("put") ? { ...mix, put: 0, get: 0, add: 1 } : mix;
 }
 
+/** `workload` means what it does for programs: the checks of the load, and the share of operations that must succeed. */
+function expectationsOf({ load, expect }: Scenario): Expectation[] {
+  // Further ones come last, so that a problem is reported at the line of its expectation.
+  const further: Expectation[] = [];
+  const written = expect.map((expectation): Expectation => {
+    if (!("workload" in expectation) || load === undefined) return expectation;
+    const { availability, ...others } = expectation.workload;
+    if (availability === undefined || Object.keys(others).length > 0) return expectation;
+    if (further.length === 0 && !expect.some((each) => "check" in each)) further.push(...checksOf(load));
+    return { operations: { outcome: "ok", share: availability === "total" ? 1 : availability } };
+  });
+  return [...written, ...further];
+}
+
+function gapsIn(history: History, { scenario, record, faults, client }: Subject): Gaps {
+  const unused = unusedParts(record.events, startOf(record), scenario.cluster.system?.info.parts ?? []);
+  if (scenario.load === undefined) return unused;
+  const unrecovered = unrecoveredNodes(history, faults, client.servers === "instances");
+  return {
+    missing: [...unused.missing, ...unrecovered, ...failingWrites(history, faults)],
+    notes: [...unused.notes, ...refusedWrites(history, faults)],
+  };
+}
+
 export const systemDialect: Dialect = {
+  gaps: gapsIn,
   withDefaults: withSystemDefaults,
   problems: systemProblems,
   watch: (cluster) => new SystemWatch(cluster),

@@ -43,6 +43,7 @@ export const systemFormat = {
   commandsOf: ({ kind = "", system }: NamedKind & { readonly system?: NamedSystem }) =>
     isSystemFile(kind) ? (system?.commands ?? []) : [],
   ownDefaults: ["nodes", "clients", "mix", "every"],
+  hasOwnOperations: true,
   conditions,
   conditionTexts: { role: describeRole },
   mix: {

@@ -1,6 +1,7 @@
 /** Checks what only a scenario of real servers must satisfy. Most of it needs the system file. */
 import { shippedWorkloadOf, workloadFileOf } from "../../../scenario/workload/named.ts";
 import type { SystemInfo } from "../schema.ts";
+import { systemFormat } from "./format.ts";
 import { operationFor } from "../operations.ts";
 import { clientNodesOf, servedAt } from "../traits.ts";
 import { listed } from "../../../text/listed.ts";
@@ -20,6 +21,9 @@ const missingActions: Readonly<Record<string, string>> = {
   "end-rule": noRules,
   clog: `a cut holds the bytes of real servers until it heals: use "cut"`,
 };
+
+/** An expectation may count these even if the system lacks them. */
+const usualNames: readonly string[] = ["put", "get", "delete", "call", ...systemFormat.operations];
 
 const unfit = ["kv-append", "counter", "queue", "bank"];
 const fitting = ["register", "register-cas", "kv", "session", "causal", "set", "set-full"];
@@ -89,6 +93,9 @@ function* operationsIn(scenario: Scenario): Generator<readonly [Path, f: string,
   for (const [f, weight = 0] of Object.entries(load?.workload === undefined ? (load?.mix ?? {}) : {}))
     if (weight > 0) yield [["load", "mix", f], f];
   for (const [index, expectation] of expect.entries()) {
+    const named = "operations" in expectation ? expectation.operations : {};
+    if (named.f !== undefined && !usualNames.includes(named.f))
+      yield [["expect", index, "operations", "f"], named.f, named.node ?? ""];
     if (!("check" in expectation) || expectation.check.model === "workload") continue;
     const checked = workloadOfModel(expectation.check.model);
     yield [
@@ -108,7 +115,7 @@ function* operationProblems(scenario: Scenario, info: SystemInfo): Generator<Pro
         : operations.length === 0
           ? `list it under "operations" in the system file`
           : `it has ${listed(operations)}`;
-    const subject = path[0] === "expect" ? "the check needs reads, and " : "";
+    const subject = path[0] === "expect" && !path.includes("operations") ? "the check needs reads, and " : "";
     const hint = suggestion(f, operations) || `: ${advice}`;
     yield { path, message: `${subject}${name} has no operation "${f}"${hint}` };
   }

@@ -233,6 +233,12 @@ describe("limits", () => {
     });
   });
 
+  it("names the writes with an unknown outcome that have used them up", () => {
+    expect(check("counter", explosive.slice(0, 25), { ...enough, states: 5000 }).summary).toMatch(
+      /24 writes have an unknown outcome \(24 × add\).* fresh keys\.$/,
+    );
+  });
+
   it("asks for the time now and then, and stops when it is up", () => {
     let asked = 0;
     const limits = { states: Infinity, isTimeUp: () => ++asked > 10 };

@@ -6,6 +6,7 @@ import { judge } from "../../../../shared/scenario/expectations/judge.ts";
 import type { CallAnswer, CallRecord, ClientCall } from "../../../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../../../shared/scenario/schema.ts";
 import type { Json } from "../../../../shared/trace/event.ts";
+import { ownWorkloadOf } from "../../../../shared/workloads/own.ts";
 import { played, scenarioOf } from "../../kinds/program/scenario/scenarios.ts";
 import { scenarioOf as systemScenario } from "../../kinds/system/scenario/scenarios.ts";
 
@@ -205,5 +206,50 @@ describe("a write whose last attempt has failed", () => {
       verdict: "unknown",
       found: expect.stringMatching(/^No write succeeded at the end/),
     });
+  });
+});
+
+describe("the retries of a user's workload", () => {
+  const register = {
+    operations: {
+      set: { input: (draw: { unique(): number }) => draw.unique(), call: () => null },
+      show: { reads: true, weight: 0, call: () => null },
+    },
+    finalReads: ["show"],
+    model: {
+      init: () => null,
+      step: (state: Json, { f, input }: { f: string; input: Json }) =>
+        f === "set" ? { state: input } : { output: state },
+    },
+  };
+
+  /** The fault comes after the load. */
+  function judgedRegister(mistake: "none" | "loses" | "hangs") {
+    const scenario = systemScenario(
+      "load: { workload: ./w.ts, for: 1s }\nsteps: [{ at: 2s, do: { isolate: B } }]",
+    );
+    const cluster = { ...scenario.cluster, workload: ownWorkloadOf("w.ts", register) } as Scenario["cluster"];
+    let held: Json = null;
+    return judged({ ...scenario, cluster }, (call) => {
+      const { kind, value } = requestOf(call);
+      if (kind === "show") return ok(held);
+      if (mistake === "hangs" && call.client === "retry-B") return failed("timeout", "No answer.", false);
+      if (mistake !== "loses" || !isOfLoad(call)) held = value!;
+      return ok();
+    });
+  }
+
+  it("go to each instance, also if the whole load has succeeded", () => {
+    expect(judgedRegister("hangs").found).toMatch(/^No set succeeded at B at the end/);
+  });
+
+  it("do not hide a loss by overwriting it", () => {
+    expect(judgedRegister("loses").verdict).toBe("violated");
+  });
+
+  it("are read again, and those reads are counted apart", () => {
+    const { verdict, evidence, calls } = judgedRegister("none");
+    expect([verdict, evidence?.finalReads?.ok]).toEqual(["holds", 6]);
+    expect(evidence?.nodes.reduce((sum, { ok }) => sum + ok, 0)).toBe(calls.length - 6);
   });
 });

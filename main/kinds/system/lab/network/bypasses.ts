@@ -13,13 +13,20 @@ export class BypassWatch {
   readonly #owners: Owners;
   readonly #ports: ReadonlySet<number>;
   readonly #onCaller: (node: string, port: number) => void;
+  readonly #lookFurther: () => Promise<void>;
   /** The connections of the last reading, whose owners need no second search. */
   #seen = new Set<string>();
   #timer: NodeJS.Timeout | undefined;
   #isClosed = false;
 
-  /** `onCaller` also hears of a node that dials its own port. */
-  constructor(owners: Owners, ports: ReadonlySet<number>, onCaller: (node: string, port: number) => void) {
+  /** `onCaller` also hears of a node that dials its own port. `lookFurther` is a part of each look, and must not reject. */
+  constructor(
+    owners: Owners,
+    ports: ReadonlySet<number>,
+    onCaller: (node: string, port: number) => void,
+    lookFurther: () => Promise<void>,
+  ) {
+    this.#lookFurther = lookFurther;
     this.#owners = owners;
     this.#ports = ports;
     this.#onCaller = onCaller;
@@ -38,6 +45,7 @@ export class BypassWatch {
     this.#seen = seen;
     if (this.#isClosed) return;
     for (const { node, row } of callers) if (node !== null) this.#onCaller(node, row.remotePort);
+    await this.#lookFurther();
   }
 
   close(): void {

@@ -15,6 +15,7 @@ import type { System } from "../../../../../shared/kinds/system/schema.ts";
 import type { LinkFaults } from "../../../../../shared/lab/network/link.ts";
 import { decoderFor } from "../../../../../shared/kinds/system/decoders/all.ts";
 import type { PortTable } from "../../../../../shared/kinds/system/types.ts";
+import { listed } from "../../../../../shared/text/listed.ts";
 import { now } from "../../../../time.ts";
 import { type ReservedPort, reserveServerPorts } from "../../../../lab/processes/ports.ts";
 import { AnswerLosses } from "./answer-losses.ts";
@@ -22,6 +23,7 @@ import { Budget } from "./budget.ts";
 import { BypassWatch } from "./bypasses.ts";
 import { Journal } from "./journal.ts";
 import { type Held, Links, type Party, type Status } from "./links.ts";
+import { type OutsideConnection, OutsideConnections } from "./outside.ts";
 import { Owners, tableOf } from "./owners/owners.ts";
 import type { Protocol, SocketTable } from "./owners/table.ts";
 import { reserveAgain, reservePortTable } from "./port-table.ts";
@@ -214,7 +216,7 @@ class ProxyNetwork implements SystemNetwork {
 
   #watchBypasses(): BypassWatch {
     const targets = new Map(this.#targets().map((target) => [target.listen, target]));
-    return new BypassWatch(this.#owners, new Set(targets.keys()), (caller, listen) => {
+    const onCaller = (caller: string, listen: number): void => {
       const { server, port } = targets.get(listen)!;
       if (caller !== server.node)
         this.#warn(
@@ -222,7 +224,21 @@ class ProxyNetwork implements SystemNetwork {
           "bypass",
           bypass(caller, server.node, port, this.#setup.portsOf(server.node)[port]!),
         );
-    });
+    };
+    const outside = new OutsideConnections(this.#owners);
+    return new BypassWatch(this.#owners, new Set(targets.keys()), onCaller, () => this.#lookOutside(outside));
+  }
+
+  async #lookOutside(outside: OutsideConnections): Promise<void> {
+    if (this.#setup.warnsOfOutside !== true) return;
+    const numbers = Object.values(this.ports).flatMap((ports) => Object.values(ports));
+    const labPorts = new Set([
+      ...numbers.flatMap(({ listen, advertise }) => [listen, advertise]),
+      ...this.#reserved.map(({ port }) => port),
+    ]);
+    // The look-up of senders reports a table that cannot be read.
+    const found = await outside.find(labPorts).catch(() => []);
+    if (found.length > 0) this.#warn(found[0]!.node, "outside-connection", outsideConnections(found));
   }
 
   #targets(): Target[] {
@@ -268,6 +284,12 @@ function bypass(from: string, to: string, port: string, given: System["ports"][s
   const setting = given.setting ?? "the server's setting for its advertised address";
   const part = /port$/iu.test(setting) ? ".port" : "";
   return `${fact} Set ${setting} to {${port}.advertise${part}} in the system file, and give other nodes only that address.`;
+}
+
+function outsideConnections(found: readonly OutsideConnection[]): string {
+  const all = (field: keyof OutsideConnection) =>
+    listed([...new Set(found.map((each) => each[field]))].sort());
+  return `${all("node")} connected to ${all("address")}, outside the lab. No fault reaches that traffic, and the load may change real data there. Processes inherit your shell's variables, such as DATABASE_URL: set them under "env" in the system file.`;
 }
 
 const unknownSender = (to: string, port: string): string =>

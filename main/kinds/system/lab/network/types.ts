@@ -18,7 +18,7 @@ export interface TrafficListener {
   sentByUnknown(at: number, to: string, name: string, detail: SystemEventDetails["send"]): void;
   /** From now on, one transfer may stand for several; or that has ended. */
   merging(at: number, isMerging: boolean): void;
-  /** Called for each case of "bypass", "unknown-sender", "no-look-up" and "too-many-connections". */
+  /** Called for each case of "bypass", "outside-connection", "unknown-sender", "no-look-up" and "too-many-connections". */
   warn(node: string, kind: string, sentence: string): void;
 }
 
@@ -27,6 +27,8 @@ export interface NetworkSetup {
   readonly portsOf: (node: string) => System["ports"];
   /** Whether a client reaches its own node through the lab from the start, and not only once answers are lost. */
   readonly hasOwnDoors?: boolean;
+  /** Whether it looks for connections from nodes to servers outside the lab. */
+  readonly warnsOfOutside?: boolean;
   /** The ids of all processes of each node that runs, with their descendants. */
   readonly processes: () => ReadonlyMap<string, readonly number[]>;
   readonly listener: TrafficListener;

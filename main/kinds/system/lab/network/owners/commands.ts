@@ -1,24 +1,41 @@
 /** The tables of sockets of macOS and Windows, which a program prints: `lsof` and `netstat`. Both name the process. */
 import { execFile } from "node:child_process";
 import { join } from "node:path";
-import { isWanted, type Protocol, type SocketRow, type SocketTable } from "./table.ts";
+import {
+  isLoopback,
+  isWanted,
+  type Protocol,
+  type SocketRow,
+  type SocketTable,
+  type TcpSocket,
+} from "./table.ts";
 
-const loopbackPattern = /^\[?(?:(?:::(?:ffff:)?)?127\.|::1\])/iu;
 const portOf = (address: string) => Number(/:(\d+)$/u.exec(address)?.[1] ?? 0);
 
-function rowsOf(protocol: Protocol, local: string, remote: string, holder: number): SocketRow[] {
-  if (protocol === "tcp" && !loopbackPattern.test(remote)) return [];
-  return [{ localPort: portOf(local), remotePort: portOf(remote), holder }];
-}
+const socketOf = (local: string, remote: string, holder: number): TcpSocket => ({
+  localPort: portOf(local),
+  remoteHost: remote.replace(/:\d+$/u, ""),
+  remotePort: portOf(remote),
+  holder,
+});
+
+const rowsOf = (sockets: readonly TcpSocket[], protocol: Protocol): SocketRow[] =>
+  sockets.flatMap(({ remoteHost, ...row }) => (protocol === "udp" || isLoopback(remoteHost) ? row : []));
+
+export const parseLsof = (text: string, protocol: Protocol): SocketRow[] =>
+  rowsOf(lsofSockets(text), protocol);
+
+export const parseNetstat = (text: string, protocol: Protocol): SocketRow[] =>
+  rowsOf(netstatSockets(text, protocol), protocol);
 
 /** Reads `lsof -nP -F pn`: a line "p" with the id of a process, and a line "n" for each of its sockets. */
-export function parseLsof(text: string, protocol: Protocol): SocketRow[] {
+function lsofSockets(text: string): TcpSocket[] {
   let pid = 0;
   return text.split("\n").flatMap((line) => {
     if (line.startsWith("p")) pid = Number(line.slice(1));
     if (!line.startsWith("n")) return [];
     const [local = "", remote = ""] = line.slice(1).split("->");
-    return rowsOf(protocol, local, remote, pid);
+    return socketOf(local, remote, pid);
   });
 }
 
@@ -26,11 +43,11 @@ export function parseLsof(text: string, protocol: Protocol): SocketRow[] {
  * Reads `netstat -ano`. Headings and states are in the user's language, and a state may have several words. So only the
  * first three columns and the last are read. A closed socket has the process 0.
  */
-export function parseNetstat(text: string, protocol: Protocol): SocketRow[] {
+function netstatSockets(text: string, protocol: Protocol): TcpSocket[] {
   return text.split("\n").flatMap((line) => {
     const [, name, local, remote, pid] =
       /^\s*(TCP|UDP)\s+(\S+)\s+(\S+)\s(?:.*\s)?(\d+)\s*$/u.exec(line) ?? [];
-    return name?.toLowerCase() === protocol ? rowsOf(protocol, local!, remote!, Number(pid)) : [];
+    return name?.toLowerCase() === protocol ? socketOf(local!, remote!, Number(pid)) : [];
   });
 }
 
@@ -42,6 +59,7 @@ const nodesOf: SocketTable["nodesOf"] = async (pids, processes) => {
 /** It asks for the sockets of all processes, because that tells an outsider from a sender that has gone. */
 export const lsofTable = (program: string): SocketTable => ({
   nodesOf,
+  tcpSockets: async () => lsofSockets(await outputOf(program, ["-nP", "-w", "-F", "pn", "-iTCP"], [0, 1])),
   async read(protocol, ports) {
     // lsof takes at most 100 ports, but any range. It ends with 1 when it finds nothing.
     const selection = `-i${protocol.toUpperCase()}:${Math.min(...ports)}-${Math.max(...ports)}`;
@@ -50,12 +68,14 @@ export const lsofTable = (program: string): SocketTable => ({
   },
 });
 
+const netstat = (): Promise<string> =>
+  outputOf(join(process.env["SystemRoot"] ?? "C:\\Windows", "System32", "netstat.exe"), ["-ano"], [0]);
+
 export const netstatTable: SocketTable = {
   nodesOf,
+  tcpSockets: async () => netstatSockets(await netstat(), "tcp"),
   async read(protocol, ports) {
-    const program = join(process.env["SystemRoot"] ?? "C:\\Windows", "System32", "netstat.exe");
-    const text = await outputOf(program, ["-ano"], [0]);
-    return parseNetstat(text, protocol).filter((row) => isWanted(protocol, ports, row));
+    return parseNetstat(await netstat(), protocol).filter((row) => isWanted(protocol, ports, row));
   },
 };
 

@@ -2,7 +2,8 @@
 import { execFile } from "node:child_process";
 import { readdirSync, readFileSync, readlinkSync, statSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { isWanted, type Protocol, type SocketRow, type SocketTable } from "./table.ts";
+import { endianness } from "node:os";
+import { isWanted, type Protocol, type SocketRow, type SocketTable, type TcpSocket } from "./table.ts";
 
 /** Slot, both addresses, five fields that do not matter here, and the inode. */
 const rowPattern = /^ *\d+: \w+:(\w{4}) (\w+):(\w{4}) (?:\S+ +){6}(\d+)/gmu;
@@ -20,18 +21,42 @@ export function parseProcNet(text: string, protocol: Protocol, ports: ReadonlySe
   return rows;
 }
 
+function hostOf(address: string): string {
+  const bytes = Buffer.from(address, "hex");
+  if (endianness() === "LE") bytes.swap32();
+  const digits = bytes.toString("hex");
+  if (bytes.length === 4 || /^0{20}ffff/u.test(digits)) return bytes.subarray(-4).join(".");
+  // URL writes the address in its short form.
+  return new URL(`http://[${digits.match(/.{4}/gu)!.join(":")}]`).hostname;
+}
+
+/** Reads the open sockets of `/proc/net/tcp` or `tcp6`. */
+export const parseTcpSockets = (text: string): TcpSocket[] =>
+  [...text.matchAll(rowPattern)]
+    .filter(([, , , , inode]) => inode !== "0")
+    .map(([, local, address, remote, inode]) => ({
+      localPort: parseInt(local!, 16),
+      remoteHost: hostOf(address!),
+      remotePort: parseInt(remote!, 16),
+      holder: Number(inode),
+    }));
+
+function readProcNet(protocol: Protocol, isUrgent: boolean): Promise<string[]> {
+  // The kernel gives a page for each call. On a busy machine, so many trips to another thread outlast a short socket.
+  const textOf = async (path: string) => (isUrgent ? readFileSync(path, "latin1") : readFile(path, "latin1"));
+  return Promise.all([
+    textOf(`/proc/net/${protocol}`),
+    // A kernel without IPv6 lacks this file.
+    textOf(`/proc/net/${protocol}6`).catch(() => ""),
+  ]);
+}
+
 export const linuxTable: SocketTable = {
   async read(protocol, ports, isUrgent = false) {
-    // The kernel gives a page for each call. On a busy machine, so many trips to another thread outlast a short socket.
-    const textOf = async (path: string) =>
-      isUrgent ? readFileSync(path, "latin1") : readFile(path, "latin1");
-    const texts = await Promise.all([
-      textOf(`/proc/net/${protocol}`),
-      // A kernel without IPv6 lacks this file.
-      textOf(`/proc/net/${protocol}6`).catch(() => ""),
-    ]);
-    return texts.flatMap((text) => parseProcNet(text, protocol, ports));
+    return (await readProcNet(protocol, isUrgent)).flatMap((text) => parseProcNet(text, protocol, ports));
   },
+
+  tcpSockets: async () => (await readProcNet("tcp", false)).flatMap(parseTcpSockets),
 
   async nodesOf(inodes, processes) {
     const nodes = new Map<number, string>();

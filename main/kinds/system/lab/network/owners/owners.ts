@@ -14,7 +14,7 @@ import { messageOf } from "../../../../../../shared/text/phrases.ts";
 import type { Party } from "../links.ts";
 import { lsofTable, netstatTable } from "./commands.ts";
 import { linuxTable } from "./linux.ts";
-import type { Holders, Processes, Protocol, SocketRow, SocketTable } from "./table.ts";
+import type { Holders, Processes, Protocol, SocketRow, SocketTable, TcpSocket } from "./table.ts";
 
 export function tableOf(platform: NodeJS.Platform): SocketTable {
   if (platform === "linux") return linuxTable;
@@ -64,8 +64,12 @@ export class Owners {
     const rows = (await this.#setup.table.read("tcp", ports)).filter(
       (row) => row.holder !== 0 && !isKnown(row),
     );
-    const { nodes } = await this.#holdersOf(rows);
+    const { nodes } = await this.holdersOf(rows);
     return rows.map((row) => ({ row, node: nodes.get(row.holder) ?? null }));
+  }
+
+  tcpSockets(): Promise<TcpSocket[]> {
+    return this.#setup.table.tcpSockets();
   }
 
   /** A node has started or ended. */
@@ -99,7 +103,7 @@ export class Owners {
     const found = asked.map(({ localPort, remotePort }) =>
       (byPort.get(localPort) ?? []).filter((row) => row.remotePort === remotePort || row.remotePort === 0),
     );
-    const { nodes, hidden } = await this.#holdersOf(found.flat());
+    const { nodes, hidden } = await this.holdersOf(found.flat());
     for (const [index, question] of asked.entries()) {
       const holders = found[index]!.map(({ holder }) => holder);
       const node = holders.map((holder) => nodes.get(holder)).find((each) => each !== undefined);
@@ -117,7 +121,7 @@ export class Owners {
     }
   }
 
-  async #holdersOf(rows: readonly SocketRow[]): Promise<Holders> {
+  async holdersOf(rows: readonly SocketRow[]): Promise<Holders> {
     const { table, processes } = this.#setup;
     const holders = new Set(rows.map(({ holder }) => holder).filter((holder) => holder !== 0));
     if (holders.size === 0) return { nodes: new Map(), hidden: [] };

@@ -10,6 +10,14 @@ export interface SocketRow {
   readonly holder: number;
 }
 
+/** Any TCP socket. One that listens has the remote port 0. */
+export interface TcpSocket extends SocketRow {
+  /** An IPv6 address stands in brackets. */
+  readonly remoteHost: string;
+}
+
+export const isLoopback = (host: string): boolean => /^\[?(?:(?:::(?:ffff:)?)?127\.|::1\])/iu.test(host);
+
 /** The ids of the processes of each node. */
 export type Processes = ReadonlyMap<string, readonly number[]>;
 
@@ -23,6 +31,7 @@ export interface Holders {
 export interface SocketTable {
   /** The rows whose remote port (TCP) or local port (UDP) is one of `ports`. Rejects when it cannot be read. */
   read(protocol: Protocol, ports: ReadonlySet<number>, isUrgent?: boolean): Promise<SocketRow[]>;
+  tcpSockets(): Promise<TcpSocket[]>;
   nodesOf(holders: ReadonlySet<number>, processes: Processes): Promise<Holders>;
 }
 

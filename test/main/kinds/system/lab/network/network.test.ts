@@ -5,6 +5,7 @@ import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { queueBytesMax, waitingBytesMax } from "../../../../../../main/kinds/system/lab/network/budget.ts";
 import { lsofTable } from "../../../../../../main/kinds/system/lab/network/owners/commands.ts";
 import { connectionsMax } from "../../../../../../main/kinds/system/lab/network/tcp.ts";
+import { reserveServerPorts } from "../../../../../../main/lab/processes/ports.ts";
 import { Peer, soon, wire } from "./wired.ts";
 
 const [A, B, C] = [new Peer(), new Peer(), new Peer()];
@@ -397,4 +398,23 @@ describe("a network", () => {
       server.close();
     }
   });
+});
+
+test("a connection out of the lab is a warning, and one to any port of a node is not", async () => {
+  const server = createServer((socket) => socket.on("error", () => undefined));
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => void server.close());
+  const { port } = server.address() as { port: number };
+  const [unnamed] = await reserveServerPorts(1);
+  onTestFinished(() => unnamed!.release());
+  const peers = { A: mortal(), B: mortal() };
+  const net = await wire(peers, { warnsOfOutside: true });
+  await net.connect("A", "B");
+  await peers.B.do("listen", "", unnamed!.port);
+  await net.dial(peers.A, unnamed!.port);
+  await net.network.lookForBypasses();
+  expect(net.warnings).toEqual([]);
+  await net.dial(peers.A, port);
+  await net.network.lookForBypasses();
+  await soon(() => net.warnings[0]).toContain(`A connected to 127.0.0.1:${port}, outside the lab.`);
 });

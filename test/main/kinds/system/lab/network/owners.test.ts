@@ -1,6 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { parseLsof, parseNetstat } from "../../../../../../main/kinds/system/lab/network/owners/commands.ts";
-import { parseProcNet } from "../../../../../../main/kinds/system/lab/network/owners/linux.ts";
+import {
+  parseProcNet,
+  parseTcpSockets,
+} from "../../../../../../main/kinds/system/lab/network/owners/linux.ts";
 import { Owners } from "../../../../../../main/kinds/system/lab/network/owners/owners.ts";
 import type { SocketRow } from "../../../../../../main/kinds/system/lab/network/owners/table.ts";
 
@@ -22,6 +25,15 @@ describe("the table of sockets", () => {
       row(0xa005, 0x7000, 15),
     ]);
     expect(parseProcNet(text, "udp", new Set([0x7000]))).toEqual([row(0x7000, 0, 11)]);
+    const ipv6 = text.replaceAll("0000000000000000FFFF00000100007F", "B80D0120000000000000000001000000");
+    expect(parseTcpSockets(text).map(({ remoteHost }) => remoteHost)).toEqual([
+      "0.0.0.0",
+      "127.0.0.1",
+      "10.0.0.9",
+      "127.0.0.1",
+      "127.0.0.1",
+    ]);
+    expect(parseTcpSockets(ipv6).at(-1)!.remoteHost).toBe("[2001:db8::1]");
   });
 
   test("of lsof names the process before its sockets", () => {
@@ -72,6 +84,7 @@ function ownersOf(readings: SocketRow[][], hidden: string[] = []) {
     onBlind: (node) => seen.blind.push(node),
     table: {
       read: async () => readings[Math.min(seen.readings++, readings.length - 1)]!,
+      tcpSockets: async () => [],
       nodesOf: async (holders) => ({ nodes: new Map(holders.has(7) ? [[7, "A"]] : []), hidden }),
     },
   });

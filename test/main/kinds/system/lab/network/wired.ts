@@ -83,12 +83,20 @@ let names = 0;
 /** Each node listens on its TCP port "peer". The network ends with the test. */
 export async function wire(
   peers: Readonly<Record<string, Peer>>,
-  { ports = usualPorts, table }: { readonly ports?: System["ports"]; readonly table?: SocketTable } = {},
+  {
+    ports = usualPorts,
+    table,
+    warnsOfOutside = false,
+  }: {
+    readonly warnsOfOutside?: boolean;
+    readonly ports?: System["ports"];
+    readonly table?: SocketTable;
+  } = {},
 ) {
   const { listener, transfers, warnings } = listening();
   const processes = () => new Map(Object.entries(peers).map(([node, { child }]) => [node, [child.pid!]]));
   const network = await openNetwork(
-    { nodes: Object.keys(peers), portsOf: () => ports, processes, listener },
+    { nodes: Object.keys(peers), portsOf: () => ports, processes, listener, warnsOfOutside },
     table,
   );
   onTestFinished(() => network.close());
