@@ -21,7 +21,9 @@ describe("docs/histories.md", () => {
       const initial = option === "initial" ? givenValue(given) : undefined;
       const consistency = option === "consistency-models" ? [given] : [];
       const limits = { states: 100_000, isTimeUp: () => false };
-      expect(checkModel(model, reader.end(), limits, { initial, consistency })).toMatchObject({ verdict });
+      expect(
+        checkModel(model, reader.end(), limits, { initial, consistency, allowsGaps: true }),
+      ).toMatchObject({ verdict });
     },
   );
 

@@ -18,9 +18,6 @@ import { misaimedFaults } from "./idle-faults.ts";
 import { nameOfCall } from "./clients.ts";
 import { asResult, type Judge, perSubject, result, type Subject, withNotes } from "./subject.ts";
 import { inShort } from "../../checks/value.ts";
-import { checkAnswers } from "../../checks/check-answers.ts";
-import { hasAnsweredRead } from "../../checks/evidence/missing.ts";
-import { hasSucceeded, isWrite } from "../../checks/touches.ts";
 import { mixTypes } from "../../workloads/mix.ts";
 
 const faultsOf = perSubject(({ record, faults }) => placedFaults(record, faults));
@@ -167,14 +164,7 @@ export const judgeCheck: Judge<"check"> = (check, subject) => {
   };
   const history = historyFor(model, { ...record, calls }, client);
   const verdict = checkRun(model, history, subject, { consistency });
-  // Evidence is needed to pass a history. A script that promises an invalid one is wrong once its answers are explained.
-  const isScripted = is === "invalid" && record.ending === undefined && !isCutShort(subject);
-  const isTested = hasAnsweredRead(history) && history.some((each) => isWrite(each) && hasSucceeded(each));
-  const plain =
-    isScripted && isTested && verdict.verdict === "unknown" && verdict.evidence !== undefined
-      ? checkAnswers(model, history, subject.limits, { consistency })
-      : undefined;
-  const judged = resultOfCheck(words, { ...verdict, ...plain }, history, subject, is);
+  const judged = resultOfCheck(words, verdict, history, subject, is);
   return unjudged === null ? judged : { ...judged, found: `${judged.found} ${unjudged}` };
 };
 

@@ -50,6 +50,19 @@ describe("the store", () => {
     );
   });
 
+  it.each([
+    ["valid", "holds"],
+    ["invalid", "violated"],
+  ])("gets a warning for an unread key in plain steps that are expected to be %s", (is, verdict) => {
+    const steps = `steps:
+  - do: { get: { node: node-1, key: k } }
+  - do: { put: { node: node-1, key: j, value: a } }
+expect: [check: { model: kv, is: ${is} }]`;
+    expect(play(parsed(store, steps)).verdict.results).toMatchObject([
+      { verdict, notes: [expect.stringMatching(/^Warning: Key j /)] },
+    ]);
+  });
+
   it("is not passed by a judge that looks into its nodes when the faults came after the load", () => {
     const steps = "steps: [{ at: 2s, do: { isolate: node-1 } }, { after: 1s, do: { heal: all } }]";
     const { verdict } = play(parsed(store, `load: { for: 1s }\n${steps}\nexpect: [no-lost-writes: true]`));
