@@ -17,6 +17,7 @@ import { historyFor, historyOf } from "../workload/history.ts";
 import { misaimedFaults } from "./idle-faults.ts";
 import { nameOfCall } from "./clients.ts";
 import { asResult, type Judge, perSubject, result, type Subject, withNotes } from "./subject.ts";
+import { hasSucceeded, isWrite } from "../../checks/touches.ts";
 import { inShort } from "../../checks/value.ts";
 import { mixTypes } from "../../workloads/mix.ts";
 
@@ -66,7 +67,10 @@ function circumstancesOf(
     ...(isCalm ? ["No fault took place: give the storm more time."] : []),
     ...(record.ending?.unready ? [`${record.ending.unready} So the final reads prove nothing.`] : []),
   ];
-  return { faults, nodes: record.ending?.nodes, others, leftOut, missing, allowsGaps: isPlainSteps(subject) };
+  // Steps whose writes all failed have tested nothing, and unlike a stored history they can be run again.
+  const writes = history.filter(isWrite);
+  const allowsGaps = isPlainSteps(subject) && (writes.length === 0 || writes.some(hasSucceeded));
+  return { faults, nodes: record.ending?.nodes, others, leftOut, missing, allowsGaps };
 }
 
 /** True when the user wrote every request and every fault, so that Lightcone drives nothing. */
