@@ -4,7 +4,7 @@ import type { CounterExample, FaultInterval, History, Operation } from "../check
 import { type Focus, focusOn } from "./steps/focus.ts";
 import { foldSteps } from "./steps/fold.ts";
 import { describeRule } from "./steps/list.ts";
-import { describeOperationStep } from "./steps/operations.ts";
+import { describeOperationStep, describeReturn } from "./steps/operations.ts";
 import type { Candidate } from "./steps/source.ts";
 import type { Step, StepList } from "./steps/types.ts";
 
@@ -96,6 +96,6 @@ function operationRows(operation: Operation, focus: Focus, isSplit: boolean): Ro
     step: { ...common, ...called, ...(fields && { fields }) },
   };
   if (!isSplit) return [call];
-  const step = { ...common, ...words, text: `${words.text} returns` };
+  const step = { ...common, ...words, text: describeReturn(operation) };
   return [call, { operation, position: returned, ms: (returnedNs ?? invokedNs) / 1e6, step }];
 }

@@ -53,6 +53,10 @@ export function describeCall(operation: Operation): string {
   return operation.isFinal ? `final ${call}` : call;
 }
 
+/** The answer of a transaction repeats its steps. */
+export const describeReturn = (operation: Operation): string =>
+  `${operation.f === "txn" && operation.outcome === "ok" ? "the transaction" : describeCall(operation)} returns`;
+
 /** A longer answer about an element is counted in its row, and whole in the row's details. */
 const elementsMax = 12;
 
@@ -111,10 +115,8 @@ export function operationSteps(traced: TracedOperation, focus: Focus, isSplit: b
   } as const;
   if (!isSplit || (isRoutine && !focus.cited.includes(operation)))
     return [{ ...common, ...words, events: [...new Set([request.id, reply.id])] }];
-  // The answer of a transaction repeats its steps.
-  const subject = operation.f === "txn" && operation.outcome === "ok" ? "the transaction" : words.text;
   return [
     { ...common, text: `${words.text} is called`, events: [request.id] },
-    { ...common, ...words, text: `${subject} returns`, events: [reply.id] },
+    { ...common, ...words, text: describeReturn(operation), events: [reply.id] },
   ];
 }

@@ -382,7 +382,7 @@ const byHand: Scene = {
 
 const proof: Scene = {
   pictures: ["maelstrom-proof"],
-  size: [1240, 700],
+  size: [1240, 860],
   async play({ page, take }) {
     await dropFile(page, "session.lightcone", lostValueFile("session.lightcone"));
     await page.getByRole("list", { name: "Steps" }).waitFor();

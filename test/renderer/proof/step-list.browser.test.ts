@@ -186,8 +186,11 @@ it("opens a fold in which the browser finds a text", async () => {
   const page = await open(generateList(1, few));
   const folded = () => page.locator("li[hidden]").count();
   expect(await folded()).toBe(9);
-  // A test cannot press Ctrl+F in the browser's own window. A link to a text makes the browser search for it too.
-  await page.goto(`${page.url()}#:~:text=step%2D22`);
+  // A test cannot open the browser's search. A link to an element reveals it in the same way.
+  await page.getByText("step-22-").evaluate((text) => {
+    text.id = "found";
+    location.hash = "found";
+  });
   await expect.poll(folded).toBe(4);
 });
 

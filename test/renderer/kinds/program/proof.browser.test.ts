@@ -32,11 +32,13 @@ it("opens at the proof, shows a step in the timeline, and leads to the whole run
   expect(await proof.locator("header").innerText()).toMatch(/17/);
   expect(await proof.locator('[data-judged="wrong"]').last().innerText()).toMatch(/n2\s+.*read/);
   await proof.getByText("log: passing 17 on to").first().waitFor();
+  expect(await proof.locator('[data-bar="danger"]').last().innerText()).toContain("read");
   const rows = await proof.getByRole("listitem").count();
 
   await lost.click();
   await button("Open this step in the timeline").click();
   await inspector.getByText('"message": 17').waitFor();
+  await inspector.getByRole("figure").waitFor();
   const beside = inspector.getByRole("list", { name: "Steps" });
   expect(await beside.getByRole("listitem").count()).toBe(rows);
   expect(await beside.locator('[aria-current="true"]').innerText()).toContain("lost");
