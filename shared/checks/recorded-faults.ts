@@ -46,7 +46,7 @@ export function placedFaults(
 /** Collects the faults of a session. It keeps only the events that tell of them, since a session may be huge. */
 export class SessionFaults {
   readonly #events: RecordedEvent[] = [];
-  /** The links that were used since the last act of the lab. One event is kept for each. */
+  /** The links that were used since the last act of the lab, by kind of operation. One event is kept for each. */
   readonly #used = new Set<string>();
   #requests = 0;
 
@@ -54,8 +54,8 @@ export class SessionFaults {
     // The first request ends the set-up.
     if (event.node === labLane || (event.name === "request" && this.#requests++ === 0)) this.#used.clear();
     const [link] = linksUsedBy(event);
-    const isFirst = link !== undefined && !this.#used.has(link);
-    if (isFirst) this.#used.add(link);
+    const isFirst = link !== undefined && !this.#used.has(`${link} ${event.op}`);
+    if (isFirst) this.#used.add(`${link} ${event.op}`);
     if (isFirst || event.node === labLane || isBlindSpot(event) || isStopped(event))
       this.#events.push({ ...event, id: this.#events.length + 1 });
   }

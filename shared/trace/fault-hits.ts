@@ -3,7 +3,7 @@ import type { TimeMs } from "../ids.ts";
 import { type Band, stopsLink } from "./bands.ts";
 import { isRecord, texts } from "./detail.ts";
 import type { RecordedEvent, TraceEvent } from "./event.ts";
-import { bytesOf, isHeld } from "./outside.ts";
+import { bytesOf, isHeartbeat, isHeld } from "./outside.ts";
 import { detailOf, fieldOf, isLab, isLocal } from "./typed.ts";
 
 /** A count is absent when the fault cannot have it. Only real servers have bytes and datagrams. */
@@ -66,21 +66,25 @@ export class Traffic {
     this.#events = events;
     this.#stopped = events.filter(isStopped);
     const parts = [system["parts"]].flat().filter(isRecord);
-    const used = new Set<string>();
+    /** By link: whether it has carried more than heartbeats. */
+    const used = new Map<string, boolean>();
     for (const event of this.#isCarried ? events : []) {
       const links = parts.length > 0 && event.at < start ? [] : linksUsedBy(event);
-      for (const link of links) used.add(link);
+      for (const link of links) used.set(link, used.get(link) === true || !isHeartbeat(event));
       if (links.length > 1) this.#dialled.set(event.request, links);
     }
-    const ends = [...used].map((link) => link.split(">") as [string, string]);
-    const isUnused = (nodes: string[]) => ends.every(([a, b]) => nodes.includes(a) === nodes.includes(b));
+    const ends = [...used.keys()].map((link) => link.split(">") as [string, string]);
+    const working = ends.filter(([a, b]) => used.get(`${a}>${b}`));
+    const isUnused = (nodes: string[]) => working.every(([a, b]) => nodes.includes(a) === nodes.includes(b));
     this.#unusedNodes = new Set(
       parts
         .map((part) => texts(part["nodes"]))
         .filter(isUnused)
         .flat(),
     );
-    this.#usedLinks = new Set(ends.flatMap(([a, b]) => (this.#unusedNodes.has(a) ? [] : `${a}>${b}`)));
+    this.#usedLinks = new Set(
+      ends.flatMap((pair) => (pair.some((node) => this.#unusedNodes.has(node)) ? [] : pair.join(">"))),
+    );
   }
 
   /** Whether the nodes never talk to each other, and need not. A hunt keeps no sends, so nodes that can be simulated always do. */

@@ -66,6 +66,8 @@ export interface Ready {
 export type FromLab =
   | { readonly kind: "reply"; readonly id: number; readonly result?: Ready | Answer | undefined }
   | { readonly kind: "refusal"; readonly id: number; readonly message: string }
+  /** Before the last message, if that makes no error which would show them. */
+  | { readonly kind: "warnings"; readonly warnings: readonly string[] }
   | { readonly kind: "end"; readonly outcome: Outcome }
   /** `page`: the report of a run that was cancelled, and kept. */
   | { readonly kind: "failure"; readonly message: string; readonly page?: string | null };

@@ -67,6 +67,8 @@ async function play(opening: Opening, signal: AbortSignal): Promise<FromLab> {
   signal.throwIfAborted();
   const { version } = packageJson;
   const { run } = await playOnProcesses(named, { seed, version, signal, stepSource: script });
+  if (run.verdict.verdict === "holds" || signal.aborted)
+    send({ kind: "warnings", warnings: run.told.warnings });
   // A test that ends before its verdict has probably failed an assertion of its own.
   if (script?.hasBegun !== true || opening.keep === false) signal.throwIfAborted();
   const outcome = await outcomeOf(named, script ? { ...run, text: script.text } : run, opening);

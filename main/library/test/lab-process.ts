@@ -73,9 +73,12 @@ export class LabProcess {
       ?.setEncoding("utf8")
       .on("data", (text: string) => (stderr = (stderr + text).slice(-stderrCharsMax)));
     (child.stderr as Socket | null)?.unref();
-    child.on("message", (message: FromLab) =>
-      "id" in message ? this.#reply(message.id, message) : this.#takeLast(message),
-    );
+    child.on("message", (message: FromLab) => {
+      if ("id" in message) this.#reply(message.id, message);
+      else if (message.kind !== "warnings") this.#takeLast(message);
+      // Some runners hide the console of a test that passes.
+      else for (const text of message.warnings) process.emitWarning(text, "LightconeWarning");
+    });
     const abort = () => this.#stop({ kind: "abort", reason: signal!.reason });
     signal?.addEventListener("abort", abort);
     this.#exited = new Promise((resolve) => {
@@ -123,7 +126,7 @@ export class LabProcess {
     this.#holdRunner();
   }
 
-  #takeLast(message: Exclude<FromLab, { readonly id: number }>): void {
+  #takeLast(message: Extract<FromLab, { readonly kind: "end" | "failure" }>): void {
     const isAwaited = message.kind === "end" && this.#end === undefined && this.#waiting.size > 0;
     const { page } = message.kind === "end" ? message.outcome : message;
     // oxlint-disable-next-line no-console -- runners show the console's output with the test that made it

@@ -27,8 +27,13 @@ interface Evidence {
   readonly nodes: readonly Tally[];
   /** "before" the first fault, "during" the time until the last has ended, and "after". Empty without faults. */
   readonly phases: readonly Tally[];
-  /** `tested`: how many of them could have shown something. */
-  readonly faults: readonly { readonly name: string; readonly times: number; readonly tested: number }[];
+  /** `tested`: how many of them could have shown something. `isByHand`: a step made one of them. */
+  readonly faults: readonly {
+    readonly name: string;
+    readonly times: number;
+    readonly tested: number;
+    readonly isByHand?: true;
+  }[];
   /** The nodes, or else the processes, that have answered all their final reads. */
   readonly readFinally: readonly string[];
   readonly leftOut: readonly { readonly name: string; readonly count: number }[];

@@ -32,9 +32,12 @@ export const misaimedFaults = (faults: readonly FaultCase[]): string[] =>
     ({ impact, kind, isUnused }) => impact === "idle" && (isUnused || kind === "answers"),
   ).map(describeIdle);
 
-/** The warnings of a run that holds. Without a check, only the recording tells what was idle. */
-export function idleFaultWarnings(record: RunRecord, { verdict, results }: RunVerdict): string[] {
-  if (verdict !== "holds") return [];
+/**
+ * The warnings of a run that holds, or that ended early, as that of a test with only its own assertions does. Without a
+ * check, the recording alone tells what was idle.
+ */
+export function idleFaultWarnings(record: RunRecord, { verdict, results, broken }: RunVerdict): string[] {
+  if (verdict !== "holds" && broken === null) return [];
   const counted = Map.groupBy(
     results.flatMap(({ evidence }) => evidence?.faults ?? []),
     ({ name }) => name,

@@ -35,13 +35,14 @@ it("counts a client that dials over a cut", () => {
   ]);
 });
 
-it("takes neither the set-up nor the replication of an included database for its use", () => {
+it("takes no set-up, replication or heartbeat for a use of an included database", () => {
   const run = new SystemRun();
   const [cluster] = run.events;
   run.events[0] = { ...cluster!, detail: { ...cluster!.detail, system: { parts: [{ nodes: ["B", "C"] }] } } };
   run.send("A", "B", "CREATE");
   const span = { from: run.isolate("C").at, to: Infinity };
-  run.send("B", "C", "PING");
+  run.send("B", "C", "APPEND");
+  run.send("A", "B", "PING");
   run.lab("kill", { node: "C" });
   expect(impactsOf(run, { span })).toEqual(["idle", "idle"]);
   run.send("A", "B", "INSERT");

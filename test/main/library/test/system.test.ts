@@ -69,6 +69,16 @@ describe("a system in a test", () => {
     await expect(system.kill("A")).rejects.toThrow("The system has ended with its verdict");
   });
 
+  it.each(["verify", "close"] as const)("warns of a fault that hit nothing, at %s()", async (end) => {
+    const warn = vi.spyOn(process, "emitWarning").mockReturnValue();
+    onTestFinished(() => warn.mockRestore());
+    await using system = await start({ expect: [{ event: { name: "start" } }], keep: false });
+    await system.loseAnswers({ after: "no such request" });
+    await system.call("A", "put", { key: "colour", value: "blue" });
+    await system[end]();
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining("lost no answer"), "LightconeWarning");
+  });
+
   it("refuses a wrong step in one sentence, and goes on", async () => {
     await using system = await start({});
     const methods = Object.keys(system).map((name) => name.replaceAll(/[A-Z]/g, "-$&").toLowerCase());
