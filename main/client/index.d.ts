@@ -1386,7 +1386,7 @@ export interface Evidence {
   /** The nodes, or else the processes, that have answered all their final reads. */
   readonly readFinally: readonly string[];
   readonly leftOut: readonly { readonly name: string; readonly count: number }[];
-  /** What a pass needs and the history lacks, each with what to change. Any of these makes "valid" "unknown". */
+  /** The gaps in the evidence, each with what to change. Where evidence is required, any makes "valid" "unknown". */
   readonly missing: readonly string[];
 }
 
@@ -2284,8 +2284,10 @@ export interface SystemInfo extends Pick<
 > {
   readonly hasDriver: boolean;
   readonly hasUdp: boolean;
-  /** The file's own nodes, at which the clients of a load are located. Absent when it includes nothing. */
+  /** The file's own nodes, workers included. Absent when it includes nothing. */
   readonly clientNodes?: readonly string[] | undefined;
+  /** Where each process that serves clients runs. Absent when every node has clients. */
+  readonly serving?: readonly ProcessPlace[] | undefined;
   readonly parts?: readonly PartInfo[] | undefined;
 }
 
@@ -2382,6 +2384,8 @@ export type System = {
       cwd?: string | undefined;
       after: string[];
       listens?: string[] | undefined;
+      clients?: boolean | undefined;
+      restart?: boolean | undefined;
       stop?: "SIGINT" | "SIGQUIT" | "SIGTERM" | undefined;
     }
   >;
@@ -2422,6 +2426,12 @@ export interface LoadedSystem {
   readonly system: System;
   /** The full path of the file. */
   readonly path: string;
+}
+
+/** The nodes that have a process. */
+export interface ProcessPlace {
+  readonly only?: readonly string[] | undefined;
+  readonly except?: readonly string[] | undefined;
 }
 
 /** What is known of an included system. `name` is its name under `include`, after those of the includes above it. */

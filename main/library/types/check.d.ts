@@ -164,7 +164,7 @@ export interface Evidence {
   /** The nodes, or else the processes, that have answered all their final reads. */
   readonly readFinally: readonly string[];
   readonly leftOut: readonly { readonly name: string; readonly count: number }[];
-  /** What a pass needs and the history lacks, each with what to change. Any of these makes "valid" "unknown". */
+  /** The gaps in the evidence, each with what to change. Where evidence is required, any makes "valid" "unknown". */
   readonly missing: readonly string[];
 }
 
@@ -373,6 +373,8 @@ export interface CheckOptions {
   readonly total?: Value;
   /** Judges by Maelstrom's rules, which ask for less evidence and pass more. */
   readonly maelstromRules?: boolean;
+  /** Makes the verdict "unknown" if the evidence has gaps. By default they are warnings among the notes. */
+  readonly requireEvidence?: boolean;
   /** After this time the verdict is "unknown". By default 30 seconds. */
   readonly timeMs?: number;
   /** The same for the memory of the search. By default 512 MiB. */
@@ -445,8 +447,8 @@ interface AnyDefinition {
 }
 
 /**
- * Checks whether the model explains every answer in the history, and whether the answers prove that. It blocks until it
- * has a verdict. Throws an Error when there is no such model, or when the model does not know an operation.
+ * Checks whether the model explains every answer in the history. It blocks until it has a verdict. Throws an Error
+ * when there is no such model, or when the model does not know an operation.
  */
 export declare function checkHistory(history: History, options: CheckOptions): Verdict;
 

@@ -37,7 +37,7 @@ interface Evidence {
   /** The nodes, or else the processes, that have answered all their final reads. */
   readonly readFinally: readonly string[];
   readonly leftOut: readonly { readonly name: string; readonly count: number }[];
-  /** What a pass needs and the history lacks, each with what to change. Any of these makes "valid" "unknown". */
+  /** The gaps in the evidence, each with what to change. Where evidence is required, any makes "valid" "unknown". */
   readonly missing: readonly string[];
 }
 
@@ -56,7 +56,7 @@ export interface RunOptions {
   readonly seed?: number | undefined;
   /** The folder in which a failed run leaves a new folder of its own. By default, "lightcone-runs". */
   readonly out?: string | URL | undefined;
-  /** Leaves a folder also for a run that holds. */
+  /** Leaves a folder also for a run that holds. With false, a system that ends before `verify()` leaves none. */
   readonly keep?: boolean | undefined;
 }
 
@@ -68,6 +68,8 @@ export interface ScenarioOptions extends RunOptions {
 /** A running system. If a step cannot be carried out, the run ends, and its method rejects with a VerdictError. */
 export interface System extends FaultMethods, AsyncDisposable {
   readonly nodes: readonly string[];
+  /** The server's own address, for seeding or inspecting data. No link fault reaches it, and nothing is recorded. */
+  address(node: string, port: string): { readonly host: string; readonly port: number };
   /** One operation of a client at this node. It is a part of the history. An operation that fails does not throw. */
   call(
     node: string,
@@ -80,7 +82,7 @@ export interface System extends FaultMethods, AsyncDisposable {
   waitFor(condition: WrittenCondition, options?: { readonly within?: Duration }): Promise<void>;
   /** Ends the run as a scenario ends, and judges it. Rejects with a VerdictError unless it holds. */
   verify(): Promise<Outcome>;
-  /** Ends the system without a verdict. Resolves when nothing of it is left. */
+  /** Ends the system without a verdict. Keeps its run, and resolves when its servers are gone. */
   close(): Promise<void>;
 }
 
