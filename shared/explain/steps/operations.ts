@@ -70,7 +70,7 @@ export function describeAnswer(
     return { answer: (outcome === "fail" ? "failed" : "unknown outcome") + (why ? `: ${why}` : "") };
   }
   if (hasSteps(operation)) return { answer: describeSteps(output, true) };
-  if (output === null || f === "cas") return { answer: answered(operation) };
+  if (output === null || (f === "cas" && !isSame(input, output))) return { answer: answered(operation) };
   if (operation.access === undefined && !isReading(f) && isSame(input, output)) return { answer: "ok" };
   const whole = describeValue(output);
   if (!isList(output) || output.length <= elementsMax || elements.length === 0) return { answer: whole };

@@ -35,7 +35,7 @@ function staleSession(): Buffer {
 
 export const systemProof: Scene = {
   pictures: ["system-proof"],
-  size: [1240, 1880],
+  size: [1240, 1140],
   async play({ page, take }) {
     await dropFile(page, "session.lightcone", staleSession());
     await page.getByRole("list", { name: "Steps" }).waitFor();
