@@ -305,6 +305,7 @@ const builds: Record<string, UserConfig> = {
         input: {
           cli: at("main", "cli", "main.ts"),
           worker: at("main", "worker", "main.ts"),
+          "check-watchdog": at("main", "cli", "supervisor", "watchdog.ts"),
           "hunt-worker": at("main", "hunt", "worker.ts"),
           "algorithm-watchdog": at("main", "kinds", "algorithm", "watchdog.ts"),
           "algorithm-explore-worker": at("main", "kinds", "algorithm", "explore-worker.ts"),

@@ -62,7 +62,7 @@ export async function ensureBuilt(root) {
     say(
       `Lightcone has not been built yet, and ${dist} cannot be written (${why}): make that possible, have the owner of the folder start it once, or use a copy of your own.`,
     );
-    process.exit(1);
+    process.exit(2);
   }
   say(
     `Lightcone has changed since it was built, and ${dist} cannot be written (${why}): the earlier build is started.`,
@@ -86,7 +86,7 @@ async function build(root, dist, about, last) {
       if (why !== null) return why;
       rmSync(folder, { recursive: true, force: true });
       process.stderr.write(errors);
-      process.exit(code);
+      process.exit(2);
     }
     install(folder, dist, about, last);
     return null;

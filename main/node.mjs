@@ -5,8 +5,10 @@
 // Every npm script goes through here, so the machine's own Node only has to be able to read this file.
 import { spawn } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
+import { constants } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import "./closed-terminal.mjs";
 import "./end-with-npm.mjs";
 import { isNewEnough, newEnoughNode } from "./newer-node/find.mjs";
 
@@ -38,7 +40,7 @@ if (isNewEnough) {
 
 function endWith(sentence) {
   console.error(sentence);
-  process.exit(1);
+  process.exit(2);
 }
 
 function runUnder(node) {
@@ -55,6 +57,7 @@ function runUnder(node) {
     // The shell reports a crash only of the process that it has started itself.
     if (signal !== null && !passed.includes(signal))
       console.error(`Lightcone was ended by the signal ${signal}.`);
-    process.exitCode = code ?? 1;
+    // As in a shell. Code 1 would be a verdict.
+    process.exitCode = code ?? 128 + constants.signals[signal];
   });
 }

@@ -7,6 +7,7 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import "./closed-terminal.mjs";
 import "./end-with-npm.mjs";
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -23,7 +24,13 @@ const isNode = process.argv[2] === "node";
 if (isNode) process.on("SIGHUP", () => undefined);
 
 process.once("beforeExit", failUnfinished);
-void start().then(() => process.off("beforeExit", failUnfinished));
+void start().then(() => process.off("beforeExit", failUnfinished), failToStart);
+
+/** Node would end with code 1, which is a verdict. */
+function failToStart(error) {
+  console.error(`Lightcone cannot start (${error.message}): try again, or install it again.`);
+  process.exit(2);
+}
 
 /** A command whose work can never finish must not look successful. Node uses this code for it too. */
 function failUnfinished() {

@@ -3,10 +3,14 @@ import { noteSecrets } from "../files/secrets.ts";
 import { ownVariables } from "../terminal/environment.ts";
 import { tell, tellError } from "../terminal/print.ts";
 import { lightconeProgram } from "./program.ts";
+import { announceExitCode, joinSupervisor } from "./supervisor/supervised.ts";
 import { testLabFlag } from "./test-lab/messages.ts";
 import { serveTest } from "./test-lab/serve.ts";
 
+let isOutputLost = false;
+
 export async function runCommandLine(): Promise<void> {
+  const givesVerdict = joinSupervisor();
   for (const stream of [process.stdout, process.stderr])
     stream.on("error", (error) => cannotWrite(stream, error));
   noteSecrets(process.argv.slice(2), ownVariables(process.env));
@@ -15,14 +19,19 @@ export async function runCommandLine(): Promise<void> {
     else await lightconeProgram().parseAsync(process.argv, { from: "node" });
   } catch (error) {
     tellError(error);
-    process.exitCode = 1;
+    process.exitCode = givesVerdict ? 2 : 1;
   }
+  if (isOutputLost) process.exitCode = 2;
+  announceExitCode(Number(process.exitCode ?? 0));
 }
 
 /** A reader may stop early (`| head`): the work goes on, and its exit code still counts. */
 function cannotWrite(stream: NodeJS.WriteStream, error: NodeJS.ErrnoException): void {
   if (error.code === "EPIPE") return;
   // A complaint about standard error would fail in turn, without end. A node outlives its terminal.
-  if (stream !== process.stderr) tell(`The output cannot be written (${error.message}).`);
+  if (stream !== process.stderr && !isOutputLost) {
+    isOutputLost = true;
+    tell(`The output cannot be written (${error.message}): make room for it, or send it elsewhere.`);
+  }
   process.exitCode = 2;
 }

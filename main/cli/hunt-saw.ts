@@ -23,6 +23,19 @@ function statesText({ states, late }: Saw): string {
   return `${all}; new ones still turned up: ${percent < 1 ? "under 1" : percent} % came from ${last}`;
 }
 
+/** The parts of a line of progress. */
+export function sawBriefly(results: Results): string[] {
+  const saw = sawIfClean(results);
+  if (saw === null) return [];
+  const { sometimes, handlers, unreached, states } = saw;
+  const wereTrue = sometimes.length - neverTrue(saw).length;
+  return [
+    `${handlers - unreached.length}/${handlers} handlers`,
+    ...(sometimes.length > 0 ? [`${wereTrue}/${sometimes.length} sometimes`] : []),
+    `${about(states)} states`,
+  ];
+}
+
 export function sawRows(results: Results): Row[] {
   const saw = sawIfClean(results);
   if (saw === null) return [];

@@ -49,7 +49,7 @@ import {
   realSeeds,
 } from "./hunt-real.ts";
 import { writeHuntReport } from "./hunt-report.ts";
-import { sawLines } from "./hunt-saw.ts";
+import { sawBriefly, sawLines } from "./hunt-saw.ts";
 import { builtRenderer } from "../transfer/viewer.ts";
 import { shellWord } from "../files/path.ts";
 import { junitOption, type JunitReport, withJunit } from "./junit.ts";
@@ -457,7 +457,8 @@ function seedLines(outcome: Outcome): string[] {
   return more > 0 ? [...lines, `and ${plural(more, "more seed")}: ${join(folder, ledgerName)}`] : lines;
 }
 
-function outcomeLines(outcome: Outcome, { resumeOrBegin, collect }: HuntFlags): string[] {
+function outcomeLines(outcome: Outcome, flags: HuntFlags): string[] {
+  const { resumeOrBegin, collect } = flags;
   const { progress, groups, ended, shard, folder, named, page, leading } = outcome;
   const { done, total, failures, reached } = progress;
   const isReal = isOnlyReal(named.scenario.cluster);
@@ -484,7 +485,17 @@ function outcomeLines(outcome: Outcome, { resumeOrBegin, collect }: HuntFlags): 
   // The hunt's own page has the same proof, and leads to the runs of all groups.
   const path = isGrouped ? page : (leading?.run.report ?? page);
   if (path !== null) lines.push(reportLine(path));
-  return [...leadingLines(leading), `verdict: ${outcome.verdict}`, ...lines];
+  return [...leadingLines(leading), `verdict: ${outcome.verdict}`, ...stoppedLines(outcome, flags), ...lines];
+}
+
+/** What a hunt without a failure has shown, when its time or an interrupt has stopped it. */
+function stoppedLines({ progress: { done, total, failures }, ended }: Outcome, flags: HuntFlags): string[] {
+  if (ended === null || done === total || failures.length > 0) return [];
+  const end = isBatch(flags) ? "its last seed" : "its last seed, or its --time after at least one seed";
+  return [
+    `  No violation in ${plural(done, "seed")}; ${total - done} not tried.`,
+    `  A hunt can pass only at the end that it was given: ${end}.`,
+  ];
 }
 
 /** A rough time: people only want to know whether to wait. */
@@ -515,12 +526,16 @@ class ProgressMeter {
     this.#shownAt = now;
     const { done, total, failures, reached, minimising } = progress;
     const rate = (done - this.#startedWith) / Math.max(0.001, (now - this.#startedAt) / 1000);
-    const bar = progressBar(Math.floor((done / Math.max(1, total)) * 20), 20);
-    const paths = this.#hasRarePaths ? `, ${Object.keys(reached).length} rare paths` : "";
+    const coverage = this.#hasRarePaths
+      ? [`${Object.keys(reached).length} rare paths`]
+      : sawBriefly(progress);
+    // An algorithm's coverage needs the room on a narrow terminal.
+    const width = this.#hasRarePaths ? 20 : 5;
+    const bar = progressBar(Math.floor((done / Math.max(1, total)) * width), width);
     const work = minimising === null ? "" : `, minimising ${minimising}`;
     const left = rate > 0 && done < total ? `, ${timeText((total - done) / rate)} left` : "";
     this.#status.show(
-      `${bar} ${done}/${total} seeds, ${rate.toFixed(rate < 10 ? 1 : 0)}/s${left}, ${failures.length} failed${paths}${work}`,
+      `${bar} ${done}/${total} seeds, ${rate.toFixed(rate < 10 ? 1 : 0)}/s${left}, ${[`${failures.length} failed`, ...coverage].join(", ")}${work}`,
     );
   }
 

@@ -19,6 +19,7 @@ import { eventsCommand, sessionsCommand } from "./sessions.ts";
 import { newCommand } from "./new.ts";
 import { runCommand } from "./run.ts";
 import { simulateCommand } from "./simulate.ts";
+import { announceExitCode } from "./supervisor/supervised.ts";
 import { tidyCommand } from "./tidy.ts";
 import { refuseUnreadable, refuseWhatNpmKept, addArgumentParsers } from "./arguments.ts";
 import { validateCommand } from "./validate.ts";
@@ -70,8 +71,12 @@ export function lightconeProgram(): Command {
     addArgumentParsers(command);
     // The error message already contains the wrong word.
     command.configureOutput({ outputError: (text) => tellMistake(text + hintFor(command, text)) });
-    // Mistakes on the command line end with code 2, like wrong options of a node. Later failures end with code 1.
-    command.exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2));
+    // Mistakes on the command line end with code 2, like wrong options of a node.
+    command.exitOverride(({ exitCode }) => {
+      const code = exitCode === 0 ? 0 : 2;
+      announceExitCode(code);
+      process.exit(code);
+    });
   }
   return program;
 }

@@ -63,7 +63,7 @@ export interface HuntProgress {
   readonly minimised: ReadonlyMap<number, MinimisedFailure>;
   /** Number of runs that reached each rare path. */
   readonly reached: Readonly<Record<string, number>>;
-  /** What the runs of an algorithm have reached. Only the final state has it. */
+  /** What the runs of an algorithm have reached. Before the final state, it may lack the latest runs. */
   readonly saw: Saw | null;
   /** Describes the failure that is being minimised; null when there is none. */
   readonly minimising: string | null;
@@ -107,6 +107,7 @@ class Hunt {
   readonly #samples = new Map<string, FoundFailure>();
   /** The batches that have coverage. */
   readonly #sighted: FinishedBatch[] = [];
+  #lastSum: { readonly batches: number; readonly saw: Saw | null } = { batches: 0, saw: null };
   /** Seeds that are minimised or being minimised. */
   readonly #minimisedSeeds: Set<number>;
   /** The failure with the lowest seed. */
@@ -333,6 +334,13 @@ class Hunt {
     }, progressMs);
   }
 
+  /** Adding up takes a pass over all batches, so it is repeated only when they have grown by a twentieth. */
+  #sawSoFar(): Saw | null {
+    const batches = this.#sighted.length;
+    if (batches > 1.05 * this.#lastSum.batches) this.#lastSum = { batches, saw: sawIn(this.#sighted) };
+    return this.#lastSum.saw;
+  }
+
   #progress(): HuntProgress {
     return {
       total: this.#queue.total,
@@ -342,7 +350,7 @@ class Hunt {
       failures: [...this.#ledger.failures.values()].toSorted((a, b) => a.seed - b.seed),
       minimised: this.#ledger.minimised,
       reached: this.#reached,
-      saw: null,
+      saw: this.#sawSoFar(),
       minimising: this.#minimising,
       isFinished: this.#isFinished,
     };

@@ -115,7 +115,7 @@ describe.skipIf(skipped(process.platform === "win32", "folders are not closed by
       rmSync(join(dist, "build.json"));
       chmodSync(dist, 0o555);
       const { status, stderr } = started(somebody);
-      expect(status).toBe(1);
+      expect(status).toBe(2);
       expect(stderr.replace(building, "")).toMatch(
         /^Lightcone has not been built yet, and .* cannot be written .*\.\n$/,
       );

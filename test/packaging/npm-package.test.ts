@@ -280,7 +280,7 @@ describe.skipIf(skipped(oldNode === undefined, "this machine has no Node older t
       const cache = temporaryDir();
       const offline = 'echo "npm error code ENOTFOUND\nnpm error network request failed" >&2; exit 1';
       const { status, stderr } = started(cache, offline);
-      expect(status).toBe(1);
+      expect(status).toBe(2);
       expect(stderr).toMatch(
         /\nNode 24 could not be fetched \(network request failed\): install it, and start again\.\n$/,
       );

@@ -84,7 +84,7 @@ describe.skipIf(skipped(hasNoLauncher, "it needs signals, and a Node older than 
     it("the signal that has ended a node is named", async () => {
       const { pid, ended, output } = await launched("crashed");
       process.kill(pid, "SIGKILL");
-      expect(await ended).toEqual([1, null]);
+      expect(await ended).toEqual([137, null]);
       expect(output()).toContain("Lightcone was ended by the signal SIGKILL.");
     });
   },
