@@ -2,15 +2,14 @@
  * Finds a name that occurs twice in one JSON object. Parsers take the later value, but nobody knows which one was
  * meant, and a history would be judged by half of its content.
  */
-import { isList, isMap, type Value } from "./value.ts";
+import { isMap, type Value } from "./value.ts";
 
 /**
  * Returns the name, or null when every name occurs once. `text` must be valid JSON, and `value` is its parsed value.
  */
 export function nameTwice(text: string, value: Value): string | null {
-  // A fast answer for flat objects, which most are: the value has as many names as the text.
-  const isFlat = isMap(value) && !Object.values(value).some((each) => isList(each) || isMap(each));
-  if (isFlat && text.split(/"\s*:/).length - 1 === Object.keys(value).length) return null;
+  // A fast answer for most lines: each name needs a colon, and the text has none to spare.
+  if (isMap(value) && colonsIn(text) === Object.keys(value).length) return null;
   /** The names so far in each enclosing object; null for a list. */
   const around: (Set<string> | null)[] = [];
   let last = "";
@@ -30,6 +29,12 @@ export function nameTwice(text: string, value: Value): string | null {
     }
   }
   return null;
+}
+
+function colonsIn(text: string): number {
+  let count = 0;
+  for (let at = text.indexOf(":"); at !== -1; at = text.indexOf(":", at + 1)) count += 1;
+  return count;
 }
 
 /** The position of the closing quote of the string that begins at `start`. */

@@ -27,13 +27,18 @@ const comparing = new Set(["cas", "acquire", "release"]);
 /** The bookkeeping of kafka's clients. */
 const neither = new Set(["assign", "crash", "commit_offsets"]);
 
-const stepsIn = ({ input }: Operation): (readonly Value[])[] => (isList(input) ? input.filter(isList) : []);
-const keysOf = (steps: readonly (readonly Value[])[]): Key[] => steps.map(([, key = null]) => nameOf(key));
+/** The keys of a transaction's reads, or of its other steps. */
+function keysOfSteps({ input }: Operation, areReads: boolean): Key[] {
+  const keys: Key[] = [];
+  for (const step of isList(input) ? input : [])
+    if (isList(step) && (step[0] === "r") === areReads) keys.push(nameOf(step[1] ?? null));
+  return keys;
+}
 
 export function keysWrittenBy(operation: Operation): readonly Key[] {
   const { f, key, access } = operation;
   if (access !== undefined) return access === "read" ? none : [key];
-  if (f === "txn") return keysOf(stepsIn(operation).filter(([kind]) => kind !== "r"));
+  if (f === "txn") return keysOfSteps(operation, false);
   if (f === "send") return [null];
   return blind.has(f) || comparing.has(f) ? [key] : none;
 }
@@ -41,7 +46,7 @@ export function keysWrittenBy(operation: Operation): readonly Key[] {
 export function keysReadBy(operation: Operation): readonly Key[] {
   const { f, key, input, output, access } = operation;
   if (access !== undefined) return access === "write" ? none : [key];
-  if (f === "txn") return keysOf(stepsIn(operation).filter(([kind]) => kind === "r"));
+  if (f === "txn") return keysOfSteps(operation, true);
   if (neither.has(f)) return none;
   // An addition may answer with the new count.
   const counts =

@@ -85,18 +85,22 @@ export function decimalText(digits: string, exponent: number): string {
  * because they may be rounded.
  */
 const mayBeRounded = /(?<![\d.]|"(?:time|index)"\s*:\s*)[\d.]{16,}|\d[eE][+-]?\d/;
+/** A faster test, which rules out most texts. */
+const hasLongNumber = /\d[eE]|[^\d.][\d.]{16}|^[\d.]/;
 
 type Reviver = (name: string, value: Value, context: { readonly source: string }) => Value;
 const parse = JSON.parse as (text: string, reviver?: Reviver) => Value;
 
 /** Like `JSON.parse`, but every number is exact. Throws an Error. */
 export const parseJson = (text: string): Value =>
-  mayBeRounded.test(text)
+  hasLongNumber.test(text) && mayBeRounded.test(text)
     ? parse(text, (_, value, { source }) => (typeof value === "number" ? exactNumber(source) : value))
     : parse(text);
 
 /** Text for comparing values. Equal values have equal text, whatever the order of an object's fields. */
 export function canonical(value: Value): string {
+  // V8 caches these texts, so the many uses of one key share a string.
+  if (typeof value === "number" && Number.isFinite(value)) return String(value);
   if (value === null || typeof value !== "object") return JSON.stringify(value);
   return written(value, (fields) => fields.sort(([a], [b]) => (a < b ? -1 : 1)));
 }

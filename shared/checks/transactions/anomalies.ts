@@ -20,18 +20,23 @@ import { type Case, searchOrders } from "./search.ts";
 import {
   dueWrites,
   type Edge,
+  lastWriteOf,
   type Question,
   type Transaction,
   type Versions,
   type Write,
+  Writes,
 } from "./transaction.ts";
 
-/** About 500 MB. */
+/** About 500 MB, if all lie on cycles. */
 const edgesMax = 4_000_000;
 
 /** Also finds the reads of the transactions, and which of those without an answer have committed. */
-export const versionsOf = (transactions: readonly Transaction[], question: Question): Versions =>
-  new (question.kind === "lists" ? Lists : Registers)(transactions, question);
+export const versionsOf = (
+  transactions: readonly Transaction[],
+  question: Question,
+  writes = new Writes(transactions, question.effort),
+): Versions => new (question.kind === "lists" ? Lists : Registers)(transactions, question, writes);
 
 /** An anomaly that needs no search. `count`: the transactions of the whole history. */
 export function plainAnomaly(
@@ -49,7 +54,14 @@ export function plainAnomaly(
     (rules.misses !== undefined || isMaelstrom
       ? null
       : refuted(fracturedReadIn(transactions, versions, question), "fractured read")) ??
-    refuted(forbiddenCycle(transactions, edgesAmong(transactions, versions, question), versions, question))
+    refuted(
+      forbiddenCycle(
+        transactions,
+        (visit) => visitEdges(transactions, versions, question, visit),
+        versions,
+        question,
+      ),
+    )
   );
 }
 
@@ -59,7 +71,7 @@ export function searchedAnomaly(
   versions: Versions,
   { rules, isMaelstrom, effort }: Question,
 ): readonly Case[] | null {
-  if (rules.misses === undefined || isMaelstrom) return null;
+  if (rules.misses === undefined || isMaelstrom || versions.showsAllOrders) return null;
   return searchOrders(transactions, runsOf(transactions, versions, effort), rules, effort);
 }
 
@@ -90,7 +102,7 @@ function lostUpdateIn(transactions: readonly Transaction[], { effort }: Question
   for (const reader of transactions) {
     for (const { key, from } of reader.reads) {
       effort.step();
-      const write = reader.lastWrites.get(key);
+      const write = lastWriteOf(reader, key);
       if (write === undefined) continue;
       const other = updates.get(from ?? key) ?? write;
       updates.set(from ?? key, write);
@@ -122,17 +134,19 @@ function fracturedReadIn(
   return null;
 }
 
-function edgesAmong(
+function visitEdges(
   transactions: readonly Transaction[],
   versions: Versions,
   { rules, kind, isMaelstrom, effort }: Question,
-): Edge[] {
-  const edges: Edge[] = [];
+  visit: (edge: Edge) => void,
+): void {
+  let count = 0;
   const add = (edge: Edge) => {
     effort.step();
     if (edge.from === edge.to || !edge.from.isCommitted || !edge.to.isCommitted) return;
     if (isMaelstrom && edge.depth !== undefined) return;
-    if (edges.push(edge) > edgesMax) throw new LimitReached("states");
+    if (++count > edgesMax) throw new LimitReached("states");
+    visit(edge);
   };
   for (const to of rules.readsCommitted ? transactions : []) {
     for (const read of to.reads) {
@@ -142,5 +156,4 @@ function edgesAmong(
   }
   for (const edge of versions.edges()) add(edge);
   effort.look();
-  return edges;
 }

@@ -22,32 +22,52 @@ const shortcutsMax = 200_000;
 /** Finding a basis takes a pass over the history, so it is done only for cycles up to this length. */
 const explainedMax = 20;
 
+/** Makes the edges anew at each call. */
+type EdgeSource = (visit: (edge: Edge) => void) => void;
+
+/** The transactions that lie on a cycle. They are usually few, so the graph of all keeps no labels, to save memory. */
+function onCycles(
+  transactions: readonly Transaction[],
+  forEachEdge: EdgeSource,
+  { rules, effort }: Question,
+): Set<Transaction> {
+  const nodes = new Nodes(transactions, rules);
+  const graph = new Graph<never>(nodes.count, effort);
+  forEachEdge((edge) => graph.add(...nodes.endsOf(edge)));
+  nodes.connect({ addNode: () => graph.addNode(), add: (from, to) => graph.add(from, to) }, [], rules.order);
+  return new Set(graph.cyclicNodes().flatMap((node) => transactions[nodes.indexAt(node)] ?? []));
+}
+
 /**
  * The shortest cycle that the rules forbid, as far as a bounded search finds it. Of equally short ones, it is the
  * easiest to understand. Null when there is none.
  */
 export function forbiddenCycle(
   transactions: readonly Transaction[],
-  edges: readonly Edge[],
+  forEachEdge: EdgeSource,
   versions: Versions,
-  { rules, kind, effort }: Question,
+  question: Question,
 ): readonly Edge[] | null {
+  const { rules, kind, effort } = question;
+  const members = onCycles(transactions, forEachEdge, question);
+  if (members.size === 0) return null;
+  const inner: Edge[] = [];
+  forEachEdge((edge) => {
+    if (members.has(edge.from) && members.has(edge.to)) inner.push(edge);
+  });
+  const timed = transactions.filter((each) => members.has(each));
   const nodes = new Nodes(transactions, rules);
   const graphOf = (some: readonly Edge[], order: Rules["order"]): Graph<Link> => {
     const graph = new Graph<Link>(nodes.count, effort);
-    nodes.connect(graph, some, order);
+    nodes.connect(graph, some, order, timed);
     return graph;
   };
   const cycleIn = (graph: Graph<Link>): readonly Edge[] | null => {
     const cycle = graph.shortCycle();
     return cycle && closed(kind === "lists" ? withoutDetours(cycle) : cycle);
   };
-  const whole = graphOf(edges, rules.order);
-  const any = cycleIn(whole);
-  if (any === null) return null;
+  const any = cycleIn(graphOf(inner, rules.order))!;
   try {
-    const members = new Set(whole.cyclicNodes().flatMap((node) => transactions[nodes.indexAt(node)] ?? []));
-    const inner = edges.filter(({ from, to }) => members.has(from) && members.has(to));
     const plain = inner.filter(({ depth }) => depth === undefined);
     const shallow = inner.filter(({ depth }) => depth !== 2);
     const shortcuts =

@@ -48,16 +48,17 @@ export class Nodes {
     return why === "missed" ? [from.index, this.commitOf(to)] : [this.commitOf(from), to.index];
   }
 
-  /** Adds the edges to a graph that has `count` nodes, and those that follow from the sessions or times. */
-  connect(graph: Growing, edges: readonly Edge[], timing: Timing): void {
+  /** Adds the edges to a graph that has `count` nodes, and those that follow from the sessions or times of `among`. */
+  connect(graph: Growing, edges: readonly Edge[], timing: Timing, among = this.#transactions): void {
     for (let start = 0; start < this.#commitShift; start++) graph.add(start, start + this.#commitShift);
     // A graph tries the edges of a node from the last to the first.
     for (const edge of edges.toReversed()) graph.add(...this.endsOf(edge), edge);
     if (timing === undefined) return;
-    const timed = this.#transactions.filter(
+    const timed = among.filter(
       ({ isCommitted, writes }) => isCommitted && (timing !== "writes" || writes.length > 0),
     );
-    const sessions = Map.groupBy(timed, ({ operation }) => (timing === "session" ? operation.process : ""));
+    const sessions =
+      timing === "session" ? Map.groupBy(timed, ({ operation }) => operation.process) : [timed];
     for (const session of sessions.values()) this.#addTimes(graph, session, timing);
   }
 

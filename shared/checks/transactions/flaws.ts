@@ -3,7 +3,14 @@ import { asSentence } from "../../text/phrases.ts";
 import { blamed, blamedBoth, keyName } from "../describe.ts";
 import type { Anomaly, AnomalyKind, Refutation } from "../types.ts";
 import { inShort, type Value } from "../value.ts";
-import { named, operationsOf, type Transaction, type Versions, type Write } from "./transaction.ts";
+import {
+  lastWriteOf,
+  named,
+  operationsOf,
+  type Transaction,
+  type Versions,
+  type Write,
+} from "./transaction.ts";
 
 const readIn = (key: string, value: Value) => `read ${inShort(value)} in ${keyName(key)}`;
 
@@ -57,7 +64,7 @@ export function intermediate(
   label: string,
 ): Refutation {
   const { by, key, value } = write;
-  const last = by.lastWrites.get(key)!.value;
+  const last = lastWriteOf(by, key)!.value;
   return {
     summary: `Not ${label}: a read shows ${inShort(value)} in ${keyName(key)}, from the middle of another transaction (G1b).`,
     proof: operationsOf(by, reader),

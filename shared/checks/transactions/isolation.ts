@@ -9,7 +9,14 @@ import { casesRefutation, noOrder } from "./cases.ts";
 import { consistencyModelNamed, type Rules, rulesOf } from "./consistency.ts";
 import { Effort, LimitReached, withinLimits } from "./effort.ts";
 import { otherStepsIn } from "./steps.ts";
-import { type Question, type Transaction, transactionsOf, withSteps, Writes } from "./transaction.ts";
+import {
+  type Question,
+  type Transaction,
+  transactionsOf,
+  type Versions,
+  withSteps,
+  Writes,
+} from "./transaction.ts";
 import { standInOf, unsharedNote, withoutAmbiguousReads } from "./values.ts";
 
 /** What became of one consistency model. */
@@ -56,7 +63,9 @@ export function checkIsolation(
     ];
     for (const [at, rules] of all.entries()) {
       const fresh = at === 0 ? transactions : withSteps(transactions, (step) => step, asked);
-      findings.push(judge(fresh, { ...asked, rules, effort: new Effort(limits) }, onInvalid));
+      const question = { ...asked, rules, effort: new Effort(limits) };
+      const versions = versionsOf(fresh, question, fresh === given ? writes : undefined);
+      findings.push(judge(fresh, versions, question, onInvalid));
       if (findings.at(-1)!.refutation !== undefined) break;
     }
     const { refutation } = findings.at(-1)!;
@@ -70,10 +79,10 @@ export function checkIsolation(
 
 function judge(
   transactions: readonly Transaction[],
+  versions: Versions,
   question: Question,
   onInvalid: ModelOptions["onInvalid"],
 ): Finding {
-  const versions = versionsOf(transactions, question);
   const plain = plainAnomaly(transactions, versions, question);
   if (plain !== null) return { refutation: plain, notes: versions.notes };
   const allowed = versions.ownWriteMissed ?? versions.changedRead;

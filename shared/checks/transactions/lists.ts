@@ -16,6 +16,7 @@ import type { MicroOperation } from "./steps.ts";
 import {
   type Basis,
   type Edge,
+  lastWriteOf,
   markSeen,
   named,
   neighboursMax,
@@ -23,9 +24,10 @@ import {
   type Question,
   type Read,
   type Transaction,
+  trimmed,
   type Versions,
   type Write,
-  Writes,
+  type Writes,
 } from "./transaction.ts";
 
 interface Reading {
@@ -33,6 +35,12 @@ interface Reading {
   readonly key: string;
   /** The whole answer, with the initial elements. */
   readonly list: readonly Value[];
+}
+
+/** A key within one transaction: what its last read showed of other transactions, and its own appends so far. */
+interface View {
+  others: readonly Value[] | undefined;
+  readonly own: Value[];
 }
 
 const shown = (list: readonly Value[]) =>
@@ -63,31 +71,36 @@ export class Lists implements Versions {
   readonly #initial: readonly Value[];
   /** For each key, the longest list that was read, and its appends. */
   readonly #orders = new Map<string, { readonly reader: Transaction; readonly order: readonly Write[] }>();
-  readonly #positions = new Map<Write, number>();
   /** For keys whose reads disagree: each committed append, with those that some read shows directly after it. */
   readonly #forks = new Map<Write, Set<Write>>();
 
-  constructor(transactions: readonly Transaction[], question: Question) {
+  constructor(transactions: readonly Transaction[], question: Question, writes: Writes) {
     this.#transactions = transactions;
     this.#question = question;
     this.#initial = isList(question.initial) ? question.initial : [];
-    this.writes = new Writes(transactions, question.effort);
-    const readings = transactions.flatMap((reader) =>
-      reader.operation.outcome === "ok" ? this.#read(reader) : [],
-    );
+    this.writes = writes;
+    const readings = transactions
+      .values()
+      .flatMap((reader) => (reader.operation.outcome === "ok" ? this.#read(reader) : []));
     for (const ofKey of Map.groupBy(readings, ({ key }) => key).values()) this.#order(ofKey);
   }
 
+  get showsAllOrders(): boolean {
+    return this.writes
+      .committed()
+      .every(([, writes]) => writes.every(({ position }) => position !== undefined));
+  }
+
   lacks({ from }: Read, write: Write): boolean {
-    return from === null || this.#positions.get(from)! < (this.#positions.get(write) ?? Infinity);
+    return from === null || from.position! < (write.position ?? Infinity);
   }
 
   shownOrder(key: string): readonly Write[] {
-    return [...new Set(this.#orders.get(key)?.order.map(({ by }) => by.lastWrites.get(key)!))];
+    return [...new Set(this.#orders.get(key)?.order.map(({ by }) => lastWriteOf(by, key)!))];
   }
 
   witnessesOf(write: Write): readonly Transaction[] {
-    return this.#positions.has(write) ? [this.#orders.get(write.key)!.reader] : [];
+    return write.position !== undefined ? [this.#orders.get(write.key)!.reader] : [];
   }
 
   among(step: MicroOperation, kept: ReadonlySet<Transaction>): MicroOperation {
@@ -104,7 +117,7 @@ export class Lists implements Versions {
     const unseen = new Map<string, readonly Write[]>();
     for (const [key, writes] of this.writes.committed()) {
       const order = this.#orders.get(key)?.order.filter(({ by }) => by.isCommitted) ?? [];
-      const last = writes.filter((write) => !this.#positions.has(write));
+      const last = writes.filter((write) => write.position === undefined);
       unseen.set(key, isMaelstrom ? last : last.slice(0, neighboursMax));
       for (const [at, { by }] of order.entries()) {
         for (const write of at + 1 < order.length ? [order[at + 1]!] : last) {
@@ -118,7 +131,7 @@ export class Lists implements Versions {
     if (rules.misses === undefined) return;
     for (const reader of this.#transactions) {
       for (const { key, from } of reader.reads) {
-        const next = this.#orders.get(key)!.order[from === null ? 0 : this.#positions.get(from)! + 1];
+        const next = this.#orders.get(key)!.order[from === null ? 0 : from.position! + 1];
         for (const write of next === undefined ? (unseen.get(key) ?? []) : [next]) {
           yield { from: reader, to: write.by, why: "missed", write };
         }
@@ -130,8 +143,7 @@ export class Lists implements Versions {
     const { rules, effort } = this.#question;
     const ordered = members.flatMap(({ writes }) => writes).filter(({ key }) => this.#orders.has(key));
     const byKey = Map.groupBy(ordered, ({ key }) => key);
-    const positionOf = (write: Write | null) =>
-      write === null ? -1 : (this.#positions.get(write) ?? Infinity);
+    const positionOf = (write: Write | null) => (write === null ? -1 : (write.position ?? Infinity));
     for (const member of members) {
       const othersTo = (key: string): Write[] => {
         const writes = byKey.get(key) ?? [];
@@ -144,7 +156,7 @@ export class Lists implements Versions {
           else if (rules.misses !== undefined) yield { from: member, to: write.by, why: "missed", write };
         }
       }
-      for (const own of member.writes.filter((write) => this.#positions.has(write))) {
+      for (const own of member.writes.filter((write) => write.position !== undefined)) {
         for (const write of othersTo(own.key))
           if (positionOf(own) < positionOf(write))
             yield { from: member, to: write.by, why: "overwrote", write };
@@ -174,11 +186,11 @@ export class Lists implements Versions {
   /** Finds the reads of one transaction, and compares each with the steps before it. */
   #read(reader: Transaction): Reading[] {
     const readings: Reading[] = [];
-    /** For each key: what the last read showed of other transactions, and the appends so far. */
-    const views = new Map<string, { others?: readonly Value[]; readonly own: Value[] }>();
+    const reads: Read[] = [];
+    const views = new Map<string, View>();
     for (const [step, { kind, key, value }] of reader.steps.entries()) {
       const isFirst = !views.has(key);
-      if (isFirst) views.set(key, { own: [] });
+      if (isFirst) views.set(key, { others: undefined, own: [] });
       const view = views.get(key)!;
       if (kind !== "r") {
         view.own.push(value);
@@ -190,23 +202,30 @@ export class Lists implements Versions {
       this.#question.effort.step(1 + list.length + view.own.length);
       const reading = { reader, key, list };
       if (differenceOf(this.#initial, list) !== -1) this.flaw ??= withoutInitial(reading, this.#initial);
-      const added = list.slice(this.#initial.length);
-      const isOwn = (element: Value) => this.writes.find(key, element)?.by === reader;
-      const [own, others] = reader.lastWrites.has(key)
-        ? [added.filter(isOwn), added.filter((element) => !isOwn(element))]
-        : [[], added];
-      const expected = [...this.#initial, ...(view.others ?? others), ...view.own];
-      if (!areEqual(own, view.own)) {
-        const isEarly = own.length > view.own.length && differenceOf(view.own, own) === -1;
-        this.ownWriteMissed ??= internal(reader, key, list, isEarly ? undefined : expected);
-      } else if (!areEqual(added, expected.slice(this.#initial.length)))
-        this.changedRead ??= internal(reader, key, list, expected);
+      const others = this.#othersIn(reading, view);
       view.others = others;
       const from = others.length === 0 ? null : (this.writes.find(key, others.at(-1)!) ?? null);
-      reader.reads.push({ key, step, isFirst, from });
+      reads.push({ key, step, isFirst, from });
       readings.push(reading);
     }
+    reader.reads = trimmed(reads);
     return readings;
+  }
+
+  /** The elements that other transactions have appended. Notes a read that disagrees with the steps before it. */
+  #othersIn({ reader, key, list }: Reading, view: View): readonly Value[] {
+    const added = list.slice(this.#initial.length);
+    if (view.others === undefined && lastWriteOf(reader, key) === undefined) return added;
+    const own: Value[] = [];
+    const others: Value[] = [];
+    for (const element of added) (this.writes.find(key, element)?.by === reader ? own : others).push(element);
+    const expected = [...this.#initial, ...(view.others ?? others), ...view.own];
+    if (!areEqual(own, view.own)) {
+      const isEarly = own.length > view.own.length && differenceOf(view.own, own) === -1;
+      this.ownWriteMissed ??= internal(reader, key, list, isEarly ? undefined : expected);
+    } else if (!areEqual(added, expected.slice(this.#initial.length)))
+      this.changedRead ??= internal(reader, key, list, expected);
+    return others;
   }
 
   /** Finds the order of one key from all its readings. */
@@ -220,7 +239,7 @@ export class Lists implements Versions {
     });
     if (others.length === 0) {
       this.#orders.set(longest.key, { reader: longest.reader, order });
-      order.forEach((write, at) => this.#positions.set(write, at));
+      order.forEach((write, at) => (write.position = at));
       return;
     }
     for (const reading of [longest, ...others]) {

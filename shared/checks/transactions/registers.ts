@@ -28,15 +28,17 @@ import {
   type Basis,
   dueWrites,
   type Edge,
+  lastWriteOf,
   markSeen,
   named,
   neighboursMax,
   type Question,
   type Read,
   type Transaction,
+  trimmed,
   type Versions,
   type Write,
-  Writes,
+  type Writes,
 } from "./transaction.ts";
 
 /** `newer` is a later value of its key than `older`. */
@@ -62,10 +64,10 @@ export class Registers implements Versions {
   readonly #question: Question;
   readonly #readers = new Map<Write, Transaction[]>();
 
-  constructor(transactions: readonly Transaction[], question: Question) {
+  constructor(transactions: readonly Transaction[], question: Question, writes: Writes) {
     this.#transactions = transactions;
     this.#question = question;
-    this.writes = new Writes(transactions, question.effort);
+    this.writes = writes;
     for (const reader of transactions) if (reader.operation.outcome === "ok") this.#read(reader);
   }
 
@@ -121,6 +123,7 @@ export class Registers implements Versions {
 
   #read(reader: Transaction): void {
     const { rules, isMaelstrom, effort } = this.#question;
+    const reads: Read[] = [];
     /** For each key, the transaction's latest write, or else its latest read. */
     const view = new Map<string, MicroOperation>();
     for (const [step, now] of reader.steps.entries()) {
@@ -145,21 +148,22 @@ export class Registers implements Versions {
         if (!isMaelstrom) this.flaw ??= unwritten(reader, key, value, this.verb);
         continue;
       }
-      reader.reads.push({ key, step, isFirst: before === undefined, from });
+      reads.push({ key, step, isFirst: before === undefined, from });
       if (from === null) continue;
       if (rules.readsCommitted && from.by.operation.outcome === "fail")
         this.flaw ??= aborted(reader, from, this.verb);
       markSeen(from, rules);
-      if (!this.#readers.has(from)) this.#readers.set(from, []);
-      this.#readers.get(from)!.push(reader);
+      if (this.#readers.has(from)) this.#readers.get(from)!.push(reader);
+      else this.#readers.set(from, [reader]);
     }
+    reader.reads = trimmed(reads);
   }
 
   *#byReads(): Generator<Succession> {
     for (const reader of this.#transactions) {
       for (const read of reader.reads) {
         const { key, step, from: older } = read;
-        const newer = reader.lastWrites.get(key);
+        const newer = lastWriteOf(reader, key);
         if (older !== null && newer !== undefined && newer.step > step)
           yield { older, newer, depth: depthOf(read) };
       }

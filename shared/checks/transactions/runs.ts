@@ -7,7 +7,7 @@
  * Source: Tan and others 2020, "Cobra: Making Transactional Key-Value Stores Verifiably Serializable", §3.2.
  */
 import type { Effort } from "./effort.ts";
-import type { Edge, Transaction, Versions, Write } from "./transaction.ts";
+import { type Edge, lastWriteOf, type Transaction, type Versions, type Write } from "./transaction.ts";
 
 export interface Run {
   readonly id: number;
@@ -23,7 +23,7 @@ export interface Run {
 export interface Runs {
   readonly all: readonly Run[];
   /** For the index of each transaction, the runs that it begins or ends, or whose end it reads. */
-  readonly bounded: readonly (readonly Run[])[];
+  readonly bounded: readonly (readonly Run[] | undefined)[];
   /** The edges that hold in every order of the runs. */
   readonly edges: readonly Edge[];
 }
@@ -47,12 +47,13 @@ function readingsOf(transactions: readonly Transaction[], effort: Effort) {
   for (const to of transactions) {
     for (const { key, from } of to.reads) {
       effort.step();
-      const others = readers.get(from ?? key) ?? [];
-      if (others.at(-1) === to) continue;
-      others.push(to);
-      readers.set(from ?? key, others);
+      const others = readers.get(from ?? key);
+      if (others?.at(-1) === to) continue;
+      if (others === undefined) readers.set(from ?? key, [to]);
+      else others.push(to);
       if (from !== null) edges.push({ from: from.by, to, why: "read", write: from });
-      if (to.lastWrites.has(key)) successors.set(from ?? key, to.lastWrites.get(key)!);
+      const next = lastWriteOf(to, key);
+      if (next !== undefined) successors.set(from ?? key, next);
     }
   }
   return { edges, readers, successors };
@@ -62,7 +63,7 @@ function readingsOf(transactions: readonly Transaction[], effort: Effort) {
 export function runsOf(transactions: readonly Transaction[], versions: Versions, effort: Effort): Runs {
   const { edges, readers, successors } = readingsOf(transactions, effort);
   const all: Run[] = [];
-  const bounded = transactions.map((): Run[] => []);
+  const bounded = transactions.map((): Run[] | undefined => undefined);
   const addRun = (key: string, start: Version) => {
     const writes = typeof start === "string" ? [] : [start];
     for (let write = successors.get(start); write !== undefined; write = successors.get(write)) {
@@ -79,7 +80,7 @@ export function runsOf(transactions: readonly Transaction[], versions: Versions,
     };
     all.push(run);
     for (const by of new Set([writes[0]?.by, writes.at(-1)?.by, ...run.readers]))
-      if (by) bounded[by.index]!.push(run);
+      if (by) (bounded[by.index] ??= []).push(run);
     effort.step(1 + writes.length + run.readers.length);
   };
   for (const [key, writes] of versions.writes.committed()) {

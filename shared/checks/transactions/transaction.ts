@@ -28,9 +28,10 @@ export interface Transaction {
   readonly index: number;
   readonly operation: Operation;
   readonly steps: readonly MicroOperation[];
-  readonly writes: readonly Write[];
-  readonly lastWrites: ReadonlyMap<string, Write>;
-  readonly reads: Read[];
+  writes: readonly Write[];
+  /** For {@link lastWriteOf}. A short transaction has none, because a Map would double its memory. */
+  readonly lastWrites: ReadonlyMap<string, Write> | null;
+  reads: readonly Read[];
   /** A transaction without an answer counts only when one of its writes was read: otherwise it may never have happened. */
   isCommitted: boolean;
 }
@@ -45,6 +46,8 @@ export interface Write {
   readonly previous: Write | undefined;
   /** False when the transaction writes the key again. */
   isLast: boolean;
+  /** The position among the appends in the longest read of its list. Undefined when that read does not show it. */
+  position: number | undefined;
 }
 
 /** What a read shows of the other transactions. */
@@ -90,6 +93,8 @@ export interface Versions {
   /** A transaction that sees a key change while it runs. */
   readonly changedRead: Refutation | null;
   readonly notes: readonly string[];
+  /** True when the reads show the order of all committed writes, so that no order is left to search. */
+  readonly showsAllOrders?: boolean;
   /** True when the read certainly shows the key as it was before this write. */
   lacks(read: Read, write: Write): boolean;
   /** The edges "overwrote", and "missed" where the rules need them. */
@@ -113,18 +118,27 @@ export const operationsOf = (...transactions: readonly Transaction[]): Operation
   ...new Set(transactions.map(({ operation }) => operation)),
 ];
 
+const shortStepsMax = 16;
+
+export const lastWriteOf = ({ writes, lastWrites }: Transaction, key: string): Write | undefined =>
+  lastWrites === null ? writes.findLast((write) => write.key === key) : lastWrites.get(key);
+
+/** A copy without the spare room of an array that has grown, which is 16 elements or more. */
+export const trimmed = <Item>(items: readonly Item[]): Item[] => items.slice();
+
 function transactionOf(operation: Operation, steps: readonly MicroOperation[], index: number): Transaction {
   const writes: Write[] = [];
-  const lastWrites = new Map<string, Write>();
+  const lastWrites = steps.length > shortStepsMax ? new Map<string, Write>() : null;
   const isCommitted = operation.outcome === "ok";
   const by: Transaction = { index, operation, steps, writes, lastWrites, reads: [], isCommitted };
   for (const [step, { kind, key, value }] of steps.entries()) {
     if (kind === "r") continue;
-    const previous = lastWrites.get(key);
+    const previous = lastWriteOf(by, key);
     if (previous !== undefined) previous.isLast = false;
-    writes.push({ by, key, value, step, previous, isLast: true });
-    lastWrites.set(key, writes.at(-1)!);
+    writes.push({ by, key, value, step, previous, isLast: true, position: undefined });
+    lastWrites?.set(key, writes.at(-1)!);
   }
+  by.writes = trimmed(writes);
   return by;
 }
 
@@ -215,7 +229,7 @@ export function* dueWrites(
   for (const { from: seen, step } of reads) {
     if (seen === null || writers.has(seen.by)) continue;
     writers.add(seen.by);
-    const { lastWrites } = seen.by;
+    const lastWrites = seen.by.lastWrites ?? new Map(seen.by.writes.map((write) => [write.key, write]));
     for (const key of (lastWrites.size < byKey.size ? lastWrites : byKey).keys()) {
       const due = lastWrites.get(key);
       const ofKey = byKey.get(key) ?? [];

@@ -60,6 +60,7 @@ export function withoutAmbiguousReads(
   asked: Asked,
 ): { readonly transactions: readonly Transaction[]; readonly doubt: string | null } {
   const { kind, initial, effort } = asked;
+  if (kind === "lists" && writes.repeated.size === 0) return { transactions, doubt: null };
   const isInitial = (value: Value) => kind === "registers" && identityOf(value) === identityOf(initial);
   const steps = new Set<MicroOperation>();
   const lists = new Set<string>();
