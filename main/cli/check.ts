@@ -35,6 +35,8 @@ import { withRecording } from "./check-run.ts";
 import { consistencyModelsOption, maelstromRulesOption } from "./model-options.ts";
 import { refusing } from "./refuse.ts";
 import { exitCodes, reportLine, terminalColumns } from "./report.ts";
+import { baseMb } from "./supervisor/memory.ts";
+import { announceExitCode } from "./supervisor/supervised.ts";
 import { memorySize, timeLimit } from "./typed-values.ts";
 
 const modelIn = (text: string): string =>
@@ -68,9 +70,12 @@ export function checkCommand(): Command {
         .default(usualLimits.time, "30s"),
     )
     .addOption(
-      new Option("--memory <size>", "give up before using much more than this: 512M, 2G")
+      new Option(
+        "--memory <size>",
+        `give up rather than use more than this, beyond a base of ${baseMb} MB: 512M, 2G`,
+      )
         .argParser(memorySize)
-        .default(usualLimits.memory, "512M"),
+        .default(usualLimits.memory, "512M for the search, and Node's heap for the history"),
     )
     .addOption(
       new Option(
@@ -102,7 +107,11 @@ async function check(
   const { report: page } = flags;
   if (page !== undefined) assertFreeForPage(page);
   let told: string | undefined;
-  const onInvalid = (summary: string) => void (flags.json || print((told = `invalid: ${summary}`)));
+  const onInvalid = (summary: string) => {
+    if (flags.json) return;
+    print((told = `invalid: ${summary}`));
+    announceExitCode(exitCodes.violated);
+  };
   const file = historyIn(path);
   const judged = isCodeFile(flags.model)
     ? await checkOwn(file, flags)

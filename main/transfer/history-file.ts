@@ -1,16 +1,16 @@
 /**
  * Checks the history in a file against a model, for `lightcone check` and for the window.
  *
- * A text file is read once, as a stream, and only its operations stay in memory. A history that cannot be read, or does
- * not fit, is never called valid.
+ * A text file is read once, as a stream, and only its operations stay in memory. A history that cannot be read is
+ * never called valid.
  */
 import { statSync } from "node:fs";
 import { basename, resolve } from "node:path";
-import { getHeapStatistics } from "node:v8";
 import { stateBytes } from "../../shared/checks/causal-order.ts";
 import { checkAnswers } from "../../shared/checks/check-answers.ts";
 import {
   checkModel,
+  isCycleOfElle,
   type ModelName,
   models,
   passesMaelstrom,
@@ -32,14 +32,10 @@ import { listed } from "../../shared/text/listed.ts";
 import { LookAlikes } from "../../shared/text/look-alikes.ts";
 import { messageOf, plural } from "../../shared/text/phrases.ts";
 import { workloads } from "../../shared/workloads/all.ts";
-import { largerHeap } from "../files/installation.ts";
 import { shellWord } from "../files/path.ts";
 import { isSqlite, textOf } from "../files/text.ts";
 import { SessionFile } from "../sessions/file.ts";
 import type { Report } from "./recording.ts";
-
-/** Measured: a history takes about this many bytes of memory for each byte of its file. */
-const bytesPerFileByte = 3;
 
 export const usualLimits = { time: 30_000, memory: 512 * 2 ** 20 };
 
@@ -48,7 +44,7 @@ export interface CheckOptions {
   readonly model?: string;
   /** In milliseconds. */
   readonly time: number;
-  /** In bytes. */
+  /** In bytes. Here it bounds only the states of a search; main/cli/supervisor limits the process. */
   readonly memory: number;
   readonly initial?: Value;
   readonly consistencyModels?: readonly string[];
@@ -149,6 +145,7 @@ function judge(model: ModelName, read: Read, options: CheckOptions, limits: Limi
     found.verdict !== "valid" &&
     !maelstromRules &&
     Object.hasOwn(workloads, model) &&
+    !isCycleOfElle(model, found) &&
     passesMaelstrom(model, history, limits, given);
   const likely = initial === undefined ? likelyInitial(model, history, verdict, limits) : null;
   const hints = [
@@ -254,18 +251,15 @@ function readSession(path: string, model: ModelName | undefined, { warn }: Check
 async function readHistory(
   path: string,
   name: string,
-  { memory, order, onProgress }: CheckOptions,
+  { order, onProgress }: CheckOptions,
   limits: Limits,
 ): Promise<Read | null> {
   const { size: fileBytes } = statSync(path);
-  refuseTooLarge(name, fileBytes, memory);
   const reader = new HistoryReader(name, order);
   let size = 0;
   for await (const chunk of textOf(path, name)) {
     if (size > 0 && limits.isTimeUp()) return null;
     size += chunk.length;
-    // The size of packed data is known only after unpacking.
-    refuseTooLarge(name, size, memory);
     reader.push(chunk);
     await onProgress?.({ words: `Reading ${name}`, share: size > fileBytes ? null : size / fileBytes });
   }
@@ -285,18 +279,6 @@ function lookAlikesIn(history: History): string[] {
     ];
   }
   return [];
-}
-
-function refuseTooLarge(name: string, size: number, memory: number): void {
-  const needed = size * bytesPerFileByte;
-  const room = getHeapStatistics().heap_size_limit;
-  if (needed <= Math.min(memory, room)) return;
-  const megabytes = Math.ceil(needed / 2 ** 20);
-  const more = `allow it with --memory ${megabytes}M`;
-  const node = largerHeap(megabytes);
-  throw new Error(
-    `${name} holds ${Math.ceil(size / 2 ** 20)} MB or more, and checking that takes about ${megabytes} MB of memory: ${more}${needed > room ? `, and let Node use that much with ${node}` : ""}.`,
-  );
 }
 
 /** With the flags that can change the verdict. Limits can: a check that reaches one has none. */

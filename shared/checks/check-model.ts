@@ -62,6 +62,15 @@ export function weighed(verdict: Verdict, evidence: Evidence, allowsGaps = false
   return verdict.verdict === "valid" ? unknown : withNotes(unknown, [verdict.summary]);
 }
 
+/**
+ * Whether the proof is a cycle that Elle finds too, so that {@link passesMaelstrom} need not check the history again.
+ * On lists it infers the same edges. It may miss a G0 among reads that disagree.
+ */
+export function isCycleOfElle(name: ModelName, { counterExample }: Verdict): boolean {
+  const anomaly = counterExample?.anomaly;
+  return name === "txn-list-append" && anomaly?.cycle !== undefined && /^G(?!0)/.test(anomaly.name ?? "");
+}
+
 /** Whether a history that has not passed is valid by Maelstrom's rules. It makes no proof. */
 export function passesMaelstrom(
   name: ModelName,

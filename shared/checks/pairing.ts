@@ -15,7 +15,7 @@ import { IndependentKeys } from "./independent-keys.ts";
 import { inOrderOf, type LineOrder } from "./line-order.ts";
 import { nemesis, type NemesisLine } from "./nemesis.ts";
 import type { History, Operation } from "./types.ts";
-import { canonical } from "./value.ts";
+import { canonical, isList, type Value } from "./value.ts";
 
 export interface PairingRules {
   /**
@@ -37,6 +37,16 @@ function changedField(operation: Operation, ending: HistoryLine): string | null 
   if (clientName !== undefined && clientName !== operation.process) return "client-name";
   if (isFinal === true && operation.isFinal !== true) return "final?";
   return token !== undefined && token !== operation.token ? "token" : null;
+}
+
+/** A transaction's answer repeats the writes of its request. Each is kept only once, to save memory. */
+function sharingSteps(request: Value, answer: Value): Value {
+  if (!isList(request) || !isList(answer)) return answer;
+  return answer.map((step, at) => {
+    const asked = request[at] ?? null;
+    if (!isList(step) || !isList(asked) || step.length !== asked.length) return step;
+    return step.every((part, index) => part === asked[index]) ? asked : step;
+  });
 }
 
 export class Pairing {
@@ -208,7 +218,7 @@ export class Pairing {
     if (type !== "ok" && type !== "fail") return;
     operation.outcome = type;
     operation.returned = this.#position++;
-    if (type === "ok") operation.output = value;
+    if (type === "ok") operation.output = f === "txn" ? sharingSteps(operation.input, value) : value;
     if (type === "ok" && version !== undefined) operation.version = version;
     if (type === "fail" && error === preconditionFailed && operation.if !== undefined)
       operation.isMismatch = true;

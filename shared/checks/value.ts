@@ -85,15 +85,13 @@ export function decimalText(digits: string, exponent: number): string {
  * because they may be rounded.
  */
 const mayBeRounded = /(?<![\d.]|"(?:time|index)"\s*:\s*)[\d.]{16,}|\d[eE][+-]?\d/;
-/** A faster test, which rules out most texts. */
-const hasLongNumber = /\d[eE]|[^\d.][\d.]{16}|^[\d.]/;
 
 type Reviver = (name: string, value: Value, context: { readonly source: string }) => Value;
 const parse = JSON.parse as (text: string, reviver?: Reviver) => Value;
 
 /** Like `JSON.parse`, but every number is exact. Throws an Error. */
 export const parseJson = (text: string): Value =>
-  hasLongNumber.test(text) && mayBeRounded.test(text)
+  mayBeRounded.test(text)
     ? parse(text, (_, value, { source }) => (typeof value === "number" ? exactNumber(source) : value))
     : parse(text);
 

@@ -6,10 +6,11 @@
 /** What the process may use beyond `--memory`: Node, Lightcone's code, and the young generation of the heap. */
 export const baseMb = 200;
 
-/** The part of the base that lies in the old generation. */
-const codeHeapMb = 40;
-/** The rest of `--memory` is left for typed arrays, and for the garbage collector's own tables. */
-const heapShare = 0.85;
+/**
+ * The part of the base that the old generation may use. It is so large that the watchdog usually acts first: close to
+ * its own limit, V8 collects garbage for a long time before it gives up.
+ */
+const baseHeapMb = 130;
 const semiSpaceMb = 16;
 
 /** docs/figures.md has the measurements. */
@@ -19,6 +20,6 @@ export const usualNeeds =
 export const megabytesOf = (bytes: number): number => Math.ceil(bytes / 2 ** 20);
 
 export const heapFlags = (memoryBytes: number): string[] => [
-  `--max-old-space-size=${codeHeapMb + megabytesOf(Math.min(heapShare * memoryBytes, 2 ** 40))}`,
+  `--max-old-space-size=${baseHeapMb + megabytesOf(Math.min(memoryBytes, 2 ** 40))}`,
   `--max-semi-space-size=${semiSpaceMb}`,
 ];

@@ -5,7 +5,9 @@ import { baseMb } from "./memory.ts";
 import type { Supervision } from "./supervised.ts";
 
 const { parent, memoryBytes } = workerData as Supervision;
-const bytesMax = (memoryBytes ?? Infinity) + baseMb * 2 ** 20;
+/** The process grows between two looks. */
+const marginMb = 10;
+const bytesMax = (memoryBytes ?? Infinity) + (baseMb - marginMb) * 2 ** 20;
 const lookMs = memoryBytes === null ? 200 : 10;
 
 setInterval(() => {

@@ -189,12 +189,6 @@ report:   add --report report.html for a page with pictures
     await expect(verdictOfFile(path, { ...limits, model: "causal" })).rejects.toThrow(sentence);
   });
 
-  it("refuses a file that would not fit in the memory allowed", async () => {
-    await expect(verdictOfFile(sound, { ...limits, model: "causal", memory: 100 })).rejects.toThrow(
-      /^sound\.jsonl holds 1 MB or more, .* allow it with --memory 1M\.$/,
-    );
-  });
-
   it("prints nothing that would steer a terminal", () => {
     const path = file("steer.jsonl", history("0 read \u001b]0;x\u0007 1"));
     const { status, stdout } = check(path, "--model", "causal");

@@ -108,12 +108,6 @@ describe("histories that people have", () => {
     }
   });
 
-  it("says how much memory a file needs before it reads it", async () => {
-    await expect(checkNamed("cents.jsonl", "bank", { memory: 1000 })).rejects.toThrow(
-      /^cents\.jsonl holds 1 MB or more, and checking that takes about 1 MB of memory: allow it with --memory 1M\.$/,
-    );
-  });
-
   it("takes -1 for what Jepsen does not know, and a file from an old Mac", async () => {
     const path = file(
       "old.edn",

@@ -114,6 +114,7 @@ describe("lightcone hunt", () => {
       const args = [sound, "--seeds", "1..9000000000000000", "--out", "cut"];
       const cut = await until(hasBatches("cut", 2), "SIGINT", ...args);
       expect(cut.status).toBe(2);
+      expect(cut.stdout).toMatch(/^verdict: unknown\n {2}No violation in \d+ seeds; \d+ not tried\./);
       expect(cut.stderr).toMatch(
         /^\[·{20}\] \d+\/9000000000000000 seeds, [\d.]+\/s, 0 failed, \d+ rare paths\n/,
       );

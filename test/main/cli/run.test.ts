@@ -15,7 +15,7 @@ import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { skipped } from "../../skipped.ts";
 import { isRunning } from "../lab/running-lab.ts";
-import { workersOf } from "../scenario/workers.ts";
+import { childrenOf, workersOf } from "../scenario/workers.ts";
 import { temporaryVariable } from "../lab/temporary.ts";
 
 const start = join(import.meta.dirname, "..", "..", "..", "main", "start.mjs");
@@ -125,7 +125,7 @@ it.skipIf(skipped(process.platform !== "linux", "the test finds processes in /pr
     child.stdout.setEncoding("utf8").on("data", (text: string) => (stdout += text));
     child.stderr.setEncoding("utf8").on("data", (text: string) => (stderr += text));
     await expect.poll(() => stderr).toContain("step 2 of 3");
-    const pids = workersOf(child.pid!).map(({ pid }) => pid);
+    const pids = workersOf(childrenOf(child.pid!)[0]!.pid).map(({ pid }) => pid);
     expect(pids).toHaveLength(2);
     child.kill("SIGINT");
     expect(await ended).toEqual([2, null]);

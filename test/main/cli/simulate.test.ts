@@ -163,7 +163,7 @@ describe("lightcone simulate", () => {
       if (!existsSync("/dev/full")) return;
       const lost = shell("--out lost > /dev/full");
       expect(lost.status).toBe(2);
-      expect(lost.stderr).toMatch(/^The output cannot be written \(ENOSPC.*\)\.\n$/);
+      expect(lost.stderr).toMatch(/^The output cannot be written \(ENOSPC.*\): make room .*\.\n$/);
     },
   );
 

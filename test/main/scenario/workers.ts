@@ -1,8 +1,8 @@
 /** Node processes that a process has started, as Linux lists them. */
 import { readdirSync, readFileSync } from "node:fs";
 
-/** Living nodes among the children of `parent`; none on other systems than Linux. */
-export function workersOf(parent: number): { readonly node: string; readonly pid: number }[] {
+/** The children of `parent`; none on other systems than Linux. */
+export function childrenOf(parent: number): { readonly command: string; readonly pid: number }[] {
   if (process.platform !== "linux") return [];
   return readdirSync("/proc")
     .filter((name) => /^\d+$/.test(name))
@@ -10,10 +10,18 @@ export function workersOf(parent: number): { readonly node: string; readonly pid
       try {
         const stat = readFileSync(`/proc/${name}/stat`, "utf8");
         const ppid = Number(stat.slice(stat.lastIndexOf(")") + 2).split(" ")[1]);
-        const node = /--node-id=([^\0]+)/.exec(readFileSync(`/proc/${name}/cmdline`, "utf8"))?.[1];
-        return ppid === parent && node !== undefined ? [{ node, pid: Number(name) }] : [];
+        return ppid === parent
+          ? [{ command: readFileSync(`/proc/${name}/cmdline`, "utf8"), pid: Number(name) }]
+          : [];
       } catch {
         return [];
       }
     });
 }
+
+/** Living nodes among the children of `parent`. */
+export const workersOf = (parent: number): { readonly node: string; readonly pid: number }[] =>
+  childrenOf(parent).flatMap(({ command, pid }) => {
+    const node = /--node-id=([^\0]+)/.exec(command)?.[1];
+    return node === undefined ? [] : [{ node, pid }];
+  });
