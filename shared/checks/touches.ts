@@ -1,7 +1,7 @@
 /** What an operation reads and writes, under any model. The rule of evidence and the final reads both go by this. */
 import { nameOf } from "./edn.ts";
 import type { History, Operation } from "./types.ts";
-import { canonical, isList, isNumber, type Value } from "./value.ts";
+import { canonical, isList, isNumber } from "./value.ts";
 
 /** Null is the key of a model with one object. All logs of kafka count as one, because a final poll reads them all. */
 type Key = string | null;

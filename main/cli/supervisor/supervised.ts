@@ -14,6 +14,8 @@ export interface Supervision {
 
 let isSupervised = false;
 
+const die = () => process.kill(process.pid, "SIGKILL");
+
 /** Returns false in a process without a supervisor. */
 export function joinSupervisor(): boolean {
   const given = process.env[supervisionVariable];
@@ -21,7 +23,6 @@ export function joinSupervisor(): boolean {
   // A user's program may start Lightcone again.
   delete process.env[supervisionVariable];
   isSupervised = true;
-  const die = () => process.kill(process.pid, "SIGKILL");
   if (!process.connected) die();
   process.on("disconnect", die);
   process.channel?.unref();

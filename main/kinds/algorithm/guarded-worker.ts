@@ -82,7 +82,11 @@ export class GuardedWorker extends EventEmitter {
   /** `mistake` counts if the user's code was running, and `otherwise` if not. */
   #stopped(mistake: string, otherwise: string): void {
     if (this.#place === null)
-      return this.#fail(new Error(`The algorithm was stopped, because ${otherwise}.`));
+      return this.#fail(
+        new Error(
+          `The algorithm was stopped, because ${otherwise}: check that the machine has free memory, and try again.`,
+        ),
+      );
     const { file, line, part } = this.#place;
     const text = line === null ? "The file takes too long to compile: make it simpler" : mistake;
     this.#fail(new CodeError(file, line, part === null ? text : `${text} (in ${part})`));

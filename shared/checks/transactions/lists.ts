@@ -59,6 +59,8 @@ const differenceOf = (list: readonly Value[], other: readonly Value[]) =>
 const areEqual = (list: readonly Value[], other: readonly Value[]) =>
   list.length === other.length && differenceOf(list, other) === -1;
 
+const positionOf = (write: Write | null) => (write === null ? -1 : (write.position ?? Infinity));
+
 export class Lists implements Versions {
   readonly verb = "appended";
   flaw: Refutation | null = null;
@@ -143,7 +145,6 @@ export class Lists implements Versions {
     const { rules, effort } = this.#question;
     const ordered = members.flatMap(({ writes }) => writes).filter(({ key }) => this.#orders.has(key));
     const byKey = Map.groupBy(ordered, ({ key }) => key);
-    const positionOf = (write: Write | null) => (write === null ? -1 : (write.position ?? Infinity));
     for (const member of members) {
       const othersTo = (key: string): Write[] => {
         const writes = byKey.get(key) ?? [];

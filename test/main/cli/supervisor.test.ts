@@ -9,6 +9,7 @@ import { skipped } from "../../skipped.ts";
 import { temporaryDir } from "../lab/temporary.ts";
 
 const main = join(import.meta.dirname, "..", "..", "..", "main");
+const launcherNode = oldNode ?? process.execPath;
 const check = "check h.jsonl --model register";
 const lacksOldNode = skipped(oldNode === undefined, "this machine has no Node older than 24 of its own");
 
@@ -62,7 +63,7 @@ const kill = 'process.kill(process.pid, "SIGKILL")';
 describe("a failure of the tool is no verdict", () => {
   it("a full heap", async () => {
     const { ended } = start(check, {
-      node: oldNode,
+      node: launcherNode,
       history: largeHistory(),
       flags: "--max-old-space-size=64",
     });
@@ -113,9 +114,9 @@ describe("--memory", () => {
 
 describe.skipIf(skipped(process.platform === "win32", "Windows has no such signals"))("a busy check", () => {
   it.each([
-    ["SIGINT", oldNode],
-    ["SIGTERM", undefined],
-    ["SIGHUP", oldNode],
+    ["SIGINT", launcherNode],
+    ["SIGTERM", process.execPath],
+    ["SIGHUP", launcherNode],
   ] as const)("has no verdict after %s", async (signal, node) => {
     const { child, ended } = start(check, { node, fault: block });
     await once(child.stdout, "data");

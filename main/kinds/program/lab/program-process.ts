@@ -15,6 +15,7 @@ import type { Body, ClientLine, Completion, ProgramRequest } from "../../../../s
 import { call } from "../../../../shared/kinds/program/protocols/rpc.ts";
 import type { LabToNode, NodeToLab } from "../../../worker/control.ts";
 import type { NodeListener, NodeProcess } from "../../../lab/backend.ts";
+import { isEndedFromOutside } from "../../../lab/hosting/outside-signal.ts";
 import { isFrozen, untilFrozen } from "../../../lab/processes/process-host.ts";
 import type { Host, Hosted } from "./host.ts";
 import { Inbox } from "./inbox.ts";
@@ -229,7 +230,7 @@ export class ProgramProcess implements NodeProcess, Hosted {
     if (ending === "by itself") {
       const facts = { code, signal, before, hasLeftProcesses, log: log.last(reasonLines) };
       const sentence = endedByItself(this.#node, facts);
-      misbehaviours.fail(this.#node, "ended", sentence);
+      misbehaviours.fail(this.#node, isEndedFromOutside(facts) ? "ended-from-outside" : "ended", sentence);
       if (signal !== "SIGKILL" || this.#awaited !== null) this.tellLab({ kind: "failed", message: sentence });
     }
     trace.flush();

@@ -3,7 +3,6 @@
  * knows nothing of the lab, so this class answers the lab in its place. When one process ends, the node ends,
  * unless that process has `restart`.
  */
-import { constants } from "node:os";
 import { setTimeout as wait } from "node:timers/promises";
 import type { NodeId } from "../../../../shared/ids.ts";
 import type { LinkFaults } from "../../../../shared/lab/network/link.ts";
@@ -13,6 +12,7 @@ import { messageOf } from "../../../../shared/text/phrases.ts";
 import type { LabToNode } from "../../../worker/control.ts";
 import type { NodeExit, NodeListener, NodeProcess } from "../../../lab/backend.ts";
 import { type ProcessFacts, processTable } from "../../../lab/hosting/process-table.ts";
+import { isEndedFromOutside } from "../../../lab/hosting/outside-signal.ts";
 import { isFrozen, untilFrozen } from "../../../lab/processes/process-host.ts";
 import type { Command, Exit } from "./command.ts";
 import type { Host, Hosted, Opened } from "./host.ts";
@@ -36,12 +36,6 @@ const killed: Ending = { code: null, signal: "SIGKILL" };
 const stopped: Ending = { code: 0, signal: null };
 
 const isDaemonised = ({ code, hasLeftProcesses }: Exit): boolean => code === 0 && hasLeftProcesses;
-
-/** A shell reports the signal of its child as 128 plus its number. */
-const isEndedFromOutside = ({ code, signal }: Exit): boolean =>
-  (["SIGKILL", "SIGTERM", "SIGINT", "SIGHUP"] as const).some(
-    (name) => signal === name || code === 128 + constants.signals[name],
-  );
 
 export class Life implements NodeProcess, Hosted {
   readonly #node: NodeId;

@@ -10,8 +10,11 @@ import { detailOf } from "../../../trace/typed.ts";
 export function programMistake(record: RunRecord): ExpectationResult | null {
   const event = record.events.find((each) => fatalIn(each) !== null);
   if (event === undefined) return null;
+  const { kind } = detailOf(event, "misbehaved");
+  // That says nothing about the program, so the run ends without a verdict.
+  if (kind === "ended-from-outside") return null;
   const summary = fatalIn(event)!;
-  const isStorm = detailOf(event, "misbehaved").kind === "storm";
+  const isStorm = kind === "storm";
   const proof = isStorm ? proveStorm(record.events, summary) : proveCrash(record.events, summary, event);
   const words = "every node runs and keeps to the protocol";
   return withNotes({ words, verdict: "violated", ...resultFieldsOf(proof) }, warningsOf(record));

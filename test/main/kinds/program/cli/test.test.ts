@@ -119,6 +119,21 @@ it.skipIf(skipped(process.platform === "win32", "Ctrl+C, which a test cannot sen
   },
 );
 
+it.skipIf(skipped(process.platform === "win32", "Windows has no such signals")).each([
+  ["SIGKILL", 2],
+  ["SIGUSR2", 1],
+])("a kill from outside is no crash: %s gives the exit code %i", (signal, code) => {
+  const { test, cwd } = studentFolder();
+  const echo = JSON.stringify(join(import.meta.dirname, "../../../../programs/echo.mjs"));
+  writeFileSync(
+    join(cwd, "ends.mjs"),
+    `import ${echo}; setTimeout(() => process.kill(process.pid, "${signal}"), 500);`,
+  );
+  const { status, stdout } = test(`-w echo --bin "node '${join(cwd, "ends.mjs")}'" --node-count 1`);
+  expect(stdout).toContain(`n0 was ended by ${signal}`);
+  expect(status).toBe(code);
+});
+
 it("prints the scenario, with notes on words that have no effect", () => {
   const { stdout, stderr } = studentFolder().test(
     `${flood} --nemesis partition kill --no-ssh --print-scenario`,
