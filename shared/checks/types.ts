@@ -294,7 +294,7 @@ export interface ErrorCount {
   readonly error: string;
   /** What a driver or a workload has thrown. An ellipsis stands for an id that differs from case to case. */
   readonly text?: string;
-  readonly outcome: Exclude<Outcome, "ok">;
+  readonly outcome: "fail" | "unknown";
   readonly count: number;
 }
 

@@ -28,7 +28,7 @@ const expecting = (share: number) => ({
   },
 });
 
-export const shops: readonly Case[] = application("shop", "redis-sentinel", [
+export const shops: readonly Case[] = application("shop", "redis", [
   ["other-database", "unknown", /app-1 and app-2 never connected to cache/],
   ["one-forwards", "valid"],
 
