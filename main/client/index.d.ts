@@ -1241,7 +1241,7 @@ export interface JobResults {
     sentences: readonly string[];
     states: number;
     depth: number;
-    /** Such as "1 timeout and 0 crashes". */
+    /** Such as "2 actions, 1 timeout and 0 crashes". */
     width: string;
     /** The counterexample, as a scenario by hand. */
     scenario: string | null;

@@ -2,7 +2,7 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { exploreAlone } from "../../shared/kinds/algorithm/explore/alone.ts";
-import type { GivenBounds } from "../../shared/kinds/algorithm/explore/bounds.ts";
+import { firstBounds, type GivenBounds } from "../../shared/kinds/algorithm/explore/bounds.ts";
 import { Expander } from "../../shared/kinds/algorithm/explore/expander.ts";
 import { Exploration } from "../../shared/kinds/algorithm/explore/exploration.ts";
 import type { Variant } from "../../shared/kinds/algorithm/scenario/default.ts";
@@ -31,7 +31,13 @@ function bytesInUse(): number {
 function measure(name: string, variant: Variant, bounds: GivenBounds): void {
   const rules = rulesFor(algorithmNamed(name), variant);
   const [bytesBefore, cpuBefore] = [bytesInUse(), process.cpuUsage()];
-  const options = { bounds, detail: leastDetail(rules), threads: 1, bytesMax: Infinity, chunkStates: 1_000 };
+  const options = {
+    bounds: firstBounds(bounds),
+    detail: leastDetail(rules),
+    threads: 1,
+    bytesMax: Infinity,
+    chunkStates: 1_000,
+  };
   const both = [
     new Exploration({ ...options, guesses: true }),
     new Expander(rules, { self: 0, threads: 1 }),

@@ -1,5 +1,6 @@
 /** The program of a guarded worker that is one thread of an exploration (./explore.ts). */
 import { parentPort, workerData } from "node:worker_threads";
+import { searchBeyond } from "../../../shared/kinds/algorithm/explore/beyond.ts";
 import { Expander } from "../../../shared/kinds/algorithm/explore/expander.ts";
 import { storyOfTrails } from "../../../shared/kinds/algorithm/explore/outcome.ts";
 import { rulesOf } from "../../../shared/kinds/algorithm/search/rules.ts";
@@ -13,13 +14,15 @@ const { source, text, file, version, self, threads } = workerData as ExploreSetu
 const { algorithm, scenario } = source
   ? await loadForHunt(source, { text, file, version })
   : { algorithm: shippedAlgorithm(file)!, scenario: parseScenario(text, file) };
-const expander = new Expander(rulesOf(algorithm, scenario)!, { self, threads });
+const rules = rulesOf(algorithm, scenario)!;
+const expander = new Expander(rules, { self, threads });
 const port = parentPort!;
 
 function answerTo(message: ToExplorer): FromExplorer {
   if ("task" in message) return { answer: expander.answer(message.task), rss: process.memoryUsage.rss() };
+  if ("seed" in message) return { found: searchBeyond(rules, message.seed), rss: process.memoryUsage.rss() };
   const story = storyOfTrails(expander, message.trails);
-  return { story: story && minimisedToYaml(story.scenario) };
+  return { story: story && minimisedToYaml(story) };
 }
 
 port.on("message", (message: ToExplorer) => port.postMessage(answerTo(message)));

@@ -1,4 +1,5 @@
 /** Runs an exploration on several cores. This process has its states, and guarded workers run the algorithm. */
+import { type FoundBeyond, seedsBeyond } from "../../../shared/kinds/algorithm/explore/beyond.ts";
 import type { GivenBounds } from "../../../shared/kinds/algorithm/explore/bounds.ts";
 import type { Answer, Task } from "../../../shared/kinds/algorithm/explore/expander.ts";
 import {
@@ -23,10 +24,11 @@ export interface ExploreSetup {
   readonly threads: number;
 }
 
-export type ToExplorer = { readonly task: Task } | { readonly trails: Trails };
+export type ToExplorer = { readonly task: Task } | { readonly trails: Trails } | { readonly seed: number };
 /** `story` is the text of a scenario by hand, or null when the simulator confirms none. */
 export type FromExplorer =
   | { readonly answer: Answer; readonly rss: number }
+  | { readonly found: FoundBeyond | null; readonly rss: number }
   | { readonly story: string | null };
 
 interface ExploreOptions {
@@ -86,6 +88,30 @@ const storyFrom = (worker: GuardedWorker, trails: Trails) =>
     worker.postMessage({ trails } satisfies ToExplorer);
   });
 
+/** Runs the searches in turn, until one finds a failure. It ends early at the signal, or at the limit of memory. */
+async function searchesOf(
+  seeds: readonly number[],
+  start: () => GuardedWorker,
+  { signal, bytesMax }: ExploreOptions,
+) {
+  const searches: (FoundBeyond | null)[] = [];
+  if (seeds.length === 0 || signal.aborted) return searches;
+  const worker = start();
+  await new Promise<void>((resolve, reject) => {
+    const ask = () => worker.postMessage({ seed: seeds[searches.length]! } satisfies ToExplorer);
+    worker.on("error", reject).on("message", (message: FromExplorer) => {
+      if (!("found" in message)) return;
+      searches.push(message.found);
+      const isFull = message.rss + process.memoryUsage.rss() > residentShare * bytesMax;
+      if (message.found !== null || searches.length === seeds.length || isFull) resolve();
+      else ask();
+    });
+    signal.addEventListener("abort", () => resolve());
+    ask();
+  }).finally(() => worker.terminate());
+  return searches;
+}
+
 /** `named` must be the default scenario of an algorithm. Rejects with CodeError when its code hangs or hides state. */
 export async function explore(
   { source, text, file, scenario, info }: NamedScenario,
@@ -95,18 +121,25 @@ export async function explore(
   const { maxDelay } = scenario.search!;
   const detail = leastDetail({ maxDelay });
   const exploration = new Exploration({ bounds, detail, threads, bytesMax, guesses: true, chunkStates });
-  const workers = Array.from({ length: threads }, (_, self) => {
+  const start = (self = 0) => {
     const workerData: ExploreSetup = { source, text, file, version, self, threads };
     return new GuardedWorker(programAt("explore-worker"), { workerData });
-  });
+  };
+  const workers = Array.from({ length: threads }, (_, self) => start(self));
+  const endWorkers = () => Promise.all(workers.map((worker) => worker.terminate()));
   const failure = new Promise<never>((_, reject) => workers.forEach((worker) => worker.on("error", reject)));
   try {
     const bytes = await Promise.race([failure, work(exploration, workers, options)]);
     const { trails } = exploration;
-    const story = trails && (await Promise.race([failure, storyFrom(workers[0]!, trails)]));
-    const ending = { info: info!, maxDelay, stop: signal.reason as Stop, isConfirmed: story !== null };
+    const shortest = trails && (await Promise.race([failure, storyFrom(workers[0]!, trails)]));
+    // Their memory is then free for the searches.
+    await endWorkers();
+    const searches = await searchesOf(seedsBeyond(exploration), start, options);
+    const story = shortest ?? searches.at(-1)?.story ?? null;
+    const stop = signal.aborted ? (signal.reason as Stop) : "memory";
+    const ending = { info: info!, maxDelay, stop, searches, isConfirmed: story !== null };
     return { outcome: { ...outcomeOf(exploration, ending), bytes }, story };
   } finally {
-    await Promise.all(workers.map((worker) => worker.terminate()));
+    await endWorkers();
   }
 }

@@ -31,6 +31,19 @@ export function handlerOf(
   return { name, run: pick(definition, part) ?? (() => undefined) };
 }
 
+function handlersIn(handlers: Handlers<Record<string, never>, never>, prefix = ""): string[] {
+  const named = (["actions", "on", "timers"] as const).flatMap((group) =>
+    Object.keys(handlers[group] ?? {}).map((name) => `${group}.${name}`),
+  );
+  return [...(handlers.start ? ["start"] : []), ...named].map((name) => prefix + name);
+}
+
+/** The names of all that the file has. */
+export const handlersOf = (definition: Algorithm): string[] => [
+  ...handlersIn(definition),
+  ...handlersIn(definition.traitor ?? {}, "traitor."),
+];
+
 export type Surroundings = Pick<AnyNode, "id" | "all" | "peers" | "neighbours" | "options">;
 
 export function surroundingsOf(

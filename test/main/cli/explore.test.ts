@@ -18,7 +18,7 @@ it("prints what the manual shows, and counts the same on one core", () => {
   expect(stdout).toContain(printed);
   expect(status).toBe(0);
   expect(read("held.xml")).toContain('tests="1" failures="0" errors="0"');
-  expect(lightcone(`${command} --jobs 1`).stdout).toContain(printed);
+  expect(lightcone(`${command} --jobs 1 --timeouts 4 --crashes 2`).stdout).toContain("all 35,740 states");
 });
 
 it("leaves a counterexample of a user's file, which repeats after the file has changed", () => {
@@ -66,6 +66,24 @@ it.skipIf(process.platform === "win32")("says how far it came when it is interru
   child.kill("SIGINT");
   expect(await once(child, "exit")).toEqual([2, null]);
   expect((await output).join("")).toContain("verdict: unknown\nNot finished, because it was interrupted");
+});
+
+it("finds a deadlock, and leaves a run that repeats it", () => {
+  const { lightcone } = algorithmFolder();
+  const { status, stdout } = lightcone('explore mutex.ts --jobs 1 --settings {"links":"lossy"}');
+  expect(stdout).toContain('"nobody waits" is broken after 1 step.');
+  expect(status).toBe(1);
+  expect(lightcone(/again: lightcone (.*)/.exec(stdout)![1]!).stdout).toContain(
+    '"nobody waits" is false at the end',
+  );
+});
+
+it("takes the name of a published bug", () => {
+  const { stdout } = algorithmFolder().lightcone("explore raft-figure-8 --depth 1 --jobs 1 --json");
+  expect(JSON.parse(stdout)).toMatchObject({
+    ended: "finished",
+    unreached: expect.arrayContaining(["on.VOTE"]),
+  });
 });
 
 it("refuses a scenario", () => {

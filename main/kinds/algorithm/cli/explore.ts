@@ -16,6 +16,7 @@ import type { NamedScenario } from "../../../cli/kind-playing.ts";
 import { refusing } from "../../../cli/refuse.ts";
 import { exitCodes, reportLine, terminalColumns, timelineLine } from "../../../cli/report.ts";
 import { type ScenarioFlags, settingsOption } from "../../../cli/scenario-argument.ts";
+import { publishedBugPath } from "../../../cli/scenario-path.ts";
 import { simulateNamed, withRunFolder } from "../../../cli/scenario-run.ts";
 import { memorySize, timeLimit, wholeNumber } from "../../../cli/typed-values.ts";
 import { shellWord } from "../../../files/path.ts";
@@ -45,9 +46,9 @@ const bytesPerJob = 2 ** 29;
 const quietMs = 10_000;
 
 const help = `
-Without --timeouts and --crashes, these two begin at 0 and grow as long as the states are few. The result names the bounds that were finished.
+Each bound that you do not set grows while it cuts runs and the states are few. The result names the bounds that were finished.
 
-Exit code 0: no violation in all states within the bounds. 1: a counterexample. 2: it was not finished, could not cover the algorithm, never reached a property under "sometimes", or could not start.`;
+Exit code 0: no violation in all states within the bounds. 1: a counterexample. 2: it was not finished, could not cover the algorithm, left a property, a handler or a fault untested, or could not start.`;
 
 export function exploreCommand(version: string): Command {
   const { actions, waiting, depth } = usualBounds;
@@ -57,11 +58,15 @@ export function exploreCommand(version: string): Command {
       "<algorithm>",
       "a file (TypeScript or JavaScript), or the name of one that comes with Lightcone",
     )
-    .option("--actions <count>", `actions in one run (default: ${actions})`, wholeNumber(0))
+    .option("--actions <count>", `actions in one run (default: it grows from ${actions})`, wholeNumber(0))
     .option("--timeouts <count>", "timers that fire in one run (default: it grows)", wholeNumber(0))
     .option("--crashes <count>", "crashes in one run (default: it grows)", wholeNumber(0))
-    .option("--waiting <count>", `messages that wait on one link (default: ${waiting})`, wholeNumber(1))
-    .option("--depth <count>", `steps in one run (default: ${depth})`, wholeNumber(0))
+    .option(
+      "--waiting <count>",
+      `messages that wait on one link (default: it grows from ${waiting})`,
+      wholeNumber(1),
+    )
+    .option("--depth <count>", `steps in one run (default: it grows from ${depth})`, wholeNumber(0))
     .option("--time <duration>", "end after this long, like 30s or 2h (default: 10m)", timeLimit(1))
     .option(
       "--memory <size>",
@@ -109,11 +114,12 @@ function progressTo(status: StatusLine): (progress: Progress) => void {
 }
 
 async function runExploration(file: string, flags: ExploreFlags, version: string, report: JunitReport) {
-  if (!namesAlgorithm(file))
+  const path = namesAlgorithm(file) ? file : publishedBugPath(file);
+  if (path === null)
     throw badInput(
       `${file} is not an algorithm: explore takes a file whose name ends in ".ts" or ".js", or the name of a shipped one, such as paxos.`,
     );
-  const named = await scenarioOfAlgorithm(file, flags.settings ?? {});
+  const named = await scenarioOfAlgorithm(path, flags.settings ?? {});
   const { actions, timeouts, crashes, waiting, depth, json } = flags;
   const { time: timeMs = usualTimeMs, memory: bytesMax = Math.floor(process.availableMemory() / 2) } = flags;
   const jobs = Math.min(flags.jobs ?? Infinity, usableCores(), Math.ceil(bytesMax / bytesPerJob));

@@ -46,7 +46,7 @@ function BoundsForm({ onDone }: { readonly onDone: () => void }) {
           label={labels[name]}
           inputMode="numeric"
           data-focus={at === 0 || undefined}
-          placeholder={name === "timeouts" || name === "crashes" ? "grows from 0" : String(usualBounds[name])}
+          placeholder={`grows from ${usualBounds[name]}`}
           value={textOf(name)}
           onValue={(text) => setTyped({ ...typed, [name]: text })}
           error={

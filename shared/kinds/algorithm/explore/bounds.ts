@@ -1,8 +1,6 @@
 /**
  * The bounds of an exploration. They make the number of states finite, and its result speaks only of runs within them.
- *
- * Timeouts and crashes grow by themselves. Raft does nothing without a timeout, and Paxos has a million states with
- * none. Wider bounds are given up by a count of states and not by time, so the result is the same on each machine.
+ * Those that the user does not set grow (./growth.ts).
  */
 import { z } from "zod";
 import { withoutAbsent } from "../../../fields.ts";
@@ -33,25 +31,7 @@ export const usualBounds: Bounds = { actions: 2, timeouts: 0, crashes: 0, waitin
 
 export const boundNames = Object.keys(usualBounds) as readonly BoundName[];
 
-/**
- * Each timeout and each crash multiplies the states, and no one number suits both Raft and Paxos. So these two bounds
- * grow, unless the user has set them.
- */
-const widths = [
-  { timeouts: 0, crashes: 1 },
-  { timeouts: 1, crashes: 1 },
-  { timeouts: 2, crashes: 1 },
-  { timeouts: 3, crashes: 1 },
-  { timeouts: 4, crashes: 2 },
-];
-
-/** Wider bounds are given up at the first depth that has more states than this. */
-export const widerStatesMax = 500_000;
-
 export const firstBounds = (given: GivenBounds): Bounds => ({ ...usualBounds, ...withoutAbsent(given) });
 
-/** The next bounds that allow a run which was cut. Null when there are none. */
-export function widerBounds(bounds: Bounds, given: GivenBounds, cut: readonly BoundName[]): Bounds | null {
-  const all = widths.map((width): Bounds => ({ ...bounds, ...width, ...withoutAbsent(given) }));
-  return all.find((wider) => cut.some((name) => wider[name] > bounds[name])) ?? null;
-}
+export const isNoneSet = (given: GivenBounds): boolean =>
+  boundNames.every((name) => given[name] === undefined);

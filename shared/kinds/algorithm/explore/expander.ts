@@ -2,13 +2,14 @@
  * The part of an exploration that runs the algorithm: it takes states of the frontier, and returns their successors.
  * Each thread has one. Which states are new is decided in one place (./exploration.ts).
  */
-import { Model, type State, type Step } from "../search/model.ts";
-import { type Detail, NeedsDetail } from "../search/reactions.ts";
+import { handlersOf } from "../handlers.ts";
+import { Model, type Step } from "../search/model.ts";
+import { type Detail, NeedsDetail, type Reaction } from "../search/reactions.ts";
 import type { Rules } from "../search/rules.ts";
-import { mistake, Verdicts } from "../search/verdicts.ts";
-import { SometimesCheck } from "../sometimes.ts";
 import type { BoundName, Bounds } from "./bounds.ts";
-import { type Fingerprint, Fingerprints, seenIn } from "./fingerprints.ts";
+import type { Evidence } from "./evidence.ts";
+import { type Fingerprint, Fingerprints } from "./fingerprints.ts";
+import { Judge } from "./judge.ts";
 import { ByteList, Packing, type Part } from "./packing.ts";
 import type { Point } from "./point.ts";
 import { Refuted } from "./refuted.ts";
@@ -60,8 +61,9 @@ export interface Expanded {
   readonly parts: readonly Part[];
   readonly violations: readonly Violation[];
   readonly cut: readonly BoundName[];
-  /** The properties under `sometimes` that have been true. */
-  readonly reached: readonly string[];
+  readonly evidence: Evidence;
+  /** All that the assumptions allow to run. */
+  readonly handlers: readonly string[];
   readonly alike: Symmetry["alike"];
   readonly renamings: number;
   readonly randomIn: string | null;
@@ -88,38 +90,44 @@ class Expansion {
   readonly #staleCheck: StaleCheck;
   readonly #successors: Successors;
   readonly #packing: Packing;
-  readonly #verdicts: Verdicts;
+  readonly #judge: Judge;
+  readonly #handlers: readonly string[];
+  /** The handlers that have not run yet. */
+  readonly #unreached: Set<string>;
   readonly #sent = new Recent();
-  /** Combinations of the nodes' states in which all is well. */
-  readonly #holding = new Recent();
-  readonly #sometimes: SometimesCheck;
   readonly #isForStory: boolean;
   readonly #packed = new ByteList();
 
   constructor(model: Model, { bounds, refuted }: Attempt, { self, isForStory = false }: ExpanderOptions) {
     this.model = model;
-    this.#sometimes = new SometimesCheck(model.rules.algorithm);
+    const { algorithm, traitors, crashes, restarts } = model.rules;
+    // Traitors are chosen after the first start.
+    this.#handlers = handlersOf(algorithm.definition)
+      .filter((name) => traitors > 0 || !name.startsWith("traitor."))
+      .filter((name) => name !== "traitor.start" || (crashes > 0 && restarts));
+    const unreached = (this.#unreached = new Set(this.#handlers));
+    const onRun = ({ handler }: Reaction) => void (unreached.size > 0 && unreached.delete(handler));
+    model.starts.forEach(onRun);
     this.#isForStory = isForStory;
     const symmetry = (this.#symmetry = new Symmetry(model, refuted, crashesBetweenSends(model, bounds)));
     const fingerprints = (this.#fingerprints = new Fingerprints(model, symmetry));
-    const stale = (this.#stale = new Stale(model, symmetry, refuted));
+    const stale = (this.#stale = new Stale(model, symmetry, refuted, onRun));
     this.#staleCheck = new StaleCheck(model, symmetry);
-    this.#successors = new Successors(model, bounds, { symmetry, stale, fingerprints });
+    this.#successors = new Successors(model, bounds, { symmetry, stale, fingerprints }, onRun);
     this.#packing = new Packing(model, self);
-    this.#verdicts = new Verdicts(model.rules);
+    this.#judge = new Judge(model, symmetry, isForStory);
   }
 
   expand({ chunk, parts, bytesLeft }: Task, isAlone: boolean): Expanded {
-    const { reactions } = this.model;
     const prints = this.#fingerprints;
-    const bytesMax = Math.min(reactions.bytes + bytesLeft, threadBytesMax);
+    const bytesMax = Math.min(this.#bytes + bytesLeft, threadBytesMax);
     const [slots, ends, violations]: [number[], number[], Violation[]] = [[], [], []];
     let [low, high, isWhole] = [0, 0, true];
     const visit = (_: Step | null, next: Point) => {
       prints.take(next);
       // A handler that fails leaves the state as it was.
       if (this.#sent.has(prints) && next.state.last?.isMistake !== true) return;
-      const broken = this.#brokenIn(next.state);
+      const broken = this.#judge.brokenIn(next.state);
       if (broken !== null) return void violations.push({ broken, from: [low, high] });
       this.#sent.add(prints);
       slots.push(prints.low, prints.high, low, high);
@@ -138,7 +146,7 @@ class Expansion {
         prints.take(point);
         ({ low, high } = prints);
         this.#successors.each(point, visit);
-        return (isWhole = reactions.bytes + this.#packed.length <= bytesMax);
+        return (isWhole = this.#bytes + this.#packed.length <= bytesMax);
       });
     return {
       kind: "expanded",
@@ -149,17 +157,21 @@ class Expansion {
       parts: isAlone ? [] : this.#packing.news(),
       violations,
       cut: [...this.#successors.cut],
-      reached: (this.model.rules.info.sometimes ?? []).filter((name) => !this.#sometimes.open.includes(name)),
+      evidence: {
+        ...this.#judge.evidence,
+        handlers: new Set(this.#handlers.filter((name) => !this.#unreached.has(name))),
+      },
+      handlers: this.#handlers,
       alike: this.#symmetry.alike,
       renamings: this.#symmetry.size,
-      randomIn: reactions.randomIn,
-      bytes: reactions.bytes,
+      randomIn: this.model.reactions.randomIn,
+      bytes: this.#bytes,
       isWhole,
     };
   }
 
   /** Under symmetry the path may lead through renamed states, so each step is looked for again. */
-  stepsOf(path: readonly Fingerprint[], broken: string): Step[] {
+  stepsOf(path: readonly Fingerprint[], broken: string): { steps: Step[]; isAtEnd: boolean } {
     const prints = this.#fingerprints;
     const steps: Step[] = [];
     let point = this.#first();
@@ -172,8 +184,12 @@ class Expansion {
     };
     for (const [low, high] of path.slice(1))
       follow((next) => (prints.take(next), prints.low === low && prints.high === high));
-    if (path.length > 0) follow(({ state }) => this.#verdicts.brokenIn(state) === broken);
-    return steps;
+    if (path.length > 0) follow(({ state }) => this.#judge.brokenIn(state) === broken);
+    const { state } = point;
+    return {
+      steps,
+      isAtEnd: this.#judge.brokenAlways(state) === null && this.#judge.brokenIn(state) === broken,
+    };
   }
 
   #first(): Point {
@@ -186,19 +202,8 @@ class Expansion {
     };
   }
 
-  /** The properties need not be symmetric, so they also judge each renamed state. Throws Refuted and CodeError. */
-  #brokenIn(state: State): string | null {
-    if (state.last?.isMistake === true) return mistake;
-    const seen = seenIn(state);
-    if (this.#holding.has(seen)) return null;
-    const images = this.#symmetry.ofLocals(state.locals).map((locals) => ({ ...state, locals }));
-    const broken = this.#verdicts.brokenIn(state);
-    this.#symmetry.demand((at) => this.#verdicts.brokenIn(images[at]!) === broken);
-    if (broken !== null) return broken;
-    if (!this.#isForStory && this.#sometimes.open.length > 0)
-      for (const { locals } of images) this.#sometimes.see(locals.map((local) => local.seen.observed));
-    this.#holding.add(seen);
-    return null;
+  get #bytes(): number {
+    return this.model.reactions.bytes + this.#judge.bytes;
   }
 }
 
@@ -208,7 +213,7 @@ interface ExpanderOptions {
   readonly threads: number;
   /** A model to use as long as its detail is enough, with all that it remembers. */
   readonly model?: Model;
-  /** True when it looks for fewer steps to a known failure. It then leaves out `sometimes` and the orders of the starts. */
+  /** True when it looks for fewer steps to a known failure. It then leaves out `sometimes`, `atEnd` and the orders of the starts. */
   readonly isForStory?: boolean;
 }
 
@@ -237,7 +242,7 @@ export class Expander {
   /** `path` has the fingerprints from the first state to the one before the violation. */
   failing(attempt: Attempt, path: readonly Fingerprint[], broken: string) {
     const expansion = this.#of(attempt);
-    return { model: expansion.model, steps: expansion.stepsOf(path, broken), broken };
+    return { model: expansion.model, ...expansion.stepsOf(path, broken), broken };
   }
 
   #of(attempt: Attempt): Expansion {

@@ -10,22 +10,18 @@
  */
 import { moreDetail } from "../search/model.ts";
 import type { Detail, NeedsDetail } from "../search/reactions.ts";
-import {
-  type BoundName,
-  boundNames,
-  type Bounds,
-  firstBounds,
-  type GivenBounds,
-  widerBounds,
-  widerStatesMax,
-} from "./bounds.ts";
+import { type BoundName, boundNames, type Bounds, type GivenBounds } from "./bounds.ts";
+import { type Evidence, joined } from "./evidence.ts";
 import type { Answer, Attempt, Chunk, Expanded, Task, Violation } from "./expander.ts";
 import type { Fingerprint } from "./fingerprints.ts";
+import { type Budget, covers, type Growth, growthOf, type Trial, usualBudget } from "./growth.ts";
 import { ByteList, type Part } from "./packing.ts";
 import { Visited } from "./visited.ts";
 
 interface ExplorationOptions {
   readonly bounds: GivenBounds;
+  /** For the growth of the other bounds. */
+  readonly budget?: Budget;
   readonly detail: Detail;
   readonly threads: number;
   readonly bytesMax: number;
@@ -68,6 +64,8 @@ export interface Trails {
 const exploredSeed = 1;
 /** The simulator may find no lengths of timers for one counterexample, so some more are kept. */
 const trailsMax = 20;
+/** A depth is not begun if it is expected to have so many times the budget. */
+const overshootMax = 4;
 
 /** What one thread has given and got in this attempt. */
 class Thread {
@@ -77,6 +75,7 @@ class Thread {
   readonly parts: Part[] = [];
   /** By author, how many parts it has got. */
   readonly learnt: number[] = [];
+  evidence = joined([]);
   bytes = 0;
 }
 
@@ -93,12 +92,13 @@ class Findings {
   facts: Waiting[] = [];
   depth = -1;
   frontier = 0;
+  /** The states of the depth that is expanded. */
+  width = 1;
   /** Of the frontier and the parts. */
   bytes = 0;
   tasksOut = 0;
   violations: Violation[] = [];
   readonly cut = new Set<BoundName>();
-  readonly reached = new Set<string>();
   last: Pick<Expanded, "alike" | "renamings" | "randomIn"> = { alike: [], renamings: 1, randomIn: null };
 
   constructor(threads: number) {
@@ -107,10 +107,18 @@ class Findings {
 }
 
 export class Exploration {
-  /** Null while it goes on. "large": it has given up bounds that it had widened by itself. */
-  end: "finished" | "large" | "violated" | "memory" | null = null;
-  /** The widest bounds within which it has seen all states. */
-  finished: Progress | null = null;
+  /** Null while it goes on. */
+  end: "finished" | "violated" | "memory" | null = null;
+  readonly given: GivenBounds;
+  /** The bounds within which it has seen all states, in the order of their trials. */
+  readonly finished: Progress[] = [];
+  /** Those that had too many states. */
+  readonly givenUp: Progress[] = [];
+  /** Of the finished bounds. */
+  evidence: Evidence = joined([]);
+  handlers: Expanded["handlers"] = [];
+  readonly #growth: Growth;
+  #trial: Trial;
   readonly #options: ExplorationOptions;
   #needs: Progress["needs"] = [];
   #attempt: Attempt;
@@ -118,13 +126,16 @@ export class Exploration {
 
   constructor(options: ExplorationOptions) {
     this.#options = options;
-    const { bounds, detail, guesses } = options;
-    this.#attempt = { number: 0, bounds: firstBounds(bounds), detail, refuted: guesses ? [] : null };
+    const { bounds, detail, guesses, budget = usualBudget } = options;
+    this.given = bounds;
+    this.#growth = growthOf(bounds, budget);
+    this.#trial = this.#growth.next().value as Trial;
+    this.#attempt = { number: 0, bounds: this.#trial.bounds, detail, refuted: guesses ? [] : null };
     this.#found = new Findings(options.threads);
   }
 
   get progress(): Progress {
-    const { visited, frontier, depth, cut, reached, last } = this.#found;
+    const { visited, frontier, depth, cut, threads, last } = this.#found;
     return {
       bounds: this.#attempt.bounds,
       states: visited.size,
@@ -132,7 +143,7 @@ export class Exploration {
       depth,
       bytes: this.#bytes,
       cut: boundNames.filter((name) => cut.has(name)),
-      reached: [...reached].sort(),
+      reached: [...new Set(threads.flatMap(({ evidence }) => [...evidence.reached]))].sort(),
       alike: last.alike,
       collisionChance: Math.min(1, (visited.size ** 2 * last.renamings) / 2 ** 65),
       randomIn: last.randomIn,
@@ -204,7 +215,8 @@ export class Exploration {
     found.bytes += threads * (JSON.stringify(answer.parts).length - "[]".length) * 2;
     thread.bytes = answer.bytes;
     for (const name of answer.cut) found.cut.add(name);
-    for (const name of answer.reached) found.reached.add(name);
+    thread.evidence = answer.evidence;
+    this.handlers = answer.handlers;
     found.last = { alike, renamings, randomIn: found.last.randomIn ?? randomIn };
     found.violations = [...found.violations, ...answer.violations]
       .filter(({ broken }) => broken === (wanted ?? broken))
@@ -228,19 +240,51 @@ export class Exploration {
     const found = this.#found;
     if (found.facts.length > 0) return void (found.now = found.facts.splice(0));
     for (const author of found.threads.keys()) this.#close(author);
-    [found.now, found.next] = [found.next, []];
+    found.now = found.next.splice(0);
     if (found.violations.length > 0) this.end = "violated";
-    else if (found.now.length === 0) this.#widen();
-    else if (++found.depth >= this.#attempt.bounds.depth) {
-      found.cut.add("depth");
-      this.#widen();
-    } else if (this.finished !== null && found.visited.size > widerStatesMax) this.end = "large";
+    else if (found.now.length === 0) this.#finish();
+    else if (++found.depth >= this.#attempt.bounds.depth) this.#finishAtDepth();
+    else if (this.#isOverBudget()) this.#giveUp();
+    found.width = found.frontier;
   }
 
-  #widen(): void {
-    const { bounds, cut } = (this.finished = this.progress);
-    const wider = widerBounds(bounds, this.#options.bounds, cut);
-    if (wider === null) this.end = "finished";
-    else this.#again({ bounds: wider });
+  /** It is asked only between two depths, where the counts do not depend on the threads. */
+  #isOverBudget(): boolean {
+    const { visited, frontier, width } = this.#found;
+    const { statesMax } = this.#trial;
+    const expected = frontier * (frontier / width);
+    return visited.size > statesMax || expected > overshootMax * statesMax;
+  }
+
+  #giveUp(): void {
+    this.givenUp.push(this.progress);
+    if (this.finished.length === 0) this.#finishAtDepth();
+    else this.#nextTrial(null);
+  }
+
+  #finishAtDepth(): void {
+    const { cut, depth } = this.#found;
+    cut.add("depth");
+    this.#attempt = { ...this.#attempt, bounds: { ...this.#attempt.bounds, depth } };
+    this.#finish();
+  }
+
+  #finish(): void {
+    const { progress } = this;
+    this.finished.push(progress);
+    this.evidence = joined([this.evidence, ...this.#found.threads.map(({ evidence }) => evidence)]);
+    this.#nextTrial(progress);
+  }
+
+  #nextTrial(result: Progress | null): void {
+    const next = this.#growth.next(result);
+    if (next.done === true) return void (this.end = "finished");
+    const { bounds, statesMax } = (this.#trial = next.value);
+    if (this.givenUp.some((each) => covers(bounds, each.bounds) && each.states > statesMax))
+      return this.#nextTrial(null);
+    // A guess that was false stays false within wider bounds. Within others it may be true.
+    const isWider = covers(bounds, this.#attempt.bounds);
+    const { refuted } = this.#attempt;
+    this.#again({ bounds, refuted: isWider ? refuted : refuted && [] });
   }
 }

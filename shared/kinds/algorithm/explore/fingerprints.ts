@@ -13,6 +13,9 @@ import type { Symmetry } from "./symmetry.ts";
 
 export type Fingerprint = readonly [low: number, high: number];
 
+/** Two numbers for each renaming. A small typed array takes more memory, and more time to make and to read. */
+type Halves = readonly number[];
+
 function hashOf(value: unknown): Fingerprint {
   const text = JSON.stringify(value);
   let [low, high] = [1, 2];
@@ -44,9 +47,9 @@ export class Fingerprints {
   high = 0;
   readonly #model: Model;
   readonly #symmetry: Symmetry;
-  /** By id: two numbers for each renaming. */
-  readonly #locals: (Int32Array | undefined)[] = [];
-  readonly #inputs: (Int32Array | undefined)[] = [];
+  /** By id. */
+  readonly #locals: (Halves | undefined)[] = [];
+  readonly #inputs: (Halves | undefined)[] = [];
   readonly #ranks: (number | undefined)[] = [];
   readonly #hashes = new Map<Local | Input, Fingerprint>();
   readonly #sums: Int32Array;
@@ -66,11 +69,18 @@ export class Fingerprints {
     const { traitors } = this.#model.rules;
     const sums = this.#sums;
     let least = 0x7fffffff;
-    for (let node = 0; node < locals.length; node++) {
-      const own = this.#ofLocal(locals[node]!);
-      for (let at = 0; at < sums.length; at++) sums[at] = node === 0 ? own[at]! : (sums[at]! + own[at]!) | 0;
+    for (let at = 0; at < sums.length; at += 2) {
+      let low = 0;
+      let high = 0;
+      for (let node = 0; node < locals.length; node++) {
+        const own = this.#ofLocal(locals[node]!);
+        low = (low + own[at]!) | 0;
+        high = (high + own[at + 1]!) | 0;
+      }
+      sums[at] = low;
+      sums[at + 1] = high;
+      if (low < least) least = low;
     }
-    for (let at = 0; at < sums.length; at += 2) if (sums[at]! < least) least = sums[at]!;
     this.low = this.high = 0x7fffffff;
     for (let at = 0; at < sums.length; at += 2) if (sums[at] === least) this.#tryRenaming(state, at);
     this.#mix(2 * timeouts + Number(traitors > 0 && hasBegun));
@@ -110,20 +120,20 @@ export class Fingerprints {
     this.high = high;
   }
 
-  #ofLocal(local: Local): Int32Array {
+  #ofLocal(local: Local): Halves {
     return this.#locals[local.id] ?? this.#hashLocal(local);
   }
 
-  #hashLocal(local: Local): Int32Array {
-    return (this.#locals[local.id] = new Int32Array(
-      this.#symmetry.ofLocal(local).flatMap((image) => this.#hashOf(image, writtenLocal(image))),
-    ));
+  #hashLocal(local: Local): Halves {
+    return (this.#locals[local.id] = this.#symmetry
+      .ofLocal(local)
+      .flatMap((image) => this.#hashOf(image, writtenLocal(image))));
   }
 
-  #ofInput(input: Input): Int32Array {
-    return (this.#inputs[input.id] = new Int32Array(
-      this.#symmetry.ofInput(input).flatMap((image) => this.#hashOf(image, { ...image, id: 0 })),
-    ));
+  #ofInput(input: Input): Halves {
+    return (this.#inputs[input.id] = this.#symmetry
+      .ofInput(input)
+      .flatMap((image) => this.#hashOf(image, { ...image, id: 0 })));
   }
 
   #hashOf(item: Local | Input, content: object): Fingerprint {

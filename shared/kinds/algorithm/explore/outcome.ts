@@ -1,17 +1,21 @@
 /** What an exploration may claim when it has ended, and the sentences that say it. The terminal and the window share them. */
 import { parts } from "../search/probes.ts";
 import type { RunVerdict } from "../../../scenario/run.types.ts";
+import type { Scenario } from "../../../scenario/schema.ts";
 import { listed } from "../../../text/listed.ts";
 import { withCommas } from "../../../text/phrases.ts";
-import { type Story, storyOf } from "../search/story.ts";
+import { replayed } from "../search/replay.ts";
 import { mistake } from "../search/verdicts.ts";
 import type { AlgorithmInfo } from "../types.ts";
+import { type FoundBeyond, seedsBeyond } from "./beyond.ts";
 import type { Bounds } from "./bounds.ts";
+import { boundDoubts, propertyDoubts, type Untested, untestedOf } from "./evidence.ts";
 import type { Expander } from "./expander.ts";
 import type { Exploration, Progress, Trails } from "./exploration.ts";
+import { unsetCuts } from "./growth.ts";
 
 /** Why the caller has ended an exploration. */
-export type Stop = "time" | "interrupted";
+export type Stop = "time" | "memory" | "interrupted";
 
 interface Counterexample {
   /** The name of the property. Null for a mistake in a handler. */
@@ -20,43 +24,56 @@ interface Counterexample {
   readonly steps: number;
   /** False when the simulator has not broken the property with these steps. */
   readonly isConfirmed: boolean;
+  /** False when a search has found it beyond the bounds. Its steps are then those of its scenario. */
+  readonly isWithinBounds: boolean;
 }
 
-export interface Outcome extends Progress {
+type Extent = Pick<Progress, "bounds" | "states" | "depth">;
+
+export interface Outcome extends Progress, Untested {
   readonly verdict: RunVerdict["verdict"];
-  readonly ended: "finished" | "violated" | "memory" | Stop;
+  readonly ended: "finished" | "violated" | Stop;
   readonly counterexample: Counterexample | null;
   /** The wider bounds that were given up, or the narrower ones that were finished. */
-  readonly other: Pick<Progress, "bounds" | "states" | "depth"> | null;
+  readonly other: Extent | null;
+  /** Further bounds that were finished, each wider in one direction. */
+  readonly also: readonly Extent[];
   /** The first says what was found. */
   readonly sentences: readonly string[];
 }
 
 /** The first of the shortest runs that the simulator confirms. It is not shortened, since that could leave the bounds. */
-export function storyOfTrails(expander: Expander, { attempt, paths, broken }: Trails): Story | null {
+export function storyOfTrails(expander: Expander, { attempt, paths, broken }: Trails): Scenario | null {
   for (const path of paths) {
-    const story = storyOf(expander.failing(attempt, path, broken), 0);
-    if (story !== null) return story;
+    const { model, steps, isAtEnd } = expander.failing(attempt, path, broken);
+    const confirmed = replayed(model, steps, broken, isAtEnd);
+    if (confirmed !== null) return confirmed.scenario;
   }
   return null;
 }
 
 const counted = (count: number, one: string, many = `${one}s`) =>
   `${withCommas(count)} ${count === 1 ? one : many}`;
-const quoted = (names: readonly string[]) => listed(names.map((name) => `"${name}"`));
 
-/** The two bounds that may grow. */
-export const widthText = ({ timeouts, crashes }: Bounds): string =>
-  `${counted(timeouts, "timeout")} and ${counted(crashes, "crash", "crashes")}`;
+const widthsOf = ({ actions, timeouts, crashes }: Bounds): string[] => [
+  counted(actions, "action"),
+  counted(timeouts, "timeout"),
+  counted(crashes, "crash", "crashes"),
+];
 
-const boundsText = ({ actions, timeouts, crashes, waiting, depth }: Bounds): string =>
-  [
-    counted(actions, "action"),
-    counted(timeouts, "timeout"),
-    counted(crashes, "crash", "crashes"),
-    `${counted(waiting, "message")} waiting on a link`,
-    counted(depth, "step"),
-  ].join(", ");
+/** The three bounds that multiply the states most. */
+export const widthText = (bounds: Bounds): string => listed(widthsOf(bounds));
+
+const boundsText = (bounds: Bounds): string =>
+  listed([
+    ...widthsOf(bounds),
+    `${counted(bounds.waiting, "message")} waiting on a link`,
+    counted(bounds.depth, "step"),
+  ]);
+
+/** Leaves out the messages and the steps, if they are as in `known`. */
+const otherText = (bounds: Bounds, known: Bounds): string =>
+  bounds.waiting === known.waiting && bounds.depth === known.depth ? widthText(bounds) : boundsText(bounds);
 
 const reasons = {
   memory: "it reached its memory limit",
@@ -72,10 +89,12 @@ const soFar = ({ states, depth }: Pick<Progress, "states" | "depth">): string =>
 type Facts = Omit<Outcome, "verdict" | "sentences">;
 
 function finding(facts: Facts, isExact: boolean): string {
-  const { ended, counterexample, states } = facts;
+  const { ended, counterexample, states, bounds } = facts;
   if (counterexample !== null) {
-    const { property, steps, isConfirmed } = counterexample;
+    const { property, steps, isConfirmed, isWithinBounds } = counterexample;
     const what = `${property === null ? "A handler fails" : `"${property}" is broken`} after ${counted(steps, "step")}`;
+    if (!isWithinBounds)
+      return `${what}. A search found this run beyond the finished bounds, so a shorter one may exist.`;
     const doubt =
       steps === 0
         ? "It may need another order of the starts, which a hunt tries."
@@ -87,22 +106,26 @@ function finding(facts: Facts, isExact: boolean): string {
   if (ended !== "finished" && ended !== "violated")
     return `Not finished, because ${reasons[ended]}: ${soFar(facts)}.`;
   return isExact
-    ? `No violation in all ${counted(states, "state")} within these bounds.`
-    : `No violation in the ${counted(states, "state")} that were covered. This is not a proof.`;
+    ? `No violation in all ${counted(states, "state")} of runs with at most ${boundsText(bounds)}.`
+    : `No violation in the ${counted(states, "state")} that were covered of runs with at most ${boundsText(bounds)}. This is not a proof.`;
 }
 
-function boundSentences({ bounds, cut, other, ended, counterexample }: Facts): string[] {
-  const sentences = [`Bounds of a run: ${boundsText(bounds)}.`];
-  if (counterexample !== null) return sentences;
-  if (ended === "finished")
-    sentences.push(cut.length === 0 ? "No bound has cut a run." : `Runs were cut by: ${listed(cut)}.`);
-  if (other === null) return sentences;
-  const width = widthText(other.bounds);
+function boundSentences({ bounds, cut, other, also, ended, counterexample }: Facts): string[] {
+  const own = `Bounds of a run: ${boundsText(bounds)}.`;
+  const finished = (each: Extent) =>
+    `No violation with ${otherText(each.bounds, bounds)} either (all ${counted(each.states, "state")}).`;
+  if (counterexample?.isWithinBounds === false)
+    return [`No violation was found with at most ${boundsText(bounds)}.`];
+  if (counterexample !== null) return [own];
+  if (ended !== "finished") return other === null ? [own] : [own, finished(other)];
   return [
-    ...sentences,
-    ended === "finished"
-      ? `With ${width} it was not finished: ${soFar(other)}. Set these two bounds to go on to the end.`
-      : `With ${width} it was finished, after ${counted(other.states, "state")} without a violation.`,
+    cut.length === 0 ? "No bound has cut a run." : `Runs were cut by: ${listed(cut)}.`,
+    ...also.map(finished),
+    ...(other === null
+      ? []
+      : [
+          `With ${otherText(other.bounds, bounds)} it was not finished: ${soFar(other)}. Set these bounds to go on to the end.`,
+        ]),
   ];
 }
 
@@ -120,15 +143,16 @@ function gaps({ needs }: Progress, maxDelay: number | null): string[] {
   ];
 }
 
-function propertySentences(
-  { always, atEnd, sometimes = [] }: AlgorithmInfo,
-  { reached }: Progress,
+function reachSentences(
+  { sometimes = [] }: AlgorithmInfo,
+  { reached, unreached, ended }: Facts,
+  handlers: number,
 ): string[] {
+  const never = unreached.length === 0 ? "" : `, but not ${listed(unreached)}`;
   return [
     ...sometimes.map((name) => `Sometimes "${name}": ${reached.includes(name) ? "reached" : "never true"}.`),
-    ...(atEnd.length > 0 ? [`Not judged: ${quoted(atEnd)}. Only a hunt judges properties under atEnd.`] : []),
-    ...(always.length === 0
-      ? ["It has no property under always, so only a mistake in a handler could be found."]
+    ...(ended === "finished"
+      ? [`Handlers: ${handlers - unreached.length} of ${handlers} reached${never}.`]
       : []),
   ];
 }
@@ -153,41 +177,83 @@ interface Ending {
   readonly maxDelay: number | null;
   /** It counts if the exploration has not ended by itself. */
   readonly stop: Stop;
+  /** The results of the searches beyond the bounds that have been made. */
+  readonly searches: readonly (FoundBeyond | null)[];
   readonly isConfirmed: boolean;
 }
 
-function factsOf({ end, progress, finished, trails }: Exploration, { stop, isConfirmed }: Ending): Facts {
-  const [own, other] = end === "large" ? [finished!, progress] : [progress, finished];
-  const counterexample = trails && {
-    property: trails.broken === mistake ? null : trails.broken,
-    steps: trails.paths[0]!.length,
-    isConfirmed,
-  };
+const extentOf = ({ bounds, states, depth }: Progress): Extent => ({ bounds, states, depth });
+
+/** Whether `wide` has all runs within `bounds`. A bound that has cut no run could have any value. */
+const includes = (wide: Progress, bounds: Bounds): boolean =>
+  wide.cut.every((name) => wide.bounds[name] >= bounds[name]);
+
+/** Those that no later one includes, the largest first. */
+const widestOf = (finished: readonly Progress[]): Progress[] =>
+  finished
+    .filter((each, at) => !finished.slice(at + 1).some((later) => includes(later, each.bounds)))
+    .sort((a, b) => b.states - a.states);
+
+function counterexampleOf({ trails }: Exploration, { isConfirmed, searches }: Ending): Counterexample | null {
+  const found = trails === null ? searches.at(-1) : { broken: trails.broken, steps: trails.paths[0]!.length };
+  if (!found) return null;
+  const property = found.broken === mistake ? null : found.broken;
+  return { property, steps: found.steps, isConfirmed, isWithinBounds: trails !== null };
+}
+
+function endOf(exploration: Exploration, { searches, stop }: Ending): Outcome["ended"] {
+  if (searches.at(-1)) return "violated";
+  return searches.length < seedsBeyond(exploration).length ? stop : (exploration.end ?? stop);
+}
+
+function factsOf(exploration: Exploration, ending: Ending): Facts {
+  const { end, progress, finished, givenUp, handlers, evidence } = exploration;
+  const [widest, ...also] = widestOf(finished);
+  const ended = endOf(exploration, ending);
+  const other =
+    ended === "finished"
+      ? givenUp.find(({ bounds }) => !finished.some((each) => includes(each, bounds)))
+      : widest;
   return {
-    ...own,
-    reached: [...new Set([...own.reached, ...(other?.reached ?? [])])],
-    ended: end === "large" ? "finished" : (end ?? stop),
-    counterexample,
-    other:
-      end === "finished" ? null : other && { bounds: other.bounds, states: other.states, depth: other.depth },
+    ...(end === "finished" ? widest! : progress),
+    ...untestedOf(ending.info, handlers, evidence),
+    needs: progress.needs,
+    reached: [...new Set([...finished, ...givenUp, progress].flatMap(({ reached }) => reached))],
+    ended,
+    counterexample: counterexampleOf(exploration, ending),
+    other: other === undefined ? null : extentOf(other),
+    also: also.map(extentOf),
   };
+}
+
+/** Why a finished exploration without a violation is no pass. */
+function doubtsOf({ given, finished }: Exploration, info: AlgorithmInfo, facts: Facts): string[] {
+  const crashes = Math.max(...finished.map(({ bounds }) => bounds.crashes));
+  return [
+    ...propertyDoubts(info, facts),
+    ...boundDoubts(facts, { given, cutting: unsetCuts(facts, given), crashes }),
+  ];
 }
 
 export function outcomeOf(exploration: Exploration, ending: Ending): Outcome {
   const { info, maxDelay } = ending;
   const facts = factsOf(exploration, ending);
   const missing = gaps(facts, maxDelay);
-  const sentences = [finding(facts, missing.length === 0), ...boundSentences(facts), ...missing];
+  const doubts = facts.ended === "finished" ? doubtsOf(exploration, info, facts) : [];
+  const sentences = [...doubts, finding(facts, missing.length === 0), ...boundSentences(facts), ...missing];
   if (facts.counterexample !== null)
     return { verdict: facts.counterexample.isConfirmed ? "violated" : "unknown", ...facts, sentences };
   const holds =
     facts.ended === "finished" &&
-    missing.length === 0 &&
-    (info.always.length > 0 || info.atEnd.length === 0) &&
+    missing.length + doubts.length === 0 &&
     (info.sometimes ?? []).every((name) => facts.reached.includes(name));
   return {
     verdict: holds ? "holds" : "unknown",
     ...facts,
-    sentences: [...sentences, ...propertySentences(info, facts), ...methodSentences(facts)],
+    sentences: [
+      ...sentences,
+      ...reachSentences(info, facts, exploration.handlers.length),
+      ...methodSentences(facts),
+    ],
   };
 }

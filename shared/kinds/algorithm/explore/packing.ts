@@ -18,13 +18,19 @@ export class ByteList {
 
   push(value: number): void {
     this.#reserve(8);
-    for (; value >= 128; value = Math.floor(value / 128)) this.bytes[this.length++] = 128 + (value % 128);
-    this.bytes[this.length++] = value;
+    const { bytes } = this;
+    let { length } = this;
+    for (; value >= 128; value = value < 2 ** 31 ? value >> 7 : Math.floor(value / 128))
+      bytes[length++] = 128 | (value & 127);
+    bytes[length] = value;
+    this.length = length + 1;
   }
 
   append(source: Uint8Array, from: number, to: number): void {
     this.#reserve(to - from);
-    for (let at = from; at < to; at++) this.bytes[this.length++] = source[at]!;
+    const { bytes, length } = this;
+    for (let at = from; at < to; at++) bytes[length + at - from] = source[at]!;
+    this.length += to - from;
   }
 
   /** Returns the bytes, and begins again. */

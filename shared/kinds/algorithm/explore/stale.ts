@@ -26,15 +26,22 @@ export class Stale {
   readonly isUsed: boolean;
   readonly #model: Model;
   readonly #symmetry: Symmetry;
+  readonly #onRun: (reaction: Reaction) => void;
   readonly #types: ReadonlySet<string>;
   /** By the ids of the node's state and of the message. */
   readonly #ignored: (Map<number, boolean> | undefined)[] = [];
 
-  /** With `refuted` null, no message is stale. */
-  constructor(model: Model, symmetry: Symmetry, refuted: readonly string[] | null) {
+  /** With `refuted` null, no message is stale. `onRun` is told of each handler that ignores one. */
+  constructor(
+    model: Model,
+    symmetry: Symmetry,
+    refuted: readonly string[] | null,
+    onRun: (reaction: Reaction) => void,
+  ) {
     const { info, links } = model.rules;
     this.#model = model;
     this.#symmetry = symmetry;
+    this.#onRun = onRun;
     this.#types = new Set(info.messages.filter((type) => refuted?.includes(guessOf(type)) === false));
     this.isUsed = links === "lossy" && !model.detail.hasTime && this.#types.size > 0;
   }
@@ -70,6 +77,7 @@ export class Stale {
       const reaction = this.#model.reactions.of(local, message);
       this.#symmetry.check(local, message, reaction);
       isIgnored = doesNothing(local, reaction);
+      if (isIgnored) this.#onRun(reaction);
     }
     if (isIgnored) this.facts.push([local, message]);
     this.#ignored[local.id]!.set(message.id, isIgnored);

@@ -39,12 +39,20 @@ export class Successors {
   readonly #symmetry: Symmetry;
   readonly #stale: Stale;
   readonly #fingerprints: Fingerprints;
+  /** It is told of each handler that runs within the bounds. */
+  readonly #onRun: (reaction: Reaction) => void;
   /** The reactions that the reductions have seen, by the ids of the node's state and of the input. */
   readonly #known: (Map<number, Reaction> | undefined)[] = [];
   /** Each such action changes the value of the next, so it counts even where it does nothing. */
   readonly #hasUniqueValues: boolean;
 
-  constructor(model: Model, bounds: Bounds, { symmetry, stale, fingerprints }: Reductions) {
+  constructor(
+    model: Model,
+    bounds: Bounds,
+    { symmetry, stale, fingerprints }: Reductions,
+    onRun: (reaction: Reaction) => void,
+  ) {
+    this.#onRun = onRun;
     this.#stale = stale;
     this.#model = model;
     this.#bounds = bounds;
@@ -108,7 +116,8 @@ export class Successors {
     if (splits) this.#split(point, input, timeouts, visit);
     const isNew = kind === "action" ? this.#hasUniqueValues : from === mover;
     if (node < sleepersMax && (asleep & (1 << node)) !== 0 && !isNew) return;
-    if (this.#isIdle(state, input, this.#reaction(state, input))) return;
+    const reaction = this.#reaction(state, input);
+    if (this.#isIdle(state, input, reaction)) return this.#onRun(reaction);
     const isCopied = kind === "message" && model.isLossy(input);
     const sleepers = state.clock === null ? this.#sleepers(state, input, isCopied) : 0;
     if (isCopied) this.#take(point, { kind: "copy", of: input }, timeouts, sleepers, visit);
@@ -151,6 +160,7 @@ export class Successors {
   #take(point: Point, step: Step, timeouts: number, asleep: number, visit: Visit): void {
     const whole = this.#model.next(point.state, step);
     if (this.#overflows(whole)) return void this.cut.add("waiting");
+    if (whole.last !== null && step.kind !== "crash") this.#onRun(whole.last);
     const mover = whole.last?.next.node ?? 0;
     // The new messages stand last, and the step may have taken one before them.
     const state = this.#stale.without(whole, mover, point.state.messages.length - 1);

@@ -109,11 +109,14 @@ export class Symmetry {
     return (this.#inputs[input.id] ??= this.#renamings.map((renaming) => this.#input(input, renaming)));
   }
 
-  /** The states of all nodes under each renaming. */
-  ofLocals(locals: readonly Local[]): Local[][] {
-    return this.#renamings.map((_, at) =>
-      locals.map((local) => this.ofLocal(local)[at]!).sort((a, b) => a.node - b.node),
-    );
+  /** The states of all nodes under the renaming with this index. */
+  ofLocals(locals: readonly Local[], at: number): Local[] {
+    const images = locals.slice();
+    for (const local of locals) {
+      const image = this.ofLocal(local)[at]!;
+      images[image.node] = image;
+    }
+    return images;
   }
 
   /** Throws Refuted unless `holds` is true for the index of each renaming. */

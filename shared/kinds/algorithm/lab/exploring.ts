@@ -5,6 +5,7 @@
 import type { JobParams, JobResults } from "../../../contract/algorithm.ts";
 import { minimisedToYaml } from "../../../scenario/write.ts";
 import { chunkStatesAlone, exploreAlone } from "../explore/alone.ts";
+import { type FoundBeyond, searchBeyond, seedsBeyond } from "../explore/beyond.ts";
 import { Expander } from "../explore/expander.ts";
 import { Exploration } from "../explore/exploration.ts";
 import { outcomeOf, storyOfTrails, widthText } from "../explore/outcome.ts";
@@ -31,7 +32,8 @@ function begin(job: Job, params: Params) {
   const options = { bounds, detail: leastDetail(rules), bytesMax, chunkStates: chunkStatesAlone };
   return {
     key: JSON.stringify(params),
-    maxDelay: rules.maxDelay,
+    rules,
+    searches: [] as (FoundBeyond | null)[],
     exploration: new Exploration({ ...options, threads: 1, guesses: true }),
     expander: new Expander(rules, { self: 0, threads: 1 }),
   };
@@ -39,16 +41,19 @@ function begin(job: Job, params: Params) {
 
 export function exploreOn(job: Job, params: Params): JobResults["algorithm.explore"] {
   const own = current?.key === JSON.stringify(params) ? current : begin(job, params);
-  const { exploration, expander, maxDelay } = own;
+  const { exploration, expander, rules, searches } = own;
   // It is of no use after an exception.
   endExploration();
   const untilMs = job.elapsedMs() + sliceMs;
-  exploreAlone(exploration, expander, () => job.elapsedMs() < untilMs);
-  const isOver = exploration.end !== null || exploration.trails !== null;
+  const nextSeed = () => (searches.at(-1) ? undefined : seedsBeyond(exploration)[searches.length]);
+  const seed = nextSeed();
+  if (seed === undefined) exploreAlone(exploration, expander, () => job.elapsedMs() < untilMs);
+  else searches.push(searchBeyond(rules, seed));
+  const isOver = (exploration.end !== null && nextSeed() === undefined) || exploration.trails !== null;
   if (!isOver) current = own;
   const story = exploration.trails && storyOfTrails(expander, exploration.trails);
-  const ending = { info: job.info, maxDelay, stop: "interrupted", isConfirmed: story !== null } as const;
+  const scenario = story ? minimisedToYaml(story) : (searches.at(-1)?.story ?? null);
+  const ending = { ...rules, stop: "interrupted", searches, isConfirmed: scenario !== null } as const;
   const { verdict, sentences, states, depth, bounds } = outcomeOf(exploration, ending);
-  const scenario = story && minimisedToYaml(story.scenario);
   return { isOver, verdict, sentences, states, depth, width: widthText(bounds), scenario };
 }

@@ -11,7 +11,8 @@ import { HyperLogLog } from "../../../simulation/hyperloglog.ts";
 import { truncated } from "../../../text/phrases.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
-import type { Handlers, ObservedNode } from "../define.ts";
+import type { ObservedNode } from "../define.ts";
+import { handlersOf } from "../handlers.ts";
 import { PropertyCheck } from "../properties.ts";
 import { shippedAlgorithm } from "../shipped.ts";
 import { SometimesCheck } from "../sometimes.ts";
@@ -27,13 +28,6 @@ const recentMax = 2 ** 16;
 
 const hashOf = ({ up, traitor }: Observed, json: string, outputsJson: string): number =>
   mixText(mixText(Number(up) + 2 * Number(traitor), json), outputsJson);
-
-function handlersIn(handlers: Handlers<Record<string, never>, never>, prefix = ""): string[] {
-  const named = (["actions", "on", "timers"] as const).flatMap((group) =>
-    Object.keys(handlers[group] ?? {}).map((name) => `${group}.${name}`),
-  );
-  return [...(handlers.start ? ["start"] : []), ...named].map((name) => prefix + name);
-}
 
 export class Lookout {
   /** Storms must run this one, which tells the lookout of each handler. */
@@ -103,8 +97,7 @@ export class Lookout {
   }
 
   get coverage(): Coverage {
-    const { definition } = this.algorithm;
-    const handlers = [...handlersIn(definition), ...handlersIn(definition.traitor ?? {}, "traitor.")];
+    const handlers = handlersOf(this.algorithm.definition);
     return {
       sometimes: [...this.#seeds].map(([name, seeds]) => ({ name, seeds })),
       handlers: handlers.length,

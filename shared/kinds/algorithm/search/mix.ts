@@ -1,6 +1,6 @@
 /** Hashes of 32 bits for the states of a search. Source: the finaliser of Appleby's MurmurHash3. */
 export function mix(hash: number, value: number): number {
-  let mixed = Math.imul(hash, 0x9e3779b1) + value;
+  let mixed = (Math.imul(hash, 0x9e3779b1) + value) | 0;
   mixed = Math.imul(mixed ^ (mixed >>> 16), 0x85ebca6b);
   mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35);
   return mixed ^ (mixed >>> 16);

@@ -128,12 +128,27 @@ export class Model {
 
   /** The messages that may arrive now. */
   deliveries(state: State, isWanted: (message: Input) => boolean = () => true): Input[] {
-    return state.messages.filter(
-      (message, at, all) =>
-        isWanted(message) &&
-        isUp(state, message.node) &&
-        (this.isSingle(message) || (all.indexOf(message) === at && this.before(state, message) === null)),
-    );
+    const { messages, clock } = state;
+    const found: Input[] = [];
+    for (let at = 0; at < messages.length; at++) {
+      const message = messages[at]!;
+      if (!isWanted(message) || !isUp(state, message.node)) continue;
+      if (!this.isSingle(message) && !this.#isFirst(messages, at)) continue;
+      if (clock === null || this.#earlier(state, message) === null) found.push(message);
+    }
+    return found;
+  }
+
+  /** False when an equal message, or one that it must not overtake, stands before the one at this index. */
+  #isFirst(messages: readonly Input[], index: number): boolean {
+    const message = messages[index]!;
+    const { from, node } = message;
+    const keepsOrder = from === node || this.rules.links === "fifo";
+    for (let at = 0; at < index; at++) {
+      const older = messages[at]!;
+      if (keepsOrder ? older.from === from && older.node === node : older === message) return false;
+    }
+    return true;
   }
 
   timers(state: State): Input[] {
@@ -157,14 +172,16 @@ export class Model {
       (sum, { values }, at) => sum + (values === "unique" ? state.acts[at]! : 0),
       0,
     );
-    return actions.flatMap(({ name, times, nodes, values = [undefined] }, at) => {
-      if (state.acts[at]! >= times) return [];
+    const offered: Input[] = [];
+    for (const [at, { name, times, nodes, values = [undefined] }] of actions.entries()) {
+      if (state.acts[at]! >= times) continue;
       const given = values === "unique" ? [`v${count + 1}`] : values;
       const all = (this.#actions[at]![values === "unique" ? count : 0] ??= nodes.flatMap((node) =>
         given.map((value) => this.reactions.input("action", node, name, -1, value)),
       ));
-      return all.filter(({ node }) => isUp(state, node));
-    });
+      for (const action of all) if (isUp(state, action.node)) offered.push(action);
+    }
+    return offered;
   }
 
   mayCrash({ locals }: State): boolean {
@@ -308,8 +325,9 @@ export class Model {
     const { restarts, actions } = this.rules;
     const last = this.reactions.of(state.locals[node]!, input, wallOf(state.clock?.nowUs ?? 0));
     const taken = kind === "message" && !keepsMessage ? state.messages.indexOf(input) : -1;
-    const messages = state.messages.slice();
-    if (taken !== -1) messages.splice(taken, 1);
+    // This is several times faster than `slice` and `splice`, and leaves room for the sends.
+    const messages: Input[] = [];
+    for (let at = 0; at < state.messages.length; at++) if (at !== taken) messages.push(state.messages[at]!);
     const sentUs = state.clock?.sentUs.filter((_, at) => at !== taken);
     for (const message of sendsMax === Infinity ? last.sends : last.sends.slice(0, sendsMax)) {
       const isInVain = !restarts && state.hasBegun && kind !== "start" && !isUp(state, message.node);

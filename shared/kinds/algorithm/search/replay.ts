@@ -6,6 +6,7 @@ import type { Action, Scenario, Step as WrittenStep } from "../../../scenario/sc
 import { simulate } from "../../../simulation/simulate.ts";
 import type { SimulationResult } from "../../../simulation/types.ts";
 import { nameByHand } from "../by-hand/scenario.ts";
+import { calmMsOf } from "../scenario/default.ts";
 import { readyUs } from "./clock.ts";
 import { inputOf, isUp, type Model, type State, type Step } from "./model.ts";
 import type { Input } from "./reactions.ts";
@@ -71,8 +72,11 @@ function actionOf({ kind, node: at, name, value }: Input, nodes: readonly NodeId
   return kind === "start" ? restart(node) : { name: kind === "kill" ? "kill" : "betray", value: node };
 }
 
-/** The steps of the scenario for each step of the search. A wait has none, and a copy or a late message adds one. */
-export function writtenSteps(model: Model, steps: readonly Step[]): WrittenStep[][] {
+/**
+ * The steps of the scenario for each step of the search. A wait has none, and a copy or a late message adds one.
+ * With `toEnd`, a last list loses what lossy links still hold, and lets the run end.
+ */
+export function writtenSteps(model: Model, steps: readonly Step[], toEnd = false): WrittenStep[][] {
   const { nodes } = model.rules;
   let waiting = sentIn(
     model.starts.flatMap(({ sends }) => sends),
@@ -88,7 +92,7 @@ export function writtenSteps(model: Model, steps: readonly Step[]): WrittenStep[
     return { message: name, from: nodes[from]!, to: nodes[node]!, ...(nth > 1 && { nth }) };
   };
   const remove = (sent: Sent) => void (waiting = waiting.filter((each) => each !== sent));
-  return movesOf(model, steps, waiting).map(({ step, dropped, delivered, sent, state: { clock } }) => {
+  const lists = movesOf(model, steps, waiting).map(({ step, dropped, delivered, sent, state: { clock } }) => {
     const written: Action[][] = [];
     for (const each of dropped) {
       written.push([{ name: "drop", value: named(each) }]);
@@ -116,6 +120,13 @@ export function writtenSteps(model: Model, steps: readonly Step[]): WrittenStep[
       return { after, do: actions };
     });
   });
+  if (!toEnd) return lists;
+  const ending: WrittenStep[] = [];
+  for (const sent of waiting.filter(({ message }) => model.isLossy(message))) {
+    ending.push({ do: [{ name: "drop", value: named(sent) }] });
+    remove(sent);
+  }
+  return [...lists, [...ending, { do: [{ name: "release", value: "all" }] }]];
 }
 
 /** True when a step by hand would not wait for it, unless the scenario says `byHand: all`. */
@@ -124,7 +135,7 @@ function goesByItself({ sends, timers }: NonNullable<State["last"]>): boolean {
 }
 
 /** A scenario that expects nothing. `seed` is that of `random()`. */
-export function scenarioOf(model: Model, steps: readonly Step[], seed: number): Scenario {
+export function scenarioOf(model: Model, steps: readonly Step[], seed: number, toEnd = false): Scenario {
   const { scenario, info } = model.rules;
   let state = model.first;
   const reactions = [
@@ -136,8 +147,8 @@ export function scenarioOf(model: Model, steps: readonly Step[], seed: number): 
     cluster: scenario.cluster,
     byHand: reactions.some(goesByItself) ? "all" : true,
     ...((model.detail.hasTime || reactions.some(({ draws }) => draws > 0)) && { exact: { seed } }),
-    steps: writtenSteps(model, steps).flat(),
-    end: 0,
+    steps: writtenSteps(model, steps, toEnd).flat(),
+    end: toEnd ? calmMsOf(info) : 0,
     label: {},
     expect: [],
   };
@@ -152,13 +163,19 @@ export interface Replayed {
 const seedsMax = 100;
 
 /** Null when the simulator does not break the same property with these steps. */
-export function replayed(model: Model, steps: readonly Step[], broken: string): Replayed | null {
+export function replayed(
+  model: Model,
+  steps: readonly Step[],
+  broken: string,
+  isAtEnd = false,
+): Replayed | null {
   const { algorithm } = model.rules;
-  const expect = broken === mistake ? [] : [{ always: { name: broken, is: true } }];
+  const property = { name: broken, is: true };
+  const expect = broken === mistake ? [] : [isAtEnd ? { "at-end": property } : { always: property }];
   const { seed: fixed } = model.detail;
   const seeds = fixed === null ? Array.from({ length: seedsMax }, (_, at) => at + 1) : [fixed];
   for (const seed of seeds) {
-    const scenario = { ...scenarioOf(model, steps, seed), expect };
+    const scenario = { ...scenarioOf(model, steps, seed, isAtEnd), expect };
     const result = simulate({
       scenario,
       algorithm,

@@ -57,8 +57,11 @@ export class Searcher {
   }
 
   /** Null when the seed has no search, or when that finds nothing. */
-  search(seed: number, visit?: SearchOptions<unknown>["visit"]): SearchFailure | null {
-    const effort = effortOf(this.#rules, seed);
+  search(
+    seed: number,
+    visit?: SearchOptions<unknown>["visit"],
+    effort = effortOf(this.#rules, seed),
+  ): SearchFailure | null {
     if (effort === 0) return null;
     const confirm: SearchOptions<SearchFailure>["confirm"] = ({ strategy, ...failing }) => {
       const verdict = replayed(failing.model, failing.steps, failing.broken)?.result.verdict;

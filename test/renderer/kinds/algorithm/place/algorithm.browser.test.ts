@@ -84,7 +84,7 @@ it("explores within bounds that can be changed, opens a counterexample, and can 
   await place.sees(/[BC] output abort; then A output commit/);
   await place.button("Step through it").waitFor();
   await exploreWith("1");
-  await place.sees(/No violation in all [\d,]+ states within these bounds/);
+  await place.sees(/No violation in all [\d,]+ states of runs with at most/);
   await place.paste(text.replace("bug: true", "bug: false"));
   await page.getByRole("region", { name: "Exploration" }).waitFor({ state: "detached" });
   await exploreWith("50");

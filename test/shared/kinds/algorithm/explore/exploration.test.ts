@@ -13,11 +13,19 @@ import type { Rules } from "../../../../../shared/kinds/algorithm/search/rules.t
 import type { LoadedAlgorithm } from "../../../../../shared/kinds/algorithm/types.ts";
 import { algorithmNamed, rulesFor } from "../../../../published/published.ts";
 import { loaded } from "../play.ts";
+import { smallBudget } from "./explored.ts";
 import { naiveShortest } from "./naive.ts";
 
 /** The threads take turns at random. Each has up to two tasks, and gets and gives only copies. */
 function explored(rules: Rules, bounds: GivenBounds, threads = 1, bytesMax = 2 ** 30) {
-  const options = { bounds, detail: leastDetail(rules), threads, bytesMax, guesses: true };
+  const options = {
+    bounds,
+    budget: { ...smallBudget, first: Infinity },
+    detail: leastDetail(rules),
+    threads,
+    bytesMax,
+    guesses: true,
+  };
   const exploration = new Exploration({ ...options, chunkStates: threads === 1 ? 100 : 20 });
   const expanders = Array.from({ length: threads }, (_, self) => new Expander(rules, { self, threads }));
   const answers = expanders.map((): Answer[] => []);
@@ -38,7 +46,10 @@ function watched(played: LoadedAlgorithm, variant: Variant) {
   const always: Algorithm["always"] = { sees: (all) => Boolean(seen.add(JSON.stringify(all))) };
   return {
     seen,
-    rules: rulesFor({ ...played, kind: "mine.ts", definition: { ...played.definition, always } }, variant),
+    rules: rulesFor(
+      { ...played, kind: "mine.ts", definition: { ...played.definition, always, atEnd: {} } },
+      variant,
+    ),
   };
 }
 
@@ -121,7 +132,12 @@ describe.each(cases)("%s with %j, within %j", (name, variant, given) => {
   });
 
   it("finds a counterexample as short as its twin's, which the simulator confirms", () => {
-    const rules = rulesFor(named(name), variant);
+    const played = named(name);
+    // The twin judges only the properties under `always`.
+    const rules = rulesFor(
+      { ...played, kind: "mine.ts", definition: { ...played.definition, atEnd: {} } },
+      variant,
+    );
     const { failing } = explored(rules, bounds, 2);
     expect(failing?.steps.length ?? null).toBe(naiveShortest(rules, bounds));
     if (failing !== null) expect(replayed(failing.model, failing.steps, failing.broken)).not.toBeNull();
@@ -144,7 +160,7 @@ describe("an exploration", () => {
     expect(explored(rules, {})).toMatchObject({ end: "violated", bounds: { crashes: 1 } });
     expect(explored(rules, { crashes: 0 })).toMatchObject({
       end: "finished",
-      bounds: { crashes: 0, timeouts: 4 },
+      bounds: { crashes: 0, timeouts: expect.toSatisfy((count: number) => count > 4) },
     });
   });
 

@@ -1,13 +1,10 @@
 /** What an exploration claims about algorithms that it cannot cover, or covers only in part. */
 import { expect, it } from "vitest";
 import type { Algorithm } from "../../../../../shared/kinds/algorithm/define.ts";
-import { exploreAlone } from "../../../../../shared/kinds/algorithm/explore/alone.ts";
-import { Expander } from "../../../../../shared/kinds/algorithm/explore/expander.ts";
-import { Exploration } from "../../../../../shared/kinds/algorithm/explore/exploration.ts";
-import { outcomeOf, storyOfTrails } from "../../../../../shared/kinds/algorithm/explore/outcome.ts";
-import { leastDetail } from "../../../../../shared/kinds/algorithm/search/model.ts";
+import type { GivenBounds } from "../../../../../shared/kinds/algorithm/explore/bounds.ts";
 import { rulesFor } from "../../../../published/published.ts";
 import { loaded } from "../play.ts";
+import { explored, smallBudget } from "./explored.ts";
 
 type Counter = Algorithm<object, { count: number }>;
 
@@ -18,30 +15,18 @@ const counter: Counter = {
   always: { small: (all) => all.every(({ state }) => state.count < 1e15) },
 };
 
-function outcomeWith(changes: Partial<Counter>) {
-  const rules = rulesFor(loaded({ ...counter, ...changes }));
-  const options = {
-    bounds: { depth: 200 },
-    detail: leastDetail(rules),
-    bytesMax: 2 ** 30,
-    chunkStates: 1_000,
-  };
-  const exploration = new Exploration({ ...options, threads: 1, guesses: true });
-  const expander = new Expander(rules, { self: 0, threads: 1 });
-  exploreAlone(exploration, expander, () => true);
-  const isConfirmed = exploration.trails !== null && storyOfTrails(expander, exploration.trails) !== null;
-  return outcomeOf(exploration, { ...rules, stop: "time", isConfirmed });
-}
+const outcomeWith = (changes: Partial<Counter>, bounds: GivenBounds = { actions: 2, depth: 200 }) =>
+  explored(rulesFor(loaded({ ...counter, ...changes })), bounds, smallBudget);
 
 const isAt = (count: number) => (all: readonly { state: { count: number } }[]) =>
   all[1]!.state.count === count;
 
 it.each<[string, string, Partial<Counter>]>([
-  ["holds", "No violation in all 4 states within these bounds.", {}],
+  ["holds", "No violation in all 4 states of runs with at most 2 actions, 0 timeouts, 0 crashes,", {}],
   ["holds", 'Sometimes "two": reached.', { sometimes: { two: isAt(2) } }],
   ["unknown", 'Sometimes "three": never true.', { sometimes: { two: isAt(2), three: isAt(3) } }],
-  ["holds", 'Not judged: "two".', { atEnd: { two: isAt(2) } }],
-  ["unknown", "It has no property under always", { always: {}, atEnd: { two: isAt(2) } }],
+  ["unknown", '"two" under atEnd was not judged', { atEnd: { two: isAt(2) } }],
+  ["unknown", "It has no property", { always: {} }],
   ["unknown", "The algorithm assumes a maxDelay", { maxDelay: 10 }],
   ["unknown", "actions.add calls now()", { actions: { add: (n) => void (n.state.count = n.now()) } }],
   [
@@ -208,8 +193,80 @@ it("claims only the bounds that it has finished, when wider ones have too many s
   });
   expect(outcome).toMatchObject({
     ended: "finished",
-    bounds: { timeouts: 2 },
-    other: { bounds: { timeouts: 3 } },
+    bounds: { timeouts: 1 },
+    other: { bounds: { timeouts: 2 } },
   });
-  expect(outcome.sentences.join("\n")).toContain("With 3 timeouts and 1 crash it was not finished");
+  expect(outcome.sentences.join("\n")).toContain("2 timeouts and 0 crashes it was not finished");
+});
+
+const once = { inputs: { add: { nodes: ["B"], times: 1 } } };
+
+const ticking = (alarmAt: number): Partial<Counter> => ({
+  nodes: ["A"],
+  actions: {},
+  start: ({ after }) => after(10, "tick"),
+  timers: {
+    tick: ({ state, after }) => after(10, ++state.count === alarmAt ? "alarm" : "tick"),
+    alarm: () => undefined,
+  },
+});
+
+/** The types would refuse a misspelt field, but Lightcone does not check them. */
+type Loose = {
+  cuont?: number;
+  state: { cuont?: number; late?: number; lock: Record<string, number> & { ownr?: string } };
+};
+const reading = (always: Record<string, (all: Loose[]) => boolean>) =>
+  ({ ...once, state: () => ({ count: 0, lock: {} }), always }) as unknown as Partial<Counter>;
+
+it.each<[string, string, Partial<Counter>]>([
+  ["holds", "Handlers: 3 of 3 reached.", ticking(40)],
+  ["unknown", "timers.alarm never ran, and runs were still cut by timeouts", ticking(5_000)],
+  ["holds", "1 of 2 reached, but not timers.unused", { timers: { unused: () => undefined } }],
+  ["holds", "No bound has cut a run.", { ...once, always: {}, atEnd: { "counts on the action": isAt(1) } }],
+  ["violated", '"two" is broken after 1 step.', { ...once, atEnd: { two: isAt(2) } }],
+  ["violated", '"small" is broken after 1 step.', { atEnd: { small: isAt(0) } }],
+  ["unknown", '"any" under atEnd was not judged', { ...ticking(5_000), atEnd: { any: () => true } }],
+  [
+    "violated",
+    '"despite an idle timer" is broken',
+    {
+      start: ({ after }) => after(100, "poll"),
+      timers: { poll: ({ after }) => after(100, "poll") },
+      atEnd: { "despite an idle timer": isAt(0) },
+    },
+  ],
+  ["holds", "10 crashes", { ...once, crashes: 1, atEnd: { restarted: (all) => all.every(({ up }) => up) } }],
+  ["unknown", "the field state.cuont,", reading({ typo: ([a]) => a!.state.cuont !== 1 })],
+  ["unknown", "the field node.cuont,", reading({ typo: ([a]) => a!.cuont !== 1 })],
+  ["unknown", "the field ownr,", reading({ typo: ([a]) => a!.state.lock.ownr !== "B" })],
+  ["holds", "No violation in all", reading({ map: (all) => all[0]!.state.lock[JSON.stringify(all)] !== 1 })],
+  [
+    "holds",
+    "No violation in all 2",
+    {
+      ...reading({ late: ([, b]) => b!.state.late !== 2 }),
+      actions: { add: ({ state }) => void Object.assign(state, { late: 1 }) },
+    },
+  ],
+])("with no bound set, is %s, and says: %s", (verdict, sentence, changes) => {
+  const outcome = outcomeWith(changes, {});
+  expect(outcome.sentences.join("\n")).toContain(sentence);
+  expect(outcome.verdict).toBe(verdict);
+});
+
+it("holds when the user's own bound keeps a handler from running", () => {
+  expect(outcomeWith(ticking(40), { timeouts: 3 })).toMatchObject({
+    verdict: "holds",
+    unreached: ["timers.alarm"],
+  });
+});
+
+it("is unknown when the budget allows no crash, unless the user has asked for none", () => {
+  const rules = rulesFor(loaded({ ...counter, crashes: 1 }));
+  const budget = { first: 2, width: 2, direction: 2 };
+  const { verdict, sentences } = explored(rules, { actions: 2 }, budget);
+  expect(sentences[0]).toContain("The algorithm assumes crashes");
+  expect(verdict).toBe("unknown");
+  expect(explored(rules, { actions: 2, crashes: 0 }, budget).verdict).toBe("holds");
 });

@@ -1,0 +1,23 @@
+/** Wrong algorithms and their corrections with no bound set, on a small budget. ./growth.long.test.ts has all of them. */
+import { expect, it } from "vitest";
+import { algorithmNamed, corrected, rulesFor } from "../../../../published/published.ts";
+import { explored, smallBudget } from "./explored.ts";
+
+it.each(["chunks.js", "semaphore.js", "misses.js", "stamp.js", "philosophers.js"])(
+  "breaks %s, and not its correction",
+  (name) => {
+    const algorithm = algorithmNamed(name);
+    expect(explored(rulesFor(algorithm), {}, smallBudget)).toMatchObject({
+      verdict: "violated",
+      counterexample: { isWithinBounds: true },
+    });
+    expect(explored(rulesFor(algorithm, corrected), {}, smallBudget).verdict).toBe("holds");
+  },
+);
+
+it("breaks Paxos without a disk beyond the bounds that it can finish", () => {
+  expect(explored(rulesFor(algorithmNamed("paxos"), { disk: false }), {}, smallBudget)).toMatchObject({
+    verdict: "violated",
+    counterexample: { property: "one value is chosen", isWithinBounds: false },
+  });
+});
