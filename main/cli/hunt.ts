@@ -466,13 +466,13 @@ function outcomeLines(outcome: Outcome, flags: HuntFlags): string[] {
   const lines = isGrouped
     ? [...groupLines(groups, ({ example }) => runLines(outcome, example)), aboutGroups]
     : seedLines(outcome);
-  lines.push(...(playingOf(named.scenario.cluster).aboutLines?.(named) ?? []));
   const paths = Object.entries(reached).toSorted((a, b) => a[1] - b[1]);
   if (paths.length > 0) {
     lines.push(`rare paths reached (runs of ${done}):`);
     for (const [path, runs] of paths) lines.push(`  ${String(runs).padStart(8)}  ${path}`);
   }
   lines.push(...sawLines(progress, shard.of > 1));
+  lines.push(...(playingOf(named.scenario.cluster).aboutLines?.(named) ?? []));
   if (isReal) lines.push(aboutSeeds);
   const part = shard.of > 1 ? ` of shard ${shard.index}/${shard.of}` : "";
   lines.push(

@@ -9,6 +9,7 @@ it("hunts the manual's example as written, and repeats the failure after the fil
   const hunted = lightcone(exampleBlock("sh").replace("lightcone ", ""));
   expect(hunted.status).toBe(1);
   expect(hunted.stdout.replaceAll("\\", "/")).toContain(exampleBlock("text"));
+  expect(hunted.stdout).toMatch(/\nverdict: [^]*with these assumptions:\n +links +lossy.*from --settings/);
   write("mutex.ts", "broken");
   const again = lightcone(/again: lightcone (.*)/.exec(hunted.stdout)![1]! + " --compare hunt-mutex/seed-1");
   expect(again.stdout).toContain("A: wanting; B: idle; C: idle.");
