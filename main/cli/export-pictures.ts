@@ -2,8 +2,8 @@
 import { mkdirSync, statSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { badInput } from "../../shared/contract/errors.ts";
-import type { PictureFormatName, SessionPart } from "../../shared/contract/transfer.ts";
-import type { Handout } from "../../shared/pictures/handouts/handout.ts";
+import type { SessionPart } from "../../shared/contract/transfer.ts";
+import type { Handout, SheetFormat } from "../../shared/pictures/handouts/files.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
 import type { SessionFile } from "../sessions/file.ts";
 import { builtRenderer } from "../transfer/viewer.ts";
@@ -19,7 +19,7 @@ export interface PictureFlags {
 }
 
 export interface PicturesOutput extends PictureFlags {
-  readonly format: PictureFormatName;
+  readonly format: SheetFormat;
   readonly part: SessionPart;
   readonly output: string;
   readonly force: boolean;
@@ -32,10 +32,11 @@ export const slideOption = ({ slide, wide }: PictureFlags): string | undefined =
   slide !== undefined ? "--slide" : wide === true ? "--wide" : undefined;
 
 /** The first option that asks for the diagram, if one is given. Slides are made from the whole session. */
-export function diagramOption({ diagram, width }: PictureFlags, part: SessionPart): string | undefined {
+export function diagramOption(flags: PictureFlags, part: SessionPart): string | undefined {
   const [name] = Object.entries(part).find(([, condition]) => condition !== true) ?? [];
   if (name !== undefined) return `--${name === "membership" ? "no-" : ""}${name}`;
-  return diagram === true ? "--diagram" : width !== undefined ? "--width" : undefined;
+  if (flags.diagram === true) return "--diagram";
+  return flags.width !== undefined && slideOption(flags) === undefined ? "--width" : undefined;
 }
 
 async function handoutFor(
@@ -58,6 +59,7 @@ async function handoutFor(
         ...common,
         slide: slide === undefined ? undefined : slide - 1,
         isWide: wide,
+        widthCm: width,
       })
     : diagramOfSession(session, { ...common, part, widthCm: width, takesSeveral: isFolder });
 }
@@ -71,7 +73,7 @@ export async function writePictures(
   const { format, output, force, input } = wish;
   const isFolder =
     statSync(output, { throwIfNoEntry: false })?.isDirectory() ??
-    (format !== "pdf" && !output.toLowerCase().endsWith(`.${format}`));
+    (["svg", "png"].includes(format) && !output.toLowerCase().endsWith(`.${format}`));
   const { files, notes } = await handoutFor(session, wish, isFolder, work);
   if (!isFolder && files.length > 1)
     throw badInput(

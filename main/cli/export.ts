@@ -70,7 +70,7 @@ export function exportCommand(version: string): Command {
     .option("--diagram", "a diagram for a paper, also of a session that has slides")
     .option(
       "--width <length>",
-      `the width of the diagram, in cm, mm, in or pt (default: ${diagramWidthsCm.usual}cm)`,
+      `the width of the diagram, in cm, mm, in or pt (default: ${diagramWidthsCm.usual}cm, and 12cm for tikz)`,
       widthCm,
     )
     .option("--node <id>", "only this node")
@@ -108,13 +108,21 @@ async function run(file: string, flags: ExportFlags, version: string, work: Work
   const input = inputPath(file);
   await withSessionOf(input, { seed, version, work, allowCode }, async (session) => {
     const notes = session.note === null ? [] : [`${basename(file)}: ${session.note}`];
-    if (isPictureFormat(format))
+    if (isPictureFormat(format) || (format === "tikz" && slideOption(flags) !== undefined))
       notes.push(
         ...(await writePictures(session, { ...flags, format, part, output: output!, force, input }, work)),
       );
     else {
       const warn = (note: string) => notes.push(note);
-      const wish = { format, part, view: {}, rendererDir: builtRenderer, report: work.report, warn };
+      const wish = {
+        format,
+        part,
+        widthCm: flags.width,
+        view: {},
+        rendererDir: builtRenderer,
+        report: work.report,
+        warn,
+      };
       if (output === undefined) await printAll(await piecesOf(session, wish), work);
       else {
         assertFree(output, force, [input]);
@@ -132,7 +140,7 @@ async function run(file: string, flags: ExportFlags, version: string, work: Work
 
 /** Throws LabError when the format needs an option that is missing, or cannot use one that is given. */
 function assertFitting(format: FormatName, flags: ExportFlags, part: SessionPart): void {
-  const isPicture = isPictureFormat(format);
+  const isPicture = isPictureFormat(format) || (format === "tikz" && slideOption(flags) !== undefined);
   const isBinary = isPicture || format === "session" || format === "perfetto";
   const orFolder = format === "svg" || format === "png" ? ", or --output FOLDER for several" : "";
   if (flags.output === undefined && (isBinary || (format === "html" && process.stdout.isTTY)))
@@ -140,10 +148,9 @@ function assertFitting(format: FormatName, flags: ExportFlags, part: SessionPart
       `The format ${format} needs a file: add --output NAME.${allFormats[format].extension}${orFolder}.`,
     );
   const [forSlides, forDiagram] = [slideOption(flags), diagramOption(flags, isPicture ? part : {})];
-  if (!isPicture && (forSlides ?? forDiagram) !== undefined)
-    throw badInput(
-      `${forSlides ?? forDiagram!} is only for pictures: choose ${pictureFormatNames.join(", ")}.`,
-    );
+  const unfit = forSlides ?? forDiagram;
+  if (!isPicture && format !== "tikz" && unfit !== undefined)
+    throw badInput(`${unfit} is only for pictures: choose ${pictureFormatNames.join(", ")}, tikz.`);
   if (forSlides !== undefined && forDiagram !== undefined)
     throw badInput(`${forSlides} asks for slides, and ${forDiagram} for a diagram: leave out one of them.`);
 }

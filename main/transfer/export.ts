@@ -43,7 +43,7 @@ export async function piecesOf(
   }
   const chosen = await readPart(session, part, needsOrder(format), report);
   const source = { ...chosen, name: session.meta.name, origin: session.source, warn };
-  if (format === "tikz") return [tikz(source, { style: styleIn(wish.rendererDir) })];
+  if (format === "tikz") return [tikz(source, { style: styleIn(wish.rendererDir) }, wish.widthCm)];
   if (format !== "html") return writers[format](source);
   const { recording, view } = asRecording(session, chosen, wish.view);
   return pageOf(recording, view, wish.rendererDir);

@@ -4,10 +4,10 @@ import type { SessionPart } from "../../shared/contract/transfer.ts";
 import {
   diagramHandoutOf,
   type DiagramHandoutWish,
-  type Handout,
   handoutOf,
   type HandoutWish,
 } from "../../shared/pictures/handouts/handout.ts";
+import type { Handout } from "../../shared/pictures/handouts/files.ts";
 import type { Press } from "../../shared/pictures/handouts/press.ts";
 import { hasSlides } from "../../shared/scenario/has-slides.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";

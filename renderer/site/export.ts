@@ -45,6 +45,6 @@ export async function exportOf(
   const notes: string[] = [];
   const chosen = await choosePart(recording, part, needsOrder(format), pause);
   const source = { ...chosen, name, origin: recording.source, warn: (note: string) => notes.push(note) };
-  const pieces = format === "tikz" ? [tikz(source, { style })] : writers[format](source);
+  const pieces = format === "tikz" ? [tikz(source, { style }, widthCm)] : writers[format](source);
   return { file: new Blob([...pieces] as BlobPart[]), notes };
 }

@@ -2,7 +2,7 @@
 import type { SessionPart } from "../../shared/contract/transfer.ts";
 import { diagramOf, type DiagramSource } from "../../shared/pictures/handouts/diagram/diagram.ts";
 import { type Lettering, textSvg } from "../../shared/pictures/handouts/drawing.ts";
-import type { Handout } from "../../shared/pictures/handouts/handout.ts";
+import type { Handout } from "../../shared/pictures/handouts/files.ts";
 import { pngOf } from "../../shared/pictures/handouts/png.ts";
 import type { Sheet } from "../../shared/pictures/handouts/sheet.ts";
 import type { Story } from "../../shared/pictures/story/types.ts";

@@ -132,10 +132,11 @@ function useEventChoices(rows: ExportRequest["rows"]): (format: FormatName) => C
   const [withMembership, setMembership] = useState<boolean | null>(null);
   const hasHeartbeats = useKind().timeline?.hasHeartbeats === true;
   const [address, setAddress] = useState(perfettoAddress);
-  const [widthCm, setWidthCm] = useState<number>(diagramWidthsCm.usual);
+  const [chosenCm, setWidthCm] = useState<number | null>(null);
   return (format) => {
     if (format === "scenario") return { run: () => exportSession(format, {}, save), fields: null };
     const isDiagram = textDiagrams.has(format) || isPictureFormat(format);
+    const widthCm = chosenCm ?? (format === "tikz" ? 12 : diagramWidthsCm.usual);
     const index = chosen ?? (isDiagram ? 0 : parts.length - 1);
     const membership =
       withMembership ??
@@ -161,7 +162,7 @@ function useEventChoices(rows: ExportRequest["rows"]): (format: FormatName) => C
           checked={membership}
           onChange={setMembership}
         />
-        {isPictureFormat(format) && <WidthField cm={widthCm} onChange={setWidthCm} />}
+        {(isPictureFormat(format) || format === "tikz") && <WidthField cm={widthCm} onChange={setWidthCm} />}
         {hasViewer && (
           <InputField
             label="Address of Perfetto"
@@ -177,7 +178,7 @@ function useEventChoices(rows: ExportRequest["rows"]): (format: FormatName) => C
     const actions = (
       <>
         {textDiagrams.has(format) && (
-          <Button onClick={closing(() => exportSession(format, part, copy))}>Copy</Button>
+          <Button onClick={closing(() => exportSession(format, part, copy, widthCm))}>Copy</Button>
         )}
         {hasViewer && (
           <Button disabled={viewer === null} onClick={closing(() => openInPerfetto(viewer!, part))}>

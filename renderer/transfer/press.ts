@@ -3,17 +3,17 @@ import { zipSync } from "fflate";
 import {
   diagramHandoutOf,
   type DiagramHandoutWish,
-  type Handout,
   handoutOf,
   type HandoutWish,
 } from "../../shared/pictures/handouts/handout.ts";
+import type { Handout } from "../../shared/pictures/handouts/files.ts";
 import type { Press } from "../../shared/pictures/handouts/press.ts";
 import type { Deck } from "../../shared/pictures/slides/types.ts";
 import { fileNameOf } from "../../shared/text/escape.ts";
 import style from "../base/tokens.css?raw";
 import { rasterise } from "./rasterise.ts";
 
-const types = { pdf: "application/pdf", svg: "image/svg+xml", png: "image/png" };
+const types = { pdf: "application/pdf", svg: "image/svg+xml", png: "image/png", tikz: "text/x-tex" };
 
 const ruler = new OffscreenCanvas(1, 1).getContext("2d")!;
 

@@ -17,8 +17,9 @@ export interface Press extends Style {
     | { widthOf(text: string, font: Font): number };
 }
 
-/** The colour of a token in the light theme, which comes first in the style sheet. */
+/** The colour of a token in the light theme, which comes first in the style sheet. "#rrggbb" stands for itself. */
 export function colourOf(token: string, { style }: Style): string {
+  if (token.startsWith("#")) return token;
   const [, colour] = new RegExp(`--lc-${token}:\\s*([^;}]+)`).exec(style) ?? [];
   if (colour === undefined) throw new Error(`The window's style has no colour "${token}".`);
   return colour;

@@ -1,5 +1,6 @@
-/** A slide or a page of a diagram that has been laid out, and is ready to be written in any format. */
-import type { Shape } from "../drawing/shapes.ts";
+/** Sheet: a picture that has been laid out, and is ready to be written in any format. */
+import { clipped } from "../drawing/clip.ts";
+import { grown, type Shape } from "../drawing/shapes.ts";
 
 export interface Sheet {
   readonly caption: string;
@@ -12,3 +13,43 @@ export interface Sheet {
 }
 
 export type Text = Extract<Shape, { kind: "text" }>;
+
+export const pointsPerCm = 72 / 2.54;
+/** Shapes are cut this far outside of their sheet, where nobody sees the cut. TeX cannot count to far places. */
+const bleed = 100;
+
+/** The shapes of a screen on white ground, without those that only take clicks. `widthCm`: its width on paper. */
+export function sheetOf(
+  { caption, width, height }: Pick<Sheet, "caption" | "width" | "height">,
+  layers: readonly (readonly Shape[])[],
+  widthCm?: number,
+): Sheet {
+  const box = { left: 0, top: 0, right: width, bottom: height };
+  const painted = layers.flat().filter(({ fill, stroke }) => (fill ?? stroke) !== undefined);
+  return {
+    caption,
+    width,
+    height,
+    pointsPerPixel: widthCm === undefined ? undefined : (widthCm * pointsPerCm) / width,
+    shapes: [
+      { kind: "box", box, fill: "surface" },
+      ...painted.flatMap((shape) => clipped(shape, grown(box, bleed))),
+    ],
+  };
+}
+
+/** Publishers ask for 6 or 7 points. */
+const pointsMin = 6;
+
+/** Warns of text that is too small to be read on paper. */
+export function smallTextNotes(sheets: readonly Sheet[]): string[] {
+  const points = sheets
+    .flatMap(({ shapes, pointsPerPixel = Infinity }) =>
+      shapes.flatMap((shape) => (shape.kind === "text" ? shape.font.size * pointsPerPixel : [])),
+    )
+    .reduce((least, size) => Math.min(least, size), Infinity);
+  if (points >= pointsMin) return [];
+  return [
+    `At this width the smallest text has ${Math.floor(points * 10) / 10} points: print the picture wider, or show less in it.`,
+  ];
+}

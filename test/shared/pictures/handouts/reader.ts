@@ -1,5 +1,4 @@
 /** Reads the SVG or TikZ of a diagram as a person does: by where its lines, signs and words lie. It knows nothing of the session. */
-import { measure } from "../../../../shared/formats/export/tikz.ts";
 import type { Box, Point } from "../../../../shared/pictures/drawing/shapes.ts";
 
 interface Word extends Box {
@@ -99,13 +98,14 @@ function tikzPath(line: string): Path {
 
 /** Undoes the commands for ASCII, and leaves those for other letters. */
 function tikzWord(line: string): Word {
-  const [, size, tex = ""] = /fontsize\{(\d+)\}.*?\) \{(.*)\};$/.exec(line)!;
+  const [, scale, width, tex = ""] = /yscale=([\d.]+).*?resizebox\{([\d.]+)pt.*?vphantom\{x\}(.*)\}\};$/.exec(
+    line,
+  )!;
   const text = tex
     .replaceAll(/\$\{?([<>|])\}?\$|\\([&#%_])|(-)\{\}/g, "$1$2$3")
     .replaceAll("\\texttt{\\char34}", '"');
-  const font = { size: 2 * Number(size), weight: 400 };
-  const width = measure(text.replaceAll(/\\\w+|\\\W|[{}$]/g, ""), font);
-  return { ...boxOf(pointsIn(line)[0]!, width, font.size), text, points: Number(size) };
+  const points = 8 * Number(scale);
+  return { ...boxOf(pointsIn(line)[0]!, 2 * Number(width), 2 * points), text, points };
 }
 
 export const tikzPages = (tex: string): Page[] =>

@@ -12,6 +12,7 @@ const greek =
 
 const commands: ReadonlyMap<string, string> = new Map([
   ["$", "{\\char36}"],
+  ...Array.from("₀₁₂₃₄₅₆₇₈₉", (sign, digit): [string, string] => [sign, `\\textsubscript{${digit}}`]),
   ['"', "\\texttt{\\char34}"],
   ...table("<>|{}\\", "{<} {>} | \\{ \\} \\backslash").map(([sign, math]): [string, string] => [
     sign,
@@ -36,6 +37,10 @@ const commands: ReadonlyMap<string, string> = new Map([
     ...table(
       "→←↔×·≤≥≠±µ⟨⟩",
       "rightarrow leftarrow leftrightarrow times cdot leq geq neq pm mu langle rangle",
+    ),
+    ...table(
+      "↑↓⇒⇐∥‖∞∅∈≈−✓✕✗•",
+      "uparrow downarrow Rightarrow Leftarrow parallel parallel infty emptyset in approx mathord- surd times times bullet",
     ),
     ...table("αβγδεζηθκλμνξπρστφχψω", greek),
   ].map(([sign, name]): [string, string] => [sign, `$\\${name}$`]),
@@ -63,12 +68,17 @@ function commandOf(sign: string): string | null {
 
 const numberOf = (sign: string): string => `[U+${sign.codePointAt(0)!.toString(16).toUpperCase()}]`;
 
-/** One line as it will be printed. pdfLaTeX stops at a sign that its fonts lack, so that is written as its number. */
-export const printable = (text: string): string =>
+const plainLine = (text: string): string =>
   escapeLine(text)
     .normalize("NFC")
-    .replaceAll(/[\u00a0\u202f]/g, " ")
-    .replaceAll(/[^ -~]/gu, (sign) => (commandOf(sign) === null ? numberOf(sign) : sign));
+    .replaceAll(/[\u00a0\u2009\u202f]/g, " ");
+
+export const unprintableIn = (text: string): string[] =>
+  Array.from(plainLine(text)).filter((sign) => commandOf(sign) === null);
+
+/** One line as it will be printed. pdfLaTeX stops at a sign that its fonts lack, so that is written as its number. */
+export const printable = (text: string): string =>
+  plainLine(text).replaceAll(/[^ -~]/gu, (sign) => (commandOf(sign) === null ? numberOf(sign) : sign));
 
 /** Takes a printable text. Two dashes or quotation marks in a row would be joined into another sign. */
 export const texOf = (text: string): string =>
