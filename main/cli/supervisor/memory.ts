@@ -15,7 +15,7 @@ const semiSpaceMb = 16;
 
 /** docs/figures.md has the measurements. */
 export const usualNeeds =
-  "A million reads and writes need about 600M, and a million short transactions 1500M";
+  "A million reads and writes need about 700M, and a million short transactions 1600M";
 
 export const megabytesOf = (bytes: number): number => Math.ceil(bytes / 2 ** 20);
 
