@@ -157,7 +157,7 @@ export interface WorkloadDefinition<All extends Operations = Operations, State =
   readonly finalReads:
     | readonly FinalRead<keyof All & string>[]
     | ((history: RecordedOf<All>[]) => readonly FinalRead<keyof All & string>[]);
-  /** True when nodes may lag behind. The final reads are then repeated until they agree, for up to 10 s. */
+  /** True when nodes lag behind or work in the background. The final reads are repeated until they pass, for up to 10 s. */
   readonly isEventual?: boolean;
 }
 
@@ -1372,7 +1372,7 @@ export interface ExpectationResult {
 export interface Evidence {
   /** By function. */
   readonly operations: readonly Tally[];
-  /** Empty when the history does not name nodes. */
+  /** Empty when the history does not name nodes. These and the phases leave out the final reads of a run. */
   readonly nodes: readonly Tally[];
   /** "before" the first fault, "during" the time until the last has ended, and "after". Empty without faults. */
   readonly phases: readonly Tally[];
@@ -1385,6 +1385,10 @@ export interface Evidence {
   }[];
   /** The nodes, or else the processes, that have answered all their final reads. */
   readonly readFinally: readonly string[];
+  /** The final reads of a run, with their repetitions. Absent if it made none. */
+  readonly finalReads?: Tally;
+  /** The most frequent first. Absent if all operations succeeded. */
+  readonly errors?: readonly ErrorCount[];
   readonly leftOut: readonly { readonly name: string; readonly count: number }[];
   /** The gaps in the evidence, each with what to change. Where evidence is required, any makes "valid" "unknown". */
   readonly missing: readonly string[];
@@ -1396,6 +1400,15 @@ export interface Tally {
   readonly ok: number;
   readonly failed: number;
   readonly unknown: number;
+}
+
+export interface ErrorCount {
+  readonly f: string;
+  readonly error: string;
+  /** What a driver or a workload has thrown. An ellipsis stands for an id that differs from case to case. */
+  readonly text?: string;
+  readonly outcome: "fail" | "unknown";
+  readonly count: number;
 }
 
 export interface Verdict {

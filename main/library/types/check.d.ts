@@ -150,7 +150,7 @@ interface Dependency {
 export interface Evidence {
   /** By function. */
   readonly operations: readonly Tally[];
-  /** Empty when the history does not name nodes. */
+  /** Empty when the history does not name nodes. These and the phases leave out the final reads of a run. */
   readonly nodes: readonly Tally[];
   /** "before" the first fault, "during" the time until the last has ended, and "after". Empty without faults. */
   readonly phases: readonly Tally[];
@@ -163,6 +163,10 @@ export interface Evidence {
   }[];
   /** The nodes, or else the processes, that have answered all their final reads. */
   readonly readFinally: readonly string[];
+  /** The final reads of a run, with their repetitions. Absent if it made none. */
+  readonly finalReads?: Tally;
+  /** The most frequent first. Absent if all operations succeeded. */
+  readonly errors?: readonly ErrorCount[];
   readonly leftOut: readonly { readonly name: string; readonly count: number }[];
   /** The gaps in the evidence, each with what to change. Where evidence is required, any makes "valid" "unknown". */
   readonly missing: readonly string[];
@@ -174,6 +178,15 @@ interface Tally {
   readonly ok: number;
   readonly failed: number;
   readonly unknown: number;
+}
+
+interface ErrorCount {
+  readonly f: string;
+  readonly error: string;
+  /** What a driver or a workload has thrown. An ellipsis stands for an id that differs from case to case. */
+  readonly text?: string;
+  readonly outcome: "fail" | "unknown";
+  readonly count: number;
 }
 
 export type History = readonly Operation[];
