@@ -114,7 +114,7 @@ export function firstOutcomes(eventLog: EventLog): () => readonly RecordedEvent[
     if (outcome === null) return false;
     const asked = operationOf(eventLog, event).asked!;
     // A fault that begins during a request is the cause of its failure.
-    const moment = outcome === "failed" && standing(eventLog, asked.at).length === 0 ? event : asked;
+    const moment = outcome === "failed" && bandsAt(eventLog, asked.at).length === 0 ? event : asked;
     const side = `${turnBefore(eventLog, moment.at)} ${sideOf(eventLog, moment)}`;
     const [name, failure] = [`${side} ${outcome}`, firsts.get(`${side} failed`)];
     const first = firsts.get(name);
