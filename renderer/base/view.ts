@@ -42,6 +42,8 @@ export interface Part extends Declared<never> {
 export interface View<Own extends string = string> extends Declared<Own> {
   /** A view with parts may have no content of its own. */
   readonly Content?: Content;
+  /** True if it can be saved: an element of its content has its id as `data-picture`. */
+  readonly hasPicture?: true;
   /** A few words behind the title. */
   readonly Subtitle?: ComponentType;
   /** What stands for the content in a lecture, and among the usual views. */

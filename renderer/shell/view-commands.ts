@@ -7,6 +7,8 @@ import { type LabStore, showsMembership } from "../base/store.ts";
 import { kindViews } from "../kinds/index.ts";
 import { listCards } from "../lessons/progress.ts";
 import { outlineCommands } from "../outline/commands.ts";
+import { pictureCommands } from "../transfer/picture.ts";
+import { viewSheet } from "../transfer/screen/sheets.ts";
 import { contentsOf } from "./contents.ts";
 import { sizeCommands } from "./sizes.ts";
 import { isOffered, openViewOf, usualViews, views } from "./views.ts";
@@ -64,6 +66,18 @@ const showCommands: readonly WindowCommand[] = views
     enabled: (state) => isOffered({ needs }, contentsOf(state)),
     run: (state) => state.openView(id),
   }));
+
+const saveCommands: readonly WindowCommand[] = views
+  .filter(({ hasPicture }) => hasPicture)
+  .flatMap(({ id, title, named, needs = [] }) =>
+    pictureCommands({
+      id,
+      named,
+      sheet: () => viewSheet(id, title),
+      needs: defaultCluster.features.filter((feature) => needs.includes(feature)),
+      enabled: (state) => state.place === "lab" && isOffered({ needs }, contentsOf(state)),
+    }),
+  );
 
 export const viewCommands: readonly WindowCommand[] = [
   {
@@ -209,6 +223,7 @@ export const viewCommands: readonly WindowCommand[] = [
   },
   ...sizeCommands,
   ...showCommands,
+  ...saveCommands,
   ...outlineCommands,
   ...places.map(({ name, title, keywords, needsInstall = false }): WindowCommand => ({
     id: `place.${name}`,

@@ -8,6 +8,7 @@ import type { Box, Shape, Target } from "../../shared/pictures/drawing/shapes.ts
 import { useSize } from "../base/ui/use-size.ts";
 import { Shapes } from "../timeline/story/shapes.tsx";
 import { choose, select } from "./moves.ts";
+import { shownSlide } from "./shown.ts";
 import styles from "./slide-view.module.css";
 import { useMeasure } from "./use-measure.ts";
 
@@ -16,7 +17,7 @@ interface SlideProps {
   readonly slide: number;
   readonly chosen: number | null;
   readonly selected: number | null;
-  /** Gets the ids of the events that can be clicked, from left to right, and the handles. */
+  /** Gets the ids of the events that can be clicked, from left to right, and the handles. Only the stage has it. */
   readonly onDrawn?: (events: readonly number[], handles: readonly Handle[]) => void;
   /** The nodes whose names are handles. */
   readonly nodes?: readonly NodeId[];
@@ -73,6 +74,11 @@ export function SlideView({ deck, slide, chosen, selected, onDrawn, nodes, onHan
   );
   const [pointed, setPointed] = useState<Handle>();
   useEffect(() => onDrawn?.(events, handles), [events, handles, onDrawn]);
+  useEffect(() => {
+    if (onDrawn === undefined || drawn === null) return undefined;
+    shownSlide.current = { ...drawn, caption: deck.slides[slide]!.caption, width, height };
+    return () => void (shownSlide.current = null);
+  }, [onDrawn, drawn, deck, slide, width, height]);
   const scale = hasRoom ? Math.min(room.width / width, room.height / height) : 0;
   /** An event's cone goes first. While one is drawn, a click elsewhere removes it. */
   const handleUnder = (mouse: MouseEvent): Handle | undefined => {

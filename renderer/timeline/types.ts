@@ -8,6 +8,7 @@ import type { EventLog } from "../../shared/trace/event-log.ts";
 import type { Scale } from "../../shared/trace/waits.ts";
 import type { Selection } from "../base/store.ts";
 import type { TimelineTokens } from "./paint/tokens.ts";
+import type { Scene } from "./story/scene.ts";
 
 /** What the horizontal axis counts: 1 real time, 2 events of each lane (aligned at the selection), 3 causal depth (Lamport's order). */
 export type AxisKind = 1 | 2 | 3;
@@ -67,6 +68,8 @@ export interface TimelineHandle {
   clockOf(event: RecordedEvent): VectorClock | null;
   /** The span that was chosen with Shift and drag; null when there is none. */
   chosenSpan(): { readonly from: TimeMs; readonly to: TimeMs } | null;
+  /** Only the story has one, as soon as it has a size. */
+  scene?(): Scene | null;
   /** Only the finer levels of detail are painted on a canvas. */
   readonly canvas?: TimelineCanvas;
 }

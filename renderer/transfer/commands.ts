@@ -10,8 +10,9 @@ import type { WindowCommand } from "../base/commands.ts";
 import { isSessionInFront, type LabStore } from "../base/store.ts";
 import { openTransferDialog } from "../base/host/transfer-dialog.ts";
 import { importFiles, pickFiles } from "./import.ts";
-import { savePicture } from "./picture.ts";
+import { pictureCommands } from "./picture.ts";
 import { saveScenario } from "./scenario.ts";
+import { slideSheet, timelineSheet } from "./screen/sheets.ts";
 import { hasRecordedSlides } from "./slides.ts";
 
 const hasEventsInFront = (state: LabStore) => isSessionInFront(state) && state.eventLog.size > 0;
@@ -49,14 +50,8 @@ export const transferCommands: readonly WindowCommand[] = [
   },
   // The site makes no request to another host.
   { ...exporting("perfetto", "Open in Perfetto…", "perfetto"), needsInstall: true },
-  ...(["svg", "png"] as const).map((format): WindowCommand => ({
-    id: `picture.${format}`,
-    title: `Save the timeline as ${format.toUpperCase()}`,
-    group: "Session",
-    keywords: "export picture image screenshot figure",
-    enabled: hasEventsInFront,
-    run: () => savePicture(format),
-  })),
+  ...pictureCommands({ named: "the timeline", sheet: timelineSheet, enabled: hasEventsInFront }),
+  ...pictureCommands({ id: "slide", named: "this slide", sheet: slideSheet, slides: "only" }),
   {
     id: "session.import",
     title: "Import…",

@@ -1,90 +1,97 @@
-/**
- * Saves the timeline. The story level becomes a diagram for paper. The finer levels are saved as they are shown, with
- * a caption that lists the faults in force.
- */
-import { messageOf, truncated } from "../../shared/text/phrases.ts";
-import { elapsed } from "../../shared/text/time.ts";
-import { faultsDuring } from "../../shared/trace/faults.ts";
+/** Saves a picture that the window shows, as PNG, SVG, PDF or TikZ. */
+import { type Lettering, textSvg } from "../../shared/pictures/handouts/drawing.ts";
+import type { Handout, SheetFormat } from "../../shared/pictures/handouts/files.ts";
+import { pngOf } from "../../shared/pictures/handouts/png.ts";
+import type { Sheet } from "../../shared/pictures/handouts/sheet.ts";
+import { tikzOf } from "../../shared/pictures/handouts/sheets-tikz.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
+import { plainFileName } from "../../shared/text/session-file-name.ts";
+import type { WindowCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
-import { shownTimeline } from "../timeline/shown.ts";
-import { useShownStory } from "../timeline/story/shown-story.ts";
+import style from "../base/tokens.css?raw";
 import { readTokens } from "../timeline/paint/tokens.ts";
-import type { TimelineCanvas, TimelineHandle } from "../timeline/types.ts";
-import { shownDiagram } from "./diagram.ts";
-import { exportName, save } from "./export.ts";
-import { svgOf } from "./svg-pen.ts";
+import { save, sessionName } from "./export.ts";
+import { rasterise } from "./rasterise.ts";
+import { windowMeasure } from "./screen/sheets.ts";
+import { sheetFormats } from "./sheet-formats.ts";
 
-/** Pixels of a PNG for each of the window, which is enough for print. */
-const pngScale = 3;
-const captionLinesMax = 6;
-const types = { svg: "image/svg+xml", png: "image/png" };
-
-function captionOf(timeline: TimelineHandle): string[] {
-  const { eventLog, unfolding, cursor } = labStore.getState();
-  const span = timeline.shownSpan();
-  if (span === null) return [];
-  const lines = faultsDuring(
-    eventLog,
-    span.from,
-    Math.min(span.to, (unfolding ? cursor : null) ?? span.to),
-  ).map(
-    ({ from, faults }) =>
-      `Faults from ${elapsed(from.at - eventLog.first, 1)}: ${faults.join("; ") || "none"}`,
-  );
-  if (lines.length <= captionLinesMax) return lines;
-  return [
-    ...lines.slice(0, captionLinesMax - 1),
-    `The faults change ${lines.length - captionLinesMax + 1} more times.`,
-  ];
+/** An exported page is too small for the fonts of handouts, but it has those of the window inside its style. */
+function letteringOfPage(): Lettering {
+  const tokens = readTokens(document.body);
+  const faces = [...document.styleSheets]
+    .flatMap(({ cssRules }) => [...cssRules])
+    .filter((rule) => rule instanceof CSSFontFaceRule);
+  return {
+    measure: windowMeasure(),
+    rules: faces.map(({ cssText }) => cssText),
+    faceOf: ({ weight, isMono }) => ({
+      families: [(isMono === true ? tokens.mono : tokens.font).split(",")[0]!.replaceAll('"', "")],
+      weight: Math.round(weight / 100) * 100,
+    }),
+  };
 }
 
-export async function savePicture(format: "svg" | "png"): Promise<void> {
-  const [timeline, { story }] = [shownTimeline.current, useShownStory.getState()];
-  if (timeline?.canvas !== undefined) return saveCanvas(timeline.canvas, captionOf(timeline), format);
-  if (timeline === null || story === null)
-    return showToast({ level: "warning", text: "Show the timeline first, then save its picture." });
+/** Gives each text the room that it has in the window, whose fonts differ a little from those of the files. */
+function withRooms(sheet: Sheet): Sheet {
+  const measure = windowMeasure();
+  const shapes = sheet.shapes.map((shape) =>
+    shape.kind === "text" ? { room: measure(shape.text, shape.font), ...shape } : shape,
+  );
+  return { ...sheet, shapes };
+}
+
+async function printed(sheet: Sheet, format: SheetFormat, name: string): Promise<Handout> {
+  if (format === "pdf" || !labStore.getState().isPage)
+    return (await import("./press.ts")).printSheet(withRooms(sheet), { format, name });
+  if (format === "tikz") {
+    const { text, notes } = tikzOf([sheet], { style }, windowMeasure());
+    return { files: [{ name: `${name}.tex`, content: text }], notes };
+  }
+  const svgOf = (sized: Sheet) => textSvg(sized, { style }, letteringOfPage());
+  const content = format === "svg" ? svgOf(sheet) : await pngOf(sheet, svgOf, { rasterise });
+  return { files: [{ name: `${name}.${format}`, content }], notes: [] };
+}
+
+/** `name` is any text. `notes`: sentences about what the sheet does not show. */
+export async function saveSheet(
+  sheet: Sheet,
+  format: SheetFormat,
+  name: string,
+  notes: readonly string[] = [],
+): Promise<void> {
   try {
-    const { files, notes } = await shownDiagram(story, timeline.shownSpan(), format);
-    save(new Blob([files[0]!.content as BlobPart], { type: types[format] }), exportName(format));
-    for (const text of notes) showToast({ level: "warning", text });
+    const handout = await printed(sheet, format, plainFileName(name));
+    const file = handout.files[0]!;
+    save(new Blob([file.content as BlobPart], { type: sheetFormats[format].type }), file.name);
+    for (const text of [...notes, ...handout.notes]) showToast({ level: "warning", text });
   } catch (error) {
-    showToast({ level: "error", text: `The timeline could not be saved. ${messageOf(error)}` });
+    showToast({ level: "error", text: `The picture could not be saved. ${messageOf(error)}` });
   }
 }
 
-function saveCanvas(timeline: TimelineCanvas, caption: readonly string[], format: "svg" | "png"): void {
-  const [view, tokens] = [timeline.size(), readTokens(document.body)];
-  const lineHeight = tokens.size * 1.5;
-  const [width, height] = [
-    Math.floor(view.width),
-    Math.ceil(view.height + (caption.length && caption.length + 0.6) * lineHeight),
-  ];
-  const paint = (ctx: CanvasRenderingContext2D) => {
-    ctx.save();
-    timeline.paintOn(ctx);
-    ctx.restore();
-    ctx.fillStyle = tokens.surface;
-    ctx.fillRect(0, view.height, width, height - view.height);
-    ctx.fillStyle = tokens.text2;
-    ctx.font = `${tokens.size * 0.9}px ${tokens.font}`;
-    for (const [index, line] of caption.entries()) {
-      const room = Math.floor((line.length * (width - 3 * tokens.size)) / ctx.measureText(line).width);
-      ctx.fillText(truncated(line, room), tokens.size, view.height + (index + 1) * lineHeight);
-    }
-  };
-  if (format === "svg")
-    return save(new Blob([svgOf(width, height, paint)], { type: types.svg }), exportName("svg"));
-  const canvas = Object.assign(document.createElement("canvas"), {
-    width: width * pngScale,
-    height: height * pngScale,
-  });
-  const ctx = canvas.getContext("2d")!;
-  ctx.scale(pngScale, pngScale);
-  paint(ctx);
-  canvas.toBlob((blob) => {
-    if (blob === null)
-      showToast({ level: "error", text: "The picture is too large for this browser: save it as SVG." });
-    else save(blob, exportName("png"));
-  });
+interface Picture extends Pick<WindowCommand, "enabled" | "slides" | "needs"> {
+  /** A part of the commands' ids and of the file's name. The timeline has none. */
+  readonly id?: string;
+  /** Inside a sentence: "the ring". */
+  readonly named: string;
+  /** Null while it is not shown. */
+  readonly sheet: () => Sheet | null;
 }
+
+/** One command for each format. */
+export const pictureCommands = ({ id, named, sheet, ...conditions }: Picture): WindowCommand[] =>
+  (Object.keys(sheetFormats) as SheetFormat[]).map((format) => ({
+    ...conditions,
+    id: ["picture", id, format].filter(Boolean).join("."),
+    title: `Save ${named} as ${sheetFormats[format].title}`,
+    group: "Session",
+    keywords: "export picture image screenshot figure",
+    needsLab: format === "pdf",
+    async run() {
+      const shown = sheet();
+      if (shown === null)
+        showToast({ level: "warning", text: `Show ${named} first, then save its picture.` });
+      else await saveSheet(shown, format, [sessionName(), id].filter(Boolean).join(" "));
+    },
+  }));

@@ -6,14 +6,14 @@ import {
   handoutOf,
   type HandoutWish,
 } from "../../shared/pictures/handouts/handout.ts";
-import type { Handout } from "../../shared/pictures/handouts/files.ts";
+import { filesOf, type FilesWish, type Handout } from "../../shared/pictures/handouts/files.ts";
 import type { Press } from "../../shared/pictures/handouts/press.ts";
+import type { Sheet } from "../../shared/pictures/handouts/sheet.ts";
 import type { Deck } from "../../shared/pictures/slides/types.ts";
 import { fileNameOf } from "../../shared/text/escape.ts";
 import style from "../base/tokens.css?raw";
 import { rasterise } from "./rasterise.ts";
-
-const types = { pdf: "application/pdf", svg: "image/svg+xml", png: "image/png", tikz: "text/x-tex" };
+import { sheetFormats } from "./sheet-formats.ts";
 
 const ruler = new OffscreenCanvas(1, 1).getContext("2d")!;
 
@@ -31,6 +31,9 @@ const press: Press = {
 const bytesOf = (content: string | Uint8Array) =>
   typeof content === "string" ? new TextEncoder().encode(content) : new Uint8Array(content);
 
+export const printSheet = (sheet: Sheet, wish: FilesWish): Promise<Handout> =>
+  filesOf({ title: sheet.caption, sheets: [sheet] }, wish, press);
+
 export const printDiagram = (
   source: Parameters<typeof diagramHandoutOf>[0],
   wish: DiagramHandoutWish,
@@ -45,7 +48,7 @@ export async function printSlides(
   const named = files.map(({ name, content }) => [name, bytesOf(content)] as const);
   const [name, bytes, type] =
     named.length === 1
-      ? [...named[0]!, types[wish.format]]
+      ? [...named[0]!, sheetFormats[wish.format].type]
       : [
           `${fileNameOf(wish.name, "slides")}.zip`,
           bytesOf(zipSync(Object.fromEntries(named))),

@@ -26,6 +26,7 @@ const views: readonly View<Fact>[] = [
     needs: ["ring"],
     usual: { when: "usesRing", rank: 4 },
     Content: RingView,
+    hasPicture: true,
     inLecture: "map",
   },
   {
@@ -37,6 +38,7 @@ const views: readonly View<Fact>[] = [
     usual: { when: "usesRing", rank: 3 },
     Subtitle: MerklePair,
     Content: MerklePanel,
+    hasPicture: true,
   },
   {
     id: "raft",

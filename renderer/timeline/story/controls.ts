@@ -99,6 +99,7 @@ export function handleOf(stage: Stage): TimelineHandle {
       const scene = stage.scene();
       return scene && spanOf(scene);
     },
+    scene: () => stage.scene(),
     laneOrder: () => stage.scene()?.order ?? [],
     focus: () => stage.focus(),
     clockOf: ({ id }) => stage.scene()?.story.markOf.get(id)?.clock ?? null,

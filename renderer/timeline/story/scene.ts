@@ -16,6 +16,8 @@ import {
 } from "../../../shared/pictures/story/picture/view.ts";
 import type { Story } from "../../../shared/pictures/story/types.ts";
 import { lettersWide } from "../../../shared/text/abbreviate.ts";
+import { listed } from "../../../shared/text/listed.ts";
+import { naturalOrder } from "../../../shared/trace/event-log.ts";
 import { isRequest } from "../../../shared/trace/requests.ts";
 import type { Size } from "../../base/ui/use-size.ts";
 import { arranged, groupOf } from "../lanes/lanes.ts";
@@ -124,7 +126,7 @@ export function sceneOf(given: Given): Scene {
   return { story, size, room, sight, picture, order, beyond: beyondOf(story, picture) };
 }
 
-export function lanesOf(story: Story, order: readonly NodeId[], lanes: Annotations["lanes"]): Lane[] {
+function lanesOf(story: Story, order: readonly NodeId[], lanes: Annotations["lanes"]): Lane[] {
   const shown = order.filter((node) => !lanes.hidden.includes(node));
   const rows = Map.groupBy(shown, (node) =>
     groupOf(lanes, node)?.collapsed === true ? groupOf(lanes, node)! : node,
@@ -169,6 +171,13 @@ export function hiddenLaneOf({ story, picture, size }: Scene, request: RequestId
   return row !== undefined && row.y + (row.reach ?? 0) > size.height - footHeight * size.em
     ? row.y
     : undefined;
+}
+
+export function idleSentence({ story, picture }: Scene): string {
+  const names = picture.idle.map((node) => story.nameOf(node)).sort(naturalOrder);
+  const numbers = names.flatMap((name) => /^node-(\d+)$/.exec(name)?.[1] ?? []);
+  const isNumbered = names.length > 1 && numbers.length === names.length;
+  return `${isNumbered ? `Nodes ${listed(numbers)}` : names.length > 3 ? `${names.length} nodes` : listed(names)} took no part`;
 }
 
 /** The moment at so many pixels from the left edge of the picture. */

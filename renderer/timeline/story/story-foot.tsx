@@ -1,22 +1,13 @@
 /** The line under a story. It tells what is out of sight, and a click brings that into sight. */
 import { type RefObject, useEffect, useState } from "react";
 import { reachesBelow } from "../../../shared/pictures/story/picture/beyond.ts";
-import { listed } from "../../../shared/text/listed.ts";
 import { plural } from "../../../shared/text/phrases.ts";
-import { naturalOrder } from "../../../shared/trace/event-log.ts";
 import { move, type Stage } from "./controls.ts";
-import { footHeight, type Scene } from "./scene.ts";
+import { footHeight, idleSentence, type Scene } from "./scene.ts";
 import styles from "./story.module.css";
 
 /** A click scrolls by this share of what is in sight. */
 const pageShare = 0.7;
-
-function idleSentence({ story, picture }: Scene): string {
-  const names = picture.idle.map((node) => story.nameOf(node)).sort(naturalOrder);
-  const numbers = names.flatMap((name) => /^node-(\d+)$/.exec(name)?.[1] ?? []);
-  const isNumbered = names.length > 1 && numbers.length === names.length;
-  return `${isNumbered ? `Nodes ${listed(numbers)}` : names.length > 3 ? `${names.length} nodes` : listed(names)} took no part`;
-}
 
 function useScrollTop(element: RefObject<HTMLElement | null>): number {
   const [top, setTop] = useState(0);

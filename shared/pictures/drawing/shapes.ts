@@ -26,6 +26,8 @@ interface Look {
   readonly stroke?: string;
   readonly width?: number;
   readonly dash?: readonly number[];
+  /** True if lines and dashes end flat in a file. Otherwise their ends are round. */
+  readonly isBlunt?: boolean;
   readonly opacity?: number;
   readonly target?: Target;
 }
@@ -48,6 +50,8 @@ export type Shape = Look &
         readonly text: string;
         readonly font: Font;
         readonly halo?: string;
+        /** Its width on the screen. In a file, whose font may be wider, it gets no more. */
+        readonly room?: number;
       }
   );
 

@@ -50,6 +50,7 @@ export function drawingOf(
     if (shape.kind !== "text") {
       const line: Attributes = {
         "stroke-width": shape.width ?? false,
+        "stroke-linecap": shape.isBlunt === true && "butt",
         "stroke-dasharray": shape.dash?.join(" ") || false,
       };
       return [element("path", { d: pathOf(shape), ...paint, stroke: colour(shape.stroke), ...line })];

@@ -4,6 +4,7 @@
  */
 import type { PictureFormatName } from "../../contract/transfer.ts";
 import { quotedList } from "../../text/listed.ts";
+import type { Shape } from "../drawing/shapes.ts";
 import { pngOf } from "./png.ts";
 import type { Press } from "./press.ts";
 import { editableSvg, outlinedSvg, printableSvg } from "./sheet-svg.ts";
@@ -42,11 +43,15 @@ interface LaidOut {
 
 /** PDF and TikZ are one file. SVG and PNG are a file for each sheet. */
 export async function filesOf(
-  { title, sheets, endings, notes = [] }: LaidOut,
+  { title, sheets: laidOut, endings, notes = [] }: LaidOut,
   { format, name }: FilesWish,
   press: Press,
   typesetter = new Typesetter(press),
 ): Promise<Handout> {
+  const sheets = laidOut.map((sheet) => ({
+    ...sheet,
+    shapes: sheet.shapes.map((shape) => fitted(shape, typesetter)),
+  }));
   if (format === "tikz") {
     const tikz = tikzOf(sheets, press, typesetter.measure);
     return { files: [{ name: `${name}.tex`, content: tikz.text }], notes: [...notes, ...tikz.notes] };
@@ -64,6 +69,12 @@ export async function filesOf(
       files.push({ name: `${name}${ending}.${format}`, content: await contentOf(sheet) });
     }
   return { files, notes: [...notes, ...smallTextNotes(sheets), ...lackingNotes(typesetter)] };
+}
+
+function fitted(shape: Shape, { measure }: Typesetter): Shape {
+  if (shape.kind !== "text" || shape.room === undefined) return shape;
+  const share = shape.room / measure(shape.text, shape.font);
+  return share < 1 ? { ...shape, font: { ...shape.font, size: shape.font.size * share } } : shape;
 }
 
 function lackingNotes({ lacking }: Typesetter): string[] {

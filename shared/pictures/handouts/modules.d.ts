@@ -22,7 +22,7 @@ declare module "pdfkit" {
     scale(factor: number): this;
     opacity(share: number): this;
     lineWidth(width: number): this;
-    lineCap(cap: "round"): this;
+    lineCap(cap: "round" | "butt"): this;
     lineJoin(join: "round"): this;
     dash(lengths: readonly number[]): this;
     path(data: string): this;

@@ -1,63 +1,34 @@
-/** Paths, as the methods of a canvas build them and as SVG and PDF files hold them. */
-import type { Shape } from "../drawing/shapes.ts";
+/** The outlines of shapes, as the path data that SVG and PDF files hold. */
+import type { Box, Point, Shape } from "../drawing/shapes.ts";
 
 export const short = (value: number): number => Math.round(value * 100) / 100;
 
-export type Rect = [x: number, y: number, width: number, height: number];
+const command = (letter: string, ...values: readonly number[]): string =>
+  letter + values.map(short).join(" ");
 
-export const rectData = (...[x, y, width, height]: Rect): string =>
-  `M${short(x)} ${short(y)}h${short(width)}v${short(height)}h${short(-width)}Z`;
+const arcTo = (radius: number, ...end: Point): string => command("A", radius, radius, 0, 0, 1, ...end);
 
-/** The methods of a canvas context that build a path. `take` returns its SVG data. */
-export function pathRecorder() {
-  let data = "";
-  const add = (command: string, ...values: number[]) => void (data += command + values.map(short).join(" "));
-  const lineTo = (x: number, y: number) => add(data === "" ? "M" : "L", x, y);
-  const methods = {
-    beginPath: () => void (data = ""),
-    closePath: () => add(data === "" ? "" : "Z"),
-    moveTo: (x: number, y: number) => add("M", x, y),
-    lineTo,
-    bezierCurveTo: (...points: number[]) => add("C", ...points),
-    quadraticCurveTo: (...points: number[]) => add("Q", ...points),
-    rect: (...rect: Rect) => add(rectData(...rect)),
-    /** In two halves, because one SVG arc cannot be a whole circle. */
-    arc(x: number, y: number, r: number, from: number, to: number) {
-      const at = (angle: number) => [x + r * Math.cos(angle), y + r * Math.sin(angle)] as const;
-      lineTo(...at(from));
-      for (const angle of [(from + to) / 2, to]) add("A", r, r, 0, 0, 1, ...at(angle));
-    },
-    roundRect(x: number, y: number, width: number, height: number, radius: number) {
-      const r = Math.min(radius, width / 2, height / 2);
-      if (r < 0.01) return methods.rect(x, y, width, height);
-      const [left, top, right, bottom] = [x + r, y + r, x + width - r, y + height - r];
-      add("M", x + width, bottom);
-      for (const [turn, [cx, cy]] of (
-        [
-          [right, bottom],
-          [left, bottom],
-          [left, top],
-          [right, top],
-        ] as const
-      ).entries())
-        methods.arc(cx, cy, r, (turn * Math.PI) / 2, ((turn + 1) * Math.PI) / 2);
-      add("Z");
-    },
-  };
-  return { methods, take: () => data };
+function boxData({ left, top, right, bottom }: Box, radius: number): string {
+  const width = Math.max(0, right - left);
+  const r = Math.min(radius, width / 2, (bottom - top) / 2);
+  if (r < 0.01) return `${command("M", left, top)}h${short(width)}v${short(bottom - top)}h${short(-width)}Z`;
+  const corners = [
+    command("M", right, bottom - r) + arcTo(r, right - r, bottom),
+    command("L", left + r, bottom) + arcTo(r, left, bottom - r),
+    command("L", left, top + r) + arcTo(r, left + r, top),
+    command("L", right - r, top) + arcTo(r, right, top + r),
+  ];
+  return `${corners.join("")}Z`;
 }
 
-type Outline = Exclude<Shape, { kind: "text" }>;
-
-export function pathOf(shape: Outline): string {
-  const { methods: pen, take } = pathRecorder();
-  if (shape.kind === "circle") pen.arc(...shape.centre, shape.radius, 0, 2 * Math.PI);
-  else if (shape.kind === "box") {
-    const { left, top, right, bottom } = shape.box;
-    pen.roundRect(left, top, Math.max(0, right - left), bottom - top, shape.radius ?? 0);
-  } else {
-    for (const [index, point] of shape.points.entries()) pen[index === 0 ? "moveTo" : "lineTo"](...point);
-    if (shape.isClosed === true) pen.closePath();
+export function pathOf(shape: Exclude<Shape, { kind: "text" }>): string {
+  if (shape.kind === "box") return boxData(shape.box, shape.radius ?? 0);
+  if (shape.kind === "path") {
+    const line = shape.points.map((point, index) => command(index === 0 ? "M" : "L", ...point)).join("");
+    return shape.isClosed === true && line !== "" ? `${line}Z` : line;
   }
-  return take();
+  // In two halves, because one arc cannot be a whole circle.
+  const [x, y] = shape.centre;
+  const { radius } = shape;
+  return command("M", x + radius, y) + arcTo(radius, x - radius, y) + arcTo(radius, x + radius, y);
 }

@@ -53,6 +53,7 @@ function draw(shape: Exclude<Shape, Text>, { pdf, press }: Job): void {
   const [fill, stroke] = [shape.fill, shape.stroke].map((token) => token && colourOf(token, press));
   const { width = 1, dash = [] } = shape;
   pdf.lineWidth(width);
+  if (shape.isBlunt === true) pdf.lineCap("butt");
   // PDFKit refuses the length 0, with which dots are drawn.
   if (dash.length > 0) pdf.dash(dash.map((length) => Math.max(length, 0.01)));
   if (fill !== undefined && stroke !== undefined) pdf.path(pathOf(shape)).fillAndStroke(fill, stroke);

@@ -119,6 +119,7 @@ function pathOf(shape: Exclude<Shape, Text>): string {
   const options = [
     fill !== undefined && `fill=${nameOf(fill)}`,
     stroke !== undefined && `draw=${nameOf(stroke)}, line width=${lengthOf(width)}`,
+    shape.isBlunt === true && "line cap=butt",
     dash.length > 0 && `dash pattern=${pattern.join(" ")}`,
     opacity !== undefined && `opacity=${opacity}`,
   ];

@@ -77,7 +77,7 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
   );
   return (
     <div className={cx(styles["panel"], styles[isLarge ? "large" : "small"])}>
-      <div className={styles["picture"]}>
+      <div className={styles["picture"]} data-picture="merkle" data-about={focus.diff.pair.join(" against ")}>
         {isLarge ? text : <KeyMenu focus={focus} />}
         {isEmpty ? (
           <EmptyState icon={GitCompareArrows} title="Do two copies agree?">

@@ -66,7 +66,7 @@ function RingFigure({ subject }: { readonly subject: RingSubject }) {
   const [box, size] = useSize<HTMLDivElement>();
   const scene = size === null ? null : sceneOf(subject, size, false);
   return (
-    <figure className={styles["small"]}>
+    <figure className={styles["small"]} data-picture="ring">
       <div ref={box} className={styles["drawing"]}>
         {size !== null && scene !== null && <RingDrawing subject={subject} scene={scene} size={size} />}
         <Aloud>{headlineOf(subject).join(" ")}</Aloud>
@@ -88,7 +88,7 @@ function LargeRing({ model, cluster }: RingProps) {
   const [box, size] = useSize<HTMLDivElement>();
   const [first, second] = headlineOf(subject);
   return (
-    <div className={styles["large"]}>
+    <div className={styles["large"]} data-picture="ring">
       <div className={styles["columns"]}>
         <p className={styles["headline"]}>
           <b>
@@ -151,7 +151,7 @@ function PlacesSlider(props: {
         aria-describedby={`${id}-note`}
         onChange={(event) => props.onChange(stops[event.target.valueAsNumber]!)}
       />
-      <p className={styles["stops"]} aria-hidden>
+      <p className={styles["stops"]} data-control aria-hidden>
         {[stops[0], stops[Math.floor(stops.length / 2)], stops.at(-1)].map((stop) => (
           <span key={stop}>{stop}</span>
         ))}

@@ -1,5 +1,4 @@
 /** The story level in a real browser, over five real nodes. */
-import { readFileSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
 import { Axe } from "../../shell/axe.ts";
 import { RealWindow } from "../../shell/real-window.ts";
@@ -41,14 +40,6 @@ it("compares two writes in a sentence and in the clocks that the picture shows",
   const axe = new Axe(real);
   await axe.look("two writes", "main");
   expect(axe.found).toEqual([]);
-});
-
-it("saves the picture with its words", async () => {
-  const download = real.page.waitForEvent("download");
-  await real.command("Save the timeline as SVG");
-  const svg = readFileSync(await (await download).path(), "utf8");
-  for (const words of ["write milk", "write eggs", "network cut", "killed"]) expect(svg).toContain(words);
-  expect(svg).not.toMatch(/var\(|NaN|Infinity/);
 });
 
 it("the keyboard follows a write to its copy, and opens the events that a mark stands for", async () => {

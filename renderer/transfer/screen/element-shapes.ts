@@ -1,0 +1,112 @@
+/**
+ * Reads the shapes of a view from the page: its drawings, boxes and texts, where the browser has put them. So a view
+ * that style sheets lay out needs no second layout to be saved. Controls are left out.
+ */
+import { clipped } from "../../../shared/pictures/drawing/clip.ts";
+import {
+  type Box,
+  grown,
+  horizontalLine,
+  moved,
+  type Shape,
+} from "../../../shared/pictures/drawing/shapes.ts";
+import buttons from "../../base/ui/button.module.css";
+import type { Drawing } from "./captioned.ts";
+import { fontOf, opacityOf, paintOf } from "./paint.ts";
+import { svgShapes } from "./svg-shapes.ts";
+
+const controls = `input, select, .${buttons["button"]!.split(" ")[0]!}, [data-control], [data-picture] details:not([open])`;
+
+const boxOf = ({ left, top, right, bottom }: DOMRect): Box => ({ left, top, right, bottom });
+
+/** The background, and a border that goes all around. */
+function groundOf(box: Box, style: CSSStyleDeclaration, opacity: number): Shape[] {
+  const ground = paintOf(style.backgroundColor);
+  const border = paintOf(style.borderTopColor);
+  const width = Math.min(Number.parseFloat(style.borderTopWidth), Number.parseFloat(style.borderLeftWidth));
+  const outline = { kind: "box", radius: Number.parseFloat(style.borderTopLeftRadius) } as const;
+  const shapes: Shape[] = [];
+  if (ground.opacity > 0)
+    shapes.push({ ...outline, box, fill: ground.colour, ...opacityOf(opacity * ground.opacity) });
+  if (border.opacity > 0 && width > 0)
+    shapes.push({ ...outline, box: grown(box, -width / 2), stroke: border.colour, width });
+  return shapes;
+}
+
+/** The lines into which the browser has broken a text. */
+function linesOf(node: Text): Range[] {
+  const lines: Range[] = [];
+  let middle = -Infinity;
+  for (const { index, 0: letter } of node.data.matchAll(/\S/gu)) {
+    const range = new Range();
+    range.setStart(node, index);
+    range.setEnd(node, index + letter.length);
+    const { top, height } = range.getBoundingClientRect();
+    if (height === 0) continue;
+    if (top > middle) lines.push(range);
+    else lines.at(-1)!.setEnd(node, range.endOffset);
+    middle = top + height / 2;
+  }
+  return lines;
+}
+
+function textsOf(node: Text, style: CSSStyleDeclaration, opacity: number): Shape[] {
+  const fill = paintOf(style.color).colour;
+  const font = fontOf(style);
+  return linesOf(node).flatMap((line): Shape[] => {
+    const { left, right, top, height, width } = line.getBoundingClientRect();
+    const y = top + height / 2;
+    const strike = horizontalLine(left, right, y, { stroke: fill, width: font.size / 12 });
+    return [
+      { kind: "text", at: [left, y], text: line.toString(), font, room: width, fill, ...opacityOf(opacity) },
+      ...(style.textDecorationLine.includes("line-through") ? [strike] : []),
+    ];
+  });
+}
+
+function shapesOf(element: Element, outerOpacity: number): Shape[] {
+  const style = getComputedStyle(element);
+  const isShown = style.display === "contents" || element.checkVisibility({ visibilityProperty: true });
+  if (element.matches(controls) || element instanceof SVGDefsElement || !isShown) return [];
+  const box = boxOf(element.getBoundingClientRect());
+  const isClipping = style.overflowY !== "visible";
+  // Words for screen readers stand in a box of one pixel.
+  if (isClipping && box.right - box.left <= 1) return [];
+  const opacity = outerOpacity * Number(style.opacity);
+  const isSvg = element instanceof SVGElement;
+  const inner = [...element.childNodes].flatMap((node) => {
+    if (node instanceof Element) return shapesOf(node, opacity);
+    return node instanceof Text && !isSvg ? textsOf(node, style, opacity) : [];
+  });
+  return [
+    ...(isSvg ? svgShapes(element, style, opacity) : groundOf(box, style, opacity)),
+    ...(isClipping ? inner.flatMap((shape) => clipped(shape, box)) : inner),
+  ];
+}
+
+/** Paper is white. The browser paints no frame in between. */
+function inLightTheme<T>(read: () => T): T {
+  const { dataset } = document.documentElement;
+  if (dataset["theme"] !== "dark") return read();
+  const switchTo = (theme: string) => {
+    dataset["theme"] = theme;
+    for (const animation of document.getAnimations())
+      if (animation instanceof CSSTransition) animation.finish();
+  };
+  switchTo("light");
+  try {
+    return read();
+  } finally {
+    switchTo("dark");
+  }
+}
+
+const scrolls = (element: Element): boolean =>
+  element.scrollHeight > element.clientHeight + 1 && getComputedStyle(element).overflowY === "auto";
+
+export function elementDrawing(element: Element): Drawing {
+  const { left, top, width, height } = element.getBoundingClientRect();
+  const shapes = inLightTheme(() => shapesOf(element, 1)).map((shape) => moved(shape, [-left, -top]));
+  const hasMore = [element, ...element.querySelectorAll("*")].some(scrolls);
+  return { width, height, shapes, sentences: hasMore ? ["Left out: what is scrolled out of sight."] : [] };
+}

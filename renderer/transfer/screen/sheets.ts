@@ -1,0 +1,109 @@
+/** The sheets of what the window shows now: the timeline, a slide, or a view. Each is null while that is not shown. */
+import type { Measure } from "../../../shared/pictures/drawing/shapes.ts";
+import { type Sheet, sheetOf } from "../../../shared/pictures/handouts/sheet.ts";
+import { listed } from "../../../shared/text/listed.ts";
+import { elapsed } from "../../../shared/text/time.ts";
+import { faultsDuring } from "../../../shared/trace/faults.ts";
+import { isUntimed } from "../../../shared/trace/imported.ts";
+import { isSketched, laneName } from "../../../shared/trace/sketched.ts";
+import { minutesText } from "../../base/format.ts";
+import { usePointed } from "../../base/pointed.ts";
+import { useAnnotations } from "../../base/session/annotations.ts";
+import { labStore } from "../../base/store.ts";
+import { shownSlide } from "../../slides/shown.ts";
+import { readTokens } from "../../timeline/paint/tokens.ts";
+import { shownTimeline } from "../../timeline/shown.ts";
+import { measureIn } from "../../timeline/story/shapes.tsx";
+import { drawnTimes, useShownStory } from "../../timeline/story/shown-story.ts";
+import type { TimelineCanvas, TimelineHandle } from "../../timeline/types.ts";
+import { canvasShapes } from "./canvas-shapes.ts";
+import { captioned, type Drawing } from "./captioned.ts";
+import { elementDrawing } from "./element-shapes.ts";
+import { storyDrawing } from "./story-drawing.ts";
+
+export const windowMeasure = (): Measure => measureIn(readTokens(document.body));
+
+const titled = (parts: readonly string[], drawing: Drawing): Sheet =>
+  captioned(parts.filter(Boolean).join(" · "), drawing, readTokens(document.body).size, windowMeasure());
+
+const wordsOf = (selector: string): string => document.querySelector(selector)?.textContent ?? "";
+
+const faultLinesMax = 6;
+
+function faultSentences(timeline: TimelineHandle): string[] {
+  const { eventLog, unfolding, cursor } = labStore.getState();
+  const span = timeline.shownSpan();
+  if (span === null) return [];
+  const to = Math.min(span.to, (unfolding ? cursor : null) ?? span.to);
+  const lines = faultsDuring(eventLog, span.from, to).map(
+    ({ from, faults }) =>
+      `Faults from ${elapsed(from.at - eventLog.first, 1)}: ${faults.join("; ") || "none"}`,
+  );
+  if (lines.length <= faultLinesMax) return lines;
+  return [
+    ...lines.slice(0, faultLinesMax - 1),
+    `The faults change ${lines.length - faultLinesMax + 1} more times.`,
+  ];
+}
+
+/** The key to the light cone lies over the canvas. */
+function canvasDrawing(canvas: TimelineCanvas): Drawing {
+  const { width, height } = canvas.size();
+  const shapes = canvasShapes({ left: 0, top: 0, right: width, bottom: height }, (ctx) =>
+    canvas.paintOn(ctx),
+  );
+  const side = (name: string) => wordsOf(`[data-timeline] [data-side="${name}"]`);
+  const key = `Solid lanes: ${side("past")}. Dashed: ${side("future")}. Dotted: ${side("concurrent")}.`;
+  return { width, height, shapes, sentences: side("past") === "" ? [] : [key] };
+}
+
+/** At the finer levels the subject's key is no filter, unless a lesson has made it one. */
+function subjectOf({ canvas }: TimelineHandle): string[] {
+  const { only } = usePointed.getState();
+  if (canvas !== undefined) return [labStore.getState().detail, only === null ? "" : `only ${only}`];
+  return [wordsOf("[data-subject]"), spanText(), useShownStory.getState().about];
+}
+
+function spanText(): string {
+  const { eventLog } = labStore.getState();
+  const shown = useShownStory.getState();
+  if (isSketched(eventLog) || shown.story?.marks.some(({ lead }) => isUntimed(lead)) === true) return "";
+  return [...new Set(drawnTimes(shown).map((at) => minutesText(at - eventLog.first)))].join(" to ");
+}
+
+/** A proof that covers the timeline is saved in its place. */
+export function timelineSheet(): Sheet | null {
+  const proof = document.querySelector('[data-part="timeline"] section[data-large="true"]');
+  if (proof !== null) return titled(["Proof"], elementDrawing(proof));
+  const timeline = shownTimeline.current;
+  const scene = timeline?.scene?.();
+  const drawing =
+    timeline?.canvas === undefined ? scene && storyDrawing(scene) : canvasDrawing(timeline.canvas);
+  if (timeline === null || drawing == null) return null;
+  const { eventLog } = labStore.getState();
+  const hidden = eventLog.lanes.filter((node) => useAnnotations.getState().lanes.hidden.includes(node));
+  const sentences = [
+    ...drawing.sentences,
+    ...(hidden.length === 0
+      ? []
+      : [`Hidden lanes: ${listed(hidden.map((node) => laneName(eventLog, node)))}.`]),
+    ...faultSentences(timeline),
+  ];
+  return titled(["Timeline", ...subjectOf(timeline)], { ...drawing, sentences });
+}
+
+/** With the chosen answer, the cone of the selected event, and any what-if. */
+export function slideSheet(): Sheet | null {
+  const { current } = shownSlide;
+  return current && sheetOf(current, current.layers);
+}
+
+/** The view marks its picture with `data-picture`, and may say in `data-about` what it is of. */
+export function viewSheet(id: string, title: string): Sheet | null {
+  const element = [...document.querySelectorAll<HTMLElement>(`[data-picture="${id}"]`)].findLast((each) =>
+    each.checkVisibility(),
+  );
+  return element === undefined
+    ? null
+    : titled([title, element.dataset["about"] ?? ""], elementDrawing(element));
+}

@@ -1,0 +1,147 @@
+/** Each picture that the real window saves, against a screenshot. `PICTURES=folder` keeps all files, to be looked at. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Locator } from "playwright-core";
+import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
+import { tinyLesson } from "../../main/transfer/lesson.ts";
+import { lettersOf, readers } from "../../shared/pictures/handouts/contents.ts";
+import { RealWindow } from "../shell/real-window.ts";
+import { pictureOf, writeOf, writeOnBothSides } from "../timeline/story/by-hand.ts";
+import { dropFile } from "./ways.ts";
+
+const real = new RealWindow(5);
+
+beforeAll(async () => {
+  await real.start();
+  await real.open({ width: 1440, height: 900 });
+  await writeOnBothSides(real.page);
+});
+afterAll(() => real.end());
+afterEach(() => expect(real.complaints).toEqual([]));
+
+function keep(name: string, bytes: Buffer): Buffer {
+  if (process.env["PICTURES"] !== undefined) writeFileSync(join(process.env["PICTURES"], name), bytes);
+  return bytes;
+}
+
+async function saved(named: string, format: string): Promise<Buffer> {
+  const [download] = await Promise.all([
+    real.page.waitForEvent("download"),
+    real.command(`Save ${named} as ${format}`),
+  ]);
+  return readFileSync(await download.path());
+}
+
+/** The share of the screenshot's ink that the PNG has elsewhere or in another colour. The PNG begins with a title. */
+async function inkDiffering(pictures: readonly string[]): Promise<number> {
+  const [shot, file] = await Promise.all(
+    pictures.map((base64) =>
+      createImageBitmap(new Blob([Uint8Array.from(atob(base64), (sign) => sign.charCodeAt(0))])),
+    ),
+  );
+  const pixelsOf = (image: ImageBitmap, top: number) => {
+    const ctx = new OffscreenCanvas(shot!.width / 3, shot!.height / 3).getContext("2d")!;
+    const { width, height } = ctx.canvas;
+    ctx.imageSmoothingQuality = "high";
+    ctx.drawImage(image, 0, -top / 3, shot!.width / 3, (image.height * shot!.width) / image.width / 3);
+    return ctx.getImageData(0, 0, width, height).data;
+  };
+  const screen = pixelsOf(shot!, 0);
+  const differing = [0, 30].map(
+    (top) => pixelsOf(file!, top).filter((value, index) => Math.abs(value - screen[index]!) > 50).length,
+  );
+  return Math.min(...differing) / screen.filter((value) => value < 205).length;
+}
+
+/** `more`: words that are no text of an SVG on the screen. */
+async function expectSaved(
+  name: string,
+  named: string,
+  view: Locator,
+  more: readonly string[] = [],
+): Promise<void> {
+  await real.page.mouse.move(0, 0);
+  await real.idle();
+  const labels = [...(await view.locator("text").allTextContents()), ...more];
+  const shot = keep(`${name}.screen.png`, await view.screenshot());
+  const png = keep(`${name}.png`, await saved(named, "PNG"));
+  const differing = await real.page.evaluate(
+    inkDiffering,
+    [shot, png].map((bytes) => bytes.toString("base64")),
+  );
+  console.log(name, differing);
+  expect.soft(differing, name).toBeLessThan(0.3);
+  for (const [format, title] of [
+    ["svg", "SVG"],
+    ["pdf", "PDF"],
+    ["tikz", "TikZ"],
+  ] as const) {
+    const { letters } = await readers[format](keep(`${name}.${format}`, await saved(named, title)));
+    expect
+      .soft(
+        labels.filter((label) => !letters.includes(lettersOf(label, format))),
+        `${name} as ${title}`,
+      )
+      .toEqual([]);
+  }
+}
+
+it("the story has its key, its newest writes, the selected clocks and the cut", async () => {
+  await expectSaved("story", "the timeline", pictureOf(real.page), [
+    "key cart",
+    "write eggs",
+    "⟨1,0,0,0,2⟩",
+    "network cut",
+  ]);
+});
+
+it.each(["messages", "everything"] as const)("the level %s has its light cone", async (detail) => {
+  await real.showDetail("story");
+  await writeOf(real.page, "milk").click();
+  await real.showDetail(detail);
+  const canvas = real.panel("timeline").locator("canvas").first();
+  await expectSaved(detail, "the timeline", canvas, ["node-5", "Dashed: future"]);
+});
+
+it.each([
+  ["ring", "the ring", ["cart", "Share of the ring"]],
+  ["merkle", "the Merkle diff", ["cart", " against "]],
+])("the view %s is saved with the words around its drawing", async (id, named, words) => {
+  await real.enlarge(id);
+  await expectSaved(id, named, real.page.locator(`[data-picture="${id}"]`).last(), words);
+  await real.button(`Shrink ${named}`).click();
+});
+
+it("the menu saves a small view, in light colours under the dark theme", async () => {
+  const { page } = real;
+  await real.command("Theme: dark");
+  await real.button("Export").click();
+  await page.getByRole("menuitem", { name: "Save the ring" }).click();
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("menuitem", { name: "Save the ring as SVG" }).click(),
+  ]);
+  const svg = readFileSync(await download.path(), "utf8");
+  expect(svg).toContain("#2b6cb3");
+  expect(svg).not.toContain("#12171f");
+  expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");
+  for (const [n, x] of [
+    ["the ring", "a"],
+    ["the Merkle diff", "b"],
+    ["the timeline", "c"],
+  ])
+    keep(`dark${x}.png`, await saved(n!, "PNG")); // TMP
+  await real.command("Theme: light");
+});
+
+it("a slide has the cone of its selected event", async () => {
+  const { page } = real;
+  await dropFile(page, "tiny.yaml", Buffer.from(tinyLesson));
+  await page.locator('[data-kind="scene"]').waitFor();
+  for (const slide of [1, 2]) {
+    await page.keyboard.press("PageDown");
+    await page.locator(`[data-slide="${slide}"]`).waitFor();
+  }
+  await page.locator('[data-slide] path[data-target*="event"][d*="a"]').last().dispatchEvent("click");
+  await expectSaved("slide", "this slide", page.locator("[data-slide] > svg"), ["past"]);
+});
