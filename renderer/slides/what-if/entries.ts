@@ -4,6 +4,7 @@ import type { Handle } from "../../../shared/pictures/slides/types.ts";
 import {
   canHit,
   crashAfter,
+  delaysMs,
   describeMessage,
   nameOfSend,
   sendsAround,
@@ -15,9 +16,6 @@ import { type EventLog, timeOrder } from "../../../shared/trace/event-log.ts";
 import type { MenuEntry, MenuItem } from "../../base/ui/menu.tsx";
 import type { Slides } from "../store.ts";
 import { tryWhatIfs, whatIfsMax } from "./trying.ts";
-
-/** Longer than a round trip, than most timeouts of algorithms, and than that of a request. */
-const delaysMs = [100, 1_500, 6_000];
 
 /** The run that a further what-if changes, and the what-ifs that it has already. */
 interface Basis {

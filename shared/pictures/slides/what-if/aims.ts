@@ -7,6 +7,9 @@ import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { fieldOf } from "../../../trace/typed.ts";
 
+/** Longer than a round trip, than most timeouts of algorithms, and than that of a request. */
+export const delaysMs = [100, 1_500, 6_000];
+
 const sendsLike = (eventLog: EventLog, { message, from, to }: Omit<OneMessage, "nth">): RecordedEvent[] =>
   eventLog.all.filter(
     ({ type, name, node, peer }) => type === "send" && name === message && node === from && peer === to,

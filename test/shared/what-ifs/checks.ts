@@ -1,0 +1,4 @@
+/** The checks of a what-if, by name. Each returns its findings as "rule: what was found". */
+import type { Tried } from "./offers.ts";
+
+export const checks: Readonly<Record<string, (tried: Tried) => string[]>> = {};

@@ -1,0 +1,73 @@
+/**
+ * Plays what-ifs of the shipped lessons, and prints their links, their headlines and what the checks find.
+ *
+ *     node main/node.mjs test/shared/what-ifs/main.ts --lessons 48,49 --match crash:B --sample 5 --png out/what-ifs
+ *
+ * `--match` is a regular expression for the link. `--each` draws so many from each lesson, and `--sample` so many from
+ * all, both by `--seed`. `--checks` names some checks, or "none". `--list` plays nothing. `--quiet` prints only findings.
+ */
+import { parseArgs } from "node:util";
+import { checks } from "./checks.ts";
+import { lessonFiles, type Offer, offersOf, play, sampleOf } from "./offers.ts";
+import { pictureWriter } from "./pictures.ts";
+
+const text = { type: "string" } as const;
+const flag = { type: "boolean" } as const;
+const { values } = parseArgs({
+  options: {
+    lessons: text,
+    match: text,
+    each: text,
+    sample: text,
+    seed: text,
+    checks: text,
+    png: text,
+    list: flag,
+    quiet: flag,
+  },
+});
+
+function chosenOffers(): Offer[] {
+  const seed = Number(values.seed ?? 1);
+  const numbers = values.lessons?.split(",").map(Number);
+  const pattern = new RegExp(values.match ?? "");
+  const all = lessonFiles()
+    .filter((file) => numbers?.includes(Number.parseInt(file)) ?? true)
+    .flatMap((file) => {
+      const matching = offersOf(file).filter(({ link }) => pattern.test(link));
+      return sampleOf(matching, Number(values.each ?? Infinity), seed);
+    });
+  return sampleOf(all, Number(values.sample ?? Infinity), seed);
+}
+
+const names = values.checks === "none" ? [] : (values.checks?.split(",") ?? Object.keys(checks));
+if (names.some((name) => !(name in checks)))
+  throw new Error(`The checks are: ${Object.keys(checks).join(", ")}.`);
+const writePictures = values.png === undefined ? undefined : await pictureWriter(values.png);
+
+async function findingsOf(offer: Offer): Promise<string[]> {
+  const tried = play(offer);
+  const paths = (await writePictures?.(tried)) ?? [];
+  const lines = [offer.link, tried.outcome.headline, tried.outcome.text ?? [], paths].flat();
+  if (values.quiet !== true) console.log(lines.join("\n  "));
+  return names.flatMap((name) => checks[name]!(tried));
+}
+
+const offers = chosenOffers();
+const findings: { link: string; finding: string }[] = [];
+for (const offer of offers) {
+  if (values.list === true) console.log(offer.link);
+  else
+    for (const finding of await findingsOf(offer).catch((error: Error) => [`throws: ${error.stack}`]))
+      findings.push({ link: offer.link, finding });
+}
+
+for (const [rule, found] of Map.groupBy(findings, ({ finding }) => finding.split(":")[0])) {
+  const byLink = Map.groupBy(found, ({ link }) => link);
+  console.log(`${rule}: ${found.length} in ${byLink.size} what-ifs`);
+  for (const [link, [example]] of [...byLink].slice(0, 8)) console.log(`  ${link} ${example!.finding}`);
+}
+const failed = new Set(findings.map(({ link }) => link)).size;
+const seconds = Math.round(process.cpuUsage().user / 1e6);
+console.log(`${offers.length} what-ifs, ${failed} failed, ${seconds} s of processor time`);
+process.exitCode = failed === 0 ? 0 : 1;
