@@ -42,6 +42,7 @@ const allowed: Record<string, readonly string[]> = {
   ],
   // The checker of claims is a second opinion, so it may share nothing with an explainer.
   "shared/explain/claims": ["shared/trace/event.ts"],
+  "shared/explain/episodes": ["shared/contract", "shared/explain", "shared/kinds/readers.ts", "shared/trace"],
   "shared/explain": [
     "shared/faults/table.ts",
     "shared/workloads",
@@ -57,6 +58,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/trace",
   ],
   "shared/pictures/part": [
+    "shared/explain",
     "shared/contract",
     "shared/kinds/readers.ts",
     "shared/pictures/sketch",
@@ -147,6 +149,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/kinds/stories.ts",
   ],
   "shared/pictures/handouts": [
+    "shared/explain",
     "shared/pictures/drawing",
     "shared/trace",
     "shared/contract",
@@ -156,6 +159,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/kinds/messages.ts",
   ],
   "shared/formats/export": [
+    "shared/explain",
     "shared/trace",
     "shared/checks",
     "shared/contract",

@@ -1,4 +1,4 @@
-/** Writes slides or a diagram for `lightcone export`: one file, or a folder with a file for each slide or page. */
+/** Writes slides, pages or a diagram for `lightcone export`: one file, or a folder with a file for each slide or page. */
 import { mkdirSync, statSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { badInput } from "../../shared/contract/errors.ts";
@@ -6,13 +6,18 @@ import type { SessionPart } from "../../shared/contract/transfer.ts";
 import type { Handout, SheetFormat } from "../../shared/pictures/handouts/files.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
 import type { SessionFile } from "../sessions/file.ts";
+import { readEpisodes } from "../transfer/part.ts";
 import { builtRenderer } from "../transfer/viewer.ts";
+import { idsOf } from "./export-episodes.ts";
 import { assertFree, type Work } from "./work.ts";
 
 export interface PictureFlags {
   /** Counted from 1. */
   readonly slide?: number;
+  readonly slides?: boolean;
   readonly wide?: boolean;
+  /** Their numbers in the outline. */
+  readonly episodes?: readonly string[];
   readonly diagram?: boolean;
   /** In centimetres. */
   readonly width?: number;
@@ -28,15 +33,19 @@ export interface PicturesOutput extends PictureFlags {
 }
 
 /** The first option that only slides take, if one is given. */
-export const slideOption = ({ slide, wide }: PictureFlags): string | undefined =>
-  slide !== undefined ? "--slide" : wide === true ? "--wide" : undefined;
+export function slideOption({ slide, slides, wide }: PictureFlags): string | undefined {
+  if (slide !== undefined) return "--slide";
+  return wide === true ? "--wide" : slides === true ? "--slides" : undefined;
+}
 
 /** The first option that asks for the diagram, if one is given. Slides are made from the whole session. */
 export function diagramOption(flags: PictureFlags, part: SessionPart): string | undefined {
   const [name] = Object.entries(part).find(([, condition]) => condition !== true) ?? [];
   if (name !== undefined) return `--${name === "membership" ? "no-" : ""}${name}`;
   if (flags.diagram === true) return "--diagram";
-  return flags.width !== undefined && slideOption(flags) === undefined ? "--width" : undefined;
+  return flags.width !== undefined && (slideOption(flags) ?? flags.episodes) === undefined
+    ? "--width"
+    : undefined;
 }
 
 async function handoutFor(
@@ -46,22 +55,33 @@ async function handoutFor(
   work: Work,
 ): Promise<Handout> {
   const { format, part, slide, wide, width } = wish;
-  const { diagramOfSession, sessionHasSlides, slidesOfSession } = await import("../transfer/handouts.ts");
+  const { diagramOfSession, pagesOfSession, sessionHasSlides, slidesOfSession } =
+    await import("../transfer/handouts.ts");
   const file = session.source?.file;
   const name = plainFileName(
     file === undefined ? session.meta.name : basename(file).replace(/\.\w+(\.txt)?$/, ""),
   );
-  const common = { format, name, rendererDir: builtRenderer, report: work.report };
-  const isSlides =
-    slideOption(wish) !== undefined || (diagramOption(wish, part) === undefined && sessionHasSlides(session));
-  return isSlides
-    ? slidesOfSession(session, {
-        ...common,
-        slide: slide === undefined ? undefined : slide - 1,
-        isWide: wide,
-        widthCm: width,
-      })
-    : diagramOfSession(session, { ...common, part, widthCm: width, takesSeveral: isFolder });
+  const common = {
+    format,
+    name,
+    slide: slide === undefined ? undefined : slide - 1,
+    widthCm: width,
+    takesSeveral: isFolder,
+    rendererDir: builtRenderer,
+    report: work.report,
+  };
+  const diagram = () => diagramOfSession(session, { ...common, part });
+  if (diagramOption(wish, part) !== undefined) return diagram();
+  if (wish.episodes === undefined && sessionHasSlides(session))
+    return slidesOfSession(session, { ...common, isWide: wide });
+  const slides = slideOption(wish) === undefined ? undefined : wide === true ? "16:9" : "4:3";
+  const isAsked = (slides ?? wish.episodes) !== undefined;
+  // A single picture cannot hold pages, and a log without failures or notes has no outline.
+  if (!isAsked && format !== "pdf" && !isFolder) return diagram();
+  const episodes = await readEpisodes(session, work.report);
+  if (!isAsked && episodes.all.length === 0) return diagram();
+  const ids = wish.episodes && idsOf(episodes, wish.episodes);
+  return pagesOfSession(session, episodes, { ...common, ids, slides });
 }
 
 /** Returns sentences about what the pictures do not show. No file is written unless all of their names are free. */

@@ -4,18 +4,23 @@ import { Command, InvalidArgumentError, Option } from "commander";
 import { badInput } from "../../shared/contract/errors.ts";
 import {
   diagramWidthsCm,
+  type EpisodesWish,
   exportFormatNames,
   pictureFormatNames,
   type SessionPart,
 } from "../../shared/contract/transfer.ts";
+import { assertTakesEpisodes } from "../../shared/formats/export/episodes.ts";
+import { isWholePart } from "../../shared/formats/export/part.ts";
 import { allFormats, type FormatName, isPictureFormat } from "../../shared/formats/export/formats.ts";
 import { parseDuration } from "../../shared/text/duration.ts";
+import type { SessionFile } from "../sessions/file.ts";
 import { Output } from "../terminal/output.ts";
 import { tell } from "../terminal/print.ts";
 import { exportTo, piecesOf } from "../transfer/export.ts";
-import { readPart } from "../transfer/part.ts";
+import { readEpisodes, readPart } from "../transfer/part.ts";
 import { builtRenderer } from "../transfer/viewer.ts";
 import { allowCodeOption, type CodeFlags } from "./allow-code.ts";
+import { episodeNumbers, idsOf, outlineText } from "./export-episodes.ts";
 import { inputPath, withSessionOf } from "./export-input.ts";
 import { diagramOption, type PictureFlags, slideOption, writePictures } from "./export-pictures.ts";
 import { lessonWarnings } from "./lesson-warnings.ts";
@@ -29,16 +34,22 @@ interface ExportFlags extends SessionPart, PictureFlags, CodeFlags {
   readonly seed?: number;
   readonly output?: string;
   readonly force?: boolean;
+  readonly outline?: boolean;
+  readonly unfold?: boolean;
 }
 
 const about = formatNames
   .map((name) => `  ${name.padEnd(9)} .${allFormats[name].extension.padEnd(11)} ${allFormats[name].about}`)
   .join("\n");
-const pictures = `A lesson or sketch gives its slides as pdf, svg and png. Any other session gives a diagram,
-and so do --diagram, --width and every option that chooses a part.`;
+const pictures = `A lesson or sketch gives its slides as pdf, svg and png. Any other session gives a summary
+and a page for each episode that matters. --diagram, --width and every option that chooses a
+part give one diagram instead, and so does a single svg or png file.`;
 const examples = `
   lightcone export lesson.lightcone --output lesson.html
   lightcone export 12-quorum-not-linearizable --output quorum.pdf
+  lightcone export session.lightcone --output handout.pdf
+  lightcone export session.lightcone --outline
+  lightcone export session.lightcone --episodes 7 --format mermaid
   lightcone export session.lightcone --key cart:ada --width 12cm --output figure.pdf
   lightcone export crossing.sketch --format png --wide --output slides
   lightcone export lesson.lightcone --format mermaid --key cart:ada --from 12s --to 14s
@@ -65,6 +76,19 @@ export function exportCommand(version: string): Command {
     .option("--force", "replace the file")
     .option("--seed <number>", "the seed with which a scenario is simulated (default: 1)", parseSeed)
     .addOption(allowCodeOption())
+    .addOption(
+      new Option("--outline", "list the episodes with their numbers, and export nothing").conflicts([
+        "output",
+        "format",
+      ]),
+    )
+    .addOption(
+      new Option("--unfold", "like --outline, with the rows inside loads and groups").implies({
+        outline: true,
+      }),
+    )
+    .option("--episodes <numbers>", "only these episodes, like 0,4,7; 0 is the summary", episodeNumbers)
+    .option("--slides", "the episodes as slides instead of pages")
     .option("--slide <number>", "only this slide, counted from 1", wholeNumber(1))
     .option("--wide", "slides in 16:9 instead of 4:3")
     .option("--diagram", "a diagram for a paper, also of a session that has slides")
@@ -84,7 +108,9 @@ export function exportCommand(version: string): Command {
     )
     .option("--no-membership", "leave out probes and rumours, or the heartbeats of real servers")
     .addHelpText("after", `\nFormats:\n${about}\n\n${pictures}\n\nExamples:${examples}`)
-    .action((file: string, flags: ExportFlags) => Work.run((work) => run(file, flags, version, work)));
+    .action((file: string, flags: ExportFlags) =>
+      Work.run((work) => (flags.outline ? printOutline : run)(file, flags, version, work)),
+    );
 }
 
 const moment = parsed(parseDuration, "a duration like 250ms, 12s or 2m");
@@ -101,9 +127,36 @@ function widthCm(text: string): number {
   );
 }
 
+function printOutline(file: string, flags: ExportFlags, version: string, work: Work): Promise<void> {
+  const { seed, allowCode, unfold = false } = flags;
+  return withSessionOf(inputPath(file), { seed, version, work, allowCode }, async (session) => {
+    const episodes = await readEpisodes(session, work.report);
+    await printAll([outlineText(episodes, unfold, flags.episodes && idsOf(episodes, flags.episodes))], work);
+  });
+}
+
+/** A web page of a whole session has its episodes, also if none are chosen. */
+async function episodesWish(
+  session: SessionFile,
+  { episodes }: ExportFlags,
+  isWholePage: boolean,
+  work: Work,
+): Promise<EpisodesWish | undefined> {
+  if (episodes !== undefined) return { ids: idsOf(await readEpisodes(session, work.report), episodes) };
+  return isWholePage ? {} : undefined;
+}
+
 async function run(file: string, flags: ExportFlags, version: string, work: Work): Promise<void> {
   const { output, force = false, format = formatOf(output), seed, allowCode, ...rest } = flags;
-  const { slide: _slide, wide: _wide, diagram: _diagram, width: _width, ...part } = rest;
+  const {
+    slide: _slide,
+    slides: _slides,
+    episodes: _episodes,
+    wide: _wide,
+    diagram: _diagram,
+    width: _width,
+    ...part
+  } = rest;
   assertFitting(format, flags, part);
   const input = inputPath(file);
   await withSessionOf(input, { seed, version, work, allowCode }, async (session) => {
@@ -118,6 +171,7 @@ async function run(file: string, flags: ExportFlags, version: string, work: Work
         format,
         part,
         widthCm: flags.width,
+        episodes: await episodesWish(session, flags, format === "html" && isWholePart(part), work),
         view: {},
         rendererDir: builtRenderer,
         report: work.report,
@@ -132,7 +186,8 @@ async function run(file: string, flags: ExportFlags, version: string, work: Work
     const isSlides =
       (format === "html" || isPictureFormat(format)) && diagramOption(flags, part) === undefined;
     const historyOf = async () => (await readPart(session, {}, true, work.report)).eventLog;
-    if (isSlides) notes.push(...(await lessonWarnings(session.source, historyOf)));
+    if (isSlides && flags.episodes === undefined)
+      notes.push(...(await lessonWarnings(session.source, historyOf)));
     work.clear();
     for (const note of new Set(notes)) tell(note);
   });
@@ -140,6 +195,9 @@ async function run(file: string, flags: ExportFlags, version: string, work: Work
 
 /** Throws LabError when the format needs an option that is missing, or cannot use one that is given. */
 function assertFitting(format: FormatName, flags: ExportFlags, part: SessionPart): void {
+  if (flags.episodes !== undefined) assertTakesEpisodes(format, part);
+  if (flags.episodes !== undefined && flags.diagram === true)
+    throw badInput("--episodes asks for pages, and --diagram for one diagram: leave out one of them.");
   const isPicture = isPictureFormat(format) || (format === "tikz" && slideOption(flags) !== undefined);
   const isBinary = isPicture || format === "session" || format === "perfetto";
   const orFolder = format === "svg" || format === "png" ? ", or --output FOLDER for several" : "";

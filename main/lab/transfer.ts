@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import { badInput, LabError } from "../../shared/contract/errors.ts";
 import {
+  type EpisodesWish,
   type ExportFormatName,
   type HistoryWish,
   type LogSyntax,
@@ -51,6 +52,7 @@ export type TransferJob =
       readonly format: ExportFormatName | PictureFormatName;
       readonly widthCm?: number | undefined;
       readonly part: SessionPart;
+      readonly episodes?: EpisodesWish | undefined;
       readonly view: PageView;
     };
 

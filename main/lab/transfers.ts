@@ -107,7 +107,7 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
         return { sessions: [sessions.open(session)], bytes: 0, notes: [] };
       });
     },
-    "transfer.export"({ transfer: id, session: source, format, widthCm, part = {}, view = {} }) {
+    "transfer.export"({ transfer: id, session: source, format, widthCm, episodes, part = {}, view = {} }) {
       const transfer = find(id);
       transfer.start(async () => {
         const { folder, output } = transfer;
@@ -121,6 +121,7 @@ export function createTransfers(sessions: Sessions, entry: string, version: stri
           format,
           widthCm,
           part,
+          episodes,
           view,
         });
         return { sessions: [], bytes: statSync(output).size, notes };

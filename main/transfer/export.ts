@@ -1,7 +1,14 @@
 /** Exports a session file, or a part of it. The command line and the window both use this. */
 import { closeSync, openSync, writeFileSync } from "node:fs";
 import { badInput } from "../../shared/contract/errors.ts";
-import type { PageView, SessionPart } from "../../shared/contract/transfer.ts";
+import type { EpisodesWish, PageView, SessionPart } from "../../shared/contract/transfer.ts";
+import { episodesIn } from "../../shared/explain/episodes/episodes.ts";
+import {
+  assertTakesEpisodes,
+  pageEpisodesOf,
+  sourceOfEpisode,
+} from "../../shared/formats/export/episodes.ts";
+import { isWholePart } from "../../shared/formats/export/part.ts";
 import { tikz } from "../../shared/formats/export/tikz.ts";
 import { needsOrder, writers } from "../../shared/formats/export/writers.ts";
 import { type FormatName, isPictureFormat } from "../../shared/formats/export/formats.ts";
@@ -14,10 +21,11 @@ import { scenarioOf } from "./scenario.ts";
 import { styleIn } from "./viewer.ts";
 
 export interface ExportWish {
-  /** The formats of pictures give the diagram. */
+  /** The formats of pictures give the diagram, unless `episodes` is given. */
   readonly format: FormatName;
   readonly widthCm?: number | undefined;
   readonly part: SessionPart;
+  readonly episodes?: EpisodesWish | undefined;
   readonly view: PageView;
   readonly rendererDir: string;
   readonly report: Report;
@@ -33,6 +41,7 @@ export async function piecesOf(
   wish: ExportWish,
 ): Promise<Iterable<string | Uint8Array>> {
   const { format, part, report, warn } = wish;
+  if (wish.episodes !== undefined) return episodePiecesOf(session, wish, wish.episodes);
   if (format === "session") throw badInput("A session file cannot be printed: name a file for it.");
   if (format === "scenario") return [await scenarioOf(session, part, report, warn)];
   if (isPictureFormat(format)) {
@@ -49,11 +58,31 @@ export async function piecesOf(
   return pageOf(recording, view, wish.rendererDir);
 }
 
+async function episodePiecesOf(
+  session: SessionFile,
+  wish: ExportWish,
+  choice: EpisodesWish,
+): Promise<Iterable<string | Uint8Array>> {
+  const { format, part, report, warn } = wish;
+  assertTakesEpisodes(format, part);
+  const chosen = await readPart(session, {}, true, report);
+  const episodes = episodesIn(chosen, session.annotations.notes);
+  if (format === "mermaid" || format === "plantuml")
+    return writers[format](sourceOfEpisode(episodes, warn, choice.ids));
+  if (format === "html") {
+    const { recording, view } = asRecording(session, chosen, wish.view);
+    return pageOf(recording, { ...view, episodes: pageEpisodesOf(episodes, choice.ids) }, wish.rendererDir);
+  }
+  const { pagesOfSession } = await import("./handouts.ts");
+  const { files, notes } = await pagesOfSession(session, episodes, { ...wish, ...choice, format, name: "" });
+  for (const note of notes) warn(note);
+  return files.map(({ content }) => content);
+}
+
 export async function exportTo(path: string, session: SessionFile, wish: ExportWish): Promise<void> {
   const { format, part, report } = wish;
-  if (format === "session") {
-    if (Object.values(part).every((condition) => condition === true))
-      return session.copyTo(path, session.meta);
+  if (format === "session" && wish.episodes === undefined) {
+    if (isWholePart(part)) return session.copyTo(path, session.meta);
     const { recording } = asRecording(session, await readPart(session, part, false, report), {});
     return writeRecording(path, recording, report);
   }

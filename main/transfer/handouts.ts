@@ -1,19 +1,20 @@
-/** Makes the slides or the diagram of a session, without a browser. This module is large, so it is loaded on demand. */
-import { badInput } from "../../shared/contract/errors.ts";
+/** Makes the slides, pages or diagram of a session, without a browser. It is large, so it is loaded on demand. */
 import type { SessionPart } from "../../shared/contract/transfer.ts";
 import {
   diagramHandoutOf,
   type DiagramHandoutWish,
+  episodesHandoutOf,
+  type EpisodesHandoutWish,
   handoutOf,
   type HandoutWish,
 } from "../../shared/pictures/handouts/handout.ts";
 import type { Handout } from "../../shared/pictures/handouts/files.ts";
+import type { Episodes } from "../../shared/explain/episodes/episodes.ts";
 import type { Press } from "../../shared/pictures/handouts/press.ts";
 import { hasSlides } from "../../shared/scenario/has-slides.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
 import { playChanges } from "../../shared/pictures/slides/changes.ts";
 import { deckOf } from "../../shared/pictures/slides/deck.ts";
-import type { Deck } from "../../shared/pictures/slides/types.ts";
 import type { SessionFile } from "../sessions/file.ts";
 import { readPart } from "./part.ts";
 import type { Report } from "./recording.ts";
@@ -50,32 +51,27 @@ export async function diagramOfSession(
   return diagramHandoutOf(source, wish, pressOf(wish));
 }
 
+export async function pagesOfSession(
+  session: SessionFile,
+  episodes: Episodes,
+  wish: EpisodesHandoutWish & Host,
+): Promise<Handout> {
+  await wish.report({ words: "Making the pages", share: null });
+  return episodesHandoutOf({ title: session.meta.name, episodes }, wish, pressOf(wish));
+}
+
 /** Throws ScenarioError when the session's scenario has a mistake. */
 export const sessionHasSlides = ({ source }: SessionFile): boolean =>
   source !== null && (source.kind !== "scenario" || hasSlides(parseScenario(source.text, source.file)));
 
-/** Throws LabError when the session has no slides, and ScenarioError when its scenario has a mistake. */
+/** For a session that has slides. Throws ScenarioError when its scenario has a mistake. */
 export async function slidesOfSession(session: SessionFile, wish: HandoutWish & Host): Promise<Handout> {
-  const { slide, report } = wish;
-  const deck = await deckOfSession(session, report);
-  if (slide !== undefined && slide >= deck.slides.length)
-    throw badInput(`There is no slide ${slide + 1}: choose one from 1 to ${deck.slides.length}.`);
+  const source = session.source!;
+  const { eventLog } = await readPart(session, {}, true, wish.report);
+  await wish.report({ words: "Making the slides", share: null });
+  const deck = deckOf(source, eventLog, source.holds ? playChanges(source) : [])!;
   const handout = await handoutOf(deck, wish, pressOf(wish));
-  if (session.source!.holds) return handout;
+  if (source.holds) return handout;
   const unexpected = "Not all expectations of this run hold, so the slides do not show the answer.";
   return { ...handout, notes: [unexpected, ...handout.notes] };
-}
-
-async function deckOfSession(session: SessionFile, report: Report): Promise<Deck> {
-  const { source } = session;
-  if (source === null)
-    throw badInput(
-      "This session has no slides: export a lesson, a sketch, or the whole run of a scenario with captions.",
-    );
-  const { eventLog } = await readPart(session, {}, true, report);
-  await report({ words: "Making the slides", share: null });
-  const deck = deckOf(source, eventLog, source.holds ? playChanges(source) : []);
-  if (deck === null)
-    throw badInput(`${source.file} has no slides: give its steps a "caption", or its answer a "proof".`);
-  return deck;
 }

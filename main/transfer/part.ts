@@ -4,6 +4,7 @@ import { badInput } from "../../shared/contract/errors.ts";
 import type { PageView, SessionPart } from "../../shared/contract/transfer.ts";
 import { choosePart, type Chosen, isSetting } from "../../shared/formats/export/part.ts";
 import type { WholeSession } from "../../shared/formats/import/session.ts";
+import { type Episodes, episodesIn } from "../../shared/explain/episodes/episodes.ts";
 import { withNewIds } from "../../shared/explain/stored.ts";
 import type { SessionFile } from "../sessions/file.ts";
 import type { Report } from "./recording.ts";
@@ -24,6 +25,9 @@ export function readPart(
     return report({ words: "Reading the session", share });
   });
 }
+
+export const readEpisodes = async (session: SessionFile, report: Report): Promise<Episodes> =>
+  episodesIn(await readPart(session, {}, true, report), session.annotations.notes);
 
 /** Makes a session of a part. Its events get new numbers, and notes and view follow them. */
 export function asRecording(

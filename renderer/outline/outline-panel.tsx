@@ -6,6 +6,7 @@ import { useOutline } from "../base/session/use-outline.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import type { Unfolding } from "./lines.ts";
 import { OutlineTree } from "./outline-tree.tsx";
+import { PageEpisodes } from "./page-episodes.tsx";
 import styles from "./outline.module.css";
 
 const filtered = (filter: Unfolding["filter"]): Unfolding => ({
@@ -42,6 +43,7 @@ export function OutlinePanel({ isBrief }: { readonly isBrief: boolean }) {
       data-brief={isBrief}
     >
       <h2>What happened</h2>
+      <PageEpisodes />
       <div className={styles["filters"]}>
         {(["all", ...offered] as const).map((name) => (
           <button

@@ -2,6 +2,7 @@
 import { useMemo } from "react";
 import { explainRow } from "../../shared/explain/causes/rows.ts";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
+import { openTransferDialog } from "../base/host/transfer-dialog.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { WholeNames } from "../base/ui/whole-names.tsx";
@@ -16,6 +17,7 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
     ({ loading }) => loading === null && eventLog.event(row.events[0] ?? 0) !== undefined,
   );
   const isLive = useLab(({ mode }) => mode.kind === "live");
+  const canExport = useLab(({ isPage, subject }) => !isPage && subject?.row === row.id);
   // oxlint-disable-next-line react/exhaustive-deps -- A long session is read in parts, each with a history of its own.
   const explanation = useMemo(() => (isRead ? explainRow(inquiryOf(), row) : null), [row, eventLog, isRead]);
   const sent = useData(({ operations }) =>
@@ -24,7 +26,7 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
     ),
   );
   const followUp = isLive && row.kind === "request" && sent !== undefined ? followUpOf(sent) : null;
-  if (explanation === null && followUp === null) return null;
+  if (explanation === null && followUp === null && !canExport) return null;
   return (
     <div className={styles["details"]} data-details>
       {explanation !== null && (
@@ -37,6 +39,11 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
         <Button onClick={() => showSteps(explanation)}>All {explanation.sentences.length} steps</Button>
       )}
       {followUp !== null && <Button onClick={followUp.run}>{followUp.label}</Button>}
+      {canExport && (
+        <Button onClick={() => openTransferDialog({ kind: "export", format: "pdf", episode: row.id })}>
+          Export this
+        </Button>
+      )}
     </div>
   );
 }

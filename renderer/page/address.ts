@@ -3,6 +3,7 @@ import type { Source } from "../../shared/contract/source.ts";
 import type { PageView } from "../../shared/contract/transfer.ts";
 import { drawn } from "../base/idle.ts";
 import { showFirstFailure } from "../base/kind-views.ts";
+import { showEpisode, usePageEpisodes } from "../base/session/page-episodes.ts";
 import { currentProof, showProof, useProof } from "../base/shown-proof.ts";
 import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
@@ -98,18 +99,25 @@ function showFailure(step: string | null): void {
 const namesPlace = ({ event, node, key, at, from, marked = [], why }: PageView): boolean =>
   marked.length > 0 || (event ?? node ?? key ?? at ?? from ?? why) !== undefined;
 
+/** A page opens with its first episode, unless its author has pointed at something else. */
+const isPointing = ({ event, node, why, search = "" }: PageView): boolean =>
+  search !== "" || (event ?? node ?? why) !== undefined;
+
 /** `saved` is the view at the time of the export. A fragment replaces its selection and its times. */
 export async function followAddress(saved: PageView, source: Source | null): Promise<void> {
-  const { marked, axis, membership, detail, why } = saved;
+  const { marked, axis, membership, detail, why, episodes = [] } = saved;
+  usePageEpisodes.setState({ episodes });
   let [written, following] = ["", 0];
   const showLinked = async () => {
     const view = { marked, axis, membership, detail, why, ...(viewIn(location.hash) ?? saved) };
     const step = new URLSearchParams(location.hash.slice(1)).get("step");
+    const isFree = viewIn(location.hash) === null && !isPointing(saved) && currentProof() === null;
     following += 1;
     // The timeline can go to a place only after it has laid out the events.
     await drawn();
     showView(view);
-    if (!namesPlace(view)) showFailure(step);
+    if (isFree && episodes.length > 0) showEpisode(episodes[0]!);
+    else if (!namesPlace(view)) showFailure(step);
     following -= 1;
   };
   chooseOpening(source);

@@ -1,11 +1,19 @@
 /** Writes a recording of the site in the formats that need nothing but code. */
 import type { CommandParams } from "../../shared/contract/contract.ts";
-import { formats, isInstalledFormat, isPictureFormat } from "../../shared/formats/export/formats.ts";
+import { episodesIn } from "../../shared/explain/episodes/episodes.ts";
+import { assertTakesEpisodes, sourceOfEpisode } from "../../shared/formats/export/episodes.ts";
+import {
+  type EpisodeFormat,
+  formats,
+  isInstalledFormat,
+  isPictureFormat,
+} from "../../shared/formats/export/formats.ts";
 import { choosePart } from "../../shared/formats/export/part.ts";
 import { tikz } from "../../shared/formats/export/tikz.ts";
 import { needsOrder, writers } from "../../shared/formats/export/writers.ts";
 import { HandEvents } from "../../shared/scenario/from-session/hand-events.ts";
 import { savedScenario } from "../../shared/scenario/from-session/saved-scenario.ts";
+import type { EpisodesHandoutWish } from "../../shared/pictures/handouts/handout.ts";
 import style from "../base/tokens.css?raw";
 import { needsInstall } from "./lab.ts";
 import type { Recording } from "./recording.ts";
@@ -21,9 +29,13 @@ const pause = () => new Promise<void>((resolve) => void setTimeout(resolve));
 /** Throws LabError. */
 export async function exportOf(
   recording: Recording,
-  { format, widthCm, part = {} }: CommandParams<"transfer.export">,
+  { format, widthCm, episodes, part = {} }: CommandParams<"transfer.export">,
 ): Promise<Exported> {
   const { name } = recording.info;
+  if (episodes !== undefined && format !== "html") {
+    assertTakesEpisodes(format, part);
+    return exportEpisodes(recording, { ...episodes, format, widthCm, name });
+  }
   if (isPictureFormat(format)) {
     const { printDiagram } = await import("../transfer/press.ts");
     const source = {
@@ -47,4 +59,22 @@ export async function exportOf(
   const source = { ...chosen, name, origin: recording.source, warn: (note: string) => notes.push(note) };
   const pieces = format === "tikz" ? [tikz(source, { style }, widthCm)] : writers[format](source);
   return { file: new Blob([...pieces] as BlobPart[]), notes };
+}
+
+async function exportEpisodes(
+  recording: Recording,
+  {
+    format,
+    ...wish
+  }: Omit<EpisodesHandoutWish, "format"> & { readonly format: Exclude<EpisodeFormat, "html"> },
+): Promise<Exported> {
+  const episodes = episodesIn(await choosePart(recording, {}, true, pause), recording.annotations.notes);
+  if (format === "mermaid" || format === "plantuml") {
+    const notes: string[] = [];
+    const source = sourceOfEpisode(episodes, (note) => notes.push(note), wish.ids);
+    return { file: new Blob([...writers[format](source)]), notes };
+  }
+  const { printEpisodes } = await import("../transfer/press.ts");
+  const { files, notes } = await printEpisodes({ title: wish.name, episodes }, { ...wish, format });
+  return { file: new Blob([files[0]!.content as BlobPart]), notes };
 }

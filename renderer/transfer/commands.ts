@@ -11,6 +11,7 @@ import { isSessionInFront, type LabStore } from "../base/store.ts";
 import { openTransferDialog } from "../base/host/transfer-dialog.ts";
 import { importFiles, pickFiles } from "./import.ts";
 import { pictureCommands } from "./picture.ts";
+import { hasEpisodes } from "./parts.ts";
 import { saveScenario } from "./scenario.ts";
 import { slideSheet, timelineSheet } from "./screen/sheets.ts";
 import { hasRecordedSlides } from "./slides.ts";
@@ -30,6 +31,16 @@ const exporting = (id: string, title: string, format: FormatName, isSlides = fal
 
 export const transferCommands: readonly WindowCommand[] = [
   { ...exporting("export", "Export…", "html"), keys: ["Ctrl+E"] },
+  ...(["pages", "slides"] as const).map((episodes) => ({
+    ...exporting(
+      `export.episodes.${episodes}`,
+      `Export: Episodes as ${episodes === "pages" ? "PDF" : "slides"}…`,
+      "pdf",
+    ),
+    keywords: "download share handout report outline summary session pdf",
+    enabled: (state: LabStore) => hasEventsInFront(state) && hasEpisodes(),
+    run: () => openTransferDialog({ kind: "export", format: "pdf", episodes }),
+  })),
   ...exportFormatNames
     .filter((format) => format !== "scenario")
     .map((format) => ({

@@ -1,18 +1,21 @@
-import { type ReactNode, useState } from "react";
+import { lazy, type ReactNode, Suspense, useState } from "react";
 import {
   diagramWidthsCm,
+  type EpisodesWish,
   exportFormatNames,
   type PictureFormatName,
   pictureFormatNames,
 } from "../../shared/contract/transfer.ts";
 import {
   allFormats,
+  episodeFormats,
   type Format,
   type FormatName,
   isInstalledFormat,
   isPictureFormat,
   slideFormats,
 } from "../../shared/formats/export/formats.ts";
+import { isWholePart } from "../../shared/formats/export/part.ts";
 import { asSentence } from "../../shared/text/phrases.ts";
 import { useKind } from "../base/kind-views.ts";
 import { labStore, showsMembership } from "../base/store.ts";
@@ -21,12 +24,14 @@ import { Button } from "../base/ui/button.tsx";
 import { InputField, SelectField } from "../base/ui/field.tsx";
 import { FormDialog } from "../base/ui/form.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
-import { useSlides } from "../slides/store.ts";
-import { copy, exportSession, save } from "./export.ts";
-import { partsOf } from "./parts.ts";
+import { hasWrittenSlides, useSlides } from "../slides/store.ts";
+import { copy, type Delivery, exportSession, save } from "./export.ts";
+import { hasEpisodes, partsOf } from "./parts.ts";
 import { openInPerfetto, perfettoAddress } from "./perfetto.ts";
 import { hasRecordedSlides, saveRecordedSlides } from "./slides.ts";
 import styles from "./transfer.module.css";
+
+const EpisodePicker = lazy(async () => ({ default: (await import("./episode-picker.tsx")).EpisodePicker }));
 
 const textDiagrams: ReadonlySet<FormatName> = new Set(["mermaid", "plantuml", "tikz"]);
 const widths = [
@@ -46,14 +51,51 @@ interface Choices {
   readonly fields: ReactNode;
   /** Buttons beside "Export". */
   readonly actions?: ReactNode;
+  /** True if the episodes are shown and chosen below the fields. */
+  readonly takesEpisodes?: boolean;
   run(): Promise<unknown>;
 }
 
 /** An entry of the list of formats. */
-type Offer = Format & { readonly id: string } & (
+type Offer = Format & { readonly id: string; readonly episodes?: EpisodesWish } & (
     | { readonly format: PictureFormatName; readonly isSlides: true }
     | { readonly format: FormatName; readonly isSlides: false }
   );
+
+const episodeOffer = (title: string, about: string, slides?: EpisodesWish["slides"]): Offer => ({
+  id: `episodes.${slides ?? "pages"}`,
+  title,
+  about,
+  extension: "pdf",
+  format: "pdf",
+  isSlides: false,
+  episodes: { slides },
+});
+
+const slideOffers = (["4:3", "16:9"] as const).map((shape) =>
+  episodeOffer(
+    `Episodes as slides, ${shape}`,
+    "a slide for each episode, with its cause, its diagram and your notes",
+    shape,
+  ),
+);
+const episodeOffers = [
+  episodeOffer("Episodes as PDF", "a page for each episode, with its cause, its diagram and your notes"),
+  ...slideOffers,
+];
+
+/** For one row of the outline. */
+const rowOffers = episodeFormats
+  .filter((format) => format !== "html")
+  .map((format): Offer => ({
+    ...allFormats[format],
+    about: "this episode alone, with its cause, its diagram and your notes",
+    id: format,
+    format,
+    isSlides: false,
+    episodes: {},
+  }))
+  .concat(slideOffers);
 
 function offersOf(isSite: boolean): Offer[] {
   const ofEvents = [
@@ -67,37 +109,61 @@ function offersOf(isSite: boolean): Offer[] {
       format,
       isSlides: true,
     })),
+    ...(hasEpisodes() ? episodeOffers : []),
     ...ofEvents.map((format): Offer => ({ ...allFormats[format], id: format, format, isSlides: false })),
   ];
 }
 
-export function ExportDialog({ format, isSlides = false, rows }: ExportRequest) {
-  const [offers] = useState(() => offersOf(labStore.getState().isSite));
-  const [offer, setOffer] = useState(
-    offers.find((each) => each.format === format && each.isSlides === isSlides) ?? offers[0]!,
-  );
-  const [forSlides, forEvents] = [useSlideChoices(), useEventChoices(rows)];
-  const choices = offer.isSlides ? forSlides(offer.format) : forEvents(offer.format);
+function isAsked(offer: Offer, { format, isSlides = false, episodes }: ExportRequest): boolean {
+  if (episodes !== undefined) return offer === (episodes === "pages" ? episodeOffers : slideOffers)[0];
+  return offer.episodes === undefined && offer.format === format && offer.isSlides === isSlides;
+}
+
+export function ExportDialog(request: ExportRequest) {
+  const { rows, episode } = request;
+  const [offers] = useState(() => (episode === undefined ? offersOf(labStore.getState().isSite) : rowOffers));
+  const [offer, setOffer] = useState(offers.find((each) => isAsked(each, request)) ?? offers[0]!);
+  const [ids, setIds] = useState(episode === undefined ? undefined : [episode]);
+  const forSlides = useSlideChoices();
+  const forEvents = useEventChoices(rows, ids);
+  const wish = { ...offer.episodes, ids };
+  const usual = offer.isSlides ? forSlides(offer.format) : forEvents(offer.format);
+  const choices = offer.episodes === undefined ? usual : episodeChoices(offer.format, wish);
+  const { takesEpisodes = false } = choices;
   return (
     <FormDialog
       title="Export"
+      size={takesEpisodes ? "large" : "small"}
       className={styles["form"]}
       onClose={close}
       submitLabel="Export"
-      onSubmit={closing(() => choices.run())}
+      onSubmit={takesEpisodes && ids?.length === 0 ? null : closing(() => choices.run())}
       beforeSubmit={choices.actions}
     >
-      <SelectField
-        label="Format"
-        hint={asSentence(offer.about)}
-        data-focus
-        value={offer.id}
-        onChange={({ target }) => setOffer(offers[target.selectedIndex]!)}
-        options={offers.map(({ id, title, extension }) => [id, `${title} (.${extension})`])}
-      />
-      {choices.fields}
+      <div className={styles["fields"]}>
+        <SelectField
+          label="Format"
+          hint={asSentence(offer.about)}
+          data-focus
+          value={offer.id}
+          onChange={({ target }) => setOffer(offers[target.selectedIndex]!)}
+          options={offers.map(({ id, title, extension }) => [id, `${title} (.${extension})`])}
+        />
+        {choices.fields}
+      </div>
+      {takesEpisodes && (
+        <Suspense fallback={<div className={styles["picker"]} />}>
+          <EpisodePicker {...wish} onChange={episode === undefined ? setIds : null} />
+        </Suspense>
+      )}
     </FormDialog>
   );
+}
+
+function episodeChoices(format: FormatName, wish: EpisodesWish): Choices {
+  const exportTo = (deliver: Delivery) => () => exportSession(format, {}, deliver, undefined, wish);
+  const actions = textDiagrams.has(format) && <Button onClick={closing(exportTo(copy))}>Copy</Button>;
+  return { run: exportTo(save), fields: null, actions, takesEpisodes: true };
 }
 
 function useSlideChoices(): (format: PictureFormatName) => Choices {
@@ -126,7 +192,10 @@ function useSlideChoices(): (format: PictureFormatName) => Choices {
 }
 
 /** Until the person chooses, a diagram shows the selection, and every other format the whole session. */
-function useEventChoices(rows: ExportRequest["rows"]): (format: FormatName) => Choices {
+function useEventChoices(
+  rows: ExportRequest["rows"],
+  ids: EpisodesWish["ids"],
+): (format: FormatName) => Choices {
   const [parts] = useState(() => partsOf(labStore.getState(), rows));
   const [chosen, choose] = useState(rows === undefined ? null : 0);
   const [withMembership, setMembership] = useState<boolean | null>(null);
@@ -187,7 +256,11 @@ function useEventChoices(rows: ExportRequest["rows"]): (format: FormatName) => C
         )}
       </>
     );
-    return { run: () => exportSession(format, part, save, widthCm), fields, actions };
+    // The page of a lesson opens with its slides instead.
+    const takesEpisodes =
+      format === "html" && isWholePart(part) && hasEpisodes() && !hasWrittenSlides(useSlides.getState());
+    const run = () => exportSession(format, part, save, widthCm, takesEpisodes ? { ids } : undefined);
+    return { run, fields, actions, takesEpisodes };
   };
 }
 

@@ -1,5 +1,5 @@
 /** Exports the open session: into a file, to the clipboard, or to Perfetto. */
-import type { SessionPart } from "../../shared/contract/transfer.ts";
+import type { EpisodesWish, SessionPart } from "../../shared/contract/transfer.ts";
 import { allFormats, type FormatName } from "../../shared/formats/export/formats.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
@@ -42,6 +42,7 @@ export async function exportSession(
   part: SessionPart,
   deliver: Delivery,
   widthCm?: number,
+  episodes?: EpisodesWish,
 ): Promise<boolean> {
   const state = labStore.getState();
   const name = exportName(allFormats[format].extension);
@@ -51,6 +52,7 @@ export async function exportSession(
       format,
       widthCm,
       part,
+      episodes,
       view: shownView(state),
     });
     if (made === null) return false;

@@ -4,6 +4,8 @@ import { elapsed } from "../../shared/text/time.ts";
 import { traceOf } from "../../shared/trace/imported.ts";
 import { isCausal, queryOf, termsOf } from "../../shared/trace/query.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
+import { useAnnotations } from "../base/session/annotations.ts";
+import { currentOutline } from "../base/session/use-outline.ts";
 import { scopeOf } from "../base/session/searching.ts";
 import type { LabStore } from "../base/store.ts";
 import { plural } from "../base/format.ts";
@@ -13,6 +15,9 @@ export interface NamedPart {
   readonly label: string;
   readonly part: SessionPart;
 }
+
+export const hasEpisodes = (): boolean =>
+  currentOutline().rows.length + useAnnotations.getState().notes.length > 0;
 
 /** The lab searches the whole session. Only the window knows which messages the person counts as causes. */
 function matchesOf(state: LabStore): SessionPart {

@@ -3,6 +3,8 @@ import { zipSync } from "fflate";
 import {
   diagramHandoutOf,
   type DiagramHandoutWish,
+  episodesHandoutOf,
+  type EpisodesHandoutWish,
   handoutOf,
   type HandoutWish,
 } from "../../shared/pictures/handouts/handout.ts";
@@ -38,6 +40,11 @@ export const printDiagram = (
   source: Parameters<typeof diagramHandoutOf>[0],
   wish: DiagramHandoutWish,
 ): Promise<Handout> => diagramHandoutOf(source, wish, press);
+
+export const printEpisodes = (
+  session: Parameters<typeof episodesHandoutOf>[0],
+  wish: EpisodesHandoutWish,
+): Promise<Handout> => episodesHandoutOf(session, wish, press);
 
 /** Browsers ask before a page saves several files, so several pictures become one ZIP file. */
 export async function printSlides(

@@ -45,6 +45,8 @@ function entriesOf(state: LabStore): readonly MenuEntry[] {
   ];
   return [
     item("export", state, Download),
+    item("export.episodes.pages", state, FileText, "Episodes as PDF…"),
+    item("export.episodes.slides", state, Presentation, "Episodes as slides…"),
     item("export.diagram.pdf", state, FileText, "Diagram as PDF, SVG or PNG…"),
     ...(hasRecordedSlides() ? slides : []),
     ...(state.slides === "shown" ? [] : inLab),

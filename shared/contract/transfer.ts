@@ -52,6 +52,31 @@ const partSchema = z
   .partial();
 export type SessionPart = z.infer<typeof partSchema>;
 
+/** Exports a session by its outline. */
+const episodesSchema = z
+  .object({
+    /** Ids of rows of the outline, and "summary" for the first page. When absent, the episodes that matter. */
+    ids: z.array(z.string()).min(1),
+    /** Gives slides of this shape instead of pages. */
+    slides: z.enum(["4:3", "16:9"]),
+  })
+  .partial();
+export type EpisodesWish = z.infer<typeof episodesSchema>;
+
+const pageEpisodeSchema = z.object({
+  title: z.string(),
+  notes: z.array(z.string()),
+  /** The row of the outline that it shows, with its events and its subject. The span has the times of events. */
+  row: z.string(),
+  events: z.array(z.number().int()),
+  subject: z.object({
+    key: z.string().nullable(),
+    isStrong: z.boolean(),
+    request: z.string().nullable(),
+    span: z.object({ from: z.number(), to: z.number() }).nullable(),
+  }),
+});
+
 /** What an exported page shows when it opens. Times are milliseconds after the first event. */
 export const pageViewSchema = z
   .object({
@@ -68,6 +93,8 @@ export const pageViewSchema = z
     membership: z.boolean(),
     /** Pages without it have only `membership`. */
     detail: z.enum(["story", "messages", "everything"]),
+    /** They stand above the outline. The export fills them in. */
+    episodes: z.array(pageEpisodeSchema),
     /** The explanation that was open. */
     why: z.object({
       question: z.string(),
@@ -103,10 +130,11 @@ export const transferSchemas = {
   /** Starts an export. */
   "transfer.export": transfer.extend({
     session: z.string(),
-    /** The formats of pictures give the diagram. */
+    /** The formats of pictures give the diagram, unless `episodes` is given. */
     format: z.enum([...exportFormatNames, ...pictureFormatNames]),
     widthCm: z.number().min(diagramWidthsCm.least).max(diagramWidthsCm.most).optional(),
     part: partSchema.optional(),
+    episodes: episodesSchema.optional(),
     view: pageViewSchema.optional(),
   }),
   /** Waits a moment for the end of the work, and says how far it is. Fails if the work has failed. */

@@ -84,6 +84,8 @@ export interface TraceReader {
   isStaleLeader(model: SessionModel, node: NodeId): boolean;
   /** The settings that a person needs to know first. */
   describeSettings(model: SessionModel): string[];
+  /** Says what these settings mean, for a reader who has never seen the lab. */
+  readonly settingsLegend?: string;
   /** Brings the indexes up to date that only this kind has. */
   updateIndexes(eventLog: EventLog): void;
 }

@@ -7,6 +7,10 @@ export interface ExportRequest {
   readonly format: FormatName;
   /** True for the slides in this format, instead of the diagram. */
   readonly isSlides?: boolean;
+  /** Opens with the episodes of the session in this form. */
+  readonly episodes?: "pages" | "slides";
+  /** The id of the one row of the outline that is exported. */
+  readonly episode?: string;
   /** The rows of the table from which the dialog was opened. */
   readonly rows?: readonly number[];
 }

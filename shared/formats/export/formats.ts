@@ -64,3 +64,7 @@ const diagramFormats: Readonly<Record<PictureFormatName, Format>> = {
 export type FormatName = ExportFormatName | PictureFormatName;
 /** The formats that any part of a session can have. */
 export const allFormats: Readonly<Record<FormatName, Format>> = { ...formats, ...diagramFormats };
+
+/** The formats that can show episodes. */
+export const episodeFormats = [...pictureFormatNames, "tikz", "mermaid", "plantuml", "html"] as const;
+export type EpisodeFormat = (typeof episodeFormats)[number];

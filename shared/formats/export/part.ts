@@ -17,6 +17,9 @@ export type Chosen = Pick<Source, "eventLog" | "causality" | "isWanted" | "part"
 /** The events that say which nodes and faults there are. */
 export const isSetting = (event: RecordedEvent) => changesFaults(event) || startsCluster(event);
 
+export const isWholePart = (part: SessionPart): boolean =>
+  Object.values(part).every((condition) => condition === true);
+
 /** With `needsOrder`, all events are kept, because a chain of causes may lead through those that are not wanted. */
 export async function choosePart(
   session: { readonly last: number; page(after: number, limit: number): readonly RecordedEvent[] },

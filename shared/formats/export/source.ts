@@ -19,6 +19,8 @@ export interface Source {
   readonly isWanted: (event: RecordedEvent) => boolean;
   /** The conditions by which they were chosen. */
   readonly part?: SessionPart;
+  /** Sentences that stand under a sequence diagram. */
+  readonly remarks?: readonly string[];
   /** Takes a sentence about something that the format had to leave out. */
   readonly warn: (sentence: string) => void;
 }

@@ -174,3 +174,18 @@ export function moved(shape: Shape, [dx, dy]: Point): Shape {
   const { left, top, right, bottom } = shape.box;
   return { ...shape, box: { left: left + dx, top: top + dy, right: right + dx, bottom: bottom + dy } };
 }
+
+/** Enlarges a shape from the point 0, 0, with its lines and letters. */
+export function scaled(shape: Shape, factor: number): Shape {
+  const times = (length: number) => length * factor;
+  const scale = ([x, y]: Point): Point => [times(x), times(y)];
+  const look = { width: times(shape.width ?? 1), ...(shape.dash && { dash: shape.dash.map(times) }) };
+  if (shape.kind === "circle")
+    return { ...shape, ...look, centre: scale(shape.centre), radius: times(shape.radius) };
+  if (shape.kind === "path") return { ...shape, ...look, points: shape.points.map(scale) };
+  if (shape.kind === "text")
+    return { ...shape, at: scale(shape.at), font: { ...shape.font, size: times(shape.font.size) } };
+  const { left, top, right, bottom } = shape.box;
+  const box = { left: times(left), top: times(top), right: times(right), bottom: times(bottom) };
+  return { ...shape, ...look, box, radius: times(shape.radius ?? 0) };
+}

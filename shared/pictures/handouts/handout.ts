@@ -1,14 +1,20 @@
 /**
- * Handouts: the slides of a deck, or the diagram of a part of a session, as PDF, SVG or PNG files. The command line and
- * the window both use this. It brings fonts and large libraries with it, so both load it only when they need it.
+ * Handouts: the slides of a deck, the episodes of a session, or the diagram of a part of it, as files. The command line
+ * and the window both use this. It brings fonts and large libraries with it, so both load it only when they need it.
  */
+import { badInput } from "../../contract/errors.ts";
+import type { EpisodesWish } from "../../contract/transfer.ts";
 import { drawSlide, sizeFor } from "../slides/draw-slide.ts";
 import type { Deck } from "../slides/types.ts";
 import { quotedList } from "../../text/listed.ts";
 import { diagramOf, type DiagramSource } from "./diagram/diagram.ts";
+import { episodeDeck } from "./episodes/deck.ts";
+import { pagesOf } from "./episodes/pages.ts";
+import type { Choice } from "./episodes/sections.ts";
 import { filesOf, type FilesWish, type Handout, numberOf } from "./files.ts";
 import type { Press } from "./press.ts";
 import { type Sheet, sheetOf } from "./sheet.ts";
+import { texPage } from "./sheets-tikz.ts";
 import { Typesetter } from "./typesetter.ts";
 
 export interface HandoutWish extends FilesWish {
@@ -27,6 +33,8 @@ export interface DiagramHandoutWish extends FilesWish {
 
 export async function handoutOf(deck: Deck, wish: HandoutWish, press: Press): Promise<Handout> {
   const { slide, isWide = false } = wish;
+  if (slide !== undefined && slide >= deck.slides.length)
+    throw badInput(`There is no slide ${slide + 1}: choose one from 1 to ${deck.slides.length}.`);
   const typesetter = new Typesetter(press);
   const size = isWide ? sizeFor(16, 9) : sizeFor(4, 3);
   const notes = [...deck.problems];
@@ -49,4 +57,33 @@ export function diagramHandoutOf(
   const isOnePage = ["svg", "png"].includes(wish.format) && wish.takesSeveral !== true;
   const { sheets, notes } = diagramOf(source, { widthCm: wish.widthCm, isOnePage }, typesetter.measure);
   return filesOf({ title: source.title, sheets, notes }, wish, press, typesetter);
+}
+
+export type EpisodesHandoutWish = Omit<HandoutWish, "isWide"> & DiagramHandoutWish & EpisodesWish;
+
+/** Throws LabError for an unknown episode, and when one picture would have to hold several pages. */
+export function episodesHandoutOf(
+  session: Omit<Choice, "ids">,
+  wish: EpisodesHandoutWish,
+  press: Press,
+): Promise<Handout> {
+  const { ids = session.episodes.defaultIds, slides, format } = wish;
+  const choice = { ...session, ids };
+  const assertRoomFor = (count: number): void => {
+    if (count > 1 && ["svg", "png"].includes(format) && wish.takesSeveral !== true)
+      throw badInput(`One picture cannot hold ${count} pages: choose one episode, a folder, or PDF.`);
+  };
+  if (slides !== undefined) {
+    const deck = episodeDeck(choice);
+    assertRoomFor(wish.slide === undefined ? deck.slides.length : 1);
+    return handoutOf(deck, { ...wish, isWide: slides === "16:9" }, press);
+  }
+  const typesetter = new Typesetter(press);
+  const pages = pagesOf(
+    choice,
+    typesetter.measure,
+    wish.widthCm ?? (format === "tikz" ? texPage.widthCm : undefined),
+  );
+  assertRoomFor(pages.length);
+  return filesOf({ title: session.title, sheets: pages.map(({ draw }) => draw()) }, wish, press, typesetter);
 }

@@ -24,6 +24,8 @@ export interface StorySource {
   readonly isWanted: (event: RecordedEvent) => boolean;
   /** The conditions by which they were chosen. */
   readonly part?: SessionPart;
+  /** An episode brings its own story (episode.ts). */
+  readonly tell?: (wish: StoryWish) => PartStory;
 }
 
 export interface StoryWish {
@@ -31,8 +33,6 @@ export interface StoryWish {
   readonly eventsMax: number;
   /** Changes the words of a mark. */
   readonly relabel?: (meaning: Meaning, step: NodeStep, shorten: Shortener) => Meaning;
-  /** The key whose values the lanes show, if the part has it. Otherwise that is its first key. */
-  readonly followed?: Key | null;
   /** Gives each value a colour of its own, and not only the newest ones. */
   readonly coloursAll?: boolean;
 }
@@ -59,7 +59,8 @@ export interface PartStory {
 }
 
 export function storyOfPart(source: StorySource, wish: StoryWish): PartStory {
-  const { eventsMax, relabel, followed, coloursAll = false } = wish;
+  if (source.tell !== undefined) return source.tell(wish);
+  const { eventsMax, relabel, coloursAll = false } = wish;
   const { eventLog, isWanted, part = {} } = source;
   const wanted = eventLog.all.filter(isWanted).sort(timeOrder);
   const { usual, events, isLiteral } = eventsToDraw(source, wanted);
@@ -74,7 +75,7 @@ export function storyOfPart(source: StorySource, wish: StoryWish): PartStory {
   const first = Math.min(wanted[0]?.at ?? eventLog.first, shown[0]?.at ?? Infinity);
   const from = Math.min(isLiteral ? first : Math.max(first, usual.from), shown[0]?.at ?? Infinity);
   const to = Math.max((next === undefined ? wanted : kept).at(-1)?.at ?? first, shown.at(-1)?.at ?? first);
-  const keys = keysOf(kept).sort((a, b) => Number(b === followed) - Number(a === followed));
+  const keys = keysOf(kept);
   const chosen: Chosen = {
     keys,
     from,
@@ -91,17 +92,26 @@ export function storyOfPart(source: StorySource, wish: StoryWish): PartStory {
     ...(usual.barRoom && { barRoom: usual.barRoom }),
     newFrom: coloursAll ? (eventLog.all[0] ?? null) : null,
   };
-  const drawn = new Set<number>();
-  const story = storyOf(eventLog, chosen, (meaning, step) => {
-    for (const { id } of step.chosen) drawn.add(id);
-    return relabel?.(meaning, step, shortenerOf(eventLog)) ?? meaning;
-  });
+  const { story, drawn } = storyOfChosen(eventLog, chosen, relabel);
   const missing = missingOf(story, wanted).filter((event) => !isOutside(event));
   const beyond = events.length - kept.length;
   const cut = beyond === 0 ? null : cutSentence(beyond);
   const leftOut = [...leftOutSentences(eventLog, part, missing), ...(cut === null ? [] : [cut])];
   const acts = eventLog.lab.filter((act) => act.at >= first && act.at <= to && !isOutside(act));
   return { story, keys, from, to, leftOut, cut, beyond, drawn, acts, isLiteral };
+}
+
+export function storyOfChosen(
+  eventLog: EventLog,
+  chosen: Chosen,
+  relabel: StoryWish["relabel"],
+): Pick<PartStory, "story" | "drawn"> {
+  const drawn = new Set<number>();
+  const story = storyOf(eventLog, chosen, (meaning, step) => {
+    for (const { id } of step.chosen) drawn.add(id);
+    return relabel?.(meaning, step, shortenerOf(eventLog)) ?? meaning;
+  });
+  return { story, drawn };
 }
 
 export const keysOf = (events: readonly RecordedEvent[]): Key[] => [

@@ -1,9 +1,11 @@
 /** Makes a deck for a scenario that has no slides of its own: the scene, its question, each step, and the verdict. */
 import type { Source } from "../../contract/source.ts";
+import type { Key } from "../../ids.ts";
 import type { Scenario } from "../../scenario/schema.ts";
 import { capitalised } from "../../text/phrases.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
+import { outlineOf } from "../../trace/outline/outline.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { stepText } from "../../trace/sentences.ts";
 import { shortened } from "../story/labels.ts";
@@ -11,7 +13,7 @@ import type { Story } from "../story/types.ts";
 import { Diagram } from "./diagram/diagram.ts";
 import { clientsOf } from "./diagram/figure.ts";
 import { Run } from "./shot.ts";
-import { keysAt, stepsOf } from "./steps.ts";
+import { stepsOf } from "./steps.ts";
 import type { Deck, Figure, Panel, Slide } from "./types.ts";
 
 /** A step may have many actions, and a headline has three lines. */
@@ -129,12 +131,24 @@ function slideOf(
   };
 }
 
+/** The keys of the outline's rows in the last step before a moment that has any. The lanes follow the newest row. */
+function keysOfLastStep({ eventLog }: Run, moment: RecordedEvent | undefined): Key[] {
+  const rows = outlineOf(eventLog).rows.filter(
+    ({ kind, subject }) => subject.key !== null && kind !== "repair",
+  );
+  const past = rows.filter(({ at }) => at < (moment?.at ?? Infinity));
+  const newest = past.at(-1) ?? rows[0];
+  if (newest === undefined) return [];
+  const since = stepsOf(eventLog).findLast(({ event }) => event.at <= newest.at)?.event.at ?? newest.at;
+  return [...new Set([newest, ...past.filter(({ at }) => at >= since)].map(({ subject }) => subject.key!))];
+}
+
 /** A short run has one scale on all slides. Of a longer one, each slide shows what happened last. */
 function diagramOf(run: Run, moment: RecordedEvent | undefined, look: readonly RecordedEvent[]): Diagram {
   const [eventLog, whole] = [run.until(moment), run.until(undefined)];
-  const scriptOf = (part: EventLog) => ({ from: run.start, keys: keysAt(part, part.last), look });
-  const marksIn = (part: EventLog) => new Diagram(part, scriptOf(part)).story.marks;
-  if (marksIn(whole).length <= marksMax) return new Diagram(eventLog, { ...scriptOf(eventLog), whole });
+  const script = { from: run.start, keys: keysOfLastStep(run, moment), look };
+  const marksIn = (part: EventLog) => new Diagram(part, script).story.marks;
+  if (marksIn(whole).length <= marksMax) return new Diagram(eventLog, { ...script, whole });
   const from = marksIn(eventLog).at(-marksMax)?.events[0] ?? run.start;
-  return new Diagram(eventLog, { ...scriptOf(eventLog), from });
+  return new Diagram(eventLog, { ...script, from });
 }

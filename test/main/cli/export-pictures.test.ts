@@ -12,6 +12,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { crc32 } from "node:zlib";
 import { afterAll, describe, expect, it } from "vitest";
 import { cliEntry } from "../../entries.ts";
@@ -51,9 +52,10 @@ describe.concurrent("lightcone export", () => {
     expect(pages[1]).toMatch(/Nothing.*What does B read\?/);
     expect(pages.at(-1)).toMatch(/B asks itself.*B asks both/);
     await lightcone("export run --node A --output part.lightcone");
-    expect(await lightcone("export part.lightcone --slide 1 --output part.pdf")).toEqual(
-      refusal("This session has no slides"),
-    );
+    expect(await lightcone("export part.lightcone --slide 1 --output part.pdf")).toEqual({
+      code: 0,
+      stderr: expect.stringContaining("It holds only"),
+    });
   });
 
   it("writes one wide slide of a lesson, by its name", async () => {
@@ -81,6 +83,20 @@ describe.concurrent("lightcone export", () => {
     expect(read("slides/two-01.svg").toString()).toContain(">m1</text>");
     expect(read("slides/two-02.svg").toString()).toMatch(/^<svg/);
     expect(read("slides/other.svg").toString()).toBe("mine");
+  });
+
+  it("writes the episodes of a session without slides, and those that are chosen from its outline", async () => {
+    const file = join(import.meta.dirname, "../../shared/improvised/story/class.yaml");
+    copyFileSync(file, join(dir, "class.yaml"));
+    const { stdout } = await promisify(execFile)(process.execPath, [cliEntry, "export", file, "--outline"]);
+    const [, number, title] = /\[x\] (\d+) .*(An acknowledged write is lost.*)/.exec(stdout)!;
+    expect(await lightcone("export class.yaml --output class.pdf")).toEqual(done);
+    const { bookmarks } = await readPdf(read("class.pdf"));
+    expect(bookmarks).toHaveLength(stdout.match(/\[x\]/g)!.length);
+    expect(await lightcone(`export class.yaml --episodes ${number} --slides --output loss.pdf`)).toEqual(
+      done,
+    );
+    expect(await readPdf(read("loss.pdf"))).toMatchObject({ bookmarks: [title], size: [720, 540] });
   });
 
   it("writes the diagram of a scenario without slides, as wide as it is asked for", async () => {
@@ -119,7 +135,11 @@ describe.concurrent("lightcone export", () => {
   });
 
   it.each([
-    ["plain.yaml --wide --output no.pdf", 'plain.yaml has no slides: give its steps a "caption"'],
+    ["plain.yaml --episodes 9 --output no.pdf", "There is no episode 9: choose from 0 to 1."],
+    ["plain.yaml --episodes 1, --output no.pdf", "It takes numbers from --outline"],
+    ["plain.yaml --episodes 0,1 --output no.png", "One picture cannot hold 2 pages"],
+    ["plain.yaml --episodes 1 --output no.csv", "The format csv has events, not episodes"],
+    ["plain.yaml --episodes 1 --key x --output no.pdf", "choose either episodes or a part"],
     ["tiny.yaml --output no.svg", "no.svg cannot hold 5 slides: name a folder"],
     ["tiny.yaml --slide 6 --output no.pdf", "There is no slide 6: choose one from 1 to 5."],
     [

@@ -27,6 +27,7 @@ export function diagramOf(source: Source, rowsMax: number): Diagram {
   const rows = rowsOf(source, partStory);
   const { lanes, idle } = lanesOf(source, partStory, rows);
   const remarks = [
+    ...(source.remarks ?? []),
     ...(rows.some(({ kind }) => kind === "step") ? [] : ["No node does anything in this part."]),
     ...partStory.leftOut.filter((sentence) => sentence !== partStory.cut),
     ...(idle.length === 0 ? [] : [`Lanes without a step here are not drawn: ${nodesLabel(idle)}.`]),

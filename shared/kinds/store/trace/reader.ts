@@ -64,6 +64,8 @@ export const storeReader: TraceReader = {
     groupsOf(model).find(({ number }) => number === groupOfKey(model.raft, key))?.leader ?? null,
   describeLead: (model, node) => describeLedGroups(groupsOf(model), node),
   isStaleLeader: (model, node) => groupsOf(model).some((group) => isStaleLeaderIn(group, node)),
+  settingsLegend:
+    "Each key has N owners. A read waits for R answers and a write for W, unless it names its own. Strong requests go through Raft, and need a majority.",
   describeSettings({ replication }) {
     if (replication === null) return [];
     const { n, r, w } = replication;

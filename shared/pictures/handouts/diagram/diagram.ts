@@ -8,12 +8,9 @@ import type { Source } from "../../../contract/source.ts";
 import { diagramWidthsCm } from "../../../contract/transfer.ts";
 import { captionsOf } from "../../part/captions.ts";
 import { type PartStory, type StorySource, storyOfPart } from "../../part/story.ts";
-import type { Key } from "../../../ids.ts";
 import { heightOf, paragraph, wrap } from "../../drawing/wrap.ts";
-import type { Lane } from "../../story/picture/rows.ts";
 import { type Measure, moved, type Shape } from "../../drawing/shapes.ts";
 import type { Mark, Story } from "../../story/types.ts";
-import { listed } from "../../../text/listed.ts";
 import { elapsed } from "../../../text/time.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { isUntimed } from "../../../trace/imported.ts";
@@ -34,14 +31,14 @@ export interface DiagramSource extends StorySource {
   readonly notes?: Job["notes"];
   /** The scenario or sketch that the session was made from, which has the captions. */
   readonly origin?: Source | null;
-  /** The key whose values the lanes show. */
-  readonly followed?: Key | null;
-  /** The lanes as a reader has arranged them. */
-  readonly lanesOf?: (story: Story) => readonly Lane[];
 }
 
 export interface DiagramWish {
   readonly widthCm?: number | undefined;
+  /** The height of a page, in pixels. */
+  readonly heightMax?: number;
+  /** True if a short diagram is stretched to the width, and not cropped. */
+  readonly fillsWidth?: boolean;
   /** True if the diagram must end with its first page. */
   readonly isOnePage?: boolean;
   /** The diagram ends before it has more marks than these. */
@@ -57,7 +54,7 @@ export interface Diagram {
 }
 
 /** It leaves room for a caption of the author in the text of LaTeX's `article`, which is 19.3 cm high. */
-const heightMax = 18 * pixelsPerCm;
+const usualHeight = 18 * pixelsPerCm;
 const stripGap = em * 1.2;
 /** About thirty pages. */
 const eventsMax = 3_000;
@@ -72,8 +69,7 @@ export function diagramOf(source: DiagramSource, wish: DiagramWish, measure: Mea
   const { eventLog, notes = [] } = source;
   const partStory = partStoryOf(source, wish);
   const story = withNamedArrows(beginningAt(partStory.story, partStory.from));
-  const lanes =
-    source.lanesOf?.(story) ?? story.order.map((node) => ({ name: story.nameOf(node), nodes: [node] }));
+  const lanes = story.order.map((node) => ({ name: story.nameOf(node), nodes: [node] }));
   const book: Book = {
     eventLog,
     partStory,
@@ -82,9 +78,10 @@ export function diagramOf(source: DiagramSource, wish: DiagramWish, measure: Mea
     notes: notes.filter(({ at }) => partStory.from <= at && at <= partStory.to),
     captions: placedCaptions(captionsIn(source, partStory, wish), story.columns),
     timeText: timeTextOf(eventLog, story),
+    fillsWidth: wish.fillsWidth,
     isOnePage: wish.isOnePage === true,
   };
-  const pages = pagesOf(book);
+  const pages = pagesOf(book, wish.heightMax ?? usualHeight);
   const cut = cutOf(pages.at(-1)!, book);
   return {
     sheets: pages.map((page, index) => ({
@@ -94,16 +91,17 @@ export function diagramOf(source: DiagramSource, wish: DiagramWish, measure: Mea
     notes: [
       ...(cut === null
         ? []
-        : [`${cut} Choose a shorter part${book.isOnePage ? ", or PDF for several pages" : ""}.`]),
+        : [
+            `${cut} Choose an episode or a shorter part${book.isOnePage ? ", or PDF for several pages" : ""}.`,
+          ]),
       ...missingSentences(pages.flat()),
     ],
   };
 }
 
 function partStoryOf(source: DiagramSource, { stepsMax = Infinity }: DiagramWish): PartStory {
-  const { followed = null } = source;
   for (let most = eventsMax; ;) {
-    const partStory = storyOfPart(source, { eventsMax: most, followed, coloursAll: true, relabel });
+    const partStory = storyOfPart(source, { eventsMax: most, coloursAll: true, relabel });
     const { length } = partStory.story.marks;
     if (length <= stepsMax) return partStory;
     most = Math.floor((Math.min(most, partStory.drawn.size) * stepsMax) / length);
@@ -130,7 +128,7 @@ function timeTextOf(eventLog: EventLog, { marks, columns }: Story): Job["timeTex
 
 type Page = readonly DrawnStrip[];
 
-function pagesOf(book: Book): Page[] {
+function pagesOf(book: Book, heightMax: number): Page[] {
   const pages: Page[] = [[drawStripAfter(undefined, book)]];
   for (let page = pages[0]!; page.at(-1)!.end < book.story.columns.length; page = pages.at(-1)!) {
     const strip = drawStripAfter(page.at(-1), book);
@@ -153,18 +151,16 @@ function cutOf(page: Page, { story, partStory, timeText, isOnePage }: Book): str
 }
 
 function sentencesOf(page: Page, book: Book): string[] {
-  const { eventLog, story, partStory, paper, timeText } = book;
+  const { eventLog, partStory, timeText } = book;
   const span = {
     from: page[0]!.columns[0]?.at ?? partStory.from,
     to: page.at(-1)!.columns.at(-1)?.at ?? partStory.to,
   };
-  const hidden = story.nodes.filter((node) => !paper.lanes.some(({ nodes }) => nodes.includes(node)));
   return [
     ...readingSentences(page),
     ...(timeText === null ? [] : faultSentences(eventLog, span, timeText)),
     ...guessSentences(page),
     ...partStory.leftOut.filter((sentence) => sentence !== partStory.cut),
-    ...(hidden.length === 0 ? [] : [`Hidden lanes: ${listed(hidden.map(story.nameOf))}.`]),
     ...missingSentences(page),
   ];
 }

@@ -17,6 +17,8 @@ export interface Job {
   /** The notes and bookmarks of readers. */
   readonly notes: NonNullable<Frame["notes"]>;
   readonly captions: readonly StepCaption[];
+  /** True if a short strip is stretched over the whole paper. */
+  readonly fillsWidth?: boolean | undefined;
   /** Null when the session has no true times. */
   readonly timeText: ((at: TimeMs) => string) | null;
 }
@@ -43,6 +45,7 @@ const tries = [
 ];
 /** A short strip is stretched up to this unit. */
 const unitMax = em * 3.6;
+const fillingUnitMax = em * 12;
 /** More room must be worth its paper: each further try counts like this many labels on a line, for each step. */
 const tryCosts = { asLong: 0.015, shorter: 0.04 };
 
@@ -73,7 +76,9 @@ export function drawStripAfter(before: DrawnStrip | undefined, job: Job): DrawnS
     if (best !== null && best.cost <= price) continue;
     const numbers = new Map(before?.numbers);
     for (const { from } of strip.leaving) numbers.set(from, numbers.get(from) ?? numbers.size + 1);
-    const spacing = { unitMax: Math.max(unit, unitMax), air, crops: rank < 2 };
+    const spacing = job.fillsWidth
+      ? { unitMax: fillingUnitMax, air, crops: false }
+      : { unitMax: Math.max(unit, unitMax), air, crops: rank < 2 };
     const { crossings, ...drawn } = draw(strip, numbers, job, spacing);
     const cost = (drawn.missing.length * 8 + crossings) / Math.max(1, strip.columns.length) + price;
     if (best === null || cost < best.cost) best = { drawn, cost };

@@ -1,0 +1,168 @@
+/**
+ * Episodes: the parts of a session that can have a page in its export. Each row of the outline is one, and so is each
+ * group of findings with one cause, and each note of a reader. Pages, slides and the web page are made from one choice.
+ */
+import type { Note } from "../../contract/annotations.ts";
+import { badInput } from "../../contract/errors.ts";
+import type { TimeMs } from "../../ids.ts";
+import { labLane } from "../../trace/event.ts";
+import type { EventLog } from "../../trace/event-log.ts";
+import { subjectOfEvent } from "../../trace/latest-request.ts";
+import { outlineOf } from "../../trace/outline/outline.ts";
+import { reaching } from "../../trace/outline/rows.ts";
+import type { Outline, OutlineRow, RowKind } from "../../trace/outline/types.ts";
+import { noSubject } from "../../trace/subject.ts";
+import { sentenceOf } from "../../trace/sentences.ts";
+import { Inquiry } from "../explanation.ts";
+import { describeRow, type Group, groupsOf, isUsersNote, withInnerRows } from "./groups.ts";
+
+export interface Episode extends Group {
+  /** That of its row, if it has only one. It stays the same while the session grows. */
+  readonly id: string;
+  readonly kind: RowKind;
+  readonly at: TimeMs;
+  /** True if it reports trouble or a change of leader, and no group stands for it. */
+  readonly isFinding: boolean;
+  /** What the user has written about it. */
+  readonly notes: readonly Note[];
+}
+
+/** Among the ids of episodes, it stands for the first page. */
+export const summaryId = "summary";
+const groupPrefix = "group-";
+/** Unless the user chooses, so many findings get a page. A session without any shows its first requests instead. */
+const pagesMax = { findings: 12, requests: 5 };
+/** A note that belongs to no row is drawn with so much time before it. */
+const beforeNoteMs = 5_000;
+
+export class Episodes {
+  readonly inquiry: Inquiry;
+  readonly outline: Outline;
+  /** In the order of time, without most rows that are folded into others. */
+  readonly all: readonly Episode[];
+  /** What is exported unless the user chooses. */
+  readonly defaultIds: readonly string[];
+  readonly #notes: readonly Note[];
+
+  constructor(inquiry: Inquiry, notes: readonly Note[], outline: Outline) {
+    this.inquiry = inquiry;
+    this.outline = outline;
+    const isNote = (row: OutlineRow) => isUsersNote(inquiry.eventLog, row);
+    const recorded = outline.rows.filter(isNote).map(({ id, at, title }) => ({ id, at, text: title }));
+    this.#notes = [...recorded, ...notes.map((note) => ({ ...note, id: `annotation-${note.id}` }))];
+    const rows = outline.rows.filter((row) => !isNote(row));
+    const ofRows = this.#ofRows(rows).sort((a, b) => a.at - b.at);
+    const ofNotes = this.#notes.map((note) => noteEpisode(inquiry.eventLog, note, rows));
+    this.all = [...ofRows, ...ofNotes].sort((a, b) => a.at - b.at);
+    const defaults = defaultsOf(ofRows, ofNotes);
+    this.defaultIds = [summaryId, ...this.all.filter((each) => defaults.includes(each)).map(({ id }) => id)];
+  }
+
+  /** In the order of time. Throws LabError for an id that the session does not have. */
+  withIds(ids: readonly string[]): Episode[] {
+    const found = [...new Set(ids)].filter((id) => id !== summaryId).map((id) => this.#withId(id));
+    return [...new Set(found)].sort((a, b) => a.at - b.at || this.all.indexOf(a) - this.all.indexOf(b));
+  }
+
+  #withId(id: string): Episode {
+    const listed =
+      this.all.find((each) => each.id === id) ??
+      this.all.find(({ isFinding, rows }) => isFinding && rows.some((row) => groupPrefix + row.id === id));
+    if (listed !== undefined) return listed;
+    const row = withInnerRows(this.outline.rows).find((each) => each.id === id);
+    if (row === undefined)
+      throw badInput(`This session has no episode "${id}": choose a row of its outline.`);
+    return this.#ofRow(row, false);
+  }
+
+  #ofRows(rows: readonly OutlineRow[]): Episode[] {
+    const groups = groupsOf(this.inquiry, rows);
+    const alone = new Set(groups.flatMap((group) => (group.rows.length === 1 ? group.rows : [])));
+    const requests = withInnerRows(rows).filter(({ kind }) => kind === "request");
+    // Raft elects leaders also while all requests go past it.
+    const isRaftIdle = requests.length > 0 && !requests.some(({ subject }) => subject.isStrong);
+    const isFinding = (row: OutlineRow): boolean => {
+      if (row.kind === "leader") return !(row.subject.isStrong && isRaftIdle);
+      const isUnderLoad = (row.kind === "conflict" || row.kind === "stale read") && row.rows !== undefined;
+      return alone.has(row) || isUnderLoad || row.kind === "violation";
+    };
+    return [
+      ...groups
+        .filter((group) => group.rows.length > 1)
+        .map((group) =>
+          this.#ofGroup({ ...group.rows[0]!, id: groupPrefix + group.rows[0]!.id }, group, true),
+        ),
+      ...[...new Set([...rows, ...alone])].map((row) => this.#ofRow(row, isFinding(row))),
+    ];
+  }
+
+  #ofRow(row: OutlineRow, isFinding: boolean): Episode {
+    const rows = row.rows?.length ? row.rows : [row];
+    return this.#ofGroup(row, { title: describeRow(row), rows, example: exampleOf(row) }, isFinding);
+  }
+
+  #ofGroup({ id, kind, at }: OutlineRow, group: Group, isFinding: boolean): Episode {
+    const notes = this.#notes.filter(
+      (note) => note.text !== "" && isAbout(this.inquiry.eventLog, note, group.example),
+    );
+    return { ...group, id, kind, at, isFinding, notes };
+  }
+}
+
+/** `outline`: that of the whole session, if the event log has only a part. */
+export const episodesIn = (
+  { eventLog, causality }: Pick<Inquiry, "eventLog" | "causality">,
+  notes: readonly Note[],
+  outline = outlineOf(eventLog),
+): Episodes => new Episodes(new Inquiry(eventLog, causality), notes, outline);
+
+/** A demonstration makes its point with its last write. */
+function exampleOf(row: OutlineRow): OutlineRow {
+  const { kind, rows = [] } = row;
+  const usual = kind === "demonstration" ? rows.findLast((each) => each.kind === "request") : rows[0];
+  return rows.find(({ status }) => status === "failed") ?? usual ?? row;
+}
+
+/** A note is about a row if it is on one of its events, or lies in its time and is not on an event of something else. */
+function isAbout(eventLog: EventLog, note: Note, { events, subject: { span, key } }: OutlineRow): boolean {
+  if (note.event !== undefined && events.includes(note.event)) return true;
+  if (span === null || note.at < span.from || note.at > span.to) return false;
+  const event = eventLog.event(note.event ?? 0);
+  return event === undefined || subjectOfEvent(eventLog, event).key === key;
+}
+
+/** A note is drawn with the row of its event or request. A note about a moment is drawn with the last row before it. */
+function noteEpisode(eventLog: EventLog, note: Note, rows: readonly OutlineRow[]): Episode {
+  const { id, at, text } = note;
+  const event = eventLog.event(note.event ?? 0);
+  const subject = event === undefined ? noSubject : subjectOfEvent(eventLog, event);
+  const hasEvent = (row: OutlineRow) =>
+    row.events.includes(event!.id) || (subject.request !== null && row.subject.request === subject.request);
+  const row = event ? withInnerRows(rows).findLast(hasEvent) : rows.findLast((each) => each.at <= at);
+  const own: OutlineRow = {
+    id,
+    at,
+    kind: "note",
+    title: event === undefined ? "this moment" : sentenceOf(event, eventLog).replace(/\.$/, ""),
+    subject: { ...subject, span: { from: Math.max(eventLog.first, at - beforeNoteMs), to: at } },
+    events: event === undefined || event.node === labLane ? [] : [event.id],
+  };
+  const example = row === undefined ? own : reaching(row.rows?.findLast((each) => each.at <= at) ?? row, at);
+  const place = event === undefined && row !== undefined ? "after" : "on";
+  const title = `${text === "" ? "Bookmark" : "Note"} ${place} ${example.title}`;
+  const notes = text === "" ? [] : [note];
+  return { id, at, kind: "note", title, rows: [example], example, isFinding: false, notes };
+}
+
+/** Of too many findings, each kind gets a page in turn, its largest first. Every note is on some page. */
+function defaultsOf(ofRows: readonly Episode[], ofNotes: readonly Episode[]): Episode[] {
+  const findings = ofRows.filter(({ isFinding }) => isFinding).sort((a, b) => b.rows.length - a.rows.length);
+  const byKind = Map.groupBy(findings, ({ kind }) => kind);
+  const turnOf = (episode: Episode) => byKind.get(episode.kind)!.indexOf(episode);
+  const kept = findings.sort((a, b) => turnOf(a) - turnOf(b)).slice(0, pagesMax.findings);
+  const shown = new Set(kept.flatMap(({ notes }) => notes));
+  const chosen = [...kept, ...ofNotes.filter(({ notes }) => notes.some((note) => !shown.has(note)))];
+  if (chosen.length > 0) return chosen;
+  const requests = ofRows.filter(({ kind }) => ["request", "load", "demonstration"].includes(kind));
+  return (requests.length > 0 ? requests : ofRows).slice(0, pagesMax.requests);
+}

@@ -1,0 +1,100 @@
+/** Groups of findings: the rows of an outline that report trouble, joined where they have one cause. */
+import { withCommas } from "../../text/phrases.ts";
+import type { EventLog } from "../../trace/event-log.ts";
+import { failureOf } from "../../trace/imported.ts";
+import type { OutlineRow } from "../../trace/outline/types.ts";
+import { writtenText } from "../../trace/written.ts";
+import { explainRow } from "../causes/rows.ts";
+import { eventsIn, type Inquiry } from "../explanation.ts";
+
+export interface Group {
+  readonly title: string;
+  /** In the order of time. */
+  readonly rows: readonly OutlineRow[];
+  /** The one that is drawn and explained. */
+  readonly example: OutlineRow;
+}
+
+export const withInnerRows = (rows: readonly OutlineRow[]): OutlineRow[] =>
+  rows.flatMap((row) => [row, ...withInnerRows(row.rows ?? [])]);
+
+/** The lab adds notes too, such as that it has lost a connection. */
+export const isUsersNote = (eventLog: EventLog, { kind, events }: OutlineRow): boolean =>
+  kind === "note" && eventLog.event(events[0]!)?.name === "note";
+
+export function describeRow({ title, outcome, kind, status }: OutlineRow): string {
+  if (outcome === undefined) return title;
+  if (status === "failed" && outcome !== "failed") return `${title}: failed (${outcome})`;
+  return ["fault", "load", "leader"].includes(kind) ? `${title} (${outcome})` : `${title}: ${outcome}`;
+}
+
+/** The largest group first. */
+export const byOutcome = (rows: readonly OutlineRow[]): OutlineRow[][] =>
+  [...Map.groupBy(rows, ({ outcome }) => outcome).values()].sort((a, b) => b.length - a.length);
+
+const groupsBy = <Item>(items: readonly Item[], keyOf: (item: Item) => unknown): Item[][] => [
+  ...Map.groupBy(items, keyOf).values(),
+];
+
+/**
+ * The cause of a failure is the faults that its explanation names, or in an import the first failure that it names.
+ * Failures without either are joined by their outcome.
+ */
+function causeOf(inquiry: Inquiry, row: OutlineRow, faults: readonly OutlineRow[]) {
+  const ids = eventsIn(explainRow(inquiry, row)?.sentences ?? []);
+  const named = faults.filter(({ events }) => events.some((id) => ids.includes(id)));
+  if (named.length > 0)
+    return { id: named.map(({ id }) => id).join(), words: named.map(({ title }) => title).join("; ") };
+  const origin = ids.flatMap((id) => inquiry.eventLog.event(id) ?? []).find((event) => failureOf(event));
+  const words = (origin && failureOf(origin)) ?? row.outcome ?? "no reason given";
+  return { id: origin === undefined ? words : `${origin.node} ${writtenText(origin)} ${words}`, words };
+}
+
+/** The example has the commonest outcome, and was sent by hand if any was. */
+function failureGroups(inquiry: Inquiry, top: readonly OutlineRow[]): Group[] {
+  const all = withInnerRows(top);
+  const faults = all.filter(({ kind }) => kind === "fault");
+  const failures = all
+    .filter(({ status }) => status === "failed")
+    .sort((a, b) => a.at - b.at)
+    .map((row) => ({ row, cause: causeOf(inquiry, row, faults) }));
+  const isListed = top.every(
+    ({ failed = 0, rows = [] }) => failed <= rows.filter(({ status }) => status === "failed").length,
+  );
+  return groupsBy(failures, ({ cause }) => cause.id).map((same) => {
+    const rows = same.map(({ row }) => row);
+    const byHand = rows.filter((row) => top.includes(row));
+    return {
+      title: `${isListed ? "" : "At least "}${withCommas(rows.length)} requests failed: ${same[0]!.cause.words}`,
+      rows,
+      example: byOutcome(byHand.length > 0 ? byHand : rows)[0]![0]!,
+    };
+  });
+}
+
+/** `top`: the rows of the outline. A group may have a single row. */
+export function groupsOf(inquiry: Inquiry, top: readonly OutlineRow[]): Group[] {
+  const ofKind = (kind: OutlineRow["kind"]) => top.filter((row) => row.kind === kind && !row.rows);
+  // They share the fault that destroyed them, the write that they missed, or their oldest sibling.
+  const losses = groupsBy(ofKind("loss"), ({ events }) => events[0]);
+  const staleReads = groupsBy(ofKind("stale read"), ({ events }) => events.at(-1));
+  const conflicts = groupsBy(ofKind("conflict"), ({ subject }) => `${subject.span?.from} ${subject.key}`);
+  return [
+    ...failureGroups(inquiry, top),
+    ...losses.map((rows) => ({
+      title: `${rows.length} acknowledged writes are lost`,
+      rows,
+      example: rows[0]!,
+    })),
+    ...staleReads.map((rows) => ({
+      title: `${rows.length} stale reads miss one write`,
+      rows,
+      example: rows[0]!,
+    })),
+    ...conflicts.map((rows) => ({
+      title: `${rows.length} conflicts in ${rows[0]!.subject.key}`,
+      rows,
+      example: rows.at(-1)!,
+    })),
+  ];
+}

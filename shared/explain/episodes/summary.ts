@@ -1,0 +1,86 @@
+/** The summary of a session: what the cluster was, what was done to it, and how many requests failed. */
+import type { TimeMs } from "../../ids.ts";
+import { readerOf } from "../../kinds/readers.ts";
+import { listed } from "../../text/listed.ts";
+import { capitalised, withCommas } from "../../text/phrases.ts";
+import { duration } from "../../text/time.ts";
+import { clusterIn, firstOfLab } from "../../trace/cluster.ts";
+import type { EventLog } from "../../trace/event-log.ts";
+import { modelAt } from "../../trace/model.ts";
+import type { Outline, OutlineRow, RowKind } from "../../trace/outline/types.ts";
+import { laneName } from "../../trace/sketched.ts";
+import { hasTimes } from "../../trace/times.ts";
+import { detailOf } from "../../trace/typed.ts";
+import { counted } from "../steps/words.ts";
+import { describeKeys } from "./account.ts";
+import { describeRow, isUsersNote } from "./groups.ts";
+
+const lanesNamedMax = 8;
+
+/** "Store · 5 nodes · N 3, R 2, W 2 · recorded for 2 min". */
+export function describeCluster(eventLog: EventLog): string {
+  const { nodes, simulated } = detailOf(firstOfLab(eventLog), "cluster");
+  const length = `${simulated ? "simulated" : "recorded"} for ${duration(eventLog.last - eventLog.first)}`;
+  const names = eventLog.lanes.map((node) => laneName(eventLog, node));
+  const facts =
+    nodes === undefined
+      ? [`Events of ${names.length > lanesNamedMax ? `${names.length} processes` : listed(names)}`]
+      : [
+          capitalised(clusterIn(eventLog).kind),
+          counted(nodes.length, "node"),
+          ...readerOf(eventLog).describeSettings(modelAt(eventLog, null)),
+        ];
+  return [...facts, ...(hasTimes(eventLog) ? [length] : [])].join(" · ");
+}
+
+/** Empty if the description needs no legend. */
+export const explainCluster = (eventLog: EventLog): string =>
+  firstOfLab(eventLog)?.name === "cluster" ? (readerOf(eventLog).settingsLegend ?? "") : "";
+
+/** The outline of an import has only the requests that failed. */
+export function describeCounts(
+  eventLog: EventLog,
+  { counts: { requests, failed, losses } }: Outline,
+): string {
+  if (firstOfLab(eventLog) === undefined) return `The recording reports ${counted(failed, "failure")}.`;
+  if (requests === 0) return "No request was sent.";
+  const lost = ` ${counted(losses, "acknowledged write")} ${losses === 1 ? "was" : "were"} lost.`;
+  return `${withCommas(failed)} of ${counted(requests, "request")} failed.${losses === 0 ? "" : lost}`;
+}
+
+interface Act {
+  readonly at: TimeMs;
+  readonly text: string;
+  readonly isFault: boolean;
+}
+
+const consequences: ReadonlySet<RowKind> = new Set(["conflict", "stale read", "loss", "leader", "violation"]);
+
+function describeAct(row: OutlineRow): string {
+  const means = [...new Set(row.rows?.flatMap(({ outcome }) => outcome ?? []))];
+  if (row.kind === "repair" && means.length > 0) return `${row.title}, by ${listed(means)}`;
+  return row.kind === "demonstration"
+    ? `${describeRow(row)} (the lab's own demonstration)`
+    : describeRow(row);
+}
+
+/** If there are more than `most`, the longest runs of successful requests become one line each. */
+export function actsOf(eventLog: EventLog, { rows }: Outline, most: number): Act[] {
+  const done = rows.filter((row) => !consequences.has(row.kind) && !isUsersNote(eventLog, row));
+  const runs: OutlineRow[][] = [];
+  for (const row of done)
+    if (row.status === "ok" && runs.at(-1)?.[0]!.status === "ok") runs.at(-1)!.push(row);
+    else runs.push([row]);
+  const folded = new Set<OutlineRow[]>();
+  let count = done.length;
+  for (const run of runs.toSorted((a, b) => b.length - a.length)) {
+    if (count <= most || run.length === 1) break;
+    folded.add(run);
+    count -= run.length - 1;
+  }
+  return runs.flatMap((run) =>
+    folded.has(run)
+      ? { at: run[0]!.at, text: `${run.length} requests${describeKeys(run)}: ok`, isFault: false }
+      : run.map((row) => ({ at: row.at, text: describeAct(row), isFault: row.kind === "fault" })),
+  );
+}

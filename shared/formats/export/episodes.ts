@@ -1,0 +1,43 @@
+/** What the text diagrams and the web page take of a session's episodes. */
+import { badInput } from "../../contract/errors.ts";
+import type { PageView, SessionPart } from "../../contract/transfer.ts";
+import { accountOf } from "../../explain/episodes/account.ts";
+import type { Episodes } from "../../explain/episodes/episodes.ts";
+import { episodeSource } from "../../pictures/part/episode.ts";
+import { listed } from "../../text/listed.ts";
+import { type EpisodeFormat, episodeFormats, type FormatName } from "./formats.ts";
+import { isWholePart } from "./part.ts";
+import type { Source } from "./source.ts";
+
+/** Throws LabError unless episodes can be chosen together with this format and part. */
+export function assertTakesEpisodes(format: FormatName, part: SessionPart): asserts format is EpisodeFormat {
+  if (!episodeFormats.some((each) => each === format))
+    throw badInput(`The format ${format} has events, not episodes: choose ${listed(episodeFormats, "or")}.`);
+  if (!isWholePart(part))
+    throw badInput("Episodes are taken from the whole session: choose either episodes or a part.");
+}
+
+/** The source for the sequence diagram of one episode. Throws LabError if `ids` has more or fewer. */
+export function sourceOfEpisode(episodes: Episodes, warn: Source["warn"], ids = episodes.defaultIds): Source {
+  const [episode, ...others] = episodes.withIds(ids);
+  if (episode === undefined || others.length > 0)
+    throw badInput("A sequence diagram holds one episode: choose exactly one, or export as PDF.");
+  const { paragraphs } = accountOf(episodes.inquiry, episode);
+  return {
+    ...episodeSource(episodes.inquiry, episode),
+    name: episode.title,
+    causality: episodes.inquiry.causality,
+    warn,
+    remarks: [...paragraphs, ...episode.notes.map(({ text }) => `Note: ${text}`)],
+  };
+}
+
+export function pageEpisodesOf(episodes: Episodes, ids = episodes.defaultIds): PageView["episodes"] {
+  return episodes.withIds(ids).map(({ title, notes, example: { id, events, subject } }) => ({
+    title,
+    notes: notes.map(({ text }) => text),
+    row: id,
+    events: [...events],
+    subject,
+  }));
+}

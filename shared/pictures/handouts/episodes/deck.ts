@@ -1,0 +1,63 @@
+/** The slides of a session: two for its summary, and one for each chosen episode. Their type is as large as fits. */
+import { accountOf } from "../../../explain/episodes/account.ts";
+import { type Episode, summaryId } from "../../../explain/episodes/episodes.ts";
+import { describeCluster } from "../../../explain/episodes/summary.ts";
+import { moved, scaled } from "../../drawing/shapes.ts";
+import { type Canvas, type Deck, type Drawn, margin, type Slide } from "../../slides/types.ts";
+import { Column } from "./column.ts";
+import { asLine, type Choice, fittingDiagram, writeAccount, writeActs, writeOutcome } from "./sections.ts";
+
+export interface EpisodeDeck extends Deck {
+  /** Each with the id of its episode, or with `summaryId`. */
+  readonly slides: readonly (Slide & { readonly id: string })[];
+}
+
+type Write = (column: Column, heightMax: number) => void;
+
+const zooms = [1.45, 1.25, 1.1, 0.95, 0.8];
+const actsMax = 18;
+const diagramSizes = [{ events: 40 }, { events: 16 }];
+const diagramGap = 12;
+
+function drawFitting(write: Write, { width, height, measure }: Canvas): Drawn {
+  const layOut = (zoom: number) => {
+    const column = new Column((width - 2 * margin) / zoom, measure);
+    write(column, height / zoom);
+    return { column, zoom };
+  };
+  const { column, zoom } = zooms
+    .values()
+    .map(layOut)
+    .find((each) => each.column.height * each.zoom <= height || each.zoom === zooms.at(-1))!;
+  const factor = Math.min(zoom, height / column.height);
+  return { layers: [column.shapes.map((shape) => moved(scaled(shape, factor), [margin, 0]))], missing: [] };
+}
+
+function slideOf(id: string, caption: string, write: Write): EpisodeDeck["slides"][number] {
+  const figure = { isWide: true, description: caption, draw: (canvas: Canvas) => drawFitting(write, canvas) };
+  const panels = () => [{ heading: null, figure, isChanged: false }];
+  return { id, kind: "step", caption, text: null, events: [], at: null, panels };
+}
+
+export function episodeDeck(choice: Choice): EpisodeDeck {
+  const { title, episodes, ids } = choice;
+  const { inquiry } = episodes;
+  const summary = [
+    slideOf(summaryId, "What was done", (column) => {
+      column.write("body", describeCluster(inquiry.eventLog));
+      writeActs(column, episodes, actsMax);
+    }),
+    slideOf(summaryId, "What came of it", (column) =>
+      writeOutcome(column, choice, (index) => `slide ${index + 3}`, false),
+    ),
+  ];
+  const ofEpisode = (episode: Episode) =>
+    slideOf(episode.id, asLine(episode.title), (column, heightMax) => {
+      const account = accountOf(inquiry, episode);
+      writeAccount(column, episode, account);
+      const room = heightMax - column.height - diagramGap;
+      column.add(fittingDiagram({ inquiry, episode, account }, column, room, diagramSizes), diagramGap);
+    });
+  const slides = [...(ids.includes(summaryId) ? summary : []), ...episodes.withIds(ids).map(ofEpisode)];
+  return { title, notes: null, choices: [], right: null, slides, problems: [] };
+}

@@ -1,0 +1,114 @@
+/**
+ * The pages of a session: a summary, and one for each chosen episode. They are A4, and longer only where the words need
+ * it. A page that is exported alone ends with its content, so that it fits into another document.
+ */
+import { type Account, accountOf, describeMoment } from "../../../explain/episodes/account.ts";
+import { type Episode, summaryId } from "../../../explain/episodes/episodes.ts";
+import { describeCluster, explainCluster } from "../../../explain/episodes/summary.ts";
+import { counted } from "../../../explain/steps/words.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
+import { type Measure, moved } from "../../drawing/shapes.ts";
+import { pixelsPerCm, pointsPerPixel } from "../diagram/sizes.ts";
+import { type Sheet, sheetOf } from "../sheet.ts";
+import { Column } from "./column.ts";
+import { asLine, type Choice, fittingDiagram, writeAccount, writeActs, writeOutcome } from "./sections.ts";
+
+export interface Page {
+  /** That of its episode, or `summaryId`. */
+  readonly id: string;
+  readonly draw: () => Sheet;
+}
+
+const a4 = { width: 1190, height: 1684, margin: 80 };
+const roomHeight = a4.height - 2 * a4.margin;
+const figureMargin = 8;
+const diagramGap = 24;
+const stepsMax = 18;
+const diagramSizes = [
+  { events: 120, zoom: 1.25 },
+  { events: 120 },
+  { events: 50 },
+  { events: 24 },
+  { events: 10 },
+];
+/** From the fullest summary to the shortest. */
+const summaries = [
+  { acts: 60, saysWhy: true },
+  ...[60, 50, 42, 34, 26, 16].map((acts) => ({ acts, saysWhy: false })),
+];
+
+/** With `widthCm`, each page is a figure of that width. */
+export function pagesOf(choice: Choice, measure: Measure, widthCm?: number): Page[] {
+  const parts = [...(choice.ids.includes(summaryId) ? [null] : []), ...choice.episodes.withIds(choice.ids)];
+  const width = widthCm === undefined ? a4.width : Math.floor(widthCm * pixelsPerCm);
+  const margin = widthCm === undefined ? a4.margin : figureMargin;
+  const heightMin = widthCm === undefined && parts.length > 1 ? a4.height : 0;
+  const newColumn = () => new Column(width - 2 * margin, measure);
+  return parts.map((episode, index) => ({
+    id: episode?.id ?? summaryId,
+    draw() {
+      const place = parts.length > 1 ? `page ${index + 1} of ${parts.length}` : "";
+      const column = episode
+        ? episodePage(choice, episode, place, newColumn)
+        : summaryPage(choice, newColumn);
+      const height = Math.max(heightMin, Math.ceil(column.height) + 2 * margin);
+      const shapes = column.shapes.map((shape) => moved(shape, [margin, margin]));
+      return {
+        ...sheetOf({ caption: asLine((episode ?? choice).title), width, height }, [shapes]),
+        pointsPerPixel,
+      };
+    },
+  }));
+}
+
+function summaryPage(choice: Choice, newColumn: () => Column): Column {
+  const { eventLog } = choice.episodes.inquiry;
+  const write = ({ acts, saysWhy }: (typeof summaries)[number]): Column => {
+    const column = newColumn();
+    column.write("title", choice.title);
+    column.write("body", describeCluster(eventLog));
+    column.write("quiet", explainCluster(eventLog));
+    column.write("heading", "What was done");
+    writeActs(column, choice.episodes, acts);
+    column.write("heading", "What came of it");
+    writeOutcome(column, choice, (index) => `page ${index + 2}`, saysWhy);
+    return column;
+  };
+  return (
+    summaries
+      .values()
+      .map(write)
+      .find(({ height }) => height <= roomHeight) ?? write(summaries.at(-1)!)
+  );
+}
+
+function episodePage(choice: Choice, episode: Episode, place: string, newColumn: () => Column): Column {
+  const { inquiry } = choice.episodes;
+  const account = accountOf(inquiry, episode);
+  const column = newColumn();
+  column.write("quiet", [choice.title, describeCluster(inquiry.eventLog), place].filter(Boolean).join(" · "));
+  column.write("title", asLine(episode.title));
+  writeAccount(column, episode, account);
+  const steps = newColumn();
+  writeSteps(steps, inquiry.eventLog, account);
+  const room = roomHeight - column.height - steps.height - diagramGap;
+  column.add(fittingDiagram({ inquiry, episode, account }, column, room, diagramSizes), diagramGap);
+  column.add(steps);
+  return column;
+}
+
+/** A long list keeps its beginning, which has the causes, and its end. */
+function writeSteps(column: Column, eventLog: EventLog, { steps }: Account): void {
+  if (steps.length === 0) return;
+  const write = (some: Account["steps"]) => {
+    for (const { words, events } of some) {
+      const event = eventLog.event(events.at(-1) ?? 0);
+      column.write("item", asLine(words), event === undefined ? "" : describeMoment(eventLog, event.at));
+    }
+  };
+  column.write("heading", "Step by step");
+  if (steps.length <= stepsMax + 1) return write(steps);
+  write(steps.slice(0, stepsMax / 3));
+  column.write("quiet", `Not listed: ${counted(steps.length - stepsMax, "step")}. The web page has all.`, "");
+  write(steps.slice(stepsMax / 3 - stepsMax));
+}

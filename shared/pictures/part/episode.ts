@@ -1,0 +1,134 @@
+/** The story of an episode: that of its row in the window, from its first cause to its last effect. */
+import { type Account, accountOf } from "../../explain/episodes/account.ts";
+import type { Episode } from "../../explain/episodes/episodes.ts";
+import { eventsIn, type Inquiry } from "../../explain/explanation.ts";
+import { counted } from "../../explain/steps/words.ts";
+import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { type EventLog, timeOrder } from "../../trace/event-log.ts";
+import { subjectOfEvent } from "../../trace/latest-request.ts";
+import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
+import { eventsOfRequest } from "../../trace/subjects.ts";
+import { traceAround } from "../../trace/traces.ts";
+import { choose } from "../story/choose.ts";
+import { type Chosen, withOtherEnds } from "../story/chosen.ts";
+import { scopeOf } from "../story/scope.ts";
+import { leftOutSentences } from "./left-out.ts";
+import { keysOf, type StorySource, storyOfChosen } from "./story.ts";
+
+/** Of a long proof, the diagram has the end. */
+const namedMax = 60;
+/** A sequence diagram of so many events is about two screens high. */
+const usualEventsMax = 120;
+
+/** All that the window draws in the episode's time, and the events of nodes that its account names. */
+function chooseFor(eventLog: EventLog, { example }: Episode, { steps }: Account) {
+  const named = [...new Set([...example.events, ...eventsIn(steps)])]
+    .flatMap((id) => eventLog.event(id) ?? [])
+    .filter(({ node }) => node !== labLane)
+    .sort(timeOrder)
+    .slice(-namedMax);
+  const isProof = example.kind === "violation" && named.length > 1;
+  const keyed = isProof ? named.findLast(({ key }) => key !== undefined) : undefined;
+  const subject = keyed === undefined ? example.subject : subjectOfEvent(eventLog, keyed);
+  const trace = named[0] && traceAround(eventLog, named[0]);
+  const own = isProof ? [] : [example.subject.span!.from, example.subject.span!.to];
+  const requestEnds = named
+    .flatMap((event) => eventsOfItsRequest(eventLog, event))
+    .filter((event) => isRequest(event) || isReply(event));
+  const ends = trace === undefined ? [] : [trace.events[0]!, trace.events.at(-1)!];
+  const times = [...own, ...[...named, ...requestEnds, ...ends].map(({ at }) => at)];
+  const span = { from: Math.min(...times), to: Math.max(...times) };
+  const all = choose(eventLog, {
+    ...scopeOf(eventLog, { ...subject, span }),
+    traces: trace === undefined ? [] : [trace],
+    until: span.to,
+    around: span.to,
+    also: named.map(({ id }) => id),
+  });
+  // A copy that arrives in this time would come from nowhere without its send.
+  const sends = all.events
+    .filter(
+      ({ at, type, key }) =>
+        at >= span.from && type === "receive" && key === all.keys[0] && key !== undefined,
+    )
+    .flatMap(({ message }) => eventLog.send(message!) ?? []);
+  const from = Math.min(span.from, ...sends.map(({ at }) => at));
+  const events = all.events.filter(({ at }) => at >= from);
+  return { named, whole: { ...all, from, to: span.to, events } };
+}
+
+function eventsOfItsRequest(eventLog: EventLog, event: RecordedEvent): readonly RecordedEvent[] {
+  const request = requestOf(event);
+  return request === undefined ? [] : eventsOfRequest(eventLog, request);
+}
+
+/**
+ * Of too many events, those of the named requests stay, or else only the named ones. A request keeps its answer, and a
+ * node its restart. Where hardly any is named, those nearest to the episode's moment stay.
+ */
+function thinned(
+  eventLog: EventLog,
+  events: Chosen["events"],
+  named: Chosen["events"],
+  example: Episode["example"],
+  most: number,
+) {
+  if (events.length <= most) return events;
+  const distanceOf = (event: RecordedEvent) =>
+    example.events.includes(event.id) ? -1 : Math.abs(event.at - example.at);
+  const core = (named.length > 1 ? named : events)
+    .toSorted((a, b) => distanceOf(a) - distanceOf(b))
+    .slice(0, most);
+  const ends = new Set(core.flatMap((event) => withOtherEnds(eventLog, event)));
+  const requests = new Set(core.map(requestOf).filter((request) => request !== undefined));
+  const isNeeded = (event: RecordedEvent) => ends.has(event) || event.name === "start";
+  const wide = events.filter((event) => isNeeded(event) || requests.has(requestOf(event)!));
+  if (wide.length <= most) return wide;
+  return wide.filter((event) => isNeeded(event) || isRequest(event) || isReply(event));
+}
+
+/** What a diagram of the episode is made from. It has about `eventsMax` events at most, and says how many it lacks. */
+export function episodeSource(
+  inquiry: Inquiry,
+  episode: Episode,
+  eventsMax = usualEventsMax,
+  account = accountOf(inquiry, episode),
+): StorySource {
+  const { eventLog } = inquiry;
+  const { named, whole } = chooseFor(eventLog, episode, account);
+  const { from, to } = whole;
+  const events = thinned(eventLog, whole.events, named, episode.example, eventsMax);
+  const kept = new Set(events);
+  const dropped = whole.events.length - events.length;
+  const chosen: Chosen = {
+    ...whole,
+    events,
+    bands: whole.bands.filter((band) => (band.to ?? Infinity) >= from),
+    hides: ({ node, at }) => node !== labLane && at < from,
+    hasEarlier: false,
+    hasLater: false,
+    // The first write gets a colour too.
+    newFrom: events[0] ? { ...events[0], id: Math.min(...events.map(({ id }) => id)) - 1 } : null,
+  };
+  const leftOut = [
+    ...whole.keys.map((key) => `The diagram follows the key ${key}.`),
+    ...(dropped === 0 ? [] : [`Left out for lack of room: ${counted(dropped, "more event")} of this time.`]),
+    ...leftOutSentences(eventLog, {}, []),
+  ];
+  const acts = eventLog.lab.filter(({ at }) => from <= at && at <= to);
+  return {
+    eventLog,
+    isWanted: (event) => kept.has(event) || acts.includes(event),
+    tell: ({ relabel }) => ({
+      ...storyOfChosen(eventLog, chosen, relabel),
+      keys: [...new Set([...whole.keys, ...keysOf(events)])],
+      from,
+      to,
+      leftOut,
+      cut: null,
+      beyond: 0,
+      acts,
+      isLiteral: false,
+    }),
+  };
+}

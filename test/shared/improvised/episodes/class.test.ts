@@ -1,0 +1,95 @@
+/** The export of a class with a conflict, a demonstration, failures and notes, and of sessions of other kinds. */
+import { beforeAll, expect, it } from "vitest";
+import { type Episodes, episodesIn } from "../../../../shared/explain/episodes/episodes.ts";
+import { pageEpisodesOf, sourceOfEpisode } from "../../../../shared/formats/export/episodes.ts";
+import { mermaid } from "../../../../shared/formats/export/mermaid.ts";
+import { episodeDeck } from "../../../../shared/pictures/handouts/episodes/deck.ts";
+import { pagesOf } from "../../../../shared/pictures/handouts/episodes/pages.ts";
+import { sheetOf } from "../../../../shared/pictures/handouts/sheet.ts";
+import { episodeSource } from "../../../../shared/pictures/part/episode.ts";
+import { storyOfPart } from "../../../../shared/pictures/part/story.ts";
+import { drawSlide, slideSize } from "../../../../shared/pictures/slides/draw-slide.ts";
+import { importedSamples, lesson, sample, sessionOf } from "../../formats/export/sessions.ts";
+import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
+import { measure } from "../labels/measure.ts";
+import { layoutFlaws, storyFlaws, wordsOf } from "./check.ts";
+
+let taught: Episodes;
+
+beforeAll(async () => {
+  const lab = new DrivenLab();
+  await lab.call("cluster.new", { nodes: 3, preset: "lab" });
+  await lab.call("data.put", { node: "node-1", key: "cart", value: "bread" });
+  await lab.call("partition.make", { kind: "isolate", node: "node-1" });
+  await lab.call("data.put", { node: "node-1", key: "seat:12A", value: "Ada", w: 1 });
+  await lab.call("data.put", { node: "node-2", key: "seat:12A", value: "Bob" });
+  for (const key of ["cart", "lamp"]) await lab.call("data.get", { node: "node-1", key }).catch(() => null);
+  await lab.call("partition.heal", {});
+  await lab.pass(15_000);
+  await lab.call("merkle.differ", { from: "node-1", to: "node-2" });
+  await lab.pass(3_000);
+  await lab.call("node.kill", { node: "node-3" });
+  await lab.call("data.get", { node: "node-1", key: "cart", r: 3 }).catch(() => null);
+  const { id, at } = lab.recorded().find(({ name }) => name === "conflict")!;
+  taught = episodesIn(sessionOf(lab.recorded()), [{ id: "a", event: id, at, text: "Who gets the seat?" }]);
+});
+
+const choiceOf = (episodes: Episodes, ids = episodes.defaultIds) => ({ title: "Class", episodes, ids });
+const sheetsOf = (episodes: Episodes, ids?: string[]) =>
+  pagesOf(choiceOf(episodes, ids), measure).map(({ draw }) => draw());
+const conflictOf = ({ all }: Episodes) => all.find(({ kind }) => kind === "conflict")!;
+
+const titles = [
+  "2 requests failed: node-1 cut off",
+  "Conflict in seat:12A: 2 siblings",
+  expect.stringContaining("read cart, R 3, at node-1: failed"),
+];
+
+it("has a page for each cause, and one line for the lab's own writes", () => {
+  const [summary, ...pages] = sheetsOf(taught);
+  expect(pages.map(({ caption }) => caption)).toEqual(titles);
+  expect(wordsOf(summary!)).toMatch(
+    /3 nodes.*write cart = bread.*differ: \d+ writes.*3 of \d+ requests failed/,
+  );
+  expect(pages.map(wordsOf).join()).not.toContain("demo-");
+  expect(wordsOf(pages[1]!)).toMatch(
+    /Who gets the seat\?.*write Ada.*write Bob.*the node's value of seat:12A/,
+  );
+});
+
+it("has the same episodes on slides and on the web page", () => {
+  const deck = episodeDeck(choiceOf(taught));
+  expect(deck.slides.slice(2).map(({ caption }) => caption)).toEqual(titles);
+  expect(pageEpisodesOf(taught)!.map(({ title }) => title)).toEqual(titles);
+  for (const [index, { caption }] of deck.slides.entries()) {
+    const { layers } = drawSlide(deck, index, { ...slideSize, measure });
+    expect([...layoutFlaws(sheetOf({ caption, ...slideSize }, layers))]).toEqual([]);
+  }
+});
+
+it("exports any row alone, and one episode as Mermaid", () => {
+  for (const { id } of taught.all) expect(sheetsOf(taught, [id])).toHaveLength(1);
+  const text = [...mermaid(sourceOfEpisode(taught, expect.unreachable, [conflictOf(taught).id]))].join("");
+  expect(text.replaceAll("<br/>", " ")).toMatch(
+    /title Conflict in seat:12A[^]*Ada[^]*Bob[^]*Who gets the seat/,
+  );
+  expect(text).not.toMatch(/demo-|cart/);
+  expect(() => sourceOfEpisode(taught, expect.unreachable)).toThrow("choose exactly one");
+  expect(() => taught.withIds(["loss-1"])).toThrow('no episode "loss-1"');
+});
+
+it("the check notices the diagram of another key", () => {
+  const { inquiry, all } = taught;
+  const { story } = storyOfPart(episodeSource(inquiry, all[0]!), { eventsMax: 100 });
+  expect([...storyFlaws(inquiry.eventLog.all, conflictOf(taught), story)].join()).toMatch(
+    /other key.*siblings not drawn/,
+  );
+});
+
+it.each(["35-two-phase-commit", "28-vote-not-durable", ...importedSamples])("%s fits its pages", (name) => {
+  const session = importedSamples.includes(name) ? sample(name) : lesson(name);
+  const { id, at } = session.eventLog.all.at(-1)!;
+  const sheets = sheetsOf(episodesIn(session, [{ id: "a", event: id, at, text: "The end." }]));
+  expect(sheets.flatMap((sheet) => [...layoutFlaws(sheet)])).toEqual([]);
+  expect(sheets.slice(1).map(wordsOf).join()).toContain("Note: The end.");
+});
