@@ -5,11 +5,13 @@ import {
   canHit,
   crashAfter,
   delaysMs,
-  describeMessage,
+  describeSend,
   nameOfSend,
   sendsAround,
 } from "../../../shared/pictures/slides/what-if/aims.ts";
+import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { formatDuration } from "../../../shared/scenario/phrases.ts";
+import type { Scenario } from "../../../shared/scenario/schema.ts";
 import type { WhatIf } from "../../../shared/scenario/schema/what-if.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { type EventLog, timeOrder } from "../../../shared/trace/event-log.ts";
@@ -19,14 +21,21 @@ import { tryWhatIfs, whatIfsMax } from "./trying.ts";
 
 /** The run that a further what-if changes, and the what-ifs that it has already. */
 interface Basis {
+  readonly scenario: Scenario;
   readonly eventLog: EventLog;
   readonly whatIfs: readonly WhatIf[];
 }
 
 function basisOf({ recorded, tried }: Slides, isChanged: boolean): Basis {
-  if (tried === null) return { eventLog: recorded!.eventLog!, whatIfs: [] };
-  const { left, right, whatIfs } = tried.runs;
-  return isChanged ? { eventLog: right.eventLog, whatIfs } : { eventLog: left.eventLog, whatIfs: [] };
+  if (tried === null) {
+    const { deck, source, eventLog } = recorded!;
+    const scenario = deck.lesson?.scenario ?? parseScenario(source.text, source.file);
+    return { scenario, eventLog: eventLog!, whatIfs: [] };
+  }
+  const { scenario, left, right, whatIfs } = tried.runs;
+  return isChanged
+    ? { scenario, eventLog: right.eventLog, whatIfs }
+    : { scenario, eventLog: left.eventLog, whatIfs: [] };
 }
 
 /** `whatIf`: or the reason why it is not possible. */
@@ -41,17 +50,26 @@ function itemOf({ whatIfs }: Basis, label: string, whatIf: WhatIf | string): Men
     : { label, run: () => tryWhatIfs([...whatIfs, whatIf]) };
 }
 
-function ofMessage(basis: Basis, send: RecordedEvent) {
+/** Messages with the same words and ends are numbered. */
+function ofMessages(basis: Basis, sends: readonly RecordedEvent[]) {
+  const labels = sends.map((send) => describeSend(basis.scenario, basis.eventLog, send));
+  return labels.map((label, index) => {
+    const earlier = labels.slice(0, index).filter((other) => other === label).length;
+    return {
+      label: earlier === 0 ? label : `${label}, number ${earlier + 1}`,
+      entries: itemsOfMessage(basis, sends[index]!),
+    };
+  });
+}
+
+function itemsOfMessage(basis: Basis, send: RecordedEvent): MenuItem[] {
   const named = nameOfSend(basis.eventLog, send);
   const item = (label: string, whatIf: WhatIf) =>
     itemOf(basis, label, canHit(basis.eventLog, send) ? whatIf : "This message never arrives anyway.");
-  return {
-    label: `${describeMessage(named)}${named.nth === 1 ? "" : `, number ${named.nth}`}`,
-    entries: [
-      item("Drop it", { drop: named }),
-      ...delaysMs.map((by) => item(`Delay it by ${formatDuration(by)}`, { delay: { ...named, by } })),
-    ],
-  };
+  return [
+    item("Drop it", { drop: named }),
+    ...delaysMs.map((by) => item(`Delay it by ${formatDuration(by)}`, { delay: { ...named, by } })),
+  ];
 }
 
 const crashItem = (basis: Basis, label: string, node: NodeId, moment: TimeMs): MenuItem =>
@@ -99,9 +117,7 @@ export function entriesAt(state: Slides, { aim, isChanged = false }: Handle): Me
   if ("node" in aim && aim.after !== null)
     return [{ heading: "What if?" }, crashItem(basis, `Crash ${aim.node} here`, aim.node, aim.after)];
   const subjects =
-    "node" in aim
-      ? [ofNode(state, basis, aim.node)]
-      : sendsOf(basis, aim.messages).map((send) => ofMessage(basis, send));
+    "node" in aim ? [ofNode(state, basis, aim.node)] : ofMessages(basis, sendsOf(basis, aim.messages));
   return subjects.length === 1
     ? [{ heading: subjects[0]!.label }, ...subjects[0]!.entries]
     : [{ heading: "What if?" }, ...subjects];
@@ -121,6 +137,6 @@ export function entriesOfSlide(state: Slides): MenuEntry[] {
     { heading: "Crash a node" },
     ...basis.eventLog.lanes.map((node) => ofNode(state, basis, node)),
     ...(sends.length === 0 ? [] : [{ heading: "Drop or delay a message" }]),
-    ...sends.map((send) => ofMessage(basis, send)),
+    ...ofMessages(basis, sends),
   ];
 }

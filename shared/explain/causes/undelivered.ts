@@ -175,6 +175,21 @@ function ruleFor(
   return undefined;
 }
 
+/** Whether a rule has delayed or held this message. */
+export function isDelayedByRule(eventLog: EventLog, send: RecordedEvent): boolean {
+  const rule = ruleFor(eventLog, send, ["delay", "hold"]);
+  if (rule === undefined || timeOrder(send, rule) < 0) return false;
+  const { message, to, key, nth, times = nth === undefined ? Infinity : 1 } = detailOf(rule, "rule");
+  const place = eventLog
+    .lane(send.node)
+    .filter((event) => event.type === "send" && timeOrder(rule, event) < 0)
+    .filter(({ name, peer }) => (message ?? name) === name && (to ?? peer) === peer)
+    .filter((event) => (key ?? event.key) === event.key)
+    .indexOf(send);
+  const skipped = (nth ?? 1) - 1;
+  return skipped <= place && place < skipped + times;
+}
+
 /** That the rule was in force, and acts on this message. */
 function ruleClaims(rule: RecordedEvent, send: RecordedEvent): Claim[] {
   const { message: name, to: peer, key, from = send.node, name: label, nth, times } = detailOf(rule, "rule");

@@ -150,6 +150,10 @@ export function beliefLabel(event: RecordedEvent): string | null {
 /** The name of an event that has no words of its own, such as gossip. */
 export const nameLabel = ({ name }: RecordedEvent): string => shortened(name, labelMax);
 
+/** The type of a message as plain words: "read index" for READ_INDEX. */
+export const typeLabel = (event: RecordedEvent): string =>
+  nameLabel(event).toLowerCase().replaceAll("_", " ");
+
 /** The words along a message; null for the plain way of a request. */
 export function messageLabel(event: RecordedEvent): string | null {
   const label = messageStyleOf(event).label?.(event) ?? null;

@@ -1,9 +1,20 @@
 /** The style of a message: what a picture knows about it beyond its name. A kind declares it, for kinds/messages.ts. */
 import type { RecordedEvent } from "../../trace/event.ts";
 
+/** What a lesson calls a message, unless it has words of its own. */
+export interface LessonWords {
+  readonly label: string;
+  /** The type without the body. */
+  readonly shortLabel?: string;
+  /** False when its arrow stays as it is on the timeline. Then the words are for sentences and menus. */
+  readonly isDrawn: boolean;
+}
+
 export interface MessageStyle {
   /** The words along its arrow. Null on the plain way of a request. */
   readonly label?: (end: RecordedEvent) => string | null;
+  /** What a lesson calls it. By default, that is its `label`, or else its name in lower case. */
+  readonly words?: (send: RecordedEvent) => string;
   /** A word that is shown only for the request that somebody looks at. */
   readonly errand?: string;
   /** On paper, the label of the step that sends it. */

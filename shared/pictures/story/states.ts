@@ -1,5 +1,6 @@
 /** What a node holds after each of its steps, as fields that a slide can show beside the node's lane. */
-import type { RecordedEvent } from "../../trace/event.ts";
+import { isRecord } from "../../trace/detail.ts";
+import type { Json, RecordedEvent } from "../../trace/event.ts";
 
 /** An entry of a log. */
 export interface Cell {
@@ -22,3 +23,17 @@ export interface NodeState {
 
 /** The text of a field that is empty. */
 export const none = "none";
+
+/** A value as a paper writes it. A record is a tuple: (reply, [1, 1, 0]). */
+export function tupleText(value: Json): string {
+  if (Array.isArray(value)) return `[${value.map(tupleText).join(", ")}]`;
+  if (isRecord(value)) return `(${Object.values(value).map(tupleText).join(", ")})`;
+  if (value === null || value === "") return none;
+  return typeof value === "string" ? value : JSON.stringify(value);
+}
+
+/** A field of a message, along its arrow. */
+export function fieldText(value: Json): string {
+  if (typeof value !== "boolean") return tupleText(value);
+  return value ? "yes" : "no";
+}

@@ -3,15 +3,17 @@
  * about whose messages nothing is known. Each kind fills it in its story/style.ts, and kinds/stories.ts picks one.
  */
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
+import { messageStyleOf } from "../../kinds/messages.ts";
 import { memoise } from "../../memoise.ts";
 import { listOf } from "../../trace/event-list.ts";
 import type { Json, RecordedEvent } from "../../trace/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import type { Chosen, Plot, Search } from "./chosen.ts";
 import type { OwnFaults } from "./faults.ts";
-import { nameLabel, outcomeLabel, type Shortener } from "./labels.ts";
+import { messageLabel, nameLabel, outcomeLabel, type Shortener, typeLabel } from "./labels.ts";
 import type { NodeStep } from "./marks.ts";
 import { plainMeaning, plainSlideLabel } from "./meaning.ts";
+import type { LessonWords } from "./message-style.ts";
 import type { NodeState } from "./states.ts";
 import type { Arrow, Look, Mark, Meaning, MessageWords, RoleBand, Story } from "./types.ts";
 import { carriedBy, storedValues, type Values } from "./values.ts";
@@ -75,6 +77,7 @@ export interface StoryStyle {
   readonly answersAnywhere: boolean;
 
   // Slides.
+  lessonWords(send: RecordedEvent): LessonWords;
   /** The label of a step on a slide, unless its author has written one. `hasBars`: requests are drawn as bars. */
   slideLabel(meaning: Meaning, step: NodeStep, hasBars: boolean, eventLog: EventLog): string | null;
   /** The records whose fields a lesson may put into its words about an event. Without it, that is the detail. */
@@ -125,6 +128,10 @@ export const plainStyle: StoryStyle = {
   },
   outcome: outcomeLabel,
   answersAnywhere: false,
+  lessonWords: (send) => ({
+    label: messageStyleOf(send).words?.(send) ?? (messageLabel(send) || typeLabel(send)),
+    isDrawn: false,
+  }),
   slideLabel: plainSlideLabel,
   hasBackground: true,
 };

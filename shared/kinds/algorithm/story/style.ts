@@ -1,7 +1,9 @@
 /** The style of the stories of algorithms. */
 import { memoise } from "../../../memoise.ts";
 import type { BrokenProperty, Plot, Search } from "../../../pictures/story/chosen.ts";
-import { nameLabel, shortened } from "../../../pictures/story/labels.ts";
+import { nameLabel, shortened, typeLabel } from "../../../pictures/story/labels.ts";
+import type { LessonWords } from "../../../pictures/story/message-style.ts";
+import { fieldText } from "../../../pictures/story/states.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
 import { plainStyle, type StoryStyle } from "../../../pictures/story/style.ts";
 import type { MessageWords } from "../../../pictures/story/types.ts";
@@ -26,6 +28,14 @@ const bodyLettersMax = 26;
 
 function messageWords(send: RecordedEvent): MessageWords {
   return { label: shortened(messageText(send, bodyLettersMax), 60), shortLabel: nameLabel(send) };
+}
+
+/** As a paper writes it: "prepare 3", "accept (3, milk)". */
+function lessonWords(send: RecordedEvent): LessonWords {
+  const type = typeLabel(send);
+  const fields = Object.values(send.detail ?? {}).map(fieldText);
+  const body = fields.length > 1 ? `(${fields.join(", ")})` : fields.join("");
+  return { label: `${type} ${shortened(body, bodyLettersMax)}`.trim(), shortLabel: type, isDrawn: true };
 }
 
 /** Whether the link was cut when the message was sent. Unless the message is lost, it waits there until the heal. */
@@ -82,6 +92,7 @@ export const algorithmStyle: StoryStyle = {
   messageWords,
   arrow: null,
   waitsAtCut: meetsCut,
+  lessonWords,
   fieldsOf,
   states: algorithmStates,
   // The first labels and traitors come without a mark.

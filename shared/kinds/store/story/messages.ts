@@ -5,22 +5,41 @@ import { detailOf } from "../../../trace/typed.ts";
 
 const text = (end: RecordedEvent): string | undefined => detailOf(end, "BROADCAST", "TELL").text;
 
+const verdict = (send: RecordedEvent): string =>
+  detailOf(send, "VOTE_REPLY", "PRE_VOTE_REPLY").granted === true ? "yes" : "no";
+
+function entries(send: RecordedEvent): string {
+  const { entries: count = 0 } = detailOf(send, "APPEND");
+  if (count === 0) return "log check";
+  return count === 1 ? "entry" : "entries";
+}
+
 export const storeMessageStyles: Readonly<Record<string, MessageStyle>> = {
   FORWARD: { role: "write", errand: "forward" },
-  FORWARD_REPLY: { role: "answer" },
-  REPLICATE: { role: "write", label: ({ op }) => (op === "get" ? "read repair" : null) },
-  REPLICATE_ACK: { role: "ack", errand: "ack" },
+  FORWARD_REPLY: { role: "answer", words: () => "result" },
+  REPLICATE: {
+    role: "write",
+    label: ({ op }) => (op === "get" ? "read repair" : null),
+    words: ({ op }) => (op === "get" ? "read repair" : "copy"),
+  },
+  REPLICATE_ACK: { role: "ack", errand: "ack", words: () => "ack" },
   READ: { role: "read", errand: "ask" },
-  READ_REPLY: { role: "copies" },
+  READ_REPLY: { role: "copies", words: () => "answer" },
   HINTS: { role: "handoff", label: () => "hinted handoff" },
   REPAIR: { label: () => "anti-entropy" },
   REPAIRED: { label: () => "anti-entropy" },
   HANDOVER: { label: () => "handover" },
-  PROPOSE: { role: "write" },
-  APPEND: { role: "write" },
-  APPEND_ACK: { errand: "ack" },
+  PROPOSE: { role: "write", words: () => "forward" },
+  APPEND: { role: "write", words: entries },
+  APPEND_ACK: { errand: "ack", words: () => "stored" },
+  APPEND_REJECT: { words: () => "log differs" },
+  HEARTBEAT_ACK: { words: () => "ack" },
+  COMMIT: { words: () => "committed" },
+  PRE_VOTE: { words: () => "pre-vote?" },
+  PRE_VOTE_REPLY: { words: verdict },
+  VOTE_REPLY: { words: verdict },
   SNAPSHOT: { label: () => "snapshot" },
-  VOTE: { senderLabel: ({ op }) => (op === "consensus" ? "asks for votes" : null) },
+  VOTE: { senderLabel: ({ op }) => (op === "consensus" ? "asks for votes" : null), words: () => "vote?" },
   TELL: { text, label: (end) => text(end) ?? "" },
-  BROADCAST: { text },
+  BROADCAST: { text, words: () => "copy" },
 };

@@ -53,6 +53,7 @@ export function scriptOf(options: DiagramOptions, shot: Shot): Script {
     also: matching(options.also),
     only: options.only && all(options.only),
     drawsCauses: true,
+    words: options.words ?? scenario.picture?.diagram?.words ?? {},
     said: new Map(said),
     clients: options.clients === true ? clientsOf(scenario, longer) : undefined,
     hasTombstones: scenario.cluster.replication?.tombstones,

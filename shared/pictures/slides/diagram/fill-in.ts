@@ -3,10 +3,13 @@ import { styleOf } from "../../../kinds/stories.ts";
 import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
 import { isRecord } from "../../../trace/detail.ts";
 import { type Json, labLane, type RecordedEvent } from "../../../trace/event.ts";
-import { timeOrder } from "../../../trace/event-log.ts";
+import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { detailOf } from "../../../trace/typed.ts";
+import { fieldText } from "../../story/states.ts";
 import type { Shot } from "../shot.ts";
 import type { Panel } from "../types.ts";
+
+type Runs = Pick<Shot, "eventLog" | "whole">;
 
 const noonMs = 12 * 3_600_000;
 
@@ -22,7 +25,7 @@ export function wallClock(event: RecordedEvent, { whole, start }: Shot): string 
     .join(":");
 }
 
-export function fieldsOf(event: RecordedEvent, { eventLog, whole }: Shot): readonly (Json | undefined)[] {
+export function fieldsOf(event: RecordedEvent, { eventLog, whole }: Runs): readonly (Json | undefined)[] {
   const run = eventLog.event(event.id) === undefined ? whole : eventLog;
   const isOfNode = event.node !== labLane && run.event(event.id) !== undefined;
   return (isOfNode ? styleOf(run).fieldsOf?.(run, event) : undefined) ?? [event.detail];
@@ -34,11 +37,21 @@ const fieldAt = (value: Json | undefined, path: readonly string[]): Json | undef
     value,
   );
 
-function detailText(event: RecordedEvent, name: string, shot: Shot): string | undefined {
-  if (name === "wall") return wallClock(event, shot);
-  const value = fieldsOf(event, shot)
+const detailAt = (event: RecordedEvent, name: string, runs: Runs): Json | undefined =>
+  fieldsOf(event, runs)
     .map((fields) => fieldAt(fields, name.split(".")))
     .find((each) => each !== undefined);
+
+/** The words for a type of message or event. A name in braces that is not one of its fields stays as it is written. */
+export const filledInWords = (words: string, event: RecordedEvent, eventLog: EventLog): string =>
+  words.replaceAll(/\{([\w.]+)\}/g, (all, name: string) => {
+    const value = detailAt(event, name, { eventLog, whole: eventLog });
+    return value === undefined ? all : fieldText(value);
+  });
+
+function detailText(event: RecordedEvent, name: string, shot: Shot): string | undefined {
+  if (name === "wall") return wallClock(event, shot);
+  const value = detailAt(event, name, shot);
   if (value === undefined) return undefined;
   return [value]
     .flat()

@@ -1,6 +1,6 @@
 /** The script of a slide's diagram: which events it draws, which of them stand out, and the words beside them. */
 import type { Key, RequestId } from "../../../ids.ts";
-import type { Said, ShownField } from "../../../scenario/schema/pictures/diagram.ts";
+import type { DiagramOptions, Said, ShownField } from "../../../scenario/schema/pictures/diagram.ts";
 import type { Lane } from "../../story/picture/rows.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
@@ -32,6 +32,8 @@ export interface Script {
   readonly namesMessages?: boolean;
   /** Whether the end of a message stands out with it, also when its words stand along the message. */
   readonly stressesEnds?: boolean;
+  /** With these, messages have the words of the lesson or of their kind, instead of those of the timeline. */
+  readonly words?: DiagramOptions["words"];
   /** By the id of an event of a node, or of a fault. */
   readonly said?: ReadonlyMap<number, Said>;
   /** The name of each request's client. With it, requests are bars in the rows of their clients. */

@@ -12,10 +12,15 @@ import { carriesDataIn } from "../../../trace/data-messages.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { withCauses } from "./causes.ts";
+import { withMessageLabels } from "./message-labels.ts";
 import type { Script } from "./script.ts";
 
-export const tell = (eventLog: EventLog, script: Script): Story =>
-  storyOf(eventLog, chosenBy(eventLog, script), (meaning, step) => reworded(eventLog, meaning, step, script));
+export function tell(eventLog: EventLog, script: Script): Story {
+  const story = storyOf(eventLog, chosenBy(eventLog, script), (meaning, step) =>
+    reworded(eventLog, meaning, step, script),
+  );
+  return withMessageLabels(story, eventLog, script);
+}
 
 const idsOf = (events: readonly RecordedEvent[]) => new Set(events.map(({ id }) => id));
 

@@ -1,11 +1,13 @@
 /** What a what-if can aim at in a run, and the names by which a scenario finds it again. */
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import { formatDuration } from "../../../scenario/phrases.ts";
+import type { Scenario } from "../../../scenario/schema.ts";
 import { messageIn, type OneMessage, type WhatIf } from "../../../scenario/schema/what-if.ts";
 import { carriesDataIn } from "../../../trace/data-messages.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { fieldOf } from "../../../trace/typed.ts";
+import { messageName } from "../diagram/words.ts";
 
 /** Longer than a round trip, than most timeouts of algorithms, and than that of a request. */
 export const delaysMs = [100, 1_500, 6_000];
@@ -62,12 +64,18 @@ export function sendsAround(eventLog: EventLog, from: TimeMs, moment: TimeMs): R
   return sends.slice(end - listedMax, end);
 }
 
-export const describeMessage = ({ message, from, to }: OneMessage): string =>
-  `${message} from ${from} to ${to}`;
+/** In the lesson's words: “yes” from A to B. */
+export const describeSend = (scenario: Scenario, eventLog: EventLog, send: RecordedEvent): string =>
+  `“${messageName(scenario, eventLog, send)}” from ${send.node} to ${send.peer}`;
 
-/** "VOTE from A to B is lost". */
-export function describeWhatIf(whatIf: WhatIf): string {
+/** “yes” from A to B is lost. A message that the run does not have goes by its type. */
+export function describeWhatIf(whatIf: WhatIf, scenario: Scenario, eventLog: EventLog): string {
   if ("crash" in whatIf) return `${whatIf.crash.node} crashes`;
-  if ("drop" in whatIf) return `${describeMessage(whatIf.drop)} is lost`;
-  return `${describeMessage(whatIf.delay)} is ${formatDuration(whatIf.delay.by)} late`;
+  const named = messageIn(whatIf)!;
+  const send = sendNamed(eventLog, named);
+  const message =
+    send === undefined
+      ? `${named.message} from ${named.from} to ${named.to}`
+      : describeSend(scenario, eventLog, send);
+  return "drop" in whatIf ? `${message} is lost` : `${message} is ${formatDuration(whatIf.delay.by)} late`;
 }

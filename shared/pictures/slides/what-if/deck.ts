@@ -167,9 +167,9 @@ function figuresOf(runs: WhatIfRuns): Panel[][] {
   );
 }
 
-function questionOf({ whatIfs, right }: WhatIfRuns): string {
+function questionOf({ scenario, whatIfs, right }: WhatIfRuns): string {
   const met = whatIfs.filter((whatIf) => hitBy(right.eventLog, whatIf) !== undefined);
-  return `What if ${listed(met.map(describeWhatIf))}`;
+  return `What if ${listed(met.map((whatIf) => describeWhatIf(whatIf, scenario, right.eventLog)))}`;
 }
 
 /** `recorded`: the run that the slides show. Throws an error with a sentence when there is no such what-if. */

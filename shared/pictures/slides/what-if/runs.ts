@@ -94,7 +94,9 @@ export function* playingWhatIfs(
   ]);
   // An earlier one may come to nothing because of a later one.
   if (hitBy(eventLog, whatIfs.at(-1)!) === undefined)
-    throw new Error(`This run has no moment at which ${describeWhatIf(whatIfs.at(-1)!)}.`);
+    throw new Error(
+      `This run has no moment at which ${describeWhatIf(whatIfs.at(-1)!, scenario, eventLog)}.`,
+    );
   return {
     scenario,
     seed,
@@ -106,11 +108,11 @@ export function* playingWhatIfs(
 }
 
 /** The changed run as a file. It has no slides and no expectations, because those speak of the original run. */
-export function whatIfFile({ scenario, seed, whatIfs }: WhatIfRuns): string {
+export function whatIfFile({ scenario, seed, whatIfs, right }: WhatIfRuns): string {
   return scenarioToYaml({
     ...playedPart(scenario),
     name: scenario.name,
-    about: `What if ${listed(whatIfs.map(describeWhatIf))}? Simulate it with --seed ${seed}.`,
+    about: `What if ${listed(whatIfs.map((whatIf) => describeWhatIf(whatIf, scenario, right.eventLog)))}? Simulate it with --seed ${seed}.`,
     rarePaths: takesRarePaths(scenario),
     steps: scenario.steps.map(({ at, after, when, within, do: actions, repeat, background, show }) => ({
       at,

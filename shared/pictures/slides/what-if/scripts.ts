@@ -34,13 +34,17 @@ export const onBoth = <Value>(make: (side: Side) => Value): Both<Value> => ({
   right: make("right"),
 });
 
-/** Without claims about the order of events, which another run may not have, and without what needs a whole slide. */
+/** Without claims about the order of events, which another run may not have. */
 function authorsScript({ scenario }: WhatIfRuns, eventLog: EventLog): Script {
   const run = new Run(scenario, eventLog);
-  const { keys, lanes, from, hide, also, only, say, colours, clocks } = scenario.picture?.diagram ?? {};
+  const { keys, lanes, from, hide, also, only, say, colours, clocks, states, clients, roles } =
+    scenario.picture?.diagram ?? {};
   const labelled = (name: string) => run.labelled(name);
   const shot = { scenario, eventLog, whole: eventLog, start: run.start, look: [], labelled };
-  return scriptOf(withoutAbsent({ keys, lanes, from, hide, also, only, say, colours, clocks }), shot);
+  return scriptOf(
+    withoutAbsent({ keys, lanes, from, hide, also, only, say, colours, clocks, states, clients, roles }),
+    shot,
+  );
 }
 
 function wordsFor(whatIf: WhatIf): Said {

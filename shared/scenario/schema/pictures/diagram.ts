@@ -33,6 +33,11 @@ export const diagramSchema = z
     hide: z.array(eventMatchSchema).describe("Events that are left out, with their messages."),
     also: z.array(eventMatchSchema).describe("Events that are drawn although they carry no data."),
     only: z.array(label).describe("No other events are drawn, except those under look and say."),
+    words: z
+      .record(z.string(), phrase)
+      .describe(
+        "Words for all messages of a type, or all events with a name or text, also in a what-if. {name} is that field.",
+      ),
     say: z.record(label, z.union([phrase.transform((text): Said => ({ text })), saidSchema])),
     clients: z.boolean().describe("Whether clients have rows of their own."),
     roles: z.boolean().describe("Whether leaders and candidates are shown on their lanes."),
