@@ -18,7 +18,7 @@ export function joined(all: readonly Evidence[]): Evidence {
 }
 
 export interface Untested {
-  /** Handlers that ran within none of the finished bounds, such as "on.ASK". */
+  /** Handlers that never ran, such as "on.ASK". */
   readonly unreached: readonly string[];
   /** Properties under `atEnd` for which no run ended. */
   readonly unjudged: readonly string[];

@@ -114,7 +114,7 @@ export class Exploration {
   readonly finished: Progress[] = [];
   /** Those that had too many states. */
   readonly givenUp: Progress[] = [];
-  /** Of the finished bounds. */
+  /** Of the trials that have ended, in either way. */
   evidence: Evidence = joined([]);
   handlers: Expanded["handlers"] = [];
   readonly #growth: Growth;
@@ -272,11 +272,11 @@ export class Exploration {
   #finish(): void {
     const { progress } = this;
     this.finished.push(progress);
-    this.evidence = joined([this.evidence, ...this.#found.threads.map(({ evidence }) => evidence)]);
     this.#nextTrial(progress);
   }
 
   #nextTrial(result: Progress | null): void {
+    this.evidence = joined([this.evidence, ...this.#found.threads.map(({ evidence }) => evidence)]);
     const next = this.#growth.next(result);
     if (next.done === true) return void (this.end = "finished");
     const { bounds, statesMax } = (this.#trial = next.value);
