@@ -70,7 +70,7 @@ it.skipIf(process.platform === "win32")("says how far it came when it is interru
 
 it("finds a deadlock, and leaves a run that repeats it", () => {
   const { lightcone } = algorithmFolder();
-  const { status, stdout } = lightcone('explore mutex.ts --jobs 1 --settings {"links":"lossy"}');
+  const { status, stdout } = lightcone(`explore mutex.ts --jobs 1 --settings '{"links":"lossy"}'`);
   expect(stdout).toContain('"nobody waits" is broken after 1 step.');
   expect(status).toBe(1);
   expect(lightcone(/again: lightcone (.*)/.exec(stdout)![1]!).stdout).toContain(

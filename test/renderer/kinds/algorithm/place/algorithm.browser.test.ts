@@ -75,6 +75,7 @@ it("explores within bounds that can be changed, opens a counterexample, and can 
     await page.getByLabel("Timeouts").fill("many");
     await page.getByText("Write a whole number from 0 up").waitFor();
     await page.getByLabel("Timeouts").fill(timeouts);
+    await page.getByLabel("Crashes", { exact: true }).fill("0");
     await real.button("Explore within these").click();
   };
   await dropFile(page, file, Buffer.from(text));
