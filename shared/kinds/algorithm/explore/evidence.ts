@@ -9,12 +9,12 @@ import type { BoundName, GivenBounds } from "./bounds.ts";
  */
 const parts = ["handlers", "reached", "held", "heldLast", "deferred", "present", "missed"] as const;
 
-export type Evidence = Readonly<Record<(typeof parts)[number], ReadonlySet<string>>>;
+export type Observations = Readonly<Record<(typeof parts)[number], ReadonlySet<string>>>;
 
-export function joined(all: readonly Evidence[]): Evidence {
-  const unionOf = (part: keyof Evidence): ReadonlySet<string> =>
+export function joined(all: readonly Observations[]): Observations {
+  const unionOf = (part: keyof Observations): ReadonlySet<string> =>
     new Set(all.flatMap((each) => [...each[part]]));
-  return Object.fromEntries(parts.map((part) => [part, unionOf(part)])) as Evidence;
+  return Object.fromEntries(parts.map((part) => [part, unionOf(part)])) as Observations;
 }
 
 export interface Untested {
@@ -29,7 +29,7 @@ export interface Untested {
 export function untestedOf(
   { atEnd }: AlgorithmInfo,
   allHandlers: readonly string[],
-  evidence: Evidence,
+  evidence: Observations,
 ): Untested {
   const { handlers, held, heldLast, deferred, present, missed } = evidence;
   return {

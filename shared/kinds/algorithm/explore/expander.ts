@@ -7,9 +7,9 @@ import { Model, type Step } from "../search/model.ts";
 import { type Detail, NeedsDetail, type Reaction } from "../search/reactions.ts";
 import type { Rules } from "../search/rules.ts";
 import type { BoundName, Bounds } from "./bounds.ts";
-import type { Evidence } from "./evidence.ts";
+import type { Observations } from "./evidence.ts";
 import { type Fingerprint, Fingerprints } from "./fingerprints.ts";
-import { Judge } from "./judge.ts";
+import { StateJudge } from "./judge.ts";
 import { ByteList, Packing, type Part } from "./packing.ts";
 import type { Point } from "./point.ts";
 import { Refuted } from "./refuted.ts";
@@ -61,7 +61,7 @@ export interface Expanded {
   readonly parts: readonly Part[];
   readonly violations: readonly Violation[];
   readonly cut: readonly BoundName[];
-  readonly evidence: Evidence;
+  readonly evidence: Observations;
   /** All that the assumptions allow to run. */
   readonly handlers: readonly string[];
   readonly alike: Symmetry["alike"];
@@ -90,7 +90,7 @@ class Expansion {
   readonly #staleCheck: StaleCheck;
   readonly #successors: Successors;
   readonly #packing: Packing;
-  readonly #judge: Judge;
+  readonly #judge: StateJudge;
   readonly #handlers: readonly string[];
   /** The handlers that have not run yet. */
   readonly #unreached: Set<string>;
@@ -115,7 +115,7 @@ class Expansion {
     this.#staleCheck = new StaleCheck(model, symmetry);
     this.#successors = new Successors(model, bounds, { symmetry, stale, fingerprints }, onRun);
     this.#packing = new Packing(model, self);
-    this.#judge = new Judge(model, symmetry, isForStory);
+    this.#judge = new StateJudge(model, symmetry, isForStory);
   }
 
   expand({ chunk, parts, bytesLeft }: Task, isAlone: boolean): Expanded {

@@ -11,17 +11,17 @@
 import { moreDetail } from "../search/model.ts";
 import type { Detail, NeedsDetail } from "../search/reactions.ts";
 import { type BoundName, boundNames, type Bounds, type GivenBounds } from "./bounds.ts";
-import { type Evidence, joined } from "./evidence.ts";
+import { type Observations, joined } from "./evidence.ts";
 import type { Answer, Attempt, Chunk, Expanded, Task, Violation } from "./expander.ts";
 import type { Fingerprint } from "./fingerprints.ts";
-import { type Budget, covers, type Growth, growthOf, type Trial, usualBudget } from "./growth.ts";
+import { type StateBudget, covers, type Growth, growthOf, type Trial, usualBudget } from "./growth.ts";
 import { ByteList, type Part } from "./packing.ts";
 import { Visited } from "./visited.ts";
 
 interface ExplorationOptions {
   readonly bounds: GivenBounds;
   /** For the growth of the other bounds. */
-  readonly budget?: Budget;
+  readonly budget?: StateBudget;
   readonly detail: Detail;
   readonly threads: number;
   readonly bytesMax: number;
@@ -115,7 +115,7 @@ export class Exploration {
   /** Those that had too many states. */
   readonly givenUp: Progress[] = [];
   /** Of the trials that have ended, in either way. */
-  evidence: Evidence = joined([]);
+  evidence: Observations = joined([]);
   handlers: Expanded["handlers"] = [];
   readonly #growth: Growth;
   #trial: Trial;

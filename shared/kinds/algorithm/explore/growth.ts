@@ -31,7 +31,7 @@ interface Finished {
 export type Growth<Result = void> = Generator<Trial, Result, Finished | null>;
 
 /** In states. */
-export interface Budget {
+export interface StateBudget {
   /** For the first bounds, if the user has set none. They are not given up, but end at the depth that they have reached. */
   readonly first: number;
   /** For each of the first widths of timeouts and crashes. */
@@ -40,7 +40,7 @@ export interface Budget {
   readonly direction: number;
 }
 
-export const usualBudget: Budget = { first: 2_000_000, width: 500_000, direction: 100_000 };
+export const usualBudget: StateBudget = { first: 2_000_000, width: 500_000, direction: 100_000 };
 
 const widths = [
   { timeouts: 0, crashes: 1 },
@@ -80,7 +80,7 @@ function* growing(from: Finished, names: readonly BoundName[], statesMax: number
   return last;
 }
 
-function* together(given: GivenBounds, budget: Budget): Growth<Finished> {
+function* together(given: GivenBounds, budget: StateBudget): Growth<Finished> {
   let last = (yield { bounds: firstBounds(given), statesMax: isNoneSet(given) ? budget.first : Infinity })!;
   for (const width of widths) {
     const cutting = unsetCuts(last, given);
@@ -98,7 +98,7 @@ function* together(given: GivenBounds, budget: Budget): Growth<Finished> {
   return yield* growing(last, unset, budget.direction);
 }
 
-export function* growthOf(given: GivenBounds, budget: Budget): Growth {
+export function* growthOf(given: GivenBounds, budget: StateBudget): Growth {
   const widest = yield* together(given, budget);
   const depth = Math.max(widest.bounds.depth, firstBounds(given).depth);
   const small = { depth, actions: 1, timeouts: Math.min(1, widest.bounds.timeouts), crashes: 0 };

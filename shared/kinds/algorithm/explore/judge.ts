@@ -3,13 +3,13 @@ import type { Model, State } from "../search/model.ts";
 import { holdsFor, mistake } from "../search/verdicts.ts";
 import { SometimesCheck } from "../sometimes.ts";
 import { Ends } from "./ends.ts";
-import type { Evidence } from "./evidence.ts";
+import type { Observations } from "./evidence.ts";
 import { FieldWatch } from "./fields.ts";
 import { seenIn } from "./fingerprints.ts";
 import type { Symmetry } from "./symmetry.ts";
 import { Recent } from "./visited.ts";
 
-export class Judge {
+export class StateJudge {
   readonly #model: Model;
   readonly #symmetry: Symmetry;
   /** With it, only the properties under `always` are judged. */
@@ -34,7 +34,7 @@ export class Judge {
     return this.#fields.bytes;
   }
 
-  get evidence(): Omit<Evidence, "handlers"> {
+  get evidence(): Omit<Observations, "handlers"> {
     const { sometimes = [] } = this.#model.rules.info;
     const { held, heldLast, deferred } = this.#ends;
     const { present, missed } = this.#fields;

@@ -8,7 +8,7 @@ import {
 import type { GivenBounds } from "../../../../../shared/kinds/algorithm/explore/bounds.ts";
 import { Expander } from "../../../../../shared/kinds/algorithm/explore/expander.ts";
 import { Exploration } from "../../../../../shared/kinds/algorithm/explore/exploration.ts";
-import type { Budget } from "../../../../../shared/kinds/algorithm/explore/growth.ts";
+import type { StateBudget } from "../../../../../shared/kinds/algorithm/explore/growth.ts";
 import {
   type Outcome,
   outcomeOf,
@@ -17,9 +17,9 @@ import {
 import { leastDetail } from "../../../../../shared/kinds/algorithm/search/model.ts";
 import type { Rules } from "../../../../../shared/kinds/algorithm/search/rules.ts";
 
-export const smallBudget: Budget = { first: 5_000, width: 5_000, direction: 3_000 };
+export const smallBudget: StateBudget = { first: 5_000, width: 5_000, direction: 3_000 };
 
-export function explored(rules: Rules, bounds: GivenBounds, budget: Budget): Outcome {
+export function explored(rules: Rules, bounds: GivenBounds, budget: StateBudget): Outcome {
   const options = { bounds, budget, detail: leastDetail(rules), bytesMax: 2 ** 31, chunkStates: 1_000 };
   const exploration = new Exploration({ ...options, threads: 1, guesses: true });
   const expander = new Expander(rules, { self: 0, threads: 1 });
