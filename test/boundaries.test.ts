@@ -151,6 +151,7 @@ const allowed: Record<string, readonly string[]> = {
   ],
   "shared/pictures/handouts": [
     "shared/explain",
+    "shared/pictures/sketch",
     "shared/pictures/drawing",
     "shared/trace",
     "shared/contract",

@@ -9,9 +9,10 @@ import type { SessionFile } from "../sessions/file.ts";
 import { readEpisodes } from "../transfer/part.ts";
 import { builtRenderer } from "../transfer/viewer.ts";
 import { idsOf } from "./export-episodes.ts";
+import { figureChoice, type FigureFlags, figureOption } from "./export-figure.ts";
 import { assertFree, type Work } from "./work.ts";
 
-export interface PictureFlags {
+export interface PictureFlags extends FigureFlags {
   /** Counted from 1. */
   readonly slide?: number;
   readonly slides?: boolean;
@@ -40,6 +41,7 @@ export function slideOption({ slide, slides, wide }: PictureFlags): string | und
 
 /** The first option that asks for the diagram, if one is given. Slides are made from the whole session. */
 export function diagramOption(flags: PictureFlags, part: SessionPart): string | undefined {
+  if (figureOption(flags) !== undefined) return figureOption(flags);
   const [name] = Object.entries(part).find(([, condition]) => condition !== true) ?? [];
   if (name !== undefined) return `--${name === "membership" ? "no-" : ""}${name}`;
   if (flags.diagram === true) return "--diagram";
@@ -70,7 +72,7 @@ async function handoutFor(
     rendererDir: builtRenderer,
     report: work.report,
   };
-  const diagram = () => diagramOfSession(session, { ...common, part });
+  const diagram = () => diagramOfSession(session, { ...common, part, figure: figureChoice(wish) });
   if (diagramOption(wish, part) !== undefined) return diagram();
   if (wish.episodes === undefined && sessionHasSlides(session))
     return slidesOfSession(session, { ...common, isWide: wide });

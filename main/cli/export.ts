@@ -21,6 +21,7 @@ import { readEpisodes, readPart } from "../transfer/part.ts";
 import { builtRenderer } from "../transfer/viewer.ts";
 import { allowCodeOption, type CodeFlags } from "./allow-code.ts";
 import { episodeNumbers, idsOf, outlineText } from "./export-episodes.ts";
+import { examOption, figureOption, selectOption, solutionOption } from "./export-figure.ts";
 import { inputPath, withSessionOf } from "./export-input.ts";
 import { diagramOption, type PictureFlags, slideOption, writePictures } from "./export-pictures.ts";
 import { lessonWarnings } from "./lesson-warnings.ts";
@@ -52,6 +53,7 @@ const examples = `
   lightcone export session.lightcone --episodes 7 --format mermaid
   lightcone export session.lightcone --key cart:ada --width 12cm --output figure.pdf
   lightcone export crossing.sketch --format png --wide --output slides
+  lightcone export crossing.sketch --exam --output exam.tex
   lightcone export lesson.lightcone --format mermaid --key cart:ada --from 12s --to 14s
   lightcone export session.lightcone --output what-i-did.yaml`;
 
@@ -97,6 +99,9 @@ export function exportCommand(version: string): Command {
       `the width of the diagram, in cm, mm, in or pt (default: ${diagramWidthsCm.usual}cm, and 12cm for tikz)`,
       widthCm,
     )
+    .addOption(examOption())
+    .addOption(solutionOption())
+    .addOption(selectOption())
     .option("--node <id>", "only this node")
     .option("--key <key>", "only this key")
     .option("--request <id>", "only what was done for this request, or the events of this trace")
@@ -155,13 +160,19 @@ async function run(file: string, flags: ExportFlags, version: string, work: Work
     wide: _wide,
     diagram: _diagram,
     width: _width,
+    exam: _exam,
+    solution: _solution,
+    select: _select,
     ...part
   } = rest;
   assertFitting(format, flags, part);
   const input = inputPath(file);
   await withSessionOf(input, { seed, version, work, allowCode }, async (session) => {
     const notes = session.note === null ? [] : [`${basename(file)}: ${session.note}`];
-    if (isPictureFormat(format) || (format === "tikz" && slideOption(flags) !== undefined))
+    if (
+      isPictureFormat(format) ||
+      (format === "tikz" && (slideOption(flags) ?? figureOption(flags)) !== undefined)
+    )
       notes.push(
         ...(await writePictures(session, { ...flags, format, part, output: output!, force, input }, work)),
       );
@@ -198,7 +209,9 @@ function assertFitting(format: FormatName, flags: ExportFlags, part: SessionPart
   if (flags.episodes !== undefined) assertTakesEpisodes(format, part);
   if (flags.episodes !== undefined && flags.diagram === true)
     throw badInput("--episodes asks for pages, and --diagram for one diagram: leave out one of them.");
-  const isPicture = isPictureFormat(format) || (format === "tikz" && slideOption(flags) !== undefined);
+  const isPicture =
+    isPictureFormat(format) ||
+    (format === "tikz" && (slideOption(flags) ?? figureOption(flags)) !== undefined);
   const isBinary = isPicture || format === "session" || format === "perfetto";
   const orFolder = format === "svg" || format === "png" ? ", or --output FOLDER for several" : "";
   if (flags.output === undefined && (isBinary || (format === "html" && process.stdout.isTTY)))

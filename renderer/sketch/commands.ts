@@ -1,10 +1,13 @@
 /** The commands of the place Sketch, for its buttons, keys and the palette. */
 import example from "../../assets/sketches/crossing-messages.sketch?raw";
+import lamport from "../../assets/sketches/lamport-figure-1.sketch?raw";
 import { pictureFormatNames } from "../../shared/contract/transfer.ts";
 import { formats, isInstalledFormat } from "../../shared/formats/export/formats.ts";
 import { withClocks, withLane } from "../../shared/pictures/sketch/edit.ts";
+import { withNamedEnds } from "../../shared/pictures/sketch/rename.ts";
 import { clockKinds } from "../../shared/pictures/sketch/types.ts";
 import type { WindowCommand } from "../base/commands.ts";
+import { sheetFormats } from "../transfer/sheet-formats.ts";
 import { editor } from "./editor/editor.ts";
 import { startExercise, useExercise } from "./exercise/store.ts";
 import { openSketch, saveSketch } from "./files.ts";
@@ -13,7 +16,7 @@ import {
   keepAsRecording,
   present,
   saveAllSlides,
-  savePicture,
+  saveFigure,
   shownSketch,
   withReady,
 } from "./hand-out.ts";
@@ -21,7 +24,7 @@ import { clearSelection, useParsed } from "./parsed.ts";
 import { clockTitles } from "./picture/clock-choice.tsx";
 import { applyEdit } from "./picture/strokes.ts";
 import { editSketchText, setSketchText, sketchText } from "./store.ts";
-import { sessionFormats } from "./tools.tsx";
+import { figureFormats, sessionFormats } from "./tools.tsx";
 
 type Declared = Omit<WindowCommand, "group" | "place">;
 
@@ -39,6 +42,7 @@ function addLanes(count: number): void {
 const files: readonly Declared[] = [
   { id: "new", title: "New sketch", keywords: "empty clear", run: () => begin("") },
   { id: "example", title: "Open an example", keywords: "crossing messages", run: () => begin(example) },
+  { id: "lamport", title: "Open Lamport's figure 1", keywords: "example", run: () => begin(lamport) },
   {
     id: "open",
     title: "Open a file…",
@@ -70,6 +74,13 @@ const editing: readonly Declared[] = [
     keywords: "process node draw",
     enabled: isEditing,
     run: () => addLanes(1),
+  },
+  {
+    id: "names",
+    title: "Name all sends and receives",
+    keywords: "label events",
+    enabled: isEditing,
+    run: () => applyEdit(withNamedEnds(sketchText())),
   },
   { id: "lanes", title: "Add three lanes", keyOnly: true, run: () => addLanes(3) },
   // Always enabled, so that the key does not reach the lab and undo a fault there.
@@ -111,20 +122,20 @@ const handingOut: readonly Declared[] = [
     run: () => withReady(present),
   },
   { id: "lecture", title: "Present the sketch", keys: ["L"], keyOnly: true, run: () => withReady(present) },
-  ...pictureFormatNames.flatMap((format): Declared[] => [
-    {
-      id: `slides.${format}`,
-      title: `Export the sketch's slides as ${format.toUpperCase()}`,
-      slides: "too",
-      ...(format === "pdf" && { keys: ["Ctrl+E"], everywhere: true }),
-      run: () => withReady((ready) => saveAllSlides(ready, format)),
-    },
-    {
-      id: `picture.${format}`,
-      title: `Export the sketch's picture as ${format.toUpperCase()}`,
-      run: () => withReady((ready) => savePicture(ready, format)),
-    },
-  ]),
+  ...pictureFormatNames.map((format): Declared => ({
+    id: `slides.${format}`,
+    title: `Export the sketch's slides as ${format.toUpperCase()}`,
+    slides: "too",
+    ...(format === "pdf" && { keys: ["Ctrl+E"], everywhere: true }),
+    run: () => withReady((ready) => saveAllSlides(ready, format)),
+  })),
+  ...(["picture", "exam", "solution"] as const).flatMap((version) =>
+    figureFormats.map((format): Declared => ({
+      id: `${version}.${format}`,
+      title: `Export the sketch's ${version} as ${sheetFormats[format].title}`,
+      run: () => withReady((ready) => saveFigure(ready, format, version === "picture" ? undefined : version)),
+    })),
+  ),
   ...sessionFormats.map((format): Declared => ({
     id: `export.${format}`,
     title: `Export the sketch: ${formats[format].title}`,

@@ -2,6 +2,8 @@
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { ExportFormatName, PictureFormatName } from "../../shared/contract/transfer.ts";
 import { formats } from "../../shared/formats/export/formats.ts";
+import type { SheetFormat } from "../../shared/pictures/handouts/files.ts";
+import type { FigureChoice } from "../../shared/pictures/handouts/sketch/figure.ts";
 import { isError, parseSketch } from "../../shared/pictures/sketch/parse.ts";
 import { sketchDeck } from "../../shared/pictures/slides/sketch/deck.ts";
 import { runOf, type SketchRun } from "../../shared/pictures/slides/sketch/diagram.ts";
@@ -11,12 +13,12 @@ import { showToast } from "../base/toasts.ts";
 import { fetchExport, sendImport } from "../base/host/transfer.ts";
 import { openDeck } from "../slides/open.ts";
 import { save } from "../transfer/export.ts";
+import { sheetFormats } from "../transfer/sheet-formats.ts";
 import { saveSlides } from "../transfer/slides.ts";
 import { editor } from "./editor/editor.ts";
-import { exerciseText, useExercise } from "./exercise/store.ts";
+import { examText, exerciseText, useExercise } from "./exercise/store.ts";
 import { baseNameOf } from "./files.ts";
 import { useParsed } from "./parsed.ts";
-import { selectedDiagram } from "./picture/selection.ts";
 import { type KeptSketch, useSketch } from "./store.ts";
 
 export function shownSketch(): KeptSketch {
@@ -62,13 +64,32 @@ export function present(ready: Ready): void {
 export const saveAllSlides = (ready: Ready, format: PictureFormatName): Promise<boolean> =>
   saveSlides(deckOf(ready), format, ready.name);
 
-/** One slide with the diagram as it is shown: with its clocks, and with the cone of the selection. */
-export function savePicture(ready: Ready, format: PictureFormatName): Promise<boolean> {
-  const { run, selected } = useExercise.getState().isOpen ? { ...ready, selected: [] } : useParsed.getState();
-  const panel = { heading: null, figure: selectedDiagram(run, selected), isChanged: false };
-  const deck = deckOf(ready);
-  const slides = [{ ...deck.slides[0]!, panels: () => [panel] }];
-  return saveSlides({ ...deck, slides, notes: null }, format, ready.name);
+/** The diagram as it is shown, or an exam or its solution. These two ignore the selection, which could give an answer away. */
+export async function saveFigure(
+  ready: Ready,
+  format: SheetFormat,
+  version?: FigureChoice["version"],
+): Promise<void> {
+  const exercise = useExercise.getState();
+  const { run, selected } = useParsed.getState();
+  const text = exercise.isOpen && version !== undefined ? examText(exercise) : ready.text;
+  const shown = exercise.isOpen || version !== undefined ? [] : selected;
+  const { printDiagram } = await import("../transfer/press.ts");
+  const { files, notes } = await printDiagram(
+    {
+      title: ready.run.sketch.title ?? ready.name,
+      eventLog: ready.run.eventLog,
+      isWanted: () => true,
+      origin: { format: 1, kind: "sketch", file: ready.name, text, seed: 0, holds: true },
+    },
+    {
+      format,
+      name: version === undefined ? ready.name : `${ready.name}-${version}`,
+      figure: { version, selected: shown.map((item) => run.sketch.items.indexOf(item)) },
+    },
+  );
+  for (const note of notes) showToast({ level: "warning", text: note });
+  save(new Blob([files[0]!.content as BlobPart], { type: sheetFormats[format].type }), files[0]!.name);
 }
 
 /** Undefined after a cancel. */

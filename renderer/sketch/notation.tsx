@@ -8,6 +8,8 @@ const forms = [
   ["... m2", "and arrives here"],
   ["P -x Q: m3", "a lost message"],
   ["P -> Q, R: m4", "a broadcast"],
+  ["P sends to Q as p1", "a send with a name"],
+  ["Q receives p1 as q2", "and its receive"],
   ["Q crashes", "its lane has a gap"],
   ["Q restarts", "until this line"],
   ["cut: a, send m1", "a cut behind these events"],

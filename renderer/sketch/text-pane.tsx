@@ -36,6 +36,7 @@ function openEntries(): readonly MenuEntry[] {
     commandItem("sketch.new", state, FilePlus),
     commandItem("sketch.open", state, FolderOpen),
     commandItem("sketch.example", state, Lightbulb),
+    commandItem("sketch.lamport", state, Lightbulb),
     ...(others.length === 0 ? [] : (["separator", { heading: "Earlier sketches" }, ...others] as const)),
   ];
 }

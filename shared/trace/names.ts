@@ -346,4 +346,6 @@ export const sketchedEvents = {
   sketch: { nodes: texts, names: texts },
   /** On the lab's lane. */
   crash: { node: text, line: number },
+  /** The name of the send itself, if one was written. A receive has this field too. */
+  send: { eventName: text },
 };

@@ -32,7 +32,16 @@ export function laneName(eventLog: EventLog, node: string): string {
 export const writtenName = (eventLog: EventLog, event: RecordedEvent): string | null =>
   isSketched(eventLog) ? (fieldOf(event, "text") ?? null) : null;
 
+/** The name that was written for a send or receive itself, like p1. */
+export const endName = (eventLog: EventLog, event: RecordedEvent): string | null =>
+  isSketched(eventLog) ? (fieldOf(event, "eventName") ?? null) : null;
+
 export function sketchSentence(event: RecordedEvent, eventLog: EventLog): string {
+  const name = endName(eventLog, event);
+  return (name === null ? "" : `${name}: `) + describeEvent(event, eventLog);
+}
+
+function describeEvent(event: RecordedEvent, eventLog: EventLog): string {
   const { type, name, message } = event;
   const [own, other] = [
     laneName(eventLog, fieldOf(event, "node") ?? event.node),

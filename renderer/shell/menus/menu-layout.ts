@@ -25,7 +25,17 @@ const sketchFile: readonly Spot[] = [
   "-",
   "session.import",
   "import.pattern",
-  submenu("Export as", "sketch.slides.*", "-", "sketch.picture.*", "-", "sketch.export.*"),
+  submenu(
+    "Export as",
+    "sketch.slides.*",
+    "-",
+    "sketch.picture.*",
+    "-",
+    "sketch.exam.*",
+    "sketch.solution.*",
+    "-",
+    "sketch.export.*",
+  ),
 ];
 
 const view: readonly Spot[] = [
@@ -142,10 +152,12 @@ const sketch: readonly Spot[] = [
   "place.sketch",
   "-",
   "sketch.example",
+  "sketch.lamport",
   "sketch.exercise",
   "sketch.record",
   "-",
   "sketch.lane",
+  "sketch.names",
   submenu("Clocks", "sketch.clocks.*"),
   "sketch.deselect",
 ];

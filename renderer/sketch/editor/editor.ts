@@ -19,7 +19,7 @@ import {
   type ViewUpdate,
 } from "@codemirror/view";
 import { create } from "zustand";
-import { nameOf } from "../../../shared/pictures/sketch/names.ts";
+import { messageName, nameOf } from "../../../shared/pictures/sketch/names.ts";
 import { settings, spelled } from "../../../shared/pictures/sketch/notation.ts";
 import { parseSketch } from "../../../shared/pictures/sketch/parse.ts";
 import { clockKinds } from "../../../shared/pictures/sketch/types.ts";
@@ -32,7 +32,7 @@ const beforeColon = "(?<=^[^:]*)";
 const patterns = {
   comment: String.raw`^\s*(?:#|%%|//).*`,
   setting: String.raw`^\s*(?:(?:${settings.join("|")})\s*:.*|sequenceDiagram\b|participant\b)`,
-  sign: String.raw`${beforeColon}(?:--?>>?|<-|→)|^\s*(?:\.{3}|…)|(?:\.{3}|…)\s*$`,
+  sign: String.raw`${beforeColon}(?:--?>>?|<-|→|(?<= )(?:sends|receives|to|as)(?= [^:>]*$))|^\s*(?:\.{3}|…)|(?:\.{3}|…)\s*$`,
   fault: String.raw`${beforeColon}(?<!\S)--?x(?!\S)|\b(?:crash(?:es)?|restarts?)\s*$`,
 };
 
@@ -80,14 +80,14 @@ const lanes = (around: Around): Completion[] =>
 
 const underWay = ({ above }: Around): Completion[] =>
   parseSketch(above).sketch.items.flatMap((item) =>
-    item.kind === "send" && item.text !== "" && item.copies.some(({ fate }) => fate === "under way")
-      ? [{ label: item.text, detail: `from ${item.lane.name}` }]
+    item.kind === "send" && messageName(item) !== "" && item.copies.some(({ fate }) => fate === "under way")
+      ? [{ label: messageName(item), detail: `from ${item.lane.name}` }]
       : [],
   );
 
 const events = (around: Around): Completion[] =>
   whole(around)
-    .items.filter(({ text }) => text !== "")
+    .items.filter(({ text, name }) => text !== "" || name !== undefined)
     .map((item) => ({ label: nameOf(item), detail: `at ${item.lane.name}` }));
 
 const beginnings = (around: Around): Completion[] => [
@@ -98,6 +98,8 @@ const beginnings = (around: Around): Completion[] => [
 /** Each pattern matches the line up to the cursor. Its group is the part of a name that has been typed. */
 const spots: readonly (readonly [RegExp, (around: Around) => Completion[]])[] = [
   [/^\s*(?:\.{3}|…|-x)\s+(.*)$/, underWay],
+  [/^[^:]+ receives (\S*)$/, underWay],
+  [/^[^:]+ sends (?:.* )?to (\S*)$/, lanes],
   [/^\s*clocks:\s*(\w*)$/i, () => clockKinds.map((label) => ({ label }))],
   [/^\s*cut:(?:.*,)?\s*(.*)$/i, events],
   [/^\s*ask:.*\s(\S*)$/i, events],

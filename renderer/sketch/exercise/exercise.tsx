@@ -2,14 +2,14 @@
 import { ArrowLeft, Dices } from "lucide-react";
 import { useEffect, useMemo, useRef, useState } from "react";
 import { stampsOf, stampText } from "../../../shared/pictures/sketch/clocks.ts";
-import { exerciseOf, exerciseSizes } from "../../../shared/pictures/sketch/exercise.ts";
+import { exerciseSizes } from "../../../shared/pictures/sketch/exercise.ts";
 import { parseSketch } from "../../../shared/pictures/sketch/parse.ts";
 import type { Sketch } from "../../../shared/pictures/sketch/types.ts";
 import { runOf } from "../../../shared/pictures/slides/sketch/diagram.ts";
 import { Aloud } from "../../base/ui/aloud.tsx";
 import { Button } from "../../base/ui/button.tsx";
 import { Field, Input } from "../../base/ui/field.tsx";
-import { Choice } from "../../base/ui/toggle.tsx";
+import { Choice, Toggle } from "../../base/ui/toggle.tsx";
 import { ClockChoice, clockTitles } from "../picture/clock-choice.tsx";
 import { eventLabel } from "../picture/event-buttons.tsx";
 import picture from "../picture/picture.module.css";
@@ -21,6 +21,7 @@ import { ExerciseDiagram } from "./fields.tsx";
 import {
   askedClocks,
   check,
+  diagramText,
   exerciseText,
   leaveExercise,
   randomSeed,
@@ -108,6 +109,11 @@ function Controls({ sketch, blanks }: { readonly sketch: Sketch; readonly blanks
       <div className={styles["controls"]}>
         <Seed />
         <Choice label="Size" options={sizes} value={size} onChange={(name) => setTask({ size: name })} />
+        <Toggle
+          label="Name sends and receives"
+          checked={state.hasNames}
+          onChange={(hasNames) => useExercise.setState({ hasNames })}
+        />
         <div className={place["row"]}>
           <Button variant="primary" onClick={check}>
             Check
@@ -127,8 +133,11 @@ function Controls({ sketch, blanks }: { readonly sketch: Sketch; readonly blanks
 
 export function Exercise() {
   const state = useExercise();
-  const { seed, size, clocks } = state;
-  const run = useMemo(() => runOf(parseSketch(exerciseOf(seed, size)).sketch), [seed, size]);
+  const { seed, size, clocks, hasNames } = state;
+  const run = useMemo(
+    () => runOf(parseSketch(diagramText(seed, size, hasNames)).sketch),
+    [seed, size, hasNames],
+  );
   const { sketch } = run;
   const blanks = blanksOf(sketch, state);
   const order = sketch.lanes.map(({ name }) => name).join(", ");

@@ -2,6 +2,7 @@
 import { create } from "zustand";
 import { withClocks } from "../../../shared/pictures/sketch/edit.ts";
 import { exerciseOf, type ExerciseSize } from "../../../shared/pictures/sketch/exercise.ts";
+import { withNamedEnds } from "../../../shared/pictures/sketch/rename.ts";
 import { useSketch } from "../store.ts";
 
 export const askedClocks = ["lamport", "vector"] as const;
@@ -18,6 +19,8 @@ type Answers = Readonly<Record<number, string>>;
 
 export interface ExerciseStore extends Task {
   readonly isOpen: boolean;
+  /** Whether sends and receives have names. */
+  readonly hasNames: boolean;
   /** By `keyOf` a task, so that a look at another task loses no answer. */
   readonly answers: Readonly<Record<string, Answers>>;
   /** The answers as they were at the last check; null before it. */
@@ -32,6 +35,7 @@ export const randomSeed = (): number => 1000 + Math.floor(Math.random() * 9000);
 
 export const useExercise = create<ExerciseStore>()(() => ({
   isOpen: false,
+  hasNames: false,
   seed: randomSeed(),
   size: "medium",
   clocks: "vector",
@@ -63,6 +67,20 @@ export function answer(index: number, written: string): void {
 export const check = (): void =>
   useExercise.setState((state) => ({ checked: answersOf(state), isSolved: false }));
 
+export function diagramText(seed: number, size: ExerciseSize, hasNames: boolean): string {
+  const text = exerciseOf(seed, size);
+  const edit = hasNames ? withNamedEnds(text) : { text };
+  return "text" in edit ? edit.text : text;
+}
+
+/** The exercise as a sketch with its question, for an exam and its solution. */
+export function examText(state: ExerciseStore): string {
+  const clock = state.clocks === "lamport" ? "Lamport clock" : "vector clock";
+  return `${exerciseText({ ...state, isSolved: true })}
+ask: Write the ${clock} of each event.
+answer: Clocks start at zero, and each event counts.`;
+}
+
 /** The exercise as a sketch. It has clocks only while the solution is shown. */
-export const exerciseText = ({ seed, size, clocks, isSolved }: ExerciseStore): string =>
-  withClocks(exerciseOf(seed, size), isSolved ? clocks : "none");
+export const exerciseText = ({ seed, size, clocks, isSolved, hasNames }: ExerciseStore): string =>
+  withClocks(diagramText(seed, size, hasNames), isSolved ? clocks : "none");

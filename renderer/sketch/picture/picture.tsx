@@ -3,7 +3,11 @@ import { Plus } from "lucide-react";
 import { useMemo } from "react";
 import { isError } from "../../../shared/pictures/sketch/parse.ts";
 import { clockKinds } from "../../../shared/pictures/sketch/types.ts";
-import { sketchDiagram, type SketchRun } from "../../../shared/pictures/slides/sketch/diagram.ts";
+import {
+  selectionScript,
+  sketchDiagram,
+  type SketchRun,
+} from "../../../shared/pictures/slides/sketch/diagram.ts";
 import { runCommand } from "../../base/commands.ts";
 import { Button } from "../../base/ui/button.tsx";
 import { editor } from "../editor/editor.ts";
@@ -13,9 +17,10 @@ import { Welcome } from "../welcome.tsx";
 import { ClockChoice } from "./clock-choice.tsx";
 import { EventButtons } from "./event-buttons.tsx";
 import type { Layout } from "./layout.ts";
+import { NameField } from "./name-field.tsx";
 import { Pencil } from "./pencil.tsx";
 import styles from "./picture.module.css";
-import { selectedDiagram, describeSelection } from "./selection.ts";
+import { describeSelection } from "./selection.ts";
 import { Drawing, Stage } from "./stage.tsx";
 
 function Diagram({ run, layout }: { readonly run: SketchRun; readonly layout: Layout }) {
@@ -24,7 +29,7 @@ function Diagram({ run, layout }: { readonly run: SketchRun; readonly layout: La
     () =>
       selected.length === 0
         ? layout.drawn
-        : selectedDiagram(run, selected).draw(layout.canvas, null, layout.type),
+        : sketchDiagram(run, selectionScript(run, selected)).draw(layout.canvas, null, layout.type),
     [run, layout, selected],
   );
   return (
@@ -61,6 +66,21 @@ function Status() {
   );
 }
 
+/** The field for the name of the selected event takes the place of the button. */
+function Tool() {
+  const { run, selected } = useParsed();
+  const [item] = selected;
+  if (item !== undefined && selected.length === 1 && item.kind !== "restart") {
+    const index = run.sketch.items.indexOf(item);
+    return <NameField key={index} item={item} index={index} />;
+  }
+  return (
+    <Button variant="quiet" icon={Plus} onClick={() => runCommand("sketch.lane")}>
+      Add a lane
+    </Button>
+  );
+}
+
 /** With more items, a picture takes longer than a key. It then waits for a pause in typing. */
 const long = { items: 50, pauseMs: 250 };
 
@@ -86,9 +106,7 @@ export function Picture() {
       </Stage>
       <footer className={styles["foot"]}>
         <Status />
-        <Button variant="quiet" icon={Plus} onClick={() => runCommand("sketch.lane")}>
-          Add a lane
-        </Button>
+        <Tool />
       </footer>
     </section>
   );

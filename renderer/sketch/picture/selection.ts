@@ -1,17 +1,10 @@
-/** What the selection adds to the diagram of a sketch, and what it means in words. */
+/** What the selection in a sketch means, in words. */
 import { compare } from "../../../shared/clock/vector-clock.ts";
 import { answerOf, verdictOf } from "../../../shared/pictures/sketch/answer.ts";
 import { stampsOf } from "../../../shared/pictures/sketch/clocks.ts";
 import { nameOf } from "../../../shared/pictures/sketch/names.ts";
 import type { Item, Sketch } from "../../../shared/pictures/sketch/types.ts";
-import type { Diagram } from "../../../shared/pictures/slides/diagram/diagram.ts";
-import { sketchDiagram, type SketchRun } from "../../../shared/pictures/slides/sketch/diagram.ts";
 import { listed } from "../../../shared/text/listed.ts";
-
-export function selectedDiagram(run: SketchRun, selected: readonly Item[]): Diagram {
-  const events = selected.map((item) => run.ofItem.get(item)![0]!);
-  return sketchDiagram(run, events.length === 2 ? { concurrent: events } : { cone: events[0] });
-}
 
 const namesMax = 4;
 

@@ -1,7 +1,7 @@
 /** The scrolled room of a diagram. Sketch and exercise lay their controls over it. */
 import { type ReactNode, useMemo, useState } from "react";
 import type { Diagram } from "../../../shared/pictures/slides/diagram/diagram.ts";
-import type { SketchRun } from "../../../shared/pictures/slides/sketch/diagram.ts";
+import { isLaneName, type SketchRun } from "../../../shared/pictures/slides/sketch/diagram.ts";
 import type { Shape } from "../../../shared/pictures/drawing/shapes.ts";
 import { useSize } from "../../base/ui/use-size.ts";
 import { useMeasure } from "../../slides/use-measure.ts";
@@ -56,15 +56,10 @@ export function Stage(props: {
   );
 }
 
-const isLaneName = ({ drawn }: Layout, shape: Shape): boolean =>
-  shape.kind === "text" &&
-  shape.at[0] < drawn.plot.left &&
-  drawn.rows.some(({ y }) => Math.abs(y - shape.at[1]) < 1);
-
 /** The names stay in sight while the diagram scrolls. */
 function LaneNames({ layout }: { readonly layout: Layout }) {
   const layers = useMemo(
-    () => [layout.drawn.layers.flat().filter((shape) => isLaneName(layout, shape))],
+    () => [layout.drawn.layers.flat().filter((shape) => isLaneName(layout.drawn, shape))],
     [layout],
   );
   return (
@@ -78,7 +73,7 @@ function LaneNames({ layout }: { readonly layout: Layout }) {
 export function Drawing(props: { readonly layout: Layout; readonly layers: readonly (readonly Shape[])[] }) {
   const { layout, layers } = props;
   const shown = useMemo(
-    () => layers.map((layer) => layer.filter((shape) => !isLaneName(layout, shape))),
+    () => layers.map((layer) => layer.filter((shape) => !isLaneName(layout.drawn, shape))),
     [layout, layers],
   );
   return (

@@ -1,5 +1,6 @@
 /** What a stroke of the pointer over the diagram means, and the edit of the text that it makes. */
 import { type Edit, withEvent, withMessage } from "../../../shared/pictures/sketch/edit.ts";
+import { withNamedEnds } from "../../../shared/pictures/sketch/rename.ts";
 import type { Row } from "../../../shared/pictures/story/picture/rows.ts";
 import type { Point } from "../../../shared/pictures/drawing/shapes.ts";
 import { showToast } from "../../base/toasts.ts";
@@ -48,5 +49,8 @@ export function applyStroke(layout: Layout, stroke: Stroke): void {
   const from = spotAt(layout, stroke.row, stroke.from[0]);
   if (stroke.kind === "event") return applyEdit(withEvent(sketchText(), from));
   const to = spotAt(layout, stroke.receiver, stroke.to[0]);
-  applyEdit(withMessage(sketchText(), from, to, stroke.kind === "lost"));
+  const edit = withMessage(sketchText(), from, to, stroke.kind === "lost");
+  // Where sends or receives have names, those of a new message get names too.
+  const hasNames = layout.points.keys().some(({ name }) => name !== undefined);
+  applyEdit(hasNames && "text" in edit ? withNamedEnds(edit.text, edit.line) : edit);
 }

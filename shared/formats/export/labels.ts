@@ -17,7 +17,7 @@ import { isWritten } from "../../trace/imported.ts";
 import { coneCaveat, isHeld } from "../../trace/outside.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { sentenceOf } from "../../trace/sentences.ts";
-import { laneName, writtenName } from "../../trace/sketched.ts";
+import { endName, laneName, writtenName } from "../../trace/sketched.ts";
 import { eventsOfRequest } from "../../trace/subjects.ts";
 import { detailOf, fieldOf } from "../../trace/typed.ts";
 import { writtenHappening } from "../../trace/written.ts";
@@ -34,7 +34,9 @@ export function eventText(eventLog: EventLog, event: RecordedEvent): string {
   const { node, type, key, peer, op } = event;
   const name = writtenName(eventLog, event) || event.name;
   const about = node === labLane ? fieldOf(event, "node") : undefined;
+  const end = endName(eventLog, event);
   const label = [
+    ...(end === null ? [] : [`${end}:`]),
     ...(type === "local" ? [] : [type]),
     ...(name === "request" || name === "reply" ? [name, op] : [name]),
     ...(key === undefined ? [] : [key]),

@@ -15,6 +15,7 @@ import { filesOf, type FilesWish, type Handout, numberOf } from "./files.ts";
 import type { Press } from "./press.ts";
 import { type Sheet, sheetOf } from "./sheet.ts";
 import { texPage } from "./sheets-tikz.ts";
+import type { FigureChoice } from "./sketch/figure.ts";
 import { Typesetter } from "./typesetter.ts";
 
 export interface HandoutWish extends FilesWish {
@@ -26,6 +27,7 @@ export interface HandoutWish extends FilesWish {
 }
 
 export interface DiagramHandoutWish extends FilesWish {
+  readonly figure?: FigureChoice | undefined;
   readonly widthCm?: number | undefined;
   /** True if each page may become an SVG or PNG of its own. Otherwise these formats end with the first page. */
   readonly takesSeveral?: boolean;
@@ -55,7 +57,12 @@ export function diagramHandoutOf(
 ): Promise<Handout> {
   const typesetter = new Typesetter(press);
   const isOnePage = ["svg", "png"].includes(wish.format) && wish.takesSeveral !== true;
-  const { sheets, notes } = diagramOf(source, { widthCm: wish.widthCm, isOnePage }, typesetter.measure);
+  const widthCm = wish.widthCm ?? (wish.format === "tikz" ? texPage.widthCm : undefined);
+  const { sheets, notes } = diagramOf(
+    source,
+    { figure: wish.figure, widthCm, isOnePage },
+    typesetter.measure,
+  );
   return filesOf({ title: source.title, sheets, notes }, wish, press, typesetter);
 }
 

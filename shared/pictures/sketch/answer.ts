@@ -2,7 +2,7 @@
 import { compare } from "../../clock/vector-clock.ts";
 import { listed } from "../../text/listed.ts";
 import { type Stamp, stampsOf, stampText } from "./clocks.ts";
-import { nameOf } from "./names.ts";
+import { atEvent, nameOf } from "./names.ts";
 import type { CutLine, Item, Receive, Sketch, Topic } from "./types.ts";
 
 export interface Answer {
@@ -45,7 +45,7 @@ export function verdictOf(
       sentence: "the cut is consistent. Each message that is received before it is also sent before it.",
       proof: [],
     };
-  const sentence = `the cut is inconsistent. ${orphan.lane.name} receives ${orphan.text || "a message"} before the cut, but ${orphan.send.lane.name} sends it after the cut.`;
+  const sentence = `the cut is inconsistent. ${orphan.lane.name} receives ${orphan.text || "a message"}${atEvent(orphan)} before the cut, but ${orphan.send.lane.name} sends it${atEvent(orphan.send)} after the cut.`;
   return { isConsistent: false, sentence, proof: [orphan.send, orphan] };
 }
 
@@ -79,10 +79,11 @@ function describePath({ items }: Sketch, stamps: ReadonlyMap<Item, Stamp>, first
   const names: string[] = [];
   for (let end = last; end.lane !== first.lane;) {
     const { lane } = end;
-    end = items.find(
+    const receive = items.find(
       (item): item is Receive => item.kind === "receive" && item.lane === lane && knows(item),
-    )!.send;
-    names.unshift(end.text);
+    )!;
+    end = receive.send;
+    names.unshift(end.text || (end.name && receive.name ? `${end.name} → ${receive.name}` : ""));
   }
   if (names.length === 0) return `, because ${first.lane.name} does them in this order.`;
   if (names.length <= namesMax && !names.includes("")) return `, by way of ${listed(names)}.`;

@@ -1,6 +1,6 @@
 /** Checks the clock that a student has written for an event. For a wrong one it names the rule, but never the answer. */
 import { stampsOf } from "./clocks.ts";
-import type { Item, Sketch } from "./types.ts";
+import type { Item, Receive, Sketch } from "./types.ts";
 
 export type Checked =
   | { readonly verdict: "empty" | "right" }
@@ -41,7 +41,8 @@ export function checkClock(sketch: Sketch, item: Item, kind: "lamport" | "vector
 
 const nouns = { local: "local event", send: "send", receive: "receive", restart: "restart", crash: "crash" };
 
-const sentWith = ({ text }: Item): string => `the clock at the send of ${text || "the message"}`;
+const sentWith = ({ text, send }: Receive): string =>
+  `the clock at ${send.name ?? `the send of ${text || "the message"}`}`;
 
 function lamportRule(item: Item): string {
   const { name } = item.lane;

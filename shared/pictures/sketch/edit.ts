@@ -21,11 +21,7 @@ export type Edit = { readonly text: string; readonly line: number } | { readonly
 /** Adds a local event with the next free letter. */
 export function withEvent(text: string, spot: Spot): Edit {
   const { sketch } = parseSketch(text);
-  const name = freeName(
-    sketch.items.map((item) => item.text),
-    "abcdefghijklnopqrstuvwxyz",
-    "e",
-  );
+  const name = freeName(takenNames(sketch), "abcdefghijklnopqrstuvwxyz", "e");
   return inserted(text, sketch, [[gapOf(text, sketch, spot, "late"), `${wordOf(sketch, spot)}: ${name}`]]);
 }
 
@@ -33,11 +29,7 @@ export function withEvent(text: string, spot: Spot): Edit {
 export function withMessage(text: string, from: Spot, to: Spot, isLost = false): Edit {
   if (from.lane === to.lane) return { refusal: "A message leads to another lane." };
   const { sketch } = parseSketch(text);
-  const name = freeName(
-    sketch.items.map((item) => item.text),
-    "",
-    "m",
-  );
+  const name = freeName(takenNames(sketch), "", "m");
   const message = `${wordOf(sketch, from)} ${isLost ? "-x" : "->"} ${wordOf(sketch, to)}: ${name}`;
   const [sent, received] = [gapOf(text, sketch, from, "early"), gapOf(text, sketch, to, "late")];
   if (!isLost && sent < received)
@@ -67,6 +59,9 @@ export const withClocks = (text: string, clocks: ClockKind): string =>
 const laneOf = ({ lanes }: Sketch, spot: Spot): SketchLane => lanes.find(({ id }) => id === spot.lane)!;
 const wordOf = (sketch: Sketch, spot: Spot): string => spelled(laneOf(sketch, spot).word);
 
+export const takenNames = ({ items }: Sketch): string[] =>
+  items.flatMap(({ text, name = "" }) => [text, name]);
+
 function freeName(taken: readonly string[], letters: string, prefix: string): string {
   const numbered = Array.from({ length: taken.length + 1 }, (_, index) => `${prefix}${index + 1}`);
   return [...Array.from(letters), ...numbered].find((name) => !taken.includes(name))!;
@@ -92,9 +87,9 @@ function gapOf(text: string, sketch: Sketch, { lane, index }: Spot, wish: "early
     : gapOf(text, sketch, { lane, index: items.findIndex((item) => item.line === line) }, wish);
 }
 
-const joined = (text: string, lines: readonly string[]): string =>
+export const joined = (text: string, lines: readonly string[]): string =>
   lines.join(/\r\n/.test(text) ? "\r\n" : "\n");
-const indentOf = (line = ""): string => /^\s*/.exec(line)![0];
+export const indentOf = (line = ""): string => /^\s*/.exec(line)![0];
 
 /** The same sketch with a line for each item of this line. Null if that would change its meaning. */
 function withLineOpened(text: string, sketch: Sketch, line: number): string | null {
@@ -112,14 +107,16 @@ function withLineOpened(text: string, sketch: Sketch, line: number): string | nu
   return own.length > 1 && outlineOf(parseSketch(opened).sketch) === outlineOf(sketch) ? opened : null;
 }
 
-/** What happens in a sketch, without the lines in which it is written. */
-const outlineOf = ({ items }: Sketch): string =>
+/** What happens in a sketch, without the names of its events and the lines in which it is written. */
+export const outlineOf = ({ items }: Sketch): string =>
   JSON.stringify(
     items.map((item) => [
       item.kind,
       item.lane.id,
-      item.text,
-      item.kind === "receive" ? items.indexOf(item.send) : "copies" in item && item.copies,
+      item.kind === "local" ? "" : item.text,
+      item.kind === "receive"
+        ? items.indexOf(item.send)
+        : "copies" in item && item.copies.map(({ to, fate }) => [to.id, fate]),
     ]),
   );
 

@@ -31,8 +31,16 @@ export function sketchEvents(sketch: Sketch): SketchEvents {
   });
   const ofItem = new Map(
     sketch.items.map((item) => {
-      const { line, text } = item;
-      return [item, recorder.item(item, { text, line, ...stamps.get(item) })] as const;
+      const { line, text, name } = item;
+      return [
+        item,
+        recorder.item(item, {
+          text,
+          line,
+          ...(name !== undefined && { eventName: name }),
+          ...stamps.get(item),
+        }),
+      ] as const;
     }),
   );
   const itemOf = new Map(

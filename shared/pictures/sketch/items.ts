@@ -2,8 +2,8 @@
 import type { Mutable } from "../../mutable.ts";
 import { listed } from "../../text/listed.ts";
 import { lanesIn, lanesMax } from "./lanes.ts";
-import { guessed } from "./names.ts";
-import { type Message, spelled, unquoted } from "./notation.ts";
+import { guessed, messageName } from "./names.ts";
+import { type Message, type Receipt, spelled, unquoted } from "./notation.ts";
 import type { Problems } from "./problems.ts";
 import type { Numbered } from "./read.ts";
 import type { Copy, Item, Send, SketchLane } from "./types.ts";
@@ -67,6 +67,7 @@ class Course {
     const { line, kind } = statement;
     if (kind === "problem") return this.#problems.add(line, statement.message, statement.level);
     if (kind === "message") return this.#send(statement);
+    if (kind === "receipt") return this.#receive(statement);
     if (kind === "arrival" || kind === "loss") return this.#endWay(line, statement.text, kind === "loss");
     if (kind !== "local" && kind !== "crash" && kind !== "restart") return;
     const lane = this.#lanes.get(statement.lane)!;
@@ -85,8 +86,8 @@ class Course {
   end(): void {
     for (const [send, open] of Map.groupBy(this.#underWay, (each) => each.send)) {
       const at = send.copies.length > 1 ? ` at ${listed(open.map(({ copy }) => copy.to.name))}` : "";
-      const advice = `Add the line "${`... ${send.text}`.trim()}" where it arrives, or write "-x" for a message that is lost.`;
-      this.#problems.add(send.line, `${called(send.text)} never arrives${at}. ${advice}`, "warning");
+      const advice = `Add the line "${`... ${messageName(send)}`.trim()}" where it arrives, or write "-x" for a message that is lost.`;
+      this.#problems.add(send.line, `${called(messageName(send))} never arrives${at}. ${advice}`, "warning");
     }
   }
 
@@ -100,7 +101,7 @@ class Course {
     return since === undefined;
   }
 
-  #send({ line, from, to, text, way }: Numbered<Message>): void {
+  #send({ line, from, to, text, way, name }: Numbered<Message>): void {
     const lane = this.#lanes.get(from)!;
     if (!this.#isUp(lane, line)) return;
     const named = to === "all" ? this.#lanes.values() : new Set(to.map((word) => this.#lanes.get(word)!));
@@ -121,7 +122,7 @@ class Course {
         );
       return;
     }
-    const send: Send = { kind: "send", line, lane, text, copies };
+    const send: Send = { kind: "send", line, lane, text, name, copies };
     this.items.push(send);
     if (copies.length > 1) this.#extra += copies.length;
     if (way === "later") this.#underWay.push(...copies.map((copy) => ({ send, copy })));
@@ -129,15 +130,28 @@ class Course {
   }
 
   /** A message that reaches a crashed lane is lost too. */
-  #settle({ send, copy }: UnderWay, line: number, isLost: boolean): void {
+  #settle({ send, copy }: UnderWay, line: number, isLost: boolean, name?: string): void {
+    copy.endLine = line;
     copy.fate = isLost || this.#down.has(copy.to) ? "lost" : "arrived";
     if (copy.fate === "lost") this.#extra += 1;
-    else this.items.push({ kind: "receive", line, lane: copy.to, text: send.text, send });
+    else this.items.push({ kind: "receive", line, lane: copy.to, text: send.text, name, send });
+  }
+
+  /** The name of a send goes before that of a message. */
+  #receive({ line, lane: word, text, name }: Numbered<Receipt>): void {
+    const lane = this.#lanes.get(word)!;
+    if (!this.#isUp(lane, line)) return;
+    const coming = this.#underWay.filter(({ copy }) => copy.to === lane);
+    const ended =
+      coming.find(({ send }) => send.name === text) ?? coming.find(({ send }) => send.text === text);
+    if (ended === undefined) return this.#problems.add(line, this.#whyNot(line, text));
+    this.#underWay = this.#underWay.filter((each) => each !== ended);
+    this.#settle(ended, line, false, name);
   }
 
   /** Among messages with the same name, the oldest one is meant. */
   #endWay(line: number, written: string, isLost: boolean): void {
-    const fitting = this.#underWay.filter(({ send, copy }) => isCalled(written, send.text, copy.to));
+    const fitting = this.#underWay.filter(({ send, copy }) => isCalled(written, send, copy.to));
     const ended = fitting.filter(({ send }) => send === fitting[0]!.send);
     if (ended.length === 0) return this.#problems.add(line, this.#whyNot(line, written));
     this.#underWay = this.#underWay.filter((each) => !ended.includes(each));
@@ -147,23 +161,27 @@ class Course {
   #whyNot(line: number, written: string): string {
     if (written === "") return 'The name of the message is missing. Write it as in "... m1".';
     const name = unquoted(written.replace(/ at .*/, ""));
-    const isIt = (text: string) => text === name || text === written;
-    const open = this.#underWay.filter(({ send }) => isIt(send.text)).map(({ copy }) => copy.to.word);
+    const isIt = (send: Pick<Send, "text" | "name">) =>
+      namesOf(send).some((each) => each === name || each === written);
+    const open = this.#underWay.filter(({ send }) => isIt(send)).map(({ copy }) => copy.to.word);
     if (open.length > 0) return `${called(name)} is only under way to ${listed(open)}.`;
-    const later = this.#read.find((each) => each.line > line && each.kind === "message" && isIt(each.text));
+    const later = this.#read.find((each) => each.line > line && each.kind === "message" && isIt(each));
     if (later !== undefined)
       return `${called(name)} cannot arrive before it is sent in line ${later.line}. Move this line below that one.`;
-    const earlier = this.items.findLast(({ kind, text }) => kind === "send" && isIt(text));
+    const earlier = this.items.findLast((item) => item.kind === "send" && isIt(item));
     if (earlier !== undefined)
       return `${called(name)} of line ${earlier.line} is not under way any more. A message stays under way if its line ends with "...", and it arrives once.`;
-    const names = this.#underWay.map(({ send }) => send.text);
+    const names = this.#underWay.flatMap(({ send }) => namesOf(send));
     return `No message "${name}" is under way${guessed(name, names)}`;
   }
 }
 
-/** Whether `written` is the name of the message, or "NAME at LANE". */
-function isCalled(written: string, name: string, { word }: SketchLane): boolean {
-  const names = [name, `"${name}"`];
+const namesOf = ({ text, name }: Pick<Send, "text" | "name">): string[] =>
+  name === undefined ? [text] : [text, name];
+
+/** Whether `written` is the name of the message or of its send, or "NAME at LANE". */
+function isCalled(written: string, send: Send, { word }: SketchLane): boolean {
+  const names = namesOf(send).flatMap((name) => [name, `"${name}"`]);
   const places = ["", ` at ${word}`, ` at "${word}"`, ` at “${word}”`];
   return names.some((each) => places.some((place) => `${each}${place}`.trim() === written));
 }

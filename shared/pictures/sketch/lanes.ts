@@ -66,7 +66,8 @@ function likelyIntended(
 
 /** "Carol: hi" for the "Carol hi" of "Bob -> Carol hi", unless another line shows that it is the name of a lane. */
 function withColon(word: string, read: readonly Numbered[]): string | undefined {
-  const endsLine = (each: Numbered) => each.kind === "message" && each.text === "" && each.to.at(-1) === word;
+  const endsLine = (each: Numbered) =>
+    each.kind === "message" && each.text === "" && each.name === undefined && each.to.at(-1) === word;
   if (!word.includes(" ") || !read.every((each) => endsLine(each) || !lanesIn(each).includes(word)))
     return undefined;
   const lane = read.flatMap(lanesIn).find((other) => word.startsWith(`${other} `)) ?? word.split(" ")[0]!;

@@ -11,6 +11,16 @@ export interface Message {
   readonly to: readonly string[] | "all";
   readonly text: string;
   readonly way: "at once" | "later" | "lost";
+  /** The name of its send. */
+  readonly name?: string | undefined;
+}
+
+/** "Q receives m as q2". `text` is the name of the message or of its send. */
+export interface Receipt {
+  readonly kind: "receipt";
+  readonly lane: string;
+  readonly text: string;
+  readonly name: string | undefined;
 }
 
 /** What a line says. Lanes are still the words that were written. */
@@ -19,6 +29,7 @@ export type Statement =
   | { readonly kind: "lane"; readonly lane: string; readonly name: string }
   | { readonly kind: "local" | "crash" | "restart"; readonly lane: string; readonly text: string }
   | Message
+  | Receipt
   /** The end of a message that was left under way. */
   | { readonly kind: "arrival" | "loss"; readonly text: string }
   | { readonly kind: "blank" }
@@ -69,6 +80,9 @@ const faults: ReadonlyMap<string, "crash" | "restart"> = new Map([
 
 const forms = 'Write "P: a" for an event, or "P -> Q: m" for a message.';
 
+const mixedForms =
+  'These words are read as the name of a lane. A line that names a send or receive has no colon and no arrow: "P sends m to Q as p1".';
+
 /** `line` has no space at its ends, and no two spaces in a row. */
 export function statementsOf(line: string): Statement[] {
   if (line === "") return [{ kind: "blank" }];
@@ -78,7 +92,10 @@ export function statementsOf(line: string): Statement[] {
   const [head, text] = splitAt(line, /[:：]/) ?? [line, null];
   const setting = settings.find((each) => each === head.toLowerCase());
   if (setting !== undefined) return [{ kind: "setting", name: setting, text: text ?? "" }];
-  return messagesOf(head, text) ?? [text === null ? withoutColon(line) : onLane(head, text)];
+  const messages = messagesOf(head, text);
+  if (messages === null && text === null) return [withoutColon(line)];
+  const statements = messages ?? [onLane(head, text!)];
+  return / (sends|receives|as) /.test(masked(head)) ? [...statements, remark(mixedForms)] : statements;
 }
 
 function onLane(head: string, text: string): Statement {
@@ -102,10 +119,26 @@ function withoutColon(line: string): Statement {
   if (kind !== undefined && lane !== "") return { kind, lane, text: "" };
   if (settings.some((each) => each === first.toLowerCase()))
     return mistake(`A colon is missing behind "${first}".`);
+  const sentence = splitAt(line, / (sends|receives)(?= |$)/i);
+  if (sentence !== null) return endOf(...sentence);
   const intended = last.length > 4 ? suggestion(last, ["crashes", "restarts"]) : "";
   return mistake(
     intended === "" ? `This line is not understood. ${forms}` : `This line is not understood${intended}`,
   );
+}
+
+/** One end of a message: "P sends m to Q as p1" or "Q receives m as q2". Beside an arrow, any word is part of a lane. */
+function endOf(lane: string, rest: string, verb: string): Statement {
+  const [object, written] = splitAt(rest, /(?<=^| )as(?= |$)(?!.* as )/i) ?? [rest];
+  const name = written && unquoted(written.replace(dots, ""));
+  if (name === "") return mistake('The name of the event is missing behind "as".');
+  if (unquoted(lane) === "") return mistake(`The name of a lane is missing before "${verb.trim()}".`);
+  if (/receives/i.test(verb)) return { kind: "receipt", lane: unquoted(lane), text: unquoted(object), name };
+  const [text, receivers] = splitAt(object, /(?<=^| )to (?!.* to )/i) ?? ["", ""];
+  const message = messageOf(lane, receivers, null, false);
+  return message.kind === "message"
+    ? { ...message, text: unquoted(text), way: "later", name }
+    : mistake('The receiver of this message is missing. Write it as in "P sends m to Q as p1".');
 }
 
 /** Null when there is no arrow in `head`. */
@@ -153,5 +186,7 @@ export function spelled(word: string): string {
   const [first] = statementsOf(`${word}: a`);
   const isPlain =
     first?.kind === "local" && first.lane === word && !/[,，、;]|^(\*|all)$|^[+-]|[.…)]$/.test(word);
-  return isPlain ? word : word.includes('"') ? `“${word}”` : `"${word}"`;
+  return isPlain ? word : inQuotes(word);
 }
+
+export const inQuotes = (word: string): string => (word.includes('"') ? `“${word}”` : `"${word}"`);

@@ -10,7 +10,7 @@ const lineLengthMax = 500;
 export const linesOf = (text: string): string[] => text.split(/\r\n|\n|\r/);
 
 /** Word processors and right-to-left keyboards add signs that nobody sees. They would make two lanes of one name. */
-const tidied = (line: string): string =>
+export const tidied = (line: string): string =>
   line
     .replaceAll(/[\u061C\u200B\u200E\u200F\uFEFF]/g, "")
     .replaceAll(/\s+/g, " ")
@@ -54,11 +54,13 @@ export function readLines(text: string): Numbered[] {
 function withDotsAsText(read: readonly Numbered[]): Numbered[] {
   const ended = new Set(
     read.flatMap((each) =>
-      each.kind === "arrival" || each.kind === "loss" ? [each.text, each.text.replace(/(^| )at .*/, "")] : [],
+      each.kind === "arrival" || each.kind === "loss" || each.kind === "receipt"
+        ? [each.text, each.text.replace(/(^| )at .*/, "")]
+        : [],
     ),
   );
   return read.map((each) =>
-    each.kind === "message" && each.way === "later" && !ended.has(each.text)
+    each.kind === "message" && each.way === "later" && each.name === undefined && !ended.has(each.text)
       ? { ...each, way: "at once", text: `${each.text}…` }
       : each,
   );

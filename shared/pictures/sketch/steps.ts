@@ -1,5 +1,6 @@
 /** The steps of a sketch: one for each line, or for the lines under a caption, each with a sentence. */
 import { listed } from "../../text/listed.ts";
+import { atEvent } from "./names.ts";
 import type { Item, Send, Sketch } from "./types.ts";
 
 export interface SketchStep {
@@ -32,7 +33,7 @@ function sentenceOf(items: readonly Item[]): string {
       const all = items.filter((other) => other.kind === "receive" && other.send === item.send);
       if (items.includes(item.send) || all[0] !== item) return [];
       const names = listed(all.map((other) => other.lane.name));
-      return `${names} ${all.length > 1 ? "receive" : "receives"} ${quoted(text) ?? "the message"} from ${item.send.lane.name}.`;
+      return `${names} ${all.length > 1 ? "receive" : "receives"} ${quoted(text) ?? "the message"} from ${item.send.lane.name}${atEvent(item)}.`;
     })
     .join(" ");
 }
@@ -47,7 +48,7 @@ const describeLocal = (lane: string, text: string): string =>
 
 function describeSend(send: Send, step: readonly Item[]): string {
   const { lane, text, copies } = send;
-  const sent = `${lane.name} sends ${quoted(text) ?? "a message"} to ${listed(copies.map(({ to }) => to.name))}`;
+  const sent = `${lane.name} sends ${quoted(text) ?? "a message"} to ${listed(copies.map(({ to }) => to.name))}${atEvent(send)}`;
   const lost = copies.filter(({ fate }) => fate === "lost").map(({ to }) => to.name);
   if (lost.length === copies.length) return `${sent}, but it is lost.`;
   if (lost.length > 0) return `${sent}. It never reaches ${listed(lost, "or")}.`;

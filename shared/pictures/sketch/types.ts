@@ -18,14 +18,18 @@ interface OnLane {
   /** From 1. A message that arrives at once has both its ends in one line. */
   readonly line: number;
   readonly lane: SketchLane;
-  /** The name of the event or of its message. It may be empty. */
+  /** The name of a local event, or of the message. It may be empty. */
   readonly text: string;
+  /** The name of a send or receive itself, like p1 in Lamport's figures. */
+  readonly name?: string | undefined;
 }
 
 /** What became of a message for one of its receivers, by the end of the sketch. */
 export interface Copy {
   readonly to: SketchLane;
   readonly fate: "arrived" | "lost" | "under way";
+  /** The line in which it arrives or is lost. */
+  readonly endLine?: number;
 }
 
 /** With several copies, it is a broadcast. */

@@ -2,7 +2,7 @@
 import type { RecordedEvent } from "../../trace/event.ts";
 import { type EventLog, programOrder } from "../../trace/event-log.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
-import { isSketched } from "../../trace/sketched.ts";
+import { endName, isSketched } from "../../trace/sketched.ts";
 import type { Chosen } from "./chosen.ts";
 import { withConsistency } from "./consistency.ts";
 import { emptyStartLabel } from "./down-faults.ts";
@@ -39,6 +39,8 @@ export function plainMeaning(eventLog: EventLog, step: NodeStep, values: Values,
     !isSketched(eventLog)
   )
     return { lead: first, kind: "join", label: "joins", value: null, request };
+  const name = endName(eventLog, first);
+  if (name !== null) return { lead: first, kind: "step", label: name, value: null, request };
   const asked = own.find(isRequest);
   if (asked !== undefined) {
     const value = (request && values.written.get(request)) ?? null;

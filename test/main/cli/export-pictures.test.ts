@@ -99,6 +99,15 @@ describe.concurrent("lightcone export", () => {
     expect(await readPdf(read("loss.pdf"))).toMatchObject({ bookmarks: [title], size: [720, 540] });
   });
 
+  it("writes the figure of a sketch with its cut, and an exam and its solution from the same file", async () => {
+    write("cut.sketch", "P: a\nP -> Q: m\ncut: a, receive m\nask: Is the cut consistent?");
+    for (const words of ["--output cut.tex", "--exam --output exam.tex", "--solution --output solution.tex"])
+      expect(await lightcone(`export cut.sketch ${words}`)).toEqual(done);
+    expect(read("cut.tex").toString()).toContain("inconsistent cut");
+    expect(read("exam.tex").toString()).not.toContain("inconsistent");
+    expect(read("solution.tex").toString()).toContain("the cut is inconsistent");
+  });
+
   it("writes the diagram of a scenario without slides, as wide as it is asked for", async () => {
     copyFileSync(join(import.meta.dirname, "../../samples/odd-keys.yaml"), join(dir, "odd.yaml"));
     expect(await lightcone("export odd.yaml --width 345pt --output odd.pdf")).toMatchObject({ code: 0 });
@@ -148,6 +157,8 @@ describe.concurrent("lightcone export", () => {
     ],
     ["tiny.yaml --width 2cm --output no.pdf", "It takes a length from 7cm to 40cm"],
     ["tiny.yaml --diagram --output no.mmd", "--diagram is only for pictures"],
+    ["two.sketch --select zz --output no.pdf", 'No event is called "zz"'],
+    ["two.sketch --exam --node P --output no.pdf", "need a whole sketch"],
     ["two.sketch --seed 2 --output no.pdf", "two.sketch is not a scenario"],
   ])("refuses %s", async (words, sentence) => {
     expect(await lightcone(`export ${words}`)).toEqual(refusal(sentence));

@@ -151,6 +151,30 @@ describe("the picture", () => {
     expect(await written()).toEqual(["lanes: P, Q, R", "Q: a", "P -> R: m1"]);
   });
 
+  it("names a selected send, and then both ends of a message that is drawn", async () => {
+    await place.paste("P -> Q: m");
+    await event("send(m)").click();
+    await real.page.getByLabel("Name of the event").fill("p1");
+    await press("Enter");
+    await place.drag(await place.onLane("Q", 0.85), await place.onLane("P", 0.95));
+    expect(await written()).toEqual([
+      "P sends m to Q as p1",
+      "Q receives p1",
+      "Q sends m1 to P as q2",
+      "P receives q2 as p2",
+    ]);
+  });
+
+  it("is saved with its selection, and as an exam and its solution", async () => {
+    await place.paste(crossing);
+    await event("receive(m1)").click();
+    const tikzOf = async (entry: string) =>
+      (await place.saved(() => fromMenu("Export", entry, "TikZ"))).bytes.toString();
+    expect(await tikzOf("Only this picture")).toMatch(/2,3,3[^]*future/);
+    expect(await tikzOf("Exam")).not.toMatch(/2,3,3|future|concurrent/);
+    expect(await tikzOf("Solution")).toContain("e and a are concurrent");
+  });
+
   it("scrolls a long sketch to the cursor's event, with every clock and the lanes' names", async () => {
     const names = ["P", "Q", "R"];
     const text = Array.from({ length: 30 }, (_, at) => `${names[at % 3]} -> ${names[(at + 1) % 3]}: m${at}`);
@@ -208,6 +232,11 @@ describe("an exercise", () => {
     for (const [index, clock] of clocks.entries()) await fields.nth(index).fill(clock);
     await button("Check").click();
     await real.page.getByText(`All ${clocks.length} clocks are right.`).waitFor();
+    await real.page.getByLabel("Name sends and receives").click();
+    await diagram()
+      .getByRole("textbox", { name: /^Clock of p\d at P, right/ })
+      .first()
+      .waitFor();
     await button("Back to my sketch").click();
     expect(await lines()).toEqual(["P: mine"]);
   });

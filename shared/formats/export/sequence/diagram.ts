@@ -7,7 +7,7 @@ import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { nodesLabel } from "../../../trace/fault-labels.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { gapLabels, gapsDuring } from "../../../trace/gaps.ts";
-import { isSketched } from "../../../trace/sketched.ts";
+import { endName, isSketched } from "../../../trace/sketched.ts";
 import { captionsOf } from "../../../pictures/part/captions.ts";
 import type { Source } from "../source.ts";
 import { type PartStory, storyOfPart } from "../../../pictures/part/story.ts";
@@ -31,6 +31,9 @@ export function diagramOf(source: Source, rowsMax: number): Diagram {
     ...(rows.some(({ kind }) => kind === "step") ? [] : ["No node does anything in this part."]),
     ...partStory.leftOut.filter((sentence) => sentence !== partStory.cut),
     ...(idle.length === 0 ? [] : [`Lanes without a step here are not drawn: ${nodesLabel(idle)}.`]),
+    ...(partStory.story.marks.some(({ lead }) => endName(source.eventLog, lead) !== null)
+      ? ["The names of sends and receives are not drawn."]
+      : []),
     ...(partStory.story.marks.some(({ guess }) => guess !== undefined)
       ? ["The import has guessed the order of some steps within a lane."]
       : []),

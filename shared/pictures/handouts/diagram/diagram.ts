@@ -4,6 +4,7 @@
  * Guarantees: no text is smaller than 7 points, a page is as large as its content, and its caption says what it does
  * not show. Lanes and arrows give no order that the session does not have.
  */
+import { badInput } from "../../../contract/errors.ts";
 import type { Source } from "../../../contract/source.ts";
 import { diagramWidthsCm } from "../../../contract/transfer.ts";
 import { captionsOf } from "../../part/captions.ts";
@@ -15,6 +16,8 @@ import { elapsed } from "../../../text/time.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { isUntimed } from "../../../trace/imported.ts";
 import { isSketched } from "../../../trace/sketched.ts";
+import { validSketch } from "../../sketch/parse.ts";
+import { type FigureChoice, figureOf } from "../sketch/figure.ts";
 import type { Sheet } from "../sheet.ts";
 import { faultSentences, guessSentences, missingSentences, readingSentences } from "./caption.ts";
 import { drawStripAfter, type DrawnStrip, type Job } from "./draw-strip.ts";
@@ -34,6 +37,8 @@ export interface DiagramSource extends StorySource {
 }
 
 export interface DiagramWish {
+  /** Only for a whole sketch. */
+  readonly figure?: FigureChoice | undefined;
   readonly widthCm?: number | undefined;
   /** The height of a page, in pixels. */
   readonly heightMax?: number;
@@ -65,7 +70,36 @@ interface Book extends Job {
   readonly isOnePage: boolean;
 }
 
+/** A whole sketch gives its figure. Throws LabError when `figure` is asked of anything else. */
 export function diagramOf(source: DiagramSource, wish: DiagramWish, measure: Measure): Diagram {
+  const { origin, eventLog, isWanted, title, notes = [] } = source;
+  if (origin?.kind === "sketch" && eventLog.all.every(isWanted)) {
+    const page = { title, widthCm: wish.widthCm, heightMax: wish.isOnePage === true ? Infinity : heightMax };
+    const figure = figureOf(
+      validSketch(origin.text, origin.file).sketch,
+      { ...page, ...wish.figure },
+      measure,
+    );
+    return notes.length === 0
+      ? figure
+      : withNote(figure, "The figure of a sketch leaves out the recording's notes.");
+  }
+  if (wish.figure !== undefined)
+    throw badInput(
+      "An exam, a solution and a selection need a whole sketch: export a sketch, and choose no part of it.",
+    );
+  const diagram = storyDiagramOf(source, wish, measure);
+  return isSketched(eventLog)
+    ? withNote(diagram, "A part of a sketch has no clocks and no cut: export the whole sketch for them.")
+    : diagram;
+}
+
+const withNote = (diagram: Diagram, note: string): Diagram => ({
+  ...diagram,
+  notes: [...diagram.notes, note],
+});
+
+function storyDiagramOf(source: DiagramSource, wish: DiagramWish, measure: Measure): Diagram {
   const { eventLog, notes = [] } = source;
   const partStory = partStoryOf(source, wish);
   const story = withNamedArrows(beginningAt(partStory.story, partStory.from));

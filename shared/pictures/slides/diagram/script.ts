@@ -46,6 +46,8 @@ export interface Script {
   /** The fields of the nodes that stand beside their lanes. */
   readonly states?: readonly ShownField[] | undefined;
   readonly clocks?: Clocks | undefined;
+  /** The names of events, by their ids. With these, the words of a mark and its clock are one label. */
+  readonly names?: ReadonlyMap<number, string>;
   /** Changes the text of a clock, or with null leaves it out. */
   readonly clockText?: (text: string, event: RecordedEvent) => string | null;
   readonly cone?: RecordedEvent | undefined;

@@ -94,15 +94,21 @@ function withReplies(chosen: Chosen, all: readonly RecordedEvent[]): Chosen {
 const isDrawnAsFault = (event: RecordedEvent): boolean => isLocal(event, "crash", "traitor");
 
 /** The script's words replace those that the kind of node has for a slide. */
-function reworded(eventLog: EventLog, meaning: Meaning, step: NodeStep, { said, clients }: Script): Meaning {
+function reworded(
+  eventLog: EventLog,
+  meaning: Meaning,
+  step: NodeStep,
+  { said, clients, names }: Script,
+): Meaning {
   const own = step.events
     .map((event) => (isDrawnAsFault(event) ? undefined : said?.get(event.id)))
     .find((text) => text !== undefined && text.on !== "message");
   const usual = styleOf(eventLog).slideLabel(meaning, step, clients !== undefined, eventLog);
   const label =
     own?.text === undefined || (clients !== undefined && isRequest(meaning.lead)) ? usual : own.text || null;
+  const name = names?.get(step.events[0]!.id);
   // The author's words replace both usual lines.
   const { note: usualNote, ...rest } = meaning;
   const note = own?.note ?? (own?.text === undefined ? usualNote : undefined);
-  return { ...rest, label, ...(note !== undefined && { note }) };
+  return { ...rest, label: name === undefined ? label : name || null, ...(note !== undefined && { note }) };
 }

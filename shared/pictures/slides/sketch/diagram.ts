@@ -2,9 +2,10 @@
 import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
 import { sketchEvents, type SketchEvents } from "../../sketch/events.ts";
 import { stepsOf } from "../../sketch/steps.ts";
-import type { Item, Send, Sketch } from "../../sketch/types.ts";
+import type { Copy, Item, Sketch } from "../../sketch/types.ts";
 import { EventLog } from "../../../trace/event-log.ts";
-import { Diagram } from "../diagram/diagram.ts";
+import type { Shape } from "../../drawing/shapes.ts";
+import { Diagram, type DrawnDiagram } from "../diagram/diagram.ts";
 import type { Script } from "../diagram/script.ts";
 
 /** A sketch with its events. */
@@ -41,6 +42,7 @@ export function sketchDiagram(run: SketchRun, changes: Script = {}, last?: Item)
     whole: eventLog,
     lanes: sketch.lanes.map(({ id, name }) => ({ name, nodes: [id] })),
     said: saidOf(run, sketch.items),
+    names: namesOf(run, sketch.items),
     stressesEnds: true,
     clocks: sketch.clocks,
     cut: sketch.cut?.last.map((item) => ofItem.get(item)![0]!),
@@ -49,6 +51,23 @@ export function sketchDiagram(run: SketchRun, changes: Script = {}, last?: Item)
   const items = last === undefined ? sketch.items : sketch.items.slice(0, sketch.items.indexOf(last) + 1);
   return new SketchDiagram(part, script, { ...sketch, items });
 }
+
+export const isLaneName = ({ plot, rows }: DrawnDiagram, shape: Shape): boolean =>
+  shape.kind === "text" && shape.at[0] < plot.left && rows.some(({ y }) => Math.abs(y - shape.at[1]) < 1);
+
+/** One selected item has its cone, and two have their relation. */
+export function selectionScript({ ofItem }: SketchRun, selected: readonly Item[]): Script {
+  const events = selected.map((item) => ofItem.get(item)![0]!);
+  return events.length === 2 ? { concurrent: events } : { cone: events[0] };
+}
+
+/** The names of sends and receives. Only those of `shown` are drawn. */
+export const namesOf = ({ sketch, ofItem }: SketchRun, shown: readonly Item[]): ReadonlyMap<number, string> =>
+  new Map(
+    sketch.items
+      .filter(({ name }) => name !== undefined)
+      .map((item) => [ofItem.get(item)![0]!.id, shown.includes(item) ? item.name! : ""]),
+  );
 
 export const saidOf = (run: SketchRun, items: readonly Item[]): ReadonlyMap<number, Said> =>
   new Map(items.flatMap((item) => describeItem(item, run)));
@@ -59,21 +78,20 @@ function describeItem(item: Item, { ofItem }: SketchRun): (readonly [number, Sai
   if (item.kind === "local") return [[first!.id, { text: item.text }]];
   if (item.kind === "restart") return [[first!.id, { text: "restarted" }]];
   if (item.kind !== "send") return [];
-  if (item.copies.length === 1) return [[first!.id, { text: arrowLabel(item), on: "message" }]];
-  // A broadcast has its name once, at its sender.
+  if (item.copies.length === 1)
+    return [[first!.id, { text: arrowLabel(item.text, item.copies[0]!), on: "message" }]];
+  // A broadcast has its name once, at its sender, unless the name of the send stands there.
+  const along = item.name === undefined ? "" : item.text;
   return [
     [first!.id, { text: item.text }],
     ...rest
       .filter(({ type }) => type === "send")
-      .map(({ id }, index) => {
-        const { to, fate } = item.copies[index]!;
-        return [id, { text: fate === "arrived" ? "" : `to ${to.name}`, on: "message" }] as const;
-      }),
+      .map(({ id }, index) => [id, { text: arrowLabel(along, item.copies[index]!), on: "message" }] as const),
   ];
 }
 
 /** An arrow that ends early does not show its receiver. */
-function arrowLabel({ text, copies: [copy] }: Send): string {
-  if (copy!.fate === "arrived") return text;
-  return text === "" ? `to ${copy!.to.name}` : `${text}, to ${copy!.to.name}`;
+function arrowLabel(text: string, { to, fate }: Copy): string {
+  if (fate === "arrived") return text;
+  return text === "" ? `to ${to.name}` : `${text}, to ${to.name}`;
 }

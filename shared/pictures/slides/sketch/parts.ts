@@ -6,7 +6,7 @@ import { stampsOf, stampText } from "../../sketch/clocks.ts";
 import type { SketchStep } from "../../sketch/steps.ts";
 import type { Item, Sketch } from "../../sketch/types.ts";
 import type { Script } from "../diagram/script.ts";
-import { saidOf, type SketchRun } from "./diagram.ts";
+import { namesOf, saidOf, type SketchRun } from "./diagram.ts";
 
 /** So many items fit on a slide, and on one of its lanes. A part keeps room for the sends of earlier parts. */
 const room = { whole: { all: 24, lane: 10 }, part: { all: 12, lane: 5 } };
@@ -76,6 +76,7 @@ export function overviewScript(run: SketchRun, loud: readonly Item[]): Script {
     said: new Map(
       [...saidOf(run, sketch.items)].map(([id, said]) => [id, named.get(id) ?? { ...said, text: "" }]),
     ),
+    names: namesOf(run, loud),
     clockText: (text, { id }) => (loud.includes(itemOf.get(id)!) ? text : null),
   };
 }

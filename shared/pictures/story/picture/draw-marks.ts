@@ -140,7 +140,7 @@ export function drawMarks(sheet: Sheet): void {
   }
 }
 
-/** Every label of a slide must find a place, so it may stand further away. A clock takes the other side of the lane. */
+/** Every label of a slide must find a place, so it may stand further away. A clock joins it, or takes the other side of the lane. */
 function labelOnSlide(
   sheet: Sheet,
   mark: Mark,
@@ -149,7 +149,7 @@ function labelOnSlide(
   { colour, hasBar }: { readonly colour: string; readonly hasBar: boolean },
 ): void {
   const { em, story, rows } = sheet;
-  const { stress, clocks } = sheet.focus.slide!;
+  const { stress, clocks, joinsClocks } = sheet.focus.slide!;
   const isStressed = stress?.has(mark) === true;
   const label = labelOf(mark);
   const fill = colour === "text-3" ? "text-2" : colour;
@@ -180,18 +180,30 @@ function labelOnSlide(
     about: centre,
     places,
   } as const;
+  const clock = clocks.get(mark);
+  const font = { ...sheet.font(isStressed ? 1.15 : 0.95, isStressed ? 700 : 500), isMono: true };
+  const clockLines = clock === undefined ? [] : [{ text: clock, fill: "accent", font }];
+  if (joinsClocks === true && clock !== undefined && lines.length > 0) {
+    // Between lanes that are close together there is room for one line only.
+    const isLow = rows.pitch < em * 3.4;
+    sheet.labels.push({
+      ...common,
+      lines: isLow ? [{ ...lines[0]!, text: `${label} ${clock}` }] : [...lines, ...clockLines],
+      margin: em * 0.5,
+      priority: isStressed ? priorities.selected : priorities.markedEvent,
+    });
+    return;
+  }
   if (lines.length > 0)
     sheet.labels.push({
       ...common,
       lines,
       priority: isStressed ? priorities.selected : priorities.highlightedEvent,
     });
-  const clock = clocks.get(mark);
   if (clock === undefined) return;
-  const font = { ...sheet.font(isStressed ? 1.15 : 0.95, isStressed ? 700 : 500), isMono: true };
   sheet.labels.push({
     ...common,
-    lines: [{ text: clock, fill: "accent", font }],
+    lines: clockLines,
     priority: isStressed ? priorities.selectedClock : priorities.clock,
   });
 }

@@ -49,6 +49,8 @@ export interface Label {
   readonly needsClearRoom?: boolean;
   /** The height of the bar that it is written on. The bar hides the lines there. */
   readonly onBar?: number;
+  /** The room that stays free at its sides. By default that grows with its height. */
+  readonly margin?: number;
   /** True for the words of a band. */
   readonly isOnBand?: boolean;
   /** Null draws no halo. When absent, the halo has the colour of the ground. */
@@ -98,7 +100,7 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
   const [texts, strays]: [Box[], Label[]] = [[], []];
   const take = ({ label, box }: Pick<Placed, "label" | "box">): Shape[] => {
     // Two labels side by side must not read as one.
-    const gap = heightOf(label) * 0.4;
+    const gap = label.margin ?? heightOf(label) * 0.4;
     taken.push({ ...box, left: box.left - gap, right: box.right + gap });
     texts.push(box);
     return shapesOf(label, box, room, measure);

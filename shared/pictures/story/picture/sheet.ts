@@ -35,6 +35,8 @@ interface SlideFocus {
   /** Messages that are loud without making the others faint. */
   readonly accented?: ReadonlySet<Arrow | Stub>;
   readonly clocks: ReadonlyMap<Mark, string>;
+  /** Whether the words of a mark and its clock are one label. */
+  readonly joinsClocks?: boolean;
   readonly cone: Mark | null;
   /** Two marks whose relation is drawn. */
   readonly pair: readonly [Mark, Mark] | null;

@@ -167,7 +167,7 @@ describe("a mistake", () => {
     ["P -> *: m", "1 error: There is no other lane to send to."],
     ["P -x P: m", "1 error: A message to its own sender"],
     ["P => Q: m", '1 error: "=>" is not an arrow.'],
-    ["P sends m", '1 error: This line is not understood. Write "P: a"'],
+    ["P tells m", '1 error: This line is not understood. Write "P: a"'],
     ["P crashs", '1 error: This line is not understood: did you mean "crashes"?'],
     ["title Clocks", '1 error: A colon is missing behind "title".'],
     ["titel: Clocks", '1 warning: "titel" gets a lane of its own. Did you mean "title:"?'],

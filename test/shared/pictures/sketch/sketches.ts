@@ -2,12 +2,25 @@
 import { readFileSync } from "node:fs";
 import * as fc from "fast-check";
 import { isError, parseSketch, validSketch } from "../../../../shared/pictures/sketch/parse.ts";
+import { withNamedEnds } from "../../../../shared/pictures/sketch/rename.ts";
 import type { Item, Sketch } from "../../../../shared/pictures/sketch/types.ts";
 
 export const crossing = readFileSync(
   new URL("../../../../assets/sketches/crossing-messages.sketch", import.meta.url),
   "utf8",
 );
+
+export const lamport = readFileSync(
+  new URL("../../../../assets/sketches/lamport-figure-1.sketch", import.meta.url),
+  "utf8",
+);
+
+/** The same sketch with a name for each send and receive. */
+export function named(text: string): string {
+  const edit = withNamedEnds(text);
+  if ("refusal" in edit) throw new Error(edit.refusal);
+  return edit.text;
+}
 
 export const sketchOf = (text: string): Sketch => validSketch(text, "test.sketch").sketch;
 
