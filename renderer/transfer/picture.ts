@@ -32,6 +32,8 @@ function letteringOfPage(): Lettering {
   };
 }
 
+const svgOfPage = (sheet: Sheet): string => textSvg(sheet, { style }, letteringOfPage());
+
 /** Gives each text the room that it has in the window, whose fonts differ a little from those of the files. */
 function withRooms(sheet: Sheet): Sheet {
   const measure = windowMeasure();
@@ -48,8 +50,7 @@ async function printed(sheet: Sheet, format: SheetFormat, name: string): Promise
     const { text, notes } = tikzOf([sheet], { style }, windowMeasure());
     return { files: [{ name: `${name}.tex`, content: text }], notes };
   }
-  const svgOf = (sized: Sheet) => textSvg(sized, { style }, letteringOfPage());
-  const content = format === "svg" ? svgOf(sheet) : await pngOf(sheet, svgOf, { rasterise });
+  const content = format === "svg" ? svgOfPage(sheet) : await pngOf(sheet, svgOfPage, { rasterise });
   return { files: [{ name: `${name}.${format}`, content }], notes: [] };
 }
 

@@ -9,6 +9,7 @@ import {
   horizontalLine,
   moved,
   type Shape,
+  verticalLine,
 } from "../../../shared/pictures/drawing/shapes.ts";
 import buttons from "../../base/ui/button.module.css";
 import type { Drawing } from "./captioned.ts";
@@ -19,18 +20,36 @@ const controls = `input, select, .${buttons["button"]!.split(" ")[0]!}, [data-co
 
 const boxOf = ({ left, top, right, bottom }: DOMRect): Box => ({ left, top, right, bottom });
 
-/** The background, and a border that goes all around. */
 function groundOf(box: Box, style: CSSStyleDeclaration, opacity: number): Shape[] {
   const ground = paintOf(style.backgroundColor);
-  const border = paintOf(style.borderTopColor);
-  const width = Math.min(Number.parseFloat(style.borderTopWidth), Number.parseFloat(style.borderLeftWidth));
-  const outline = { kind: "box", radius: Number.parseFloat(style.borderTopLeftRadius) } as const;
-  const shapes: Shape[] = [];
-  if (ground.opacity > 0)
-    shapes.push({ ...outline, box, fill: ground.colour, ...opacityOf(opacity * ground.opacity) });
-  if (border.opacity > 0 && width > 0)
-    shapes.push({ ...outline, box: grown(box, -width / 2), stroke: border.colour, width });
-  return shapes;
+  const radius = Number.parseFloat(style.borderTopLeftRadius);
+  const area: Shape = {
+    kind: "box",
+    box,
+    radius,
+    fill: ground.colour,
+    ...opacityOf(opacity * ground.opacity),
+  };
+  return [...(ground.opacity > 0 ? [area] : []), ...bordersOf(box, radius, style)];
+}
+
+function bordersOf(box: Box, radius: number, style: CSSStyleDeclaration): Shape[] {
+  const lines = (["left", "top", "right", "bottom"] as const).flatMap((side): Shape[] => {
+    const { colour, opacity } = paintOf(style.getPropertyValue(`border-${side}-color`));
+    const width = Number.parseFloat(style.getPropertyValue(`border-${side}-width`));
+    if (opacity === 0 || width === 0) return [];
+    const place = grown(box, -width / 2)[side];
+    const look = { stroke: colour, width, isBlunt: true };
+    const isUpright = side === "left" || side === "right";
+    return [
+      isUpright
+        ? verticalLine(place, box.top, box.bottom, look)
+        : horizontalLine(box.left, box.right, place, look),
+    ];
+  });
+  if (lines.length < 4) return lines;
+  const { stroke = "line", width = 1 } = lines[0]!;
+  return [{ kind: "box", box: grown(box, -width / 2), radius, stroke, width }];
 }
 
 /** The lines into which the browser has broken a text. */

@@ -46,13 +46,14 @@ function faultSentences(timeline: TimelineHandle): string[] {
   ];
 }
 
-/** The key to the light cone lies over the canvas. */
+/** A part of the key to the light cone, which lies over the canvas. */
+const side = (name: string): string => wordsOf(`[data-timeline] [data-side="${name}"]`);
+
 function canvasDrawing(canvas: TimelineCanvas): Drawing {
   const { width, height } = canvas.size();
   const shapes = canvasShapes({ left: 0, top: 0, right: width, bottom: height }, (ctx) =>
     canvas.paintOn(ctx),
   );
-  const side = (name: string) => wordsOf(`[data-timeline] [data-side="${name}"]`);
   const key = `Solid lanes: ${side("past")}. Dashed: ${side("future")}. Dotted: ${side("concurrent")}.`;
   return { width, height, shapes, sentences: side("past") === "" ? [] : [key] };
 }

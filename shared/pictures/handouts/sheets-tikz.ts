@@ -82,7 +82,7 @@ function pictureOf({ width, height, shapes, pointsPerPixel = unitPoints }: Sheet
   ];
   const cm = Math.floor((width * pointsPerPixel * 1_000) / pointsPerCm + 1e-6) / 1_000;
   return [
-    `\\noindent{\\def\\pictureWidth{${cm}cm}%`,
+    `\\noindent{\\def\\pictureWidth{${cm}cm}\\frenchspacing`,
     `\\setbox0=\\hbox{\\begin{tikzpicture}[${options.join(", ")}]`,
     ...lines.map((line) => `  ${line}`),
     "\\end{tikzpicture}}\\resizebox{\\pictureWidth}{!}{\\box0}}",

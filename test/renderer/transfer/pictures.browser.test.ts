@@ -39,18 +39,23 @@ async function inkDiffering(pictures: readonly string[]): Promise<number> {
       createImageBitmap(new Blob([Uint8Array.from(atob(base64), (sign) => sign.charCodeAt(0))])),
     ),
   );
-  const pixelsOf = (image: ImageBitmap, top: number) => {
-    const ctx = new OffscreenCanvas(shot!.width / 3, shot!.height / 3).getContext("2d")!;
-    const { width, height } = ctx.canvas;
-    ctx.imageSmoothingQuality = "high";
-    ctx.drawImage(image, 0, -top / 3, shot!.width / 3, (image.height * shot!.width) / image.width / 3);
-    return ctx.getImageData(0, 0, width, height).data;
+  const { width, height } = shot!;
+  const greensOf = (image: ImageBitmap, top: number) => {
+    const ctx = new OffscreenCanvas(width, height).getContext("2d")!;
+    ctx.drawImage(image, 0, -top, width, (image.height * width) / image.width);
+    return new Uint32Array(ctx.getImageData(0, 0, width, height).data.buffer).map(
+      (pixel) => (pixel >> 8) & 255,
+    );
   };
-  const screen = pixelsOf(shot!, 0);
-  const differing = [0, 30].map(
-    (top) => pixelsOf(file!, top).filter((value, index) => Math.abs(value - screen[index]!) > 50).length,
-  );
-  return Math.min(...differing) / screen.filter((value) => value < 205).length;
+  const screen = greensOf(shot!, 0);
+  const ink = [...screen.keys().filter((index) => screen[index]! < 190)];
+  const near = [-2, -1, 0, 1, 2].flatMap((row, _, columns) => columns.map((column) => row * width + column));
+  const differing = [0, 30].map((top) => {
+    const greens = greensOf(file!, top);
+    return ink.filter((index) => !near.some((step) => Math.abs(greens[index + step]! - screen[index]!) < 50))
+      .length;
+  });
+  return Math.min(...differing) / ink.length;
 }
 
 /** `more`: words that are no text of an SVG on the screen. */
@@ -70,7 +75,8 @@ async function expectSaved(
     [shot, png].map((bytes) => bytes.toString("base64")),
   );
   console.log(name, differing);
-  expect.soft(differing, name).toBeLessThan(0.3);
+  // The screenshot also has controls and notices.
+  expect.soft(differing, name).toBeLessThan(0.2);
   for (const [format, title] of [
     ["svg", "SVG"],
     ["pdf", "PDF"],
@@ -87,7 +93,7 @@ async function expectSaved(
 }
 
 it("the story has its key, its newest writes, the selected clocks and the cut", async () => {
-  await expectSaved("story", "the timeline", pictureOf(real.page), [
+  await expectSaved("story", "the timeline", pictureOf(real.page).locator("svg"), [
     "key cart",
     "write eggs",
     "⟨1,0,0,0,2⟩",
@@ -99,8 +105,7 @@ it.each(["messages", "everything"] as const)("the level %s has its light cone", 
   await real.showDetail("story");
   await writeOf(real.page, "milk").click();
   await real.showDetail(detail);
-  const canvas = real.panel("timeline").locator("canvas").first();
-  await expectSaved(detail, "the timeline", canvas, ["node-5", "Dashed: future"]);
+  await expectSaved(detail, "the timeline", pictureOf(real.page), ["node-5", "Dashed: future"]);
 });
 
 it.each([
@@ -116,10 +121,10 @@ it("the menu saves a small view, in light colours under the dark theme", async (
   const { page } = real;
   await real.command("Theme: dark");
   await real.button("Export").click();
-  await page.getByRole("menuitem", { name: "Save the ring" }).click();
+  await page.getByRole("menuitem", { name: "Save the ring" }).press("ArrowRight");
   const [download] = await Promise.all([
     page.waitForEvent("download"),
-    page.getByRole("menuitem", { name: "Save the ring as SVG" }).click(),
+    page.getByRole("menuitem", { name: "Save the ring as SVG" }).press("Enter"),
   ]);
   const svg = readFileSync(await download.path(), "utf8");
   expect(svg).toContain("#2b6cb3");

@@ -171,7 +171,9 @@ describe("a figure in TikZ", () => {
     for (let index = 0; index < 12; index++)
       trace.local(`node-${index}`, "A long line of a log. ".repeat(27));
     const warnings: string[] = [];
-    expect(exported("tikz", sessionOf(trace.events), warnings)).toContain("transform shape");
+    expect(exported("tikz", sessionOf(trace.events), warnings)).toMatch(
+      /pictureWidth\{(\d\.|10\.|11\.[0-8])/,
+    );
     expect(warnings).toContainEqual(expect.stringContaining("A row is higher than a page"));
   });
 
@@ -207,7 +209,7 @@ describe("a figure in TikZ", () => {
   });
 
   it("does not take the vote of an algorithm for an election of Raft", () => {
-    expect(exported("tikz", lesson("35-two-phase-commit"))).not.toContain("{asks for votes}");
+    expect(exported("tikz", lesson("35-two-phase-commit"))).not.toContain("}asks for votes}");
   });
 
   it.each([
@@ -231,5 +233,5 @@ it("writes markup as text in PlantUML and TikZ", () => {
   expect(
     / : (.*)\n@enduml/.exec(exported("plantuml", session))![1]!.replaceAll(/<U\+\w{4}>|\\n|\s/g, ""),
   ).toBe("inputxdate()b50includey");
-  expect(exported("tikz", session)).toContain(String.raw`{$\backslash$input$\{$x$\}$ \%date()`);
+  expect(exported("tikz", session)).toContain(String.raw`}$\backslash$input$\{$x$\}$ \%date()`);
 });
