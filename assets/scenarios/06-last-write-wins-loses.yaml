@@ -7,7 +7,7 @@ setting: >
   Two replicas keep one key, and one copy is enough for a write. Of two writes, the one with the higher timestamp
   wins. The clock of B is five seconds ahead.
 predict: During a network cut, B writes first, and A a second later. What is left afterwards?
-choices: [The later write, The first write, Both writes]
+choices: [The first write, The later write, Both writes]
 right: The first write
 answer: The later write is thrown away, because the clock of B is 5 seconds ahead.
 about: >

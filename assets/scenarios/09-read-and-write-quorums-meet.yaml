@@ -6,7 +6,7 @@ setting: >
   Three replicas hold v0. A write needs two copies (W = 2), and a read needs two answers (R = 2). The node that
   takes a request counts itself, and a read stores nothing.
 predict: A write at A succeeds, but never reaches C. Then A dies. What does a read at C return?
-choices: [The old value, The new value, An error]
+choices: [The new value, The old value, An error]
 right: The new value
 answer: The read finds v1, because B is in both quorums.
 about: >

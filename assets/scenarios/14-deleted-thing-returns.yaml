@@ -7,7 +7,7 @@ setting: >
   Two replicas hold a photo. This store forgets a deleted key at once. A read asks both, and repairs a replica
   that lacks the newest version.
 predict: B never hears of the delete. What happens at the next read?
-choices: [B deletes the photo too, The photo is back on both, The two keep differing]
+choices: [The photo is back on both, B deletes the photo too, The two keep differing]
 right: The photo is back on both
 answer: The photo returns, because A has kept no trace of the delete.
 about: >

@@ -6,7 +6,7 @@ summary: A node hands out unique numbers, and crashes.
 setting: >
   A must never hand out the same number twice. A number is the name of A and a counter, which is in memory only.
 predict: A has given out A:1, A:2 and A:3 when it is killed. Which number is next after its restart?
-choices: ["A:4", "A:1", None until it has asked other nodes]
+choices: ["A:1", "A:4", None until it has asked other nodes]
 right: "A:1"
 answer: A gives out A:1 a second time, because the counter was lost in the crash.
 about: >

@@ -6,7 +6,7 @@ setting: >
   A hotel keeps its last room on three nodes. Consistency is eventual: one copy is enough for an answer. The network
   cuts C off.
 predict: Ann books the room at A. Then Bob books it at C. Who is told “ok”?
-choices: [Only Ann, Both, Neither]
+choices: [Both, Only Ann, Neither]
 right: Both
 answer: Both get the room, because each side answers without the other.
 about: >

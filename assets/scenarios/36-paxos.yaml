@@ -7,7 +7,7 @@ setting: >
   Three nodes must choose one value. A proposer asks a majority to promise for its ballot, and then to accept a
   value. It is one of that majority itself, without an arrow. A and C cannot reach each other, but both reach B.
 predict: A and B accept milk. C does not know that, and wants eggs, with a higher ballot. Which value does C choose?
-choices: ["Eggs, which has the higher ballot", "Milk, which B has accepted", "None, because B refuses"]
+choices: ["Milk, which B has accepted", "Eggs, which has the higher ballot", "None, because B refuses"]
 right: Milk, which B has accepted
 answer: C chooses milk. A proposer must adopt the reported value with the highest ballot.
 about: >

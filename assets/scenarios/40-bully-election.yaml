@@ -7,7 +7,7 @@ setting: >
   A node that suspects its leader asks all nodes with a higher number. It gives up if one of them answers,
   and becomes the leader if none answers in time. A node that is asked answers, and starts an election of its own.
 predict: The leader N3 crashes, and only N1 notices. Who becomes the leader?
-choices: [N1, N2, Both, Nobody]
+choices: [Nobody, Both, N1, N2]
 right: N2
 answer: N2 becomes the leader. It answers N1, and no higher node answers N2.
 about: >

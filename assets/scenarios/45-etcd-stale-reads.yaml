@@ -7,7 +7,7 @@ setting: >
   A leads three etcd nodes, and clients ask for serializable reads. A client writes “old” at A. Then A is cut off,
   and a client writes “new” at B.
 predict: Both writes are acknowledged. Then a client reads at A. What does it get?
-choices: [The new value, The old value, No answer]
+choices: [The old value, The new value, No answer]
 right: The old value
 answer: A returns the old value, because a serializable read asks no other node.
 about: >

@@ -6,7 +6,7 @@ setting: >
   Raft divides time into numbered terms, each with at most one leader. A follower that hears from no leader for a
   while asks for votes. Node A led term 1, but has restarted as a follower.
 predict: B asks A and C for their votes. When does it become the leader?
-choices: [As soon as it asks, When the first vote arrives, When both votes have arrived]
+choices: [When the first vote arrives, When both votes have arrived, When its first heartbeat is answered]
 right: When the first vote arrives
 answer: B leads as soon as the first vote arrives. With its own vote, that is a majority.
 about: >

@@ -7,7 +7,10 @@ setting: >
   nodes to promise for the ballot, and then to accept a value. It asks itself too.
 predict: A proposes milk. From which moment on can no other value be chosen?
 choices:
-  [When a majority has promised, When a majority has accepted milk, When all nodes have learned the result]
+  - When a majority has promised
+  - When one node has accepted milk
+  - When a majority has accepted milk
+  - When all nodes have learned the result
 right: When a majority has accepted milk
 answer: Milk is chosen as soon as a majority has accepted it, here A and B. The nodes learn that only later.
 about: >

@@ -61,6 +61,12 @@ it("each number has exactly one lesson with slides", () => {
   expect(lessons.map((file) => sourceOf(file).lesson)).toEqual([...numbers]);
 });
 
+it("a student who always takes the same position is right in at most two lessons of five", () => {
+  const positions = lessons.map(sourceOf).map(({ choices, right }) => choices!.indexOf(right!));
+  for (const same of Map.groupBy(positions, (position) => position).values())
+    expect(same.length / lessons.length).toBeLessThanOrEqual(0.4);
+});
+
 it.each(lessons)("%s shows what its run proves", (file) => {
   const { scenario, record, verdict, eventLog, deck, twins } = played(file);
   expect(complaints(verdict)).toEqual([]);
