@@ -76,6 +76,7 @@ export class ScenarioRun {
       ...parts,
       steps: scenario.steps,
       isOpen,
+      goesOn: scenario.unstaged !== undefined,
       gapMs: this.#gapMs,
       began: ({ step, ...progress }) => emit({ kind: "step", number: step, ...progress }),
       ended: (number, answer) => isOpen && emit({ kind: "played", number, answer }),

@@ -18,7 +18,7 @@ import { showSchema } from "./schema/show.ts";
 import { slideFields, stepSlideFields } from "./schema/slides.ts";
 import { storageSettingsSchema } from "./schema/storage.ts";
 import { eventMatchSchema, key, labelsSchema, link, nodeIds } from "./schema/terms.ts";
-import { whatIfSchema } from "./schema/what-if.ts";
+import { unstagedSchema, whatIfSchema } from "./schema/what-if.ts";
 import type { Source } from "../guard/types.ts";
 import type { OwnWorkload } from "../workloads/types.ts";
 import { workloadNames } from "../workloads/all.ts";
@@ -262,6 +262,11 @@ export const scenarioSchema = z.strictObject({
     .max(20)
     .optional()
     .describe("Single faults that leave the run as it was up to their moment. Only simulations have them."),
+  unstaged: unstagedSchema
+    .optional()
+    .describe(
+      "Lets the protocol go on after a whatIf: a step that waits in vain or cannot be carried out does not end the run.",
+    ),
   end: duration.default(0).describe("How long the run continues after the last step."),
   label: labelsSchema
     .default({})

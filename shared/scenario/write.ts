@@ -42,6 +42,7 @@ function sourceOf(scenario: Scenario): ScenarioSource {
     about,
     setting,
     predict,
+    asked: scenario.asked,
     choices,
     right,
     answer,
@@ -63,6 +64,7 @@ function sourceOf(scenario: Scenario): ScenarioSource {
     whatIf: scenario.whatIf?.map((whatIf) =>
       Object.fromEntries(Object.entries(whatIf).map(([name, value]) => [name, timed(value)])),
     ),
+    unstaged: scenario.unstaged,
     end: end === 0 ? undefined : durationText(end),
     label: isEmpty(label) ? undefined : label,
     expect: isEmpty(expect) ? undefined : expect.map(expectationSource),

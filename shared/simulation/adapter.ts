@@ -1,7 +1,7 @@
 /** What the simulator must know of a kind of node beyond `NodeKind`, and the answers for an ordinary kind. */
 import type { TimeMs } from "../ids.ts";
 import { rowsTable } from "../node/define-node.ts";
-import type { Emitted, KeyRequest, KeyResult, NodeKind } from "../node/types.ts";
+import type { Emitted, KeyRequest, KeyResult, NodeKind, Tagged } from "../node/types.ts";
 import { callAnswered } from "../scenario/client-answers.ts";
 import type { ClientCall } from "../scenario/run.types.ts";
 import type { Scenario } from "../scenario/schema.ts";
@@ -27,6 +27,8 @@ export interface KindAdapter {
   /** The event of a start that has not found the data which the last life left. */
   recovered(host: SimulatedHost, lines: readonly string[], at: TimeMs): Emitted;
   translate(request: ClientCall["request"]): Translated;
+  /** The command that gives a node's timers their ordinary lengths. Absent when they have them already. */
+  readonly ordinaryTimers?: Tagged;
 }
 
 export const plainAdapter = (kind: NodeKind): KindAdapter => ({

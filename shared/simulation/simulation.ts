@@ -81,6 +81,7 @@ export class Simulation {
       byHand: scenario.byHand,
       exact: scenario.exact,
       whatIf: scenario.whatIf,
+      unstaged: scenario.unstaged,
       streams,
       rare: buggify ? createRarePaths(streams.open("buggify"), reached) : { buggify: () => false, reached },
       repliesEarly: buggify,
@@ -147,9 +148,13 @@ export class Simulation {
   /** Checks regularly whether every node serves and sees the others. Then the run begins. */
   #awaitReady(): void {
     const { time } = this.#world;
+    const { unstaged, whatIf = [] } = this.#options.scenario;
     const limitUs = readyLimitUs * Math.max(1, this.#options.scenario.cluster.nodes.length / 10);
     time.after(readyCheckUs, () => {
-      if (this.#watch.isReady && this.#world.isReady) this.#begin();
+      // A cluster in which a what-if has crashed a node never becomes ready.
+      const hasCrash =
+        unstaged !== undefined && whatIf.some((each) => "crash" in each && each.crash.at <= this.virtualMs);
+      if (hasCrash || (this.#watch.isReady && this.#world.isReady)) this.#begin();
       else if (time.us < limitUs) this.#awaitReady();
       else this.#broken = `The cluster was not ready after ${limitUs / 1e6} s of virtual time.`;
     });

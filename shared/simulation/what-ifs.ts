@@ -22,6 +22,7 @@ const flushCheckUs = 50;
 
 export class WhatIfs {
   readonly #world: World;
+  readonly #onHit: () => void;
   /** With the number of sends that each has matched. */
   readonly #counted: { readonly whatIf: WhatIf; seen: number }[];
   /** The messages that are hit. A delay of null drops one. */
@@ -31,7 +32,8 @@ export class WhatIfs {
   /** True while a delayed message is handed over. */
   #isDelivering = false;
 
-  constructor(world: World, whatIfs: readonly WhatIf[]) {
+  constructor(world: World, whatIfs: readonly WhatIf[], onHit: () => void) {
+    this.#onHit = onHit;
     this.#world = world;
     this.#counted = whatIfs.map((whatIf) => ({ whatIf, seen: 0 }));
     for (const whatIf of whatIfs)
@@ -61,6 +63,7 @@ export class WhatIfs {
     if (hit === undefined || this.#isDelivering) return false;
     if (hit.delayUs === null) this.#lose(envelope, hit.from, to, "hand");
     else this.#world.time.after(hit.delayUs, () => this.#deliver(envelope, hit.from, to));
+    this.#onHit();
     return true;
   }
 
@@ -84,7 +87,9 @@ export class WhatIfs {
     const { machines, time } = this.#world;
     const process = machines.running(node);
     if (process === undefined) return;
-    if (process.isIdle || process.isPaused) machines.kill(machines.get(node));
-    else time.after(flushCheckUs, () => this.#crash(node));
+    if (process.isIdle || process.isPaused) {
+      machines.kill(machines.get(node));
+      this.#onHit();
+    } else time.after(flushCheckUs, () => this.#crash(node));
   }
 }

@@ -27,6 +27,7 @@ import type { Streams } from "./streams.ts";
 import { epochMs, VirtualTime } from "./virtual-time.ts";
 import type { LoadedAlgorithm } from "../kinds/formats.ts";
 import type { WorldParts } from "./parts.ts";
+import { Unstaging } from "./unstaging.ts";
 import { WhatIfs } from "./what-ifs.ts";
 
 /**
@@ -50,6 +51,7 @@ export interface WorldOptions {
   readonly byHand?: Scenario["byHand"];
   readonly exact?: Scenario["exact"];
   readonly whatIf?: Scenario["whatIf"];
+  readonly unstaged?: Scenario["unstaged"];
   readonly streams: Streams;
   readonly rare: RarePaths;
   /** True when the reply to a durable write does not wait for the flush of its turn. When absent, false, as in a lab. */
@@ -80,6 +82,7 @@ export class World implements WorldParts {
   readonly #adapter: KindAdapter;
   readonly #faults: Faults;
   readonly #whatIfs: WhatIfs | null;
+  readonly #unstaging: Unstaging | null;
   readonly #images = new Map<string, ReadonlyMap<NodeId, DiskImage>>();
   #labSeq = 0;
 
@@ -114,6 +117,7 @@ export class World implements WorldParts {
         processStarted: (host) => {
           this.network.started(host);
           this.hand?.started(host);
+          this.#unstaging?.started(host.node);
           options.lab?.started(host.node, host.life);
         },
         processEnded: (host, diskProblem) => {
@@ -152,7 +156,12 @@ export class World implements WorldParts {
     });
     this.#faults = new Faults(this);
     this.hand = handOf(this, options);
-    this.#whatIfs = options.whatIf === undefined ? null : new WhatIfs(this, options.whatIf);
+    const { unstaged } = options;
+    this.#unstaging = unstaged === undefined ? null : new Unstaging(this, unstaged, adapter.ordinaryTimers);
+    this.#whatIfs =
+      options.whatIf === undefined
+        ? null
+        : new WhatIfs(this, options.whatIf, () => this.#unstaging?.changed());
   }
 
   /**
@@ -210,6 +219,7 @@ export class World implements WorldParts {
 
   /** Calls `done` once: when the action has taken effect, or with a sentence why it was not possible. */
   act(action: FaultAction, done: (error?: string) => void): void {
+    if (action.name === "rule") this.#unstaging?.ruleAdded(action.value);
     this.#faults.act(action, done);
   }
 

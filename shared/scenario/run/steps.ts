@@ -29,6 +29,8 @@ export interface StepsOptions {
   readonly steps: Step[];
   /** True when more steps may come, until `close`. */
   readonly isOpen: boolean;
+  /** True when no step ends the run: one that has waited in vain begins anyway, and an impossible action is left out. */
+  readonly goesOn: boolean;
   /** The time after a step, if the next one does not set it. */
   readonly gapMs: TimeMs;
   readonly acts: Acts;
@@ -126,6 +128,7 @@ export class Steps {
     const { timers } = this.#options;
     const limit = step.within ?? withinMs;
     return timers.set(timers.now + limit, () => {
+      if (this.#options.goesOn) return this.#begin(withoutReactions(step));
       const waited = `waited ${formatDuration(limit)} for ${describeCondition(step.when!)}`;
       this.#fail(step, `${waited}, and ${this.#watch!.missing}`);
     });
@@ -182,7 +185,7 @@ export class Steps {
     const { times = 1, every = 0, until } = step.repeat ?? {};
     const begunAt = timers.now;
     this.#perform(step, 0, (refusal, answer) => {
-      if (refusal !== undefined && repetition >= times)
+      if (refusal !== undefined && repetition >= times && !this.#options.goesOn)
         this.#fail(step, `did not succeed in ${plural(times, "try", "tries")}: ${withoutStop(refusal)}`);
       else if (repetition >= times || (until === "ok" && refusal === undefined)) {
         this.#open -= 1;
@@ -207,7 +210,7 @@ export class Steps {
     acts.perform(action, (error, answer) => {
       if (makesFault(action)) this.faults.push({ from, to: timers.now });
       if (step.repeat?.until === "ok" && answer?.ok === false) done(answer.message);
-      else if (error === undefined) this.#perform(step, index + 1, done, answer);
+      else if (error === undefined || this.#options.goesOn) this.#perform(step, index + 1, done, answer);
       else {
         // For a step with one action, the text of the step already describes the action.
         const which = step.do.length === 1 ? "" : `${describeAction(action)}: `;
@@ -215,6 +218,14 @@ export class Steps {
       }
     });
   }
+}
+
+/** A node cannot pass on or answer a message that it has not got. */
+function withoutReactions(step: Step): Step {
+  const node = step.when !== undefined && "event" in step.when ? step.when.event.node : undefined;
+  const isReaction = ({ name, value }: Action) =>
+    (name === "tell" || name === "broadcast") && value.node === node;
+  return { ...step, do: step.do.filter((action) => !isReaction(action)) };
 }
 
 const makesFault = ({ name }: Action): boolean =>

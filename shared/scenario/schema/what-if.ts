@@ -23,6 +23,16 @@ export const whatIfSchemas = {
 export const whatIfSchema = oneOf(whatIfSchemas);
 export type WhatIf = z.infer<typeof whatIfSchema>;
 
+export const unstagedSchema = z.strictObject({
+  holds: z
+    .record(z.string(), duration)
+    .describe("By the name of a rule: the longest time for which it lasts."),
+  timersAt: duration.describe(
+    "From this time on, once a what-if has hit, timers have their ordinary lengths. Counts from the first start of the nodes.",
+  ),
+});
+export type Unstaged = z.infer<typeof unstagedSchema>;
+
 /** Null for a crash. */
 export const messageIn = (whatIf: WhatIf): OneMessage | null =>
   "drop" in whatIf ? whatIf.drop : "delay" in whatIf ? whatIf.delay : null;

@@ -6,7 +6,7 @@ const failuresTolerated = 1;
 const backoffMax = 8;
 
 export class Timers {
-  readonly #configured: TimeMs;
+  #configured: TimeMs;
   /** The shortest time that a follower waits for its leader. */
   election: TimeMs;
   /** How many terms in a row, before the present one, ended without a commit. */
@@ -34,6 +34,11 @@ export class Timers {
   /** How long a leader waits for a quorum: as long as the most patient follower waits for the leader. */
   get quorum(): TimeMs {
     return 2 * this.patience;
+  }
+
+  /** Lowers the configured timeout. It takes effect with the next `allowFor`. */
+  limit(electionTimeout: TimeMs): void {
+    this.#configured = Math.min(this.#configured, electionTimeout);
   }
 
   /** Makes the periods long enough for slow links. They never get shorter than configured, which a lease relies on. */

@@ -434,6 +434,9 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
         this.#parts.allowFor(command.roundTrip ?? 0);
         this.#strong.store.allowFor(command.roundTrip ?? 0);
         break;
+      case "election-timeout":
+        this.#strong.store.limitElectionTimeout(command.timeout);
+        break;
       case "drain":
         this.#parts.coordinator.stop();
         this.#strong.store.leave();

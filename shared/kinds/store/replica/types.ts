@@ -111,6 +111,8 @@ export type StoreCommand =
       readonly rarity: number;
       readonly roundTrip?: TimeMs;
     }
+  /** Raft's election timeout is at most this from now on. Leases are safe only if all nodes get it at one moment. */
+  | { readonly kind: "election-timeout"; readonly timeout: TimeMs }
   /**
    * The process will stop, and the node keeps its place. It takes no more requests, and hands over each leadership.
    * `Replica.isDrained` says when that is done.

@@ -21,6 +21,13 @@ export type ConsistencySetting = z.infer<typeof consistencySchema>;
 
 const electionTimeouts = { fast: 80, default: 250, classroom: 2_000 } as const;
 
+/** What a what-if gives a lesson with stopped timers. It suits the slow links of lessons, and is etcd's default. */
+export const ordinaryElectionTimeout = 1_000;
+
+/** True when the timeout is longer than any preset: the scenario then starts its elections by hand. */
+export const hasStoppedTimers = (raft: RaftOptions = {}): boolean =>
+  (raft.electionTimeout ?? 0) > electionTimeouts.classroom;
+
 const allSettings = z.strictObject({
   voters: z.int().min(1).max(9).describe("Most voters of a group (5). All other nodes are learners."),
   splits: z

@@ -13,8 +13,9 @@ import { keptOnRebuild } from "../replica/durable.ts";
 import { store } from "../replica/kind.ts";
 import { recoveredEvent } from "../replica/recovered-event.ts";
 import type { Replica } from "../replica/replica.ts";
-import type { StoreRequest, StoreSettings } from "../replica/types.ts";
+import type { StoreCommand, StoreRequest, StoreSettings } from "../replica/types.ts";
 import { valuesShown } from "../replication/shown.ts";
+import { hasStoppedTimers, ordinaryElectionTimeout } from "../replication/strong-settings.ts";
 import type { OperationResult } from "../replication/types.ts";
 import { writtenDot } from "../replication/written.ts";
 import type { TransactionResult } from "../strong/operations.ts";
@@ -35,6 +36,8 @@ export const storeLayout: DiskLayout = {
   keptOnRebuild,
 };
 
+const ordinaryTimers: StoreCommand = { kind: "election-timeout", timeout: ordinaryElectionTimeout };
+
 /** `own`: the users' modules. */
 export const storeAdapter = ({ gossip, replication }: Cluster, own: readonly Module[] = []): KindAdapter => ({
   kind: store,
@@ -50,6 +53,7 @@ export const storeAdapter = ({ gossip, replication }: Cluster, own: readonly Mod
       at,
     ),
   translate,
+  ...(hasStoppedTimers(replication?.raft) && { ordinaryTimers }),
 });
 
 function describe(cluster: Cluster): Detail {

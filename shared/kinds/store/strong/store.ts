@@ -215,6 +215,14 @@ export class StrongStore {
     }
   }
 
+  /** Shortens the election timeout of the groups that this node has now. */
+  limitElectionTimeout(timeout: TimeMs): void {
+    for (const group of this.groups) {
+      group.raft.timers.limit(timeout);
+      group.allowFor(this.#roundTrip);
+    }
+  }
+
   /** Takes no more requests, and hands over each leadership, so that a planned stop needs no election timeout. */
   leave(): void {
     this.#isLeaving = true;

@@ -12,12 +12,15 @@ import { messageName } from "../diagram/words.ts";
 /** Longer than a round trip, than most timeouts of algorithms, and than that of a request. */
 export const delaysMs = [100, 1_500, 6_000];
 
-const sendsLike = (eventLog: EventLog, { message, from, to }: Omit<OneMessage, "nth">): RecordedEvent[] =>
+const sendsLike = (
+  eventLog: Pick<EventLog, "all">,
+  { message, from, to }: Omit<OneMessage, "nth">,
+): RecordedEvent[] =>
   eventLog.all.filter(
     ({ type, name, node, peer }) => type === "send" && name === message && node === from && peer === to,
   );
 
-export const sendNamed = (eventLog: EventLog, named: OneMessage): RecordedEvent | undefined =>
+export const sendNamed = (eventLog: Pick<EventLog, "all">, named: OneMessage): RecordedEvent | undefined =>
   sendsLike(eventLog, named)[named.nth - 1];
 
 export function nameOfSend(eventLog: EventLog, send: RecordedEvent): OneMessage {

@@ -15,9 +15,11 @@ import type { Work } from "../../../work.ts";
 import type { Both } from "../../../trace/compare/comparison.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { EventLog } from "../../../trace/event-log.ts";
-import { describeWhatIf, hitBy, sendNamed } from "./aims.ts";
+import { describeWhatIf, hitBy } from "./aims.ts";
+import { unstaged, untilSettled, withTimeToSettle } from "./settling.ts";
 
 export interface Played extends Pick<SimulationResult, "record" | "verdict"> {
+  /** Ends when the run has settled. The record goes on beyond that. */
   readonly eventLog: EventLog;
 }
 
@@ -35,8 +37,6 @@ export interface WhatIfRuns extends Both<Played> {
 const happeningsAtOnce = 20;
 /** A window holds all events of both runs. */
 const eventsMax = 100_000;
-/** A run goes on for at least this long after a what-if, so that its first effects are seen. */
-const afterMs = 100;
 
 function* playing(scenario: Scenario, seed: number): Work<SimulationResult> {
   const buggify = takesRarePaths(scenario);
@@ -45,14 +45,6 @@ function* playing(scenario: Scenario, seed: number): Work<SimulationResult> {
   do yield 0;
   while (goesOn() && simulation.advance(virtualMsMax, happeningsAtOnce));
   return simulation.result();
-}
-
-/** The moment of a what-if's last effect, as far as the original run tells. */
-function effectOf(whatIf: WhatIf, eventLog: EventLog): number {
-  if ("crash" in whatIf) return eventLog.first + whatIf.crash.at;
-  if ("drop" in whatIf) return eventLog.first;
-  const send = sendNamed(eventLog, whatIf.delay);
-  return ((send && eventLog.receives(send.message!)[0]?.at) ?? eventLog.last) + whatIf.delay.by;
 }
 
 function* sharedBy(left: readonly RecordedEvent[], right: readonly RecordedEvent[]): Work<number> {
@@ -68,43 +60,43 @@ function* sharedBy(left: readonly RecordedEvent[], right: readonly RecordedEvent
 const arrivalsOf = (events: readonly RecordedEvent[]): string =>
   events.map(({ node, type, name }) => (type === "receive" ? `${node} ${name};` : "")).join("");
 
-/** `recorded`: the run that the slides show. Throws an error with a sentence when there is no such what-if. */
-export function* playingWhatIfs(
-  { text, file, seed }: Source,
-  recorded: EventLog,
-  whatIfs: readonly WhatIf[],
-): Work<WhatIfRuns> {
-  const lesson = parseScenario(text, file);
+/** All what-ifs of a recording have the same original run. */
+const originals = new WeakMap<EventLog, { source: Source; lesson: Scenario; left: Played }>();
+
+function* playingOriginal(source: Source, recorded: EventLog): Work<{ lesson: Scenario; left: Played }> {
+  const known = originals.get(recorded);
+  if (known?.source === source) return known;
+  const lesson = parseScenario(source.text, source.file);
   if (codeFilesOf(lesson).length > 0)
     throw new Error("This lesson names code in other files, which the slides cannot run.");
-  // Both runs get the same end, so that the longer wait alone makes no difference.
-  const lack = Math.max(...whatIfs.map((each) => effectOf(each, recorded))) + afterMs - recorded.last;
-  const original = { ...lesson, end: lesson.end + Math.max(0, Math.ceil(lack)) };
-  const scenario = { ...original, whatIf: [...(lesson.whatIf ?? []), ...whatIfs] };
-  const left = yield* playing(original, seed);
-  if (!arrivalsOf(left.record.events).startsWith(arrivalsOf(recorded.all)))
+  // It may settle too, so that the longer wait alone makes no difference.
+  const { record, verdict } = yield* playing(withTimeToSettle(lesson), source.seed);
+  if (!arrivalsOf(record.events).startsWith(arrivalsOf(recorded.all)))
     throw new Error(
       "This recording was made by another version or with other options: play its lesson again.",
     );
-  const right = yield* playing(scenario, seed);
-  const shared = yield* sharedBy(left.record.events, right.record.events);
-  const eventLog = EventLog.of([
-    ...left.record.events.slice(0, shared),
-    ...right.record.events.slice(shared),
-  ]);
+  const left = { record, verdict, eventLog: EventLog.of(untilSettled(lesson, record, recorded.last)) };
+  originals.set(recorded, { source, lesson, left });
+  return { lesson, left };
+}
+
+/** `recorded`: the run that the slides show. Throws an error with a sentence when there is no such what-if. */
+export function* playingWhatIfs(
+  source: Source,
+  recorded: EventLog,
+  whatIfs: readonly WhatIf[],
+): Work<WhatIfRuns> {
+  const { seed } = source;
+  const { lesson, left } = yield* playingOriginal(source, recorded);
+  const scenario = unstaged(withTimeToSettle(lesson), recorded, whatIfs);
+  const { record, verdict } = yield* playing(scenario, seed);
+  const events = untilSettled(scenario, record, recorded.last);
+  const shared = yield* sharedBy(left.eventLog.all, events);
+  const eventLog = EventLog.of([...left.eventLog.all.slice(0, shared), ...events.slice(shared)]);
   // An earlier one may come to nothing because of a later one.
   if (hitBy(eventLog, whatIfs.at(-1)!) === undefined)
-    throw new Error(
-      `This run has no moment at which ${describeWhatIf(whatIfs.at(-1)!, scenario, eventLog)}.`,
-    );
-  return {
-    scenario,
-    seed,
-    whatIfs,
-    shared,
-    left: { ...left, eventLog: EventLog.of(left.record.events) },
-    right: { ...right, eventLog },
-  };
+    throw new Error(`This run has no moment at which ${describeWhatIf(whatIfs.at(-1)!)}.`);
+  return { scenario, seed, whatIfs, shared, left, right: { record, verdict, eventLog } };
 }
 
 /** The changed run as a file. It has no slides and no expectations, because those speak of the original run. */

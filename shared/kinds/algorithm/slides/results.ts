@@ -1,0 +1,291 @@
+/**
+ * The results of the shipped algorithms, in the terms of their papers. Outputs alone would mislead: in Paxos, for
+ * example, a value can be chosen although no node ever learns it.
+ */
+import type { NodeId } from "../../../ids.ts";
+import {
+  byPredicate,
+  type Fact,
+  localsOf,
+  type SettledRun,
+  withoutRepeats,
+  withVerb,
+} from "../../../pictures/slides/what-if/facts.ts";
+import { formatDuration } from "../../../scenario/phrases.ts";
+import { listed } from "../../../text/listed.ts";
+import { isRecord, texts } from "../../../trace/detail.ts";
+import type { Detail, RecordedEvent } from "../../../trace/event.ts";
+import { detailOf, fieldOf, isLocal } from "../../../trace/typed.ts";
+
+const textOf = (event: RecordedEvent): string => String(fieldOf(event, "text"));
+
+export const textsOf = (run: SettledRun, node: NodeId, name: "label" | "output"): string[] =>
+  localsOf(run, name)
+    .filter((event) => event.node === node)
+    .map(textOf);
+
+const labelOf = (run: SettledRun, node: NodeId) => textsOf(run, node, "label").at(-1);
+const upWith = (run: SettledRun, label: string) => run.up.filter((node) => labelOf(run, node) === label);
+const stateOf = (run: SettledRun, node: NodeId): Detail =>
+  detailOf(
+    localsOf(run, "state").findLast((event) => event.node === node),
+    "state",
+  ).state ?? {};
+
+/** Each time that a node has taken this label since the lesson began. */
+const turnsAs = (run: SettledRun, label: string): RecordedEvent[] =>
+  localsOf(run, "label").filter((event) => event.id > run.start.id && textOf(event) === label);
+
+/** The other nodes from which no such message has come. */
+const silentTo = ({ record, eventLog }: SettledRun, node: NodeId, ...names: string[]): NodeId[] =>
+  record.nodes.filter(
+    (other) =>
+      other !== node &&
+      !eventLog
+        .lane(node)
+        .some(({ type, name, peer }) => type === "receive" && names.includes(name) && peer === other),
+  );
+
+const listedOr = (items: readonly string[], none: string): string =>
+  items.length === 0 ? none : listed(items);
+
+const answer = (sentence: string, topic = "result"): Fact => ({ topic, sentence, role: "answer" });
+
+const waits = (nodes: readonly NodeId[], what: (node: NodeId) => string): Fact[] =>
+  nodes.length === 0
+    ? []
+    : [
+        {
+          topic: "waits",
+          sentence: `${byPredicate(nodes, (node) => `waits for ever for ${what(node)}`)}.`,
+          role: "wait",
+        },
+      ];
+
+function twoPhaseCommit(run: SettledRun): Fact[] {
+  const { nodes } = run.record;
+  const coordinator = nodes[0]!;
+  const decided = nodes.filter((node) => textsOf(run, node, "output").length > 0);
+  const decisions =
+    decided.length === 0
+      ? "Nothing is decided"
+      : byPredicate(decided, (node) => `${textsOf(run, node, "output")[0]}s`);
+  const blocked = upWith(run, "prepared");
+  const restart = localsOf(run, "start").find(({ node, id }) => node === coordinator && id > run.start.id);
+  const freed = decided.filter(
+    (node) =>
+      restart !== undefined &&
+      turnsAs(run, "prepared").some((turn) => turn.node === node && turn.id < restart.id) &&
+      localsOf(run, "output").some((output) => output.node === node && output.id > restart.id),
+  );
+  const before =
+    freed.length === 0
+      ? ""
+      : `${withVerb(freed, "is", "are")} blocked until ${coordinator} is back. In the end, `;
+  const after =
+    blocked.length === 0
+      ? ""
+      : ` ${withVerb(blocked, "has voted yes, and stays", "have voted yes, and stay")} blocked.`;
+  const timesOut = localsOf(run, "state").some(
+    (event) => detailOf(event, "state").handler === "timers.timeout",
+  );
+  const reasons = timesOut
+    ? [{ topic: "timeout", sentence: `${coordinator} times out before it has all votes.` }]
+    : [];
+  return [
+    answer(`${before}${decisions}.${after}`),
+    ...reasons,
+    ...waits(blocked, () => `the decision of ${coordinator}`),
+  ];
+}
+
+/** The first value that a majority has accepted in one ballot. */
+function choiceIn(run: SettledRun): string | null {
+  const acceptors = new Map<unknown, Set<NodeId>>();
+  for (const event of localsOf(run, "state")) {
+    const vote = detailOf(event, "state").disk?.["accepted"];
+    if (!isRecord(vote)) continue;
+    const nodes = (acceptors.get(vote["ballot"]) ?? new Set<NodeId>()).add(event.node);
+    acceptors.set(vote["ballot"], nodes);
+    if (nodes.size > run.record.nodes.length / 2)
+      return `“${vote["value"] as string}” is chosen: ${withVerb([...nodes].sort(), "accepts")} it in ballot ${vote["ballot"] as number}.`;
+  }
+  return null;
+}
+
+function paxos(run: SettledRun): Fact[] {
+  const choice = choiceIn(run);
+  const { nodes, events, span } = run.record;
+  const learners = nodes.filter((node) => textsOf(run, node, "output").length > 0);
+  const proposers = run.up.filter(
+    (node) => !learners.includes(node) && stateOf(run, node)["phase"] !== "idle",
+  );
+  const lateArrivals = events.filter(
+    ({ type, at }) => type === "receive" && at > (span!.from + span!.to) / 2,
+  );
+  if (choice === null && lateArrivals.some(({ name }) => name === "REJECT"))
+    return [answer(`Nothing is chosen: ${listed(proposers)} keep outbidding each other.`)];
+  const unheard = (node: NodeId) =>
+    nodes.filter(
+      (other) => other !== node && !lateArrivals.some((event) => event.node === node && event.peer === other),
+    );
+  const waiting = waits(proposers, (node) => `a promise from ${unheard(node).join(" or ")}`);
+  if (choice === null)
+    return [
+      answer(
+        `Nothing is chosen: ${proposers.length === 0 ? "no running node proposes a value" : "no proposer reaches a majority"}.`,
+      ),
+      ...waiting,
+    ];
+  const learning = learners.length === 0 ? "No node learns" : withVerb(learners, "learns");
+  return [answer(`${choice} ${learning} that.`), ...waiting];
+}
+
+function chandyLamport(run: SettledRun): Fact[] {
+  const states = run.record.nodes.map((node) => stateOf(run, node));
+  if (states.every(({ saved }) => saved === null)) return [answer("No snapshot begins.")];
+  const lacking = (node: NodeId) => silentTo(run, node, "MARKER");
+  const open = run.record.nodes.filter((node) => lacking(node).length > 0);
+  if (open.length > 0) {
+    const waiting = run.up.filter((node) => texts(stateOf(run, node)["open"]).length > 0);
+    return [
+      answer(`The snapshot is never complete: ${withVerb(open, "misses", "miss")} a marker.`),
+      ...waits(waiting, (node) => `the marker of ${listed(lacking(node))}`),
+    ];
+  }
+  const inTransit = states.reduce((sum, state) => sum + Number(state["inTransit"]), 0);
+  const parts = [...states.map(({ saved }) => Number(saved)), inTransit];
+  return [answer(`The snapshot has $${parts.join(" + $")} in transit = $${parts.reduce((a, b) => a + b)}.`)];
+}
+
+function ricartAgrawala(run: SettledRun): Fact[] {
+  const [first, ...later] = turnsAs(run, "inside").map(({ node }) => node);
+  const order =
+    later.length === 0 ? `Only ${first} enters.` : `${first} enters first, then ${later.join(", then ")}.`;
+  return [
+    answer(first === undefined ? "Nobody enters." : order),
+    ...waits(
+      upWith(run, "wanting"),
+      (node) => `the OK of ${listedOr(silentTo(run, node, "OK"), "another node")}`,
+    ),
+  ];
+}
+
+/** The pairs of nodes that lead at the same time. */
+function rivalsIn(run: SettledRun): Fact[] {
+  const reigns = turnsAs(run, "leader").map(({ node, id, at }) => {
+    const ends = (event: RecordedEvent) =>
+      (isLocal(event, "label") ? event.node : detailOf(event, "exited").node) === node;
+    return {
+      node,
+      at,
+      until: run.eventLog.all.find((event) => event.id > id && ends(event))?.at ?? Infinity,
+    };
+  });
+  return reigns.flatMap((later, index) =>
+    reigns
+      .slice(0, index)
+      .filter(({ until }) => until > later.at)
+      .map(({ node, until }): Fact => {
+        const pair = listed([node, later.node].sort());
+        const ms = Math.round((Math.min(until, later.until) - later.at) / 100) * 100;
+        const length = ms === Infinity ? "ever" : ms === 0 ? "a moment" : formatDuration(ms);
+        return {
+          topic: `${pair} for ${length}`,
+          sentence: `${pair} both lead, for ${length}.`,
+          role: "alarm",
+        };
+      }),
+  );
+}
+
+function bullyElection(run: SettledRun): Fact[] {
+  const [first, ...later] = withoutRepeats(turnsAs(run, "leader").map(({ node }) => node));
+  const order = [`${first ?? "Nobody"} becomes the leader`, ...later].join(", then ");
+  const beliefs = byPredicate(run.up, (node) =>
+    labelOf(run, node)!.replace("leader", "leads").replace("electing", "knows no leader"),
+  );
+  const isRestarted = localsOf(run, "start").some(
+    ({ node, id }) => id > run.start.id && node === (later.at(-1) ?? first),
+  );
+  return [
+    answer(`${order}${isRestarted ? " after its restart" : ""}.`),
+    ...rivalsIn(run),
+    { topic: "beliefs", sentence: `In the end, ${beliefs}.` },
+  ];
+}
+
+function primaryBackup(run: SettledRun): Fact[] {
+  const confirmed = localsOf(run, "output").map(textOf);
+  const opening =
+    confirmed.length === 0
+      ? "No write is confirmed"
+      : `${withVerb(
+          confirmed.map((value) => `“${value}”`),
+          "is",
+          "are",
+        )} confirmed`;
+  const ends = byPredicate(
+    run.up,
+    (node) =>
+      `ends as ${labelOf(run, node)} with ${listedOr(texts(stateOf(run, node)["log"]), "an empty log")}`,
+  );
+  const orphans = upWith(run, "primary").length === 0 ? run.up : [];
+  return [
+    answer(`${opening}. ${ends}.`),
+    ...waits(orphans, () => "a first heartbeat, which would start its timer"),
+  ];
+}
+
+function reliableBroadcast(run: SettledRun): Fact[] {
+  const delivered = (node: NodeId) => listedOr(textsOf(run, node, "output"), "nothing");
+  return [
+    answer(
+      run.up.length === 0
+        ? "No node survives."
+        : `Of the nodes that survive, ${byPredicate(run.up, (node) => `delivers ${delivered(node)}`)}.`,
+    ),
+  ];
+}
+
+function twoGenerals(run: SettledRun): Fact[] {
+  const attackers = upWith(run, "attacks");
+  const result = ["Nobody attacks.", `${attackers[0]} attacks alone.`, "Both attack."][attackers.length]!;
+  return [
+    answer(result),
+    ...waits(
+      upWith(run, "waits"),
+      (node) => `a message from ${run.record.nodes.find((other) => other !== node)}`,
+    ),
+  ];
+}
+
+function byzantineGenerals(run: SettledRun): Fact[] {
+  const loyal = run.up.filter((node) => node !== run.record.nodes[0] && labelOf(run, node) !== "lies");
+  if (loyal.length === 0) return [answer("No loyal lieutenant is left.")];
+  const waiting = loyal.filter((node) => labelOf(run, node) === "waits");
+  const order = labelOf(run, run.record.nodes[0]!);
+  const plans = byPredicate(loyal, (node) => {
+    if (waiting.includes(node)) return "never decides";
+    return `${labelOf(run, node)}s${order === "lies" || order === labelOf(run, node) ? "" : ", against the order of a loyal general"}`;
+  });
+  const caveat = waiting.length === 0 ? "" : ": this version has no timer that counts silence as “retreat”";
+  return [
+    answer(`${plans}${caveat}.`),
+    ...waits(waiting, (node) => listed(silentTo(run, node, "ORDER", "HEARD"))),
+  ];
+}
+
+const results: Readonly<Record<string, (run: SettledRun) => Fact[]>> = {
+  "two-phase-commit": twoPhaseCommit,
+  paxos,
+  "chandy-lamport": chandyLamport,
+  "ricart-agrawala": ricartAgrawala,
+  "bully-election": bullyElection,
+  "primary-backup": primaryBackup,
+  "reliable-broadcast": reliableBroadcast,
+  "two-generals": twoGenerals,
+  "byzantine-generals": byzantineGenerals,
+};
+
+export const resultsOf = (run: SettledRun): Fact[] => results[run.record.kind!]?.(run) ?? [];

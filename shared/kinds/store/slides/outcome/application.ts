@@ -1,0 +1,128 @@
+/** Facts about the store's small application: its messages, broadcasts, timestamps, ids and snapshots. */
+import { quoted } from "../../../../pictures/slides/what-if/client-facts.ts";
+import { type Fact, localsOf, type SettledRun, withVerb } from "../../../../pictures/slides/what-if/facts.ts";
+import { labelled } from "../../../../scenario/match.ts";
+import { listed } from "../../../../text/listed.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import { fieldOf, isLocal } from "../../../../trace/typed.ts";
+
+const textOf = (event: RecordedEvent): string => quoted(String(fieldOf(event, "text")));
+
+const arrivalsOf = ({ eventLog }: SettledRun, name: string): RecordedEvent[] =>
+  eventLog.all.filter((event) => event.type === "receive" && event.name === name);
+
+/** For the pairs of the application's events that the lesson expects to be concurrent. */
+const concurrencyFacts = ({ scenario, eventLog, verdict }: SettledRun): Fact[] =>
+  scenario.expect.flatMap((expectation, index): Fact[] => {
+    if (!("concurrent" in expectation)) return [];
+    const labels = expectation.concurrent.map((name) => ({ name, match: scenario.label[name]! }));
+    const named = labels.flatMap(({ name, match }) => {
+      if ("action" in match || match.text === undefined) return [];
+      const words = `${match.node}'s ${match.type === "send" || match.type === "receive" ? `${match.type} of` : "event"} ${match.text}`;
+      return { words, happens: labelled(eventLog.all, scenario.label, name) !== undefined };
+    });
+    if (named.length < labels.length) return [];
+    const absent = named.filter(({ happens }) => !happens).map(({ words }) => words);
+    const sentence =
+      absent.length > 0
+        ? `${withVerb(absent, "never happens")}, so there is nothing to order.`
+        : `${listed(named.map(({ words }) => words))} are ${verdict.results[index]!.verdict === "holds" ? "" : "not "}concurrent.`;
+    return [{ topic: `concurrent ${index}`, sentence, role: "answer" }];
+  });
+
+/** Only a run with a wrong clock has it. */
+function timestampFacts(run: SettledRun): Fact[] {
+  const sent = localsOf(run, "broadcast");
+  if (sent.length < 2 || !run.eventLog.lab.some(({ name }) => name === "clock")) return [];
+  const sorted = sent.toSorted((a, b) => Number(fieldOf(a, "wall")) - Number(fieldOf(b, "wall")));
+  return [
+    {
+      topic: "timestamps",
+      sentence: `By their timestamps, ${sorted.map(textOf).join(" comes before ")}.`,
+      otherwise: "There are no two messages to sort.",
+      role: "answer",
+    },
+  ];
+}
+
+function deliveryFacts(run: SettledRun): Fact[] {
+  const sent = localsOf(run, "broadcast");
+  if (sent.length === 0) return [];
+  return run.record.nodes.flatMap((node): Fact[] => {
+    const events = run.eventLog.lane(node).filter((event) => isLocal(event, "broadcast", "delivered"));
+    const shown = events.map(textOf);
+    const missing = sent.map(textOf).filter((text) => !shown.includes(text));
+    const never = shown.length > 0 && missing.length > 0 ? `, and never ${missing.join(" or ")}` : "";
+    const held = arrivalsOf(run, "BROADCAST")
+      .filter((event) => event.node === node && missing.includes(textOf(event)))
+      .map(textOf);
+    const awaited = sent.find((event) => missing.includes(textOf(event)) && !held.includes(textOf(event)));
+    const facts: Fact[] = [
+      {
+        topic: `shown at ${node}`,
+        sentence: `${node} shows ${shown.join(", then ") || "nothing"}${never}.`,
+        otherwise: `${node} shows nothing.`,
+        events,
+      },
+    ];
+    if (held.length > 0 && awaited !== undefined && run.up.includes(node))
+      facts.push({
+        topic: `held at ${node}`,
+        sentence: `${node} holds back ${listed(held)}, and waits for ever for ${textOf(awaited)} from ${awaited.node}.`,
+        role: "wait",
+      });
+    return facts;
+  });
+}
+
+const messageFacts = (run: SettledRun): Fact[] =>
+  [
+    ...localsOf(run, "broadcast").map((event) => ({ event, verb: "sends" })),
+    ...arrivalsOf(run, "TELL").map((event) => ({ event, verb: "receives" })),
+  ].map(({ event, verb }) => {
+    const sentence = `${event.node} ${verb} ${textOf(event)}.`;
+    return { topic: sentence, sentence, otherwise: `${event.node} never ${verb} ${textOf(event)}.` };
+  });
+
+const idFacts = (run: SettledRun): Fact[] =>
+  [...Map.groupBy(localsOf(run, "minted"), ({ node }) => node)].map(([node, events]) => {
+    const lives = [...Map.groupBy(events, ({ life }) => life).values()];
+    const ids = lives.map((own) => own.map((event) => String(fieldOf(event, "id"))).join(", "));
+    const end = lives.length === 1 ? ", and no number twice" : "";
+    return {
+      topic: `ids of ${node}`,
+      sentence: `${node} gives out ${ids.join(", and after its restart ")}${end}.`,
+      otherwise: `${node} gives out no number.`,
+      events,
+    };
+  });
+
+/** On which side of the snapshot each message is sent and received. */
+function snapshotFacts(run: SettledRun): Fact[] {
+  const cuts = localsOf(run, "snapshot-cut");
+  if (cuts.length === 0) return [];
+  const sideOf = ({ node, id }: RecordedEvent) =>
+    cuts.some((cut) => cut.node === node && cut.id < id) ? "after" : "before";
+  const crossings = arrivalsOf(run, "TELL").map((arrival) => {
+    const send = run.eventLog.send(arrival.message!)!;
+    return `${send.node} sends ${textOf(send)} ${sideOf(send)} saving its state, and ${arrival.node} receives it ${sideOf(arrival)} saving its own.`;
+  });
+  const savers = [...new Set(cuts.map(({ node }) => node))].sort();
+  return [
+    {
+      topic: "snapshot",
+      sentence: crossings[0] ?? "The snapshot shows no message as received, because none arrives.",
+      otherwise: "No snapshot is taken.",
+      role: "answer",
+    },
+    {
+      topic: "savers",
+      sentence: `${savers.length < run.record.nodes.length ? "Only " : ""}${withVerb(savers, "saves its", "save their")} state.`,
+    },
+  ];
+}
+
+export const applicationFacts = (run: SettledRun): Fact[] =>
+  [concurrencyFacts, timestampFacts, snapshotFacts, deliveryFacts, idFacts, messageFacts].flatMap((factsOf) =>
+    factsOf(run),
+  );

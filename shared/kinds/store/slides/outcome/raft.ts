@@ -1,0 +1,155 @@
+/** Facts about Raft: who is elected, what is committed, and who waits for votes. They are those of the first group. */
+import type { NodeId, TimeMs } from "../../../../ids.ts";
+import { type Fact, localsOf, type SettledRun, withVerb } from "../../../../pictures/slides/what-if/facts.ts";
+import { listed } from "../../../../text/listed.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import { detailOf, fieldOf, isLocal } from "../../../../trace/typed.ts";
+import { isStrong } from "../../scenario/strong.ts";
+
+/** Longer than two heartbeats, which would carry any news. */
+const quietMs = 700;
+/** Longer than the time between two campaigns of one node. */
+const campaignMs = 2_500;
+
+const roleIn = (event: RecordedEvent) => detailOf(event, "raft-role");
+
+/** Keeps the term of each node that leads. True when the event changes who does. */
+function follow(leaders: Map<string, number>, event: RecordedEvent): boolean {
+  const { role, term, group } = roleIn(event);
+  if (group !== 0) return leaders.delete(detailOf(event, "exited").node ?? "");
+  if (role !== "leader") return leaders.delete(event.node);
+  const isNew = leaders.get(event.node) !== term;
+  leaders.set(event.node, term!);
+  return isNew;
+}
+
+/** The start of the first quiet time with a leader. If none comes, the first campaign that fails. */
+export function raftSettledAt(events: readonly RecordedEvent[], from: TimeMs): TimeMs {
+  const leaders = new Map<string, number>();
+  let last = from;
+  for (const event of events) {
+    if (leaders.size > 0 && event.at > last + quietMs) return last;
+    if (follow(leaders, event) || isLocal(event, "raft-append", "raft-commit"))
+      last = Math.max(last, event.at);
+  }
+  return events.find((event) => event.at > last && roleIn(event).role?.endsWith("candidate"))?.at ?? last;
+}
+
+/** Among three nodes, the one answer that has made a majority. */
+function deciderOf({ eventLog, record }: SettledRun, { node, id }: RecordedEvent): NodeId | undefined {
+  if (record.nodes.length !== 3) return undefined;
+  return eventLog.lane(node).findLast((event) => event.id < id && event.type === "receive")?.peer;
+}
+
+function electionsText(run: SettledRun, wins: readonly RecordedEvent[]): string {
+  const inTerm = (win: RecordedEvent) => `in term ${roleIn(win).term}`;
+  const last = wins.at(-1)!;
+  if (wins.length > 3) return `After ${wins.length} elections, ${last.node} leads ${inTerm(last)}.`;
+  const voter = wins.length === 1 ? deciderOf(run, last) : undefined;
+  const clauses = wins.map((win, index) => `${win.node} ${index === 0 ? "is elected " : ""}${inTerm(win)}`);
+  return `${clauses.join(", then ")}${voter === undefined ? "" : `, with the vote of ${voter}`}.`;
+}
+
+/** Speaks of the node that hears the most others. */
+function voteWaits({ record: { events, nodes, span }, up }: SettledRun): Fact[] {
+  const forgetful = events.findLast(
+    (event) => isLocal(event, "raft-amnesia") && up.includes(event.node),
+  )?.node;
+  if (forgetful !== undefined) {
+    const sentence = `${forgetful} has noticed that it lost data, and votes no more. The others wait for a majority without it.`;
+    return [{ topic: "votes", sentence, role: "wait" }];
+  }
+  const arrivals = events.filter(
+    ({ type, op, at }) => type === "receive" && op === "consensus" && at > span!.to - campaignMs,
+  );
+  const unheardBy = (node: NodeId) =>
+    nodes.filter(
+      (other) => other !== node && !arrivals.some((event) => event.node === node && event.peer === other),
+    );
+  const [best] = up.toSorted((a, b) => unheardBy(a).length - unheardBy(b).length);
+  if (best === undefined || unheardBy(best).length === 0) return [];
+  const sentence = `No node gets a majority: ${best} waits for votes, and cannot reach ${listed(unheardBy(best))}.`;
+  return [{ topic: "votes", sentence, role: "wait" }];
+}
+
+function leaderFacts(run: SettledRun): Fact[] {
+  const leaders = new Map<string, number>();
+  const wins = run.eventLog.all.filter(
+    (event) => follow(leaders, event) && roleIn(event).role === "leader" && event.id > run.start.id,
+  );
+  const terms = [...leaders].map(([node, term]) => `${node} stays the leader of term ${term}.`);
+  const sentences = wins.length > 0 ? [electionsText(run, wins)] : terms;
+  if (leaders.size === 0)
+    sentences.push(wins.length > 0 ? "In the end, nobody leads." : "No new leader is elected.");
+  const sentence = sentences.join(" ");
+  const events = run.eventLog.all.filter(({ name }) => name === "raft-role" || name.includes("VOTE"));
+  const shared = [...Map.groupBy(wins, (win) => roleIn(win).term)].filter(([, { length }]) => length > 1);
+  return [
+    ...shared.map(([term, rivals]): Fact => ({
+      topic: "election safety",
+      sentence: `${withVerb(
+        rivals.map(({ node }) => node),
+        "leads",
+        "both lead",
+      )} term ${term}.`,
+      otherwise: "No term has two leaders.",
+      role: "alarm",
+    })),
+    { topic: "leaders", sentence, events },
+    ...(wins.length > 0 || leaders.size === 0
+      ? [{ topic: "change of leader", sentence, role: "alarm" } as const]
+      : []),
+    ...(leaders.size === 0 ? voteWaits(run) : []),
+  ];
+}
+
+/** What becomes of the entry of a write. Null for one that was committed before the lesson begins. */
+function entryFact(run: SettledRun, key: string, value: string): Fact | null {
+  const topic = `${key} = ${value}`;
+  const requests = localsOf(run, "request")
+    .filter((event) => event.key === key && fieldOf(event, "value") === value)
+    .map(({ request }) => String(request));
+  const applied = localsOf(run, "raft-apply").filter((event) =>
+    requests.includes(detailOf(event, "raft-apply").request!),
+  );
+  const [commit] = applied;
+  if (commit !== undefined) {
+    if (commit.id < run.start.id) return null;
+    const follower = deciderOf(run, commit);
+    return {
+      topic,
+      sentence: `${commit.node} commits ${topic}${follower === undefined ? "" : ` when ${follower} has confirmed it`}.`,
+      events: applied,
+    };
+  }
+  const places = new Map<NodeId, number>();
+  const overwrites: RecordedEvent[] = [];
+  for (const event of localsOf(run, "raft-append")) {
+    const { index = 0, entries = [] } = detailOf(event, "raft-append");
+    const offset = entries.findIndex(({ request }) => requests.includes(request!));
+    if (offset >= 0) places.set(event.node, index + offset);
+    else if (index <= (places.get(event.node) ?? -1) && places.delete(event.node)) overwrites.push(event);
+  }
+  const where = listed(overwrites.map(({ node }) => node).sort());
+  // A write whose condition is false is committed too.
+  if (
+    localsOf(run, "raft-commit").some((event) =>
+      fieldOf(event, "requests")?.some((request) => requests.includes(request)),
+    )
+  )
+    return { topic, sentence: `${topic} does not take effect.` };
+  const fate =
+    overwrites.length > 0 ? `is never committed, and is overwritten on ${where}` : "is not committed";
+  return { topic, sentence: `${topic} ${fate}.`, events: overwrites };
+}
+
+export function raftFacts(run: SettledRun): Fact[] {
+  if (localsOf(run, "raft-role").length === 0) return [];
+  const { steps, cluster } = run.scenario;
+  const entries = steps
+    .flatMap((step) => step.do)
+    .flatMap(({ name, value }) =>
+      name === "put" && isStrong(value, cluster) ? (entryFact(run, value.key, value.value) ?? []) : [],
+    );
+  return [...leaderFacts(run), ...entries];
+}

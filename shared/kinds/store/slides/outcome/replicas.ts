@@ -1,0 +1,118 @@
+/** Facts about the copies of keys that are not strong: who repairs them, and what they are in the end. */
+import { valuesText } from "../../../../pictures/slides/what-if/client-facts.ts";
+import {
+  byPredicate,
+  type Fact,
+  localsOf,
+  type SettledRun,
+} from "../../../../pictures/slides/what-if/facts.ts";
+import { listed } from "../../../../text/listed.ts";
+import { plural } from "../../../../text/phrases.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import { detailOf } from "../../../../trace/typed.ts";
+import type { Replica } from "../../replica/replica.ts";
+import { isStrong } from "../../scenario/strong.ts";
+
+/** True for the end of a comparison that a step has asked for. The periodic ones never stop. */
+export const isAskedFor = (event: RecordedEvent): boolean =>
+  detailOf(event, "exchange-ended").exchange?.startsWith("compare-") === true;
+
+const comparisonFacts = (run: SettledRun): Fact[] =>
+  localsOf(run, "exchange-ended")
+    .filter(isAskedFor)
+    .map((event) => {
+      const { exchange, peer, outcome, keys = [] } = detailOf(event, "exchange-ended");
+      const pair = `${event.node} and ${peer}`;
+      const otherwise = `${pair} never finish an exchange that would find and repair a difference.`;
+      const found =
+        keys.length === 0 ? "no difference" : `that ${plural(keys.length, "key differs", "keys differ")}`;
+      const sentence =
+        outcome !== "given up"
+          ? `${pair} compare hashes, and find ${found}.`
+          : `${event.node} gives up its exchange with ${peer}, because an answer does not come in time.`;
+      return { topic: exchange!, sentence, otherwise, events: [event] };
+    });
+
+const hintFacts = (run: SettledRun): Fact[] =>
+  [...Map.groupBy(localsOf(run, "hint-kept"), (event) => detailOf(event, "hint-kept").target)].map(
+    ([target, events]) => {
+      const delivered = localsOf(run, "hints-delivered").filter(
+        (event) => detailOf(event, "hints-delivered").target === target,
+      );
+      const { node } = delivered[0] ?? events[0]!;
+      const arrives = run.eventLog.all.some(
+        (event) => event.type === "receive" && event.name === "HINTS" && event.node === target,
+      );
+      const end = arrives
+        ? "and hands it over"
+        : run.up.includes(node)
+          ? "and still waits to hand it over"
+          : "but crashes before it hands it over";
+      return {
+        topic: `hint for ${target}`,
+        sentence: `${node} keeps a hint for ${target}, ${end}.`,
+        otherwise: `Nobody keeps a hint for ${target}.`,
+        role: "detail",
+        events,
+      };
+    },
+  );
+
+const readRepairFacts = (run: SettledRun): Fact[] => {
+  const repairs = run.eventLog.all.filter(
+    ({ type, name, op }) => type === "receive" && name === "REPLICATE" && op === "get",
+  );
+  return [...Map.groupBy(repairs, ({ node }) => node)].map(([node, [first]]) => ({
+    topic: `repair of ${node}`,
+    sentence: `${first!.peer} repairs ${node} after a read.`,
+    role: "detail",
+    otherwise: `No read repairs ${node}.`,
+    events: localsOf(run, "stored").filter(
+      (event) => event.node === node && event.request === first!.request,
+    ),
+  }));
+};
+
+const handoverFacts = (run: SettledRun): Fact[] =>
+  [...Map.groupBy(localsOf(run, "handover"), ({ node }) => node)].map(([node, events]) => {
+    const details = events.map((event) => detailOf(event, "handover"));
+    const keys = new Set(details.flatMap((detail) => detail.keys ?? []));
+    const givers = [...new Set(details.map(({ from }) => from!))].sort();
+    return {
+      topic: `handover to ${node}`,
+      sentence: `${node} gets ${plural(keys.size, "key")} from ${listed(givers)}.`,
+      otherwise: `${node} gets no keys from other nodes.`,
+      events,
+    };
+  });
+
+export const repairFacts = (run: SettledRun): Fact[] =>
+  [hintFacts, readRepairFacts, comparisonFacts, handoverFacts].flatMap((factsOf) => factsOf(run));
+
+/** For the keys that the lesson writes one by one. */
+export function copyFacts(run: SettledRun): Fact[] {
+  const { steps, cluster } = run.scenario;
+  const keys = new Set(
+    steps
+      .flatMap((step) => step.do)
+      .flatMap(({ name, value }) => (name === "put" && !isStrong(value, cluster) ? value.key : [])),
+  );
+  if (run.up.length === 0) return [];
+  return [...keys].map((key) => {
+    const copies = byPredicate(run.up, (node) => {
+      const view = run.record.final.find((each) => each.node === node) as Partial<
+        ReturnType<Replica["view"]>
+      >;
+      const versions = view.keys?.find(([name]) => name === key)?.[1].versions ?? [];
+      return `holds ${valuesText(versions.flatMap(({ value }) => value ?? []))}`;
+    });
+    const events = [...localsOf(run, "stored"), ...localsOf(run, "discarded")].filter(
+      (event) => event.key === key,
+    );
+    return {
+      topic: `copies of ${key}`,
+      sentence: `In the end, ${copies}${keys.size > 1 ? ` for ${key}` : ""}.`,
+      events,
+    };
+  });
+}

@@ -1,0 +1,59 @@
+/** Client facts: what the reads and writes of a run are answered. */
+import type { CallRecord, DataRequest } from "../../../scenario/run.types.ts";
+import { listed } from "../../../text/listed.ts";
+import { capitalised } from "../../../text/phrases.ts";
+import { shortened } from "../../story/labels.ts";
+import { isUpAt } from "./aims.ts";
+import { type Fact, localsOf, type SettledRun } from "./facts.ts";
+
+const valueMax = 24;
+
+export const quoted = (value: string): string => `“${shortened(value, valueMax)}”`;
+export const valuesText = (values: readonly string[]): string =>
+  values.length === 0 ? "nothing" : listed(values.toSorted().map(quoted));
+
+function subjectOf({ call: { request, node, client } }: CallRecord): string {
+  const { op, value = "" } = request as DataRequest;
+  if (client.startsWith("fill-")) return `The write of other keys at ${node}`;
+  if (op === "put") return `The write of ${quoted(value)} at ${node}`;
+  const isNamed = /^([A-Z]|client \d)/.test(client);
+  return `${isNamed ? `${capitalised(client)}'s` : "The"} ${op === "get" ? "read" : op} at ${node}`;
+}
+
+function resultOf({ call, answer, returnedAt }: CallRecord, run: SettledRun): string {
+  const { eventLog, record } = run;
+  const isRead = (call.request as DataRequest).op === "get";
+  if (answer === null) return "gets no answer";
+  if (answer.ok) return isRead ? `returns ${valuesText(answer.values)}` : "is acknowledged";
+  const isAnswered = localsOf(run, "reply").some(({ request }) => request === answer.request);
+  if (!isAnswered && !isUpAt(eventLog, call.node, record.span!.from + returnedAt!))
+    return `${answer.definite ? "fails" : "gets no answer"}, because ${call.node} is down`;
+  return `${answer.definite || isRead ? "fails" : "is not acknowledged"} (${answer.code.replaceAll("_", " ")})`;
+}
+
+function resultsText(results: readonly string[]): string {
+  if (results.length === 1) return results[0]!;
+  if (new Set(results).size === 1) return `${results[0]}${results[0]!.includes(",") ? "" : " each time"}`;
+  if (results.length === 2) return `${results[0]}; the next one ${results[1]}`;
+  const counted = Map.groupBy(results, (result) => result);
+  return listed(
+    [...counted].map(([result, { length }]) => `${result} ${length === 1 ? "once" : `${length} times`}`),
+  );
+}
+
+/** The latest first, because a lesson leads up to its last request. */
+export function clientFacts(run: SettledRun): Fact[] {
+  const { calls, span } = run.record;
+  const ends = [...localsOf(run, "request"), ...localsOf(run, "reply")];
+  const isTold = ({ call, returnedAt, outcome }: CallRecord) =>
+    call.request.kind === "data" && (outcome !== "ok" || span!.from + returnedAt! > run.start.at + 0.001);
+  return [...Map.groupBy(calls.filter(isTold), subjectOf)].toReversed().map(([subject, own]) => {
+    const requests = new Set(own.map(({ answer }) => answer?.request));
+    return {
+      topic: subject,
+      sentence: `${subject} ${resultsText(own.map((call) => resultOf(call, run)))}.`,
+      otherwise: `${subject} is never made.`,
+      events: ends.filter(({ request }) => requests.has(request)),
+    };
+  });
+}
