@@ -1,6 +1,7 @@
 /** The diagram of an exercise. A field stands wherever the diagram would write a clock. */
 import { Check, X } from "lucide-react";
 import { useMemo } from "react";
+import { ownName } from "../../../shared/pictures/sketch/names.ts";
 import { sketchDiagram, type SketchRun } from "../../../shared/pictures/slides/sketch/diagram.ts";
 import type { Point, Shape } from "../../../shared/pictures/drawing/shapes.ts";
 import { eventLabel } from "../picture/event-buttons.tsx";
@@ -32,12 +33,14 @@ function Fields(props: {
     return room?.at ?? [x - width / 2, y + type * 1.3];
   });
   // Where events are close together, only a line shows which field is whose.
-  const ties = places.map(([left, y], index): Shape => ({
-    kind: "path",
-    points: [points.get(blanks[index]!.item)!, [left + width / 2, y]],
-    stroke: "accent",
-    width: 1.5,
-  }));
+  const ties = places.map(([left, y], index): Shape => {
+    const { item } = blanks[index]!;
+    const point = points.get(item)!;
+    // Below the lane, the line ends above the event's name.
+    const end: Point =
+      y > point[1] && ownName(item) !== "" ? [point[0], y - type * 1.8] : [left + width / 2, y];
+    return { kind: "path", points: [point, end], stroke: "accent", width: 1.5 };
+  });
   return (
     <>
       <Drawing

@@ -74,7 +74,11 @@ interface Book extends Job {
 export function diagramOf(source: DiagramSource, wish: DiagramWish, measure: Measure): Diagram {
   const { origin, eventLog, isWanted, title, notes = [] } = source;
   if (origin?.kind === "sketch" && eventLog.all.every(isWanted)) {
-    const page = { title, widthCm: wish.widthCm, heightMax: wish.isOnePage === true ? Infinity : heightMax };
+    const page = {
+      title,
+      widthCm: wish.widthCm,
+      heightMax: wish.isOnePage === true ? Infinity : usualHeight,
+    };
     const figure = figureOf(
       validSketch(origin.text, origin.file).sketch,
       { ...page, ...wish.figure },
