@@ -109,6 +109,20 @@ export const between = (a: Point, b: Point, share: number): Point => [
   a[1] + (b[1] - a[1]) * share,
 ];
 
+export const segmentsOf = (points: readonly Point[]): Segment[] =>
+  points.slice(1).map((end, index) => [points[index]!, end]);
+
+/** The distance of a point from the line through these points. */
+export function distanceToLine([x, y]: Point, points: readonly Point[]): number {
+  const distances = segmentsOf(points).map(([[x1, y1], [x2, y2]]) => {
+    const dx = x2 - x1;
+    const dy = y2 - y1;
+    const share = Math.max(0, Math.min(1, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1)));
+    return Math.hypot(x1 + share * dx - x, y1 + share * dy - y);
+  });
+  return Math.min(...distances);
+}
+
 export const horizontalLine = (left: number, right: number, y: number, look: Look): Shape => ({
   kind: "path",
   points: [left, right].map((x) => [x, y]),

@@ -2,7 +2,7 @@
 import type { NodeId } from "../../ids.ts";
 import { type Box, type Measure, type Shape } from "../drawing/shapes.ts";
 import { drawPanels } from "./draw-panels.ts";
-import { type Canvas, type Deck, type Drawn, margin, sizeMin } from "./types.ts";
+import { type Canvas, type Deck, type Drawn, margin, sizeMin, type Slide } from "./types.ts";
 import { heightOf, paragraph, wrap, wrapHeadline } from "../drawing/wrap.ts";
 
 /** What the person has done. */
@@ -31,23 +31,32 @@ export function sizeFor(width: number, height: number): Pick<Canvas, "width" | "
   return { width: Math.round(Math.min(1400, Math.max(1024, 768 * ratio))), height: 768 };
 }
 
-export function drawSlide(deck: Deck, index: number, canvas: Canvas, doing: Doing = {}): DrawnSlide {
-  const { width, height, measure } = canvas;
-  const slide = deck.slides[index]!;
+/** The headline and the text of a slide. `top`: where the headline ends. `below`: where the picture may begin. */
+function wordsOf(slide: Slide, { width, measure }: Canvas): { shapes: Shape[]; top: number; below: number } {
   const room = width - 2 * margin;
   const { lines, font } = headline(slide.caption, room, measure);
-  const label = [...head(deck, index, canvas, doing), ...paragraph(lines, margin, 64, font, "text")];
+  const shapes = paragraph(lines, margin, 64, font, "text");
   const top = 64 + heightOf(lines, font) + 8;
   // Two runs need all the room that they can get.
   const [textSize, gap] = slide.kind === "what-if" ? [22, 0] : [26, 10];
   const textFont = { size: textSize, weight: 450 };
   const text = slide.text === null ? [] : wrap(slide.text, textFont, room, measure);
-  label.push(...paragraph(text, margin, top + gap, textFont, "text-2"));
+  shapes.push(...paragraph(text, margin, top + gap, textFont, "text-2"));
   // A picture stays where it is, whether its headline has one line or two.
   const below =
     text.length > 0
       ? top + heightOf(text, textFont) + 14 + gap
       : Math.max(top, slide.kind === "change" || slide.kind === "what-if" ? 0 : 157);
+  return { shapes, top, below };
+}
+
+export function drawSlide(deck: Deck, index: number, canvas: Canvas, doing: Doing = {}): DrawnSlide {
+  const { width, height, measure } = canvas;
+  const slide = deck.slides[index]!;
+  const { shapes, top, below: own } = wordsOf(slide, canvas);
+  const label = [...head(deck, index, canvas, doing), ...shapes];
+  // The two runs of a what-if get the same room, also on slides of their own.
+  const below = slide.kind === "what-if" ? Math.max(own, wordsOf(deck.slides[0]!, canvas).below) : own;
   const body = { left: 0, top: below, right: width, bottom: height - 12 };
   if (slide.kind !== "question" || deck.choices.length === 0) {
     const drawn = drawPanels(slide.panels(), body, measure, doing.selected ?? null, doing.nodes);

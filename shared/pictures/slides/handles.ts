@@ -1,7 +1,7 @@
 /** Handles: the places on a slide at which a click means a message or a node. */
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Picture } from "../story/picture/picture.ts";
-import type { Measure, Point, Shape } from "../drawing/shapes.ts";
+import { distanceToLine, type Measure, type Point, type Shape } from "../drawing/shapes.ts";
 import type { Arrow, Story, Stub } from "../story/types.ts";
 import type { Handle } from "./types.ts";
 
@@ -44,19 +44,9 @@ export const nameHandles = (shapes: readonly Shape[], nodes: readonly NodeId[], 
     return [{ points: [shape.at, [x + measure(node, shape.font), y]], aim: { node, after: null } }];
   });
 
-function distanceTo({ points }: Handle, [x, y]: Point): number {
-  const distances = points.slice(1).map(([x2, y2], index) => {
-    const [x1, y1] = points[index]!;
-    const [dx, dy] = [x2 - x1, y2 - y1];
-    const share = Math.max(0, Math.min(1, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1)));
-    return Math.hypot(x1 + share * dx - x, y1 + share * dy - y);
-  });
-  return Math.min(...distances);
-}
-
 /** The nearest one, if it is within reach. */
 export const handleAt = (handles: readonly Handle[], point: Point, reach: number): Handle | undefined =>
   handles
-    .map((handle) => ({ handle, distance: distanceTo(handle, point) }))
+    .map((handle) => ({ handle, distance: distanceToLine(point, handle.points) }))
     .filter(({ distance }) => distance <= reach)
     .sort((a, b) => a.distance - b.distance)[0]?.handle;

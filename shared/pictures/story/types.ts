@@ -7,6 +7,7 @@
 import type { VectorClock } from "../../clock/vector-clock.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
+import type { Point } from "../drawing/shapes.ts";
 import type { NodeTone, ValueTone } from "./tones.ts";
 
 /** One version of the followed key, or one label of an algorithm's node, in the user's words. */
@@ -97,6 +98,12 @@ export interface Stub extends Sent {
   readonly events: readonly RecordedEvent[];
 }
 
+/** The line of a message in a picture. */
+export interface Way {
+  readonly part: Arrow | Stub;
+  readonly points: readonly Point[];
+}
+
 /** A part of the axis. `to` is null while it lasts. */
 export interface Interval {
   readonly from: number;
@@ -154,6 +161,8 @@ export interface RoleBand extends Interval {
 export type DrawnFault = Interval & {
   readonly event: number;
   readonly text: string;
+  /** On a slide, whose author may have replaced it. */
+  readonly usualText?: string;
   /** The id of the node's own event that tells of the fault, such as its crash between two sends. */
   readonly cause?: number;
 } & (

@@ -2,7 +2,7 @@
 import type { NodeId } from "../../../ids.ts";
 import { type Picture, pictureOf } from "../../story/picture/picture.ts";
 import { type Lane, slideRowsOf } from "../../story/picture/rows.ts";
-import { type Frame, plotOf } from "../../story/picture/sheet.ts";
+import { type Frame, plotOf, type SlideFrame } from "../../story/picture/sheet.ts";
 import { descriptionOf } from "../../story/summary.ts";
 import type { Story } from "../../story/types.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
@@ -23,10 +23,28 @@ const room = { before: 3, beforeWithCards: 1, behind: 3.2, unit: 6 };
 export interface DrawnDiagram extends Drawn, Picture {
   /** The horizontal position of a place on the story's axis. */
   px(x: number): number;
+  /** The pixels for one unit of the axis. */
+  readonly unit: number;
 }
 
-const flawsOf = ({ missing, crossings, omissions }: DrawnDiagram): number =>
-  missing.length * 10 + omissions * 2 + crossings;
+/** How a diagram is fitted to another one with the same lanes. */
+export interface Fitting extends Pick<SlideFrame, "placing" | "divider" | "isCompact"> {
+  readonly other?: Diagram;
+  /** The length of their common axis. */
+  readonly span?: number;
+}
+
+const unplacedIn = ({ missing, strays }: DrawnDiagram): number => missing.length * 2 + strays;
+
+/** With room for all that the other cards ever say. */
+const sizedLike = (cards: readonly Card[], others: readonly Card[]): Card[] =>
+  cards.map((card, index) => ({
+    ...card,
+    ever: card.ever.map((lines, line) => [...lines, ...others[index]!.ever[line]!]),
+  }));
+
+const flawsOf = ({ missing, strays, crossings, omissions }: DrawnDiagram): number =>
+  missing.length * 20 + strays * 10 + omissions * 2 + crossings;
 
 /** The whole, and the size of each group. */
 const sizesOf = <Item>(items: readonly Item[], ...keys: readonly ((item: Item) => unknown)[]): number[] => [
@@ -118,36 +136,36 @@ export class Diagram implements Figure {
       const drawn = this.#drawIn(canvas, selected, em, sizeMin);
       if (flawsOf(drawn) < flawsOf(best)) best = drawn;
     }
-    const smallest = best.missing.length === 0 ? best : this.#drawIn(canvas, selected, sizeMin, sizeMin);
-    return smallest.missing.length < best.missing.length ? smallest : best;
+    const smallest = unplacedIn(best) === 0 ? best : this.#drawIn(canvas, selected, sizeMin, sizeMin);
+    return unplacedIn(smallest) < unplacedIn(best) ? smallest : best;
   }
 
-  /** At the same scale as another diagram with the same lanes. */
-  drawBeside(other: Diagram, canvas: Canvas, selected: number | null): DrawnDiagram {
-    return this.#drawIn(canvas, selected, sizeMin, sizeMin, [this.#whole, other.#whole]);
+  /** In the smallest type, so that the size does not depend on which of two diagrams is drawn. */
+  protected drawFitted(canvas: Canvas, selected: number | null, fitting: Fitting): DrawnDiagram {
+    return this.#drawIn(canvas, selected, sizeMin, sizeMin, { ...fitting, isCompact: true });
   }
 
-  /** `wholes`: the stories that must fit at its scale. */
   #drawIn(
     canvas: Canvas,
     selected: number | null,
     em: number,
     least: number,
-    wholes = [this.#whole],
+    { other = this, span: common = 1, ...fitting }: Fitting = {},
   ): DrawnDiagram {
-    const rows = slideRowsOf(this.story, { ...canvas, em, lanes: this.#lanes }, this.#clients);
-    const cards = drawCards(this.cards, rows, canvas);
+    const wholes = [this.#whole, other.#whole];
+    const clients = [...new Set([...this.#clients, ...other.#clients])];
+    const slide = {
+      ...fitting,
+      clients: fitting.isCompact === true ? clients.sort() : clients,
+      sizeMin: least,
+    };
+    const rows = slideRowsOf(this.story, { ...canvas, em, lanes: this.#lanes }, slide);
+    const cards = drawCards(sizedLike(this.cards, other.cards), rows, canvas);
     const width = Math.min(canvas.width, cards.left + em * 0.5);
     const before = em * (this.cards.length === 0 ? room.before : room.beforeWithCards);
-    const still = {
-      ...canvas,
-      width,
-      em,
-      lanes: this.#lanes,
-      slide: { clients: this.#clients, sizeMin: least },
-    };
+    const still = { ...canvas, width, em, lanes: this.#lanes, slide };
     const plot = plotOf(still);
-    const span = Math.max(1, ...[...wholes, this.story].map(({ columns }) => columns.at(-1)?.x ?? 0));
+    const span = Math.max(1, common, ...[...wholes, this.story].map(({ columns }) => columns.at(-1)?.x ?? 0));
     // The last band of a lane needs room for its words. A role that began early has it already.
     const late = this.#whole.look.bands === "roles" ? span * 0.7 : -Infinity;
     const held = wholes
@@ -161,13 +179,12 @@ export class Diagram implements Figure {
     const unit = Math.min(em * room.unit, Math.max(free, em) / span);
     const frame: Frame = { ...still, unit, left: -(before + (free - unit * span) / 2) / unit };
     const picture = pictureOf(this.story, frame, focusOf(this.story, this.#script, this.#lanes, selected));
-    const px = (x: number) => plot.left + (x - frame.left) * unit;
     return {
       ...picture,
       layers: [...picture.layers, ...cards.layers],
       missing: [...picture.missing, ...cards.missing],
-      px,
-      handles: handlesOf(this.story, picture, px, this.#script.from?.at),
+      unit,
+      handles: handlesOf(this.story, picture, picture.px, this.#script.from?.at),
     };
   }
 }

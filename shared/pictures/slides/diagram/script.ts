@@ -28,8 +28,6 @@ export interface Script {
   readonly look?: readonly RecordedEvent[];
   /** Sends whose messages have the accent colour, while nothing else becomes faint. */
   readonly accented?: readonly RecordedEvent[];
-  /** Whether a message that has no words, and belongs to no request, gets its name. */
-  readonly namesMessages?: boolean;
   /** Whether the end of a message stands out with it, also when its words stand along the message. */
   readonly stressesEnds?: boolean;
   /** With these, messages have the words of the lesson or of their kind, instead of those of the timeline. */

@@ -16,10 +16,7 @@ const endsOf = (part: Arrow | Stub): readonly RecordedEvent[] => {
 };
 
 /** The story with the script's words on its messages and faults, and with its clients. */
-export function staged(
-  story: Story,
-  { said, clients, hasRoles, hasTombstones, namesMessages }: Script,
-): Story {
+export function staged(story: Story, { said, clients, hasRoles, hasTombstones }: Script): Story {
   const along = (part: Arrow | Stub) =>
     endsOf(part)
       .map(({ id }) => said?.get(id))
@@ -28,22 +25,14 @@ export function staged(
     const text = along(part);
     return text === undefined ? part : { ...part, label: text || null, isNamed: true };
   };
-  const named = (arrow: Arrow): Arrow => {
-    const { type, name, op } = arrow.to.events[0]!;
-    const isBare =
-      type === "receive" &&
-      !["put", "get", "delete"].includes(op ?? "") &&
-      arrow.label === null &&
-      arrow.value === null;
-    return namesMessages === true && isBare ? { ...arrow, label: name, isNamed: true } : arrow;
-  };
   const bars = clients === undefined ? [] : story.bars;
   return {
     ...story,
-    arrows: story.arrows.map(named).map(reworded),
+    arrows: story.arrows.map(reworded),
     stubs: story.stubs.map(reworded),
     faults: story.faults.map((fault) => ({
       ...fault,
+      usualText: fault.text,
       text: (said?.get(fault.event) ?? said?.get(fault.cause ?? 0))?.text ?? fault.text,
     })),
     bars: bars.map((bar) => ({

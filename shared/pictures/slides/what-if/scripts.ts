@@ -1,6 +1,6 @@
 /**
- * The scripts of the two diagrams of a what-if. They keep the author's choice of events where the runs agree, and add
- * all that only one of them has.
+ * The scripts of the two diagrams of a what-if. They keep the author's choice of events and add each
+ * fault, and each result that only the changed run has. The diagram adds their causes.
  *
  * The author's words stay only on events that both runs begin with: of any later one, nobody knows that they still
  * hold. Notes and tones go even there, because they tend to speak of what follows.
@@ -14,20 +14,22 @@ import type { Work } from "../../../work.ts";
 import { type Both, compareRuns, type Side } from "../../../trace/compare/comparison.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
-import { fieldOf } from "../../../trace/typed.ts";
+import { isReply, isRequest } from "../../../trace/requests.ts";
+import { detailOf, fieldOf, isLocal } from "../../../trace/typed.ts";
 import { choose } from "../../story/choose.ts";
 import { withOtherEnds } from "../../story/chosen.ts";
 import { stepOf } from "../../story/steps.ts";
-import type { Story } from "../../story/types.ts";
+import type { Mark, Story } from "../../story/types.ts";
 import { scriptOf } from "../diagram/figure.ts";
 import type { Script } from "../diagram/script.ts";
 import { tell } from "../diagram/story.ts";
+import { messageName } from "../diagram/words.ts";
 import { Run } from "../shot.ts";
 import { hitBy } from "./aims.ts";
 import type { WhatIfRuns } from "./runs.ts";
 
-/** Half a slide has room for this many. */
-const lanesMax = 6;
+/** A slide has room for this many. */
+const lanesMax = 7;
 
 export const onBoth = <Value>(make: (side: Side) => Value): Both<Value> => ({
   left: make("left"),
@@ -47,11 +49,19 @@ function authorsScript({ scenario }: WhatIfRuns, eventLog: EventLog): Script {
   );
 }
 
-function wordsFor(whatIf: WhatIf): Said {
+function wordsFor({ scenario, right }: WhatIfRuns, whatIf: WhatIf, hit: RecordedEvent): Said {
   if ("crash" in whatIf) return { text: "crashes" };
-  const text = "drop" in whatIf ? "lost" : `${formatDuration(whatIf.delay.by)} late`;
-  return { text, on: "message", tone: "bad" };
+  const fate = "drop" in whatIf ? "lost" : `${formatDuration(whatIf.delay.by)} late`;
+  return { text: `${messageName(scenario, right.eventLog, hit)}: ${fate}`, on: "message", tone: "bad" };
 }
+
+/** A lesson slows its links down so that its messages come one by one. That is not a fault. */
+const setsPace = (act: RecordedEvent): boolean =>
+  act.name === "link" &&
+  Object.keys(detailOf(act, "link").settings ?? {}).every((name) => name === "latency");
+
+const isResult = (event: RecordedEvent): boolean =>
+  isRequest(event) || isReply(event) || isLocal(event, "output");
 
 export interface Scripts extends Both<Script> {
   /** The earliest event of the changed run that a what-if has hit. */
@@ -86,8 +96,12 @@ export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
       differences.flatMap((row) => row[side] ?? []).filter(({ id }) => id > lastShared),
     );
     const aimed = side === "right" ? hitEvents : hitEvents.filter(({ id }) => id <= lastShared);
+    const isAimed = (event: RecordedEvent) =>
+      withOtherEnds(eventLog, event).some((end) => aimed.includes(end));
     const isNew = (event: RecordedEvent) =>
-      [event, ...withOtherEnds(eventLog, event)].some((end) => differing.has(end) || aimed.includes(end));
+      isAimed(event) ||
+      (event.node === labLane && !setsPace(event)) ||
+      (side === "right" && differing.has(event) && isResult(event));
     const unsaid = [...script.said!.keys()].flatMap((id) => eventLog.event(id) ?? []);
     const sends = aimed.filter(({ node }) => node !== labLane);
     return {
@@ -99,10 +113,11 @@ export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
       also: [...script.also!, ...unsaid.filter(({ node }) => node !== labLane), ...sends],
       only: script.only && [...script.only, ...choose(eventLog, { keys }).events.filter(isNew)],
       accented: sends,
-      namesMessages: true,
       said: new Map([
         ...words,
-        ...(side === "right" ? hits.map(({ whatIf, event }) => [event.id, wordsFor(whatIf)] as const) : []),
+        ...(side === "right"
+          ? hits.map(({ whatIf, event }) => [event.id, wordsFor(runs, whatIf, event)] as const)
+          : []),
       ]),
     };
   });
@@ -122,14 +137,18 @@ export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
   };
 }
 
-/** An event for each mark, and the ends of the arrows. */
-const drawnIn = ({ marks, arrows }: Story): RecordedEvent[] => [
+/** An event for each mark, and the sends of the messages. */
+export const drawnIn = ({ marks, arrows, stubs }: Story): RecordedEvent[] => [
   ...marks.flatMap(({ events }) => events.find(({ type }) => type !== "send") ?? []),
-  ...arrows.map(({ to }) => to.events[0]!),
+  ...arrows.flatMap(({ from, to }) => sendsIn(from, to.events.slice(0, 1))),
+  ...stubs.flatMap(({ from, events }) => sendsIn(from, events)),
 ];
 
+const sendsIn = ({ events }: Mark, ends: readonly RecordedEvent[]): RecordedEvent[] =>
+  events.filter(({ type, message }) => type === "send" && ends.some((end) => end.message === message));
+
 /** An early event may be drawn as the cause of a later one. The other run must have it too, or the two would not line up. */
-function withDrawn(script: Script, events: readonly RecordedEvent[], eventLog: EventLog): Script {
+export function withDrawn(script: Script, events: readonly RecordedEvent[], eventLog: EventLog): Script {
   const ends = new Set(events.flatMap((event) => withOtherEnds(eventLog, event)));
   return {
     ...script,

@@ -4,7 +4,7 @@ import { outside } from "../lanes.ts";
 import { cutBy } from "../network-faults.ts";
 import type { Arrow, DrawnFault, Stub } from "../types.ts";
 import type { Row } from "./rows.ts";
-import { around, crosses, type Point, type Segment } from "../../drawing/shapes.ts";
+import { around, crosses, type Point, segmentsOf } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 /** A message that is lost without a partition ends this far on its way to the next lane. */
@@ -64,17 +64,15 @@ export const reachOf = (sheet: Sheet, { cause, from }: Stub): number =>
     : Math.min(sheet.plot.right, sheet.px(cause.from + 0.6));
 
 /**
- * A cross on an arrow would say that this message was lost. So in the window it moves sideways to the nearest clear
+ * A cross on an arrow would say that this message was lost. So except on paper it moves sideways to the nearest clear
  * place that is after its send and within its fault. In a crowd it keeps less distance.
  */
 export function clearOfArrows(sheet: Sheet, { from, cause }: Stub, [x, y]: Point): Point {
   const { em, plot, ways } = sheet;
-  if (sheet.frame.slide !== undefined || sheet.isSqueezed) return [x, y];
+  if (!sheet.isSlide && (sheet.frame.paper !== undefined || sheet.isSqueezed)) return [x, y];
   const left = Math.max(sheet.px(from.x), sheet.px(cause?.from ?? -Infinity) + 1);
   const right = Math.max(x, Math.min(plot.right, sheet.px(cause?.to ?? Infinity) - 1));
-  const lines = ways.flatMap(({ part, points }) =>
-    "to" in part ? points.slice(1).map((end, index): Segment => [points[index]!, end]) : [],
-  );
+  const lines = ways.flatMap(({ part, points }) => ("to" in part || sheet.isSlide ? segmentsOf(points) : []));
   const places = Array.from({ length: 40 }, (_, step) => (step * em) / 5)
     .flatMap((shift) => [x - shift, x + shift])
     .filter((place) => left <= place && place <= right);

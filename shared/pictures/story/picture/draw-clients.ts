@@ -51,6 +51,7 @@ export function drawClients(sheet: Sheet): void {
         (isInside ? [(left + right - textWidth) / 2] : [right + em * 0.4, left - em * 0.4 - textWidth]).map(
           (x) => [x, y - height / 2],
         ),
+      anchor: [(left + right) / 2, box.bottom],
       halo: null,
       target,
     });

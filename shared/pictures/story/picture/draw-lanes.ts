@@ -186,6 +186,11 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
     width: role.isLeader ? em * (isOnSlide ? 0.18 : 0.28) : sheet.thin,
     ...(!role.isLeader && { dash: [em * 0.3, em * 0.3] }),
   });
+  if (sheet.isSlide)
+    sheet.lines.push([
+      [span[0], y],
+      [span[1], y],
+    ]);
   const along =
     (top: (height: number) => number): Places =>
     (width, height) =>
@@ -209,6 +214,7 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
     priority: role.isLeader ? priorities.leader : priorities.role,
     places: isInBand ? either(within, below) : below,
     ...(isInBand && { halo: null }),
+    ...(isInBand && sheet.frame.slide?.isCompact === true && { onBar: row.y }),
   });
 }
 

@@ -169,8 +169,14 @@ function labelOnSlide(
     0,
     ...story.bands.flatMap(({ node, values }) => (node === mark.node ? values.length : [])),
   );
+  const hasRole = sheet.isSlide && story.roles.some(({ node }) => node === mark.node);
   const gap =
-    Math.max(radius, stripes === 0 ? 0 : (stripeOf(sheet, stripes) * Math.min(3, stripes)) / 2) + em * 0.2;
+    Math.max(
+      radius,
+      hasRole ? sheet.half + em * 0.1 : 0,
+      stripes === 0 ? 0 : (stripeOf(sheet, stripes) * Math.min(3, stripes)) / 2,
+    ) +
+    em * 0.2;
   const isLast = centre[1] === rows.rows.at(-1)!.y && rows.rows.length > 1;
   // Further away, a label must still be nearer to its own lane than to the next.
   const distances = rows.pitch > gap * 2 + em * 4 ? [gap, gap + em * 1.3] : [gap];
@@ -178,6 +184,7 @@ function labelOnSlide(
   const common = {
     target: { kind: "event", id: mark.lead.id },
     about: centre,
+    anchor: centre,
     places,
   } as const;
   const clock = clocks.get(mark);

@@ -6,8 +6,8 @@ import { orphansOf, relationOf, wayBetween } from "../order.ts";
 import type { Arrow, Mark, Stub, Value } from "../types.ts";
 import { clearOfArrows, heightOf, reachOf, stopOf } from "./cuts.ts";
 import { keepsHint, radiusOf } from "./draw-marks.ts";
-import { alongside, beside, either, level } from "./labels.ts";
-import { around, between, cross, type Point, type Shape } from "../../drawing/shapes.ts";
+import { alongside, astride, beside, either, level } from "./labels.ts";
+import { around, between, cross, type Point, segmentsOf, type Shape } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 import { type Obstacle, wayOf } from "./way.ts";
 import { detourOf, drawHeld } from "./draw-detours.ts";
@@ -212,7 +212,8 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
   );
   drawLine(sheet, [...corners, tip], pen, dashOf(sheet, arrow));
   drawHead(sheet, last, tip, pen);
-  sheet.ways.push({ part: arrow, points: [...corners, tip] });
+  const way = { part: arrow, points: [...corners, tip] };
+  sheet.ways.push(way);
   if (label === null) return;
   const needsClearRoom = sheet.story.look.namesMessages && sheet.frame.slide === undefined;
   const isAlongside = needsClearRoom || sheet.frame.slide !== undefined || arrow.role !== undefined;
@@ -221,7 +222,7 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
     detour !== null
       ? detour.places
       : isAlongside
-        ? alongside(start, tip, sheet.em * 0.25)
+        ? either(alongside(start, tip, sheet.em * 0.25), ...(sheet.isSlide ? [astride(start, tip)] : []))
         : either(level(points, sheet.em * 0.7), beside(points[0]!, sheet.em * 0.4));
   const held = arrow.wasHeld === true && arrow.isNamed !== true ? ", held" : "";
   const linesOf = (text: string) => [
@@ -255,6 +256,7 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
             : priorities.message,
     // The words for a repair or for a value that was read are a part of the story. Those of an errand are not.
     anchor: label === arrow.label && !isAlongside ? points[0] : undefined,
+    ...(sheet.isSlide && { way, anchor: detour?.corners[corners.length >> 1] ?? points[1] }),
     isOptional,
     needsClearRoom,
     ...(isAlongside && detour === null && { along: start }),
@@ -319,7 +321,7 @@ export function drawLine(
     ...(dash && { dash }),
   };
   sheet.layers[isHighlighted ? "loud" : "faint"].push(shape);
-  sheet.lines.push(...points.slice(1).map((end, index) => [points[index]!, end] as const));
+  sheet.lines.push(...segmentsOf(points));
 }
 
 export function drawHead(sheet: Sheet, [x1, y1]: Point, tip: Point, { colour, isHighlighted }: Pen): void {
@@ -377,10 +379,11 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
       ),
       y,
     ];
-    const end = isOpen ? aim : clearOfArrows(sheet, stub, aim);
+    const end = isOpen && !sheet.isSlide ? aim : clearOfArrows(sheet, stub, aim);
     const target = { kind: "event", id: stub.events[0]!.id } as const;
     drawLine(sheet, [start, end], pen, isOpen ? [em * 0.3, em * 0.3] : undefined);
-    sheet.ways.push({ part: stub, points: [start, end] });
+    const way = { part: stub, points: [start, end] };
+    sheet.ways.push(way);
     if (isOpen) drawHead(sheet, start, end, pen);
     else if (stub.fate === "held") drawHeld(sheet, end, target);
     else {
@@ -410,7 +413,8 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
     const line = { text, fill: isOpen ? "text-3" : "cut", font };
     sheet.labels.push({
       lines: [line],
-      anchor: isOpen ? undefined : [Math.min(end[0], sheet.plot.right), end[1]],
+      way,
+      anchor: isOpen && !sheet.isSlide ? undefined : [Math.min(end[0], sheet.plot.right), end[1]],
       ...(stub.shortLabel !== undefined &&
         stub.isNamed !== true && {
           shorter: [{ ...line, text: isPlain ? stub.shortLabel : `${stub.shortLabel} ${fate}` }],
@@ -420,7 +424,11 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
       ...(story.look.namesMessages &&
         !matterAlike(sheet) &&
         frame.slide === undefined && { along: start, needsClearRoom: true }),
-      places: either(level([end], em * 0.7), beside(end, em * (stub.fate === "held" ? 0.7 : 0.55))),
+      places: either(
+        level([end], em * 0.7),
+        beside(end, em * (stub.fate === "held" ? 0.7 : 0.55)),
+        ...(sheet.isSlide ? [alongside(start, end, em * 0.25)] : []),
+      ),
       target,
     });
   }

@@ -1,8 +1,9 @@
 /**
  * Places labels by their priority. Each label takes the best of its places that is still free, so it never covers
- * another one, a mark or an arrowhead. It crosses lines only where it must. In the window, a label with an anchor that
+ * another one, a mark or an arrowhead. It crosses lines only where it must. Except on paper, a label with an anchor that
  * finds no place takes the nearest free room, with a leader line. The caller hears of each label that is left out.
  */
+import type { Way } from "../types.ts";
 import { nearestRoom } from "./leaders.ts";
 import {
   around,
@@ -37,7 +38,7 @@ export interface Label {
   readonly target?: Target;
   /** The point that it speaks of. It never stands nearer to such a point of another label. */
   readonly about?: Point;
-  /** In the window, a label that finds none of its places stands elsewhere, with a leader line to this point. */
+  /** A label that finds none of its places stands elsewhere, with a leader line to this point. */
   readonly anchor?: Point | undefined;
   /** With a leader line it stays between these pixels, as far as its width allows. */
   readonly span?: readonly [left: number, right: number];
@@ -45,6 +46,8 @@ export interface Label {
   readonly fences?: readonly Box[];
   /** The start of the arrow that it names. It keeps away from other arrows, so that it is not taken for theirs. */
   readonly along?: Point;
+  /** The message that it names. */
+  readonly way?: Way;
   /** True when it is left out rather than put on a line, or near an arrow other than that of `along`. */
   readonly needsClearRoom?: boolean;
   /** The height of the bar that it is written on. The bar hides the lines there. */
@@ -74,10 +77,19 @@ export interface Room {
   readonly lines: readonly Segment[];
   readonly groundAt: (point: Point) => string;
   readonly crossingCost?: number;
+  /** On a slide: see ambiguity.ts. */
+  readonly slide?: { ambiguityOf(label: Label, box: Box): number; covers(): readonly Box[] };
+  readonly onPlaced?: (placed: PlacedLabel) => void;
   /** Called for each label that had to cross a line. */
   readonly onCrossing?: () => void;
   /** Gets the labels for which there is no room. */
   readonly onLeftOut?: (label: Label) => void;
+}
+
+export interface PlacedLabel {
+  readonly label: Label;
+  readonly box: Box;
+  readonly hasLeader: boolean;
 }
 
 const distance = (a: Point, b: Point): number => Math.hypot(a[0] - b[0], a[1] - b[1]);
@@ -98,9 +110,11 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
   const subjects = labels.flatMap(({ about }) => (about === undefined ? [] : [about]));
   const sorted = labels.toSorted((a, b) => b.priority - a.priority);
   const [texts, strays]: [Box[], Label[]] = [[], []];
-  const take = ({ label, box }: Pick<Placed, "label" | "box">): Shape[] => {
+  const take = ({ label, box }: Pick<Placed, "label" | "box">, hasLeader = false): Shape[] => {
+    room.onPlaced?.({ label, box, hasLeader });
     // Two labels side by side must not read as one.
-    const gap = label.margin ?? heightOf(label) * 0.4;
+    const gap =
+      label.margin ?? Math.max(heightOf(label) * 0.4, room.slide ? label.lines[0]!.font.size * 0.8 : 0);
     taken.push({ ...box, left: box.left - gap, right: box.right + gap });
     texts.push(box);
     return shapesOf(label, box, room, measure);
@@ -111,7 +125,8 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
       best === undefined ||
       (best.label.isOptional === true && best.cost >= (room.crossingCost ?? Infinity) * 2)
     ) {
-      if (isAnchoredIn(room.bounds, group[0]!) && strays.length < (room.leadersMax ?? 0))
+      const isNeeded = room.slide === undefined || group[0]!.isOptional !== true;
+      if (isNeeded && isAnchoredIn(room.bounds, group[0]!) && strays.length < (room.leadersMax ?? 0))
         strays.push(group[0]!);
       else room.onLeftOut?.(group[0]!);
       return [];
@@ -131,7 +146,7 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
     const found = nearestRoom(label.anchor!, size, font.size, {
       ...room,
       bounds: boundsOf(label, size[0] + font.size * 2, room.bounds),
-      taken: [...taken, ...(room.bands ?? [])],
+      taken: [...taken, ...(room.slide?.covers() ?? room.bands ?? [])],
       fences: label.fences ?? [],
       texts,
       leaders,
@@ -142,7 +157,7 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
     }
     leaders.push(found.leader);
     shapes.unshift({ kind: "path", points: found.leader, stroke: fill, width: 1, opacity: 0.7 });
-    shapes.push(...take({ label, box: found.box }));
+    shapes.push(...take({ label, box: found.box }, true));
   }
   return shapes;
 }
@@ -176,6 +191,7 @@ function slidClear(
 ): Placed | null {
   if (
     (room.leadersMax ?? 0) === 0 ||
+    room.slide !== undefined ||
     label.anchor === undefined ||
     label.isOnBand === true ||
     label.span !== undefined
@@ -220,8 +236,8 @@ function bestPlace(label: Label, room: Room, subjects: readonly Point[], measure
     if (about !== undefined && subjects.some((other) => distance(other, middle) < distance(about, middle)))
       continue;
     const crossings = avoided.filter((line) => crosses(line, box)).length;
-    const flaws = crossings + rivalsOf(label, box, room) / 3;
-    if (flaws > 0 && label.needsClearRoom === true) continue;
+    const flaws = crossings + (room.slide?.ambiguityOf(label, box) ?? rivalsOf(label, box, room) / 3);
+    if (flaws === Infinity || (flaws > 0 && label.needsClearRoom === true)) continue;
     const cost = rank + crossingCost * flaws;
     if (best === null || cost < best.cost) best = { label, box, cost, isClear: crossings === 0 };
   }
@@ -302,6 +318,15 @@ export const alongside =
       ]);
     });
   };
+
+/** On a line, which the label's halo interrupts. */
+export const astride =
+  (start: Point, end: Point): Places =>
+  (width, height) =>
+    [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8].flatMap((share) => {
+      const [x, y] = between(start, end, share);
+      return [0.5, 0.25, 0.75].map((part): Point => [x - width * part, y - height / 2]);
+    });
 
 export const either =
   (...all: readonly Places[]): Places =>

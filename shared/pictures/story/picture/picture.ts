@@ -3,6 +3,8 @@ import { priorities } from "./priorities.ts";
 import type { NodeId } from "../../../ids.ts";
 import { placeOf } from "../axis.ts";
 import type { Story } from "../types.ts";
+import { ambiguityOf, coversOf } from "./ambiguity.ts";
+import { dividerOf, labelDivider } from "./draw-divider.ts";
 import { drawBars } from "./draw-bars.ts";
 import { drawBreaches } from "./draw-breaches.ts";
 import { drawFaults } from "./draw-faults.ts";
@@ -16,7 +18,7 @@ import { drawMessages } from "./draw-messages.ts";
 import { drawNext } from "./draw-next.ts";
 import { drawOrder } from "./draw-order.ts";
 import { drawSpans } from "./draw-spans.ts";
-import { isAnchoredIn, type Label, placeLabels } from "./labels.ts";
+import { isAnchoredIn, type Label, type PlacedLabel, placeLabels } from "./labels.ts";
 import type { Row } from "./rows.ts";
 import { around, type Box, overlaps, type Point, type Shape, verticalLine } from "../../drawing/shapes.ts";
 import { type Focus, type Frame, Sheet } from "./sheet.ts";
@@ -35,6 +37,9 @@ export interface Picture {
   readonly px: (x: number) => number;
   readonly placeAt: (px: number) => number;
   readonly ways: Readonly<Sheet["ways"]>;
+  readonly labels: readonly PlacedLabel[];
+  /** How many labels have a leader line. */
+  readonly strays: number;
   /** The words for which there was no room. */
   readonly missing: readonly string[];
   /** How many labels lie on a line. */
@@ -70,6 +75,7 @@ function drawn(sheet: Sheet): Picture {
     drawMarks,
     drawLogs,
     drawMoments,
+    labelDivider,
   ])
     draw(sheet);
   const { plot, em, taken, bands, lines, layers, frame } = sheet;
@@ -80,6 +86,7 @@ function drawn(sheet: Sheet): Picture {
     frame.slide === undefined
       ? { ...plot, right: plot.right + em * 0.5 }
       : { ...plot, left: em, right: frame.width - em * 0.6 };
+  const placed: PlacedLabel[] = [];
   const missing: string[] = [];
   let [crossings, omissions] = [0, 0];
   const folded: Picture["folded"][number][] = [];
@@ -101,15 +108,20 @@ function drawn(sheet: Sheet): Picture {
       bounds,
       taken,
       bands,
-      leadersMax: frame.slide === undefined && !sheet.isSqueezed ? leadersMax : 0,
+      leadersMax: sheet.isSlide || (frame.slide === undefined && !sheet.isSqueezed) ? leadersMax : 0,
       lines,
       groundAt,
       onLeftOut,
+      onPlaced: (label) => placed.push(label),
+      ...(sheet.isSlide && {
+        slide: { ambiguityOf: (label, box) => ambiguityOf(sheet, label, box), covers: () => coversOf(sheet) },
+      }),
       onCrossing: () => (crossings += 1),
       ...(frame.slide && { crossingCost: 25 }),
     },
     frame.measure,
   );
+  layers.lanes.push(...dividerOf(sheet, placed));
   return {
     layers: [...sheet.inOrder, labels, names],
     rows: sheet.rows.rows,
@@ -119,6 +131,8 @@ function drawn(sheet: Sheet): Picture {
     ways: sheet.ways,
     idle: sheet.rows.idle ?? [],
     folded,
+    labels: placed,
+    strays: placed.filter(({ hasLeader }) => hasLeader).length,
     missing,
     crossings,
     omissions,

@@ -33,6 +33,7 @@ export const priorities = {
   guessedOrder: 60,
   highlightedStub: 58,
   highlightedMessage: 55,
+  divider: 52,
   cone: 50,
   edgeCaption: 50,
   value: 45,

@@ -73,14 +73,18 @@ interface Sighted {
 export function slideRowsOf(
   { bars }: Story,
   { lanes, height, em }: { readonly lanes: readonly Lane[]; readonly height: number; readonly em: number },
-  names: readonly string[],
+  {
+    clients: names,
+    isCompact = false,
+  }: { readonly clients: readonly string[]; readonly isCompact?: boolean },
 ): Rows {
-  const barHeight = Math.min(em * 2, height / 9);
+  const barHeight = isCompact ? em * 1.45 : Math.min(em * 2, height / 9);
   const step = barHeight + Math.min(em * 0.7, height / 40);
   const clients = names.map((name, index) => ({ name, y: em * 0.5 + index * step + barHeight / 2 }));
   const top = names.length === 0 ? 0 : em * 0.6 + names.length * step;
   // Labels of two lines need room above the first lane and below the last one.
-  const margin = Math.min(em * 4.2, Math.max(em * 2.3, (height - top) / (lanes.length + 1.2)));
+  const share = (height - top) / (lanes.length + (isCompact ? 2.5 : 1.2));
+  const margin = Math.min(em * 4.2, Math.max(em * (isCompact ? 2.4 : 2.3), share));
   const depth = lanes.length - 1;
   const pitch = Math.min(em * 8, lanes.length < 2 ? height - top : (height - top - margin * 2) / depth);
   const first = (top + height - pitch * depth) / 2;

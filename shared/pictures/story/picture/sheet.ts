@@ -1,6 +1,6 @@
 /** What the parts of a story's picture share while they draw: its geometry, its type, and the room that is taken. */
 import type { MessageId, NodeId, RequestId, TimeMs } from "../../../ids.ts";
-import type { Arrow, Bar, Mark, Story, Interval, Stub } from "../types.ts";
+import type { Arrow, Bar, Mark, Story, Interval, Stub, Way } from "../types.ts";
 import type { Label } from "./labels.ts";
 import { type Lane, type Rows, slideRowsOf, withSpanRoom } from "./rows.ts";
 import type { Box, Font, Measure, Point, Shape } from "../../drawing/shapes.ts";
@@ -48,6 +48,17 @@ interface SlideFocus {
   readonly hidesVerdict: boolean;
 }
 
+export interface SlideFrame {
+  readonly clients: readonly string[];
+  readonly sizeMin: number;
+  /** True when the picture may have only half a slide. Its margins and bars are lower. */
+  readonly isCompact?: boolean;
+  /** From a place of the story to one of an axis that it shares with another story. */
+  readonly placing?: (x: number) => number;
+  /** A vertical line at a place of that axis. */
+  readonly divider?: { readonly x: number; readonly text: string | null };
+}
+
 export interface Frame {
   readonly width: number;
   readonly height: number;
@@ -70,7 +81,7 @@ export interface Frame {
   /** A moment that is marked by a line. */
   readonly cursor?: TimeMs | null;
   /** On a slide, each client has a row, no lane is folded, and no text is smaller than `sizeMin`. */
-  readonly slide?: { readonly clients: readonly string[]; readonly sizeMin: number };
+  readonly slide?: SlideFrame;
   /** A diagram for paper is drawn like a slide, but it brings its own geometry, and draws the names and edges itself. */
   readonly paper?: {
     readonly plot: Box;
@@ -128,7 +139,7 @@ export class Sheet {
   readonly cuts: Box[] = [];
   readonly lines: (readonly [Point, Point])[] = [];
   /** The line of each message that is drawn. */
-  readonly ways: { readonly part: Arrow | Stub; readonly points: readonly Point[] }[] = [];
+  readonly ways: Way[] = [];
   /** By the place of a mark, the row of its span. */
   readonly #depths: ReadonlyMap<number, number>;
   readonly #stretch: Stretch | null;
@@ -137,7 +148,7 @@ export class Sheet {
     [this.story, this.frame, this.focus, this.em] = [story, frame, focus, frame.em];
     this.plot = frame.paper?.plot ?? plotOf(frame);
     this.#stretch = frame.slide === undefined ? stretchOf(story) : null;
-    const rows = frame.slide === undefined ? rowsOf(this) : slideRowsOf(story, frame, frame.slide.clients);
+    const rows = frame.slide === undefined ? rowsOf(this) : slideRowsOf(story, frame, frame.slide);
     if (rows.height !== undefined) this.plot = { ...this.plot, bottom: rows.height };
     this.rows = frame.paper?.rows ?? withSpanRoom(rows, story, this.plot.bottom, frame.em);
     this.#depths = new Map(story.spans.flatMap(({ marks, depth }) => marks.map(({ x }) => [x, depth])));
@@ -151,13 +162,19 @@ export class Sheet {
   px(x: number): number {
     return (
       this.frame.paper?.px(x) ??
-      this.plot.left + ((this.#stretch?.at(x) ?? x) - this.frame.left) * this.frame.unit
+      this.plot.left +
+        ((this.#stretch?.at(x) ?? this.frame.slide?.placing?.(x) ?? x) - this.frame.left) * this.frame.unit
     );
   }
 
   placeAt(px: number): number {
     const place = this.frame.left + (px - this.plot.left) / this.frame.unit;
     return this.#stretch?.placeAt(place) ?? place;
+  }
+
+  /** False in the window and on paper. */
+  get isSlide(): boolean {
+    return this.frame.slide !== undefined && this.frame.paper === undefined;
   }
 
   /** Whether somebody has zoomed out so far that the words cannot have their room. */

@@ -3,6 +3,9 @@ import type { Scene } from "../../../../renderer/timeline/story/scene.ts";
 import type { Box, Shape } from "../../../../shared/pictures/drawing/shapes.ts";
 import { measure } from "./measure.ts";
 
+/** What these checks read of a scene. A slide has it too. */
+export type Seen = Pick<Scene, "story" | "picture" | "size">;
+
 export type Text = Extract<Shape, { kind: "text" }>;
 
 export function boxOf(shape: Shape): Box {
@@ -32,7 +35,7 @@ function isSign(shape: Shape, { left, right, top, bottom }: Box, em: number): bo
   );
 }
 
-export function* coveredTexts({ picture, size }: Scene): Generator<string> {
+export function* coveredTexts({ picture, size }: Seen): Generator<string> {
   const all = picture.layers.flat().map((shape, depth) => ({ shape, depth, box: boxOf(shape) }));
   for (const { shape, box, depth } of all) {
     if (shape.kind !== "text") continue;
@@ -53,7 +56,7 @@ export function* coveredTexts({ picture, size }: Scene): Generator<string> {
 }
 
 /** Whether a text stands at a part of the picture, or a leader line joins the two. */
-export function pointsAt({ picture }: Scene, text: Text, part: Box, gap: number): boolean {
+export function pointsAt({ picture }: Seen, text: Text, part: Box, gap: number): boolean {
   const box = boxOf(text);
   const touches = ([x, y]: readonly [number, number], other: Box, reach: number) =>
     areNear({ left: x, right: x, top: y, bottom: y }, other, reach);
@@ -68,7 +71,7 @@ export function pointsAt({ picture }: Scene, text: Text, part: Box, gap: number)
 }
 
 /** A bar that is longer than its request seems to overlap what came before or after it. */
-export function* widenedBars({ story, picture, size }: Scene): Generator<string> {
+export function* widenedBars({ story, picture, size }: Seen): Generator<string> {
   const boxes = picture.layers.flat().filter((shape) => shape.kind === "box");
   for (const { from, to, asked, answered, request, text } of story.bars) {
     const ids = [asked, answered ?? asked].flatMap(({ lead }) =>
@@ -81,7 +84,7 @@ export function* widenedBars({ story, picture, size }: Scene): Generator<string>
 }
 
 /** The words of a role that stand beyond a cut or another lane are taken for those of another node. */
-export function* strayedRoles({ picture }: Scene): Generator<string> {
+export function* strayedRoles({ picture }: Seen): Generator<string> {
   const paths = picture.layers.flat().filter((shape) => shape.kind === "path");
   const cuts = paths.filter(({ stroke, points }) => stroke === "cut" && points.length > 2).map(boxOf);
   for (const line of paths.filter(({ stroke, opacity }) => stroke === "consensus" && opacity !== undefined)) {

@@ -1,18 +1,16 @@
 /** The words that a picture owes to each thing in its sight. */
-import type { Scene } from "../../../../renderer/timeline/story/scene.ts";
 import type { Box } from "../../../../shared/pictures/drawing/shapes.ts";
 import type { Interval } from "../../../../shared/pictures/story/types.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
-import { pointsAt, type Text } from "./geometry.ts";
+import { pointsAt, type Seen, type Text } from "./geometry.ts";
 
-const textsOf = ({ picture }: Scene): Text[] =>
-  picture.layers.flat().filter((shape) => shape.kind === "text");
+const textsOf = ({ picture }: Seen): Text[] => picture.layers.flat().filter((shape) => shape.kind === "text");
 
-export const isInSight = ({ picture: { px, plot } }: Scene, x: number): boolean =>
+export const isInSight = ({ picture: { px, plot } }: Seen, x: number): boolean =>
   plot.left <= px(x) && px(x) <= plot.right;
 
 /** The piece of a lane that is in sight; null when there is none. */
-function pieceOf({ picture }: Scene, { from, to, node }: Interval & { readonly node?: string }): Box | null {
+function pieceOf({ picture }: Seen, { from, to, node }: Interval & { readonly node?: string }): Box | null {
   const { px, plot, rows } = picture;
   const [left, right] = [Math.max(plot.left, px(from)), Math.min(plot.right, px(to ?? Infinity))];
   const y = rows.find(({ nodes }) => nodes.some((each) => each === node))?.y ?? Number.NaN;
@@ -27,7 +25,7 @@ const saidOf = (texts: readonly Text[], ids: readonly (number | undefined)[]): s
 
 const lettersOf = (text: string): string => text.replaceAll(/\s/g, "");
 
-export function* missingWords(scene: Scene): Generator<string> {
+export function* missingWords(scene: Seen): Generator<string> {
   const [{ story }, texts] = [scene, textsOf(scene)];
   const lacks = (words: string, ...ids: (number | undefined)[]) =>
     !lettersOf(saidOf(texts, ids)).includes(lettersOf(words));
@@ -56,7 +54,7 @@ export function* missingWords(scene: Scene): Generator<string> {
 /** Of a band that goes on beyond the edge, an end shorter than this many font sizes is read by scrolling. */
 const endMax = 3;
 
-export function* unreadBands(scene: Scene): Generator<string> {
+export function* unreadBands(scene: Seen): Generator<string> {
   const [{ story, size }, texts] = [scene, textsOf(scene)];
   const roles = story.roles.map((role) => ({ ...role, values: [role] }));
   for (const band of [...story.bands, ...roles]) {
@@ -81,7 +79,7 @@ function standsFor(short: string, whole: string): boolean {
 
 const valueOf = ({ detail }: RecordedEvent): string => (detail as { value: string }).value;
 
-export function* lookAlikes({ story }: Scene): Generator<string> {
+export function* lookAlikes({ story }: Seen): Generator<string> {
   const meanings = new Map<string, string>();
   for (const { lead, label, value } of story.marks) {
     if (lead.name !== "request" || lead.op !== "put") continue;

@@ -1,12 +1,12 @@
 /** Rules about faults: each one is drawn where it was in force, and no message contradicts it. */
 import type { Point } from "../../../../shared/pictures/drawing/shapes.ts";
 import type { DrawnFault } from "../../../../shared/pictures/story/types.ts";
-import type { RowPicture } from "../picture.ts";
 import {
   covers,
   isInSight,
   isInSpan,
   pixelOf,
+  type Probed,
   probesOf,
   type Rule,
   shapesOf,
@@ -32,10 +32,9 @@ function claimsOf(fault: DrawnFault): string[] {
   ]);
 }
 
-const timeOf = ({ story }: RowPicture, x: number | null) =>
-  story.columns.find((column) => column.x === x)?.at;
+const timeOf = ({ story }: Probed, x: number | null) => story.columns.find((column) => column.x === x)?.at;
 
-const faultsInForce: Rule = function* (drawn, truth) {
+const faultsInForce: Rule<Probed> = function* (drawn, truth) {
   const { columns, faults } = drawn.story;
   const times = truth.changes.filter(({ event }) => isInSpan(drawn, event)).map(({ event }) => event.at);
   const afterActs = [...new Set([spanOf(drawn).from, ...times])].map((at) => ({
@@ -62,7 +61,7 @@ const faultsInForce: Rule = function* (drawn, truth) {
 
 const actWords: Readonly<Record<string, string>> = { wipe: "disk wiped", "node-removed": "removed" };
 
-const singleActs: Rule = function* (drawn, { acts, locals }) {
+const singleActs: Rule<Probed> = function* (drawn, { acts, locals }) {
   const { faults, marks } = drawn.story;
   for (const act of acts.filter((each) => each.name in actWords && isInSpan(drawn, each))) {
     const [words, { node }] = [actWords[act.name], fields(act)];
@@ -95,13 +94,13 @@ const singleActs: Rule = function* (drawn, { acts, locals }) {
   }
 };
 
-const faultShapes: Rule = function* (drawn) {
+const faultShapes: Rule<Probed> = function* (drawn) {
   for (const fault of drawn.story.faults)
     if (isInSight(drawn, fault) && shapesOf(drawn, fault.event).length === 0)
       yield `fault without a shape: ${fault.text}`;
 };
 
-const heals: Rule = function* (drawn, { acts }) {
+const heals: Rule<Probed> = function* (drawn, { acts }) {
   const said = drawn.picture.layers
     .flat()
     .filter((shape) => shape.kind === "text" && shape.text === "healed");
@@ -113,14 +112,14 @@ const heals: Rule = function* (drawn, { acts }) {
   if (said.length > real.length) yield `healed: said ${said.length} times, true ${real.length} times`;
 };
 
-const zigzagsOf = (drawn: RowPicture, id: number) =>
+const zigzagsOf = (drawn: Probed, id: number) =>
   shapesOf(drawn, id).flatMap((shape) => {
     if (shape.kind !== "path" || shape.stroke !== "cut" || shape.points.length < 3) return [];
     const [first, second] = shape.points as [Point, Point];
     return { left: first[0], right: shape.points.at(-1)![0], y: (first[1] + second[1]) / 2 };
   });
 
-const zigzags: Rule = function* (drawn) {
+const zigzags: Rule<Probed> = function* (drawn) {
   const segments = drawn.picture.ways
     .filter(({ part }) => "to" in part)
     .flatMap(({ points }) => points.slice(1).map((end, index) => [points[index]!, end] as const));
@@ -133,14 +132,15 @@ const zigzags: Rule = function* (drawn) {
 };
 
 /** A zigzag lies only between nodes that are apart. Where zigzags do not tell all of a cut, words do. */
-const sides: Rule = function* (drawn) {
+const sides: Rule<Probed> = function* (drawn) {
   for (const fault of drawn.story.faults) {
     if (fault.kind !== "partition" || !isInSight(drawn, fault)) continue;
     const lines = zigzagsOf(drawn, fault.event);
     const lanes = drawn.picture.rows
       .flatMap(({ nodes, y }) => nodes.map((node) => ({ node, y })))
       .filter(({ node }) => fault.groups.flat().includes(node));
-    const hasWords = /node/.test(wordsOf(shapesOf(drawn, fault.event)));
+    const words = wordsOf(shapesOf(drawn, fault.event));
+    const hasWords = lanes.some(({ node }) => words.includes(node)) || /node/.test(words);
     for (const a of lanes)
       for (const b of lanes) {
         const isDrawnApart = lines.some(({ y }) => (a.y - y) * (b.y - y) < 0);
@@ -151,7 +151,7 @@ const sides: Rule = function* (drawn) {
   }
 };
 
-const causesFirst: Rule = function* (drawn, truth) {
+const causesFirst: Rule<Probed> = function* (drawn, truth) {
   for (const { part, points } of drawn.picture.ways) {
     if (!isInSpan(drawn, part.from.lead)) continue;
     if ("to" in part) {

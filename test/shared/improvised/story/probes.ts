@@ -4,24 +4,29 @@ import type { Interval } from "../../../../shared/pictures/story/types.ts";
 import type { RowPicture } from "../picture.ts";
 import { endOf, type Moment, type Truth } from "./truth.ts";
 
-export type Rule = (drawn: RowPicture, truth: Truth) => Iterable<string>;
+/** What the rules about faults read of a picture. A slide has it too. */
+export interface Probed extends Pick<RowPicture, "story" | "picture"> {
+  readonly row: { readonly at: number; readonly subject: Pick<RowPicture["row"]["subject"], "span"> };
+}
 
-export const spanOf = ({ row }: RowPicture) => row.subject.span ?? { from: row.at, to: Infinity };
-export const isInSpan = (drawn: RowPicture, { at }: Pick<Moment, "at">): boolean =>
+export type Rule<Drawn = RowPicture> = (drawn: Drawn, truth: Truth) => Iterable<string>;
+
+export const spanOf = ({ row }: Probed) => row.subject.span ?? { from: row.at, to: Infinity };
+export const isInSpan = (drawn: Probed, { at }: Pick<Moment, "at">): boolean =>
   spanOf(drawn).from <= at && at <= spanOf(drawn).to;
 
 export const covers = ({ from, to }: Interval, x: number): boolean => from <= x && x < (to ?? Infinity);
-export const pixelOf = ({ picture }: RowPicture, x: number): number => picture.px(x);
-export const isInSight = (drawn: RowPicture, { from, to }: Interval): boolean =>
+export const pixelOf = ({ picture }: Probed, x: number): number => picture.px(x);
+export const isInSight = (drawn: Probed, { from, to }: Interval): boolean =>
   pixelOf(drawn, from) < drawn.picture.plot.right && pixelOf(drawn, to ?? Infinity) > drawn.picture.plot.left;
 
-export const shapesOf = ({ picture }: RowPicture, id: number): Shape[] =>
+export const shapesOf = ({ picture }: Probed, id: number): Shape[] =>
   picture.layers.flat().filter(({ target }) => target?.kind === "event" && target.id === id);
 export const wordsOf = (shapes: readonly Shape[]): string =>
   shapes.flatMap((shape) => (shape.kind === "text" ? shape.text : [])).join(" ");
 
 /** Each mark of the span, and its end. The step in which a node stops stands before its cross. */
-export const probesOf = (drawn: RowPicture): (Moment & { readonly x: number })[] => [
+export const probesOf = (drawn: Probed): (Moment & { readonly x: number })[] => [
   ...drawn.story.marks
     .filter(({ lead }) => isInSpan(drawn, lead))
     .map(({ x, events }) => ({

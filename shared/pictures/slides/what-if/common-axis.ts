@@ -1,0 +1,40 @@
+/** The common axis of two runs: what happens in both at the same time stands at the same place. */
+import type { Both } from "../../../trace/compare/comparison.ts";
+import type { Column, Story } from "../../story/types.ts";
+import { onBoth } from "./scripts.ts";
+
+/** From a place of a story to one of the common axis. */
+export type Placing = (x: number) => number;
+
+/** Ids differ behind the first difference, so a column is known by what happens there. */
+function keyOf({ markOf }: Story, { id, at }: Column): string {
+  const first = markOf.get(id)?.events[0];
+  return [at, first?.node, first?.name, first?.peer].join();
+}
+
+/** The places of the columns that both stories have, as far as they have them in the same order. */
+function pairsOf({ left, right }: Both<Story>): Both<number>[] {
+  const byKey = Map.groupBy(right.columns, (column) => keyOf(right, column));
+  const pairs: Both<number>[] = [];
+  for (const column of left.columns) {
+    const same = byKey.get(keyOf(left, column))?.find(({ x }) => x > (pairs.at(-1)?.right ?? -Infinity));
+    if (same !== undefined) pairs.push({ left: column.x, right: same.x });
+  }
+  return pairs;
+}
+
+/** Between two common columns, both runs get the room of the one that needs more. */
+export function commonAxis(stories: Both<Story>): Both<Placing> {
+  const knots = [{ left: -1, right: -1, common: -1 }];
+  for (const { left, right } of pairsOf(stories)) {
+    const last = knots.at(-1)!;
+    knots.push({ left, right, common: last.common + Math.max(left - last.left, right - last.right) });
+  }
+  return onBoth((side) => (x) => {
+    const before = knots.findLast((knot) => knot[side] <= x);
+    if (before === undefined) return x;
+    const after = knots.find((knot) => knot[side] > x);
+    const scale = after === undefined ? 1 : (after.common - before.common) / (after[side] - before[side]);
+    return before.common + (x - before[side]) * scale;
+  });
+}

@@ -1,0 +1,170 @@
+/**
+ * The pages of a what-if: which part of which run each slide shows. A part is drawn on trial, and made shorter until
+ * its labels have room. The runs stand above each other if half a slide is enough for the lesson's run. Otherwise the
+ * changed run comes first, and the lesson's run follows on a slide of its own.
+ */
+import type { Both, Side } from "../../../trace/compare/comparison.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
+import type { Work } from "../../../work.ts";
+import type { Story } from "../../story/types.ts";
+import type { Script } from "../diagram/script.ts";
+import { tell } from "../diagram/story.ts";
+import { Moments } from "../shot.ts";
+import { type Canvas, sizeMin } from "../types.ts";
+import { RunDiagram } from "./run-diagram.ts";
+import type { WhatIfRuns } from "./runs.ts";
+import { drawnIn, onBoth, type Scripts, withDrawn } from "./scripts.ts";
+
+/** The columns of one run that a slide shows: from an index up to the one before `end`. */
+export interface Part {
+  readonly side: Side;
+  readonly begin: number;
+  readonly end: number;
+  readonly isLast: boolean;
+  readonly figure: RunDiagram;
+}
+
+/** The numbers of columns that are tried for a slide. */
+const sizes = [30, 22, 16, 11, 7];
+/** A longer run goes from its first slides straight to its last one. */
+const slidesMax = 5;
+
+/** A deck knows neither its screen nor its font. This is about the room below a headline and two lines of text. */
+const whole: Canvas = { width: 1280, height: 510, measure: (text, { size }) => text.length * size * 0.53 };
+const half: Canvas = { ...whole, height: 245 };
+/** In font sizes: the least distance of two lanes, and the least unit of the axis. */
+const least = { pitch: 2.7, unit: 0.95 };
+
+function fits({ figure }: Part, canvas: Canvas): boolean {
+  const { missing, strays, omissions, crossings, rows, unit, plot } = figure.draw(canvas, null);
+  const pitch = (rows[1]?.y ?? Infinity) - rows[0]!.y;
+  // Low cards become wide, and take the room of the lanes.
+  const suitsHalf = pitch >= least.pitch * sizeMin && plot.right >= canvas.width * 0.6;
+  const isRoomy = unit >= least.unit * sizeMin && (canvas === whole || suitsHalf);
+  return isRoomy && missing.length === 0 && strays * 3 + omissions * 2 + crossings <= 5;
+}
+
+/** One run, from which parts are cut. */
+class Pager {
+  readonly #side: Side;
+  readonly #script: Script;
+  readonly #story: Story;
+  readonly #moments: Moments;
+  /** The event of each column. */
+  readonly #events: readonly RecordedEvent[];
+  readonly #parts = new Map<string, Part>();
+
+  constructor(side: Side, eventLog: EventLog, script: Script) {
+    this.#side = side;
+    this.#script = script;
+    this.#story = tell(eventLog, script);
+    this.#moments = new Moments(eventLog);
+    this.#events = this.#story.columns
+      .flatMap(({ id }) => eventLog.event(id) ?? [])
+      .filter((event) => timeOrder(event, script.from!) >= 0);
+  }
+
+  get count(): number {
+    return this.#events.length;
+  }
+
+  /** The number of columns before this event. */
+  indexOf(event: RecordedEvent): number {
+    return this.#events.filter((each) => timeOrder(each, event) < 0).length;
+  }
+
+  eventAt(index: number): RecordedEvent {
+    return index <= 0 ? this.#script.from! : this.#events[index]!;
+  }
+
+  /** The last of these indexes before which the fewest messages and requests are under way. */
+  calmest(first: number, last: number): number {
+    const { arrows, bars, columns } = this.#story;
+    const spans = [...arrows.map(({ from, to }) => ({ from: from.x, to: to.x })), ...bars];
+    const openAt = (index: number) => {
+      const { x } = columns.find(({ id }) => id === this.#events[index]!.id)!;
+      return spans.filter(({ from, to }) => from < x && x <= (to ?? Infinity)).length;
+    };
+    const indexes = Array.from({ length: last - first + 1 }, (_, step) => last - step);
+    return indexes.sort((a, b) => openAt(a) - openAt(b))[0]!;
+  }
+
+  /** At most `size` columns. It leaves more than a few for the next slide, or none. */
+  part(from: RecordedEvent, size: number): Part {
+    const begin = this.indexOf(from);
+    const isLast = begin + size >= this.count;
+    const first = begin + Math.ceil(size * 0.6);
+    const end = isLast
+      ? this.count
+      : this.calmest(first, Math.max(first, Math.min(begin + size, this.count - 5)));
+    const key = `${from.id} ${end}`;
+    if (!this.#parts.has(key)) {
+      const eventLog = isLast ? this.#moments.eventLog : this.#moments.until(this.#events[end - 1]);
+      // An event may be drawn only as the cause of one on a later slide.
+      const drawn = drawnIn(this.#story);
+      const figure = new RunDiagram(eventLog, { ...withDrawn(this.#script, drawn, eventLog), from });
+      this.#parts.set(key, { side: this.#side, begin, end, isLast, figure });
+    }
+    return this.#parts.get(key)!;
+  }
+}
+
+/** The parts of both runs around their first difference, which lies in their first half unless they are whole. */
+function openingOf(pagers: Both<Pager>, split: RecordedEvent, size: number): Both<Part> {
+  const { right } = pagers;
+  const index = right.indexOf(split);
+  const earliest = Math.min(index - Math.floor(size / 2), right.count - size);
+  const begin = earliest <= 0 ? 0 : right.calmest(earliest, earliest + Math.floor(size / 4));
+  const parts = onBoth((side) => pagers[side].part(right.eventAt(begin), size));
+  RunDiagram.align(
+    onBoth((side) => parts[side].figure),
+    split,
+  );
+  return parts;
+}
+
+/** The largest that fits, or else the smallest. */
+function* largest<Made>(make: (size: number) => Made, isGood: (made: Made) => boolean): Work<Made> {
+  for (const size of sizes.slice(0, -1)) {
+    yield 1;
+    const made = make(size);
+    if (isGood(made)) return made;
+  }
+  return make(sizes.at(-1)!);
+}
+
+/** The changed run behind its first part, on whole slides. */
+function* continuationOf(pager: Pager, first: Part): Work<Part[][]> {
+  const parts = [first];
+  while (!parts.at(-1)!.isLast) {
+    const { end } = parts.at(-1)!;
+    const beginOf = (size: number) =>
+      parts.length + 1 < slidesMax ? end : Math.max(end, pager.count - size);
+    parts.push(
+      yield* largest(
+        (size) => pager.part(pager.eventAt(beginOf(size)), size),
+        (part) => fits(part, whole),
+      ),
+    );
+  }
+  return parts.slice(1).map((part) => [part]);
+}
+
+/** The parts on each slide. */
+export function* pagesOf(runs: WhatIfRuns, scripts: Scripts): Work<Part[][]> {
+  const pagers = onBoth((side) => new Pager(side, runs[side].eventLog, scripts[side]));
+  const opening = (size: number) => openingOf(pagers, scripts.first, size);
+  for (const size of sizes.slice(0, 3)) {
+    yield 1;
+    const { left, right } = opening(size);
+    if (!left.isLast) break;
+    if (fits(left, half) && fits(right, half))
+      return [[left, right], ...(yield* continuationOf(pagers.right, right))];
+  }
+  const { left, right } = yield* largest(
+    opening,
+    (parts) => fits(parts.right, whole) && fits(parts.left, whole),
+  );
+  return [[right], ...(yield* continuationOf(pagers.right, right)), [left]];
+}

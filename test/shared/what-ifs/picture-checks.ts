@@ -1,0 +1,54 @@
+/** The picture checks of the improvised sessions, applied to each diagram of a what-if, and those for two runs. */
+import { sizeFor } from "../../../shared/pictures/slides/draw-slide.ts";
+import { sizeMin } from "../../../shared/pictures/slides/types.ts";
+import type { RunDiagram } from "../../../shared/pictures/slides/what-if/run-diagram.ts";
+import { coveredTexts } from "../improvised/labels/geometry.ts";
+import { missingWords } from "../improvised/labels/words.ts";
+import { faultRules } from "../improvised/story/faults.ts";
+import { Truth } from "../improvised/story/truth.ts";
+import { diagramsIn, misplacedLabels, type SeenDiagram } from "../pictures/slides/label-owners.ts";
+import type { Tried } from "./offers.ts";
+
+/**
+ * What the window owes and a slide does not. A lesson's rules and slow links set its stage, and only the messages that they hit are
+ * drawn. A cross needs no word "lost", a request without a row has no outcome, and a restart may have the lesson's words.
+ */
+const windowOnly =
+  /^(fault missing: (rule |link \S+ slow)|loss without words|request without outcome|restart:)/;
+
+function flawsOf({ figure, picture, canvas }: SeenDiagram): string[] {
+  const { story, eventLog, from, nodes } = figure as RunDiagram;
+  const faults = story.faults.filter((fault) => !("node" in fault) || nodes.includes(fault.node));
+  const seen = { story: { ...story, faults }, picture, size: { ...canvas, em: sizeMin } };
+  const row = { at: from!.at, subject: { span: { from: from!.at, to: eventLog.last } } };
+  // The rules know a fault by its usual words, which a lesson may replace.
+  const plain = {
+    ...story,
+    faults: story.faults.map((fault) => ({ ...fault, text: fault.usualText ?? fault.text })),
+  };
+  const truth = new Truth(eventLog.all);
+  return [
+    ...picture.missing.map((text) => `label dropped: "${text}"`),
+    ...coveredTexts(seen),
+    ...missingWords(seen),
+    ...misplacedLabels(picture),
+    ...faultRules.flatMap((rule) => [...rule({ story: plain, picture, row }, truth)]),
+  ].filter((flaw) => !windowOnly.test(flaw));
+}
+
+/** The steps with which both runs begin are the same objects. */
+function* misaligned(original: SeenDiagram, changed: SeenDiagram): Generator<string> {
+  for (const { events, x } of original.figure.story.marks) {
+    const same = changed.figure.story.marks.find((mark) => mark.events[0] === events[0]);
+    if (same !== undefined && Math.abs(original.picture.px(x) - changed.picture.px(same.x)) > 0.5)
+      yield `two axes: event ${events[0]!.id}`;
+  }
+}
+
+export function checkPictures({ deck }: Tried): string[] {
+  const diagrams = diagramsIn(deck, sizeFor(16, 9));
+  const original = diagrams.find(({ isChanged }) => !isChanged)!;
+  const changed = diagrams.find(({ isChanged }) => isChanged)!;
+  const flaws = diagrams.flatMap((seen) => flawsOf(seen).map((flaw) => `${flaw} (slide ${seen.slide})`));
+  return [...new Set(flaws), ...misaligned(original, changed)];
+}
