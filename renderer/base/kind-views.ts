@@ -67,8 +67,6 @@ interface Parts<Own extends string> {
     eventLog: EventLog,
     subject: Subject,
   ) => Record<Own, boolean> & Partial<Facts>;
-  /** The name of the cluster in the lab's bar, in place of the kind's. */
-  readonly nameIn?: (eventLog: EventLog) => string | null;
   /** The inspector while nothing is selected. With either, the cards about keys are absent. */
   readonly Overview?: ComponentType;
   readonly LiveOverview?: ComponentType;

@@ -2,7 +2,6 @@
 import { capitalised } from "../../shared/text/phrases.ts";
 import { readerFor } from "../../shared/kinds/readers.ts";
 import { plural } from "../base/format.ts";
-import { kindIn } from "../base/kind-views.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { useLab } from "../base/store.ts";
@@ -12,7 +11,7 @@ export function useClusterText(): string | null {
   const model = useSteadyModel(500);
   const eventLog = useLab((state) => state.eventLog);
   if (model.cluster === null) return null;
-  const kind = kindIn(eventLog).nameIn?.(eventLog) ?? capitalised(model.cluster.kind);
+  const kind = readerFor(model.cluster).nameIn?.(eventLog) ?? capitalised(model.cluster.kind);
   const settings = readerFor(model.cluster).describeSettings(model);
   return [kind, plural(shownNodes(model).length, "node"), ...settings].join(" · ");
 }

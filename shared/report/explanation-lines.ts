@@ -1,7 +1,13 @@
 /** The explanation of a failure as lines of text. Every command prints it with these functions. */
 import type { Explanation } from "../explain/explanation.ts";
 import type { Fold, Step, StepList } from "../explain/steps/types.ts";
-import { describeFold, describePosition, describeStretch } from "../explain/steps/words.ts";
+import {
+  describeFold,
+  describePosition,
+  describeStretch,
+  laneText,
+  stepText,
+} from "../explain/steps/words.ts";
 import { escapeLine } from "../text/escape.ts";
 import { wrapped } from "../text/layout.ts";
 
@@ -62,23 +68,6 @@ function foldedRows(steps: readonly Step[]): (Step | Step[])[] {
     else rows.push([step]);
   }
   return rows;
-}
-
-function laneText({ lane, arrow }: Step): string {
-  if (arrow === undefined) return escapeLine(lane ?? "");
-  return escapeLine(lane === arrow.to ? `${arrow.to} ← ${arrow.from}` : `${arrow.from} → ${arrow.to}`);
-}
-
-function stepText({ kind, text, fields, answer, arrow, verdict }: Step): string {
-  return [
-    kind === "log" ? `log: ${text}` : text,
-    fields && `(${fields})`,
-    answer && `⇒ ${answer}`,
-    arrow?.lost && `[${arrow.lost} lost]`,
-    verdict === "last right" && "[the last right answer]",
-  ]
-    .filter(Boolean)
-    .join(" ");
 }
 
 function hiddenLines(list: StepList): string[] {

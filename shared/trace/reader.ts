@@ -82,6 +82,8 @@ export interface TraceReader {
   describeLead(model: SessionModel, node: NodeId): string | null;
   /** Whether it has not learnt yet that another node has replaced it as leader. */
   isStaleLeader(model: SessionModel, node: NodeId): boolean;
+  /** The name of the cluster, in place of its kind, which may be the path of a file. */
+  readonly nameIn?: (eventLog: EventLog) => string | null;
   /** The settings that a person needs to know first. */
   describeSettings(model: SessionModel): string[];
   /** Says what these settings mean, for a reader who has never seen the lab. */

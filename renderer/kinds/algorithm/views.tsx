@@ -131,7 +131,6 @@ export const algorithmViews: KindViews<"hasProperties"> = {
   start: openWatchedAtStart,
   watch: watchViolations,
   showFailure: showFirstFailure,
-  nameIn: (eventLog) => algorithmIn(eventLog)?.name ?? null,
   Overview: AlgorithmOverview,
   node: { State: NodeState },
   event: {

@@ -2,7 +2,6 @@
 import { MessagesSquare } from "lucide-react";
 import type { CommandParams, LabState } from "../../../shared/contract/contract.ts";
 import { usualOperations } from "../../../shared/kinds/system/live-operations.ts";
-import { systemNameIn } from "../../../shared/kinds/system/trace/session.ts";
 import { outcomeText, requestText } from "../../../shared/kinds/system/trace/words.ts";
 import { servedAt } from "../../../shared/kinds/system/traits.ts";
 import { isSystemFile } from "../../../shared/text/code-file.ts";
@@ -95,7 +94,6 @@ export const systemViews: KindViews<never> = {
     forNew: "These servers end, and their data is deleted. Their recording stays under Recordings.",
     forResumed: "The servers that run now end, and their data is deleted. Their recording is kept.",
   },
-  nameIn: systemNameIn,
   LiveOverview: SystemOverview,
   node: {
     sentence: (node, { nodes, at }, eventLog) =>

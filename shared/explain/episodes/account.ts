@@ -10,7 +10,7 @@ import { explainRow } from "../causes/rows.ts";
 import type { Inquiry, ShownSentence } from "../explanation.ts";
 import { explainReported } from "../failure.ts";
 import type { Step } from "../steps/types.ts";
-import { counted } from "../steps/words.ts";
+import { counted, laneText, stepText } from "../steps/words.ts";
 import type { Episode } from "./episodes.ts";
 import { byOutcome, describeRow } from "./groups.ts";
 
@@ -39,16 +39,18 @@ function describeGroup(eventLog: EventLog, { rows, example, kind }: Episode): st
   const shown = `The example below is “${describeRow(example)}”.`;
   if (kind === "load" || kind === "demonstration") return [shown];
   const times = [...new Set([rows[0]!, rows.at(-1)!].map(({ at }) => describeMoment(eventLog, at)))];
-  const when = times.length === 1 ? "" : ` from ${times.join(" to ")}`;
+  const when = times.length === 1 ? ` at ${times[0] || "unknown times"}` : ` between ${times.join(" and ")}`;
   const outcomes = byOutcome(rows).map((same) => `${withCommas(same.length)} with “${same[0]!.outcome}”`);
-  const facts = `${describeKeys(rows)}${when}${kind === "request" ? `: ${listed(outcomes)}` : ""}`;
-  return [facts === "" ? shown : `This happened${facts}. ${shown}`];
+  const facts = `${when}${describeKeys(rows)}${kind === "request" ? `: ${listed(outcomes)}` : ""}`;
+  return [
+    `${kind === "request" && example.subject.request !== null ? "They were sent" : "This happened"}${facts}. ${shown}`,
+  ];
 }
 
-function describeStep({ lane, text, fields, answer, effects = [], verdict, events }: Step): ShownSentence {
-  const act = [lane && `${lane}:`, text, fields && `(${fields})`].filter(Boolean).join(" ");
-  const words = [act, answer, ...effects].filter(Boolean).join("; ");
-  return { words: verdict === undefined ? words : `${words} [${verdict}]`, events };
+function describeStep(step: Step): ShownSentence {
+  const { effects = [], verdict, events } = step;
+  const words = [[laneText(step), stepText(step)].filter(Boolean).join(": "), ...effects].join("; ");
+  return { words: verdict === "wrong" ? `${words} [the contradiction]` : words, events };
 }
 
 export function accountOf(inquiry: Inquiry, episode: Episode): Account {
@@ -62,8 +64,9 @@ export function accountOf(inquiry: Inquiry, episode: Episode): Account {
   const timeOf = ({ events }: ShownSentence) => eventLog.event(events.at(-1) ?? 0)?.at ?? eventLog.last;
   if (list === undefined)
     return { paragraphs: [...group, answer], steps: sentences.toSorted((a, b) => timeOf(a) - timeOf(b)) };
+  const headline = answer === `${episode.title}.` ? [] : [answer];
   return {
-    paragraphs: [...group, [answer, ...sentences.map(({ words }) => words)].join(" ")],
+    paragraphs: [...group, [...headline, ...sentences.map(({ words }) => words)].join(" ")],
     steps: list.steps.filter(({ fold }) => fold === undefined).map(describeStep),
   };
 }

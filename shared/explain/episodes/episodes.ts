@@ -11,7 +11,7 @@ import { subjectOfEvent } from "../../trace/latest-request.ts";
 import { outlineOf } from "../../trace/outline/outline.ts";
 import { reaching } from "../../trace/outline/rows.ts";
 import type { Outline, OutlineRow, RowKind } from "../../trace/outline/types.ts";
-import { noSubject } from "../../trace/subject.ts";
+import { justBefore, noSubject } from "../../trace/subject.ts";
 import { sentenceOf } from "../../trace/sentences.ts";
 import { Inquiry } from "../explanation.ts";
 import { describeRow, type Group, groupsOf, isUsersNote, withInnerRows } from "./groups.ts";
@@ -98,7 +98,18 @@ export class Episodes {
 
   #ofRow(row: OutlineRow, isFinding: boolean): Episode {
     const rows = row.rows?.length ? row.rows : [row];
-    return this.#ofGroup(row, { title: describeRow(row), rows, example: exampleOf(row) }, isFinding);
+    return this.#ofGroup(
+      row,
+      { title: describeRow(row), rows, example: this.#withEffects(exampleOf(row)) },
+      isFinding,
+    );
+  }
+
+  /** The action of an algorithm has no answer, so it is drawn up to the next one. */
+  #withEffects(row: OutlineRow): OutlineRow {
+    if (row.status !== "ok" || row.subject.request !== null) return row;
+    const next = this.outline.rows.find(({ kind, at }) => kind === "request" && at > row.at);
+    return reaching(row, next === undefined ? this.inquiry.eventLog.last : justBefore(next.at));
   }
 
   #ofGroup({ id, kind, at }: OutlineRow, group: Group, isFinding: boolean): Episode {
@@ -138,7 +149,7 @@ function noteEpisode(eventLog: EventLog, note: Note, rows: readonly OutlineRow[]
   const subject = event === undefined ? noSubject : subjectOfEvent(eventLog, event);
   const hasEvent = (row: OutlineRow) =>
     row.events.includes(event!.id) || (subject.request !== null && row.subject.request === subject.request);
-  const row = event ? withInnerRows(rows).findLast(hasEvent) : rows.findLast((each) => each.at <= at);
+  const row = event ? withInnerRows(rows).findLast(hasEvent) : rows.findLast((each) => each.at < at);
   const own: OutlineRow = {
     id,
     at,
@@ -159,10 +170,11 @@ function defaultsOf(ofRows: readonly Episode[], ofNotes: readonly Episode[]): Ep
   const findings = ofRows.filter(({ isFinding }) => isFinding).sort((a, b) => b.rows.length - a.rows.length);
   const byKind = Map.groupBy(findings, ({ kind }) => kind);
   const turnOf = (episode: Episode) => byKind.get(episode.kind)!.indexOf(episode);
-  const kept = findings.sort((a, b) => turnOf(a) - turnOf(b)).slice(0, pagesMax.findings);
-  const shown = new Set(kept.flatMap(({ notes }) => notes));
-  const chosen = [...kept, ...ofNotes.filter(({ notes }) => notes.some((note) => !shown.has(note)))];
-  if (chosen.length > 0) return chosen;
   const requests = ofRows.filter(({ kind }) => ["request", "load", "demonstration"].includes(kind));
-  return (requests.length > 0 ? requests : ofRows).slice(0, pagesMax.requests);
+  const kept =
+    findings.length > 0
+      ? findings.sort((a, b) => turnOf(a) - turnOf(b)).slice(0, pagesMax.findings)
+      : (requests.length > 0 ? requests : ofRows).slice(0, pagesMax.requests);
+  const shown = new Set(kept.flatMap(({ notes }) => notes));
+  return [...kept, ...ofNotes.filter(({ notes }) => notes.some((note) => !shown.has(note)))];
 }

@@ -26,7 +26,7 @@ export function describeCluster(eventLog: EventLog): string {
     nodes === undefined
       ? [`Events of ${names.length > lanesNamedMax ? `${names.length} processes` : listed(names)}`]
       : [
-          capitalised(clusterIn(eventLog).kind),
+          readerOf(eventLog).nameIn?.(eventLog) ?? capitalised(clusterIn(eventLog).kind),
           counted(nodes.length, "node"),
           ...readerOf(eventLog).describeSettings(modelAt(eventLog, null)),
         ];

@@ -1,6 +1,7 @@
 /** The words of a list of steps: values without the quotes of JSON, the topic, and what a fold holds. */
 import { keyName } from "../../checks/describe.ts";
 import { canonical, isList, isMap, type Value } from "../../checks/value.ts";
+import { escapeLine } from "../../text/escape.ts";
 import { listed } from "../../text/listed.ts";
 import { withCommas } from "../../text/phrases.ts";
 import { elapsed } from "../../text/time.ts";
@@ -70,4 +71,21 @@ export function describeFold({ steps, omitted }: StepList, fold: Fold): string |
 /** The number, line or time of a step. A history that is over in a few milliseconds gets more digits. */
 export function describePosition({ unit, steps }: StepList, { at }: Step): string {
   return unit === "ms" ? elapsed(at, steps.at(-1)!.at < 10 ? 0.001 : 1) : String(at);
+}
+
+export function laneText({ lane, arrow }: Step): string {
+  if (arrow === undefined) return escapeLine(lane ?? "");
+  return escapeLine(lane === arrow.to ? `${arrow.to} ← ${arrow.from}` : `${arrow.from} → ${arrow.to}`);
+}
+
+export function stepText({ kind, text, fields, answer, arrow, verdict }: Step): string {
+  return [
+    kind === "log" ? `log: ${text}` : text,
+    fields && `(${fields})`,
+    answer && `⇒ ${answer}`,
+    arrow?.lost && `[${arrow.lost} lost]`,
+    verdict === "last right" && "[the last right answer]",
+  ]
+    .filter(Boolean)
+    .join(" ");
 }

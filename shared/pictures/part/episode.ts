@@ -3,6 +3,8 @@ import { type Account, accountOf } from "../../explain/episodes/account.ts";
 import type { Episode } from "../../explain/episodes/episodes.ts";
 import { eventsIn, type Inquiry } from "../../explain/explanation.ts";
 import { counted } from "../../explain/steps/words.ts";
+import type { NodeId } from "../../ids.ts";
+import { listed } from "../../text/listed.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { subjectOfEvent } from "../../trace/latest-request.ts";
@@ -11,7 +13,9 @@ import { eventsOfRequest } from "../../trace/subjects.ts";
 import { traceAround } from "../../trace/traces.ts";
 import { choose } from "../story/choose.ts";
 import { type Chosen, withOtherEnds } from "../story/chosen.ts";
+import { busyNodes } from "../story/picture/rows.ts";
 import { scopeOf } from "../story/scope.ts";
+import type { Story } from "../story/types.ts";
 import { leftOutSentences } from "./left-out.ts";
 import { keysOf, type StorySource, storyOfChosen } from "./story.ts";
 
@@ -19,6 +23,7 @@ import { keysOf, type StorySource, storyOfChosen } from "./story.ts";
 const namedMax = 60;
 /** A sequence diagram of so many events is about two screens high. */
 const usualEventsMax = 120;
+const idleNamedMax = 4;
 
 /** All that the window draws in the episode's time, and the events of nodes that its account names. */
 function chooseFor(eventLog: EventLog, { example }: Episode, { steps }: Account) {
@@ -42,7 +47,7 @@ function chooseFor(eventLog: EventLog, { example }: Episode, { steps }: Account)
     ...scopeOf(eventLog, { ...subject, span }),
     traces: trace === undefined ? [] : [trace],
     until: span.to,
-    around: span.to,
+    around: Math.max(example.at, ...[...named, ...requestEnds].map(({ at }) => at)),
     also: named.map(({ id }) => id),
   });
   // A copy that arrives in this time would come from nowhere without its send.
@@ -54,7 +59,7 @@ function chooseFor(eventLog: EventLog, { example }: Episode, { steps }: Account)
     .flatMap(({ message }) => eventLog.send(message!) ?? []);
   const from = Math.min(span.from, ...sends.map(({ at }) => at));
   const events = all.events.filter(({ at }) => at >= from);
-  return { named, whole: { ...all, from, to: span.to, events } };
+  return { named, whole: { ...all, from, events } };
 }
 
 function eventsOfItsRequest(eventLog: EventLog, event: RecordedEvent): readonly RecordedEvent[] {
@@ -119,16 +124,32 @@ export function episodeSource(
   return {
     eventLog,
     isWanted: (event) => kept.has(event) || acts.includes(event),
-    tell: ({ relabel }) => ({
-      ...storyOfChosen(eventLog, chosen, relabel),
-      keys: [...new Set([...whole.keys, ...keysOf(events)])],
-      from,
-      to,
-      leftOut,
-      cut: null,
-      beyond: 0,
-      acts,
-      isLiteral: false,
-    }),
+    tell({ relabel }) {
+      const { story, drawn } = storyOfChosen(eventLog, chosen, relabel);
+      const idle = idleNodes(story);
+      const names = idle.length > idleNamedMax ? `${idle.length} nodes` : listed(idle.map(story.nameOf));
+      return {
+        story: { ...story, order: story.order.filter((node) => !idle.includes(node)) },
+        drawn,
+        keys: [...new Set([...whole.keys, ...keysOf(events)])],
+        from,
+        to,
+        leftOut: idle.length === 0 ? leftOut : [...leftOut, `Empty lanes are not drawn: ${names}.`],
+        cut: null,
+        beyond: 0,
+        acts,
+        isLiteral: false,
+      };
+    },
   };
+}
+
+/** The nodes whose lanes would be empty. A side of a partition is never left out whole, because the cut would go too. */
+function idleNodes(story: Story): NodeId[] {
+  if (story.marks.length === 0) return [];
+  const busy = busyNodes(story, { from: -Infinity, to: Infinity });
+  for (const { node } of story.roles) busy.add(node);
+  const sides = story.faults.flatMap((fault) => (fault.kind === "partition" ? fault.groups : []));
+  const alone = sides.filter((side) => !side.some((node) => busy.has(node))).flat();
+  return story.order.filter((node) => !busy.has(node) && !alone.includes(node));
 }

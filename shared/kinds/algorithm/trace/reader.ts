@@ -2,12 +2,13 @@
 import { plainReader, type TraceReader } from "../../../trace/reader.ts";
 import { messageText } from "../../../trace/words.ts";
 import { algorithmSentence, exitSentence } from "./sentences.ts";
-import { isEffect } from "./session.ts";
+import { algorithmIn, isEffect } from "./session.ts";
 import { diskAtStart } from "./states.ts";
 import { localText } from "./words.ts";
 
 export const algorithmReader: TraceReader = {
   ...plainReader,
+  nameIn: (eventLog) => algorithmIn(eventLog)?.name ?? null,
   beginsStep: (event) => !isEffect(event),
   sentence: algorithmSentence,
   labSentence: exitSentence,

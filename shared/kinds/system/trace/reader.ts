@@ -2,11 +2,12 @@
 import { plainReader, type TraceReader } from "../../../trace/reader.ts";
 import { roleSpans } from "./roles.ts";
 import { lossOf, systemSentence } from "./sentences.ts";
-import { beginsSystemStep } from "./session.ts";
+import { beginsSystemStep, systemNameIn } from "./session.ts";
 import { sentName, systemText } from "./words.ts";
 
 export const systemReader: TraceReader = {
   ...plainReader,
+  nameIn: systemNameIn,
   seesInside: false,
   reportsItself: false,
   beginsStep: beginsSystemStep,

@@ -1,14 +1,17 @@
 /** The export of a class with a conflict, a demonstration, failures and notes, and of sessions of other kinds. */
 import { beforeAll, expect, it } from "vitest";
+import { recordingOf } from "../../../../main/scenario/recorded-lesson.ts";
 import { type Episodes, episodesIn } from "../../../../shared/explain/episodes/episodes.ts";
 import { pageEpisodesOf, sourceOfEpisode } from "../../../../shared/formats/export/episodes.ts";
 import { mermaid } from "../../../../shared/formats/export/mermaid.ts";
+import { replay } from "../../../../shared/formats/recorded-lesson/replay.ts";
 import { episodeDeck } from "../../../../shared/pictures/handouts/episodes/deck.ts";
 import { pagesOf } from "../../../../shared/pictures/handouts/episodes/pages.ts";
 import { sheetOf } from "../../../../shared/pictures/handouts/sheet.ts";
 import { episodeSource } from "../../../../shared/pictures/part/episode.ts";
 import { storyOfPart } from "../../../../shared/pictures/part/story.ts";
 import { drawSlide, slideSize } from "../../../../shared/pictures/slides/draw-slide.ts";
+import { pathOf, textOf } from "../../../assets/scenarios.ts";
 import { importedSamples, lesson, sample, sessionOf } from "../../formats/export/sessions.ts";
 import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
 import { measure } from "../labels/measure.ts";
@@ -51,7 +54,7 @@ it("has a page for each cause, and one line for the lab's own writes", () => {
   expect(wordsOf(summary!)).toMatch(
     /3 nodes.*write cart = bread.*differ: \d+ writes.*3 of \d+ requests failed/,
   );
-  expect(pages.map(wordsOf).join()).not.toContain("demo-");
+  expect(pages.map(wordsOf).join()).not.toMatch(/(write|value of) demo-/);
   expect(wordsOf(pages[1]!)).toMatch(
     /Who gets the seat\?.*write Ada.*write Bob.*the node's value of seat:12A/,
   );
@@ -92,4 +95,12 @@ it.each(["35-two-phase-commit", "28-vote-not-durable", ...importedSamples])("%s 
   const sheets = sheetsOf(episodesIn(session, [{ id: "a", event: id, at, text: "The end." }]));
   expect(sheets.flatMap((sheet) => [...layoutFlaws(sheet)])).toEqual([]);
   expect(sheets.slice(1).map(wordsOf).join()).toContain("Note: The end.");
+});
+
+it("tells how a real server lost a write, with the steps of the proof", () => {
+  const file = "46-redis-sentinel-loses-writes.yaml";
+  const { events } = replay(file, textOf(file), recordingOf(pathOf(file))).session;
+  const pages = sheetsOf(episodesIn(sessionOf(events), [])).map(wordsOf);
+  expect(pages[0]).toMatch(/A cut off.*B is the new master \(page 2\)/);
+  expect(pages.at(-1)).toMatch(/is lost.*still master.*Step by step.*the contradiction/);
 });

@@ -185,3 +185,11 @@ describe("a recorded step", () => {
     expect([2, 5, 6].map((at) => keysAt(eventLog, at).join(""))).toEqual(["ab", "cde", "bde"]);
   });
 });
+
+it("follows on each slide the key of its own step", () => {
+  const keys = ["cart", "seat", "cart"];
+  const steps = keys.map((key) => `{ after: 50ms, do: { put: { node: A, key: ${key}, value: v } } }`);
+  const { slides } = deckOfText(`{ name: Keys, cluster: { nodes: [A, B, C] }, steps: [${steps.join()}] }`);
+  const figures = slides.slice(1, -1).map((slide) => slide.panels()[0]!.figure);
+  expect(figures).toMatchObject(keys.map((key) => ({ story: { key } })));
+});
