@@ -2,7 +2,7 @@
 import type { NodeId } from "../../ids.ts";
 import { type Box, type Measure, moved, type Shape } from "../drawing/shapes.ts";
 import { movedHandle, nameHandles } from "./handles.ts";
-import { type Drawn, margin, type Panel, sizeMin } from "./types.ts";
+import { type Canvas, type Drawn, margin, type Panel, sizeMin } from "./types.ts";
 import { paragraph, wrap } from "../drawing/wrap.ts";
 
 const [nameFont, reasonFont] = [
@@ -14,10 +14,12 @@ const [padding, firstLine, nextLine] = [12, 34, 25];
 export function drawPanels(
   panels: readonly Panel[],
   body: Box,
-  measure: Measure,
+  slide: Canvas,
   selected: number | null,
   nodes: readonly NodeId[] = [],
 ): Drawn {
+  const { measure } = slide;
+  const isUpright = slide.height > slide.width;
   const [width, height] = [body.right - body.left, body.bottom - body.top];
   const isStacked = panels.some(({ figure }) => figure.isWide) || height > width;
   const size = isStacked
@@ -33,7 +35,7 @@ export function drawPanels(
       layers,
       missing,
       handles: own = [],
-    } = figure.draw({ ...size, height: size.height - used, measure }, isChanged ? null : selected);
+    } = figure.draw({ ...size, height: size.height - used, measure, isUpright }, isChanged ? null : selected);
     const placed = layers.map((layer) =>
       layer.map((shape) => moved(isChanged ? withoutTarget(shape) : shape, [left, top + used])),
     );

@@ -1,6 +1,6 @@
 /** Draws one slide: the title of its deck, a dot for each slide, the headline, and below it the figures or choices. */
 import type { NodeId } from "../../ids.ts";
-import { type Box, type Measure, type Shape } from "../drawing/shapes.ts";
+import { type Box, type Measure, type Point, type Shape } from "../drawing/shapes.ts";
 import { drawPanels } from "./draw-panels.ts";
 import { type Canvas, type Deck, type Drawn, margin, sizeMin, type Slide } from "./types.ts";
 import { heightOf, paragraph, wrap, wrapHeadline } from "../drawing/wrap.ts";
@@ -59,7 +59,7 @@ export function drawSlide(deck: Deck, index: number, canvas: Canvas, doing: Doin
   const below = slide.kind === "what-if" ? Math.max(own, wordsOf(deck.slides[0]!, canvas).below) : own;
   const body = { left: 0, top: below, right: width, bottom: height - 12 };
   if (slide.kind !== "question" || deck.choices.length === 0) {
-    const drawn = drawPanels(slide.panels(), body, measure, doing.selected ?? null, doing.nodes);
+    const drawn = drawPanels(slide.panels(), body, canvas, doing.selected ?? null, doing.nodes);
     return { ...drawn, layers: [...drawn.layers, label], choices: [], top };
   }
   const keepsPicture = slide.keepsPicture === true;
@@ -67,7 +67,7 @@ export function drawSlide(deck: Deck, index: number, canvas: Canvas, doing: Doin
   const picture = drawPanels(
     keepsPicture ? slide.panels() : [],
     { ...body, top, bottom: choices[0]!.top - 8 },
-    measure,
+    canvas,
     null,
   );
   const layers = [...picture.layers, ...drawChoices(deck, choices, measure, doing).layers, label];
@@ -88,7 +88,8 @@ function headline(caption: string, room: number, measure: Measure) {
   return tries.find(({ lines, most }) => lines.length <= most)!;
 }
 
-const beats = {
+/** The word above each kind of slide. */
+export const beats = {
   scene: null,
   question: "Predict",
   step: null,
@@ -98,18 +99,32 @@ const beats = {
   "what-if": "What if?",
 };
 const dotsMax = 14;
+const dotPitch = 20;
+const headY = 36;
+
+/** The centre of each slide's dot. A long deck has a counter instead. */
+function dotsOf({ slides }: Deck, width: number): Point[] {
+  if (slides.length === 1 || slides.length > dotsMax) return [];
+  return slides.map((_, place) => [width - margin - (slides.length - place - 0.7) * dotPitch, headY]);
+}
+
+/** The index of the slide whose dot is at a point, or null. */
+export function dotAt(deck: Deck, width: number, [x, y]: Point): number | null {
+  const index = dotsOf(deck, width).findIndex(([centre]) => Math.abs(centre - x) <= dotPitch / 2);
+  return index === -1 || Math.abs(y - headY) > dotPitch ? null : index;
+}
 
 function head(deck: Deck, index: number, { width, measure }: Canvas, { chosen = null }: Doing): Shape[] {
   const { kind, caption } = deck.slides[index]!;
-  const [y, font, count] = [36, { size: sizeMin, weight: 500 }, deck.slides.length];
+  const [y, font, count] = [headY, { size: sizeMin, weight: 500 }, deck.slides.length];
   const counted = `${index + 1} of ${count}`;
-  const dotsWidth = count > dotsMax ? measure(counted, font) : count * 20;
+  const dotsWidth = count > dotsMax ? measure(counted, font) : count * dotPitch;
   const dots: Shape[] =
     count > dotsMax
       ? [{ kind: "text", at: [width - margin - dotsWidth, y], text: counted, font, fill: "text-3" }]
-      : deck.slides.map((_, place) => ({
+      : dotsOf(deck, width).map((centre, place) => ({
           kind: "circle",
-          centre: [width - margin - (count - place - 0.7) * 20, y],
+          centre,
           radius: 6,
           fill: place <= index ? "accent" : "line",
         }));
@@ -123,7 +138,7 @@ function head(deck: Deck, index: number, { width, measure }: Canvas, { chosen = 
   const [first, ...rest] = wrap(shown, font, width - margin - dotsWidth - 40 - left, measure);
   const title = caption === shown || first === undefined ? null : rest.length > 0 ? `${first}…` : first;
   return [
-    ...(count > 1 ? dots : []),
+    ...dots,
     ...(beat === null ? [] : [{ kind: "text", at: [margin, y], text: beat, font: beatFont, fill } as const]),
     ...(title === null ? [] : [{ kind: "text", at: [left, y], text: title, font, fill: "text-3" } as const]),
   ];

@@ -20,6 +20,8 @@ export interface Canvas {
   readonly width: number;
   readonly height: number;
   readonly measure: Measure;
+  /** True on an upright slide, where width is scarce. */
+  readonly isUpright?: boolean;
 }
 
 /** A line on a slide, and what a click near it means. */

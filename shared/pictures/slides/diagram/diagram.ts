@@ -11,6 +11,7 @@ import { type Canvas, type Counts, type Drawn, type Figure, sizeMin } from "../t
 import { type Card, cardsOf, describeCard } from "./cards.ts";
 import { handlesOf } from "../handles.ts";
 import { drawCards } from "./draw-cards.ts";
+import { drawCardsBelow } from "./draw-cards-below.ts";
 import { focusOf, staged } from "./stage.ts";
 import type { Script } from "./script.ts";
 import { tell } from "./story.ts";
@@ -159,11 +160,14 @@ export class Diagram implements Figure {
       clients: fitting.isCompact === true ? clients.sort() : clients,
       sizeMin: least,
     };
-    const rows = slideRowsOf(this.story, { ...canvas, em, lanes: this.#lanes }, slide);
-    const cards = drawCards(sizedLike(this.cards, other.cards), rows, canvas);
+    const sized = sizedLike(this.cards, other.cards);
+    const below = drawCardsBelow(sized, this.#lanes.length + clients.length, canvas);
+    const height = below?.top ?? canvas.height;
+    const rows = slideRowsOf(this.story, { height, em, lanes: this.#lanes }, slide);
+    const cards = below ?? drawCards(sized, rows, canvas);
     const width = Math.min(canvas.width, cards.left + em * 0.5);
     const before = em * (this.cards.length === 0 ? room.before : room.beforeWithCards);
-    const still = { ...canvas, width, em, lanes: this.#lanes, slide };
+    const still = { ...canvas, width, height, em, lanes: this.#lanes, slide };
     const plot = plotOf(still);
     const span = Math.max(1, common, ...[...wholes, this.story].map(({ columns }) => columns.at(-1)?.x ?? 0));
     // The last band of a lane needs room for its words. A role that began early has it already.

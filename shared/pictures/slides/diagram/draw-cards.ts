@@ -20,7 +20,7 @@ interface Type {
 }
 
 /** Lines that do not fit below each other go on in a further column. All cards have the same columns. */
-interface Layout {
+export interface Layout {
   readonly type: Type;
   readonly perColumn: number;
   readonly lineHeight: number;
@@ -48,18 +48,21 @@ export function drawCards(cards: readonly Card[], { rows, pitch, top }: Rows, ca
   const shapes = cards.flatMap((card) =>
     drawCard(card, layout, [left, rows.find(({ nodes }) => nodes.includes(card.node))!.y]),
   );
-  return {
-    layers: [
-      shapes.filter((shape) => shape.kind === "box" && shape.radius === cardRadius),
-      shapes.filter((shape) => shape.kind === "box" && shape.radius !== cardRadius),
-      shapes.filter(({ kind }) => kind === "text"),
-    ],
-    missing: [],
-    left,
-  };
+  return { layers: inLayers(shapes), missing: [], left };
 }
 
-function layoutOf(cards: readonly Card[], height: number, sizeMax: number, measure: Measure): Layout {
+/** The grounds of the cards, the boxes on them, and their words. */
+export const inLayers = (shapes: readonly Shape[]): Shape[][] => [
+  shapes.filter((shape) => shape.kind === "box" && shape.radius === cardRadius),
+  shapes.filter((shape) => shape.kind === "box" && shape.radius !== cardRadius),
+  shapes.filter(({ kind }) => kind === "text"),
+];
+
+/** The number of lines in a card's longest column. */
+export const lineCountOf = ({ lines }: Card, { perColumn }: Layout): number =>
+  Math.min(perColumn, Math.max(1, lines.findLastIndex((line) => line !== null) + 1));
+
+export function layoutOf(cards: readonly Card[], height: number, sizeMax: number, measure: Measure): Layout {
   const count = Math.max(...cards.map(({ ever }) => ever.length));
   const perColumn = Math.max(1, Math.min(count, Math.floor((height - 6) / lineHeights.least)));
   const lineHeight = Math.min(lineHeights.most, (height - 6) / perColumn);
@@ -98,10 +101,11 @@ const boxAt = ([left, y]: Point, width: number, height: number): Box => ({
 });
 
 /** `left`, `y`: the middle of its left edge. */
-function drawCard({ isDown, lines }: Card, layout: Layout, [left, y]: Point): Shape[] {
+export function drawCard(card: Card, layout: Layout, [left, y]: Point): Shape[] {
+  const { isDown, lines } = card;
   const { type, perColumn, lineHeight, columns, width } = layout;
   const shown = lines.filter((line) => line !== null);
-  const count = Math.min(perColumn, Math.max(1, lines.findLastIndex((line) => line !== null) + 1));
+  const count = lineCountOf(card, layout);
   const look = isDown ? { stroke: "faint", width: 2, dash: [5, 7] } : { fill: "surface-2" };
   const box = boxAt([left, y], width, count * lineHeight + 6);
   const ground: Shape = { kind: "box", box, radius: cardRadius, ...look };
