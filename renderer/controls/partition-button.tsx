@@ -1,25 +1,23 @@
-/** The button Partition, and its form: any nodes against the rest, or one of the named kinds. */
+/** The button Partition, and its form: two or three sides of any nodes, or one of the named kinds. */
 import { ChevronRight } from "lucide-react";
 import { useState } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { nodesLabel } from "../../shared/trace/fault-labels.ts";
 import { act, actionOf, needsOf, perform } from "../actions/act.ts";
 import { selectedNode } from "../actions/fault-commands.ts";
-import { useNodeColours } from "../base/colours.ts";
 import { isSupported, useFeature } from "../base/features.ts";
 import { useSubject } from "../base/subject.ts";
-import { shortName } from "../base/nodes.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Form } from "../base/ui/form.tsx";
 import { Menu } from "../base/ui/menu.tsx";
-import { Picker } from "../base/ui/picker.tsx";
 import { Popover } from "../base/ui/popover.tsx";
 import { useOwners } from "../base/use-owners.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import styles from "./lab-bar.module.css";
 import { forEachNode } from "../actions/node-entries.ts";
 import { useRefusal } from "../base/joined.ts";
+import { SidePickers } from "./side-pickers.tsx";
 import { sideBetween, usualSide } from "./sides.ts";
 
 export function PartitionButton() {
@@ -33,10 +31,12 @@ export function PartitionButton() {
   );
 }
 
-function cutOff(side: readonly string[], nodes: readonly string[]): Promise<void> {
-  if (side.length === 1)
-    return act([{ command: "partition.make", params: { kind: "isolate", node: side[0]! } }]);
-  const groups = [nodes.filter((node) => !side.includes(node)), [...side]];
+/** Cuts each side off from the other one, and from the remaining nodes. */
+function cutOff(sides: readonly (readonly string[])[], nodes: readonly string[]): Promise<void> {
+  const away = sides.flat();
+  if (away.length === 1)
+    return act([{ command: "partition.make", params: { kind: "isolate", node: away[0]! } }]);
+  const groups = [nodes.filter((node) => !away.includes(node)), ...sides.map((side) => [...side])];
   return act([{ command: "partition.make", params: { kind: "custom", groups } }]);
 }
 
@@ -46,10 +46,9 @@ const replacing =
 function PartitionForm({ close }: { readonly close: () => void }) {
   const nodes = useLab(useShallow(({ lab }) => lab?.nodes.map(({ id }) => id) ?? []));
   const isCut = useLab(({ lab }) => lab?.partition != null);
-  const colourOf = useNodeColours();
-  const [picked, setPicked] = useState(() => {
+  const [picked, setPicked] = useState((): readonly (readonly string[])[] => {
     const selected = selectedNode(labStore.getState());
-    return selected === null ? usualSide(nodes) : [selected.id];
+    return [selected === null ? usualSide(nodes) : [selected.id]];
   });
   const add = actionOf({ kind: "network" }, "node.add");
   if (nodes.length < 2)
@@ -63,11 +62,13 @@ function PartitionForm({ close }: { readonly close: () => void }) {
         )}
       </div>
     );
-  const side = nodes.filter((node) => picked.includes(node));
+  const sides = picked
+    .map((side) => nodes.filter((node) => side.includes(node)))
+    .filter((side) => side.length > 0);
   const problem =
-    side.length === 0
+    sides.length === 0
       ? "Choose at least one node."
-      : side.length === nodes.length
+      : sides.flat().length === nodes.length
         ? "Leave at least one node on this side."
         : null;
   return (
@@ -76,26 +77,21 @@ function PartitionForm({ close }: { readonly close: () => void }) {
       onSubmit={() => {
         if (problem !== null) return;
         close();
-        void cutOff(side, nodes);
+        void cutOff(sides, nodes);
       }}
     >
-      <Picker
-        label="Put on the other side"
-        type="checkbox"
+      <SidePickers
+        nodes={nodes}
+        sides={picked}
         hint={problem ?? (isCut ? replacing : undefined)}
-        options={nodes.map((node) => ({
-          value: node,
-          face: shortName(node),
-          label: node,
-          colour: colourOf(node).strong,
-          isChosen: side.includes(node),
-        }))}
-        onPick={(node) =>
-          setPicked(side.includes(node) ? side.filter((other) => other !== node) : [...side, node])
-        }
+        onChange={setPicked}
       />
       <Button type="submit" variant="primary" data-focus disabled={problem !== null}>
-        {problem === null ? `Cut off ${nodesLabel(side)}` : "Cut off"}
+        {problem !== null
+          ? "Cut off"
+          : sides.length > 1
+            ? "Cut into three sides"
+            : `Cut off ${nodesLabel(sides[0]!)}`}
       </Button>
       <OtherKinds nodes={nodes} close={close} />
     </Form>
@@ -121,7 +117,7 @@ function OtherKinds({ nodes, close }: { readonly nodes: readonly string[]; reado
   return (
     <div className={styles["kinds"]}>
       {side !== null && hasRing && (
-        <Button variant="quiet" onClick={closing(() => cutOff(side, nodes))}>
+        <Button variant="quiet" onClick={closing(() => cutOff([side], nodes))}>
           <span>Cut between the owners of {key}</span>
         </Button>
       )}

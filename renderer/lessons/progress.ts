@@ -34,11 +34,13 @@ const nothing: Progress = {
 
 export const useProgress = create<Progress>()(() => nothing);
 
-// A card that has begun cannot go on in a cluster of another kind, and must not go on in a joined one.
+// A card tells what happened in one cluster, so it ends with that cluster.
 labStore.subscribe(({ lab }, { lab: before }) => {
-  if (before === null) return;
-  const isJoinedAnew = lab?.joined !== undefined && lab.session.id !== before.session.id;
-  if (isJoinedAnew || lab?.cluster.kind !== before.cluster.kind) useProgress.setState(nothing);
+  if (lab === null || before === null) return;
+  const isJoinedAnew = lab.joined !== undefined && lab.session.id !== before.session.id;
+  if (!isJoinedAnew && lab.cluster.name === before.cluster.name) return;
+  if (useProgress.getState().lesson !== null) pointTo({});
+  useProgress.setState(nothing);
 });
 
 /** Shows only the events of the card's key, whatever else clients write meanwhile. */

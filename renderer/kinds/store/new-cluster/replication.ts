@@ -4,12 +4,18 @@ import {
   replicationDefaults,
   type ReplicationSettings,
 } from "../../../../shared/kinds/store/replication/settings.ts";
-import type { ClusterConsistency } from "../../../../shared/kinds/store/replication/strong-settings.ts";
+import {
+  type ClusterConsistency,
+  strongSettingsOf,
+} from "../../../../shared/kinds/store/replication/strong-settings.ts";
+import { plural } from "../../../base/format.ts";
 
 export type Strategy = (typeof conflictStrategies)[number];
 
 export interface ReplicationForm {
   readonly consistency: ClusterConsistency;
+  /** The most voters of a Raft group, as typed text. It counts only for strong consistency. */
+  readonly voters: string;
   readonly sloppy: boolean;
   readonly hints: boolean;
   readonly readRepair: ReplicationSettings["readRepair"];
@@ -19,9 +25,11 @@ export interface ReplicationForm {
 }
 
 const secondMs = 1_000;
+const usualVoters = strongSettingsOf({}).voters;
 
 export const firstReplication: ReplicationForm = {
   consistency: "eventual",
+  voters: String(usualVoters),
   sloppy: replicationDefaults.sloppy,
   hints: replicationDefaults.hints,
   readRepair: replicationDefaults.readRepair,
@@ -30,7 +38,14 @@ export const firstReplication: ReplicationForm = {
 };
 
 /** Why the settings cannot be sent, or null. */
-export function replicationProblem({ antiEntropy, conflicts }: ReplicationForm): string | null {
+export function replicationProblem({
+  consistency,
+  voters,
+  antiEntropy,
+  conflicts,
+}: ReplicationForm): string | null {
+  if (consistency === "strong" && !/^[1-9]$/.test(voters.trim()))
+    return "Voters: a whole number from 1 to 9.";
   const seconds = Number(antiEntropy);
   if (antiEntropy.trim() === "" || !Number.isFinite(seconds) || seconds < 0)
     return "Between two comparisons: a number of seconds, 0 for only on command.";
@@ -43,6 +58,7 @@ export function replicationProblem({ antiEntropy, conflicts }: ReplicationForm):
 export function settingsFrom(form: ReplicationForm): Partial<ReplicationSettings> {
   const antiEntropyInterval = Number(form.antiEntropy) * secondMs;
   const { sloppy, hints, readRepair, conflicts } = form;
+  const voters = Number(form.voters);
   const wanted = { sloppy, hints, readRepair, antiEntropyInterval };
   const differing = Object.entries(wanted).filter(
     ([name, value]) => value !== replicationDefaults[name as keyof typeof wanted],
@@ -50,8 +66,17 @@ export function settingsFrom(form: ReplicationForm): Partial<ReplicationSettings
   return {
     ...Object.fromEntries(differing),
     ...(form.consistency === "strong" && { consistency: form.consistency }),
+    ...(form.consistency === "strong" && voters !== usualVoters && { raft: { voters } }),
     ...(conflicts.length > 0 && {
       conflicts: Object.fromEntries(conflicts.map(({ prefix, strategy }) => [prefix, strategy])),
     }),
   };
+}
+
+/** Says who votes in a strong cluster of so many nodes. */
+export function votersHint(nodes: number, form: ReplicationForm): string {
+  const voters = Math.min(nodes, Number(form.voters));
+  const learners = voters < nodes ? ` ${plural(nodes - voters, "node")} will have no vote.` : "";
+  const majority = `${Math.floor(voters / 2) + 1} of ${plural(voters, "voter")}`;
+  return `Strong requests need a majority: ${majority}.${learners} N, R and W apply only to eventual requests.`;
 }

@@ -7,7 +7,7 @@ import { InputField, SelectField } from "../../../base/ui/field.tsx";
 import type { KindForm } from "../../../base/ui/kind-fields.tsx";
 import { quorumHint, quorumProblem } from "./quorum.ts";
 import { ReplicationFields } from "./replication-fields.tsx";
-import { firstReplication, replicationProblem, settingsFrom } from "./replication.ts";
+import { firstReplication, replicationProblem, settingsFrom, votersHint } from "./replication.ts";
 
 type Preset = (typeof presets)[number];
 
@@ -31,10 +31,7 @@ export function useStoreForms({ lab: running, nodes }: Chosen): { store: KindFor
   const store: KindForm = {
     params: { ...numbers, preset, replication: settingsFrom(replication) },
     problem: quorumProblem(numbers) ?? replicationProblem(replication),
-    hint:
-      replication.consistency === "strong"
-        ? "Strong requests need a majority of up to 5 voters. N, R and W apply only to eventual requests."
-        : quorumHint(nodes, numbers),
+    hint: replication.consistency === "strong" ? votersHint(nodes, replication) : quorumHint(nodes, numbers),
     besideNodes: (["n", "r", "w"] as const).map((name) => (
       <InputField
         key={name}
@@ -54,6 +51,14 @@ export function useStoreForms({ lab: running, nodes }: Chosen): { store: KindFor
           <option value="eventual">eventual: quorums; concurrent writes become siblings</option>
           <option value="strong">strong: Raft; one order, and a minority refuses</option>
         </SelectField>
+        {replication.consistency === "strong" && (
+          <InputField
+            label="Voters, at most"
+            inputMode="numeric"
+            value={replication.voters}
+            onValue={(voters) => setReplication({ ...replication, voters })}
+          />
+        )}
         <SelectField
           label="Failure detection"
           hint={`Probes every ${membershipPresets[preset].probeInterval} ms.`}
