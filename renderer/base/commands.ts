@@ -79,7 +79,8 @@ export interface WindowCommand extends Needing {
   refusal?(state: LabStore): string | null;
   /** Whether it is switched on, or is the chosen one of several. Menus tick it. */
   checked?(state: LabStore): boolean;
-  run(state: LabStore): void | Promise<void>;
+  /** `key`: the one of its keys that was pressed. */
+  run(state: LabStore, key?: string): void | Promise<void>;
 }
 
 const registry = new Map<string, WindowCommand>();
@@ -124,12 +125,12 @@ export function findCommand(id: string): WindowCommand | undefined {
 }
 
 /** Runs a command by its id, for keys, menus and the native menu. Returns false when it cannot run now. */
-export function runCommand(id: string): boolean {
+export function runCommand(id: string, key?: string): boolean {
   const command = findCommand(id);
   const state = labStore.getState();
   if (command === undefined || !isEnabled(command, state)) return false;
   const refusal = command.refusal?.(state) ?? null;
-  if (refusal === null) void command.run(state);
+  if (refusal === null) void command.run(state, key);
   else tellProblem(refusal);
   return true;
 }
@@ -166,7 +167,7 @@ export function handleKey(event: KeyboardEvent): void {
     for (const command of commandsByRank()) {
       if (!mayFire(owner, key, command.everywhere === true)) continue;
       if (command.keys?.some((keys) => matchesKey(stroke, keys, isMac)) !== true) continue;
-      if (runCommand(command.id)) return event.preventDefault();
+      if (runCommand(command.id, key)) return event.preventDefault();
     }
   }
 }

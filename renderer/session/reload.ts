@@ -1,6 +1,5 @@
 /** Keeps the subject, the moment and the selection of a tab over a reload. */
-import { parseJson } from "../../shared/text/json.ts";
-import { pageStorage } from "../base/host/page-storage.ts";
+import { keepOverReload } from "../base/host/reload.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { chooseSubject } from "../base/subject.ts";
 
@@ -12,15 +11,8 @@ function keptOf({ session, eventLog, subject, cursor, selection, anchor, marked 
 
 /** Must be called once. */
 export function keepSubjectOverReloads(): void {
-  const storage = pageStorage("sessionStorage");
-  if (storage === null) return;
-  addEventListener("pagehide", () =>
-    storage.setItem(storageKey, JSON.stringify(keptOf(labStore.getState()))),
-  );
-  const kept = parseJson(storage.getItem(storageKey) ?? "null") as ReturnType<typeof keptOf> | null;
-  // A link says itself what it shows.
-  const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
-  if (!kept || navigation?.type !== "reload") return;
+  const kept = keepOverReload(storageKey, () => keptOf(labStore.getState()));
+  if (kept === null) return;
   const stop = labStore.subscribe(({ session, eventLog, loading, setCursor }) => {
     if (session !== kept.session || eventLog.size === 0 || eventLog.first !== kept.first || loading !== null)
       return;

@@ -17,6 +17,7 @@ import { labStore } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { followBrowserHistory } from "../session/browser-history.ts";
 import { keepSubjectOverReloads } from "../session/reload.ts";
+import { keepSlideOverReloads } from "../slides/reload.ts";
 
 const root = () => createRoot(document.querySelector("#lab")!);
 
@@ -38,6 +39,7 @@ export function startWindow(connection: LabConnection, files: Files | null): voi
   // These two follow their own addresses.
   if (!isPage && !isSite) followBrowserHistory();
   keepSubjectOverReloads();
+  keepSlideOverReloads();
   root().render(
     <StrictMode>
       <Shell />

@@ -1,6 +1,7 @@
 /** The place Sketch: a text beside its diagram, or an exercise. */
-import { type DragEvent, type MouseEvent, useState } from "react";
-import { registerCommands } from "../base/commands.ts";
+import { type DragEvent, type MouseEvent, useEffect, useState } from "react";
+import { registerCommands, runCommand } from "../base/commands.ts";
+import { reopenAfterReload } from "../slides/reload.ts";
 import { sketchCommands } from "./commands.ts";
 import { useCursor } from "./editor/editor.ts";
 import { Exercise } from "./exercise/exercise.tsx";
@@ -25,6 +26,7 @@ export function SketchPlace() {
   const isExercise = useExercise((state) => state.isOpen);
   const text = useSketch((state) => state.text);
   const [isOver, setOver] = useState(false);
+  useEffect(() => reopenAfterReload(() => runCommand("sketch.present")), []);
   const onDrag = (event: DragEvent) => {
     if (!event.dataTransfer.types.includes("Files")) return;
     event.preventDefault();

@@ -2,18 +2,10 @@
 import { runCommand, type WindowCommand } from "../base/commands.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { codeOfLesson } from "./code.ts";
-import {
-  backToSlides,
-  canChoose,
-  choose,
-  explore,
-  go,
-  runOnProcesses,
-  select,
-  selectNeighbour,
-} from "./moves.ts";
+import { describeJump, forgetNumber, jumpToNumber, typeDigit } from "./jump.ts";
+import { backToSlides, explore, go, runOnProcesses, select, selectNeighbour } from "./moves.ts";
 import { closeDeck } from "./open.ts";
-import { fillScreen, presentWithNotes, usePresenting } from "./present.ts";
+import { fillScreen, presentOnFullScreen, presentWithNotes, usePresenting } from "./present.ts";
 import { canExplain, deckIn, hasWrittenSlides, isExplorable, showSlide, useSlides } from "./store.ts";
 import { askAtButton } from "./what-if/asking.tsx";
 import { backToLesson, isOfScenario, saveWhatIf, whyNoWhatIf } from "./what-if/trying.ts";
@@ -24,6 +16,7 @@ const hasDeck = () => deckIn(slides()) !== null;
 /** What Escape does now: it undoes one thing, the innermost first. Null when there is nothing to undo. */
 function escapeOf({ lecture, isPage }: LabStore): (() => void) | null {
   if (lecture === "blank") return () => labStore.setState({ lecture: "on" });
+  if (describeJump(slides()) !== null) return forgetNumber;
   if (slides().selected !== null) return () => select(null);
   if (slides().whatIfs.length > 0) return backToLesson;
   if (lecture === "on") return () => labStore.setState({ lecture: "off" });
@@ -37,8 +30,6 @@ const onSlides = (command: Omit<WindowCommand, "group">): WindowCommand => ({
   enabled: hasDeck,
   ...command,
 });
-
-const choiceKeys = 4;
 
 export const slideCommands: readonly WindowCommand[] = [
   onSlides({
@@ -64,16 +55,21 @@ export const slideCommands: readonly WindowCommand[] = [
       run: () => selectNeighbour(direction),
     }),
   ),
-  ...Array.from({ length: choiceKeys }, (_, choice) =>
-    onSlides({
-      id: `slide.choose.${choice + 1}`,
-      title: `Predict answer ${choice + 1}`,
-      keys: [String(choice + 1)],
-      keyOnly: true,
-      enabled: () => canChoose(slides(), choice),
-      run: () => choose(choice),
-    }),
-  ),
+  onSlides({
+    id: "slide.digit",
+    title: "Predict, or type a slide's number",
+    keys: "1234567890".split(""),
+    keyOnly: true,
+    run: (_, digit) => typeDigit(digit!),
+  }),
+  onSlides({
+    id: "slide.jump",
+    title: "Go to the slide with that number",
+    keys: ["Enter"],
+    keyOnly: true,
+    enabled: () => hasDeck() && slides().typed !== null,
+    run: jumpToNumber,
+  }),
   onSlides({
     id: "slide.what-if",
     title: "What if?",
@@ -127,6 +123,17 @@ export const slideCommands: readonly WindowCommand[] = [
     keys: ["N"],
     keywords: "presenter speaker second display projector",
     run: presentWithNotes,
+  }),
+  // A clicker's start button sends these keys, with which a browser would reload the page.
+  onSlides({
+    id: "slide.present",
+    title: "Present with a clicker",
+    keys: ["F5", "Shift+F5"],
+    slides: "too",
+    keyOnly: true,
+    everywhere: true,
+    enabled: (state) => state.slides === "shown" || state.lecture !== "off",
+    run: presentOnFullScreen,
   }),
   // Many clickers send this key for their blank button.
   onSlides({

@@ -1,13 +1,15 @@
 /** The row below a slide: the events that it speaks of, and the buttons of the clicker. */
 import { ChevronLeft, ChevronRight, Download, Undo2 } from "lucide-react";
+import { beats } from "../../shared/pictures/slides/draw-slide.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { commandItem, runCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
+import { Menu } from "../base/ui/menu.tsx";
 import { viewShown } from "../scenarios/steps.ts";
 import styles from "./bars.module.css";
 import { canGo, explore, go, neighbourLesson, showEvent } from "./moves.ts";
-import { deckIn, playedOf, useSlides } from "./store.ts";
+import { deckIn, playedOf, showSlide, useSlides } from "./store.ts";
 import { backToLesson, canAsk } from "./what-if/trying.ts";
 
 function EventLinks() {
@@ -90,6 +92,26 @@ function WhatIfFoot({ slide, count }: { readonly slide: number; readonly count: 
   );
 }
 
+/** The number of the slide, and a menu of all slides. It has no headlines, because they give the answer away. */
+function Counter() {
+  const state = useSlides();
+  const slides = deckIn(state)?.slides;
+  if (slides === undefined) return null;
+  const entries = () =>
+    slides.map(({ kind }, index) => ({
+      label: [`Slide ${index + 1}`, beats[kind]].filter(Boolean).join(": "),
+      checked: index === state.slide && !state.isAtEnd,
+      run: () => showSlide(index),
+    }));
+  return (
+    <Menu entries={entries}>
+      <Button variant="quiet" title="Go to a slide">
+        {state.isAtEnd ? "End" : `${state.slide + 1} of ${slides.length}`}
+      </Button>
+    </Menu>
+  );
+}
+
 export function Foot() {
   const state = useSlides();
   if (state.tried !== null)
@@ -109,7 +131,9 @@ export function Foot() {
           aria-disabled={!canGo(state, -1)}
           onClick={() => go(-1)}
         />
-        <span>{count === undefined ? "" : state.isAtEnd ? "End" : `${state.slide + 1} of ${count}`}</span>
+        <span>
+          <Counter />
+        </span>
         <Button variant="primary" aria-disabled={!canGo(state, 1)} onClick={() => go(1)}>
           {isLast ? "Next lesson" : "Next slide"}
           <ChevronRight aria-hidden />

@@ -17,6 +17,7 @@ import { useShownRun } from "../scenarios/use-shown-run.ts";
 import { Verdict } from "../scenarios/verdict.tsx";
 import { Bar } from "./bar.tsx";
 import { Foot } from "./foot.tsx";
+import { describeJump } from "./jump.ts";
 import styles from "./player.module.css";
 import { Presenter } from "./presenter.tsx";
 import { Remote } from "./remote.tsx";
@@ -110,10 +111,15 @@ export function Player({ tools }: { readonly tools: ReactNode }) {
   const lecture = useLab((state) => state.lecture);
   const isExplained = useSlides((state) => state.isExplained && canExplain(state));
   const text = useSlides(spoken);
+  const jump = useSlides(describeJump);
   const isPresenting = lecture !== "off";
   useReveal();
   // The control that had the focus is gone or covered, and a text field would keep the keys of the clicker.
   useEffect(() => element.current!.focus(), []);
+  // A button with the focus would keep the Enter behind a slide's number.
+  useEffect(() => {
+    if (jump !== null) element.current!.focus();
+  }, [jump]);
   return (
     <main ref={element} tabIndex={-1} className={styles["player"]} aria-label="Slides">
       {!isPresenting && <Bar tools={tools} />}
@@ -123,6 +129,7 @@ export function Player({ tools }: { readonly tools: ReactNode }) {
         <Stage />
         {!isPresenting && isExplained && <Explanation />}
       </div>
+      {jump !== null && <output className={styles["jump"]}>{jump}</output>}
       {isPresenting ? <Remote /> : <Foot />}
       <div className={styles["spoken"]} aria-live="polite" data-part="spoken">
         <Aloud>{text}</Aloud>

@@ -37,6 +37,13 @@ export async function fillScreen(): Promise<void> {
   await document.documentElement.requestFullscreen(options).catch(() => undefined);
 }
 
+/** Begins to present, or returns from a blank screen or a reload. It never ends a lecture. */
+export function presentOnFullScreen(): void {
+  const wasPresenting = labStore.getState().lecture !== "off";
+  labStore.setState({ lecture: "on" });
+  if (wasPresenting && document.fullscreenElement === null) void fillScreen();
+}
+
 /** Null with one display, and where the browser or the person does not tell. */
 async function twoDisplays(): Promise<{ presenter: Display; audience: Display } | null> {
   const managed = window as Managed;

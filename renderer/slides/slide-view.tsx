@@ -1,12 +1,13 @@
 /** One slide, scaled to its room. */
 import { type MouseEvent, useEffect, useMemo, useState } from "react";
 import type { NodeId } from "../../shared/ids.ts";
-import { drawSlide, sizeFor } from "../../shared/pictures/slides/draw-slide.ts";
+import { dotAt, drawSlide, sizeFor } from "../../shared/pictures/slides/draw-slide.ts";
 import { handleAt } from "../../shared/pictures/slides/handles.ts";
 import type { Deck, Handle } from "../../shared/pictures/slides/types.ts";
-import type { Box, Shape, Target } from "../../shared/pictures/drawing/shapes.ts";
+import type { Box, Point, Shape, Target } from "../../shared/pictures/drawing/shapes.ts";
 import { useSize } from "../base/ui/use-size.ts";
 import { Shapes } from "../timeline/story/shapes.tsx";
+import { jumpToDot } from "./jump.ts";
 import { choose, select } from "./moves.ts";
 import { shownSlide } from "./shown.ts";
 import styles from "./slide-view.module.css";
@@ -51,6 +52,12 @@ const scaled = ({ left, top, right, bottom }: Box, scale: number) => ({
   height: (bottom - top) * scale,
 });
 
+/** The place of the pointer, in pixels of the slide. */
+function pointOf({ currentTarget, clientX, clientY }: MouseEvent, scale: number): Point {
+  const { left, top } = currentTarget.getBoundingClientRect();
+  return [(clientX - left) / scale, (clientY - top) / scale];
+}
+
 export function SlideView({ deck, slide, chosen, selected, onDrawn, nodes, onHandle }: SlideProps) {
   const [element, room] = useSize<HTMLDivElement>();
   const measure = useMeasure();
@@ -73,6 +80,7 @@ export function SlideView({ deck, slide, chosen, selected, onDrawn, nodes, onHan
     [drawn, deck, slide],
   );
   const [pointed, setPointed] = useState<Handle>();
+  const [isOnDot, setOnDot] = useState(false);
   useEffect(() => onDrawn?.(events, handles), [events, handles, onDrawn]);
   useEffect(() => {
     if (onDrawn === undefined || drawn === null) return undefined;
@@ -84,13 +92,18 @@ export function SlideView({ deck, slide, chosen, selected, onDrawn, nodes, onHan
   const handleUnder = (mouse: MouseEvent): Handle | undefined => {
     if (onHandle === undefined || selected !== null || events.includes(eventUnder(mouse) ?? 0))
       return undefined;
-    const { left, top } = mouse.currentTarget.getBoundingClientRect();
-    return handleAt(handles, [(mouse.clientX - left) / scale, (mouse.clientY - top) / scale], reach());
+    return handleAt(handles, pointOf(mouse, scale), reach());
   };
   const click = (mouse: MouseEvent) => {
     const handle = handleUnder(mouse);
-    if (handle === undefined) select(eventUnder(mouse));
+    const dot = dotAt(deck, width, pointOf(mouse, scale));
+    if (dot !== null) jumpToDot(dot);
+    else if (handle === undefined) select(eventUnder(mouse));
     else onHandle!(mouse.clientX, mouse.clientY, handle);
+  };
+  const point = (mouse: MouseEvent) => {
+    setPointed(handleUnder(mouse));
+    setOnDot(dotAt(deck, width, pointOf(mouse, scale)) !== null);
   };
   const isPointed = pointed !== undefined && handles.includes(pointed);
   return (
@@ -107,9 +120,9 @@ export function SlideView({ deck, slide, chosen, selected, onDrawn, nodes, onHan
           <svg
             viewBox={`0 0 ${width} ${height}`}
             aria-hidden
-            data-pointed={isPointed}
+            data-pointed={isPointed || isOnDot}
             onClick={click}
-            onMouseMove={(mouse) => setPointed(handleUnder(mouse))}
+            onMouseMove={point}
             onMouseLeave={() => setPointed(undefined)}
           >
             <Shapes layers={drawn.layers} />

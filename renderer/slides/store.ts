@@ -30,6 +30,14 @@ interface Trying {
   readonly asking: { readonly x: number; readonly y: number; readonly handle: Handle | null } | null;
 }
 
+/** The number of a slide, while it is typed. */
+interface Typed {
+  readonly digits: string;
+  readonly lastKeyAt: number;
+  /** The prediction before the first digit. */
+  readonly chosen: number | null;
+}
+
 /** Where somebody is in a deck. */
 interface Progress extends Trying {
   /** Counts from 0. */
@@ -42,6 +50,7 @@ interface Progress extends Trying {
   readonly selected: number | null;
   /** True while the explanation stands beside the slide. */
   readonly isExplained: boolean;
+  readonly typed: Typed | null;
 }
 
 export interface Slides extends Progress {
@@ -66,6 +75,7 @@ export const atStart: Progress = {
   chosen: null,
   selected: null,
   isExplained: false,
+  typed: null,
 };
 
 export const useSlides = create<Slides>()(() => ({
@@ -110,6 +120,7 @@ export function showSlide(slide: number): void {
       slide: deck === null ? slide : within(deck, slide),
       isAtEnd: false,
       selected: null,
+      typed: null,
     };
   });
 }
