@@ -8,6 +8,7 @@ const slow = [
   "pictures/story/truth.test.ts",
   "scenario/{from-session/**,write.test.ts}",
   "simulation/**",
+  "what-ifs/**",
   "improvised/sessions.test.ts",
   "kinds/algorithm/by-hand/**",
   "kinds/store/{replica,strong}/**",

@@ -68,6 +68,7 @@ picture:
       repair: { text: "", on: message }
       they meet: discarded
 proof:
+  asked: [they meet]
   look: [first, later, they meet]
   until: they meet
   picture: { diagram: { say: { they meet: { text: discarded, note: lower stamp } } } }

@@ -57,6 +57,7 @@ picture:
   diagram:
     hide: [{ name: REPLICATE, type: lost }, { name: REPLICATE, op: get }, { name: REPLICATE_ACK }]
 proof:
+  asked: [read]
   look: [milk, bread, read]
   until: read
   picture: { diagram: { concurrent: [milk, bread], say: { read: { note: kept as siblings } } } }

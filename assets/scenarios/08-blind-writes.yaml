@@ -45,6 +45,7 @@ picture:
       milk: { text: Ann writes milk, note: "version {dot}" }
       bread: { text: Bob writes bread, note: "version {dot}" }
 proof:
+  asked: [read]
   look: [milk, bread, read]
   picture:
     diagram:

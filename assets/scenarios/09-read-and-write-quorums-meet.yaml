@@ -55,6 +55,7 @@ picture:
       acknowledged: { text: ok, note: "W = 2: A and B" }
       read: { note: "R = 2: B and C" }
 proof:
+  asked: [read]
   look: [copy at B, read]
   picture: { diagram: { say: { copy at B: B is in both quorums } } }
 why:

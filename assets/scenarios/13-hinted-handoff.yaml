@@ -69,6 +69,7 @@ picture:
       hint: { text: "", on: message }
       handed over: gets the hint
 proof:
+  asked: [kept]
   look: [kept, handed over]
   picture: *ok
 why:

@@ -43,6 +43,7 @@ label:
   change: { node: B, name: request, op: put }
   retry: { node: A, name: request, op: put, nth: 2 }
   retry answered: { node: A, name: reply, op: put, nth: 2 }
+  read: { node: B, name: reply, op: get }
 expect:
   - order: [lost, timed out, change, retry]
   - operations: { as: first try, outcome: unknown, count: 1 }
@@ -60,6 +61,7 @@ picture:
       lost: { text: ack lost, on: message }
       retry: "tea: ok"
 proof:
+  asked: [read]
   look: [lost, retry]
   until: retry answered
   picture: { diagram: { say: { retry: { text: "tea: ok", note: taken for a new write, tone: bad } } } }

@@ -59,6 +59,7 @@ picture:
       refilled: { text: a good copy, note: "from {from}", tone: good }
       answered: { tone: good }
 proof:
+  asked: [answered]
   look: [discards, refilled, answered]
   until: answered
 why:

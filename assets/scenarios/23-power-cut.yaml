@@ -50,6 +50,7 @@ expect:
 picture:
   disks: { say: { answered: { tone: bad } } }
 proof:
+  asked: [acknowledged, answered]
   look: [copied, dark, answered]
   until: answered
   picture: &cause

@@ -68,6 +68,7 @@ expect:
   - order: [death, C is answered, elected]
 picture: { logs: {} }
 proof:
+  asked: [elected, read]
   look: [C is answered]
   until: elected
   picture:

@@ -63,6 +63,7 @@ picture:
     only: [elected, change, copied, changed, asked, answered]
     say: { changed: ok, vote: { text: vote, on: message }, told: { text: committed, on: message } }
 proof:
+  asked: [changed, answered]
   look: [answered]
   until: answered
   picture:

@@ -102,6 +102,7 @@ expect:
   - order: [third copy, elected, overwritten]
 picture: { logs: { indexes: [3, 4, 5] } }
 proof:
+  asked: [overwritten]
   look: [overwritten, elected]
   until: last overwritten
   picture:

@@ -76,6 +76,7 @@ picture:
   links:
     places: { A: [0, 1], B: [6, 1], C: [10, 0], D: [10, 4], E: [2, 4] }
 proof:
+  asked: [elected, answered]
   look: [steps down]
   until: answered
   picture:

@@ -67,6 +67,7 @@ picture:
   links:
     places: { A: [0, 0], B: [2, 0], C: [2, 2], D: [0, 2], hub: [1, 1] }
 proof:
+  asked: [elected, answered]
   look: [elected]
   until: answered
   picture:

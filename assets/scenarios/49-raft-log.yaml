@@ -75,6 +75,7 @@ label:
   tells C: { node: B, type: send, name: HEARTBEAT, peer: C, after: request }
   A commits: { node: A, type: receive, name: HEARTBEAT, after: request }
   C commits: { node: C, type: receive, name: HEARTBEAT, after: request }
+  applied: { node: B, name: raft-apply }
 expect:
   - operations: { as: write, outcome: ok, count: 1 }
   - order: [request, A stores, A has it, reply, C has it]
@@ -95,6 +96,7 @@ picture:
       tells A: &commit { text: "commit {commit}", on: message }
       tells C: *commit
 proof:
+  asked: [applied, reply]
   look: [A has it]
   until: C commits
   picture: { diagram: { states: [log] } }

@@ -26,7 +26,6 @@ const purposes = {
   about: "tell",
   setting: "tell",
   predict: "tell",
-  asked: "tell",
   choices: "tell",
   right: "tell",
   answer: "tell",

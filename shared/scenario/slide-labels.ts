@@ -37,7 +37,14 @@ export function shotsOf({ picture, steps, proof, why = [], changes = [] }: Scena
   ];
 }
 
-export const labelsOfSlides = (scenario: Scenario): UsedLabel[] => shotsOf(scenario).flatMap(labelsOf);
+export const labelsOfSlides = (scenario: Scenario): UsedLabel[] => [
+  ...shotsOf(scenario).flatMap(labelsOf),
+  ...(scenario.proof?.asked ?? []).map((name, index) => ({
+    name,
+    path: ["proof", "asked", index],
+    change: null,
+  })),
+];
 
 function labelsOf({ shot: { look, until, picture }, path, change }: LocatedShot): UsedLabel[] {
   const at = (names: string | readonly string[] = [], ...place: Path): UsedLabel[] =>

@@ -42,7 +42,6 @@ function sourceOf(scenario: Scenario): ScenarioSource {
     about,
     setting,
     predict,
-    asked: scenario.asked,
     choices,
     right,
     answer,

@@ -69,6 +69,15 @@ export const slideFields = {
   right: z.string().optional().describe("The right one of the choices."),
   picture: pictureSchema.optional().describe("The figures of all slides. By default, a diagram."),
   proof: proofSchema
+    .extend({
+      asked: z
+        .array(z.string())
+        .min(1)
+        .optional()
+        .describe(
+          "Labels of the events that answer the question, for the headline of a what-if. By default, those of look.",
+        ),
+    })
     .optional()
     .describe("The picture of the answer. By default it shows the end of the run."),
   why: z.array(captionedSchema).max(10).optional().describe("The reasons for the answer, one on each slide."),

@@ -98,7 +98,7 @@ it("asks what if by click and key, keeps it in a link and a file, and says where
   await page.keyboard.press("w");
   await item(/^VOTE from B/).press("ArrowRight");
   await item("Drop it").press("Enter");
-  const outcome = () => slideIn(page, "what-if").getByText("output abort instead of commit").waitFor();
+  const outcome = () => slideIn(page, "what-if").getByText("Coordinator times out before").waitFor();
   await outcome();
   await expect.poll(() => fragmentOf(page)).toMatch(/&slide=3&whatif=drop:VOTE:B:Coordinator:1,end$/);
   const link = await fragmentOf(page);

@@ -1,4 +1,9 @@
 /** The checks of a what-if, by name. Each returns its findings as "rule: what was found". */
 import type { Tried } from "./offers.ts";
+import { majorityElects, sameIsTrue, speaksOfNodes } from "./protocol.ts";
 
-export const checks: Readonly<Record<string, (tried: Tried) => string[]>> = {};
+export const checks: Readonly<Record<string, (tried: Tried) => string[]>> = {
+  leader: majorityElects,
+  same: sameIsTrue,
+  words: speaksOfNodes,
+};

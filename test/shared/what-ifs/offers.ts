@@ -23,7 +23,7 @@ export interface Offer {
   readonly link: string;
 }
 
-export interface Tried extends Offer, WhatIfDeck {}
+export interface Tried extends Omit<Offer, "file">, WhatIfDeck {}
 
 type Lesson = ReturnType<typeof lessonOf>;
 

@@ -1,7 +1,7 @@
 /**
  * The outcome of a what-if: the answer to the lesson's question in the changed run, and what else differs.
  *
- * The answer is made of the facts with the events that the lesson names under `asked`, or else at which its proof looks.
+ * The answer is made of the facts with the events that the lesson names under `proof.asked`, or else at which its proof looks.
  */
 import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
 import { fieldOf } from "../../../trace/typed.ts";
@@ -30,8 +30,8 @@ function fitting(sentences: readonly string[], lettersMax: number): string[] {
 }
 
 function answersIn(facts: readonly Fact[], lesson: Run): Fact[] {
-  const { asked, proof } = lesson.scenario;
-  const about = (asked ?? proof?.look ?? []).flatMap((name) => lesson.labelled(name) ?? []);
+  const { proof } = lesson.scenario;
+  const about = (proof?.asked ?? proof?.look ?? []).flatMap((name) => lesson.labelled(name) ?? []);
   const own = facts.filter(({ role }) => role === "answer");
   const answers =
     own.length > 0

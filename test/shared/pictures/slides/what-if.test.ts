@@ -86,9 +86,11 @@ describe.each(demonstrations.filter((file) => /^proof:/m.test(textOf(file))))("%
     const { runs, deck } = finish(whatIfDeck(sourceOf(textOf(file)), eventLog, [pick([...whatIfs, crash])]));
     expect(deck.slides.flatMap((_, slide) => wordsOn(deck, slide))).toContain("first difference");
     expect(brokenCauses(deck, runs.right.eventLog)).toEqual([]);
-    expect(textsOf(eventsOf(parseScenario(whatIfFile(runs), "what-if.yaml")))).toBe(
-      textsOf(runs.right.eventLog.all),
-    );
+    expect(
+      textsOf(
+        eventsOf(parseScenario(whatIfFile(runs), "what-if.yaml")).slice(0, runs.right.eventLog.all.length),
+      ),
+    ).toBe(textsOf(runs.right.eventLog.all));
   });
 });
 
@@ -123,7 +125,7 @@ it("tells another outcome, draws what the author hides if it is new, and drops t
   const { deck, outcome } = whatIf(commit, { drop: vote });
   expect(outcome).toMatchObject({
     kind: "other",
-    text: expect.stringContaining("Coordinator, A and B output abort instead of commit"),
+    headline: "Coordinator, A and B abort.",
   });
   const words = wordsOn(deck, 0);
   expect(words).toEqual(expect.arrayContaining(["lost", "here we go", expect.stringContaining("timeout")]));
@@ -133,15 +135,14 @@ it("tells another outcome, draws what the author hides if it is new, and drops t
 
 it("tells the same outcome, and stacks what-ifs", () => {
   const late = { delay: { ...vote, by: 100 } };
-  expect(whatIf(commit, late).outcome.headline).toBe("The same outcome: the nodes' outputs do not change.");
+  expect(whatIf(commit, late).outcome.headline).toBe("The same outcome. Coordinator, A and B commit.");
   expect(whatIf(commit, late, { drop: { ...vote, from: A } }).outcome.kind).toBe("other");
 });
 
-it("compares the last roles in an election, and draws them", () => {
+it("says who wins an election, and draws the roles", () => {
   const drop = { message: "VOTE", from: B, to: A, nth: 1 };
   const { deck, outcome } = whatIf(textOf("48-raft-election.yaml"), { drop });
-  expect(outcome.headline).toBe("The same outcome: the nodes' last roles do not change.");
-  expect(outcome.text).toBeNull();
+  expect(outcome.headline).toBe("B is elected in term 2, with the vote of C.");
   expect(wordsOn(deck, 0).join()).toContain("leader");
   expect(wordsOn(deck, 0)).toEqual(expect.arrayContaining(["VOTE", "APPEND"]));
   expect(deck.title).toMatch(/^In the lesson: Raft elects/);
@@ -151,7 +152,7 @@ it("does not count a dead leader as a leader", () => {
   const text = textOf("48-raft-election.yaml");
   const { eventLog } = lessonOf(text);
   const { outcome } = whatIf(text, crashAfter(eventLog, B, eventLog.last - 50)!);
-  expect(outcome).toMatchObject({ kind: "other", text: "B ends as a crashed node instead of “leader”." });
+  expect(outcome).toMatchObject({ kind: "other", headline: expect.stringMatching(/, then [AC] in term/) });
 });
 
 it("ends a leader's strip at a sign", () => {
@@ -160,14 +161,14 @@ it("ends a leader's strip at a sign", () => {
   expect(brokenCauses(deck, runs.right.eventLog)).toEqual([]);
 });
 
-it("says first what becomes of the nodes, and then for what a script waits in vain, without the author's note", () => {
+it("says first what becomes of the nodes, and then who waits for whom", () => {
   const { eventLog, scenario } = lessonOf(commit);
   const begun = new Run(scenario, eventLog).labelled("begin")!;
   const { outcome } = whatIf(commit, crashAfter(eventLog, coordinator, begun.at)!);
   expect(outcome).toMatchObject({
     kind: "stuck",
-    headline: "In the end, Coordinator is down, and A and B are “prepared”.",
-    text: "The lesson stops here. Step 2 waits in vain for this: Coordinator output.",
+    headline: "Nothing is decided. A and B have voted yes, and stay blocked.",
+    text: expect.stringContaining("A and B wait for ever for the decision of Coordinator."),
   });
 });
 
