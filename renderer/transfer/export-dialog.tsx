@@ -151,6 +151,9 @@ export function ExportDialog(request: ExportRequest) {
         />
         {choices.fields}
       </div>
+      {takesEpisodes && offer.format === "html" && (
+        <p>The page keeps all events, and lists the ticked episodes above its outline.</p>
+      )}
       {takesEpisodes && (
         <Suspense fallback={<div className={styles["picker"]} />}>
           <EpisodePicker {...wish} onChange={episode === undefined ? setIds : null} />

@@ -41,7 +41,7 @@ function describeGroup(eventLog: EventLog, { rows, example, kind }: Episode): st
   const times = [...new Set([rows[0]!, rows.at(-1)!].map(({ at }) => describeMoment(eventLog, at)))];
   const when = times.length === 1 ? ` at ${times[0] || "unknown times"}` : ` between ${times.join(" and ")}`;
   const outcomes = byOutcome(rows).map((same) => `${withCommas(same.length)} with “${same[0]!.outcome}”`);
-  const facts = `${when}${describeKeys(rows)}${kind === "request" ? `: ${listed(outcomes)}` : ""}`;
+  const facts = `${when}${describeKeys(rows)}${kind === "request" && outcomes.length > 1 ? `: ${listed(outcomes)}` : ""}`;
   return [
     `${kind === "request" && example.subject.request !== null ? "They were sent" : "This happened"}${facts}. ${shown}`,
   ];

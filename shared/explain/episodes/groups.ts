@@ -3,6 +3,8 @@ import { withCommas } from "../../text/phrases.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { failureOf } from "../../trace/imported.ts";
 import type { OutlineRow } from "../../trace/outline/types.ts";
+import { isReply } from "../../trace/requests.ts";
+import { fieldOf } from "../../trace/typed.ts";
 import { writtenText } from "../../trace/written.ts";
 import { explainRow } from "../causes/rows.ts";
 import { eventsIn, type Inquiry } from "../explanation.ts";
@@ -38,16 +40,21 @@ const groupsBy = <Item>(items: readonly Item[], keyOf: (item: Item) => unknown):
 
 /**
  * The cause of a failure is the faults that its explanation names, or in an import the first failure that it names.
- * Failures without either are joined by their outcome.
+ * Failures without either are joined by their outcome, or by their error where the outcome says nothing.
  */
 function causeOf(inquiry: Inquiry, row: OutlineRow, faults: readonly OutlineRow[]) {
   const ids = eventsIn(explainRow(inquiry, row)?.sentences ?? []);
   const named = faults.filter(({ events }) => events.some((id) => ids.includes(id)));
   if (named.length > 0)
     return { id: named.map(({ id }) => id).join(), words: named.map(({ title }) => title).join("; ") };
-  const origin = ids.flatMap((id) => inquiry.eventLog.event(id) ?? []).find((event) => failureOf(event));
-  const words = (origin && failureOf(origin)) ?? row.outcome ?? "no reason given";
-  return { id: origin === undefined ? words : `${origin.node} ${writtenText(origin)} ${words}`, words };
+  const events = ids.flatMap((id) => inquiry.eventLog.event(id) ?? []);
+  const origin = events.find((event) => failureOf(event));
+  if (origin !== undefined)
+    return { id: `${origin.node} ${writtenText(origin)} ${failureOf(origin)}`, words: failureOf(origin)! };
+  const reply = events.findLast(isReply);
+  const words =
+    (row.outcome === "failed" ? reply && fieldOf(reply, "error") : row.outcome) ?? "no reason given";
+  return { id: words, words };
 }
 
 /** The example has the commonest outcome, and was sent by hand if any was. */

@@ -51,7 +51,7 @@ export function describeCounts(
 interface Act {
   readonly at: TimeMs;
   readonly text: string;
-  readonly isFault: boolean;
+  readonly kind: RowKind;
 }
 
 const consequences: ReadonlySet<RowKind> = new Set(["conflict", "stale read", "loss", "leader", "violation"]);
@@ -80,7 +80,7 @@ export function actsOf(eventLog: EventLog, { rows }: Outline, most: number): Act
   }
   return runs.flatMap((run) =>
     folded.has(run)
-      ? { at: run[0]!.at, text: `${run.length} requests${describeKeys(run)}: ok`, isFault: false }
-      : run.map((row) => ({ at: row.at, text: describeAct(row), isFault: row.kind === "fault" })),
+      ? { at: run[0]!.at, text: `${run.length} requests${describeKeys(run)}: ok`, kind: run[0]!.kind }
+      : run.map((row) => ({ at: row.at, text: describeAct(row), kind: row.kind })),
   );
 }

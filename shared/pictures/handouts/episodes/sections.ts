@@ -23,10 +23,11 @@ export const asLine = (text: string): string => truncated(text, 240).toWellForme
 
 export function writeActs(column: Column, { outline, inquiry }: Episodes, most: number): void {
   const acts = actsOf(inquiry.eventLog, outline, most);
-  const faultsFirst = acts.toSorted((a, b) => Number(b.isFault) - Number(a.isFault));
-  const kept = new Set(faultsFirst.slice(0, most));
-  for (const { at, text, isFault } of acts.filter((act) => kept.has(act)))
-    column.write(isFault ? "fault" : "item", asLine(text), describeMoment(inquiry.eventLog, at));
+  // Of too many, the loads stay first, and then the faults.
+  const rankOf = (kind: string) => ["fault", "load"].indexOf(kind);
+  const kept = new Set(acts.toSorted((a, b) => rankOf(b.kind) - rankOf(a.kind)).slice(0, most));
+  for (const { at, text, kind } of acts.filter((act) => kept.has(act)))
+    column.write(kind === "fault" ? "fault" : "item", asLine(text), describeMoment(inquiry.eventLog, at));
   const rest = acts.length - kept.size + (outline.leftOut ?? 0);
   if (rest > 0) column.write("quiet", `Not listed: ${counted(rest, "more row")} of the outline.`, "");
   if (acts.length === 0) column.write("quiet", "No request or fault was recorded.");

@@ -1,0 +1,70 @@
+/** Exports a session by its outline in the real window: ticks, preview, one row alone, and the web page. */
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { afterAll, expect, it, onTestFinished } from "vitest";
+import { readPdf } from "../../shared/pictures/handouts/pdf.ts";
+import { useRealWindow } from "../shell/real-window.ts";
+
+const real = useRealWindow();
+const dir = mkdtempSync(join(tmpdir(), "lightcone-episodes-test-"));
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
+
+const dialog = () => real.page.getByRole("dialog");
+const submit = () => dialog().getByRole("button", { name: "Export", exact: true });
+
+async function openDialog(name: string): Promise<void> {
+  await real.page.getByRole("button", { name: "Export", exact: true }).click();
+  await real.page.getByRole("menuitem", { name }).click();
+}
+
+async function downloaded(): Promise<string> {
+  const [download] = await Promise.all([real.page.waitForEvent("download"), submit().click()]);
+  const path = join(dir, download.suggestedFilename());
+  await download.saveAs(path);
+  return path;
+}
+
+it("exports the ticked rows, a row alone as Mermaid, and a page that opens on its episodes", async () => {
+  const conflict = "Conflict in seat:12A: 2 siblings";
+  await real.running.call("cluster.new", { nodes: 3, preset: "lab", load: 0 });
+  await real.running.call("data.put", { node: "node-1", key: "cart", value: "bread", w: 3 });
+  const seat = { key: "seat:12A", w: 3 };
+  const { context } = await real.running.call("data.put", { ...seat, node: "node-1", value: "free" });
+  await real.running.call("data.put", { ...seat, node: "node-1", value: "Ada", context });
+  await real.running.call("data.put", { ...seat, node: "node-2", value: "Bob", context });
+  await real.page.getByRole("treeitem", { name: "Conflict in seat:12A" }).waitFor();
+
+  await openDialog("Episodes as PDF…");
+  const preview = dialog().getByRole("region", { name: "Preview" });
+  await preview.getByText("What came of it").waitFor();
+  for (const name of ["Summary", conflict]) await dialog().getByRole("checkbox", { name }).press("Space");
+  await preview.getByText("Tick at least one row.").waitFor();
+  expect(await submit().isDisabled()).toBe(true);
+  for (const name of ["write cart", conflict]) await dialog().getByRole("checkbox", { name }).check();
+  await preview.getByText("the node's value of seat:12A").waitFor();
+  const { bookmarks } = await readPdf(readFileSync(await downloaded()));
+  expect(bookmarks).toEqual([expect.stringContaining("write cart = bread"), conflict]);
+
+  await openDialog("Export…");
+  await preview.waitFor();
+  const address = pathToFileURL(await downloaded()).href;
+
+  await real.page.getByRole("treeitem", { name: "write cart" }).click();
+  await real.button("Export this").click();
+  await dialog().getByLabel("Format").selectOption("mermaid");
+  const text = readFileSync(await downloaded(), "utf8");
+  expect(text).toContain("title write cart = bread");
+  expect(text).not.toContain("seat");
+
+  const page = await real.browser.newPage({ offline: true });
+  onTestFinished(() => page.close());
+  page.setDefaultTimeout(60_000);
+  await page.goto(address);
+  await page.getByRole("treeitem", { name: "Conflict in seat:12A", selected: true }).waitFor();
+  expect(await page.getByRole("list", { name: "Episodes" }).getByRole("button").allInnerTexts()).toEqual([
+    conflict,
+  ]);
+  expect(real.complaints).toEqual([]);
+});
