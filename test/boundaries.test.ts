@@ -146,6 +146,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/pictures/story",
     "shared/pictures/sketch",
     "shared/kinds/figures.ts",
+    "shared/kinds/messages.ts",
     "shared/kinds/outcomes.ts",
     "shared/kinds/readers.ts",
     "shared/kinds/stories.ts",

@@ -38,7 +38,6 @@ steps:
 label:
   question: { node: A, name: broadcast, text: Lunch at noon? }
   reply: { node: B, name: broadcast, text: Yes! }
-  slow copy: { node: A, type: send, name: BROADCAST, peer: C }
   B shows the question: { node: B, name: delivered, text: Lunch at noon? }
   A shows the reply: { node: A, name: delivered, text: Yes! }
   C shows the question: { node: C, name: delivered, text: Lunch at noon? }
@@ -52,7 +51,6 @@ picture:
     say:
       question: asks “{text}”
       reply: replies “{text}”
-      slow copy: { text: slow copy to C, on: message }
       B shows the question: ""
       A shows the reply: ""
       C shows the reply: { text: "“{text}”", note: shown first, tone: bad }

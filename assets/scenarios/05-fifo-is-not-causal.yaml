@@ -56,17 +56,13 @@ expect:
 picture:
   diagram:
     lanes: [B, A, C]
+    words: { BROADCAST: "", held: held back, Lost my cat: post 1, Found it: post 2, Great!: comment }
     say:
-      first post: post 1
-      second post: post 2
       slow copy: { text: slow link, on: message }
       B reads the first: ""
       B reads the second: ""
-      comment: comment
       A reads the comment: ""
       C shows the comment: { text: comment, note: shown first, tone: bad }
-      C shows the first: post 1
-      C shows the second: post 2
 proof:
   look: [C shows the comment]
   picture: { diagram: { say: { comment: comment on post 2 } } }
@@ -89,8 +85,7 @@ changes:
     proof:
       look: [held, C shows the second]
       picture:
-        diagram:
-          { say: { held: held back, C shows the second: { text: post 2, note: then comment, tone: good } } }
+        diagram: { say: { C shows the second: { text: post 2, note: then comment, tone: good } } }
     expect:
       - order: [held, C shows the first, C shows the second, C shows the comment]
       - delivery-violations: { of: causal, count: 0 }

@@ -50,10 +50,8 @@ expect:
   - converged: true
 picture:
   diagram:
-    hide: [{ name: REPLICATE_ACK }, { name: READ }, { name: READ_REPLY }]
     say:
       write: { text: "write v1: ok", note: "W = 1: A is enough" }
-      slow copy: { text: slow copy to C, on: message }
       read: { note: "R = 1: C is enough", tone: bad }
 proof:
   look: [write, read]
@@ -77,7 +75,6 @@ changes:
       until: copy at C
       picture:
         diagram:
-          hide: [{ name: REPLICATE_ACK }]
           say: { write: "write v1: ok", read: { tone: good } }
     expect:
       - operations: { as: first, values: [v1], count: 1 }

@@ -31,7 +31,7 @@ steps:
     caption: A client reads at B, which asks A and C. C answers with the old value.
     look: [old answer]
     until: read
-    picture: { diagram: { hide: [{ name: REPLICATE_ACK }, { name: REPLICATE, op: get }] } }
+    picture: { diagram: { hide: [{ name: REPLICATE, op: get }] } }
     slides:
       - caption: B returns v1 to the client, and sends v1 to C.
         look: [repaired]
@@ -51,7 +51,6 @@ expect:
   - state: { node: C, key: k, values: [v1] }
 picture:
   diagram:
-    hide: [{ name: REPLICATE_ACK }]
     say:
       old answer: { text: old v0, on: message, tone: bad }
 proof:

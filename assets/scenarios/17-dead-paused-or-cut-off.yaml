@@ -68,13 +68,9 @@ expect:
       after: [killed, paused, cut off]
 picture:
   diagram:
-    only: [back]
+    only: [back, ping, second ping, late answer, third ping]
+    words: { PING: ping, ACK: answer, start: restarts }
     say:
-      back: restarts
-      ping: { text: ping, on: message }
-      second ping: { text: ping, on: message }
-      late answer: { text: answer, on: message }
-      third ping: { text: ping, on: message }
       dead: { text: “B is dead”, note: "timeout: right" }
       dead again: { text: “B is dead”, note: "timeout: wrong", tone: bad }
       dead for the third time: { text: “B is dead”, note: "timeout: wrong", tone: bad }
@@ -107,7 +103,7 @@ changes:
               say:
                 {
                   second ping: { text: "", on: message },
-                  first answer: { text: answers, on: message },
+                  first answer: { text: "", on: message },
                   cleared: { text: “B is alive”, tone: good },
                 },
             },

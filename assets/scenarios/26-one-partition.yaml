@@ -56,15 +56,7 @@ expect:
   - operations: { as: Ann books, outcome: ok, count: 1 }
 picture:
   diagram:
-    hide:
-      [
-        { name: REPLICATE_ACK },
-        { name: READ },
-        { name: READ_REPLY },
-        { name: hint-kept },
-        { name: HINTS },
-        { name: REPLICATE, op: get },
-      ]
+    hide: [{ name: READ }, { name: hint-kept }, { name: HINTS }, { name: REPLICATE, op: get }]
     say:
       Ann is answered: "Ann books the room: ok"
       Bob is answered: { text: "Bob books: ok", tone: bad }

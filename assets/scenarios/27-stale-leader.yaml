@@ -60,8 +60,8 @@ expect:
 picture:
   diagram:
     hide: [{ name: VOTE }, { name: raft-role, detail: { role: candidate } }]
-    only: [elected, change, copied, changed, asked, answered]
-    say: { changed: ok, vote: { text: vote, on: message }, told: { text: committed, on: message } }
+    only: [vote, elected, change, copied, changed, asked, answered]
+    say: { told: { text: committed, on: message } }
 proof:
   asked: [changed, answered]
   look: [answered]

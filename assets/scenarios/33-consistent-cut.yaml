@@ -56,6 +56,7 @@ picture:
     from: A cuts
     only: [B pays]
     hide: [{ name: link }]
+    words: { PROPOSE: "", APPEND: "", APPEND_ACK: "" }
     roles: false
     say:
       A cuts: saves

@@ -52,11 +52,9 @@ label:
   write: { node: A, name: request, op: put, key: k, nth: 2 }
   first phase: { node: A, type: send, name: READ, peer: B, after: write }
   slow copy: { node: A, type: send, name: WRITE, peer: B, after: write }
-  first question: { node: B, type: send, name: READ, peer: A, op: get }
   first reply: { node: A, type: send, name: READ_REPLY, peer: B }
   first answered: { node: B, name: reply, op: get, key: k }
   second asked: { node: C, name: request, op: get, key: k }
-  second question: { node: C, type: send, name: READ, peer: B }
   second reply: { node: B, type: send, name: READ_REPLY, peer: C }
   second answered: { node: C, name: reply, op: get, key: k }
 expect:
@@ -75,12 +73,11 @@ picture:
       - { node: B, type: send, name: READ, peer: C }
       - { node: B, type: send, name: WRITE, peer: C }
       - { node: C, type: send, peer: A }
+    words: { READ: "", WRITE_ACK: ok }
     say:
       first phase: { text: "", on: message }
       slow copy: { text: slow, on: message }
-      first question: { text: "", on: message }
       first reply: { text: v1, on: message }
-      second question: { text: "", on: message }
       second reply: { text: "{value}", on: message }
     next: [first answered, second asked]
 proof:
@@ -107,9 +104,7 @@ changes:
     label:
       written back: { node: B, name: stored, after: write }
       first copy: { node: B, type: send, name: WRITE, peer: A }
-      first ack: { node: A, type: send, name: WRITE_ACK, peer: B }
       second copy: { node: C, type: send, name: WRITE, peer: B }
-      second ack: { node: B, type: send, name: WRITE_ACK, peer: C }
     before:
       look: [first answered, second answered]
       picture:
@@ -125,9 +120,7 @@ changes:
           say:
             written back: writes v1 back
             first copy: { text: "", on: message }
-            first ack: { text: ok, on: message }
             second copy: { text: "", on: message }
-            second ack: { text: ok, on: message }
             second answered: { tone: good }
     expect:
       - order: [written back, first answered, second asked]

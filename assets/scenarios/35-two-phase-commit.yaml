@@ -41,7 +41,7 @@ steps:
         until: no answer
         picture:
           diagram:
-            say: { A waits: timeout, B waits: timeout, A asks: &ask { text: ASK, on: message }, B asks: *ask }
+            say: { A asks: &ask { text: ask, on: message }, B asks: *ask }
   - do: { restart: Coordinator }
   - when: { event: { type: receive, name: DECISION, nth: 2 } }
     do: { note: The coordinator has answered. }
@@ -76,10 +76,9 @@ picture:
     lanes: [A, Coordinator, B]
     hide: [{ name: label, text: idle }, { name: label, text: collecting }, { name: ASK }]
     colours: { prepared: orange, commit: green, abort: red }
+    words: { VOTE: "{yes}", DECISION: "{outcome}", timer: timeout, start: restarts }
     say:
       begin: ""
-      A votes: { text: "yes", on: message }
-      B votes: { text: "yes", on: message }
       decision: decides {text}
       crash: crashes
 proof:
@@ -109,12 +108,6 @@ why:
           - { node: A, type: send, name: ASK, nth: 1 }
           - { node: B, type: send, name: ASK, nth: 1 }
           - { node: Coordinator, name: DECISION, nth: 3 }
-        say:
-          A again: timeout
-          B again: timeout
-          back: restarts
-          A is told: &told { text: DECISION, on: message }
-          B is told: *told
 changes:
   - instead: "Both votes arrive: the decision is commit"
     what: "The vote of B is lost: the coordinator times out and aborts"
@@ -153,7 +146,6 @@ changes:
         diagram: &recovery
           from: crash
           hide: *earlier
-          say: { A again: timeout, B again: timeout, back: restarts }
     proof:
       look: [A ends, B ends]
       until: end

@@ -55,13 +55,10 @@ steps:
         until: C chooses
 label:
   A prepares: { node: A, name: timer }
-  prepare 1: { node: A, type: send, name: PREPARE, peer: B }
   promise 1: { node: B, type: send, name: PROMISE, peer: A }
   A is promised: { node: A, type: receive, name: PROMISE, peer: B }
-  accept 1: { node: A, type: send, name: ACCEPT, peer: B }
   A asks: { node: A, type: send, name: ACCEPT }
   B accepts: { node: B, name: label, text: accepted milk }
-  accepted 1: { node: B, type: send, name: ACCEPTED, peer: A }
   A chooses: { node: A, name: output }
   B crashes: { action: kill }
   B restarts: { node: B, name: start, nth: 2 }
@@ -70,8 +67,6 @@ label:
   B reports: { node: B, name: label, text: promised 3 }
   promise 3: { node: B, type: send, name: PROMISE, peer: C }
   C adopts: { node: C, type: receive, name: PROMISE, peer: B }
-  accept 3: { node: C, type: send, name: ACCEPT, peer: B }
-  accepted 3: { node: B, type: send, name: ACCEPTED, peer: C }
   C chooses: { node: C, name: output }
 expect:
   - order: [B accepts, A chooses, B restarts, C prepares, B reports, C adopts, C chooses]
@@ -102,22 +97,21 @@ picture:
         accepted eggs: orange,
         chose eggs: orange,
       }
+    words:
+      PREPARE: ""
+      PROMISE: ""
+      ACCEPT: ""
+      ACCEPTED: ""
+      REJECT: "no"
+      timer: "prepare {ballot}"
+      start: restarts
     say:
       A prepares: { text: "prepare {ballot}", note: "wants {value}" }
-      prepare 1: &unnamed { text: "", on: message }
-      promise 1: *unnamed
       A is promised: { text: "accept {ballot}", note: "{value}" }
-      accept 1: *unnamed
-      accepted 1: *unnamed
       B crashes: crashes
-      B restarts: restarts
       C prepares: { text: "prepare {ballot}", note: "wants {value}" }
-      prepare 3: *unnamed
       B reports: reports {accepted.value}
-      promise 3: *unnamed
       C adopts: { text: "accept {ballot}", note: "{value}" }
-      accept 3: *unnamed
-      accepted 3: *unnamed
 proof:
   look: [C prepares, B reports, C adopts, C chooses]
   until: C chooses

@@ -36,42 +36,27 @@ steps:
     caption: C's ballot 3 overtakes that request. B promises 3, so B must refuse ballot 1.
     look: [promises 3, refuses 1]
     until: refuses 1
-    picture: { diagram: { say: { accept 3: { text: "", on: message } } } }
   - when: { event: { node: B, type: send, name: REJECT, nth: 3 } }
     do: { note: The duel goes on. }
     caption: A retries with ballot 4. B promises 4, and refuses ballot 3.
     look: [promises 4, refuses 3]
     until: refuses 3
-    picture: { diagram: { say: { accept 4: { text: "", on: message }, refuses 1: "" } } }
     slides:
       - caption: C retries with ballot 6. B promises 6, and refuses ballot 4.
         look: [promises 6, refuses 4]
         until: refuses 4
-        picture:
-          { diagram: { say: { refuses 1: "", refuses 3: "", refuses 4: { text: refused, tone: bad } } } }
 label:
-  A prepares: { node: A, name: timer }
-  C prepares: { node: C, name: timer }
   A again: { node: A, name: timer, nth: 2 }
   C again: { node: C, name: timer, nth: 2 }
-  prepare 1: { node: A, type: send, name: PREPARE, peer: B }
-  prepare 3: { node: C, type: send, name: PREPARE, peer: B }
-  prepare 4: { node: A, type: send, name: PREPARE, peer: B, nth: 2 }
-  prepare 6: { node: C, type: send, name: PREPARE, peer: B, nth: 2 }
   promise 1: { node: B, type: send, name: PROMISE, detail: { ballot: 1 } }
-  promise 3: { node: B, type: send, name: PROMISE, detail: { ballot: 3 } }
-  promise 4: { node: B, type: send, name: PROMISE, detail: { ballot: 4 } }
   accept 1: { node: A, type: send, name: ACCEPT, peer: B }
-  accept 3: { node: C, type: send, name: ACCEPT, peer: B }
-  accept 4: { node: A, type: send, name: ACCEPT, peer: B, nth: 2 }
   promises 1: { node: B, name: label, text: promised 1 }
+  accept 3: { node: C, type: send, name: ACCEPT, peer: B }
   promises 3: { node: B, name: label, text: promised 3 }
   promises 4: { node: B, name: label, text: promised 4 }
   promises 6: { node: B, name: label, text: promised 6 }
   refuses 1: { node: B, type: receive, name: ACCEPT, detail: { ballot: 1 } }
   refuses 3: { node: B, type: receive, name: ACCEPT, detail: { ballot: 3 } }
-  reject 1: { node: B, type: send, name: REJECT, peer: A }
-  reject 3: { node: B, type: send, name: REJECT, peer: C }
   refuses 4: { node: B, type: receive, name: ACCEPT, detail: { ballot: 4 } }
 expect:
   - order: [promises 3, refuses 1, A again, promises 4, refuses 3, C again, promises 6, refuses 4]
@@ -83,7 +68,6 @@ picture:
       - { name: action }
       - { name: CHOSEN }
       - { name: PROMISE, detail: { ballot: 6 } }
-      - { name: REJECT, detail: { ballot: 4 } }
       - { name: ACCEPT, detail: { ballot: 6 } }
       - { node: A, peer: A }
       - { node: C, peer: C }
@@ -102,41 +86,25 @@ picture:
         promised 6: orange,
         accepted eggs: green,
       }
+    words:
+      PREPARE: ""
+      PROMISE: ""
+      ACCEPT: "accept {ballot}"
+      ACCEPTED: ""
+      REJECT: refused
+      timer: "prepare {ballot}"
     say:
-      A prepares: prepare {ballot}
-      C prepares: prepare {ballot}
-      A again: "retries with {ballot}"
-      C again: "retries with {ballot}"
-      prepare 1: &unnamed { text: "", on: message }
-      prepare 3: *unnamed
-      prepare 4: *unnamed
-      prepare 6: *unnamed
-      promise 1: *unnamed
-      promise 3: *unnamed
-      promise 4: *unnamed
-      reject 1: &no { text: "no", on: message }
-      reject 3: *no
-      accept 1: &accept { text: "accept {ballot}", on: message }
-      accept 3: *accept
-      accept 4: *accept
-      refuses 1: &refused { text: refused, note: "promised {promised}", tone: bad }
+      refuses 1: &refused { tone: bad }
       refuses 3: *refused
-      refuses 4: { text: refused, note: and so on, tone: bad }
+      refuses 4: *refused
 proof:
   look: [refuses 1, refuses 3, refuses 4]
   until: refuses 4
-  picture:
-    diagram:
-      say:
-        promises 1: promised {promised}
-        promises 3: ""
-        promises 4: ""
-        refuses 4: { text: refused again, note: nothing is chosen, tone: bad }
+  picture: { diagram: { say: { promises 1: "promised {promised}" } } }
 why:
   - caption: A's new ballot undoes the work of C, just as C's ballot undid the work of A.
     look: [promises 4, refuses 3]
     until: refuses 3
-    picture: { diagram: { say: { accept 4: *unnamed, refuses 1: "" } } }
 changes:
   - instead: "A refused proposer retries at once: they outbid each other, and nothing is chosen"
     what: "A refused proposer pauses for a random time: the other one finishes"
@@ -146,31 +114,19 @@ changes:
       steps.4.within: 20s
     answer: While A pauses, C finishes, and eggs is chosen.
     label:
-      accepted: { node: B, type: send, name: ACCEPTED }
       A pauses: { node: A, type: receive, name: REJECT }
       C chooses: { node: C, name: output }
     before:
       look: [refuses 1, refuses 3, refuses 4]
-      picture:
-        diagram:
-          say:
-            refuses 1: &silent { text: "", tone: bad }
-            refuses 3: *silent
-            reject 1: &answer { text: refused, on: message, tone: bad }
-            reject 3: *answer
-            refuses 4: { text: and so on, tone: bad }
     proof:
       look: [refuses 1, A pauses, C chooses]
       until: C chooses
       picture:
         diagram:
           say:
-            accepted: *unnamed
-            refuses 1: *silent
-            reject 1: { text: "", on: message, tone: bad }
-            accept 3: *unnamed
             refuses 3: ""
-            A pauses: is refused, and pauses
+            accept 3: { text: "", on: message }
+            A pauses: pauses
             C chooses: { text: "{text} is chosen", tone: good }
     expect:
       - order: [refuses 1, A pauses, C chooses, A again]

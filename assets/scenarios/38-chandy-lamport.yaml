@@ -55,13 +55,11 @@ steps:
         until: complete
 label:
   A saves: { node: A, name: output }
-  marker of A: { node: A, type: send, name: MARKER }
   A pays: { node: A, name: action, nth: 2 }
   $30: { node: A, type: send, name: PAY }
   B pays: { node: B, name: action }
   $20: { node: B, type: send, name: PAY }
   B saves: { node: B, name: output }
-  marker of B: { node: B, type: send, name: MARKER }
   B is paid: { node: B, type: receive, name: PAY }
   A records: { node: A, name: output, nth: 2 }
   complete: { node: A, type: receive, name: MARKER }
@@ -74,16 +72,7 @@ expect:
 picture:
   diagram:
     colours: { $70: grey, $80: grey, $90: grey, $110: grey, $130: grey, MARKER: purple, PAY: orange }
-    say:
-      A saves: "{text}"
-      B saves: "{text}"
-      A records: "{text}"
-      A pays: ""
-      B pays: ""
-      $20: { text: "pay ${amount}", on: message }
-      $30: { text: "pay ${amount}", on: message }
-      marker of A: { text: marker, on: message }
-      marker of B: { text: marker, on: message }
+    words: { PAY: "pay ${amount}", MARKER: marker, action: "", output: "{text}" }
 proof:
   look: [A saves, B saves, A records, complete]
   until: complete

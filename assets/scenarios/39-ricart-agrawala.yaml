@@ -62,12 +62,10 @@ expect:
 picture:
   diagram:
     colours: { wanting: orange, inside: green }
+    words: { ASK: request, OK: OK, timer: "" }
     say:
       B wants: { text: asks first, note: "timestamp {asked}" }
       A wants: { text: asks later, note: "timestamp {asked}" }
-      A asks: { text: request, on: message }
-      B asks: { text: request, on: message }
-      A leaves: ""
 proof:
   look: [A is asked, B is asked, A enters]
   until: B enters

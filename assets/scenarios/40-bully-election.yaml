@@ -48,7 +48,6 @@ label:
   N1 asks N3: { node: N1, type: send, name: ELECT, peer: N3, after: N1 asks }
   N2 is asked: { node: N2, type: receive, name: ELECT, after: N1 asks }
   N2 answers: { node: N2, type: send, name: ALIVE, after: N1 asks }
-  N2 asks: { node: N2, type: send, name: ELECT, after: N1 asks }
   N1 gives up: { node: N1, type: receive, name: ALIVE, after: N1 asks }
   N2 wins: { node: N2, name: timer, after: N1 asks }
   N1 follows: { node: N1, name: label, text: follows N2, after: N1 asks }
@@ -63,12 +62,11 @@ picture:
     lanes: [N3, N2, N1]
     hide: [{ name: LEADER, peer: N3, type: send }]
     colours: { leader: green, electing: orange, follows N2: blue, follows N3: grey }
+    words: { ELECT: elect, LEADER: I lead, timer: timeout }
     say:
       crash: crashes
       N1 asks: suspects N3
       N1 asks N3: { text: to N3, on: message }
-      N2 asks: { text: ELECT, on: message }
-      N2 wins: timeout
 proof:
   look: [N1 gives up, N2 wins]
   until: over
@@ -109,10 +107,10 @@ changes:
       picture:
         diagram:
           say:
-            N2 answers: { text: ALIVE, on: message, tone: bad }
+            N2 answers: { text: alive, on: message, tone: bad }
             N1 wins: nobody answers
             claim: ignores it
-            announcement: { text: LEADER, on: message }
+            announcement: { text: I lead, on: message }
             N2 wins: N3 is silent
     expect:
       - order: [N2 answers, N1 wins, N2 wins, over]

@@ -39,7 +39,6 @@ steps:
     do: { note: B has taken over. }
     caption: B hears nothing more from A. It times out, and becomes the primary.
     look: [takeover]
-    picture: { diagram: { say: { takeover: timeout } } }
 label:
   beat: { node: A, name: timer }
   next beat: { node: A, name: timer, nth: 2 }
@@ -61,10 +60,8 @@ picture:
     from: milk
     hide: [{ name: BEAT }, { name: timer, detail: { timer: beat } }]
     colours: { primary: green, backup: grey }
+    words: { output: "confirms {text}", timer: timeout }
     say:
-      milk: write {value}
-      eggs: write {value}
-      confirmed: confirms {text}
       crash: crashes
 proof:
   look: [confirmed, takeover]

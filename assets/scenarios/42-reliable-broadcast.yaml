@@ -29,16 +29,14 @@ steps:
     caption: B gets hello, delivers it, and relays it to C.
     look: [B delivers, relay]
     until: relay
-    picture: { diagram: { say: { relay: { text: "{text}", on: message } } } }
     slides:
       - caption: C gets hello and delivers it. Its own relay goes to A, which is down.
         look: [C delivers]
         picture:
           diagram:
-            say: { relay: { text: "{text}", on: message }, relay of C: { text: to A, on: message } }
+            say: { relay of C: { text: to A, on: message } }
 label:
   broadcast: { node: A, name: action }
-  to B: { node: A, type: send, name: NEWS }
   crash: { node: A, name: crash }
   down: { node: lab, name: exited }
   B delivers: { node: B, name: output }
@@ -52,9 +50,8 @@ picture:
   diagram:
     hide: [{ node: C, type: send }]
     colours: { has hello: green, hello: green }
+    words: { NEWS: "{text}", action: "broadcasts {value}" }
     say:
-      broadcast: broadcasts {value}
-      to B: { text: "{text}", on: message }
       crash: crashes before it sends to C
 proof:
   look: [relay, C delivers]

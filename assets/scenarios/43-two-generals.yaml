@@ -34,7 +34,6 @@ steps:
     look: [third]
     picture: { diagram: { say: { third: { text: "3: lost", on: message, tone: bad } } } }
 label:
-  proposal: { node: A, name: action }
   first: { node: A, type: send, name: ATTACK }
   B confirms: { node: B, type: receive, name: ATTACK }
   second: { node: B, type: send, name: ATTACK }
@@ -48,8 +47,8 @@ expect:
 picture:
   diagram:
     colours: { waits: orange, attacks: green }
+    words: { ATTACK: "message {number}", action: "" }
     say:
-      proposal: ""
       first: { text: "1: attack?", on: message }
       second: { text: "2: yes", on: message }
 proof:

@@ -56,10 +56,9 @@ picture:
   diagram:
     lanes: [A, General, B]
     colours: { attack: blue, retreat: orange, lies: red }
+    words: { ORDER: "{order}", HEARD: "heard {order}" }
     say:
       order: ""
-      to A: { text: "{order}", on: message }
-      to B: { text: "{order}", on: message }
       report: "“I heard {order}”"
       A reports: &unnamed { text: "", on: message }
       reported: { text: "", on: message }

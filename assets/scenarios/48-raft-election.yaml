@@ -61,17 +61,12 @@ steps:
     do: { note: The election is over. }
 label:
   B stands: { node: B, name: raft-role, detail: { role: candidate } }
-  to A: { node: B, type: send, name: VOTE, peer: A }
-  to C: { node: B, type: send, name: VOTE, peer: C }
   A is asked: { node: A, type: receive, name: VOTE, peer: B }
   C is asked: { node: C, type: receive, name: VOTE, peer: B }
-  A answers: { node: A, type: send, name: VOTE_REPLY, peer: B }
   C answers: { node: C, type: send, name: VOTE_REPLY, peer: B }
   vote of A: { node: B, type: receive, name: VOTE_REPLY, peer: A }
   B wins: { node: B, name: raft-role, detail: { role: leader } }
   vote of C: { node: B, type: receive, name: VOTE_REPLY, peer: C }
-  tells A: { node: B, type: send, name: APPEND, peer: A }
-  tells C: { node: B, type: send, name: APPEND, peer: C }
   A is told: { node: A, type: receive, name: APPEND, peer: B }
   C is told: { node: C, type: receive, name: APPEND, peer: B }
 expect:
@@ -88,17 +83,13 @@ picture:
       - { field: vote, as: voted for }
       - { field: votes, as: votes from, at: [B] }
       - { field: leader, at: [A, C] }
+    also: [{ name: VOTE_REPLY }, { name: APPEND }]
     roles: false
     hide: [{ node: lab, name: link }, { name: APPEND_ACK }]
+    words: { APPEND: I lead }
     say:
       B stands: timeout
-      to A: &ask { text: "vote?", on: message }
-      to C: *ask
-      A answers: &yes { text: "yes", on: message }
-      C answers: *yes
       B wins: ""
-      tells A: &lead { text: I lead, on: message }
-      tells C: *lead
 proof:
   look: [B stands, vote of A]
   until: C is told
@@ -123,19 +114,18 @@ changes:
       picture:
         diagram:
           states: *short
-          say: { tells A: &silent { text: "", on: message }, tells C: *silent }
+          words: { APPEND: "" }
     proof:
       look: [vote of A, C is refused]
       until: C is refused
       picture:
         diagram:
           states: *short
+          also: [{ name: VOTE_REPLY, peer: B }, { name: APPEND }]
+          words: { VOTE: "", APPEND: "" }
           say:
             C stands: timeout
-            to C: *silent
-            C answers: *silent
-            tells A: *silent
-            tells C: *silent
+            C answers: { text: "", on: message }
             C is refused: { text: "no", on: message, tone: bad }
     expect:
       - order: [A is asked, A refuses, C is refused]

@@ -63,10 +63,8 @@ steps:
 label:
   request: { node: B, name: request, op: put }
   to A: { node: B, type: send, name: APPEND, peer: A, after: request }
-  to C: { node: B, type: send, name: APPEND, peer: C, after: request }
   A stores: { node: A, type: receive, name: APPEND, after: request }
   C stores: { node: C, type: receive, name: APPEND, after: request }
-  A confirms: { node: A, type: send, name: APPEND_ACK, after: request }
   C confirms: { node: C, type: send, name: APPEND_ACK, after: request }
   A has it: { node: B, type: receive, name: APPEND_ACK, peer: A, after: request }
   reply: { node: B, name: reply, op: put }
@@ -85,16 +83,14 @@ picture:
   diagram:
     states: [role, term, log, commit, { field: copies, as: counted, at: [B] }]
     hide: [{ node: lab, name: link }, { name: HEARTBEAT_ACK }]
+    also: [{ name: APPEND_ACK }]
     roles: false
+    words: { APPEND_ACK: stored, HEARTBEAT: "commit {commit}" }
     say:
       request: write
       reply: done
-      to A: &entry { text: entry, on: message }
-      to C: *entry
-      A confirms: &stored { text: stored, on: message }
-      C confirms: *stored
-      tells A: &commit { text: "commit {commit}", on: message }
-      tells C: *commit
+      tells A: &drawn { on: message }
+      tells C: *drawn
 proof:
   asked: [applied, reply]
   look: [A has it]

@@ -38,11 +38,9 @@ steps:
       - caption: A gets its own “prepare”. It promises to refuse all ballots lower than this one.
         look: [A promises]
         until: A promises
-        picture: { diagram: { say: { A promises: { text: prepare, on: message } } } }
       - caption: A gets its own promise, and counts it. It needs those of a majority.
         look: [promise of A]
         until: promise of A
-        picture: { diagram: { say: { promise of A: { text: promise, on: message } } } }
       - caption: “Prepare” reaches B. B promises too, and reports that it has accepted nothing so far.
         look: [B promises]
         until: B promises
@@ -55,39 +53,30 @@ steps:
       - caption: A gets its own “accept”. It has promised no higher ballot, so it accepts milk in ballot 1.
         look: [A accepts]
         until: A accepts
-        picture: { diagram: { from: promise of B, say: { A accepts: { text: accept, on: message } } } }
       - caption: A gets its own “accepted”, and counts it. Again it needs a majority.
         look: [A has accepted]
         until: A has accepted
-        picture: { diagram: { from: promise of B, say: { A has accepted: { text: accepted, on: message } } } }
       - caption: C's promise reaches A late. A does not need it any more.
         look: [promise of C]
         until: promise of C
-        picture: &second { diagram: { from: promise of B } }
       - caption: “Accept” reaches B, which accepts milk. Now a majority has accepted it.
         look: [B accepts]
         until: B accepts
-        picture: &crossing { diagram: { from: promise of B, say: { C answers: { text: "", on: message } } } }
       - caption: “Accept” reaches C, which accepts milk too.
         look: [C accepts]
         until: C accepts
-        picture: *second
       - caption: B's “accepted” reaches A. A counts a majority, learns that milk is chosen, and tells the others.
         look: [A learns]
         until: A learns
-        picture: *second
       - caption: C's “accepted” reaches A, and changes nothing.
         look: [C has accepted]
         until: C has accepted
-        picture: *second
       - caption: “Chosen” reaches B. B learns that the value is milk.
         look: [B learns]
         until: B learns
-        picture: *second
       - caption: “Chosen” reaches C. Now all nodes know the value.
         look: [C learns]
         until: C learns
-        picture: *second
   - after: 1s
     do: { note: The ballot is over. }
 label:
@@ -106,17 +95,6 @@ label:
   C has accepted: { node: A, type: receive, name: ACCEPTED, peer: C }
   B learns: { node: B, type: receive, name: CHOSEN }
   C learns: { node: C, type: receive, name: CHOSEN }
-  prepare to B: { type: send, name: PREPARE, peer: B }
-  prepare to C: { type: send, name: PREPARE, peer: C }
-  B answers: { node: B, type: send, name: PROMISE }
-  C answers: { node: C, type: send, name: PROMISE }
-  accept to A: { type: send, name: ACCEPT, peer: A }
-  accept to B: { type: send, name: ACCEPT, peer: B }
-  accept to C: { type: send, name: ACCEPT, peer: C }
-  B confirms: { node: B, type: send, name: ACCEPTED }
-  C confirms: { node: C, type: send, name: ACCEPTED }
-  tells B: { type: send, name: CHOSEN, peer: B }
-  tells C: { type: send, name: CHOSEN, peer: C }
   first to know: { name: output }
 expect:
   - order: [A promises, promise of B, A accepts, B accepts, A learns, first to know, C learns]
@@ -129,44 +107,26 @@ picture:
     states: [promised, accepted, { field: chosen, as: learned }, { field: votes, as: counted, at: [A] }]
     hide: [{ node: lab, name: link }, { name: label }, { name: action }]
     colours: { milk: blue }
-    say:
-      A prepares: ""
-      prepare to B: &prepare { text: prepare, on: message }
-      prepare to C: *prepare
-      B answers: &promise { text: promise, on: message }
-      C answers: *promise
-      accept to B: &accept { text: accept, on: message }
-      accept to C: *accept
-      B confirms: &accepted { text: accepted, on: message }
-      C confirms: *accepted
-      tells B: &chosen { text: chosen, on: message }
-      tells C: *chosen
-      A promises: &silent { text: "", on: message }
-      promise of A: *silent
-      A accepts: *silent
-      A has accepted: *silent
-      A learns: ""
-      B learns: ""
-      C learns: ""
+    words:
+      PREPARE: prepare
+      PROMISE: promise
+      ACCEPT: accept
+      ACCEPTED: accepted
+      CHOSEN: chosen
+      timer: ""
+      output: ""
 proof:
   look: [A accepts, B accepts]
   until: C learns
   picture:
     diagram:
-      from: promise of B
       states: [accepted]
-      say:
-        accept to A: *silent
-        A accepts: ""
-        B accepts: milk is chosen here
-        A learns: learns
-        B learns: learns
-        C learns: learns
+      words: { output: learns }
+      say: { B accepts: milk is chosen here }
 why:
   - caption: Any later ballot needs the promise of A or B. Either would report milk, so that ballot must propose milk too.
     look: [A accepts, B accepts]
     until: B accepts
-    picture: *crossing
   - caption: Promises fix no value. Nobody has accepted milk yet, so a higher ballot could still choose another value.
     look: [A promises, B promises]
     until: promise of B
@@ -177,7 +137,12 @@ changes:
     answer: A and B are a majority, so they choose milk without C.
     before:
       look: [A accepts, B accepts]
-      picture: &short { diagram: { from: promise of B, states: [accepted, { field: chosen, as: learned }] } }
+      picture: &short
+        diagram:
+          {
+            states: [accepted, { field: chosen, as: learned }],
+            words: { PREPARE: "", PROMISE: "", CHOSEN: "" },
+          }
     proof:
       look: [A accepts, B accepts]
       until: B learns

@@ -53,17 +53,11 @@ steps:
     do: { note: The transaction is over. }
 label:
   begin: { node: Coordinator, name: action }
-  to A: { type: send, name: PREPARE, peer: A }
-  to B: { type: send, name: PREPARE, peer: B }
   A prepares: { node: A, type: receive, name: PREPARE }
   B prepares: { node: B, type: receive, name: PREPARE }
-  A votes: { node: A, type: send, name: VOTE }
-  B votes: { node: B, type: send, name: VOTE }
   vote of A: { type: receive, name: VOTE, peer: A }
   vote of B: { type: receive, name: VOTE, peer: B }
   decision: { node: Coordinator, name: output }
-  tells A: { type: send, name: DECISION, peer: A }
-  tells B: { type: send, name: DECISION, peer: B }
   A is told: { node: A, type: receive, name: DECISION }
   B is told: { node: B, type: receive, name: DECISION }
 expect:
@@ -78,14 +72,7 @@ picture:
     states: [{ field: phase, as: on disk }, { field: voters, as: votes of, at: [Coordinator] }]
     hide: [{ node: lab, name: link }, { name: label, text: idle }]
     colours: { collecting: grey, prepared: orange, commit: green, abort: red }
-    say:
-      begin: ""
-      to A: &prepare { text: prepare, on: message }
-      to B: *prepare
-      A votes: &yes { text: "yes", on: message }
-      B votes: *yes
-      tells A: &outcome { text: "{outcome}", on: message }
-      tells B: *outcome
+    words: { PREPARE: prepare, VOTE: "{yes}", DECISION: "{outcome}", action: "", timer: timeout }
 proof:
   look: [vote of B]
   until: B is told
@@ -109,7 +96,6 @@ changes:
       picture:
         diagram:
           from: begin
-          say: { B votes: { text: "no", on: message } }
     expect:
       - order: [A prepares, vote of B, decision, A is told]
       - event: { name: output, text: abort, count: 3 }

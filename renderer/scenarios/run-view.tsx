@@ -1,6 +1,7 @@
 import { Dices, Eye, Play, X } from "lucide-react";
 import type { ReactNode } from "react";
 import type { ScenarioRunState } from "../../shared/contract/studio.ts";
+import { placeholders } from "../../shared/scenario/slide-labels.ts";
 import { labStore } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { CopyButton } from "../base/ui/copy-button.tsx";
@@ -84,7 +85,8 @@ function Over({ run }: { readonly run: ScenarioRunState }) {
   const revealed = useStudio((state) => state.revealed);
   const isShown = useShownRun() === run;
   const { verdict } = run;
-  const isAnswered = verdict?.verdict === "holds" && run.answer !== null;
+  // Only its slide can tell an answer that takes a number from the run.
+  const isAnswered = verdict?.verdict === "holds" && run.answer?.match(placeholders) === null;
   return (
     <>
       {!isRevealed(run, revealed) ? (

@@ -3,6 +3,9 @@ import type { Path } from "../text/settings/problem.ts";
 import type { Scenario } from "./schema.ts";
 import type { ShotOptions } from "./schema/slides.ts";
 
+/** The places in a sentence that a slide fills in from its run: {elected.term}, {count.vote}. */
+export const placeholders = /\{([^{}.]+)\.([^{}]+)\}/g;
+
 export interface UsedLabel {
   readonly name: string;
   readonly path: Path;

@@ -35,7 +35,8 @@ export function panelsOf(
   shot: Shot,
 ): Panel[] {
   return (Object.keys(own) as (keyof Options)[]).map((name) => {
-    const figureOf = (its: Shot) => make(name, merged(usual[name], own[name]) as Options[typeof name], its);
-    return { heading: null, figure: figureOf(shot), isChanged: false, origin: { shot, figureOf } };
+    const options = merged(usual[name], own[name]) as Options[typeof name];
+    const say = name === "diagram" ? (options as Options["diagram"]).say : undefined;
+    return { heading: null, figure: make(name, options, shot), isChanged: false, origin: { shot, say } };
   });
 }

@@ -91,9 +91,9 @@ const headed = (panel: Panel, heading: string): Panel => ({
   heading: filledInSentence(heading, () => panel),
 });
 
-/** The headline of a change is about its second run. The answer stays as it is written: it is also told without slides. */
+/** The headline of a change is about its second run. */
 const withFilledCaption = (slide: Slide): Slide =>
-  slide.kind === "step" || slide.kind === "why" || slide.kind === "change"
+  slide.kind !== "scene" && slide.kind !== "question"
     ? {
         ...slide,
         caption: filledInSentence(slide.caption, () => slide.panels()[slide.kind === "change" ? 1 : 0]),

@@ -18,8 +18,6 @@ export interface Shot {
   readonly look: readonly RecordedEvent[];
   /** The event with this label in the whole run. It may lie after the moment. */
   labelled(name: string): RecordedEvent | undefined;
-  /** Gets each text that the author has written for an event, and returns what is drawn instead. */
-  reword?(text: string, event: RecordedEvent): string;
 }
 
 /** The events of a run, up to any moment. */

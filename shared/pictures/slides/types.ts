@@ -4,6 +4,7 @@
  */
 import type { MessageId, NodeId, TimeMs } from "../../ids.ts";
 import type { ParsedLesson } from "../../scenario/parse.ts";
+import type { DiagramOptions } from "../../scenario/schema/pictures/diagram.ts";
 import type { Path } from "../../text/settings/problem.ts";
 import type { Measure, Point, Shape } from "../drawing/shapes.ts";
 import type { Run, Shot } from "./shot.ts";
@@ -43,15 +44,15 @@ export interface Drawn {
   readonly handles?: readonly Handle[];
 }
 
-/** What a student can count in a figure, by a noun in the plural: first the whole, and then its parts that stand out. */
-export type Counts = Readonly<Record<string, readonly number[]>>;
+/** What a student can count in a figure, by a noun in the plural. */
+export type Counts = Readonly<Record<string, number>>;
 
 export interface Figure {
   /** Wide figures stand above each other, and all others side by side. */
   readonly isWide: boolean;
   /** What it shows, in words for a screen reader. */
   readonly description: string;
-  /** A lesson's numbers are checked against these (rules/numbers.ts). */
+  /** A sentence takes one of these with {count.noun}. */
   readonly counts?: Counts;
   /** `selected`: the id of an event that somebody has clicked. */
   draw(canvas: Canvas, selected: number | null): Drawn;
@@ -64,8 +65,8 @@ export interface Panel {
   readonly figure: Figure;
   /** True when it shows the run with one thing changed. The session does not have its events. */
   readonly isChanged: boolean;
-  /** In a lesson: what the figure shows, and how it is made of that. */
-  readonly origin?: { readonly shot: Shot; readonly figureOf: (shot: Shot) => Figure };
+  /** In a lesson: what the figure shows, and the author's words in a diagram. */
+  readonly origin?: { readonly shot: Shot; readonly say?: DiagramOptions["say"] };
 }
 
 export interface Slide {

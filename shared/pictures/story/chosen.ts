@@ -25,7 +25,7 @@ export interface Scope {
   readonly also?: readonly number[];
   /** Whether suspicions are drawn. Without a key they are, unless an application has something to tell. */
   readonly beliefs?: boolean;
-  /** Draws all answers that make a majority of Raft, and not only the last. On a slide, its author chooses them. */
+  /** Draws all answers that make a majority of Raft, and not only the last. */
   readonly showsMajorities?: boolean;
   /** Draws each hint, and what began each election. A slide has no room for them. */
   readonly isThorough?: boolean;

@@ -87,5 +87,6 @@ export function plainSlideLabel(
   }
   if (reply !== undefined && !hasBars && outcomeLabel(reply) !== "ok")
     return `${reply.op === "put" ? "write" : reply.op === "get" ? "read" : reply.op}: ${outcomeLabel(reply)}`;
+  if (reply?.key !== undefined && !hasBars) return label ?? "ok";
   return lead.op === "membership" && events.some(({ type }) => type !== "local") ? null : label;
 }

@@ -73,6 +73,8 @@ interface Sent {
   readonly shortLabel?: string;
   /** True when somebody has written the label. Then it is all that is said about the message. */
   readonly isNamed?: true;
+  /** True when a slide is complete without the label. */
+  readonly isOptional?: true;
 }
 
 export interface Arrow extends Sent {

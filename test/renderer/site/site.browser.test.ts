@@ -96,7 +96,7 @@ it("asks what if by click and key, keeps it in a link and a file, and says where
 
   await page.keyboard.press("l");
   await page.keyboard.press("w");
-  await item(/^VOTE from B/).press("ArrowRight");
+  await item(/^“yes” from B/).press("ArrowRight");
   await item("Drop it").press("Enter");
   const outcome = () => slideIn(page, "what-if").getByText("Coordinator times out before").waitFor();
   await outcome();

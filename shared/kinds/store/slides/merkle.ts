@@ -19,8 +19,7 @@ export function merkleOf({ nth = 1 }: MerkleOptions, shot: Shot): Figure {
     if (comparison === null) builder.note(nothing);
     else drawComparison(builder, comparison);
   });
-  const sizes = comparison?.levels.map(({ length }) => length) ?? [];
-  return { ...figure, counts: { hashes: [sizes.reduce((sum, size) => sum + size, 0), ...sizes] } };
+  return { ...figure, counts: { hashes: comparison?.levels.flat().length ?? 0 } };
 }
 
 function drawComparison(builder: ShapeBuilder, comparison: Comparison): void {

@@ -15,7 +15,6 @@ import { type Rumour, rumourOf } from "./spread/rounds.ts";
 export function spreadOf({ about, rounds = 4, repeats = false }: SpreadOptions, shot: Shot): Figure {
   const rumour = rumourOf(shot, about);
   const { counts, listeners, source, hearers } = rumour;
-  const news = counts.map((count, index) => count - (counts[index - 1] ?? 0));
   const remark = remarkOn(rumour, repeats);
   const description = [
     `The news of a node spreads among ${plural(listeners, "node")}.`,
@@ -29,8 +28,9 @@ export function spreadOf({ about, rounds = 4, repeats = false }: SpreadOptions, 
       drawRounds(builder, rumour, Math.max(rounds, counts.length), top, repeats ? rumour.repeats : []);
     }
   });
-  const messages = counts.slice(0, -1).map((tellers) => tellers * rumour.fanout);
-  return { ...figure, counts: { rounds: [counts.length], messages: [...messages.toReversed(), ...news] } };
+  // The messages of the last round.
+  const messages = counts.length > 1 ? counts.at(-2)! * rumour.fanout : (counts[0] ?? 0);
+  return { ...figure, counts: { rounds: counts.length, messages } };
 }
 
 interface Remark {

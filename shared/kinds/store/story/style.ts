@@ -8,6 +8,7 @@ import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isWritten } from "../../../trace/imported.ts";
 import { isReply } from "../../../trace/requests.ts";
+import { fieldOf } from "../../../trace/typed.ts";
 import { campaignLabel } from "./campaigns.ts";
 import { isTold, storeContext, storePlot } from "./plot.ts";
 import { isOfStrongKey, isUsedAsStrong, roleBands, strongValues } from "./raft.ts";
@@ -71,5 +72,7 @@ export const storeStyle: StoryStyle = {
   },
   messageWords: (send, eventLog) => ({ label: stubLabel(eventLog, send) }),
   arrow: arrowOf,
+  // Only the messages of Raft need words. The others have the colour of the value that they carry.
+  lessonWords: (send) => ({ ...plainStyle.lessonWords(send), isDrawn: fieldOf(send, "term") !== undefined }),
   states: raftStates,
 };

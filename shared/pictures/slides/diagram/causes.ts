@@ -6,13 +6,16 @@
  * So of all heartbeats, only one that has changed something is drawn. The chain also ends at a sender whose lane is
  * left out, and at the first sender before the diagram's beginning.
  *
+ * A drawn answer gets the earlier answers to the same question, so a majority or a quorum is drawn whole.
+ *
  * Nobody knows why a real server sent something. Only the two ends of each of its messages are known to belong together.
  */
 import { readerOf } from "../../../kinds/readers.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { listsAllKeys } from "../../../trace/holdings.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import { isReply } from "../../../trace/requests.ts";
+import { detailOf, isLocal } from "../../../trace/typed.ts";
 import type { Chosen } from "../../story/chosen.ts";
 import { idsOf } from "../../story/lanes.ts";
 import { sendOf } from "../../story/marks.ts";
@@ -43,6 +46,9 @@ export function withCauses(eventLog: EventLog, chosen: Chosen, bounds: Bounds): 
     else if (bounds.hasLane(send)) {
       causes.add(first).add(send);
       effects.add(send);
+      if (!seesInside) continue;
+      for (const answer of earlierAnswers(eventLog, first))
+        if (bounds.hasLane(sendOf(eventLog, answer)!)) effects.add(answer);
     }
   }
   return {
@@ -51,6 +57,22 @@ export function withCauses(eventLog: EventLog, chosen: Chosen, bounds: Bounds): 
     kept: new Set([...causes].map(({ id }) => id)),
     hides: (event) => !causes.has(event) && chosen.hides?.(event) === true,
   };
+}
+
+/** The arrivals of the like answers that other nodes gave before this one, to questions of the same step. */
+function earlierAnswers(eventLog: EventLog, arrival: RecordedEvent): RecordedEvent[] {
+  const question = sendOf(eventLog, stepOf(eventLog, sendOf(eventLog, arrival)!)[0]!);
+  if (question?.node !== arrival.node) return [];
+  const arrivalsFrom = (event: RecordedEvent, name: string) =>
+    stepOf(eventLog, event)
+      .filter((send) => send.type === "send" && send.name === name && send.peer !== send.node)
+      .flatMap(({ message }) => eventLog.receives(message!));
+  // Except in Raft, a reply says whose answers have counted.
+  const { answered } = detailOf(stepOf(eventLog, arrival).find(isReply), "reply");
+  return arrivalsFrom(question, question.name)
+    .flatMap((asked) => arrivalsFrom(asked, arrival.name))
+    .filter((answer) => answer.node === arrival.node && timeOrder(answer, arrival) < 0)
+    .filter((answer) => answer.op === "consensus" || (answered?.includes(answer.peer!) ?? true));
 }
 
 /** The events at which a lane changes its value, its label or its role, or begins again after a crash. */

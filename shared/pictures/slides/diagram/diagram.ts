@@ -47,39 +47,14 @@ const sizedLike = (cards: readonly Card[], others: readonly Card[]): Card[] =>
 const flawsOf = ({ missing, strays, crossings, omissions }: DrawnDiagram): number =>
   missing.length * 20 + strays * 10 + omissions * 2 + crossings;
 
-/** The whole, and the size of each group. */
-const sizesOf = <Item>(items: readonly Item[], ...keys: readonly ((item: Item) => unknown)[]): number[] => [
-  items.length,
-  ...keys.flatMap((key) => [...Map.groupBy(items, key).values()].map(({ length }) => length)),
-];
-
 /** What a student can count in a space-time diagram. */
 function countsOf({ arrows, stubs, marks }: Story, nodes: readonly NodeId[]): Counts {
-  const messages = [
-    ...arrows.map(({ from, to }) => ({ from, to: to.node, name: to.events[0]!.name, fate: "arrived" })),
-    ...stubs.flatMap(({ from, receivers, events, fate }) =>
-      receivers.map((to) => ({ from, to, name: events[0]!.name, fate })),
-    ),
-  ];
-  const ofKind = (kind: string) =>
-    sizesOf(
-      marks.filter((mark) => mark.kind === kind),
-      ({ node }) => node,
-    );
   return {
-    // A sentence may speak of any few of the lanes.
-    nodes: nodes.map((_, index) => nodes.length - index),
-    messages: sizesOf(
-      messages,
-      ({ from }) => from,
-      ({ from }) => from.node,
-      ({ to }) => to,
-      ({ name }) => name,
-      ({ fate }) => fate,
-    ),
-    writes: ofKind("write"),
-    reads: ofKind("read"),
-    events: sizesOf(marks, ({ node }) => node),
+    nodes: nodes.length,
+    messages: arrows.length + stubs.flatMap(({ receivers }) => receivers).length,
+    writes: marks.filter(({ kind }) => kind === "write").length,
+    reads: marks.filter(({ kind }) => kind === "read").length,
+    events: marks.length,
   };
 }
 

@@ -11,6 +11,7 @@ import { detailOf } from "../../../trace/typed.ts";
 import { Diagram } from "./diagram.ts";
 import { filledIn } from "./fill-in.ts";
 import type { Script } from "./script.ts";
+import { unawaitedSends } from "./unawaited.ts";
 import type { Shot } from "../shot.ts";
 import type { Figure } from "../types.ts";
 
@@ -43,14 +44,17 @@ export function scriptOf(options: DiagramOptions, shot: Shot): Script {
   const said = Object.entries(options.say ?? {}).flatMap(([name, text]) =>
     all([name]).map((event) => [event.id, filledIn(text, event, shot)] as const),
   );
+  const also = matching(options.also);
+  const named = new Set([...all(Object.keys(scenario.label)), ...also].map(({ message }) => message));
+  const unawaited = unawaitedSends(longer).filter(({ message }) => !named.has(message));
   return {
     whole,
     from,
     look,
     keys: (options.keys as Key[] | undefined) ?? (firstKey === undefined ? [] : [firstKey]),
     lanes: options.lanes?.map((node) => ({ name: node, nodes: [node] })),
-    hidden: matching(options.hide),
-    also: matching(options.also),
+    hidden: [...matching(options.hide), ...unawaited],
+    also,
     only: options.only && all(options.only),
     drawsCauses: true,
     words: options.words ?? scenario.picture?.diagram?.words ?? {},

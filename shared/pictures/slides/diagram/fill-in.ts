@@ -1,5 +1,7 @@
 /** Puts the details of an event into the words that a lesson writes, so that its numbers come from the run. */
 import { styleOf } from "../../../kinds/stories.ts";
+import { candidates } from "../../../scenario/match.ts";
+import { placeholders } from "../../../scenario/slide-labels.ts";
 import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
 import { isRecord } from "../../../trace/detail.ts";
 import { type Json, labLane, type RecordedEvent } from "../../../trace/event.ts";
@@ -14,7 +16,7 @@ type Runs = Pick<Shot, "eventLog" | "whole">;
 const noonMs = 12 * 3_600_000;
 
 /** What the node's wall clock showed at an event. A clock that is right shows noon when the slides begin. */
-export function wallClock(event: RecordedEvent, { whole, start }: Shot): string {
+function wallClock(event: RecordedEvent, { whole, start }: Shot): string {
   const set = whole.lab.findLast(
     (act) => detailOf(act, "clock").node === event.node && timeOrder(act, event) < 0,
   );
@@ -25,17 +27,17 @@ export function wallClock(event: RecordedEvent, { whole, start }: Shot): string 
     .join(":");
 }
 
-export function fieldsOf(event: RecordedEvent, { eventLog, whole }: Runs): readonly (Json | undefined)[] {
+function fieldsOf(event: RecordedEvent, { eventLog, whole }: Runs): readonly (Json | undefined)[] {
   const run = eventLog.event(event.id) === undefined ? whole : eventLog;
   const isOfNode = event.node !== labLane && run.event(event.id) !== undefined;
   return (isOfNode ? styleOf(run).fieldsOf?.(run, event) : undefined) ?? [event.detail];
 }
 
 const fieldAt = (value: Json | undefined, path: readonly string[]): Json | undefined =>
-  path.reduce(
-    (outer, name) => (isRecord(outer) && Object.hasOwn(outer, name) ? outer[name] : undefined),
-    value,
-  );
+  path.reduce((outer, name) => {
+    if (Array.isArray(outer) && name === "length") return outer.length;
+    return isRecord(outer) && Object.hasOwn(outer, name) ? outer[name] : undefined;
+  }, value);
 
 const detailAt = (event: RecordedEvent, name: string, runs: Runs): Json | undefined =>
   fieldsOf(event, runs)
@@ -61,13 +63,8 @@ function detailText(event: RecordedEvent, name: string, shot: Shot): string | un
 
 /** A name in braces that is not a detail of the event stays as it is written. */
 export function filledIn(said: Said, event: RecordedEvent, shot: Shot): Said {
-  const fill = (written: string) => {
-    const text = written.replaceAll(
-      /\{([\w.]+)\}/g,
-      (all, name: string) => detailText(event, name, shot) ?? all,
-    );
-    return shot.reword?.(text, event) ?? text;
-  };
+  const fill = (written: string) =>
+    written.replaceAll(/\{([\w.]+)\}/g, (all, name: string) => detailText(event, name, shot) ?? all);
   return {
     ...said,
     ...(said.text !== undefined && { text: fill(said.text) }),
@@ -75,12 +72,27 @@ export function filledIn(said: Said, event: RecordedEvent, shot: Shot): Said {
   };
 }
 
-/** In a headline or a heading, {label.detail} is a detail of a labelled event, and {count.noun} a count of the figure. */
+/** The events that fit a label, from the first slide up to this one. Undefined when there is no such label. */
+function countOf(name: string, { scenario, eventLog, start }: Shot): number | undefined {
+  if (!Object.hasOwn(scenario.label, name)) return undefined;
+  const labels = { ...scenario.label, [name]: { ...scenario.label[name]!, nth: Infinity } };
+  return candidates(eventLog.all.toSorted(timeOrder), labels, name).filter(
+    (event) => timeOrder(start, event) <= 0,
+  ).length;
+}
+
+/**
+ * In a headline or a heading, {label.detail} is a detail of a labelled event, {count.noun} a count of the figure, and
+ * {count.label} the number of events that fit a label.
+ */
 export const filledInSentence = (sentence: string, panel: () => Panel | undefined): string =>
-  sentence.replaceAll(/\{([^{}.]+)\.([\w.]+)\}/g, (all, label: string, name: string) => {
+  sentence.replaceAll(placeholders, (all, label: string, name: string) => {
     const { figure, origin } = panel() ?? {};
-    const event = origin?.shot.labelled(label);
-    if (event !== undefined) return detailText(event, name, origin!.shot) ?? all;
-    const count = label === "count" ? figure?.counts?.[name]?.[0] : undefined;
+    if (origin === undefined) return all;
+    const event = origin.shot.labelled(label);
+    if (event !== undefined) return detailText(event, name, origin.shot) ?? all;
+    if (label !== "count") return all;
+    const counts = figure?.counts ?? {};
+    const count = Object.hasOwn(counts, name) ? counts[name] : countOf(name, origin.shot);
     return count?.toLocaleString("en-US") ?? all;
   });

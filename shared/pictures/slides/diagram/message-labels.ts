@@ -3,11 +3,12 @@ import { isDelayedByRule } from "../../../explain/causes/undelivered.ts";
 import { styleOf } from "../../../kinds/stories.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
+import { nodesLabel } from "../../../trace/fault-labels.ts";
 import type { Arrow, Story, Stub } from "../../story/types.ts";
 import type { Script } from "./script.ts";
 import { writtenFor } from "./words.ts";
 
-type Label = Partial<Pick<Arrow, "label" | "shortLabel" | "isNamed">>;
+type Label = Partial<Pick<Arrow, "label" | "shortLabel" | "isNamed" | "isOptional">>;
 
 const endsOf = (part: Arrow | Stub): readonly RecordedEvent[] =>
   "to" in part ? [part.to.events[0]!] : part.events;
@@ -18,21 +19,51 @@ export function withMessageLabels(story: Story, eventLog: EventLog, script: Scri
     ...part,
     ...labelOf(part, eventLog, script),
   });
-  return { ...story, arrows: story.arrows.map(labelled), stubs: story.stubs.map(labelled) };
+  return {
+    ...story,
+    arrows: withoutRepeats(story.arrows.map(labelled), story, script),
+    stubs: story.stubs.map(labelled),
+  };
+}
+
+/**
+ * Of more than two like messages from one step, or of the answers to them, only the longest arrow keeps its words: it
+ * has the most room. So do those that stand out.
+ */
+function withoutRepeats(arrows: readonly Arrow[], { order }: Story, { look = [] }: Script): Arrow[] {
+  const roundOf = ({ from, to }: Arrow) => {
+    const isOnly = arrows.filter((other) => other.from === from).length === 1;
+    const question = arrows.find((other) => other.to === from && other.from.node === to.node);
+    return (isOnly && question !== undefined ? question.from : from).lead.id;
+  };
+  const lengthOf = ({ from, to }: Arrow) => Math.abs(order.indexOf(from.node) - order.indexOf(to.node));
+  const usual = arrows
+    .filter(({ isOptional, isNamed }) => isOptional ?? isNamed)
+    .filter(({ to }) => !look.some(({ message }) => message === to.events[0]!.message))
+    .sort((a, b) => lengthOf(b) - lengthOf(a));
+  const rounds = Map.groupBy(usual, (arrow) => `${roundOf(arrow)} ${arrow.label}`);
+  const repeats = new Set([...rounds.values()].flatMap((round) => (round.length > 2 ? round.slice(1) : [])));
+  return arrows.map((arrow) => (repeats.has(arrow) ? { ...arrow, label: null } : arrow));
 }
 
 function labelOf(part: Arrow | Stub, eventLog: EventLog, { words = {}, look = [] }: Script): Label {
   const sends = endsOf(part).flatMap(({ message }) => eventLog.send(message!) ?? []);
   const [send] = sends;
   if (send === undefined) return {};
-  // The loop of a message to its own sender is too small for words, unless the slide is about it.
+  // The loop of a message to its own sender is too small for words, unless the slide is only about it.
   const isLoop = sends.every(({ node, peer }) => node === peer);
-  if (isLoop && !look.some(({ message }) => message === send.message)) return { label: null };
+  if (isLoop && !(look.length === 1 && look[0]!.message === send.message)) return { label: null };
   const [written] = writtenFor(words, eventLog, send);
   if (written !== undefined) return { label: written || null, isNamed: true };
   const { isDrawn, ...usual } = styleOf(eventLog).lessonWords(send);
   const isOnItsWay = "to" in part || part.fate === "under way";
-  if (isOnItsWay && sends.every((each) => isDelayedByRule(eventLog, each)))
-    return { label: `slow ${usual.shortLabel ?? usual.label}`, isNamed: true };
-  return isDrawn ? usual : {};
+  if (isOnItsWay && sends.every((each) => isDelayedByRule(eventLog, each))) {
+    const receivers = "to" in part ? [part.to.node] : part.receivers;
+    return { label: `slow ${usual.shortLabel ?? usual.label} to ${nodesLabel(receivers)}`, isNamed: true };
+  }
+  if (!isDrawn) return {};
+  // Its dashes say that a message is under way.
+  return "fate" in part && isOnItsWay
+    ? { label: usual.shortLabel ?? usual.label, isNamed: true }
+    : { ...usual, isOptional: true };
 }

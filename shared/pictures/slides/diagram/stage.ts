@@ -1,4 +1,6 @@
 /** Turns what a script says about events into what the picture of a story needs: words, colours and clocks of its parts. */
+import { messageStyleOf } from "../../../kinds/messages.ts";
+import { isReply } from "../../../trace/requests.ts";
 import { lamportClocks } from "../../story/numbering.ts";
 import type { Lane } from "../../story/picture/rows.ts";
 import type { Focus, Stressed } from "../../story/picture/sheet.ts";
@@ -114,9 +116,23 @@ function stressOf(
         part,
         "value" in part && part !== mark && mark.kind === "discard" ? (toneOf(part.value) ?? colour) : colour,
       );
+    for (const answer of answersBefore(story, mark))
+      if (!stress.has(answer)) stress.set(answer, toneOf(answer.value) ?? "text");
   }
   return stress;
 }
+
+/** A read's result comes from all the answers that it has waited for, and not only from the last. */
+const answersBefore = ({ arrows }: Story, { events, request, node, x }: Mark): Arrow[] =>
+  events.some(isReply)
+    ? arrows.filter(
+        ({ to }) =>
+          to.request === request &&
+          to.node === node &&
+          to.x < x &&
+          messageStyleOf(to.events[0]!).role === "copies",
+      )
+    : [];
 
 function clocksOf(
   story: Story,

@@ -1,5 +1,6 @@
 /** Builds the story that a script asks for: the story level's own choice of events, less and more as the script says. */
 import { styleOf } from "../../../kinds/stories.ts";
+import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
 import { isReply, isRequest, requestOf } from "../../../trace/requests.ts";
 import { isLocal } from "../../../trace/typed.ts";
 import { choose } from "../../story/choose.ts";
@@ -14,6 +15,7 @@ import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { withCauses } from "./causes.ts";
 import { withMessageLabels } from "./message-labels.ts";
 import type { Script } from "./script.ts";
+import { writtenFor } from "./words.ts";
 
 export function tell(eventLog: EventLog, script: Script): Story {
   const story = storyOf(eventLog, chosenBy(eventLog, script), (meaning, step) =>
@@ -26,7 +28,7 @@ const idsOf = (events: readonly RecordedEvent[]) => new Set(events.map(({ id }) 
 
 function chosenBy(eventLog: EventLog, script: Script): Chosen {
   const { keys = [], from, look = [], also = [], said = new Map(), only, hidden = [], lanes } = script;
-  const usual = choose(eventLog, { keys });
+  const usual = choose(eventLog, { keys, showsMajorities: true });
   const named = [...look, ...[...said.keys()].flatMap((id: number) => eventLog.event(id) ?? [])];
   const ends = (event: RecordedEvent): readonly RecordedEvent[] =>
     event.message === undefined
@@ -93,22 +95,39 @@ function withReplies(chosen: Chosen, all: readonly RecordedEvent[]): Chosen {
 /** These events are drawn as faults, so the script's words for them belong to the fault and not to the mark. */
 const isDrawnAsFault = (event: RecordedEvent): boolean => isLocal(event, "crash", "traitor");
 
-/** The script's words replace those that the kind of node has for a slide. */
-function reworded(
+/** The lesson's words for the events of a step: the first are its label, and the others its second line. */
+function stepWords(
   eventLog: EventLog,
-  meaning: Meaning,
-  step: NodeStep,
-  { said, clients, names }: Script,
-): Meaning {
-  const own = step.events
+  { note }: Meaning,
+  { events }: NodeStep,
+  { words = {}, hidden = [] }: Script,
+): Said {
+  const written = events.map((event) =>
+    event.type !== "local" || isDrawnAsFault(event) || hidden.includes(event)
+      ? undefined
+      : writtenFor(words, eventLog, event)[0],
+  );
+  if (written.every((each) => each === undefined)) return {};
+  // Words for what began the step do not replace those for its result.
+  const result = written.slice(1).every((each) => each === undefined) ? note : undefined;
+  const [text = "", ...others] = new Set([...written, result].filter(Boolean));
+  return { text, ...(others.length > 0 && { note: others.join(", ") }) };
+}
+
+/** The script's words replace those that the kind of node has for a slide. */
+function reworded(eventLog: EventLog, meaning: Meaning, step: NodeStep, script: Script): Meaning {
+  const { said, clients, names } = script;
+  const single = step.events
     .map((event) => (isDrawnAsFault(event) ? undefined : said?.get(event.id)))
     .find((text) => text !== undefined && text.on !== "message");
+  const own =
+    single?.text === undefined ? { ...stepWords(eventLog, meaning, step, script), ...single } : single;
   const usual = styleOf(eventLog).slideLabel(meaning, step, clients !== undefined, eventLog);
   const label =
-    own?.text === undefined || (clients !== undefined && isRequest(meaning.lead)) ? usual : own.text || null;
+    own.text === undefined || (clients !== undefined && isRequest(meaning.lead)) ? usual : own.text || null;
   const name = names?.get(step.events[0]!.id);
   // The author's words replace both usual lines.
   const { note: usualNote, ...rest } = meaning;
-  const note = own?.note ?? (own?.text === undefined ? usualNote : undefined);
+  const note = own.note ?? (own.text === undefined ? usualNote : undefined);
   return { ...rest, label: name === undefined ? label : name || null, ...(note !== undefined && { note }) };
 }

@@ -3,8 +3,8 @@ import type { NodeId } from "../../../ids.ts";
 import { readerOf } from "../../../kinds/readers.ts";
 import { listed } from "../../../text/listed.ts";
 import { Diagram } from "../diagram/diagram.ts";
+import { filledIn } from "../diagram/fill-in.ts";
 import type { Panel } from "../types.ts";
-import { read } from "./reading.ts";
 import { onEachSlide, sentencesOf } from "./rule.ts";
 
 export const nodesAreDrawn = onEachSlide((slide) => {
@@ -12,7 +12,7 @@ export const nodesAreDrawn = onEachSlide((slide) => {
   const nodes = new Set(panels.flatMap(({ origin }) => origin?.shot.eventLog.lanes ?? []));
   const absent = [...nodes].filter((node) => !panels.some((panel) => shows(panel, node)));
   if (absent.length === 0) return [];
-  const labels = panels.flatMap((panel) => read(panel).labels.map(({ text }) => text));
+  const labels = panels.flatMap(labelsOf);
   const sentences = [...sentencesOf(slide), ...labels];
   const named = absent.filter((node) => sentences.some((sentence) => names(sentence, node)));
   const [whole] = /\b(majorit(y|ies)|quorums?)\b/i.exec(sentences.join(" ")) ?? [];
@@ -24,6 +24,18 @@ export const nodesAreDrawn = onEachSlide((slide) => {
     ...panels.flatMap(unseenVoters),
   ];
 });
+
+/** The words that the author has written for the events so far. */
+function labelsOf({ origin }: Panel): string[] {
+  if (origin === undefined) return [];
+  const { shot, say = {} } = origin;
+  return Object.entries(say).flatMap(([name, said]) => {
+    const event = shot.eventLog.event(shot.labelled(name)?.id ?? 0);
+    if (event === undefined) return [];
+    const { text = "", note = "" } = filledIn(said, event, shot);
+    return [text, note];
+  });
+}
 
 /** Only in a diagram can an author leave a node out. */
 const shows = ({ figure }: Panel, node: NodeId): boolean =>

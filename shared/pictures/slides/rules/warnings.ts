@@ -8,17 +8,9 @@ import { causesAreDrawn } from "./causes.ts";
 import { decidingEventHasStep } from "./deciding-event.ts";
 import { nameKeepsAnswer } from "./name.ts";
 import { nodesAreDrawn } from "./nodes.ts";
-import { numbersAreShown } from "./numbers.ts";
 import { oneThingChanges } from "./one-thing.ts";
 
-const rules = [
-  nameKeepsAnswer,
-  causesAreDrawn,
-  nodesAreDrawn,
-  numbersAreShown,
-  decidingEventHasStep,
-  oneThingChanges,
-];
+const rules = [nameKeepsAnswer, causesAreDrawn, nodesAreDrawn, decidingEventHasStep, oneThingChanges];
 
 /** Sentences with file, line and slide. What is wrong on several slides is told at the first. */
 export function warningsOf({ lesson, slides }: Deck): string[] {

@@ -149,7 +149,13 @@ function drawOnSlide(sheet: Sheet, way: ReadonlySet<Arrow>): void {
       role === "read" && arrow.isNamed !== true && story.bars.length === 0
         ? `read asks ${arrow.to.node}`
         : null;
-    drawArrow(sheet, arrow, pen, isSaid ? (arrow.label ?? asks) : null, asks !== null);
+    drawArrow(
+      sheet,
+      arrow,
+      pen,
+      isSaid ? (arrow.label ?? asks) : null,
+      asks !== null || (arrow.isOptional === true && arrow.isNamed !== true),
+    );
   }
   for (const stub of story.stubs) drawStub(sheet, stub, penOf(stub));
 }

@@ -1,7 +1,8 @@
 /** Lessons that break a rule, for the tests of the rules. */
 import { parse, stringify } from "yaml";
 import { warningsOf } from "../../../../../shared/pictures/slides/rules/warnings.ts";
-import type { Deck, Panel } from "../../../../../shared/pictures/slides/types.ts";
+import type { Shot } from "../../../../../shared/pictures/slides/shot.ts";
+import type { Deck, Figure } from "../../../../../shared/pictures/slides/types.ts";
 import type { ScenarioSource } from "../../../../../shared/scenario/schema.ts";
 import { textOf } from "../../../../assets/scenarios.ts";
 import { lessonOf } from "../decks.ts";
@@ -51,11 +52,11 @@ export const faultsOf = (deck: Deck): string[] =>
 export const faultsWith = (fields: Partial<ScenarioSource>): string[] => faultsOf(deckWith(fields));
 
 /** The deck, with another figure on the slide of its answer. */
-export const redrawn = (deck: Deck, figureOf: NonNullable<Panel["origin"]>["figureOf"]): Deck => ({
+export const redrawn = (deck: Deck, figureOf: (shot: Shot) => Figure): Deck => ({
   ...deck,
   slides: deck.slides.map((slide) => {
     const { shot } = slide.panels()[0]!.origin!;
-    const panel = { heading: null, isChanged: false, figure: figureOf(shot), origin: { shot, figureOf } };
+    const panel = { heading: null, isChanged: false, figure: figureOf(shot), origin: { shot } };
     return slide.kind === "answer" ? { ...slide, panels: () => [panel] } : slide;
   }),
 });

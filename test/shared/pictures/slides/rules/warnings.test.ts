@@ -1,5 +1,4 @@
 /** Each rule for lessons, on lessons that break it. */
-import { sideFigure } from "../../../../../shared/pictures/slides/side-figure.ts";
 import { describe, expect, it } from "vitest";
 import { parse, stringify } from "yaml";
 import { recordingOf } from "../../../../../main/scenario/recorded-lesson.ts";
@@ -28,7 +27,6 @@ it("a sound lesson gets no warning, and neither does the example of the manual",
 });
 
 it.each([
-  ["15-merkle-anti-entropy", '"39 hashes" cannot be counted in the picture, which has 37,'],
   ["20-gossip-spreads", 'the deciding event "last hears" comes with its explanation'],
   ["27-stale-leader", 'the name gives the answer away with "stale"'],
   ["35-two-phase-commit", "changes 2 things, (cluster.settings.disk) and (sends: 3)"],
@@ -105,6 +103,11 @@ describe("nodes", () => {
     expect(faultsWith({ ...withLanes("C"), answer })).toEqual(faults);
   });
 
+  it("a label must not name a node without a lane", () => {
+    const picture = { diagram: { say: { read: { note: "does not ask B" } } } };
+    expect(faultsWith({ ...withLanes("C"), picture })).toEqual(["the words name B, which is not drawn"]);
+  });
+
   it("a real server does not take the lead without those that it has heard", () => {
     const file = "46-redis-sentinel-loses-writes.yaml";
     const source = parse(textOf(file));
@@ -120,49 +123,24 @@ describe("nodes", () => {
 });
 
 describe("numbers", () => {
-  it.each([
-    "Two of three have 25 kg.",
-    "The timeout of 7 seconds does not matter.",
-    "Client 3 reads v9, as in Figure 8 of two-phase commit.",
-    "They have 25 + 25 = 50 kg.",
-    "It takes 5 messages.",
-  ])("%s holds", (answer) => {
-    expect(faultsWith({ answer })).toEqual([]);
+  it("get no warning", () => {
+    expect(faultsWith({ answer: "The network falls into twelve parts." })).toEqual([]);
+    expect(lessonOf(oldText("15-merkle-anti-entropy")).deck.problems).toEqual([]);
   });
 
-  it.each([
-    ["It weighs 26 kg.", '"26" is not in the picture'],
-    ["Twelve are asked.", '"Twelve" is not in the picture'],
-    ["They have 50 kg.", '"50" is not in the picture'],
-    ["They have 25 + 25 = 25 kg.", '"25 + 25 = 25" is wrong'],
-    ["It takes 25 messages.", '"25 messages" cannot be counted'],
-  ])("%s does not", (answer, fault) => {
-    expect(faultsWith({ answer })).toEqual([expect.stringContaining(fault)]);
-  });
-
-  it("a label cannot vouch for a number that its event does not have", () => {
-    const picture = { diagram: { say: { read: "asks 19 times" } } };
-    expect(faultsWith({ answer: "It asks 19 times.", picture })).toEqual(['"19" is not in the picture']);
-  });
-
-  it("a figure's own words must agree with what can be counted in it", () => {
-    const deck = redrawn(deckWith({}), () => ({
-      ...sideFigure("Gossip", (builder) => builder.note("41 messages")),
-      counts: { messages: [44] },
-    }));
-    expect(faultsOf(deck)).toEqual(['"41 messages" cannot be counted in the picture, which has 44']);
-  });
-
-  it("22 nodes that each tell two others send 44 messages, and not 41", () => {
-    const text = oldText("20-gossip-spreads").replace(/^answer: .*/m, "answer: Round 5 has 41 messages.");
-    expect(faultsOf(lessonOf(text).deck)).toContainEqual(
-      expect.stringMatching(/^"41 messages" cannot be counted in the picture, which has .*\b44\b/),
-    );
+  it("the answer counts the events of a label, and the members of a list", () => {
+    const label = {
+      read: { node: "C", name: "reply" },
+      "a copy": { name: "stored" },
+      hint: { name: "hint-kept" },
+    };
+    const answer = "{count.a copy}, {count.hint}, {read.answered.length}, {count.constructor}";
+    expect(deckWith({ label, answer }).slides.at(-1)!.caption).toBe("2, 0, 1, {count.constructor}");
   });
 
   it("a caption takes details and counts from the run", () => {
     const why = [{ caption: "{count.messages} messages, and ok is {read.ok}. {no.such} stays." }];
-    expect(deckWith({ why }).slides.at(-1)!.caption).toBe("5 messages, and ok is true. {no.such} stays.");
+    expect(deckWith({ why }).slides.at(-1)!.caption).toBe("3 messages, and ok is true. {no.such} stays.");
   });
 });
 
