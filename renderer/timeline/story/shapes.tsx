@@ -45,7 +45,7 @@ function elementOf(shapes: readonly Shape[], key: string): ReactNode {
         y={round(top)}
         width={width}
         height={height}
-        rx={shape.radius}
+        rx={shape.radius && Math.min(shape.radius, width / 2, height / 2)}
       />
     );
   }

@@ -143,6 +143,14 @@ describe.concurrent("lightcone export", () => {
     });
   });
 
+  it.each(["--diagram", "--slide 3"])("writes TikZ in the width that is given, with %s", async (flag) => {
+    expect((await lightcone(`export tiny.yaml ${flag} --width 8cm --force --output narrow.tex`)).code).toBe(
+      0,
+    );
+    const [, cm] = /pictureWidth\{([\d.]+)cm/.exec(readFileSync(join(dir, "narrow.tex"), "utf8"))!;
+    expect(Number(cm)).toBeCloseTo(8, 1);
+  });
+
   it.each([
     ["plain.yaml --episodes 9 --output no.pdf", "There is no episode 9: choose from 0 to 1."],
     ["plain.yaml --episodes 1, --output no.pdf", "It takes numbers from --outline"],

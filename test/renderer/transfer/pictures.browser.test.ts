@@ -48,7 +48,7 @@ async function inkDiffering(pictures: readonly string[]): Promise<number> {
     );
   };
   const screen = greensOf(shot!, 0);
-  const ink = [...screen.keys().filter((index) => screen[index]! < 190)];
+  const ink = [...screen.keys()].filter((index) => screen[index]! < 190);
   const near = [-2, -1, 0, 1, 2].flatMap((row, _, columns) => columns.map((column) => row * width + column));
   const differing = [0, 30].map((top) => {
     const greens = greensOf(file!, top);
@@ -74,7 +74,6 @@ async function expectSaved(
     inkDiffering,
     [shot, png].map((bytes) => bytes.toString("base64")),
   );
-  console.log(name, differing);
   // The screenshot also has controls and notices.
   expect.soft(differing, name).toBeLessThan(0.2);
   for (const [format, title] of [
@@ -130,12 +129,6 @@ it("the menu saves a small view, in light colours under the dark theme", async (
   expect(svg).toContain("#2b6cb3");
   expect(svg).not.toContain("#12171f");
   expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");
-  for (const [n, x] of [
-    ["the ring", "a"],
-    ["the Merkle diff", "b"],
-    ["the timeline", "c"],
-  ])
-    keep(`dark${x}.png`, await saved(n!, "PNG")); // TMP
   await real.command("Theme: light");
 });
 

@@ -44,7 +44,7 @@ function svgPoints(data: string): Point[] {
   const points = pointsIn(data, /(-?[\d.]+) (-?[\d.]+)(?=[A-Zh]|$)/g);
   const [x, y] = points[0]!;
   const radius = Number(/^M[^A-Z]*A([\d.]+)[^A-Z]*A/.exec(data)?.[1]);
-  if (radius > 0) return cornersAround([x - radius, y], radius);
+  if (radius > 0) return cornersAround([x + radius, y], radius);
   return [...points, ...pointsIn(data, /h([\d.]+)v(-?[\d.]+)/g).map(([dx, dy]): Point => [x + dx, y + dy])];
 }
 

@@ -132,6 +132,13 @@ function pixelsOf({ width, height }: Sheet, content: string): Uint8Array {
   return pixels;
 }
 
+const boxOf = ({ at: [x, y], text, font }: Text): Box => ({
+  left: x - 4,
+  right: x + measure(text, font) + 4,
+  top: y - font.size * 0.8,
+  bottom: y + font.size * 0.8,
+});
+
 /** The window's own SVG is drawn without fonts. So the PNG must differ from it at each label, and nowhere else. */
 function pngDifferences(saved: Saved, png: Buffer): string[] {
   const { sheet, frame, layers } = saved;
@@ -151,12 +158,6 @@ function pngDifferences(saved: Saved, png: Buffer): string[] {
   for (let green = 1; green < file.length; green += 4)
     if (Math.abs(file[green]! - screen[green]!) > 90)
       points.push([(green / 8) % sheet.width, green / 16 / sheet.width]);
-  const boxOf = ({ at: [x, y], text, font }: Text): Box => ({
-    left: x - 4,
-    right: x + measure(text, font) + 4,
-    top: y - font.size * 0.8,
-    bottom: y + font.size * 0.8,
-  });
   const boxes = layers
     .flat()
     .filter((shape) => shape.kind === "text")
