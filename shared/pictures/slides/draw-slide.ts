@@ -32,7 +32,10 @@ export function sizeFor(width: number, height: number): Pick<Canvas, "width" | "
 }
 
 /** The headline and the text of a slide. `top`: where the headline ends. `below`: where the picture may begin. */
-function wordsOf(slide: Slide, { width, measure }: Canvas): { shapes: Shape[]; top: number; below: number } {
+export function slideWords(
+  slide: Pick<Slide, "kind" | "caption" | "text">,
+  { width, measure }: Canvas,
+): { shapes: Shape[]; top: number; below: number } {
   const room = width - 2 * margin;
   const { lines, font } = headline(slide.caption, room, measure);
   const shapes = paragraph(lines, margin, 64, font, "text");
@@ -53,10 +56,10 @@ function wordsOf(slide: Slide, { width, measure }: Canvas): { shapes: Shape[]; t
 export function drawSlide(deck: Deck, index: number, canvas: Canvas, doing: Doing = {}): DrawnSlide {
   const { width, height, measure } = canvas;
   const slide = deck.slides[index]!;
-  const { shapes, top, below: own } = wordsOf(slide, canvas);
+  const { shapes, top, below: own } = slideWords(slide, canvas);
   const label = [...head(deck, index, canvas, doing), ...shapes];
   // The two runs of a what-if get the same room, also on slides of their own.
-  const below = slide.kind === "what-if" ? Math.max(own, wordsOf(deck.slides[0]!, canvas).below) : own;
+  const below = slide.kind === "what-if" ? Math.max(own, slideWords(deck.slides[0]!, canvas).below) : own;
   const body = { left: 0, top: below, right: width, bottom: height - 12 };
   if (slide.kind !== "question" || deck.choices.length === 0) {
     const drawn = drawPanels(slide.panels(), body, canvas, doing.selected ?? null, doing.nodes);

@@ -51,7 +51,7 @@ const ends =
 function endingOf(
   eventLog: EventLog,
   send: RecordedEvent,
-  chosen: Pick<Chosen, "until" | "hides">,
+  chosen: Pick<Chosen, "until" | "hides" | "settled">,
   obstacles: readonly Obstacle[],
 ): Ending | null {
   const [until, style, { message, node, peer }] = [chosen.until ?? Infinity, styleOf(eventLog), send];
@@ -82,8 +82,11 @@ function endingOf(
   }
   if (style.waitsAtCut?.(eventLog, send) === true) return { event: send, fate: "held", ...met(until, cuts) };
   // Nobody records the loss of what a dying process has not yet sent or read.
-  const hasVanished = arrivals.length === 0 && lost === undefined && !style.look.messagesMatterAlike;
-  const death = hasVanished && met(eventLog.last - afterlifeMs, ends(node, peer));
+  const { settled } = chosen;
+  const run = settled ?? eventLog;
+  const hasNoEnd = run.receives(message).length === 0 && run.lost(message) === undefined;
+  const hasVanished = hasNoEnd && (settled !== undefined || !style.look.messagesMatterAlike);
+  const death = hasVanished && met(settled?.last ?? eventLog.last - afterlifeMs, ends(node, peer));
   return { event: send, fate: death ? "lost" : "under way", ...death };
 }
 
@@ -93,7 +96,7 @@ export function stubsOf(
   from: Mark,
   sends: readonly RecordedEvent[],
   values: Values,
-  chosen: Pick<Chosen, "until" | "hides">,
+  chosen: Pick<Chosen, "until" | "hides" | "settled">,
   faults: readonly Obstacle[],
 ): Stub[] {
   const style = styleOf(eventLog);

@@ -16,7 +16,7 @@ import type { Tried } from "./offers.ts";
 const windowOnly =
   /^(fault missing: (rule |link \S+ slow)|loss without words|request without outcome|restart:)/;
 
-function flawsOf({ figure, picture, canvas }: SeenDiagram): string[] {
+function flawsOf({ figure, picture, canvas, isChanged }: SeenDiagram, runs: Tried["runs"]): string[] {
   const { story, eventLog, from, nodes } = figure as RunDiagram;
   const faults = story.faults.filter((fault) => !("node" in fault) || nodes.includes(fault.node));
   const seen = { story: { ...story, faults }, picture, size: { ...canvas, em: sizeMin } };
@@ -26,7 +26,11 @@ function flawsOf({ figure, picture, canvas }: SeenDiagram): string[] {
     ...story,
     faults: story.faults.map((fault) => ({ ...fault, text: fault.usualText ?? fault.text })),
   };
-  const truth = new Truth(eventLog.all);
+  // A message may end on a later slide.
+  const ends = runs[isChanged ? "right" : "left"].eventLog.all.filter(
+    ({ type, id }) => (type === "receive" || type === "lost") && eventLog.event(id) === undefined,
+  );
+  const truth = new Truth([...eventLog.all, ...ends.map((end) => ({ ...end, at: Infinity }))]);
   return [
     ...picture.missing.map((text) => `label dropped: "${text}"`),
     ...coveredTexts(seen),
@@ -45,10 +49,12 @@ function* misaligned(original: SeenDiagram, changed: SeenDiagram): Generator<str
   }
 }
 
-export function checkPictures({ deck }: Tried): string[] {
+export function checkPictures({ deck, runs }: Tried): string[] {
   const diagrams = diagramsIn(deck, sizeFor(16, 9));
   const original = diagrams.find(({ isChanged }) => !isChanged)!;
   const changed = diagrams.find(({ isChanged }) => isChanged)!;
-  const flaws = diagrams.flatMap((seen) => flawsOf(seen).map((flaw) => `${flaw} (slide ${seen.slide})`));
+  const flaws = diagrams.flatMap((seen) =>
+    flawsOf(seen, runs).map((flaw) => `${flaw} (slide ${seen.slide})`),
+  );
   return [...new Set(flaws), ...misaligned(original, changed)];
 }

@@ -12,6 +12,8 @@ type Clocks = "none" | "lamport" | "vector";
 export interface Script {
   /** The run up to its last slide. It gives the scale, so that nothing moves when a slide adds events. */
   readonly whole?: EventLog;
+  /** See `Chosen`. */
+  readonly settled?: EventLog;
   /** Nothing before this event is drawn. */
   readonly from?: RecordedEvent;
   readonly keys?: readonly Key[];

@@ -71,6 +71,7 @@ function chosenBy(eventLog: EventLog, script: Script): Chosen {
     from: begin,
     hides,
     leftOut: left,
+    settled: script.settled,
     newFrom: from ?? null,
     labelTones: script.labelTones,
   };
@@ -85,11 +86,13 @@ function chosenBy(eventLog: EventLog, script: Script): Chosen {
   return chosen;
 }
 
-/** Without its reply, a request would seem to be still under way. */
+/** Without its reply, a request would seem to be still under way. Without its request, a reply has no bar. */
 function withReplies(chosen: Chosen, all: readonly RecordedEvent[]): Chosen {
   const open = new Set(chosen.events.filter(isRequest).map(requestOf));
   const replies = all.filter((event) => isReply(event) && open.has(requestOf(event)));
-  return { ...chosen, events: [...new Set([...chosen.events, ...replies])].sort(timeOrder) };
+  const answered = new Set(chosen.events.filter(isReply).map(requestOf));
+  const requests = all.filter((event) => isRequest(event) && answered.has(requestOf(event)));
+  return { ...chosen, events: [...new Set([...chosen.events, ...requests, ...replies])].sort(timeOrder) };
 }
 
 /** These events are drawn as faults, so the script's words for them belong to the fault and not to the mark. */

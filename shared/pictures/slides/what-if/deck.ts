@@ -37,14 +37,16 @@ function remarksOn({ side, begin, isLast }: Part, before: Part | undefined): str
 }
 
 /** The panels of each slide. */
-function* diagramsOf(runs: WhatIfRuns, scripts: Scripts): Work<Panel[][]> {
-  const pages = yield* pagesOf(runs, scripts);
+function* diagramsOf(runs: WhatIfRuns, scripts: Scripts, outcome: Outcome): Work<Panel[][]> {
+  const pages = yield* pagesOf(runs, scripts, outcome);
   return pages.map((parts, slide) =>
     parts.map((part) => {
       const remarks = remarksOn(
         part,
         pages[slide - 1]?.find(({ side }) => side === part.side),
       );
+      if (part.side === "right" && scripts.repeats.some((event) => part.figure.leavesOut(event)))
+        remarks.unshift("without repeats");
       if (scripts.undrawn > 0) remarks.push(`without ${plural(scripts.undrawn, "node")}`);
       const heading = `${nameOf(runs, part.side)}${remarks.length === 0 ? "" : `: ${remarks.join(", ")}`}`;
       return { heading, figure: part.figure, isChanged: part.side === "right" };
@@ -83,15 +85,17 @@ export function* whatIfDeck(
   yield 1;
   const outcome = outcomeOf(runs);
   const { headline: caption, text } = outcome;
-  const slides = [...(yield* diagramsOf(runs, scripts)), ...figuresOf(runs)].map((panels): Slide => ({
-    kind: "what-if",
-    ...(panels.some(({ isChanged }) => isChanged)
-      ? { caption, text }
-      : { caption: "For comparison: without the change.", text: null }),
-    events: [],
-    at: null,
-    panels: () => panels,
-  }));
+  const slides = [...(yield* diagramsOf(runs, scripts, outcome)), ...figuresOf(runs)].map(
+    (panels): Slide => ({
+      kind: "what-if",
+      ...(panels.some(({ isChanged }) => isChanged)
+        ? { caption, text }
+        : { caption: "For comparison: without the change.", text: null }),
+      events: [],
+      at: null,
+      panels: () => panels,
+    }),
+  );
   // The name of a lesson waits for its answer. Its summary need not be true of the changed run.
   const title = `In the lesson: ${runs.scenario.summary ?? runs.scenario.name}`;
   const deck = { title, notes: null, choices: [], right: null, slides, problems: [] };

@@ -3,6 +3,7 @@
  * its labels have room. The runs stand above each other if half a slide is enough for the lesson's run. Otherwise the
  * changed run comes first, and the lesson's run follows on a slide of its own.
  */
+import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
 import type { Both, Side } from "../../../trace/compare/comparison.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
@@ -10,8 +11,10 @@ import type { Work } from "../../../work.ts";
 import type { Story } from "../../story/types.ts";
 import type { Script } from "../diagram/script.ts";
 import { tell } from "../diagram/story.ts";
+import { sizeFor, slideWords } from "../draw-slide.ts";
 import { Moments } from "../shot.ts";
 import { type Canvas, sizeMin } from "../types.ts";
+import type { Outcome } from "./outcome.ts";
 import { RunDiagram } from "./run-diagram.ts";
 import type { WhatIfRuns } from "./runs.ts";
 import { drawnIn, onBoth, type Scripts, withDrawn } from "./scripts.ts";
@@ -28,20 +31,23 @@ export interface Part {
 /** The numbers of columns that are tried for a slide. */
 const sizes = [30, 22, 16, 11, 7];
 /** A longer run goes from its first slides straight to its last one. */
-const slidesMax = 5;
+const slidesMax = 4;
 
-/** A deck knows neither its screen nor its font. This is about the room below a headline and two lines of text. */
-const whole: Canvas = { width: 1280, height: 510, measure: (text, { size }) => text.length * size * 0.53 };
-const half: Canvas = { ...whole, height: 245 };
+/** A deck knows neither its screen nor its font. These are usual ones. */
+const screen: Canvas = { ...sizeFor(16, 9), measure: (text, { size }) => text.length * size * 0.53 };
+/** A panel's heading, and its share of the slide's lower margin. */
+const headingHeight = 44;
 /** In font sizes: the least distance of two lanes, and the least unit of the axis. */
 const least = { pitch: 2.7, unit: 0.95 };
 
-function fits({ figure }: Part, canvas: Canvas): boolean {
+/** `height`: the room below the words of the slide, which so many panels share. */
+function fits({ figure }: Part, height: number, panels = 1): boolean {
+  const canvas = { ...screen, height: height / panels - headingHeight };
   const { missing, strays, omissions, crossings, rows, unit, plot } = figure.draw(canvas, null);
   const pitch = (rows[1]?.y ?? Infinity) - rows[0]!.y;
   // Low cards become wide, and take the room of the lanes.
   const suitsHalf = pitch >= least.pitch * sizeMin && plot.right >= canvas.width * 0.6;
-  const isRoomy = unit >= least.unit * sizeMin && (canvas === whole || suitsHalf);
+  const isRoomy = unit >= least.unit * sizeMin && (panels === 1 || suitsHalf);
   return isRoomy && missing.length === 0 && strays * 3 + omissions * 2 + crossings <= 5;
 }
 
@@ -100,13 +106,37 @@ class Pager {
       : this.calmest(first, Math.max(first, Math.min(begin + size, this.count - 5)));
     const key = `${from.id} ${end}`;
     if (!this.#parts.has(key)) {
-      const eventLog = isLast ? this.#moments.eventLog : this.#moments.until(this.#events[end - 1]);
+      const eventLog = isLast ? this.#moments.eventLog : this.#runBefore(end);
       // An event may be drawn only as the cause of one on a later slide.
       const drawn = drawnIn(this.#story);
-      const figure = new RunDiagram(eventLog, { ...withDrawn(this.#script, drawn, eventLog), from });
+      const figure = new RunDiagram(eventLog, {
+        ...withDrawn(this.#script, drawn, eventLog),
+        from,
+        said: this.#saidFrom(from),
+      });
       this.#parts.set(key, { side: this.#side, begin, end, isLast, figure });
     }
     return this.#parts.get(key)!;
+  }
+
+  /** With the losses that come before that column, so that a message to a dead node does not stay under way. */
+  #runBefore(index: number): EventLog {
+    const { all } = this.#moments.eventLog;
+    const last = this.#events[index - 1]!;
+    const next = this.#events[index]!;
+    return this.#moments.until(
+      all.findLast(({ type, at }) => type === "lost" && last.at < at && at < next.at) ?? last,
+    );
+  }
+
+  /** A node that has crashed on an earlier slide must not seem to crash again. */
+  #saidFrom(from: RecordedEvent): Map<number, Said> {
+    const earlier = new Set(this.#events.slice(0, this.indexOf(from)).map(({ id }) => id));
+    const crashes = this.#story.faults.filter(({ kind, event }) => kind === "down" && earlier.has(event));
+    return new Map([
+      ...this.#script.said!,
+      ...crashes.map(({ event }) => [event, { text: "still down" }] as const),
+    ]);
   }
 }
 
@@ -135,7 +165,7 @@ function* largest<Made>(make: (size: number) => Made, isGood: (made: Made) => bo
 }
 
 /** The changed run behind its first part, on whole slides. */
-function* continuationOf(pager: Pager, first: Part): Work<Part[][]> {
+function* continuationOf(pager: Pager, first: Part, height: number): Work<Part[][]> {
   const parts = [first];
   while (!parts.at(-1)!.isLast) {
     const { end } = parts.at(-1)!;
@@ -144,7 +174,7 @@ function* continuationOf(pager: Pager, first: Part): Work<Part[][]> {
     parts.push(
       yield* largest(
         (size) => pager.part(pager.eventAt(beginOf(size)), size),
-        (part) => fits(part, whole),
+        (part) => fits(part, height),
       ),
     );
   }
@@ -152,19 +182,20 @@ function* continuationOf(pager: Pager, first: Part): Work<Part[][]> {
 }
 
 /** The parts on each slide. */
-export function* pagesOf(runs: WhatIfRuns, scripts: Scripts): Work<Part[][]> {
+export function* pagesOf(runs: WhatIfRuns, scripts: Scripts, { headline, text }: Outcome): Work<Part[][]> {
+  const height = screen.height - slideWords({ kind: "what-if", caption: headline, text }, screen).below;
   const pagers = onBoth((side) => new Pager(side, runs[side].eventLog, scripts[side]));
   const opening = (size: number) => openingOf(pagers, scripts.first, size);
   for (const size of sizes.slice(0, 3)) {
     yield 1;
     const { left, right } = opening(size);
     if (!left.isLast) break;
-    if (fits(left, half) && fits(right, half))
-      return [[left, right], ...(yield* continuationOf(pagers.right, right))];
+    if (fits(left, height, 2) && fits(right, height, 2))
+      return [[left, right], ...(yield* continuationOf(pagers.right, right, height))];
   }
   const { left, right } = yield* largest(
     opening,
-    (parts) => fits(parts.right, whole) && fits(parts.left, whole),
+    (parts) => fits(parts.right, height) && fits(parts.left, height),
   );
-  return [[right], ...(yield* continuationOf(pagers.right, right)), [left]];
+  return [[right], ...(yield* continuationOf(pagers.right, right, height)), [left]];
 }

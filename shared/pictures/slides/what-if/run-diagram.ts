@@ -35,6 +35,13 @@ export class RunDiagram extends Diagram {
     return this.story.columns.at(-1)?.x ?? 0;
   }
 
+  /** Whether the event happens in the time that is drawn, and has no mark. */
+  leavesOut(event: RecordedEvent): boolean {
+    return (
+      timeOrder(this.from!, event) <= 0 && event.at <= this.eventLog.last && !this.story.markOf.has(event.id)
+    );
+  }
+
   override draw(canvas: Canvas, selected: number | null): DrawnDiagram {
     return this.drawFitted(canvas, selected, this.#fitting);
   }

@@ -26,6 +26,7 @@ import { tell } from "../diagram/story.ts";
 import { messageName } from "../diagram/words.ts";
 import { Run } from "../shot.ts";
 import { hitBy } from "./aims.ts";
+import { repeatsIn } from "./repeats.ts";
 import type { WhatIfRuns } from "./runs.ts";
 
 /** A slide has room for this many. */
@@ -39,12 +40,12 @@ export const onBoth = <Value>(make: (side: Side) => Value): Both<Value> => ({
 /** Without claims about the order of events, which another run may not have. */
 function authorsScript({ scenario }: WhatIfRuns, eventLog: EventLog): Script {
   const run = new Run(scenario, eventLog);
-  const { keys, lanes, from, hide, also, only, say, colours, clocks, states, clients, roles } =
+  const { keys, lanes, from, hide, also, only, say, colours, clocks, states, clients } =
     scenario.picture?.diagram ?? {};
   const labelled = (name: string) => run.labelled(name);
   const shot = { scenario, eventLog, whole: eventLog, start: run.start, look: [], labelled };
   return scriptOf(
-    withoutAbsent({ keys, lanes, from, hide, also, only, say, colours, clocks, states, clients, roles }),
+    withoutAbsent({ keys, lanes, from, hide, also, only, say, colours, clocks, states, clients }),
     shot,
   );
 }
@@ -68,6 +69,8 @@ export interface Scripts extends Both<Script> {
   readonly first: RecordedEvent;
   /** The number of nodes that take part and have no lane. */
   readonly undrawn: number;
+  /** The events of the changed run that are left out as repeats. */
+  readonly repeats: readonly RecordedEvent[];
 }
 
 export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
@@ -108,6 +111,7 @@ export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
       ...script,
       keys,
       from,
+      settled: eventLog,
       lanes: undefined,
       hidden: script.hidden!.filter((event) => !isNew(event)),
       also: [...script.also!, ...unsaid.filter(({ node }) => node !== labLane), ...sends],
@@ -130,8 +134,12 @@ export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
   const common = Object.values(stories).flatMap((story) =>
     drawnIn(story).filter(({ id }) => id <= lastShared),
   );
+  const { left, right } = onBoth((side) => ({ ...withDrawn(scripts[side], common, histories[side]), lanes }));
+  const repeats = repeatsIn(stories.right, hitEvents.at(-1)!);
   return {
-    ...onBoth((side) => ({ ...withDrawn(scripts[side], common, histories[side]), lanes })),
+    left,
+    right: { ...right, hidden: [...right.hidden!, ...repeats] },
+    repeats,
     first,
     undrawn,
   };

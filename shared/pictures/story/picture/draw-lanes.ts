@@ -197,7 +197,12 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
       (isOnSlide ? Array.from({ length: 30 }, (_, step) => step / 2) : [0, 1, 2, 3, 4, 6, 8])
         .map((step) => [span[0] + em * 0.6 + step * em * 2, top(height)] as const)
         .filter(([x], index) => index === 0 || x + width < span[1]);
-  const below = along(() => y + em * 0.25);
+  // A role that begins shortly before the right edge has its words before that edge.
+  const atEnd: Places = (width) => (sheet.isSlide ? [[span[1] - width, y + em * 0.25]] : []);
+  const below = either(
+    along(() => y + em * 0.25),
+    atEnd,
+  );
   // On a slide the words stand in the band of the lane, so that it is clear whose role they are.
   const isInBand = isOnSlide && isOverValues(sheet, role);
   const within = along((height) => row.y - height / 2);

@@ -24,6 +24,7 @@ function claimsOf(fault: DrawnFault): string[] {
   if (fault.kind === "down")
     return [`down ${fault.node} ${text.replace(/removed|leave failed.*/, "stopped")}`];
   if (text === "told to stop") return [`stopping ${fault.node}`];
+  if (fault.kind === "node" && text.startsWith("clock")) return [`clock ${fault.node}`];
   if (fault.kind === "node") return [`disk ${fault.node} ${said(diskWords)[0] ?? text}`];
   if (fault.kind !== "link") return [`${text} ${fault.node}`];
   return fault.links.flatMap((link) => [

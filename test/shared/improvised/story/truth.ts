@@ -34,10 +34,10 @@ export const endOf = (at: number): Moment => ({ at, id: Infinity });
 export const turnMs = 10;
 
 export const linkWords = { loss: "lossy", latency: "slow", duplicate: "duplicating", reorder: "reordering" };
-export const diskWords = { slow: "slow", full: "full", fail: "every write fails" };
+export const diskWords = { slow: "slow", full: "full", fail: "fails" };
 /** These break nothing, or another event reports their effect. */
 const harmless =
-  /^(cluster|effect|load|pace|node-added|node-started|restart|wipe|request-sent|request-failed|demonstration|step|note|violation)$/;
+  /^(cluster|effect|load|pace|node-added|node-started|restart|wipe|request-sent|request-failed|demonstration|step|compare|note|violation)$/;
 
 const wordsIn = (words: object, given: object, what: string) =>
   Object.entries(words).flatMap(([name, word]) => (name in given ? `${what} ${word}` : []));
@@ -84,6 +84,8 @@ function factsAfter(before: readonly string[], event: RecordedEvent, cut: readon
         ? without(`disk ${node}`)
         : before.filter((_, at) => at !== before.indexOf(only));
     }
+    case "clock":
+      return [...without(`clock ${node}`), ...(detail["offset"] || detail["drift"] ? [`clock ${node}`] : [])];
     case "rule":
       return [...before, `rule ${detail.name}`];
     case "end-rule":
