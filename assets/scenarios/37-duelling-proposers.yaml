@@ -91,7 +91,7 @@ picture:
       PROMISE: ""
       ACCEPT: "accept {ballot}"
       ACCEPTED: ""
-      REJECT: refused
+      REJECT: "no"
       timer: "prepare {ballot}"
     say:
       refuses 1: &refused { tone: bad }
@@ -100,7 +100,7 @@ picture:
 proof:
   look: [refuses 1, refuses 3, refuses 4]
   until: refuses 4
-  picture: { diagram: { say: { promises 1: "promised {promised}" } } }
+  picture: { diagram: { words: { REJECT: refused }, say: { promises 1: "promised {promised}" } } }
 why:
   - caption: A's new ballot undoes the work of C, just as C's ballot undid the work of A.
     look: [promises 4, refuses 3]
@@ -126,7 +126,7 @@ changes:
           say:
             refuses 3: ""
             accept 3: { text: "", on: message }
-            A pauses: pauses
+            A pauses: is refused, and pauses
             C chooses: { text: "{text} is chosen", tone: good }
     expect:
       - order: [refuses 1, A pauses, C chooses, A again]
