@@ -92,6 +92,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/scenario",
     "shared/contract",
     "shared/lab/network",
+    "shared/lab/pacer.ts",
     "shared/faults",
     "shared/kinds/dialects.ts",
     "shared/kinds/formats.ts",

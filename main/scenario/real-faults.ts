@@ -44,6 +44,8 @@ export async function carryOut(cluster: Cluster, disks: RealDisks, action: Fault
     case "settings":
     case "compare":
       return cluster.backend.act(action, cluster);
+    case "pace":
+      return cluster.tempo.setPace(action.value === "real" ? "real" : "slow");
     case "note":
       return recorder.lab("note", { text: action.value });
     default:

@@ -29,6 +29,9 @@ export type PictureFormatName = (typeof pictureFormatNames)[number];
 /** The widths of such a diagram. The usual one is that of the text on A4 or Letter. */
 export const diagramWidthsCm = { least: 7, usual: 16, most: 40 } as const;
 
+/** The note of a saved scenario, at which a window offers to save it again with the load. */
+export const loadLeftOut = "The background load is left out: --load includes it.";
+
 export const pieceBytes = 2 ** 21;
 export const uploadBytesMax = 4 * 2 ** 30;
 /** The lab checks a smaller session file itself, which saves the start of a process. */
@@ -48,6 +51,8 @@ const partSchema = z
     /** A query, as in the window's search field. */
     filter: z.string(),
     events: z.array(z.number().int()),
+    /** True: a scenario has the requests of the background load too. Other formats always have them. */
+    load: z.boolean(),
   })
   .partial();
 export type SessionPart = z.infer<typeof partSchema>;

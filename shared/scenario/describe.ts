@@ -37,6 +37,8 @@ export function describeAction(action: Action): string {
       return `read ${action.value.keys} keys at ${action.value.node}`;
     case "note":
       return action.value;
+    case "pace":
+      return action.value === "real" ? "real speed" : "slow motion";
     case "snapshot":
       return `snapshot ${quoted(action.value)}`;
     default:

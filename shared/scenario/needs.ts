@@ -38,6 +38,7 @@ export const actionNeeds: Needs<ActionName> = {
   ...byFault(({ needs }) => needs),
   ...needing(["requests"], ["put", "get", "delete", "fill", "get-all"]),
   ...needing([], ["call", "snapshot", "note"]),
+  pace: ["keys"],
   ...needing(["algorithm"], ["act", "crash", "betray", "deliver", "drop", "duplicate", "fire", "release"]),
   ...needing(["ring"], ["compare", "settings"]),
   ...needing(["broadcast"], ["local", "tell", "broadcast", "mint"]),

@@ -6,6 +6,7 @@ const purposes = {
   cluster: "play",
   network: "play",
   byHand: "play",
+  seedOffset: "play",
   exact: "play",
   load: "play",
   storm: "play",

@@ -159,6 +159,15 @@ export const scenarioSchema = z.strictObject({
     .describe(
       "Whether simulations and hunts take rare paths of the code, on which any request may time out. By default they do, except for single runs of lessons.",
     ),
+  seedOffset: z
+    .number()
+    .int()
+    .min(0)
+    .max(1_000_000)
+    .optional()
+    .describe(
+      "Is added to the seed of simulated nodes, links and disks. A saved session has the one with which seed 1 repeats its outcomes.",
+    ),
   cluster: z.strictObject({
     kind: z
       .string()

@@ -46,6 +46,7 @@ function sourceOf(scenario: Scenario): ScenarioSource {
     right,
     answer,
     rarePaths,
+    seedOffset: scenario.seedOffset,
     cluster: clusterSource(cluster),
     network: network && linkSource(network),
     byHand,

@@ -1,5 +1,6 @@
 /** What the simulator must know of a kind of node beyond `NodeKind`, and the answers for an ordinary kind. */
 import type { TimeMs } from "../ids.ts";
+import { definedTimers, type PaceTimers } from "../lab/pacer.ts";
 import { rowsTable } from "../node/define-node.ts";
 import type { Emitted, KeyRequest, KeyResult, NodeKind, Tagged } from "../node/types.ts";
 import { callAnswered } from "../scenario/client-answers.ts";
@@ -20,6 +21,7 @@ export interface KindAdapter {
   describe(cluster: Cluster): Detail;
   /** The settings of a node. `isFirstStart`: its process is one of those with which the cluster begins. */
   settings(cluster: Cluster, isFirstStart: boolean): unknown;
+  timers(cluster: Cluster): PaceTimers;
   /** Present when nodes join through a protocol. True when no join or leave is under way, as this node sees it. */
   isSettled?(host: SimulatedHost): boolean;
   /** True when a run may begin, as far as this node is concerned. */
@@ -42,6 +44,7 @@ export const plainAdapter = (kind: NodeKind): KindAdapter => ({
     ...kind.recorded,
   }),
   settings: ({ settings }) => kind.settings.parse(settings ?? {}),
+  timers: () => definedTimers,
   // Events that are not durable yet are not in the trace, so the run must not begin before that.
   isReady: ({ core, isIdle }) => isIdle && core.phase === "ready",
   recovered: ({ core }, lines, at) => recoveredEvent({ lines, ms: 0, ...heldDetail(core) }, at),

@@ -3,6 +3,7 @@
  * failure means.
  */
 import type { NodeId, RequestId } from "../ids.ts";
+import { answerMsFor } from "../lab/pacer.ts";
 import { failed, harmless } from "../scenario/client-answers.ts";
 import type { CallAnswer, ClientCall } from "../scenario/run.types.ts";
 import type { Outcome, Tagged } from "../node/types.ts";
@@ -42,19 +43,22 @@ const latencyUsMin = 100;
 const answerUs = 8_000_000;
 
 export class Clients {
+  /** True when a scenario's clients have the time-outs of the lab's, which allow for slow motion. */
+  waitsLikeLab = false;
   readonly #options: ClientsOptions;
 
   constructor(options: ClientsOptions) {
     this.#options = options;
   }
 
-  /** A call of a scenario. The answer comes once, at the latest after 8 s of virtual time. */
+  /** A call of a scenario. The answer comes once, at the latest at its time-out. */
   call(call: ClientCall, returned: (answer: CallAnswer) => void): void {
     const answered = (answer: CallAnswer) => returned(harmless(call, answer));
     const translated = this.#options.translate(call.request);
+    const consistency = call.request.kind === "data" ? call.request.consistency : undefined;
     this.visit<Outcome>(call.node, {
       send: (host, caller) => host.request(translated.request, caller),
-      timeoutUs: answerUs,
+      timeoutUs: this.waitsLikeLab ? 1_000 * answerMsFor(consistency) : answerUs,
       answered: (outcome, id) => {
         if (outcome.ok) return answered(translated.answer(outcome.result, id));
         answered(failed(outcome.error.code, outcome.error.message, outcome.error.definite ?? true));

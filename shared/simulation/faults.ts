@@ -45,6 +45,8 @@ export class Faults {
         return this.#remove(this.#machine(action.value), done);
       case "stop":
         return machines.stop(this.#in(action.value, "running"), done);
+      case "pace":
+        return this.#world.setPace(action.value, done);
       case "kill":
         machines.kill(this.#withProcess(action.value));
         break;

@@ -87,6 +87,10 @@ class SimulatedLink extends Link<Sent> {
 }
 
 export class SimulatedNetwork {
+  /** True when a message under way shares the fate of its sender's process, as in the slow motion of real nodes. */
+  waitsInSender = false;
+  /** The arrivals that wait for the end of their sender's pause. */
+  readonly #stalled = new Map<SimulatedHost, (() => void)[]>();
   readonly #options: NetworkOptions;
   readonly #time: VirtualTime;
   readonly #nodes = new Map<string, NodeId>();
@@ -174,6 +178,7 @@ export class SimulatedNetwork {
 
   /** A process continues after a pause and answers the handshakes that came meanwhile. */
   resumed(host: SimulatedHost): void {
+    for (const arrive of this.#stalled.get(host)?.splice(0) ?? []) arrive();
     for (const link of this.#linksTo(host.node)) {
       for (const sent of link.dialling.splice(0)) this.#hand(link, sent, host);
     }
@@ -181,6 +186,13 @@ export class SimulatedNetwork {
 
   /** A message has arrived at the other end of its link. */
   arrive(link: SimulatedLink, arrival: Sent, sentUs: number): void {
+    const { host } = arrival;
+    // A node that leaves sends everything before it ends.
+    if (this.waitsInSender && host.hasEnded && host.core.phase !== "ended") return;
+    if (this.waitsInSender && host.isPaused) {
+      this.#stalled.set(host, [...(this.#stalled.get(host) ?? []), () => this.arrive(link, arrival, sentUs)]);
+      return;
+    }
     if (link.cutAtUs >= sentUs) {
       link.drop(arrival, "blocked");
       return;

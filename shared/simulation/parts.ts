@@ -3,6 +3,7 @@ import type { NodeId } from "../ids.ts";
 import type { Hand } from "../kinds/simulations.ts";
 import type { LinkTable } from "../lab/network/link-table.ts";
 import type { Network } from "../lab/network/network.ts";
+import type { Action } from "../scenario/schema.ts";
 import type { Detail } from "../trace/event.ts";
 import type { DiskImage } from "./disk.ts";
 import type { Machines } from "./machines.ts";
@@ -17,6 +18,8 @@ export interface WorldParts {
   readonly hand: Hand | null;
   /** The disk of a node as it was saved under this label. */
   image(label: string, node: NodeId): DiskImage | undefined;
+  /** Calls `done` when every node follows the pace. */
+  setPace(pace: Action<"pace">["value"], done: () => void): void;
   /** Records an action of the lab. */
   lab(name: string, detail: Detail): void;
 }

@@ -68,7 +68,7 @@ export class Simulation {
     this.#hasEventSteps = scenario.steps.some(({ when }) => when !== undefined && "event" in when);
     const isRead = hasher !== null || options.onEvents !== undefined || this.#hasEventSteps;
     this.#hash = hasher === null ? null : new TraceHash(hasher);
-    const streams = new Streams(seed);
+    const streams = new Streams(seed, scenario.seedOffset);
     const reached = (path: string) => {
       this.#reached[path] = (this.#reached[path] ?? 0) + 1;
     };

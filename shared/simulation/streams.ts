@@ -12,11 +12,11 @@ export class Streams {
   readonly #high: number;
 
   /** `seed`: a whole number from 0 to 2^53 − 1. Throws a RangeError for any other. */
-  constructor(seed: number) {
+  constructor(seed: number, offset = 0) {
     if (!Number.isSafeInteger(seed) || seed < 0) {
       throw new RangeError(`A seed is a whole number from 0 to 2^53 - 1, not ${seed}.`);
     }
-    const random = createRandom(seed);
+    const random = createRandom((seed + offset) % 2 ** 53);
     this.#low = Math.floor(random() * 2 ** 32);
     this.#high = Math.floor(random() * 2 ** 21);
   }

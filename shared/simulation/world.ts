@@ -13,7 +13,7 @@ import type { FaultAction, NodeView } from "../scenario/run.types.ts";
 import { LinkTable } from "../lab/network/link-table.ts";
 import { Network } from "../lab/network/network.ts";
 import { RuleTable } from "../lab/network/rule-table.ts";
-import type { Scenario } from "../scenario/schema.ts";
+import type { Action, Scenario } from "../scenario/schema.ts";
 import { type Detail, labLane } from "../trace/event.ts";
 import type { Emitted } from "../node/types.ts";
 import { adapterOf, type Hand, handOf } from "../kinds/simulations.ts";
@@ -26,6 +26,7 @@ import { simulatedAddress, SimulatedNetwork } from "./network.ts";
 import type { Streams } from "./streams.ts";
 import { epochMs, VirtualTime } from "./virtual-time.ts";
 import type { LoadedAlgorithm } from "../kinds/formats.ts";
+import { SimulatedPace } from "./pace.ts";
 import type { WorldParts } from "./parts.ts";
 import { Unstaging } from "./unstaging.ts";
 import { WhatIfs } from "./what-ifs.ts";
@@ -84,6 +85,8 @@ export class World implements WorldParts {
   readonly #whatIfs: WhatIfs | null;
   readonly #unstaging: Unstaging | null;
   readonly #images = new Map<string, ReadonlyMap<NodeId, DiskImage>>();
+  /** Null until a scenario sets the pace. */
+  #pace: SimulatedPace | null = null;
   #labSeq = 0;
 
   constructor(options: WorldOptions) {
@@ -118,6 +121,7 @@ export class World implements WorldParts {
           this.network.started(host);
           this.hand?.started(host);
           this.#unstaging?.started(host.node);
+          this.#pace?.sendToAll();
           options.lab?.started(host.node, host.life);
         },
         processEnded: (host, diskProblem) => {
@@ -221,6 +225,12 @@ export class World implements WorldParts {
   act(action: FaultAction, done: (error?: string) => void): void {
     if (action.name === "rule") this.#unstaging?.ruleAdded(action.value);
     this.#faults.act(action, done);
+  }
+
+  setPace(pace: Action<"pace">["value"], done: () => void): void {
+    this.#pace ??= new SimulatedPace(this, this.time, this.#adapter.timers(this.#options.cluster));
+    this.clients.waitsLikeLab = true;
+    this.#pace.set(pace, done);
   }
 
   /** The present state of every node, in the order in which they were added. A paused node has only its name. */

@@ -15,6 +15,7 @@ export class Clients {
   readonly #kind: KindRecording | undefined;
   readonly #hasOptions: boolean;
   readonly #names = new Map<Request, string>();
+  readonly #requests = new Map<TimedStep, Request>();
   readonly #taken = new Set<string>();
   #sessions = 0;
 
@@ -43,13 +44,15 @@ export class Clients {
       const fields = { ...(op === "put" && { value: valueOf(request) }), ...this.#options(request) };
       const action = { name: op, value: { node, key, ...fields, ...this.#context(request), as } } as Action;
       this.#names.set(request, as);
-      const step = {
+      const step: TimedStep = {
         at,
         actions: [action],
-        request: { answeredAt, keys: [key] },
+        isLoad: detail.load === true,
+        request: { answeredAt, keys: [key], failure: error === undefined ? undefined : [as, error] },
         expect: answerSeen(as, reply),
       };
-      return this.#withLateCopies(request, requests, step);
+      this.#requests.set(step, request);
+      return step;
     });
   }
 
@@ -136,9 +139,12 @@ export class Clients {
 
   /**
    * In slow motion a person is faster than a message: a replica may answer the next request before it has the copy of
-   * this write. A rule holds that copy back for as long.
+   * this write. A scenario at real speed needs a rule that holds that copy back for as long.
    */
-  #withLateCopies(write: Request, requests: readonly Request[], step: TimedStep): TimedStep[] {
+  withLateCopies(step: TimedStep): TimedStep[] {
+    const write = this.#requests.get(step);
+    if (write === undefined) return [step];
+    const requests = [...this.#requests.values()];
     const [first, ...others] = write.copies;
     const rules: Action[] = [];
     const ends: TimedStep[] = [];
@@ -164,7 +170,7 @@ function nameOf(request: Request): string {
   const value = valueOf(request).trim();
   const subject = op === "put" && value !== "" && value.length <= nameLengthMax ? value : key;
   const verb = { put: "write", get: "read", delete: "delete" }[op];
-  return `${verb} ${subject.slice(0, nameLengthMax).toWellFormed()}`;
+  return `${request.detail.load === true ? "load " : ""}${verb} ${subject.slice(0, nameLengthMax).toWellFormed()}`;
 }
 
 function actOf(event: RecordedEvent): Action | null {

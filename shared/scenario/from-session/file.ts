@@ -5,24 +5,24 @@ import { escapeLine } from "../../text/escape.ts";
 
 const widthMax = 118;
 
-/** `notes` become comments at the top. The expectations in `unsteady` are written as comments at the end. */
+/** `notes` become comments at the top. The expectations in `unmet` are written as comments at the end. */
 export function fileOf(
   scenario: Scenario,
   notes: readonly string[],
-  unsteady: readonly Expectation[],
+  unmet: readonly Expectation[],
 ): string {
-  const steady = scenario.expect.filter((expectation) => !unsteady.includes(expectation));
+  const met = scenario.expect.filter((expectation) => !unmet.includes(expectation));
   const head = [
     "# Saved from a session of the lab. Play it with lightcone simulate, run or hunt, or drop it on the window.",
     ...[...notes, "Rare paths are off, because on them any request may time out."].flatMap(commentOf),
   ];
-  const file = `${head.join("\n")}\n${scenarioToYaml({ ...scenario, expect: steady })}`;
-  if (unsteady.length === 0) return file;
-  const lines = scenarioToYaml({ ...scenario, expect: [...unsteady] })
+  const file = `${head.join("\n")}\n${scenarioToYaml({ ...scenario, expect: met })}`;
+  if (unmet.length === 0) return file;
+  const lines = scenarioToYaml({ ...scenario, expect: [...unmet] })
     .trimEnd()
     .split("\n");
-  const left = lines.slice(lines.lastIndexOf("expect:") + (steady.length === 0 ? 0 : 1));
-  return `${file}# Seen in the session, but not in every simulated run:\n${left.map((line) => `# ${line}\n`).join("")}`;
+  const left = lines.slice(lines.lastIndexOf("expect:") + (met.length === 0 ? 0 : 1));
+  return `${file}# Seen in the session, but not in the replay:\n${left.map((line) => `# ${line}\n`).join("")}`;
 }
 
 function commentOf(note: string): string[] {

@@ -1,5 +1,5 @@
 /**
- * Collects the events that a scenario is made of: those of the lab, and what nodes did apart from the background load.
+ * Collects the events that a scenario is made of: those of the lab, and what nodes did for the chosen requests.
  * Most events of a long session are neither, so they never have to be in memory together.
  */
 import { hasMarkedLoad, looksLikeOldLoad } from "../../trace/old-load.ts";
@@ -9,11 +9,20 @@ import { labLane, type RecordedEvent } from "../../trace/event.ts";
 export class HandEvents {
   /** In the order in which they were recorded. */
   readonly kept: RecordedEvent[] = [];
-  /** The keys that the load has put or deleted. */
+  /** The keys that the load has put or deleted, if it is left out. */
   readonly loadKeys = new Set<string>();
   readonly #loadRequests = new Set<string | undefined>();
   #cluster: RecordedEvent | null = null;
   #hadLoad = false;
+  #requests = 0;
+  readonly keepsLoad: boolean;
+  /** More requests would not fit into a scenario file. */
+  readonly requestsMax: number;
+
+  constructor(keepsLoad = false) {
+    this.keepsLoad = keepsLoad;
+    this.requestsMax = keepsLoad ? 2_000 : 500;
+  }
 
   /** The lab's event that describes the cluster; null for an imported log. */
   get cluster(): RecordedEvent | null {
@@ -25,7 +34,7 @@ export class HandEvents {
     return hasMarkedLoad(this.#cluster);
   }
 
-  /** The number of requests that were taken for the load. */
+  /** The number of requests that were left out as the load. */
   get loadSize(): number {
     return this.#loadRequests.size;
   }
@@ -41,14 +50,21 @@ export class HandEvents {
     if (node === labLane) {
       if (name === "cluster") this.#cluster ??= event;
       this.#hadLoad ||= detailOf(event, "load").running === true;
-      return name !== "effect";
+      return name !== "effect" && (this.keepsLoad || detailOf(event, "request-failed").load !== true);
     }
     if (type !== "local") return type === "send" && name === "TELL";
+    if (this.keepsLoad) return this.#isWithinLimit(event);
     if (name === "request" && request !== undefined && this.#isLoad(event)) {
       this.#loadRequests.add(request);
       if (op !== "get" && key !== undefined) this.loadKeys.add(key);
     }
     return !this.#loadRequests.has(request);
+  }
+
+  /** The request that is one too many is kept, so that the scenario can say where it ends. */
+  #isWithinLimit({ name }: RecordedEvent): boolean {
+    if (name === "request") this.#requests += 1;
+    return this.#requests <= this.requestsMax + 1;
   }
 
   #isLoad(event: RecordedEvent): boolean {

@@ -56,6 +56,7 @@ class NodeReader {
       case "kill":
       case "stop":
         machine.ending.push(this.#step(at, { name, value: node }));
+        if (name === "stop") machine.ending.at(-1)!.endedAt = Infinity;
         break;
       case "call":
         // A node that is down for this request must not vanish into a quick restart.
@@ -75,7 +76,7 @@ class NodeReader {
         break;
       }
       case "node-removed":
-        this.#step(this.#takeEnding(machine, at), { name: "remove", value: node });
+        this.#step(this.#takeEnding(machine, at), { name: "remove", value: node }).endedAt = at;
         this.#machines.delete(node);
         break;
       case "disk":
@@ -119,6 +120,7 @@ class NodeReader {
   #exited(node: NodeId, machine: Machine, at: TimeMs, { expected, code, signal }: DetailOf<"exited">): void {
     const isKnown = expected === true || machine.ending.length > 0 || machine.exitedAt !== null;
     machine.exitedAt = at;
+    for (const step of machine.ending) if (step.endedAt === Infinity) step.endedAt = at;
     if (isKnown || (signal === null && code !== 0 && Object.keys(machine.disk).length > 0)) return;
     this.#step(at, { name: code === 0 ? "stop" : "kill", value: node });
     if (signal === null && code !== 0) this.#warn(`${node} ended by itself. Here it is killed.`, at);

@@ -31,11 +31,15 @@ export function answerSeen(as: string, reply: DetailOf<"reply"> | null): Expecta
   ];
 }
 
-/** What the running nodes held at the end, for the keys that were written last. `isPlain`: the key keeps siblings. */
+/**
+ * What the running nodes held at the end, for the keys that were written last. `isPlain`: the key keeps siblings. After
+ * faults, it is an outcome too that an owner has nothing.
+ */
 export function statesSeen(
-  { all, held }: Requests,
+  { all, held, hasMoved }: Requests,
   running: readonly NodeId[],
   isPlain: (key: string) => boolean,
+  hadFaults: boolean,
 ): Expectation[] {
   const writes = all.filter(({ op, copies }) => op !== "get" && copies.length > 0);
   const values = new Map(
@@ -47,7 +51,8 @@ export function statesSeen(
   const keys = [...new Set(writes.map(({ key }) => key).toReversed())].filter(isPlain).slice(0, keysMax);
   return keys.toReversed().flatMap((key) =>
     running.flatMap((node) => {
-      const dots = held.get(key)?.get(node);
+      const isOwner = writes.some((write) => write.key === key && write.detail.replicas?.includes(node));
+      const dots = held.get(key)?.get(node) ?? (isOwner && hadFaults && !hasMoved ? [] : undefined);
       if (dots?.every((dot) => values.has(dot)) !== true) return [];
       return { state: { node, key, values: dots.flatMap((dot) => values.get(dot)!) } };
     }),

@@ -1,8 +1,9 @@
 /** Finds the puts, gets and deletes among the events, each with its answer and with what the replicas held then. */
 import { faultEvent } from "../../faults/table.ts";
+import { withoutAbsent } from "../../fields.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import { text } from "../../trace/detail.ts";
-import { type DetailOf, detailOf, typed } from "../../trace/typed.ts";
+import { type DetailOf, detailOf, fieldOf, isLab, typed } from "../../trace/typed.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { isSeen, parseDot } from "../../clock/dotted.ts";
 
@@ -10,9 +11,9 @@ export interface Request {
   readonly op: "put" | "get" | "delete";
   readonly node: NodeId;
   readonly key: string;
-  readonly at: TimeMs;
+  at: TimeMs;
   readonly detail: DetailOf<"request">;
-  /** Null when the answer never came. */
+  /** What the client got. Null when it was still waiting at the end. */
   reply: DetailOf<"reply"> | null;
   answeredAt: TimeMs;
   /** The versions that the context of the answer covers. */
@@ -27,20 +28,32 @@ export interface Requests {
   readonly all: readonly Request[];
   /** By key and node: the versions at the end. It knows only of writes since the ring or a disk was last changed. */
   readonly held: ReadonlyMap<string, ReadonlyMap<NodeId, readonly string[]>>;
+  /** Whether the ring or a disk was changed. */
+  readonly hasMoved: boolean;
 }
+
+const unanswered = { reply: null, answeredAt: Infinity, dots: [], wasDivergent: false };
+/** The clocks of the lab and of its nodes may differ by this much. */
+const skewMs = 5;
 
 export function requestsOf(events: readonly RecordedEvent[]): Requests {
   const byId = new Map<string | undefined, Request>();
   const known = new Map<string, Map<NodeId, readonly string[]>>();
   const held = new Map<string, Map<NodeId, readonly string[]>>();
+  let hasMoved = false;
   for (const event of events) {
     const { node, op, key, at } = event;
     const { name, detail } = typed(event);
-    if (node === labLane && faultEvent(event.name)?.movesKeys === true) held.clear();
+    if (node === labLane && faultEvent(event.name)?.movesKeys === true) {
+      held.clear();
+      hasMoved = true;
+    }
+    if (isLab(event, "kill") || detailOf(event, "exited").expected === false)
+      for (const open of byId.values())
+        if (open.node === fieldOf(event, "node") && open.reply === null) fail(open, "unreachable", at);
     if (key === undefined || (op !== "put" && op !== "get" && op !== "delete")) continue;
     const request = byId.get(event.request);
     if (name === "request" && event.request !== undefined) {
-      const unanswered = { reply: null, answeredAt: Infinity, dots: [], wasDivergent: false };
       byId.set(event.request, { op, node, key, at, detail, copies: [], ...unanswered });
     } else if (name === "stored" || name === "overtaken") {
       for (const table of [known, held])
@@ -56,8 +69,47 @@ export function requestsOf(events: readonly RecordedEvent[]): Requests {
       request.wasDivergent = differ(dotsAt(request.detail.replicas ?? []));
     }
   }
-  return { all: [...byId.values()], held };
+  return { all: asClientsSaw([...byId.values()], events), held, hasMoved };
 }
+
+function fail(request: Request, error: string, at: TimeMs): void {
+  request.reply = { ok: false, error };
+  request.answeredAt = at;
+}
+
+/**
+ * Adds what only the lab has recorded: when a request was sent to a paused node, and that a client got no answer. The
+ * node has recorded such a request later in the same life, or never.
+ */
+function asClientsSaw(requests: Request[], events: readonly RecordedEvent[]): Request[] {
+  const starts = events.filter((event) => isLab(event, "node-started"));
+  for (const name of ["request-sent", "request-failed"] as const) {
+    const unclaimed = new Set(requests);
+    for (const event of events.filter((each) => isLab(each, name))) {
+      const { ms, error } = detailOf(event, "request-failed");
+      // The node itself has refused.
+      if (error !== undefined && ms === undefined) continue;
+      const sent = sentRequest(detailOf(event, name), event.at - (ms ?? 0));
+      const nextStart = starts.find((start) => start.at > sent.at && fieldOf(start, "node") === sent.node);
+      const isInLife = ({ at }: Request) => at >= sent.at - skewMs && at < (nextStart?.at ?? Infinity);
+      const request = [...unclaimed].find((each) => isInLife(each) && isAlike(each, sent)) ?? sent;
+      if (!unclaimed.delete(request)) requests.push(request);
+      request.at = sent.at;
+      if (error !== undefined) fail(request, error, event.at);
+    }
+    requests.sort((a, b) => a.at - b.at);
+  }
+  return requests;
+}
+
+function sentRequest(sent: DetailOf<"request-sent">, at: TimeMs): Request {
+  const { node, op, key, value, consistency, options, load } = sent;
+  const detail = withoutAbsent({ value, load, options: withoutAbsent({ ...options, consistency }) });
+  return { op, node, key, at, detail, copies: [], ...unanswered } as Request;
+}
+
+const isAlike = (a: Request, b: Request) =>
+  a.node === b.node && a.op === b.op && a.key === b.key && valueOf(a) === valueOf(b);
 
 export const differ = (holdings: readonly (readonly string[])[]): boolean =>
   new Set(holdings.map((dots) => dots.toSorted().join())).size > 1;

@@ -1,11 +1,13 @@
 /**
- * Saves what was done in a session as a scenario: faults and requests become steps, pauses become the waits that
- * matter, and the outcomes that were seen become expectations.
+ * Saves what was done in a session as a scenario: faults and requests become steps, and the outcomes that were seen
+ * become expectations. If the outcomes do not depend on timing, pauses shrink to the waits that matter (./waits.ts).
+ * Otherwise every step keeps its time (./timetable.ts).
  *
- * Guarantees: whatever the file leaves out is named in a comment and in the notes, and its expectations have held in
- * simulated runs with several seeds.
+ * Guarantees: whatever the file leaves out, and each outcome that differs when it is simulated with seed 1, is named in
+ * a comment and in the notes.
  */
 import { badInput, type LabError } from "../../contract/errors.ts";
+import { loadLeftOut } from "../../contract/transfer.ts";
 import { isActOnNode } from "../../faults/table.ts";
 import { withoutAbsent } from "../../fields.ts";
 import { dialectOf } from "../../kinds/dialects.ts";
@@ -15,22 +17,24 @@ import { type Scenario, scenarioSchema } from "../schema.ts";
 import { storageDefaults } from "../schema/storage.ts";
 import { scenarioToYaml } from "../write.ts";
 import { simulatedAddress } from "../../simulation/network.ts";
+import { escapeLine } from "../../text/escape.ts";
+import { plural } from "../../text/phrases.ts";
 import { listed } from "../../text/listed.ts";
 import { elapsed } from "../../text/time.ts";
 import { detailOf, fieldOf } from "../../trace/typed.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
-import { batched } from "./batches.ts";
+import { requestNotes } from "../../trace/names.ts";
 import { Clients, compareSteps } from "./clients.ts";
 import { fileOf } from "./file.ts";
+import { type Parts, shortForm, timedForm } from "./forms.ts";
 import type { HandEvents } from "./hand-events.ts";
 import { networkSteps } from "./network.ts";
 import { nodeSteps } from "./nodes.ts";
-import { deathsSeen, statesSeen } from "./outcomes.ts";
-import { differ, type Requests, requestsOf } from "./requests.ts";
+import { requestsOf } from "./requests.ts";
 import { ruleSteps } from "./rules.ts";
-import { flawsOf, tried } from "./trial.ts";
-import type { KindSaving, TimedStep, Warn } from "./types.ts";
-import { paced } from "./waits.ts";
+import { hasInterruption } from "./timetable.ts";
+import { closest, steady, type Trial } from "./trial.ts";
+import type { KindSaving, Warn } from "./types.ts";
 
 export interface SavedScenario {
   /** The YAML file. */
@@ -47,16 +51,17 @@ export interface SaveWish {
   readonly to?: number | undefined;
 }
 
-/** More requests were not made by hand, and would not fit into a scenario file. */
-const requestsMax = 500;
 const notesMax = 5;
 /** Besides the acts on one node: the events of the lab that become steps, are named in a note, or do nothing to a cluster. */
 const knownActs: ReadonlySet<string> = new Set(
   `cluster load pace note node-added node-started node-removed exited restart
-  disk disk-copy old-disk damage link partition heal rule end-rule call connected lease-ended property-broken`.split(
+  disk disk-copy old-disk damage link partition heal rule end-rule call connected lease-ended property-broken
+  ${requestNotes.join(" ")}`.split(
     /\s+/,
   ),
 );
+const ofTimes =
+  "The steps keep their times, because outcomes depend on them. Another seed, or real processes, may give others.";
 const onCommand =
   "Replicas are compared only where a step says so: a periodic comparison would repair them at another time in each run.";
 
@@ -73,34 +78,45 @@ export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
   const keys = new Set(requests.all.map(({ key }) => key));
   warnOfSession(hand, events, keys, warn);
   const clients = new Clients(dialectOf(cluster).recording?.(cluster), hand.hasOptions, warn);
-  const timed = batched(
-    [
-      ...networkSteps(events),
-      ...ruleSteps(events),
-      ...nodeSteps(events, warn),
-      ...clients.dataSteps(requests.all),
-      ...clients.otherSteps(events),
-      ...compareSteps(events, keys.difference(hand.loadKeys)),
-    ].sort((a, b) => a.at - b.at),
-  );
+  const timed = [
+    ...networkSteps(events),
+    ...ruleSteps(events),
+    ...nodeSteps(events, warn),
+    ...clients.dataSteps(requests.all),
+    ...clients.otherSteps(events),
+    ...compareSteps(events, keys.difference(hand.loadKeys)),
+  ].sort((a, b) => a.at - b.at);
   if (timed.every(({ actions }) => actions[0]!.name === "note"))
     throw nothingToSave(notes, saving.request ?? "write a key");
   const parts = {
     name: wish.name,
     saving,
     cluster,
-    events,
+    events: untilClosing(events),
+    clients,
     requests,
     keys,
     timed,
     loadKeys: hand.loadKeys,
   };
-  const { scenario, unsteady } = checked((isPatient) => scenarioOf(parts, isPatient), saving, warn);
+  const { scenario, unmet, broken, differences } = checked(parts, warn);
   const distinct = [...new Set(notes)];
+  const early = broken === null ? [] : [`The replay in the simulator ends early. ${broken}`];
   const isOnCommand =
     scenario.cluster.replication?.antiEntropyInterval !== cluster.replication?.antiEntropyInterval;
-  const comments = isOnCommand ? [...distinct, onCommand] : distinct;
-  return { text: fileOf(scenario, comments, unsteady), notes: shortened(distinct) };
+  const hasTimes = scenario.steps[0]?.at !== undefined;
+  const remarks = [...(hasTimes ? [ofTimes] : []), ...(isOnCommand ? [onCommand] : [])];
+  return {
+    text: fileOf(scenario, [...early, ...differences, ...distinct, ...remarks], unmet),
+    notes: [...shortened(distinct), ...early, ...differenceNote(differences)],
+  };
+}
+
+/** One note with a line for each, so that a window shows them together. */
+function differenceNote(differences: readonly string[]): string[] {
+  if (differences.length === 0) return [];
+  const count = plural(differences.length, "outcome differs", "outcomes differ");
+  return [[`${count} when the scenario is simulated:`, ...differences.map(escapeLine)].join("\n- ")];
 }
 
 const shortened = (notes: readonly string[]) =>
@@ -114,9 +130,10 @@ const shortened = (notes: readonly string[]) =>
 function nothingToSave(notes: readonly string[], request: string): LabError {
   const leftOut = notes.find((note) => note.startsWith("At "));
   const advice = `${request}, kill a node or cut the network, then save again.`;
+  const load = notes.includes(loadLeftOut) ? ` ${loadLeftOut}` : "";
   return badInput(
     leftOut === undefined
-      ? `Nothing was done by hand in this session: ${advice}`
+      ? `Nothing was done by hand in this session: ${advice}${load}`
       : `${leftOut} Nothing else was done by hand: ${advice}`,
   );
 }
@@ -156,14 +173,16 @@ function clusterOf({ cluster: event, kept }: HandEvents, { kind }: KindSaving): 
   return Object.keys(replication).length === 0 ? others : cluster;
 }
 
+const keyOf = (event: RecordedEvent) => event.key ?? detailOf(event, "request-sent", "request-failed").key;
+
 /** The events in the order of time, up to the end of the wish or of the cluster. */
 function chosenEvents(
-  { kept, cluster }: HandEvents,
+  { kept, cluster, requestsMax }: HandEvents,
   { key, to = Infinity }: SaveWish,
   warn: Warn,
 ): RecordedEvent[] {
   const events = kept
-    .filter((event) => event.at - cluster!.at <= to && (key === undefined || (event.key ?? key) === key))
+    .filter((event) => event.at - cluster!.at <= to && (key === undefined || (keyOf(event) ?? key) === key))
     .sort((a, b) => a.at - b.at || a.id - b.id);
   const tooMany = events.filter(({ name }) => name === "request" || name === "raft-request")[requestsMax];
   if (tooMany === undefined) return events;
@@ -184,7 +203,7 @@ function warnOfSession(
   if (hand.loadSize > 0) {
     const wrote =
       shared.length === 0 ? "" : ` It also wrote ${listed(shared)}, so reads may find other values.`;
-    warn(`The background load is left out.${wrote}`);
+    warn(`${loadLeftOut}${wrote}`);
   }
   if (detailOf(hand.cluster, "cluster").joined !== undefined)
     warn(
@@ -206,54 +225,6 @@ function warnOfSession(
     warn("The cluster began with the data of an earlier session. The scenario begins without data.");
 }
 
-interface Parts {
-  readonly name: string;
-  readonly saving: KindSaving;
-  readonly cluster: Scenario["cluster"];
-  readonly events: readonly RecordedEvent[];
-  readonly requests: Requests;
-  readonly keys: ReadonlySet<string>;
-  readonly loadKeys: ReadonlySet<string>;
-  readonly timed: readonly TimedStep[];
-}
-
-function scenarioOf(parts: Parts, isPatient: boolean): Scenario {
-  const { saving, cluster, requests, keys, loadKeys, timed } = parts;
-  const name = parts.name
-    .replace(/^Cluster of /, "What was done on ")
-    .slice(0, 100)
-    .toWellFormed();
-  const kind = dialectOf(cluster).recording?.(cluster);
-  const events = untilClosing(parts.events);
-  if (saving.parts !== undefined)
-    return { name, rarePaths: false, cluster, label: {}, ...saving.parts(timed, events) };
-  const { steps, end, watch, endsSettled } = paced(timed, events, {
-    cluster,
-    keys,
-    isPatient,
-    probeMs: kind?.probeMs,
-  });
-  const isPlain = (key: string) => !loadKeys.has(key) && kind?.hasPlainValues(key) === true;
-  // In a partition every node is dead for some other one. That is worth a line only when nothing else was seen.
-  const hit = steps.flatMap((step) => step.do).filter(({ name: act }) => act === "kill" || act === "pause");
-  const isHit = (node: string) => hit.length + keys.size === 0 || hit.some(({ value }) => value === node);
-  const replication = { ...cluster.replication, antiEntropyInterval: 0 };
-  return {
-    name,
-    rarePaths: false,
-    cluster: kind !== undefined && mayBeRepairedEarly(parts) ? { ...cluster, replication } : cluster,
-    steps,
-    end,
-    label: {},
-    expect: [
-      ...timed.flatMap(({ expect = [] }) => expect),
-      ...statesSeen(requests, watch.in("running"), isPlain),
-      ...deathsSeen(events, isHit),
-      ...(endsSettled ? [{ settled: true } as const] : []),
-    ],
-  };
-}
-
 /** When the lab closes a cluster, it ends the processes without a step for it. */
 function untilClosing(events: readonly RecordedEvent[]): readonly RecordedEvent[] {
   const ended = new Set<string | undefined>();
@@ -268,36 +239,31 @@ function untilClosing(events: readonly RecordedEvent[]): readonly RecordedEvent[
   return closing === -1 ? events : events.slice(0, closing);
 }
 
-/** Whether an outcome depends on replicas that differ, which a periodic comparison could mend at any time. */
-function mayBeRepairedEarly({ requests: { all, held }, timed }: Parts): boolean {
+/** Takes the short form if it repeats the session with every seed, and otherwise the one with times. */
+function checked(parts: Parts, warn: Warn): Trial {
+  const { saving, timed } = parts;
+  const scenario = timedForm(parts);
+  const untried = mistakeIn(scenario) ?? saving.untried;
+  if (untried !== undefined) {
+    warn(untried);
+    return { scenario, events: 0, broken: null, unmet: [], differences: [] };
+  }
+  const errors = new Map(timed.flatMap(({ request }) => (request?.failure ? [request.failure] : [])));
+  const needsTimes = saving.parts !== undefined || scenario.planned !== undefined || hasInterruption(timed);
+  if (needsTimes) return closest(scenario, errors);
   return (
-    timed.some(({ actions }) => actions[0]!.name === "compare") ||
-    all.some(({ op, wasDivergent }) => op === "get" && wasDivergent) ||
-    [...held.values()].some((nodes) => differ([...nodes.values()]))
+    steady(shortForm(parts, false), errors) ??
+    steady(shortForm(parts, true), errors) ??
+    closest(scenario, errors)
   );
 }
 
-/** Tries the scenario with the usual waits, and with longer ones if those are not enough. */
-function checked(make: (isPatient: boolean) => Scenario, { untried }: KindSaving, warn: Warn) {
-  const scenario = make(false);
+function mistakeIn(scenario: Scenario): string | undefined {
   try {
     parseScenario(scenarioToYaml(scenario), "the scenario");
+    return undefined;
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
-    warn(`The file needs a correction before it can be played: ${error.message.replace(/^.*?:\d+: /, "")}`);
-    return { scenario, unsteady: [] };
+    return `The file needs a correction before it can be played: ${error.message.replace(/^.*?:\d+: /, "")}`;
   }
-  if (untried !== undefined) {
-    warn(untried);
-    return { scenario, unsteady: [] };
-  }
-  let trial = tried(scenario);
-  if (flawsOf(trial) > 0) {
-    const patient = tried(make(true));
-    if (flawsOf(patient) < flawsOf(trial)) trial = patient;
-  }
-  if (trial.broken !== null) warn(`A simulated run of the scenario ends early. ${trial.broken}`);
-  for (const { words, found } of trial.unsteady.values())
-    warn(`This was seen, but is only a comment because a simulated run differed: ${words}. ${found}`);
-  return { scenario: trial.scenario, unsteady: [...trial.unsteady.keys()] };
 }

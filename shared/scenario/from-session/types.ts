@@ -13,7 +13,12 @@ export interface TimedStep {
     readonly answeredAt: TimeMs;
     /** The keys whose copies may still be under way after the answer. */
     readonly keys?: readonly string[];
+    /** Its name and its error code, if it failed. */
+    readonly failure?: readonly [as: string, error: string] | undefined;
   };
+  /** When an act that takes time was over, such as a leave. Infinity when it never was. */
+  endedAt?: TimeMs;
+  readonly isLoad?: boolean;
   readonly expect?: readonly Expectation[];
 }
 

@@ -9,7 +9,7 @@ import { watchOf } from "../../kinds/dialects.ts";
 import { ClusterWatch } from "../run/cluster.ts";
 import type { Action, Scenario, Step } from "../schema.ts";
 import { texts } from "../../trace/detail.ts";
-import { fieldOf, typed } from "../../trace/typed.ts";
+import { detailOf, fieldOf, typed } from "../../trace/typed.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { foldNetwork, isOfNetwork, type NetworkState } from "../../trace/network.ts";
 import type { TimedStep } from "./types.ts";
@@ -62,7 +62,7 @@ export function paced(
 }
 
 /** A client has one request under way, so one that waits in the background must not be that of later steps. */
-function ofOwnClient(action: Action, index: number): Action {
+export function ofOwnClient(action: Action, index: number): Action {
   if (typeof action.value === "string" || !("as" in action.value) || "client" in action.value) return action;
   return { ...action, value: { ...action.value, client: `client-${index + 1}` } } as Action;
 }
@@ -179,9 +179,13 @@ class Pauses {
     if (!isOfHand) return;
     use.hasTakenTime ||=
       name === "hint-kept" || name === "hints-delivered" || (name === "stored" && isAfterFault);
-    use.hasExpired ||= name === "reaped" || (name === "hints-dropped" && detail.reason === "expired");
+    use.hasExpired ||= isExpiry(event);
   }
 }
+
+/** The lifetime of a tombstone or a hint has run out. */
+export const isExpiry = (event: RecordedEvent): boolean =>
+  event.name === "reaped" || detailOf(event, "hints-dropped").reason === "expired";
 
 const roundUp = (ms: number, unitMs: number) => Math.ceil(ms / unitMs) * unitMs;
 

@@ -33,7 +33,7 @@ export class Acts implements Performer {
   readonly calls: Calls;
   readonly snapshots = new Map<string, readonly NodeView[]>();
   readonly timers: Timers;
-  /** True once the lab has done anything but write a note. */
+  /** True once the lab has done anything but write a note or change the pace. */
   hasHadFaults = false;
   readonly #options: ActsOptions;
   readonly #kind: KindActs | undefined;
@@ -157,7 +157,7 @@ export class Acts implements Performer {
 
   #fault(action: FaultAction, done: Done): void {
     const { timers, cluster } = this.#options;
-    this.hasHadFaults ||= action.name !== "note";
+    this.hasHadFaults ||= action.name !== "note" && action.name !== "pace";
     cluster.begin(action);
     const id = this.#nextId();
     // A timer may be due much later.

@@ -49,6 +49,11 @@ const playedActions = {
 export const labActions = {
   ...appliedFaults,
   note: z.string().min(1).max(1_000).describe("Writes a text on the lab's lane."),
+  pace: z
+    .enum(["real", "slow", "slow-network"])
+    .describe(
+      "Switches the lab's slow motion, with its longer time-outs. A slow message waits in its sender, and is lost in a crash. With slow-network, a simulated one still arrives.",
+    ),
   ...kindFormat.labActions,
 } as const;
 

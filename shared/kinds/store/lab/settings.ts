@@ -65,7 +65,7 @@ const slow = {
   roundTrip: roundTripMsMax,
 } satisfies StoreCommand;
 
-export function storeTimers(settings: StoreSettings): PaceTimers {
+export function storeTimers(settings: Pick<StoreSettings, "preset" | "membership">): PaceTimers {
   const membership = membershipWith(settings.preset, settings.membership);
   const real = { kind: "retime", membership, rarity: 1 } satisfies StoreCommand;
   // Probes that are under way still have the short time-out.

@@ -8,6 +8,7 @@ import { actAnswered, strongAnswered } from "../scenario/answers.ts";
 import { type ModuleRequest, transactionOf } from "../scenario/requests.ts";
 import type { CallAnswer, ClientCall, DataRequest } from "../../../scenario/run.types.ts";
 import { quorumOf } from "../scenario/quorum.ts";
+import { storeTimers } from "../lab/settings.ts";
 import { membershipWith } from "../membership/settings.ts";
 import { keptOnRebuild } from "../replica/durable.ts";
 import { store } from "../replica/kind.ts";
@@ -43,6 +44,7 @@ export const storeAdapter = ({ gossip, replication }: Cluster, own: readonly Mod
   kind: store,
   layout: storeLayout,
   describe,
+  timers: storeTimers,
   settings:
     own.length === 0 ? settings : (...given) => ({ ...settings(...given), modules: withUserModules(own) }),
   ...(gossip && { isSettled: (host) => replicaOf(host).isSettled }),
