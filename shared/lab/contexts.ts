@@ -5,14 +5,20 @@
  * another cluster. It would make future writes count as already read, and they would disappear without a sibling. A
  * single node cannot detect this, because others may be ahead of what it has heard. The lab hears all nodes.
  */
+import { parseDot } from "../clock/dotted.ts";
 import { badInput } from "../contract/errors.ts";
 import type { RecordedEvent } from "../trace/event.ts";
+import { detailOf } from "../trace/typed.ts";
 
 export class ContextCheck {
   readonly #highest = new Map<string, number>();
 
   observe(events: readonly RecordedEvent[]): void {
-    for (const { node, name, clock } of events) {
+    for (const event of events) {
+      const { node, name, clock } = event;
+      // A node that has lost its clock writes under a new name, which only its dots have.
+      for (const dot of (detailOf(event, "stored").dots ?? []).map(parseDot))
+        this.#reached(dot.node, dot.counter);
       if (clock === null) continue;
       // A node that starts may know stamps of others that are older than the recording.
       if (name === "start") for (const [of, counter] of Object.entries(clock)) this.#reached(of, counter);
