@@ -9,7 +9,7 @@ const slow = [
   "scenario/{from-session/**,write.test.ts}",
   "simulation/**",
   "what-ifs/**",
-  "improvised/sessions.test.ts",
+  "improvised/{,replay/}sessions.test.ts",
   "kinds/algorithm/by-hand/**",
   "kinds/store/{replica,strong}/**",
   "kinds/store/replication/{rebalance/**,write-path/overtaking.test.ts}",

@@ -112,6 +112,7 @@ export function exportCommand(version: string): Command {
       "only what a query of the window's search finds, for example 'kind:put key:user:*'",
     )
     .option("--no-membership", "leave out probes and rumours, or the heartbeats of real servers")
+    .option("--load", "a scenario has the requests of the background load too")
     .addHelpText("after", `\nFormats:\n${about}\n\n${pictures}\n\nExamples:${examples}`)
     .action((file: string, flags: ExportFlags) =>
       Work.run((work) => (flags.outline ? printOutline : run)(file, flags, version, work)),
@@ -206,6 +207,8 @@ async function run(file: string, flags: ExportFlags, version: string, work: Work
 
 /** Throws LabError when the format needs an option that is missing, or cannot use one that is given. */
 function assertFitting(format: FormatName, flags: ExportFlags, part: SessionPart): void {
+  if (flags.load === true && format !== "scenario")
+    throw badInput("--load is only for a scenario: leave it out, or add --output NAME.yaml.");
   if (flags.episodes !== undefined) assertTakesEpisodes(format, part);
   if (flags.episodes !== undefined && flags.diagram === true)
     throw badInput("--episodes asks for pages, and --diagram for one diagram: leave out one of them.");

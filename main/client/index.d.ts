@@ -1091,8 +1091,10 @@ export type CommandParams = {
           membership?: boolean | undefined;
           filter?: string | undefined;
           events?: number[] | undefined;
+          load?: boolean | undefined;
         }
       | undefined;
+    episodes?: { ids?: string[] | undefined; slides?: "16:9" | "4:3" | undefined } | undefined;
     view?:
       | {
           event?: number | undefined;
@@ -1106,6 +1108,20 @@ export type CommandParams = {
           axis?: 1 | 2 | 3 | undefined;
           membership?: boolean | undefined;
           detail?: "everything" | "messages" | "story" | undefined;
+          episodes?:
+            | {
+                title: string;
+                notes: string[];
+                row: string;
+                events: number[];
+                subject: {
+                  key: string | null;
+                  isStrong: boolean;
+                  request: string | null;
+                  span: { from: number; to: number } | null;
+                };
+              }[]
+            | undefined;
           why?:
             | { question: string; answer: string; sentences: { words: string; events: number[] }[] }
             | undefined;

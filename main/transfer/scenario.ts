@@ -9,7 +9,7 @@ import { batchEvents, type Report } from "./recording.ts";
 /** Returns the text of the file. Throws LabError. */
 export async function scenarioOf(
   session: SessionFile,
-  { key, to, membership: _membership, ...others }: SessionPart,
+  { key, to, load, membership: _membership, ...others }: SessionPart,
   report: Report,
   warn: (sentence: string) => void,
 ): Promise<string> {
@@ -18,7 +18,7 @@ export async function scenarioOf(
     throw badInput(
       `A scenario needs every fault from the beginning, so --${other} cannot choose a part of it: use --key or --to.`,
     );
-  const manual = new HandEvents();
+  const manual = new HandEvents(load);
   for (let after = 0; after < session.last; after += batchEvents) {
     await report({ words: "Reading the session", share: after / session.last });
     manual.add(session.page(after, batchEvents));

@@ -49,7 +49,7 @@ export async function exportOf(
   }
   if (isInstalledFormat(format)) throw needsInstall(`The export as a ${formats[format].title.toLowerCase()}`);
   if (format === "scenario") {
-    const hand = new HandEvents();
+    const hand = new HandEvents(part.load);
     hand.add(recording.events);
     const { text, notes } = savedScenario(hand, { name, key: part.key, to: part.to });
     return { file: new Blob([text]), notes };

@@ -205,8 +205,13 @@ function useEventChoices(
   const hasHeartbeats = useKind().timeline?.hasHeartbeats === true;
   const [address, setAddress] = useState(perfettoAddress);
   const [chosenCm, setWidthCm] = useState<number | null>(null);
+  const [load, setLoad] = useState(false);
   return (format) => {
-    if (format === "scenario") return { run: () => exportSession(format, {}, save), fields: null };
+    if (format === "scenario")
+      return {
+        run: () => exportSession(format, { load }, save),
+        fields: <Toggle label="Include the background load" checked={load} onChange={setLoad} />,
+      };
     const isDiagram = textDiagrams.has(format) || isPictureFormat(format);
     const widthCm = chosenCm ?? (format === "tikz" ? 12 : diagramWidthsCm.usual);
     const index = chosen ?? (isDiagram ? 0 : parts.length - 1);

@@ -1,11 +1,11 @@
 /** Exports the open session: into a file, to the clipboard, or to Perfetto. */
-import type { EpisodesWish, SessionPart } from "../../shared/contract/transfer.ts";
+import { type EpisodesWish, loadLeftOut, type SessionPart } from "../../shared/contract/transfer.ts";
 import { allFormats, type FormatName } from "../../shared/formats/export/formats.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
 import { saveFile } from "../base/host/save.ts";
 import { labStore } from "../base/store.ts";
-import { showToast } from "../base/toasts.ts";
+import { showToast, type Toast } from "../base/toasts.ts";
 import { fetchExport } from "../base/host/transfer.ts";
 import { shownView } from "./view.ts";
 
@@ -36,6 +36,15 @@ export async function copy(file: Blob): Promise<void> {
   await write();
 }
 
+/** A button takes the place of the command's flag. */
+function offeringLoad(text: string): Pick<Toast, "text" | "action"> {
+  if (!text.includes(loadLeftOut)) return { text };
+  return {
+    text: text.replace(loadLeftOut, "The background load is left out."),
+    action: { label: "Save with the load", run: () => void exportSession("scenario", { load: true }, save) },
+  };
+}
+
 /** Resolves to false when the export failed or was cancelled. */
 export async function exportSession(
   format: FormatName,
@@ -56,11 +65,11 @@ export async function exportSession(
       view: shownView(state),
     });
     if (made === null) return false;
-    for (const text of made.notes) showToast({ level: "warning", text });
+    for (const text of made.notes) showToast({ level: "warning", ...offeringLoad(text) });
     await deliver(made.file, name);
     return true;
   } catch (error) {
-    showToast({ level: "error", text: messageOf(error) });
+    showToast({ level: "error", ...offeringLoad(messageOf(error)) });
     return false;
   }
 }

@@ -51,7 +51,7 @@ const partSchema = z
     /** A query, as in the window's search field. */
     filter: z.string(),
     events: z.array(z.number().int()),
-    /** True: a scenario has the requests of the background load too. Other formats always have them. */
+    /** Only for a scenario. True: it has the requests of the background load too. */
     load: z.boolean(),
   })
   .partial();

@@ -129,7 +129,8 @@ export class Clients {
     if (context === undefined) return {};
     if (context.length === 0) return { context: "blind" };
     const earlier = [...this.#names.keys()].filter(
-      (other) => other.key === key && other.answeredAt <= at && other.reply?.ok === true,
+      (other) =>
+        other.key === key && other.answeredAt <= at && other.reply?.ok === true && other.detail.load !== true,
     );
     const source = sourceOf(context, earlier);
     if (source !== undefined) return { context: this.#names.get(source)! };

@@ -6,11 +6,7 @@ import { escapeLine } from "../../text/escape.ts";
 const widthMax = 118;
 
 /** `notes` become comments at the top. The expectations in `unmet` are written as comments at the end. */
-export function fileOf(
-  scenario: Scenario,
-  notes: readonly string[],
-  unmet: readonly Expectation[],
-): string {
+export function fileOf(scenario: Scenario, notes: readonly string[], unmet: readonly Expectation[]): string {
   const met = scenario.expect.filter((expectation) => !unmet.includes(expectation));
   const head = [
     "# Saved from a session of the lab. Play it with lightcone simulate, run or hunt, or drop it on the window.",

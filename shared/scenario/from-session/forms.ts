@@ -25,7 +25,9 @@ export interface Parts {
 /** At real speed, and only with the waits that matter. `isPatient` makes them longer. */
 export function shortForm(parts: Parts, isPatient: boolean): Scenario {
   const { clients, events, keys } = parts;
-  const timed = batched(parts.timed.flatMap((step) => clients.withLateCopies(step)).sort((a, b) => a.at - b.at));
+  const timed = batched(
+    parts.timed.flatMap((step) => clients.withLateCopies(step)).sort((a, b) => a.at - b.at),
+  );
   const { steps, end, watch, endsSettled } = waitsOf({ ...parts, timed }, isPatient);
   // In a partition every node is dead for some other one. That is worth a line only when nothing else was seen.
   const hit = steps.flatMap((step) => step.do).filter(({ name }) => name === "kill" || name === "pause");
@@ -81,4 +83,3 @@ function mayBeRepairedEarly({ requests: { all, held }, timed }: Parts): boolean 
     [...held.values()].some((nodes) => differ([...nodes.values()]))
   );
 }
-

@@ -28,13 +28,15 @@ export interface Requests {
   readonly all: readonly Request[];
   /** By key and node: the versions at the end. It knows only of writes since the ring or a disk was last changed. */
   readonly held: ReadonlyMap<string, ReadonlyMap<NodeId, readonly string[]>>;
-  /** Whether the ring or a disk was changed. */
+  /** Whether the ring or a disk was changed after the first request. */
   readonly hasMoved: boolean;
 }
 
 const unanswered = { reply: null, answeredAt: Infinity, dots: [], wasDivergent: false };
 /** The clocks of the lab and of its nodes may differ by this much. */
 const skewMs = 5;
+/** A busy lab may record a failure this much later than it happened. */
+const lagMs = 1_000;
 
 export function requestsOf(events: readonly RecordedEvent[]): Requests {
   const byId = new Map<string | undefined, Request>();
@@ -46,7 +48,7 @@ export function requestsOf(events: readonly RecordedEvent[]): Requests {
     const { name, detail } = typed(event);
     if (node === labLane && faultEvent(event.name)?.movesKeys === true) {
       held.clear();
-      hasMoved = true;
+      hasMoved = byId.size > 0;
     }
     if (isLab(event, "kill") || detailOf(event, "exited").expected === false)
       for (const open of byId.values())
@@ -91,10 +93,17 @@ function asClientsSaw(requests: Request[], events: readonly RecordedEvent[]): Re
       if (error !== undefined && ms === undefined) continue;
       const sent = sentRequest(detailOf(event, name), event.at - (ms ?? 0));
       const nextStart = starts.find((start) => start.at > sent.at && fieldOf(start, "node") === sent.node);
-      const isInLife = ({ at }: Request) => at >= sent.at - skewMs && at < (nextStart?.at ?? Infinity);
-      const request = [...unclaimed].find((each) => isInLife(each) && isAlike(each, sent)) ?? sent;
+      const earliest = ({ reply, answeredAt }: Request) =>
+        error !== undefined && (answeredAt > sent.at || reply?.error === error)
+          ? sent.at - lagMs
+          : sent.at - skewMs;
+      const [request = sent] = [...unclaimed]
+        .filter(
+          (each) => isAlike(each, sent) && each.at >= earliest(each) && each.at < (nextStart?.at ?? Infinity),
+        )
+        .sort((a, b) => Math.abs(a.at - sent.at) - Math.abs(b.at - sent.at));
       if (!unclaimed.delete(request)) requests.push(request);
-      request.at = sent.at;
+      request.at = Math.min(request.at, sent.at);
       if (error !== undefined) fail(request, error, event.at);
     }
     requests.sort((a, b) => a.at - b.at);

@@ -56,9 +56,7 @@ const notesMax = 5;
 const knownActs: ReadonlySet<string> = new Set(
   `cluster load pace note node-added node-started node-removed exited restart
   disk disk-copy old-disk damage link partition heal rule end-rule call connected lease-ended property-broken
-  ${requestNotes.join(" ")}`.split(
-    /\s+/,
-  ),
+  ${requestNotes.join(" ")}`.split(/\s+/),
 );
 const ofTimes =
   "The steps keep their times, because outcomes depend on them. Another seed, or real processes, may give others.";
@@ -177,20 +175,20 @@ const keyOf = (event: RecordedEvent) => event.key ?? detailOf(event, "request-se
 
 /** The events in the order of time, up to the end of the wish or of the cluster. */
 function chosenEvents(
-  { kept, cluster, requestsMax }: HandEvents,
+  { kept, cluster, keepsLoad, requestsMax }: HandEvents,
   { key, to = Infinity }: SaveWish,
   warn: Warn,
 ): RecordedEvent[] {
-  const events = kept
-    .filter((event) => event.at - cluster!.at <= to && (key === undefined || (keyOf(event) ?? key) === key))
-    .sort((a, b) => a.at - b.at || a.id - b.id);
-  const tooMany = events.filter(({ name }) => name === "request" || name === "raft-request")[requestsMax];
+  const inTime = kept.filter(({ at }) => at - cluster!.at <= to).sort((a, b) => a.at - b.at || a.id - b.id);
+  const events = inTime.filter((event) => key === undefined || (keyOf(event) ?? key) === key);
+  const counted = keepsLoad ? inTime : events;
+  const tooMany = counted.filter(({ name }) => name === "request" || name === "raft-request")[requestsMax];
   if (tooMany === undefined) return events;
-  warn(
-    `The scenario ends here, after ${requestsMax} requests. Export one key, or a shorter time.`,
-    tooMany.at,
-  );
-  return events.slice(0, events.indexOf(tooMany));
+  const advice = keepsLoad
+    ? "Save it without the load to get the rest."
+    : "Export one key, or a shorter time.";
+  warn(`The scenario ends here, after ${requestsMax} requests. ${advice}`, tooMany.at);
+  return events.filter(({ at }) => at < tooMany.at);
 }
 
 function warnOfSession(

@@ -18,7 +18,9 @@ const firstMs = 1_000;
 export const hasInterruption = (timed: readonly TimedStep[]): boolean =>
   timed
     .filter(({ request, actions }) => request === undefined && actions[0]!.name !== "note")
-    .some((fault) => timed.some(({ at, request }) => at < fault.at && fault.at <= (request?.answeredAt ?? 0)));
+    .some((fault) =>
+      timed.some(({ at, request }) => at < fault.at && fault.at <= (request?.answeredAt ?? 0)),
+    );
 
 /** `timed` and `events` are in the order of time. */
 export function timetable(
@@ -39,7 +41,8 @@ export function timetable(
     elapsedMs += pauseMs(all[index - 1]?.at ?? step.at, step.at);
     const at = Math.round(elapsedMs);
     const { actions } = step;
-    if (step.isLoad === true) operations.push({ at, client: `load-${operations.length + 1}`, do: actions[0]! });
+    if (step.isLoad === true)
+      operations.push({ at, client: `load-${operations.length + 1}`, do: actions[0]! });
     else if (endOf(step) <= (byHand[steps.length + 1]?.at ?? Infinity)) steps.push({ at, do: [...actions] });
     else steps.push({ at, background: true, do: actions.map((each) => ofOwnClient(each, steps.length)) });
   }

@@ -44,6 +44,8 @@ export class Names {
     for (const { action } of actionsOf(scenario)) {
       if (action.name === "add") nodes.add(action.value);
       else if (action.name === "snapshot") snapshots.add(action.value);
+    }
+    for (const { action } of allActionsOf(scenario)) {
       const as = asOf(action);
       if (as !== undefined) operations.add(as);
     }

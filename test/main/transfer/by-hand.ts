@@ -107,7 +107,7 @@ export async function expectRepeatable({ play, read }: ByHand, pace: Pace, isQui
     await lab.call("session.export", { session: session.id, path: join(lab.dataDir, "mine.lightcone") });
     await lab.call("cluster.new", { nodes: 1, preset: "lab" });
     const exported = await lightcone("export mine.lightcone --output mine.yaml");
-    expect(exported).toEqual({ code: 0, output: "The background load is left out.\n" });
+    expect(exported).toEqual({ code: 0, output: "The background load is left out: --load includes it.\n" });
     const text = readFileSync(join(lab.dataDir, "mine.yaml"), "utf8");
     expect(text).toContain(read);
     writeFileSync(join(lab.dataDir, "edited.yaml"), text.replace(read, read.replace("milk", "tea")));

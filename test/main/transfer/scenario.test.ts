@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { SessionFile } from "../../../main/sessions/file.ts";
 import { scenarioOf } from "../../../main/transfer/scenario.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
-import { RunningLab } from "../lab/running-lab.ts";
+import { eventually, RunningLab } from "../lab/running-lab.ts";
 import { itRunsItsBlocks } from "../../docs/runs-its-blocks.ts";
 import { expectRepeatable, twoConcurrentWrites } from "./by-hand.ts";
 import { report } from "./recordings.ts";
@@ -41,7 +41,7 @@ it("real nodes record how clients asked, whichever way they took", async () => {
   await lab.call("session.export", { session: (await lab.state()).session.id, path });
   const { cluster, steps, notes } = await saved(path);
   expect(cluster.storage).toEqual({ clocks: "file" });
-  expect(steps.flatMap((step) => step.do)).toMatchObject([
+  expect(steps.flatMap((step) => step.do).filter(({ name }) => name !== "pace")).toMatchObject([
     { name: "put", value: { w: 3, token: "t", context: "blind", as: "write a" } },
     { name: "delete", value: { context: "write a", sloppy: true } },
     { name: "put", value: { consistency: "causal", client: "session-1" } },
@@ -58,6 +58,27 @@ it("real nodes record how clients asked, whichever way they took", async () => {
   await expect(saved(path, { from: 1 })).rejects.toThrow(
     "--from cannot choose a part of it: use --key or --to",
   );
+});
+
+it("a coordinator that was killed during a write is killed during it again", async () => {
+  const lab = await RunningLab.start({ nodes: 3, pace: "slow", opsPerSecond: 0 });
+  onTestFinished(() => lab.close());
+  const node = "node-1";
+  // So the write still waits when a busy machine gets to the kill.
+  await lab.call("link.set", { from: "node-3", to: node, settings: { blocked: true } });
+  const put = lab.call("data.put", { node, key: "k", value: "a", w: 3 }).catch((error: unknown) => error);
+  await eventually(() => expect(lab.pushed.filter(({ name }) => name === "stored")).toHaveLength(3));
+  await lab.call("node.kill", { node });
+  expect(await put).toMatchObject({ code: "unreachable" });
+  const path = join(lab.dataDir, "mine.lightcone");
+  await lab.call("session.export", { session: (await lab.state()).session.id, path });
+  const { expect: expected, notes } = await saved(path);
+  expect(expected).toEqual([
+    { operations: { as: "write a", error: "unreachable", count: 1 } },
+    { state: { node: "node-2", key: "k", values: ["a"] } },
+    { state: { node: "node-3", key: "k", values: ["a"] } },
+  ]);
+  expect(notes).toEqual([]);
 });
 
 it("a session of 0.1.0 is saved too", async () => {

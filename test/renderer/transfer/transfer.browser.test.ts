@@ -176,6 +176,17 @@ it("hands the trace of the running cluster to a page that answers like Perfetto"
   expect(await (await viewer.waitForFunction("window.trace")).jsonValue()).toContain("node-started node-3");
 });
 
+it("offers to save a scenario with the background load", async () => {
+  await real.running.call("cluster.new", { nodes: 3, preset: "lab" });
+  await real.running.call("load.set", { running: true, opsPerSecond: 10 });
+  await expect.poll(async () => (await real.running.state()).load.ok, { timeout: 30_000 }).toBeGreaterThan(2);
+  await real.running.call("load.set", { running: false });
+  await real.idle();
+  await chooseInMenu(real.page, "Save what I did as a scenario");
+  const offer = real.page.getByRole("button", { name: "Save with the load" });
+  expect(readFileSync(await downloaded(real.page, () => offer.click()), "utf8")).toContain("client: load-1");
+});
+
 it("saves what was done by hand as a scenario, plays it when it is dropped, and names the line of a mistake", async () => {
   const save = () => chooseInMenu(real.page, "Save what I did as a scenario");
   await real.running.call("cluster.new", { nodes: 3, preset: "lab" });

@@ -95,6 +95,7 @@ const actions = partsOf(
     clock: "{ node: B, offset: -5s }",
     snapshot: "healed",
     note: "The network is whole again.",
+    pace: "slow",
     wipe: "A",
     "old-disk": "{ node: A, of: before }",
     disk: "{ node: B, fail: { operation: sync } }",

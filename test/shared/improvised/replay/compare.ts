@@ -67,6 +67,10 @@ export function replay(
       isSilent: !notes.some((note) => names.some((name) => note.includes(name))),
     });
   }
+  const keys = new Set(actions.map(({ params }) => params["key"]));
+  for (const { as, call } of calls)
+    if (call.request.kind === "data" && keys.has(call.request.key))
+      differences.push({ text: `nobody asked for "${as}"`, isOnlyCode: false, isSilent: true });
   const holds = verdict.broken === null && verdict.results.every((each) => each.verdict === "holds");
   return { differences, holds };
 }

@@ -76,7 +76,7 @@ it("waits for the nodes to find each other after a cut that only the scenario's 
       groups: [["A"], ["B", "C"]],
       cut: ["A>B", "B>A", "A>C", "C>A"],
     }),
-    ...put(2_000, "noon", { A: 0 }, { options: { w: 1 } }),
+    ...put(2_000, "noon", { A: 0, B: 3_200, C: 3_200 }, { options: { w: 1 } }),
     [3_000, "A", "hint-kept", { target: "B", dots: ["A:2000"] }, { op: "put", key: "k" }],
     lab(5_000, "heal", {}),
     ...get(5_100, "A", { values: ["noon"] }, { options: { r: 3 } }),
@@ -206,7 +206,7 @@ describe("pauses", () => {
       ...get(2_000, "A", { ok: false, error: "timed_out" }, {}, 1_000),
       lab(2_500, "kill", { node: "B" }),
     ]);
-    expect(scenario.steps.map(({ background }) => background)).toEqual([undefined, true, undefined]);
+    expect(scenario.steps.slice(2)).toMatchObject([{ at: 2_000, background: true }, { at: 2_500 }]);
     expect(scenario.expect).toEqual([{ operations: { as: "read k", outcome: "ok", count: 0 } }]);
     expect(notes).toEqual([]);
   });
@@ -234,7 +234,7 @@ describe("requests", () => {
     expect(scenario.expect).toEqual([]);
     expect(text).toContain("# expect:\n#   - operations: { as: read k, values: [from nowhere], count: 1 }\n");
     expect(notes).toEqual([
-      expect.stringContaining('"read k" reads exactly "from nowhere". It read nothing.'),
+      expect.stringContaining('"read k" reads exactly "from nowhere". In the replay: It read nothing.'),
     ]);
   });
 
@@ -247,7 +247,9 @@ describe("requests", () => {
       ...put(2_000, "2 tea", everywhere, {}, "cart:ada"),
     ]);
     expect(steps).toEqual([expect.stringContaining("value: 2 tea,")]);
-    expect(notes).toEqual([expect.stringContaining("load is left out. It also wrote cart:ada")]);
+    expect(notes).toEqual([
+      expect.stringContaining("load is left out: --load includes it. It also wrote cart:ada"),
+    ]);
   });
 
   it("in a session of 0.1.0, the load is known by its keys, and W by the answers", () => {

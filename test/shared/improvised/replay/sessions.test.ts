@@ -1,0 +1,61 @@
+/** Improvised sessions, saved as scenarios and played again. */
+import { expect, it } from "vitest";
+import { drawFrom } from "../../../../shared/draw.ts";
+import { HandEvents } from "../../../../shared/scenario/from-session/hand-events.ts";
+import { savedScenario } from "../../../../shared/scenario/from-session/saved-scenario.ts";
+import { parseScenario } from "../../../../shared/scenario/parse.ts";
+import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
+import { improvise, User } from "../session.ts";
+import { replay } from "./compare.ts";
+
+const save = (lab: DrivenLab, withLoad = false) =>
+  savedScenario(new HandEvents(withLoad).add(lab.recorded()), { name: "mine" });
+const same = { differences: [], holds: true };
+
+async function newUser(): Promise<User> {
+  const lab = new DrivenLab("slow");
+  await lab.call("cluster.new", { nodes: 3, preset: "lab" });
+  return new User(lab, drawFrom(1));
+}
+
+it.each([1, 3, 4, 5, 6, 7, 8, 9, 10, 11])(
+  "the scenario of session %i gets the same answers",
+  async (seed) => {
+    const { lab, actions } = await improvise(seed);
+    expect(replay(actions, save(lab))).toEqual(same);
+  },
+);
+
+it("a kill stays in the middle of its write, and the comparison notices when it does not", async () => {
+  const user = await newUser();
+  const { lab, actions } = user;
+  void user.send("data.put", { node: "node-1", key: "cart", value: "milk" });
+  await lab.pass(200);
+  await lab.call("node.kill", { node: "node-1" });
+  await lab.pass(2_000);
+  const { text, notes } = save(lab);
+  expect(notes).toEqual([]);
+  expect(replay(actions, { text, notes })).toEqual(same);
+  const fast = replay(actions, { text: text.replace("slow-network", "real"), notes });
+  expect(fast).toMatchObject({ differences: [{ isSilent: true }], holds: false });
+  // The copies of a real node would have been lost with it.
+  const lost = text.replace("slow-network", "slow").replaceAll("[milk]", "[]");
+  expect(replay(actions, { text: lost, notes })).toEqual(same);
+});
+
+it("the load is offered, and fails as often as it did", async () => {
+  const { lab } = await newUser();
+  await lab.call("load.set", { running: true, opsPerSecond: 4 });
+  await lab.pass(3_100);
+  expect(() => save(lab)).toThrow("--load includes it");
+  for (const node of ["node-1", "node-2"]) await lab.call("node.kill", { node });
+  await lab.pass(3_000);
+  await lab.call("load.set", { running: false });
+  await lab.pass(12_000);
+  const { ok, failed } = lab.state().load;
+  const saved = save(lab, true);
+  expect(saved.notes).toEqual([]);
+  expect(parseScenario(saved.text, "mine.yaml").planned!.operations).toHaveLength(ok + failed);
+  expect(saved.text.match(/count: 0|error: /g)).toHaveLength(failed);
+  expect(replay([], saved)).toEqual(same);
+});
