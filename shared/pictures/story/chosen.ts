@@ -69,6 +69,8 @@ export interface Chosen {
   readonly leftOut?: ReadonlySet<number>;
   /** Each value that is written from this event on keeps a colour of its own, also when it is replaced. */
   readonly newFrom?: RecordedEvent | null;
+  /** Stands for `newFrom` where a story goes on from an earlier slide, so that the values keep their colours. */
+  readonly colouredFrom?: RecordedEvent | undefined;
   /** By the id of a timer: how many like rounds it stands for. */
   readonly repeats?: ReadonlyMap<number, number> | undefined;
   /** The broken properties that are drawn. */

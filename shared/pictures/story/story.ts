@@ -33,7 +33,7 @@ import { isForeign } from "./steps.ts";
 import type { Reword } from "./style.ts";
 import type { Moment, TimedFault } from "./timed.ts";
 import { nodeTone } from "./tones.ts";
-import type { DrawnFault, Story, Stub, Value } from "./types.ts";
+import type { DrawnFault, RoleBand, Story, Stub, Value } from "./types.ts";
 import { unansweredOf } from "./unanswered.ts";
 import { noValues, type Values } from "./values.ts";
 import { spanBarsOf } from "./written.ts";
@@ -62,7 +62,7 @@ export function laneValuesOf(eventLog: EventLog, chosen: Chosen): Values {
     styleOf(eventLog).values?.(eventLog, chosen) ??
     (key === null
       ? { ...noValues, shorten: shortenerOf(eventLog) }
-      : valuesOf(eventLog, key, chosen.until, chosen.newFrom, chosen.isStrong))
+      : valuesOf(eventLog, key, chosen.until, chosen.colouredFrom ?? chosen.newFrom, chosen.isStrong))
   );
 }
 
@@ -129,6 +129,7 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
     marks.find(
       (mark) => mark.node === node && mark.lead.at === at && mark.events.at(-1)!.id >= (turn?.id ?? 0),
     )?.x ?? (at < drawnFrom ? -Infinity : placeOf(columns, at));
+  const roles = style.roles?.(eventLog, chosen, { key, nodes, marks, columns, values }, placeOnLane) ?? [];
   return {
     key,
     look,
@@ -158,8 +159,8 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
             ? -Infinity
             : placeOf(columns, at)),
     ),
-    roles: (style.roles?.(eventLog, chosen, { key, nodes, marks, columns, values }, placeOnLane) ?? []).map(
-      (role) => untilGap(untilCrash(role, faults), faults),
+    roles: (chosen.settled === undefined ? roles : withRetriesJoined(roles)).map((role) =>
+      untilGap(untilCrash(role, faults), faults),
     ),
     faults,
     breaches: (chosen.violations ?? []).flatMap((violation) => violation.breachOf(markOf)),
@@ -199,6 +200,23 @@ function withLoss(
     ...fault,
     note: held.length === 1 ? "the only copy is gone" : `the only copy of ${lost.at(-1)!.text} is gone`,
   };
+}
+
+/** A node that stands for election again and again has one strip: "candidate, term 2 to 9". */
+function withRetriesJoined(roles: readonly RoleBand[]): RoleBand[] {
+  const series: RoleBand[][] = [];
+  for (const role of roles) {
+    const last = series.at(-1)?.at(-1);
+    const isRetry = last?.isLeader === false && !role.isLeader && last.turns.includes(role.turns[0]!);
+    if (isRetry) series.at(-1)!.push(role);
+    else series.push([role]);
+  }
+  return series.map(([first, ...retries]) => {
+    const last = retries.at(-1);
+    if (last === undefined) return first!;
+    const text = `${first!.text} to ${last.text.split(" ").at(-1)}`;
+    return { ...first!, text, to: last.to, turns: [first!.turns[0]!, ...last.turns.slice(1)] };
+  });
 }
 
 /** Several nodes may crash at one time, each in a column of its own. A role ends at the crash of its own node. */

@@ -56,5 +56,9 @@ export function checkPictures({ deck, runs }: Tried): string[] {
   const flaws = diagrams.flatMap((seen) =>
     flawsOf(seen, runs).map((flaw) => `${flaw} (slide ${seen.slide})`),
   );
+  const isChangeDrawn = changed.picture.labels.some(({ label }) =>
+    /^(crashes|lost|.* late)$/.test(label.lines[0]!.text),
+  );
+  if (!isChangeDrawn) flaws.push("change not drawn: on the first slide");
   return [...new Set(flaws), ...misaligned(original, changed)];
 }

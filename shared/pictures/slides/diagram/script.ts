@@ -14,6 +14,7 @@ export interface Script {
   readonly whole?: EventLog;
   /** See `Chosen`. */
   readonly settled?: EventLog;
+  readonly colouredFrom?: RecordedEvent;
   /** Nothing before this event is drawn. */
   readonly from?: RecordedEvent;
   readonly keys?: readonly Key[];

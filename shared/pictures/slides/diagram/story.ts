@@ -71,6 +71,7 @@ function chosenBy(eventLog: EventLog, script: Script): Chosen {
     from: begin,
     hides,
     leftOut: left,
+    colouredFrom: script.colouredFrom,
     settled: script.settled,
     newFrom: from ?? null,
     labelTones: script.labelTones,

@@ -30,6 +30,8 @@ export interface Part {
 
 /** The numbers of columns that are tried for a slide. */
 const sizes = [30, 22, 16, 11, 7];
+/** The first slide has at least so many columns from the difference on. */
+const effectsMin = 4;
 /** A longer run goes from its first slides straight to its last one. */
 const slidesMax = 4;
 
@@ -48,7 +50,7 @@ function fits({ figure }: Part, height: number, panels = 1): boolean {
   // Low cards become wide, and take the room of the lanes.
   const suitsHalf = pitch >= least.pitch * sizeMin && plot.right >= canvas.width * 0.6;
   const isRoomy = unit >= least.unit * sizeMin && (panels === 1 || suitsHalf);
-  return isRoomy && missing.length === 0 && strays * 3 + omissions * 2 + crossings <= 5;
+  return isRoomy && missing.length === 0 && strays * 3 + omissions * 2 + crossings <= (panels === 1 ? 5 : 2);
 }
 
 /** One run, from which parts are cut. */
@@ -97,10 +99,10 @@ class Pager {
   }
 
   /** At most `size` columns. It leaves more than a few for the next slide, or none. */
-  part(from: RecordedEvent, size: number): Part {
+  part(from: RecordedEvent, size: number, endMin = 0): Part {
     const begin = this.indexOf(from);
     const isLast = begin + size >= this.count;
-    const first = begin + Math.ceil(size * 0.6);
+    const first = Math.min(begin + size, Math.max(endMin, begin + Math.ceil(size * 0.6)));
     const end = isLast
       ? this.count
       : this.calmest(first, Math.max(first, Math.min(begin + size, this.count - 5)));
@@ -140,13 +142,16 @@ class Pager {
   }
 }
 
-/** The parts of both runs around their first difference, which lies in their first half unless they are whole. */
+/** The parts of both runs around their first difference. They begin with the lesson if there is room for that. */
 function openingOf(pagers: Both<Pager>, split: RecordedEvent, size: number): Both<Part> {
   const { right } = pagers;
   const index = right.indexOf(split);
   const earliest = Math.min(index - Math.floor(size / 2), right.count - size);
-  const begin = earliest <= 0 ? 0 : right.calmest(earliest, earliest + Math.floor(size / 4));
-  const parts = onBoth((side) => pagers[side].part(right.eventAt(begin), size));
+  const begin =
+    earliest <= 0 || index + effectsMin <= size
+      ? 0
+      : right.calmest(earliest, earliest + Math.floor(size / 4));
+  const parts = onBoth((side) => pagers[side].part(right.eventAt(begin), size, index + effectsMin));
   RunDiagram.align(
     onBoth((side) => parts[side].figure),
     split,
@@ -189,7 +194,7 @@ export function* pagesOf(runs: WhatIfRuns, scripts: Scripts, { headline, text }:
   for (const size of sizes.slice(0, 3)) {
     yield 1;
     const { left, right } = opening(size);
-    if (!left.isLast) break;
+    if (left.begin > 0 || !left.isLast) break;
     if (fits(left, height, 2) && fits(right, height, 2))
       return [[left, right], ...(yield* continuationOf(pagers.right, right, height))];
   }

@@ -19,12 +19,15 @@ export class RunDiagram extends Diagram {
   constructor(eventLog: EventLog, script: Script) {
     super(eventLog, { ...script, whole: eventLog });
     this.eventLog = eventLog;
+    // A message or request that an earlier slide began is drawn from its beginning again.
+    const earlier = this.story.marks.findLast(({ events }) => timeOrder(events[0]!, script.from!) < 0);
+    if (earlier !== undefined) this.#fitting = { divider: { x: earlier.x + behind, text: "continues here" } };
   }
 
   /** Puts both on one axis. `split`: the send or the kill behind which the runs differ. */
   static align({ left, right }: Both<RunDiagram>, split: RecordedEvent): void {
     const axis = commonAxis({ left: left.story, right: right.story });
-    const x = axis.right(right.#placeOf(split));
+    const x = Math.min(axis.left(left.#placeOf(split)), axis.right(right.#placeOf(split)));
     const span = Math.max(axis.left(left.length), axis.right(right.length));
     left.#fitting = { other: right, span, placing: axis.left, divider: { x, text: null } };
     right.#fitting = { other: left, span, placing: axis.right, divider: { x, text: "first difference" } };

@@ -23,7 +23,6 @@ import type { Mark, Story } from "../../story/types.ts";
 import { scriptOf } from "../diagram/figure.ts";
 import type { Script } from "../diagram/script.ts";
 import { tell } from "../diagram/story.ts";
-import { messageName } from "../diagram/words.ts";
 import { Run } from "../shot.ts";
 import { hitBy } from "./aims.ts";
 import { repeatsIn } from "./repeats.ts";
@@ -50,10 +49,10 @@ function authorsScript({ scenario }: WhatIfRuns, eventLog: EventLog): Script {
   );
 }
 
-function wordsFor({ scenario, right }: WhatIfRuns, whatIf: WhatIf, hit: RecordedEvent): Said {
+function wordsFor(whatIf: WhatIf): Said {
   if ("crash" in whatIf) return { text: "crashes" };
-  const fate = "drop" in whatIf ? "lost" : `${formatDuration(whatIf.delay.by)} late`;
-  return { text: `${messageName(scenario, right.eventLog, hit)}: ${fate}`, on: "message", tone: "bad" };
+  const text = "drop" in whatIf ? "lost" : `${formatDuration(whatIf.delay.by)} late`;
+  return { text, on: "message", tone: "bad" };
 }
 
 /** A lesson slows its links down so that its messages come one by one. That is not a fault. */
@@ -83,7 +82,11 @@ export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
   const first = hits[0]!.event;
   const authors = onBoth((side) => authorsScript(runs, histories[side]));
   const hitEvents = hits.map(({ event }) => event);
-  const keys = [...new Set([...authors.left.keys!, ...hitEvents.flatMap(({ key }) => key ?? [])])];
+  // A lesson without a diagram has not chosen a key. Its last request is the one that it is about.
+  const { picture = { diagram: {} } } = runs.scenario;
+  const lastKey = picture.diagram === undefined ? histories.left.all.findLast(isRequest)?.key : undefined;
+  const ownKeys = lastKey === undefined ? authors.left.keys! : [lastKey];
+  const keys = [...new Set([...ownKeys, ...hitEvents.flatMap(({ key }) => key ?? [])])];
   const opening = first.node === labLane ? first : stepOf(histories.right, first)[0]!;
   const { start } = new Run(runs.scenario, histories.left);
   const from = [authors.left.from!, start].find((event) => timeOrder(event, opening) <= 0) ?? opening;
@@ -111,6 +114,7 @@ export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
       ...script,
       keys,
       from,
+      colouredFrom: from,
       settled: eventLog,
       lanes: undefined,
       hidden: script.hidden!.filter((event) => !isNew(event)),
@@ -119,9 +123,7 @@ export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
       accented: sends,
       said: new Map([
         ...words,
-        ...(side === "right"
-          ? hits.map(({ whatIf, event }) => [event.id, wordsFor(runs, whatIf, event)] as const)
-          : []),
+        ...(side === "right" ? hits.map(({ whatIf, event }) => [event.id, wordsFor(whatIf)] as const) : []),
       ]),
     };
   });

@@ -42,6 +42,8 @@ export function bordersOf(
 
 /** The height at which a message from one height to another stops: at the first border of a cut, or before the next lane. */
 export function stopOf(sheet: Sheet, cause: DrawnFault | undefined, from: number, to: number): number {
+  // A message to its own sender leaves upwards, like its loop.
+  if (from === to) return from - sheet.em * 1.5;
   const passed = (cause === undefined ? [] : bordersOf(sheet, cause, cause.kind === "partition")).filter(
     (y) => (y - from) * (y - to) < 0,
   );

@@ -217,7 +217,11 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
     anchor: anchorOf(sheet, role, span, y),
     fences: sheet.fencesOf(role.node),
     priority: role.isLeader ? priorities.leader : priorities.role,
-    places: isInBand ? either(within, below) : below,
+    places: isInBand
+      ? either(within, below)
+      : sheet.frame.slide?.isCompact === true
+        ? either(below, within)
+        : below,
     ...(isInBand && { halo: null }),
     ...(isInBand && sheet.frame.slide?.isCompact === true && { onBar: row.y }),
   });

@@ -26,6 +26,9 @@ const answersClient = (event: RecordedEvent): boolean =>
 
 const matterAlike = ({ story }: Sheet): boolean => story.look.messagesMatterAlike;
 
+const isAccented = ({ focus }: Sheet, part: Arrow | Stub): boolean =>
+  focus.slide?.accented?.has(part) === true;
+
 export function drawMessages(sheet: Sheet): void {
   const { story, focus } = sheet;
   const way = new Set(drawWay(sheet));
@@ -115,10 +118,10 @@ function drawAlike(sheet: Sheet, way: ReadonlySet<Arrow>): void {
 /** On a slide, only the messages that its author points at are loud. So is one that makes a cut inconsistent. */
 function drawOnSlide(sheet: Sheet, way: ReadonlySet<Arrow>): void {
   const { story } = sheet;
-  const { stress, accented, cut, hidesVerdict } = sheet.focus.slide!;
+  const { stress, cut, hidesVerdict } = sheet.focus.slide!;
   const orphans = new Set<Arrow | Stub>(cut === null || hidesVerdict ? [] : orphansOf(story, cut));
   const penOf = (part: Arrow | Stub): Pen => {
-    if (accented?.has(part) === true) return { colour: "accent", isHighlighted: true };
+    if (isAccented(sheet, part)) return { colour: "accent", isHighlighted: true };
     const plain =
       stress === null ? (isNew(part.value) ? part.value.tone : story.key === null ? "text-2" : null) : null;
     const colour = orphans.has(part)
@@ -203,7 +206,7 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
   const [start, end] = [sheet.pointOf(from), sheet.pointOf(to)];
   if (start === null || end === null) return drawHalfHidden(sheet, arrow, pen);
   if (start[1] === end[1] && from.node !== to.node) return;
-  if (from.node === to.node && !matterAlike(sheet)) return;
+  if (from.node === to.node && !matterAlike(sheet) && !isAccented(sheet, arrow)) return;
   if (end[0] < sheet.plot.left || start[0] > sheet.plot.right) return;
   // In the window, a click on a mark tells which arrows are its own.
   const detour = detourOf(sheet, arrow, start, end);
@@ -263,6 +266,7 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
     // The words for a repair or for a value that was read are a part of the story. Those of an errand are not.
     anchor: label === arrow.label && !isAlongside ? points[0] : undefined,
     ...(sheet.isSlide && { way, anchor: detour?.corners[corners.length >> 1] ?? points[1] }),
+    ...(isAccented(sheet, arrow) && { priority: priorities.accentedMessage }),
     isOptional,
     needsClearRoom,
     ...(isAlongside && detour === null && { along: start }),
@@ -360,7 +364,9 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
   if (start === null || !sheet.sees(stub.from.x) || stub.fate === "unknown") return;
   const ends = Map.groupBy(
     stub.receivers.filter((node) =>
-      rows.rowOf.has(node) ? rows.rowOf.get(node)!.y !== start[1] : frame.slide === undefined,
+      rows.rowOf.has(node)
+        ? rows.rowOf.get(node)!.y !== start[1] || isAccented(sheet, stub)
+        : frame.slide === undefined,
     ),
     (node) => stopOf(sheet, stub.cause, start[1], heightOf(sheet, node, stub.from.node)),
   );
@@ -416,17 +422,19 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
       continue;
     const font =
       frame.slide !== undefined && pen.isHighlighted ? sheet.font(1.1, 650) : sheet.font(0.95, 450);
-    const line = { text, fill: isOpen ? "text-3" : "cut", font };
+    const line = { text, fill: !isOpen ? "cut" : isAccented(sheet, stub) ? "accent" : "text-3", font };
     sheet.labels.push({
       lines: [line],
       way,
       anchor: isOpen && !sheet.isSlide ? undefined : [Math.min(end[0], sheet.plot.right), end[1]],
+      ...(frame.slide?.isCompact === true && stub.isNamed !== true && { shorter: [{ ...line, text: fate }] }),
       ...(stub.shortLabel !== undefined &&
         stub.isNamed !== true && {
           shorter: [{ ...line, text: isPlain ? stub.shortLabel : `${stub.shortLabel} ${fate}` }],
         }),
       priority:
         pen.isHighlighted || (matterAlike(sheet) && !isOpen) ? priorities.highlightedStub : priorities.stub,
+      ...(isAccented(sheet, stub) && { priority: priorities.accentedMessage }),
       ...(story.look.namesMessages &&
         !matterAlike(sheet) &&
         frame.slide === undefined && { along: start, needsClearRoom: true }),

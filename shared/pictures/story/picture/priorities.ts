@@ -10,6 +10,7 @@ export const priorities = {
   operation: 95,
   traitor: 95,
   relation: 92,
+  accentedMessage: 91,
   markedEvent: 90,
   note: 88,
   bandInside: 87,

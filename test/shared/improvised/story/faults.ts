@@ -22,7 +22,9 @@ function claimsOf(fault: DrawnFault): string[] {
   if (fault.kind === "partition") return fault.cut.map((link) => `cut ${link}`);
   if (fault.kind === "rule") return [text.replace(":", "")];
   if (fault.kind === "down")
-    return [`down ${fault.node} ${text.replace(/removed|leave failed.*/, "stopped")}`];
+    return [
+      `down ${fault.node} ${text.replace(/removed|leave failed.*/, "stopped").replace(/ before sending.*/, "")}`,
+    ];
   if (text === "told to stop") return [`stopping ${fault.node}`];
   if (fault.kind === "node" && text.startsWith("clock")) return [`clock ${fault.node}`];
   if (fault.kind === "node") return [`disk ${fault.node} ${said(diskWords)[0] ?? text}`];

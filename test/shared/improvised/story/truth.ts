@@ -51,6 +51,7 @@ function factsAfter(before: readonly string[], event: RecordedEvent, cut: readon
     before.some((fact) => fact.startsWith(`down ${node} `))
       ? [...before]
       : [...without(`(paused|disk|stopping) ${node}`), `down ${node} ${how}`];
+  if (event.name === "traitor") return [...before, `traitor ${node}`];
   if (event.node !== "lab") return event.name === "start" ? without(`down ${node}`) : down("stopped");
   switch (event.name) {
     case "kill":
@@ -110,7 +111,8 @@ export class Truth {
     this.byRequest = Map.groupBy(this.locals, ({ request }) => request);
     let cut: readonly string[] = [];
     for (const event of this.locals) {
-      if (event.node === "lab" ? harmless.test(event.name) : !/^(start|stop)$/.test(event.name)) continue;
+      if (event.node === "lab" ? harmless.test(event.name) : !/^(start|stop|traitor)$/.test(event.name))
+        continue;
       this.changes.push({ event, facts: factsAfter(this.changes.at(-1)?.facts ?? [], event, cut) });
       if (event.name === "partition" || event.name === "heal") cut = fields(event).cut ?? [];
     }
