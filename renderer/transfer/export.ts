@@ -16,7 +16,7 @@ export function sessionName(): string {
   return (mode.kind === "recorded" ? mode.session : lab?.session)?.name ?? "";
 }
 
-export const exportName = (extension: string): string => `${plainFileName(sessionName())}.${extension}`;
+const exportName = (extension: string): string => `${plainFileName(sessionName())}.${extension}`;
 
 export const save = (file: Blob, name: string): void => void saveFile(file, name);
 

@@ -54,18 +54,13 @@ async function printed(sheet: Sheet, format: SheetFormat, name: string): Promise
   return { files: [{ name: `${name}.${format}`, content }], notes: [] };
 }
 
-/** `name` is any text. `notes`: sentences about what the sheet does not show. */
-export async function saveSheet(
-  sheet: Sheet,
-  format: SheetFormat,
-  name: string,
-  notes: readonly string[] = [],
-): Promise<void> {
+/** `name` is any text. */
+async function saveSheet(sheet: Sheet, format: SheetFormat, name: string): Promise<void> {
   try {
     const handout = await printed(sheet, format, plainFileName(name));
     const file = handout.files[0]!;
     save(new Blob([file.content as BlobPart], { type: sheetFormats[format].type }), file.name);
-    for (const text of [...notes, ...handout.notes]) showToast({ level: "warning", text });
+    for (const text of handout.notes) showToast({ level: "warning", text });
   } catch (error) {
     showToast({ level: "error", text: `The picture could not be saved. ${messageOf(error)}` });
   }

@@ -68,13 +68,17 @@ async function expectSaved(
   await real.page.mouse.move(0, 0);
   await real.idle();
   const labels = [...(await view.locator("text").allTextContents()), ...more];
+  // The toasts about earlier files may cover the view.
+  await real.page.locator("ol:has(> [data-swipe-direction])").evaluateAll((lists) => {
+    for (const { style } of lists) style.visibility = "hidden";
+  });
   const shot = keep(`${name}.screen.png`, await view.screenshot());
   const png = keep(`${name}.png`, await saved(named, "PNG"));
   const differing = await real.page.evaluate(
     inkDiffering,
     [shot, png].map((bytes) => bytes.toString("base64")),
   );
-  // The screenshot also has controls and notices.
+  // The screenshot also has controls.
   expect.soft(differing, name).toBeLessThan(0.2);
   for (const [format, title] of [
     ["svg", "SVG"],
