@@ -28,6 +28,9 @@ steps:
     do:
       - rule: { do: delay, by: 400ms, message: JOIN }
       - rule: { do: delay, by: 400ms, message: GOSSIP }
+      # Only a crash in a what-if sets these off.
+      - rule: { do: delay, by: 400ms, message: PING_REQ }
+      - rule: { do: delay, by: 400ms, message: NACK }
   - do: { add: newcomer }
     caption: The newcomer greets three nodes.
     look: [third hears]

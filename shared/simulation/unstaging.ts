@@ -5,14 +5,19 @@ import type { Tagged } from "../node/types.ts";
 import type { Action } from "../scenario/schema.ts";
 import type { Unstaged } from "../scenario/schema/what-if.ts";
 import type { WorldParts } from "./parts.ts";
+import type { VirtualTime } from "./virtual-time.ts";
+
+interface World extends WorldParts {
+  readonly time: VirtualTime;
+}
 
 export class Unstaging {
-  readonly #world: WorldParts;
+  readonly #world: World;
   readonly #unstaged: Unstaged;
   readonly #ordinaryTimers: Tagged | undefined;
   #isChanged = false;
 
-  constructor(world: WorldParts, unstaged: Unstaged, ordinaryTimers: Tagged | undefined) {
+  constructor(world: World, unstaged: Unstaged, ordinaryTimers: Tagged | undefined) {
     this.#world = world;
     this.#unstaged = unstaged;
     this.#ordinaryTimers = ordinaryTimers;

@@ -16,6 +16,8 @@ const leaderCrashes = "crash: { node: B, at: 1064.108 }";
 const aliveIsLate = "delay: { message: ALIVE, from: N2, to: N1, nth: 2, by: 1500 }";
 
 it.each([
+  [49, "crash: { node: B, at: 1094.268 }", /^B commits x = tea.* is elected in term 3/],
+  [9, "drop: { message: REPLICATE_ACK, from: B, to: A, nth: 2 }", /is not acknowledged \(timed out\)/],
   [49, leaderCrashes, /^([AC]) is elected in term 3.* \1 commits x = tea/],
   [28, "drop: { message: VOTE_REPLY, from: B, to: A, nth: 2 }", /is elected in term 4/],
   [

@@ -33,9 +33,11 @@ function cutsIn(events: Events): string[] {
 export function majorityElects({ runs }: Said): string[] {
   const events = runs.right.eventLog.all;
   const roles = events.filter(({ name }) => name === "raft-role");
-  // A member that finds its own vote or log lost is no voter any more.
-  const forgetful: string[] = events.filter(({ name }) => name === "raft-amnesia").map(({ node }) => node);
-  const running = runningIn(events).filter((node) => !forgetful.includes(node));
+  // A member that finds its own vote or log lost, or two leaders in one term, votes no more.
+  const withdrawn: string[] = events
+    .filter(({ name }) => name === "raft-amnesia" || name === "raft-violation")
+    .map(({ node }) => node);
+  const running = runningIn(events).filter((node) => !withdrawn.includes(node));
   const cuts = cutsIn(events);
   const reached = (node: string) =>
     running.filter((peer) => !cuts.includes(`${node}>${peer}`) && !cuts.includes(`${peer}>${node}`));

@@ -51,7 +51,10 @@ const courseFacts = (run: SettledRun): Fact[] =>
   run.record.nodes.flatMap((node): Fact[] => {
     const labels = localsOf(run, "label").filter((event) => event.node === node && event.id > run.start.id);
     const states = withoutRepeats(labels.map((event) => `“${detailOf(event, "label").text}”`));
-    const course = states.length === 0 ? "keeps its state" : `goes through ${states.join(", ")}`;
+    const course =
+      states.length === 0
+        ? "keeps its state"
+        : `takes another course: ${states.length > 1 ? "its states are" : "its only new state is"} ${states.join(", ")}`;
     const outputs = textsOf(run, node, "output").join(", then ") || "nothing";
     return [
       { topic: `outputs of ${node}`, sentence: `${node} outputs ${outputs}.`, role: "detail" },

@@ -6,7 +6,7 @@ import { messageIn, type OneMessage, type WhatIf } from "../../../scenario/schem
 import { carriesDataIn } from "../../../trace/data-messages.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { fieldOf } from "../../../trace/typed.ts";
+import { fieldOf, isLocal } from "../../../trace/typed.ts";
 import { messageName } from "../diagram/words.ts";
 
 /** Longer than a round trip, than most timeouts of algorithms, and than that of a request. */
@@ -41,7 +41,11 @@ export const isUpAt = (eventLog: EventLog, node: NodeId, moment: TimeMs): boolea
 /** The crash of a node right behind everything that happens at this moment. Null when it is down then. */
 export function crashAfter(eventLog: EventLog, node: NodeId, moment: TimeMs): WhatIf | null {
   const at = (Math.round((moment - eventLog.first) * 1_000) + 1) / 1_000;
-  return isUpAt(eventLog, node, moment) ? { crash: { node, at } } : null;
+  // A node that crashes by itself exits a little later.
+  const last = eventLog
+    .lane(node)
+    .findLast((event) => event.at <= moment && isLocal(event, "start", "crash"));
+  return isUpAt(eventLog, node, moment) && last?.name !== "crash" ? { crash: { node, at } } : null;
 }
 
 /** The send or the lab's kill by which a what-if shows in its run. Undefined when it has hit nothing. */

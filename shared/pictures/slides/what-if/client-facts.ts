@@ -2,8 +2,8 @@
 import type { CallRecord, DataRequest } from "../../../scenario/run.types.ts";
 import { listed } from "../../../text/listed.ts";
 import { capitalised } from "../../../text/phrases.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
 import { shortened } from "../../story/labels.ts";
-import { isUpAt } from "./aims.ts";
 import { type Fact, localsOf, type SettledRun } from "./facts.ts";
 
 const valueMax = 24;
@@ -20,14 +20,13 @@ function subjectOf({ call: { request, node, client } }: CallRecord): string {
   return `${isNamed ? `${capitalised(client)}'s` : "The"} ${op === "get" ? "read" : op} at ${node}`;
 }
 
-function resultOf({ call, answer, returnedAt }: CallRecord, run: SettledRun): string {
-  const { eventLog, record } = run;
+function resultOf({ call, answer }: CallRecord): string {
   const isRead = (call.request as DataRequest).op === "get";
   if (answer === null) return "gets no answer";
   if (answer.ok) return isRead ? `returns ${valuesText(answer.values)}` : "is acknowledged";
-  const isAnswered = localsOf(run, "reply").some(({ request }) => request === answer.request);
-  if (!isAnswered && !isUpAt(eventLog, call.node, record.span!.from + returnedAt!))
+  if (answer.code === "unreachable")
     return `${answer.definite ? "fails" : "gets no answer"}, because ${call.node} is down`;
+  if (answer.code === "compare_failed") return "is refused, because its condition is false";
   return `${answer.definite || isRead ? "fails" : "is not acknowledged"} (${answer.code.replaceAll("_", " ")})`;
 }
 
@@ -48,12 +47,16 @@ export function clientFacts(run: SettledRun): Fact[] {
   const isTold = ({ call, returnedAt, outcome }: CallRecord) =>
     call.request.kind === "data" && (outcome !== "ok" || span!.from + returnedAt! > run.start.at + 0.001);
   return [...Map.groupBy(calls.filter(isTold), subjectOf)].toReversed().map(([subject, own]) => {
-    const requests = new Set(own.map(({ answer }) => answer?.request));
+    const isOwn = ({ node, at }: RecordedEvent) =>
+      own.some(
+        ({ call, invokedAt, returnedAt }) =>
+          call.node === node && at >= span!.from + invokedAt && at <= span!.from + (returnedAt ?? Infinity),
+      );
     return {
       topic: subject,
-      sentence: `${subject} ${resultsText(own.map((call) => resultOf(call, run)))}.`,
+      sentence: `${subject} ${resultsText(own.map(resultOf))}.`,
       otherwise: `${subject} is never made.`,
-      events: ends.filter(({ request }) => requests.has(request)),
+      events: ends.filter(isOwn),
     };
   });
 }

@@ -68,6 +68,13 @@ function factsOf(run: SettledRun): Fact[] {
   return [...kindOutcomeOf(run.scenario.cluster).facts(run), { topic: "down", sentence }];
 }
 
+/** An alarm comes first. One with events does so only if it happens before the answer, because a reader takes it for the cause. */
+function withAlarm(answers: readonly Fact[], alarm: Fact | undefined): readonly Fact[] {
+  if (alarm === undefined) return answers;
+  const isLater = (alarm.events?.[0]?.id ?? 0) > (answers[0]?.events?.[0]?.id ?? 0);
+  return answers.toSpliced(isLater ? 1 : 0, 0, alarm);
+}
+
 const sentencesOf = (facts: readonly Fact[]): string[] => facts.map(({ sentence }) => sentence);
 
 export function outcomeOf(runs: WhatIfRuns): Outcome {
@@ -89,7 +96,7 @@ export function outcomeOf(runs: WhatIfRuns): Outcome {
   const alarms = news.filter(
     ({ role, topic }) => role === "alarm" && !before.some((fact) => fact.topic === topic),
   );
-  const leading = [...sentencesOf(alarms.slice(0, 1)), ...sentencesOf(answers)];
+  const leading = sentencesOf(withAlarm(answers, alarms[0]));
   const headline = [...(isSame ? ["The same outcome."] : []), ...fitting(leading, headlineMax)];
   const isAnswerSame = !answers.some((fact) => news.includes(fact));
   const former = sentencesOf(asked).find((sentence) => !sentencesOf(now).includes(sentence));

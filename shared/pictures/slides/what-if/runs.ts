@@ -95,7 +95,9 @@ export function* playingWhatIfs(
   const eventLog = EventLog.of([...left.eventLog.all.slice(0, shared), ...events.slice(shared)]);
   // An earlier one may come to nothing because of a later one.
   if (hitBy(eventLog, whatIfs.at(-1)!) === undefined)
-    throw new Error(`This run has no moment at which ${describeWhatIf(whatIfs.at(-1)!)}.`);
+    throw new Error(
+      `This run has no moment at which ${describeWhatIf(whatIfs.at(-1)!, scenario, eventLog)}.`,
+    );
   return { scenario, seed, whatIfs, shared, left, right: { record, verdict, eventLog } };
 }
 

@@ -8,6 +8,7 @@ import {
 } from "../../../../pictures/slides/what-if/facts.ts";
 import { listed } from "../../../../text/listed.ts";
 import { plural } from "../../../../text/phrases.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
 import { detailOf } from "../../../../trace/typed.ts";
 import { rumourOf } from "../spread/rounds.ts";
 
@@ -39,7 +40,11 @@ function spreadFact({ scenario, eventLog, start }: SettledRun, about: NodeId): F
     hearers.length === 0
       ? `No node hears of “${about}”.`
       : `${who} nodes know of “${about}” after ${plural(rounds, "round")}.`;
-  return { topic: `news of ${about}`, sentence, role: "answer" };
+  const carrierOf = ({ node, id }: RecordedEvent) =>
+    eventLog.lane(node).findLast((event) => event.id < id && event.type === "receive")?.name;
+  const isProbed = hearers.some(({ event }) => carrierOf(event) === "PING_REQ");
+  const reason = isProbed ? " The probes for the silent node carry the news too." : "";
+  return { topic: `news of ${about}`, sentence: sentence + reason, role: "answer" };
 }
 
 /** The nodes that have stopped by themselves. */

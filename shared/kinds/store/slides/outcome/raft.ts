@@ -52,11 +52,13 @@ function electionsText(run: SettledRun, wins: readonly RecordedEvent[]): string 
 
 /** Speaks of the node that hears the most others. */
 function voteWaits({ record: { events, nodes, span }, up }: SettledRun): Fact[] {
-  const forgetful = events.findLast(
-    (event) => isLocal(event, "raft-amnesia") && up.includes(event.node),
-  )?.node;
-  if (forgetful !== undefined) {
-    const sentence = `${forgetful} has noticed that it lost data, and votes no more. The others wait for a majority without it.`;
+  const withdrawal = events.findLast(
+    (event) => isLocal(event, "raft-amnesia", "raft-violation") && up.includes(event.node),
+  );
+  if (withdrawal !== undefined) {
+    const { invariant } = detailOf(withdrawal, "raft-violation");
+    const reason = invariant === undefined ? "it has lost data" : `${invariant} is broken`;
+    const sentence = `${withdrawal.node} notices that ${reason}, and votes no more. The others wait for its vote.`;
     return [{ topic: "votes", sentence, role: "wait" }];
   }
   const arrivals = events.filter(
@@ -97,10 +99,22 @@ function leaderFacts(run: SettledRun): Fact[] {
     })),
     { topic: "leaders", sentence, events },
     ...(wins.length > 0 || leaders.size === 0
-      ? [{ topic: "change of leader", sentence, role: "alarm" } as const]
+      ? [{ topic: "change of leader", sentence, events: wins, role: "alarm" } as const]
       : []),
     ...(leaders.size === 0 ? voteWaits(run) : []),
   ];
+}
+
+/** A leader commits an entry of an earlier term only through one of its own (Ongaro and Ousterhout 2014, §5.4.2). */
+function howCommitted(run: SettledRun, applied: RecordedEvent): string {
+  const earlier = run.eventLog.lane(applied.node).filter(({ id }) => id < applied.id);
+  const { term } = roleIn(earlier.findLast((event) => isLocal(event, "raft-role"))!);
+  const entry = earlier
+    .flatMap((event) => detailOf(event, "raft-append").entries ?? [])
+    .findLast(({ request }) => request === detailOf(applied, "raft-apply").request);
+  if (entry !== undefined && entry.term !== term) return `, together with an entry of its own term ${term}`;
+  const follower = deciderOf(run, applied);
+  return follower === undefined ? "" : ` when ${follower} has confirmed it`;
 }
 
 /** What becomes of the entry of a write. Null for one that was committed before the lesson begins. */
@@ -115,10 +129,9 @@ function entryFact(run: SettledRun, key: string, value: string): Fact | null {
   const [commit] = applied;
   if (commit !== undefined) {
     if (commit.id < run.start.id) return null;
-    const follower = deciderOf(run, commit);
     return {
       topic,
-      sentence: `${commit.node} commits ${topic}${follower === undefined ? "" : ` when ${follower} has confirmed it`}.`,
+      sentence: `${commit.node} commits ${topic}${howCommitted(run, commit)}.`,
       events: applied,
     };
   }
