@@ -10,6 +10,7 @@ import { describe, expect, it } from "vitest";
 import { recordingOf } from "../../main/scenario/recorded-lesson.ts";
 import { replay } from "../../shared/formats/recorded-lesson/replay.ts";
 import { deckOf } from "../../shared/pictures/slides/deck.ts";
+import { sizeFor } from "../../shared/pictures/slides/draw-slide.ts";
 import { warningsOf } from "../../shared/pictures/slides/rules/warnings.ts";
 import { judge } from "../../shared/scenario/expectations/judge.ts";
 import { parseLesson } from "../../shared/scenario/parse.ts";
@@ -18,6 +19,7 @@ import { Diagram } from "../../shared/pictures/slides/diagram/diagram.ts";
 import { labLane } from "../../shared/trace/event.ts";
 import { EventLog } from "../../shared/trace/event-log.ts";
 import { lessonOf } from "../shared/pictures/slides/decks.ts";
+import { diagramsIn, misplacedLabels } from "../shared/pictures/slides/label-owners.ts";
 import { unproven } from "./proofs.ts";
 import { complaints, everyFile, pathOf, recordedLessons, sourceOf, textOf } from "./scenarios.ts";
 import { thumbnailOf } from "./thumbnails.ts";
@@ -79,6 +81,10 @@ it.each(lessons)("%s shows what its run proves", (file) => {
   expect(deck.problems).toEqual([]);
   expect(warningsOf(deck)).toEqual([]);
   expect(unproven(scenario, record, verdict)).toEqual([]);
+
+  for (const size of [sizeFor(4, 3), sizeFor(16, 9)])
+    for (const { slide, picture } of diagramsIn(deck, size))
+      expect([...misplacedLabels(picture), ...picture.missing], `slide ${slide}`).toEqual([]);
 
   for (const { caption, events, panels } of deck.slides) {
     const figures = panels().flatMap(({ figure, isChanged }) => (isChanged ? [] : [figure]));

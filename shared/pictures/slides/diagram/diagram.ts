@@ -19,7 +19,7 @@ import { tell } from "./story.ts";
 /** Font sizes in pixels. A diagram takes the largest in which all its words have room. */
 const ems = [28, 25, 22] as const;
 /** In multiples of the font size: the room before the first mark and behind the last one, and the largest unit of the axis. */
-const room = { before: 3, beforeWithCards: 1, behind: 3.2, unit: 6 };
+const room = { before: 3, beforeWithCards: 2.4, behind: 3.2, unit: 6 };
 
 export interface DrawnDiagram extends Drawn, Picture {
   /** The horizontal position of a place on the story's axis. */

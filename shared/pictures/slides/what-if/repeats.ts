@@ -9,8 +9,8 @@ import type { Mark, Story } from "../../story/types.ts";
 
 const roundsShown = 2;
 
-const patternOf = ({ node, events }: Mark): string =>
-  [node, ...events.map(({ type, name, peer }) => `${type} ${name} ${peer}`)].join();
+const patternOf = ({ node, kind, label, events }: Mark): string =>
+  [node, kind === "step" && label, ...events.map(({ type, name, peer }) => `${type} ${name} ${peer}`)].join();
 
 const isRoutine = ({ kind, events }: Mark): boolean =>
   (kind === "step" || kind === "timer") && !events.some(isReply);

@@ -1,9 +1,6 @@
 /**
  * The scripts of the two diagrams of a what-if. They keep the author's choice of events and add each
  * fault, and each result that only the changed run has. The diagram adds their causes.
- *
- * The author's words stay only on events that both runs begin with: of any later one, nobody knows that they still
- * hold. Notes and tones go even there, because they tend to speak of what follows.
  */
 import { withoutAbsent } from "../../../fields.ts";
 import type { NodeId } from "../../../ids.ts";
@@ -27,6 +24,7 @@ import { Run } from "../shot.ts";
 import { hitBy } from "./aims.ts";
 import { repeatsIn } from "./repeats.ts";
 import type { WhatIfRuns } from "./runs.ts";
+import { sayingsOf } from "./sayings.ts";
 
 /** A slide has room for this many. */
 const lanesMax = 7;
@@ -85,16 +83,12 @@ export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
   // A lesson without a diagram has not chosen a key. Its last request is the one that it is about.
   const { picture = { diagram: {} } } = runs.scenario;
   const lastKey = picture.diagram === undefined ? histories.left.all.findLast(isRequest)?.key : undefined;
-  const ownKeys = lastKey === undefined ? authors.left.keys! : [lastKey];
+  const ownKeys = authors.left.keys!.map((key) => lastKey ?? key);
   const keys = [...new Set([...ownKeys, ...hitEvents.flatMap(({ key }) => key ?? [])])];
   const opening = first.node === labLane ? first : stepOf(histories.right, first)[0]!;
   const { start } = new Run(runs.scenario, histories.left);
   const from = [authors.left.from!, start].find((event) => timeOrder(event, opening) <= 0) ?? opening;
-  const isBefore = (event: RecordedEvent) =>
-    [...withOtherEnds(histories.left, event), event].every(({ id }) => id <= lastShared);
-  const words = [...authors.left.said!].flatMap(([id, { text, on }]): [number, Said][] =>
-    text !== undefined && isBefore(histories.left.event(id)!) ? [[id, { text, on }]] : [],
-  );
+  const words = sayingsOf(runs, authors);
   yield 0;
   const scripts = onBoth((side): Script => {
     const [eventLog, script] = [histories[side], authors[side]];
@@ -122,7 +116,7 @@ export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
       only: script.only && [...script.only, ...choose(eventLog, { keys }).events.filter(isNew)],
       accented: sends,
       said: new Map([
-        ...words,
+        ...words[side],
         ...(side === "right" ? hits.map(({ whatIf, event }) => [event.id, wordsFor(whatIf)] as const) : []),
       ]),
     };
@@ -138,13 +132,26 @@ export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
   );
   const { left, right } = onBoth((side) => ({ ...withDrawn(scripts[side], common, histories[side]), lanes }));
   const repeats = repeatsIn(stories.right, hitEvents.at(-1)!);
+  const idle = idleIn(stories.right).filter(({ id }) => id > lastShared);
   return {
     left,
-    right: { ...right, hidden: [...right.hidden!, ...repeats] },
+    right: { ...right, hidden: [...right.hidden!, ...repeats, ...idle] },
     repeats,
     first,
     undrawn,
   };
+}
+
+/** The events of the marks that have no words, no message and no request. Such a dot tells nothing. */
+function idleIn({ marks, arrows, stubs, bars }: Story): RecordedEvent[] {
+  const busy = new Set([
+    ...arrows.flatMap(({ from, to }) => [from, to]),
+    ...stubs.map(({ from }) => from),
+    ...bars.map(({ answered }) => answered),
+  ]);
+  return marks
+    .filter((mark) => mark.kind === "step" && mark.label === null && mark.value === null && !busy.has(mark))
+    .flatMap(({ events }) => events);
 }
 
 /** An event for each mark, and the sends of the messages. */

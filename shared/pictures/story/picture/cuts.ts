@@ -72,7 +72,10 @@ export const reachOf = (sheet: Sheet, { cause, from }: Stub): number =>
 export function clearOfArrows(sheet: Sheet, { from, cause }: Stub, [x, y]: Point): Point {
   const { em, plot, ways } = sheet;
   if (!sheet.isSlide && (sheet.frame.paper !== undefined || sheet.isSqueezed)) return [x, y];
-  const left = Math.max(sheet.px(from.x), sheet.px(cause?.from ?? -Infinity) + 1);
+  const left = Math.max(
+    sheet.px(from.x),
+    sheet.px(cause?.from ?? -Infinity) + (sheet.isSlide ? em * 0.6 : 1),
+  );
   const right = Math.max(x, Math.min(plot.right, sheet.px(cause?.to ?? Infinity) - 1));
   const lines = ways.flatMap(({ part, points }) => ("to" in part || sheet.isSlide ? segmentsOf(points) : []));
   const places = Array.from({ length: 40 }, (_, step) => (step * em) / 5)

@@ -140,6 +140,10 @@ export function drawMarks(sheet: Sheet): void {
   }
 }
 
+/** Whether the band that begins at a mark has the mark's words already. */
+const isOnBand = ({ labels }: Sheet, { label, value }: Mark, [, y]: Point): boolean =>
+  label === value?.text && labels.some(({ onBar, lines }) => onBar === y && lines[0]!.text === label);
+
 /** Every label of a slide must find a place, so it may stand further away. A clock joins it, or takes the other side of the lane. */
 function labelOnSlide(
   sheet: Sheet,
@@ -151,10 +155,11 @@ function labelOnSlide(
   const { em, story, rows } = sheet;
   const { stress, clocks, joinsClocks } = sheet.focus.slide!;
   const isStressed = stress?.has(mark) === true;
+  const isFaint = stress !== null && !isStressed;
   const label = labelOf(mark);
   const fill = colour === "text-3" ? "text-2" : colour;
   const lines = [
-    ...(label === null || hasBar
+    ...(label === null || hasBar || (isFaint && isOnBand(sheet, mark, centre))
       ? []
       : [
           {

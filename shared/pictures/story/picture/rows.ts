@@ -84,7 +84,7 @@ export function slideRowsOf(
   const top = names.length === 0 ? 0 : em * 0.6 + names.length * step;
   // Labels of two lines need room above the first lane and below the last one.
   const share = (height - top) / (lanes.length + (isCompact ? 2.5 : 1.2));
-  const margin = Math.min(em * 4.2, Math.max(em * 2.3, share));
+  const margin = Math.min(em * 4.2, Math.max(em * (isCompact ? 2.7 : 2.3), share));
   const depth = lanes.length - 1;
   const pitch = Math.min(em * 8, lanes.length < 2 ? height - top : (height - top - margin * 2) / depth);
   const first = (top + height - pitch * depth) / 2;

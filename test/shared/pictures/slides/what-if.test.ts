@@ -31,10 +31,13 @@ const sourceOf = (text: string) =>
 /** What the rule about causes finds in the changed run. */
 function brokenCauses({ slides }: Deck, eventLog: EventLog): string[] {
   const origin = { shot: { eventLog } } as NonNullable<Panel["origin"]>;
-  const changed = slides.map((slide) => ({ ...slide, panels: () => [{ ...slide.panels()[1]!, origin }] }));
+  const changed = slides.map((slide) => ({
+    ...slide,
+    panels: () => slide.panels().flatMap((panel) => (panel.isChanged ? { ...panel, origin } : [])),
+  }));
   const findings = causesAreDrawn({} as Lesson, changed).map(({ message }) => message);
   // The heading says when there are too many nodes for their lanes.
-  return /without \d+ node/.test(slides[0]!.panels()[1]!.heading!) ? [] : findings;
+  return /without \d+ node/.test(slides[0]!.panels()[0]!.heading!) ? [] : findings;
 }
 
 describe.each(demonstrations.filter((file) => /^proof:/m.test(textOf(file))))("%s", (file) => {
@@ -144,7 +147,7 @@ it("says who wins an election, and draws the roles", () => {
   const { deck, outcome } = whatIf(textOf("48-raft-election.yaml"), { drop });
   expect(outcome.headline).toBe("B is elected in term 2, with the vote of C.");
   expect(wordsOn(deck, 0).join()).toContain("leader");
-  expect(wordsOn(deck, 0)).toEqual(expect.arrayContaining(["VOTE", "APPEND"]));
+  expect(wordsOn(deck, 0)).toEqual(expect.arrayContaining(["vote?", "I lead"]));
   expect(deck.title).toMatch(/^In the lesson: Raft elects/);
 });
 

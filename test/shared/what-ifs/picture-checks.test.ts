@@ -1,0 +1,42 @@
+/** The pictures of what-ifs that were once drawn wrongly, and wrong pictures that the checks must find. */
+import { expect, it } from "vitest";
+import { around, between } from "../../../shared/pictures/drawing/shapes.ts";
+import { sizeFor } from "../../../shared/pictures/slides/draw-slide.ts";
+import { wordsOn } from "../pictures/slides/decks.ts";
+import { diagramsIn, misplacedLabels } from "../pictures/slides/label-owners.ts";
+import { lessonFiles, offersOf, play, type Tried } from "./offers.ts";
+import { checkPictures } from "./picture-checks.ts";
+
+function tried(lesson: number, change: string): Tried {
+  const file = lessonFiles().find((each) => Number.parseInt(each) === lesson)!;
+  return play(offersOf(file).find(({ link }) => link.includes(change))!);
+}
+
+it.each([
+  { lesson: 49, change: "crash:B:1064.108", words: "leader, term 3" },
+  { lesson: 24, change: "crash:B:789.862", words: "without repeats" },
+  { lesson: 36, change: "drop:PREPARE:A:A:1", words: "lost" },
+  { lesson: 19, change: "delay:REPLICATE:B:A:1:1500", words: "write coffee: timed out" },
+])("lesson $lesson with $change shows $words", ({ lesson, change, words }) => {
+  const whatIf = tried(lesson, change);
+  expect(checkPictures(whatIf)).toEqual([]);
+  expect(whatIf.deck.slides.flatMap((_, slide) => wordsOn(whatIf.deck, slide)).join()).toContain(words);
+});
+
+it("finds a label at another arrow, a cross before its crash, two axes and a missing crash", () => {
+  const whatIf = tried(51, "crash:Coordinator:130.433");
+  expect(checkPictures(whatIf)).toEqual([]);
+  const { figure, picture } = diagramsIn(whatIf.deck, sizeFor(16, 9)).find(({ isChanged }) => isChanged)!;
+
+  const { points } = picture.ways[0]!;
+  const box = around(between(points[0]!, points[1]!, 0.5), 5);
+  const labels = picture.labels.map((label) => ({ ...label, box }));
+  expect([...misplacedLabels({ ...picture, labels })].join()).toContain("label at another arrow");
+
+  for (const stub of figure.story.stubs) Object.assign(stub, { cause: undefined });
+  expect(checkPictures(whatIf).join()).toContain("effect before cause");
+  Object.assign(figure.story.marks[0]!, { x: -0.5 });
+  expect(checkPictures(whatIf).join()).toContain("two axes");
+  Object.assign(figure.story, { faults: [] });
+  expect(checkPictures(whatIf).join()).toContain("fault missing: down Coordinator");
+});
