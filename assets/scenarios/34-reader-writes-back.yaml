@@ -73,7 +73,7 @@ picture:
       - { node: B, type: send, name: READ, peer: C }
       - { node: B, type: send, name: WRITE, peer: C }
       - { node: C, type: send, peer: A }
-    words: { READ: "", WRITE_ACK: ok }
+    words: { READ: "", READ_REPLY: "", WRITE: copy, WRITE_ACK: ok }
     say:
       first phase: { text: "", on: message }
       slow copy: { text: slow, on: message }

@@ -85,6 +85,7 @@ picture:
         promised 3: orange,
         promised 6: orange,
         accepted eggs: green,
+        accepted milk: green,
       }
     words:
       PREPARE: ""
@@ -92,6 +93,8 @@ picture:
       ACCEPT: "accept {ballot}"
       ACCEPTED: ""
       REJECT: "no"
+      CHOSEN: chosen
+      output: "learns {text}"
       timer: "prepare {ballot}"
     say:
       refuses 1: &refused { tone: bad }

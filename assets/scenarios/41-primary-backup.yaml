@@ -60,9 +60,10 @@ picture:
     from: milk
     hide: [{ name: BEAT }, { name: timer, detail: { timer: beat } }]
     colours: { primary: green, backup: grey }
-    words: { output: "confirms {text}", timer: timeout }
+    words: { output: "confirms {text}" }
     say:
       crash: crashes
+      takeover: timeout
 proof:
   look: [confirmed, takeover]
   picture:

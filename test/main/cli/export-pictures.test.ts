@@ -40,10 +40,10 @@ const refusal = (words: string) => ({ code: 2, stderr: expect.stringContaining(w
 
 describe.concurrent("lightcone export", () => {
   it("writes a page for each slide of a run, with both runs of a change", async () => {
-    // The read has no step of its own, and the clocks of the answer are not drawn. A warning stops nothing.
+    // The read has no step of its own. A warning stops nothing.
     const warned = {
       code: 0,
-      stderr: expect.stringMatching(/^(tiny\.yaml:18: on slide 4, .*\n){2}$/),
+      stderr: expect.stringMatching(/^tiny\.yaml:18: on slide 4, .*\n$/),
     };
     expect(await lightcone("simulate tiny.yaml --out run")).toEqual(warned);
     expect(await lightcone("export run --output run.pdf")).toEqual(warned);
