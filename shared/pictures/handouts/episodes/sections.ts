@@ -21,10 +21,11 @@ export interface Choice {
 /** A value may have thousands of letters. */
 export const asLine = (text: string): string => truncated(text, 240).toWellFormed();
 
+/** Of too many acts, the loads stay first, and then the faults. */
+const rankOf = (kind: string): number => ["fault", "load"].indexOf(kind);
+
 export function writeActs(column: Column, { outline, inquiry }: Episodes, most: number): void {
   const acts = actsOf(inquiry.eventLog, outline, most);
-  // Of too many, the loads stay first, and then the faults.
-  const rankOf = (kind: string) => ["fault", "load"].indexOf(kind);
   const kept = new Set(acts.toSorted((a, b) => rankOf(b.kind) - rankOf(a.kind)).slice(0, most));
   for (const { at, text, kind } of acts.filter((act) => kept.has(act)))
     column.write(kind === "fault" ? "fault" : "item", asLine(text), describeMoment(inquiry.eventLog, at));

@@ -48,7 +48,9 @@ export function* storyFlaws(
   }
   for (const { from, to } of story.arrows) {
     const send = events.find(({ type, message }) => type === "send" && message === to.events[0]!.message);
-    if (send?.node !== from.node || send.peer !== to.node) yield `false arrow: ${title}`;
+    // A node that joins sends to an address, so its send names no peer.
+    if (send?.node !== from.node || (send.peer ?? to.events[0]!.node) !== to.node)
+      yield `false arrow: ${title}`;
   }
 }
 
