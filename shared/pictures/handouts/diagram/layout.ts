@@ -58,13 +58,21 @@ const [barHeight, barStep] = [em * 1.65, em * 2];
 export const namesLeft = em * 0.6;
 
 /** Names that need more than a quarter of the width are broken into lines. */
-export function paperOf({ bands }: Story, lanes: readonly Lane[], width: number, measure: Measure): Paper {
+export function paperOf(
+  { bands, roles, columns }: Story,
+  lanes: readonly Lane[],
+  width: number,
+  measure: Measure,
+): Paper {
   const lines = lanes.flatMap(({ name }) => wrap(name, fonts.name, width / 4, measure));
   const folded = lanes.length > lanesMax ? measure(`${lanes.length} others`, fonts.quiet) : 0;
   const widest = Math.max(em * 3.3, folded, ...lines.map((line) => measure(line, fonts.name)));
   const lastValues = bands.flatMap(({ to, values }) => (to === null ? values : []));
   const forValues = Math.max(0, ...lastValues.map(({ text }) => measure(text, fonts.name) + em * 1.6));
-  const behind = Math.max(margins.behind, Math.min(forValues, width / 7));
+  // The episode of an election ends with its winner, whose role must still be named.
+  const lastRoles = roles.filter(({ from }) => from >= (columns.at(-1)?.x ?? Infinity));
+  const forRoles = Math.max(0, ...lastRoles.map(({ text }) => measure(text, fonts.name) + em));
+  const behind = Math.max(margins.behind, Math.min(forRoles, width / 4), Math.min(forValues, width / 7));
   return { width, measure, lanes, left: namesLeft + widest + em * 0.8, behind };
 }
 
