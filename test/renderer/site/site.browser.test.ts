@@ -333,3 +333,29 @@ it("breaks Paxos step by hand, without a lab", async () => {
   await click(page, ...forgetfulAcceptor);
   await told(page, "is broken");
 });
+
+it("keeps presenting a lesson or a sketch over a reload", async () => {
+  for (const link of ["lesson=12", `sketch=${await packSketch("P -> Q: m\nQ -> P: n")}`]) {
+    const { page } = await visits.open(`${visits.site.hosted}#${link}`);
+    await slideIn(page)
+      .or(editor(page).filter({ hasText: "Q -> P" }))
+      .waitFor();
+    await page.keyboard.press(link.startsWith("sketch") ? "ControlOrMeta+Enter" : "F5");
+    await slideIn(page, 0).waitFor();
+    await page.keyboard.press("PageDown");
+    await page.reload();
+    await slideIn(page, 1).waitFor();
+    await page.getByRole("button", { name: "Stop presenting" }).waitFor();
+  }
+});
+
+it("has the fullest bar of a lesson in one row on a phone", async () => {
+  const phone = { viewport: { width: 360, height: 700 }, hasTouch: true };
+  const { page } = await visits.open(`${visits.site.hosted}#lesson=51&slide=99`, phone);
+  await slideIn(page, "change").waitFor();
+  for (const button of await page.locator('[data-part="slides-bar"] button').all()) {
+    const { x, y, width, height } = (await button.boundingBox())!;
+    expect(x + width).toBeLessThanOrEqual(360);
+    expect(y + height).toBeLessThan(60);
+  }
+});

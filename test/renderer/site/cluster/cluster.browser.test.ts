@@ -66,3 +66,34 @@ it("runs a cluster of another kind", async () => {
     .getByRole("row", { name: /^node-5.*milk.*up to date/ })
     .waitFor();
 });
+
+it("closes the card of the old cluster, and cuts seven voters into three sides", async () => {
+  const { page } = await visits.open(`${visits.site.hosted}#lab`, { viewport });
+  const welcome = (nodes: number) =>
+    page.getByRole("heading", { name: `A simulated cluster of ${nodes} nodes` });
+  await welcome(5).waitFor();
+  await page.getByRole("button", { name: "Write a value and follow it" }).click();
+  await welcome(5).waitFor({ state: "detached" });
+  await command(page, "New cluster");
+  const dialog = page.getByRole("dialog", { name: "New cluster" });
+  await dialog.getByLabel("Nodes", { exact: true }).fill("7");
+  await dialog.getByLabel("Consistency").selectOption("strong");
+  await dialog.getByText("3 of 5 voters. 2 nodes will have no vote.").waitFor();
+  await dialog.getByLabel("Voters").fill("10");
+  await dialog.getByText("Voters: a whole number from 1 to 9.").waitFor();
+  await dialog.getByLabel("Voters").fill("7");
+  await dialog.getByRole("button", { name: "Start the cluster" }).click();
+  await welcome(7).waitFor();
+  await fillWrite(page, "cart", "milk");
+  await page.keyboard.press("Enter");
+  await page.getByText("A majority is 4 of 7 voters.").first().waitFor();
+
+  await press(page, "Partition");
+  await page.getByRole("button", { name: "Add a third side" }).click();
+  const third = page.getByRole("group", { name: "Put on a third side" });
+  for (const name of ["node-4", "node-5"]) await third.getByRole("checkbox", { name }).check();
+  await page.getByRole("button", { name: "Cut into three sides" }).click();
+  await expect
+    .poll(() => page.evaluate("JSON.stringify(window.__lightcone.lab().partition)"))
+    .toContain('[["node-1","node-2","node-3"],["node-6","node-7"],["node-4","node-5"]]');
+});

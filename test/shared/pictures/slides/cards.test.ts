@@ -70,3 +70,14 @@ it("a leader's entry is committed before its followers know it", () => {
     "4: put x = tea (committed) (changed); commit 4 (changed); counted A, B (changed).",
   );
 });
+
+it("on an upright slide, the cards stand below lanes that have the whole width", () => {
+  const diagram = stepsOf(textOf("49-raft-log.yaml"))[4]!;
+  const { layers, missing, plot } = diagram.draw({ width: 720, height: 900, measure, isUpright: true }, null);
+  const heightsOf = (text: string) =>
+    layers.flat().flatMap((shape) => (shape.kind === "text" && shape.text === text ? shape.at[1] : []));
+  expect(missing).toEqual([]);
+  expect(plot.right).toBeGreaterThan(650);
+  expect(heightsOf("role")).toHaveLength(3);
+  expect(Math.min(...heightsOf("role"))).toBeGreaterThan(Math.min(...heightsOf("C")));
+});
