@@ -1006,9 +1006,14 @@ export type CommandParams = {
   /**
    * Adds a file to the list until the lab ends, in place of an earlier one with this name. `content` is in base64. The
    * answer has its id, or null when the file is not a scenario. A scenario with a mistake is refused. Its files of code are
-   * looked for beside `path`, or else in the folder `scenarios` of the lab.
+   * looked for beside `path`, or else among the files under `code`, or else in the folder `scenarios` of the lab.
    */
-  "scenario.open": { name: string; content: string; path?: string | undefined };
+  "scenario.open": {
+    name: string;
+    content: string;
+    path?: string | undefined;
+    code?: { name: string; content: string }[] | undefined;
+  };
   /** Simulates a scenario without showing it, and returns the id of its recording. */
   "scenario.record": { scenario: string; seed: number; allowCode?: readonly string[] | undefined };
   /** Without `world`, it is played from its recording, or else simulated if it can be. */
@@ -2868,6 +2873,7 @@ export type Source = {
   finding?:
     | { verdict: "holds" | "unknown" | "violated"; expected: string | null; found: string; proof: number[] }
     | undefined;
+  changes?: { holds: boolean; events: readonly RecordedEvent[] }[] | undefined;
   recorded?: { server: string; changes: { holds: boolean; events: readonly RecordedEvent[] }[] } | undefined;
 };
 

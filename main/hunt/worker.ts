@@ -5,9 +5,10 @@
 import { setFlagsFromString } from "node:v8";
 import { parentPort, workerData } from "node:worker_threads";
 import { stepAt } from "../../shared/contract/runs.ts";
+import { keptChange, type Source } from "../../shared/contract/source.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { expand } from "../../shared/scenario/plan.ts";
-import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
+import { needsOwnAlgorithm, parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import { minimisedToYaml } from "../../shared/scenario/write.ts";
 import { huntsRarePaths, takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
@@ -67,7 +68,12 @@ function play(seed: number, folder: string): void {
     hasher: nativeHasher(),
     onEvents: (events) => events.forEach(postStep),
   });
-  keep(folder, text, result, rarePaths);
+  const changes = loaded?.twins
+    .filter(needsOwnAlgorithm)
+    .map((twin) =>
+      keptChange(simulate({ scenario: twin, algorithm, seed, version, buggify: false, hasher: null })),
+    );
+  keep(folder, text, result, rarePaths, changes);
   post({ kind: "played", verdict: result.verdict, traceSha256: result.traceSha256 });
 }
 
@@ -76,9 +82,16 @@ function postStep(event: RecordedEvent): void {
   if (step !== null) post({ kind: "playing", ...step });
 }
 
-function keep(folder: string, source: string, result: SimulationResult, rarePaths: boolean): void {
+function keep(
+  folder: string,
+  source: string,
+  result: SimulationResult,
+  rarePaths: boolean,
+  changes?: Source["changes"],
+): void {
   const name = `${scenario.name}, seed ${result.seed}, simulated`;
-  leaveRun(folder, simulatedRun(name, source, result, rarePaths), {
+  const finished = { ...simulatedRun(name, source, result, rarePaths), changes };
+  leaveRun(folder, finished, {
     force: true,
     rendererDir,
     hasCode: codeFilesOf(scenario).length > 0,

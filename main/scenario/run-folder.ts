@@ -77,6 +77,7 @@ export interface FinishedRun {
   readonly reached?: Readonly<Record<string, number>>;
   /** For a simulated run: whether rare paths were switched on by seed. */
   readonly rarePaths?: boolean;
+  readonly changes?: Source["changes"];
   /** For its report. Without it, the command that repeats the run names the folder's copy of the scenario. */
   readonly told?: CommandFacts;
 }
@@ -258,7 +259,7 @@ function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): 
   // Simulated events bear virtual times, and people look for a recording by the day on which they made it.
   const createdAt = world === "simulated" ? Date.now() : Math.floor(events[0]?.at ?? 0);
   const meta = { name, createdAt, recordedBy: version };
-  const source = sourceOfRun({ file: basename(scenarioFile), text, seed }, verdict);
+  const source = sourceOfRun({ file: basename(scenarioFile), text, seed, changes: run.changes }, verdict);
   writeSession(join(folder, runFiles.session), { id: basename(folder), ...meta }, source, events);
   const {
     run: _,

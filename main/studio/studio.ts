@@ -6,6 +6,7 @@ import { whyOnlyReal } from "../../shared/scenario/only-real.ts";
 import { assertInstalled } from "../files/installation.ts";
 import type { Studio, StudioMaker, StudioTools } from "../lab/studio.ts";
 import { AllowedCode } from "./allowed-code.ts";
+import { openWithCode } from "./dropped-code.ts";
 import { Hunts } from "./hunts.ts";
 import { Library } from "./library.ts";
 import { Runs } from "./runs.ts";
@@ -57,9 +58,7 @@ export function studio(options: StudioOptions): StudioMaker {
           assertInstalled(options.huntWorkerEntry);
           return { scenarios: library.list() };
         },
-        "scenario.open": ({ name, content, path }) => ({
-          scenario: library.open(name, Buffer.from(content, "base64"), path),
-        }),
+        "scenario.open": (params) => ({ scenario: openWithCode(library, tools.dataDir, params) }),
         "scenario.start": ({ scenario, world: wanted, seed, allowCode }) => {
           assertInstalled(options.huntWorkerEntry);
           const world = worldFor(library.load(scenario), wanted);

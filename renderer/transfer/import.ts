@@ -2,6 +2,7 @@
 import { LabError } from "../../shared/contract/errors.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { LogSyntax } from "../../shared/contract/transfer.ts";
+import { hasScenarioEnding } from "../../shared/scenario/recognise.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { kindPlaces } from "../base/kind-views.ts";
 import { labStore, type LabStore } from "../base/store.ts";
@@ -20,6 +21,8 @@ export const importable = ({ isSite }: LabStore): string =>
 const notLog = /\.(lightcone|sketch|mmd|mermaid|html?|jsonl?|ndjson)(\.gz|\.zst)?$/i;
 
 async function showIfCode(files: readonly File[]): Promise<boolean> {
+  // Code that comes with a scenario is played by it. The site cannot do that, so it shows the code.
+  if (!labStore.getState().isSite && files.some(({ name }) => hasScenarioEnding(name))) return false;
   for (const { openFiles } of kindPlaces()) if (await openFiles(files)) return true;
   return false;
 }

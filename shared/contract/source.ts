@@ -3,7 +3,7 @@
  * slides can be made again wherever it is opened.
  */
 import { z } from "zod";
-import type { RunVerdict } from "../scenario/run.types.ts";
+import type { RunRecord, RunVerdict } from "../scenario/run.types.ts";
 import { showsFailure } from "../scenario/verdict-events.ts";
 import { parseJson } from "../text/json.ts";
 import { eventTypes, operations, type RecordedEvent } from "../trace/event.ts";
@@ -33,6 +33,8 @@ const findingSchema = z.object({
 });
 type Finding = z.infer<typeof findingSchema>;
 
+const changesSchema = z.array(z.object({ holds: z.boolean(), events: recordedEventsSchema }));
+
 export const sourceSchema = z.object({
   format: z.literal(1),
   kind: z.enum(["scenario", "sketch"]),
@@ -44,23 +46,40 @@ export const sourceSchema = z.object({
   holds: z.boolean(),
   /** The result that explains the run's verdict. Absent when nothing was judged, and in sessions of earlier versions. */
   finding: findingSchema.optional(),
+  /** The runs of a lesson's changes, if they need a user's algorithm. Slides never run its file. */
+  changes: changesSchema.optional(),
   /** Present when the session is a lesson's recording of real servers. Its changes cannot be simulated, so it has their runs. */
   recorded: z
     .object({
       /** The name and version of the server. */
       server: z.string(),
-      changes: z.array(z.object({ holds: z.boolean(), events: recordedEventsSchema })),
+      changes: changesSchema,
     })
     .optional(),
 });
 export type Source = z.infer<typeof sourceSchema>;
 
 /** The source that the recording of a scenario's run keeps. */
-export function sourceOfRun(played: Pick<Source, "file" | "text" | "seed">, verdict: RunVerdict): Source {
+export function sourceOfRun(
+  played: Pick<Source, "file" | "text" | "seed" | "changes">,
+  verdict: RunVerdict,
+): Source {
   const finding = findingOf(verdict);
   const holds = verdict.verdict === "holds";
   return { format: 1, kind: "scenario", ...played, holds, ...(finding && { finding }) };
 }
+
+/** The run of a change, as a source keeps it. */
+export const keptChange = ({
+  verdict,
+  record,
+}: {
+  readonly verdict: RunVerdict;
+  readonly record: RunRecord;
+}): NonNullable<Source["changes"]>[number] => ({
+  holds: verdict.verdict === "holds",
+  events: record.events,
+});
 
 function findingOf({ verdict, results, broken }: RunVerdict): Finding | undefined {
   if (verdict === "unknown" && broken !== null) return { verdict, expected: null, found: broken, proof: [] };

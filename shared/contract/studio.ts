@@ -154,12 +154,16 @@ export const studioSchemas = {
   /**
    * Adds a file to the list until the lab ends, in place of an earlier one with this name. `content` is in base64. The
    * answer has its id, or null when the file is not a scenario. A scenario with a mistake is refused. Its files of code are
-   * looked for beside `path`, or else in the folder `scenarios` of the lab.
+   * looked for beside `path`, or else among the files under `code`, or else in the folder `scenarios` of the lab.
    */
   "scenario.open": z.object({
     name: z.string().min(1).max(1_000),
     content: z.base64(),
     path: z.string().min(1).max(10_000).optional(),
+    code: z
+      .array(z.object({ name: z.string().min(1).max(200), content: z.base64() }))
+      .max(100)
+      .optional(),
   }),
   /** Runs a scenario beside the running cluster. Its progress is in the state. */
   /** Without `world`, it is played from its recording, or else simulated if it can be. */

@@ -1,17 +1,24 @@
 /** Changes one thing in a lesson: the scenario of one of its `changes`. */
 import type { ParsedText } from "../text/settings/document.ts";
 import { ScenarioError } from "../text/settings/problem.ts";
+import { isCodeFile } from "../text/code-file.ts";
 import { completed } from "./parse/completed.ts";
 import { runProblems } from "./parse/problems.ts";
 import { parseBySchema } from "../text/settings/shape.ts";
 import { type Scenario, scenarioSchema } from "./schema.ts";
-import type { NamedSystem } from "../kinds/formats.ts";
+import type { AlgorithmInfo, NamedSystem } from "../kinds/formats.ts";
 
 type Container = Record<string, unknown>;
 const isContainer = (value: unknown): value is Container => typeof value === "object" && value !== null;
 
 /** Throws ScenarioError with the line of the change, when it does not fit the file or makes it wrong. */
-export function changed(parsed: ParsedText, file: string, index: number, system?: NamedSystem): Scenario {
+export function changed(
+  parsed: ParsedText,
+  file: string,
+  index: number,
+  system?: NamedSystem,
+  algorithm?: AlgorithmInfo,
+): Scenario {
   // Each change gets its own copy, also of the parts that the file repeats by an alias.
   const { changes, why: _, ...source } = JSON.parse(JSON.stringify(parsed.source)) as Container;
   const { set, label, expect, proof } = (changes as Container[])[index]!;
@@ -31,8 +38,9 @@ export function changed(parsed: ParsedText, file: string, index: number, system?
   });
   const shape = parseBySchema(scenarioSchema, { ...parsed, source, writtenAt: () => null }, "the scenario");
   if ("problems" in shape) throw refusal(`with this change, ${shape.problems[0]!.message}`);
-  const scenario = completed(shape.value, source, system);
-  const [problem] = runProblems(scenario, source);
+  const own = isCodeFile(shape.value.cluster.kind ?? "") ? algorithm : undefined;
+  const scenario = completed(shape.value, source, system, own);
+  const [problem] = runProblems(scenario, source, own);
   if (problem !== undefined) throw refusal(`with this change, ${problem.message}`);
   return scenario;
 }

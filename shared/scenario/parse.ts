@@ -24,8 +24,11 @@ export const parseScenario = (
   system?: NamedSystem,
 ): Scenario => parseLesson(text, fileName, algorithm, system).scenario;
 
-const noTwins =
-  '"changes" are simulated by the slides, which never run an algorithm\'s file: write each change as a scenario of its own';
+const otherKind =
+  '"changes" cannot switch to or from an algorithm\'s file: give the algorithm an option, and change that';
+
+/** Whether a scenario needs a user's algorithm, which only the lab and the command line run. */
+export const needsOwnAlgorithm = ({ cluster }: Scenario): boolean => isCodeFile(cluster.kind ?? "");
 
 export interface ParsedLesson extends Pick<ParsedText, "lineOf"> {
   readonly scenario: Scenario;
@@ -54,8 +57,10 @@ export function parseLesson(
   }
   const scenario = completed(shape.value, parsed.source, system, algorithm);
   refuse(semanticProblems(scenario, parsed.source, algorithm));
-  const twins = (scenario.changes ?? []).map((_, index) => changed(parsed, fileName, index, system));
-  if (twins.some(({ cluster }) => isCodeFile(cluster.kind ?? "")))
-    refuse([{ path: ["changes"], message: noTwins }]);
+  const twins = (scenario.changes ?? []).map((_, index) =>
+    changed(parsed, fileName, index, system, algorithm),
+  );
+  if (twins.some(needsOwnAlgorithm) && twins.some(({ cluster }) => cluster.kind !== scenario.cluster.kind))
+    refuse([{ path: ["changes"], message: otherKind }]);
   return { scenario, twins, lineOf: (path) => parsed.lineOf(path) };
 }

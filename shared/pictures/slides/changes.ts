@@ -2,7 +2,7 @@
 import { finish, type Work } from "../../work.ts";
 import type { Source } from "../../contract/source.ts";
 import { isOnlyReal } from "../../scenario/only-real.ts";
-import { parseLesson } from "../../scenario/parse.ts";
+import { needsOwnAlgorithm, parseLesson } from "../../scenario/parse.ts";
 import { virtualMsMax } from "../../simulation/simulate.ts";
 import { Simulation } from "../../simulation/simulation.ts";
 import { EventLog } from "../../trace/event-log.ts";
@@ -13,7 +13,7 @@ const happeningsAtOnce = 20;
 
 export function* playingChanges({ kind, text, file, seed }: Source): Work<ChangedRun[]> {
   const twins = kind === "scenario" ? parseLesson(text, file).twins : [];
-  const changes = twins.filter(({ cluster }) => !isOnlyReal(cluster));
+  const changes = twins.filter((twin) => !isOnlyReal(twin.cluster) && !needsOwnAlgorithm(twin));
   const runs: ChangedRun[] = [];
   for (const [index, scenario] of changes.entries()) {
     const simulation = new Simulation({ scenario, seed, version: "", buggify: false, hasher: null });

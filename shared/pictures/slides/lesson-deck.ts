@@ -3,7 +3,7 @@
  * runs in which one thing is changed.
  */
 import { describeRecorded, type Source } from "../../contract/source.ts";
-import { type ParsedLesson, parseLesson, ScenarioError } from "../../scenario/parse.ts";
+import { needsOwnAlgorithm, type ParsedLesson, parseLesson, ScenarioError } from "../../scenario/parse.ts";
 import { hasSlides } from "../../scenario/has-slides.ts";
 import { isOnlyReal } from "../../scenario/only-real.ts";
 import type { ShotOptions } from "../../scenario/schema/slides.ts";
@@ -25,7 +25,8 @@ const unexpected = "This run did not go as the lesson expects, so its answer is 
 
 /**
  * Null when the scenario has no slides. `simulated` come from ./changes.ts; until they are given, their slides have no
- * picture. The changes of real servers have slides only when they were recorded. Throws ScenarioError when the text is not a scenario.
+ * picture. The changes of real servers and of a user's algorithm have slides only when they were recorded.
+ * Throws ScenarioError when the text is not a scenario.
  */
 export function lessonDeck(
   source: Source,
@@ -37,8 +38,8 @@ export function lessonDeck(
   if (!hasSlides(scenario)) return null;
   const { name, setting, predict, answer, proof = {}, choices = [], right } = scenario;
   const run = new Run(scenario, eventLog);
-  const isReal = isOnlyReal(scenario.cluster);
-  const changes = isReal ? recordedChanges(source).slice(0, parsed.twins.length) : simulated;
+  const needsRecording = isOnlyReal(scenario.cluster) || parsed.twins.some(needsOwnAlgorithm);
+  const changes = needsRecording ? recordedChanges(source).slice(0, parsed.twins.length) : simulated;
   const twins = changes.map((twin, index) => new Run(parsed.twins[index]!, twin.eventLog));
   const text = joined(" ", setting, source.recorded && `This is a recording of ${source.recorded.server}.`);
   const scene = { ...slideOf(run, {}, run.start), text };
@@ -61,7 +62,7 @@ export function lessonDeck(
       slides.push({ ...slideOf(run, shot, endOf(run)), kind: "why", caption, path: ["why", index] });
     for (const [index, change] of (scenario.changes ?? []).entries()) {
       const [first, twin] = [slideOf(run, change.before ?? proof, endOf(run)), twins[index]];
-      if (isReal && twin === undefined) continue;
+      if (needsRecording && twin === undefined) continue;
       let made: readonly Panel[] | undefined;
       const panels = () =>
         twin === undefined
@@ -100,8 +101,8 @@ const withFilledCaption = (slide: Slide): Slide =>
       }
     : slide;
 
-const recordedChanges = ({ recorded }: Source): ChangedRun[] =>
-  (recorded?.changes ?? []).map(({ events, holds }) => ({ eventLog: EventLog.of(events), holds }));
+const recordedChanges = ({ recorded, changes = [] }: Source): ChangedRun[] =>
+  (recorded?.changes ?? changes).map(({ events, holds }) => ({ eventLog: EventLog.of(events), holds }));
 
 const joined = (gap: string, ...texts: readonly (string | null | undefined)[]): string | null =>
   texts.flatMap((text) => text?.trim() ?? []).join(gap) || null;

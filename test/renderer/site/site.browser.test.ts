@@ -104,6 +104,7 @@ it("asks what if by click and key, keeps it in a link and a file, and says where
   const link = await fragmentOf(page);
   await page.reload();
   await outcome();
+  await page.keyboard.press("l");
   const [download] = await Promise.all([
     page.waitForEvent("download"),
     page.getByRole("button", { name: "Save as a scenario" }).click(),

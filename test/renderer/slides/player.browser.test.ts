@@ -1,5 +1,5 @@
 /** The player in the real window, over a real lab. */
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { beforeAll, beforeEach, expect, it } from "vitest";
@@ -183,6 +183,66 @@ it("presents on the full screen with the display awake, and blanks", async () =>
   await page.evaluate(() => document.exitFullscreen());
   await real.panel("slides-bar").waitFor();
   await expect.poll(locks).toBe("++--");
+});
+
+it("presents with F5, and keeps slide, prediction and presenting over a reload", async () => {
+  await goOnTo(page, "question");
+  await press("2");
+  await goOnTo(page, "answer");
+  await press("F5");
+  await page.waitForFunction(() => document.fullscreenElement !== null);
+  await page.reload();
+  await written("You were right").waitFor();
+  expect(await real.panel("slides-bar").count()).toBe(0);
+  await press("Shift+F5");
+  await page.waitForFunction(() => document.fullscreenElement !== null);
+  expect(real.complaints).toEqual([]);
+});
+
+it("jumps to a slide by its number, by its dot and from the counter", async () => {
+  await press("9");
+  await page.getByText("There is no slide 9. The last one is 6.").waitFor();
+  await press("Enter");
+  await slideIn(page, 0).waitFor();
+  await press("2");
+  await press("Enter");
+  await slideIn(page, "question").waitFor();
+  await page.keyboard.type("03\n");
+  await slideIn(page, 2).waitFor();
+  const { width, height } = (await slideIn(page).boundingBox())!;
+  const scale = height / 768;
+  const lastDotButOne = { x: width - 66 * scale, y: 36 * scale };
+  await slideIn(page).click({ position: lastDotButOne });
+  // The 3 was part of a number, and no prediction.
+  await written("Answer").waitFor();
+  await button("5 of 6").click();
+  await page.getByRole("menu").getByText("Slide 2: Predict").click();
+  await slideIn(page, "question").waitFor();
+});
+
+it("plays a lesson that is dropped with its algorithm, and asks again when the code differs", async () => {
+  const assets = join(import.meta.dirname, "../../../assets");
+  const code = readFileSync(join(assets, "algorithms/two-phase-commit.ts"), "utf8");
+  const lesson = readFileSync(join(assets, "scenarios/51-two-phase-commit-without-a-crash.yaml"), "utf8");
+  const drop = async (text: string) => {
+    const files = { "mine.ts": text, "mine.yaml": lesson.replace(/kind: [\w-]+/, "kind: ./mine.ts") };
+    const dataTransfer = await page.evaluateHandle((texts) => {
+      const held = new DataTransfer();
+      for (const [name, content] of Object.entries(texts)) held.items.add(new File([content], name));
+      return held;
+    }, files);
+    await page.dispatchEvent("main", "drop", { dataTransfer });
+    await page.getByRole("heading", { name: "Run this code?" }).waitFor();
+  };
+  await drop(code);
+  await button("Run the code").click();
+  await written("Coordinator").first().waitFor();
+  await press("End");
+  await written("B cannot commit").waitFor();
+  await written("abort").first().waitFor();
+  await drop(`${code}\n// Edited.`);
+  const outside = { name: "a.yaml", content: "", code: [{ name: "../mine.ts", content: "" }] };
+  await expect(real.running.call("scenario.open", outside)).rejects.toThrow("without a folder");
 });
 
 it("keeps the notes in a window of their own, where the clicker works too", async () => {

@@ -1,6 +1,7 @@
 /** A user's file becomes an algorithm, or one sentence with its line. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
+import { parse } from "yaml";
 import { infoOf } from "../../../../shared/kinds/algorithm/info.ts";
 import { loadAlgorithm } from "../../../../shared/kinds/algorithm/load.ts";
 import { shippedAlgorithms } from "../../../../shared/kinds/algorithm/shipped.ts";
@@ -124,12 +125,16 @@ it("finds state in a closure by running a seed twice", () => {
   expect(() => assertSameRun(algorithm, run(algorithm), run(algorithm))).not.toThrow();
 });
 
-it("refuses a lesson whose slides would have to run the file", () => {
+it("allows changes in a lesson of a file, but none that names another file", () => {
   const lesson = readFileSync(
     new URL("../../../../assets/scenarios/35-two-phase-commit.yaml", import.meta.url),
     "utf8",
   );
-  expect(() => parseScenario(lesson.replace(/kind: [\w-]+/, "kind: ./a.ts"), "a.yaml")).toThrow(
-    /^a.yaml:\d+: "changes" are simulated by the slides/,
+  const own = lesson.replace(/kind: [\w-]+/, "kind: ./a.ts");
+  const { changes, ...rest } = parse(own) as { changes: object[] };
+  const other = { ...rest, changes: [{ ...changes[0], set: { "cluster.kind": "./b.ts" } }] };
+  expect(parseScenario(own, "a.yaml").changes).toHaveLength(changes.length);
+  expect(() => parseScenario(JSON.stringify(other), "a.yaml")).toThrow(
+    /^a.yaml:\d+: "changes" cannot switch/,
   );
 });
