@@ -52,6 +52,8 @@ class NodeReader {
   #seeOf(node: NodeId, machine: Machine, event: RecordedEvent) {
     const { at } = event;
     const { name, detail } = typed(event);
+    // These need the node down, so its kill must not vanish into a quick restart.
+    if (name === "wipe" || name === "old-disk") machine.ending = [];
     switch (name) {
       case "kill":
       case "stop":

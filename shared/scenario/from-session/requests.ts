@@ -112,9 +112,13 @@ function asClientsSaw(requests: Request[], events: readonly RecordedEvent[]): Re
 }
 
 function sentRequest(sent: DetailOf<"request-sent">, at: TimeMs): Request {
-  const { node, op, key, value, consistency, options, load } = sent;
-  const detail = withoutAbsent({ value, load, options: withoutAbsent({ ...options, consistency }) });
-  return { op, node, key, at, detail, copies: [], ...unanswered } as Request;
+  const { node, op, key = "", value, consistency, options, load } = sent;
+  const detail = withoutAbsent({
+    value,
+    load,
+    options: { ...options, ...(consistency !== undefined && { consistency }) },
+  });
+  return { op: op as Request["op"], node: node as NodeId, key, at, detail, copies: [], ...unanswered };
 }
 
 const isAlike = (a: Request, b: Request) =>

@@ -5,7 +5,7 @@
  * Where an outcome depends on them, other seeds are tried, and the file keeps the one that came closest.
  */
 import { simulate } from "../../simulation/simulate.ts";
-import type { Expectation, Scenario } from "../schema.ts";
+import type { Action, Expectation, Scenario, Step } from "../schema.ts";
 
 const steadySeeds = 12;
 const searchedSeeds = 60;
@@ -68,7 +68,19 @@ export function closest(scenario: Scenario, errors: Errors): Trial {
     events += next.events;
     if (byDistance(next, best) < 0) best = next;
   }
-  return best;
+  if (best.broken === null) return best;
+  const inOrder = tried(awaitingContexts(best.scenario), errors);
+  return inOrder.broken === null ? inOrder : best;
+}
+
+/** A run ends when a write needs the context of an answer that has not come yet. So later steps wait for such answers. */
+function awaitingContexts(scenario: Scenario): Scenario {
+  const requestOf = (step: Step) => step.do[0]!.value as Partial<Action<"put">["value"]>;
+  const needed = new Set<string | undefined>(scenario.steps.flatMap((step) => requestOf(step).context ?? []));
+  const steps = scenario.steps.map((step) =>
+    needed.has(requestOf(step).as) ? { ...step, background: undefined } : step,
+  );
+  return { ...scenario, steps };
 }
 
 const answersUnmet = ({ unmet }: Trial) => unmet.filter((each) => "operations" in each).length;

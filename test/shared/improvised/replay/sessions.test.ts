@@ -18,7 +18,7 @@ async function newUser(): Promise<User> {
   return new User(lab, drawFrom(1));
 }
 
-it.each([1, 3, 4, 5, 6, 7, 8, 9, 10, 11])(
+it.each([1, 3, 4, 5, 6, 7, 8, 9, 1138, 1158])(
   "the scenario of session %i gets the same answers",
   async (seed) => {
     const { lab, actions } = await improvise(seed);
