@@ -30,7 +30,7 @@ it.each([
   [
     5,
     "drop: { message: BROADCAST, from: A, to: C, nth: 1 }",
-    /^C shows “Great!”, and never.*C holds back “Found it”/,
+    /^C shows “comment”, and never.*C holds back “post 2”/,
   ],
   [2, "drop: { message: BROADCAST, from: A, to: B, nth: 1 }", /^C shows “Lunch at noon\?”\./],
   [50, "crash: { node: A, at: 180.402 }", /^“milk” is chosen.*No node learns that/],

@@ -1,4 +1,5 @@
 /** Facts about the store's small application: its messages, broadcasts, timestamps, ids and snapshots. */
+import { filledInWords } from "../../../../pictures/slides/diagram/fill-in.ts";
 import { quoted } from "../../../../pictures/slides/what-if/client-facts.ts";
 import { type Fact, localsOf, type SettledRun, withVerb } from "../../../../pictures/slides/what-if/facts.ts";
 import { labelled } from "../../../../scenario/match.ts";
@@ -6,7 +7,12 @@ import { listed } from "../../../../text/listed.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { fieldOf, isLocal } from "../../../../trace/typed.ts";
 
-const textOf = (event: RecordedEvent): string => quoted(String(fieldOf(event, "text")));
+/** An event's text, as the lesson's diagram has it. */
+const textIn = ({ scenario, eventLog }: SettledRun) => (event: RecordedEvent): string => {
+  const text = String(fieldOf(event, "text"));
+  const words = scenario.picture?.diagram?.words ?? {};
+  return quoted((Object.hasOwn(words, text) && filledInWords(words[text]!, event, eventLog)) || text);
+};
 
 const arrivalsOf = ({ eventLog }: SettledRun, name: string): RecordedEvent[] =>
   eventLog.all.filter((event) => event.type === "receive" && event.name === name);
@@ -32,6 +38,7 @@ const concurrencyFacts = ({ scenario, eventLog, verdict }: SettledRun): Fact[] =
 
 /** Only a run with a wrong clock has it. */
 function timestampFacts(run: SettledRun): Fact[] {
+  const textOf = textIn(run);
   const sent = localsOf(run, "broadcast");
   if (sent.length < 2 || !run.eventLog.lab.some(({ name }) => name === "clock")) return [];
   const sorted = sent.toSorted((a, b) => Number(fieldOf(a, "wall")) - Number(fieldOf(b, "wall")));
@@ -39,13 +46,14 @@ function timestampFacts(run: SettledRun): Fact[] {
     {
       topic: "timestamps",
       sentence: `By their timestamps, ${sorted.map(textOf).join(" comes before ")}.`,
-      otherwise: "There are no two messages to sort.",
+      otherwise: "Fewer than two messages are sent, so there is nothing to sort.",
       role: "answer",
     },
   ];
 }
 
 function deliveryFacts(run: SettledRun): Fact[] {
+  const textOf = textIn(run);
   const sent = localsOf(run, "broadcast");
   if (sent.length === 0) return [];
   return run.record.nodes.flatMap((node): Fact[] => {
@@ -80,8 +88,8 @@ const messageFacts = (run: SettledRun): Fact[] =>
     ...localsOf(run, "broadcast").map((event) => ({ event, verb: "sends" })),
     ...arrivalsOf(run, "TELL").map((event) => ({ event, verb: "receives" })),
   ].map(({ event, verb }) => {
-    const sentence = `${event.node} ${verb} ${textOf(event)}.`;
-    return { topic: sentence, sentence, otherwise: `${event.node} never ${verb} ${textOf(event)}.` };
+    const sentence = `${event.node} ${verb} ${textIn(run)(event)}.`;
+    return { topic: sentence, sentence, otherwise: `${event.node} never ${verb} ${textIn(run)(event)}.` };
   });
 
 const idFacts = (run: SettledRun): Fact[] =>
@@ -99,6 +107,7 @@ const idFacts = (run: SettledRun): Fact[] =>
 
 /** On which side of the snapshot each message is sent and received. */
 function snapshotFacts(run: SettledRun): Fact[] {
+  const textOf = textIn(run);
   const cuts = localsOf(run, "snapshot-cut");
   if (cuts.length === 0) return [];
   const sideOf = ({ node, id }: RecordedEvent) =>

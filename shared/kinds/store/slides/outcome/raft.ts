@@ -41,8 +41,9 @@ function deciderOf({ eventLog, record }: SettledRun, { node, id }: RecordedEvent
   return eventLog.lane(node).findLast((event) => event.id < id && event.type === "receive")?.peer;
 }
 
+const inTerm = (win: RecordedEvent) => `in term ${roleIn(win).term}`;
+
 function electionsText(run: SettledRun, wins: readonly RecordedEvent[]): string {
-  const inTerm = (win: RecordedEvent) => `in term ${roleIn(win).term}`;
   const last = wins.at(-1)!;
   if (wins.length > 3) return `After ${wins.length} elections, ${last.node} leads ${inTerm(last)}.`;
   const voter = wins.length === 1 ? deciderOf(run, last) : undefined;
