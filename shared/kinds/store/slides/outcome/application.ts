@@ -8,11 +8,13 @@ import type { RecordedEvent } from "../../../../trace/event.ts";
 import { fieldOf, isLocal } from "../../../../trace/typed.ts";
 
 /** An event's text, as the lesson's diagram has it. */
-const textIn = ({ scenario, eventLog }: SettledRun) => (event: RecordedEvent): string => {
-  const text = String(fieldOf(event, "text"));
-  const words = scenario.picture?.diagram?.words ?? {};
-  return quoted((Object.hasOwn(words, text) && filledInWords(words[text]!, event, eventLog)) || text);
-};
+const textIn =
+  ({ scenario, eventLog }: SettledRun) =>
+  (event: RecordedEvent): string => {
+    const text = String(fieldOf(event, "text"));
+    const words = scenario.picture?.diagram?.words ?? {};
+    return quoted((Object.hasOwn(words, text) && filledInWords(words[text]!, event, eventLog)) || text);
+  };
 
 const arrivalsOf = ({ eventLog }: SettledRun, name: string): RecordedEvent[] =>
   eventLog.all.filter((event) => event.type === "receive" && event.name === name);
