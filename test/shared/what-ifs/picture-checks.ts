@@ -59,6 +59,6 @@ export function checkPictures({ deck, runs }: Tried): string[] {
   const isChangeDrawn = changed.picture.labels.some(({ label }) =>
     /^(crashes|lost|.* late)$/.test(label.lines[0]!.text),
   );
-  if (!isChangeDrawn) flaws.push("change not drawn: on the first slide");
+  if (!isChangeDrawn) flaws.push("change not drawn: in the first diagram");
   return [...new Set(flaws), ...misaligned(original, changed)];
 }

@@ -91,7 +91,7 @@ const sharesOf = ({ columns, rows }: LogTable): number[] =>
 const columnGap = 10;
 
 /** `listHeight`: the room that words take below the table. */
-function stageOf(builder: RaftBuilder, { cast, table, remarks }: Logs, listHeight: number): Stage {
+function stageOf(builder: RaftBuilder, { cast, roles, table, remarks }: Logs, listHeight: number): Stage {
   const { width, height, margin, isNarrow } = builder;
   const room = height - headHeight - footHeight - listHeight - 12;
   const cellHeight = Math.min(80, Math.max(room / cast.length - 8, 1), (room / cast.length) * 0.3 + 42);
@@ -100,7 +100,8 @@ function stageOf(builder: RaftBuilder, { cast, table, remarks }: Logs, listHeigh
   const radius = Math.min(width < 700 ? 25 : 32, pitch / 2 - 7);
   const discAt = (actor: Actor, at: Point): Box => builder.discOf(actor, at, radius);
   const half = Math.max(...cast.map((actor) => discAt(actor, [0, 0]).right));
-  const left = margin + 2 * half + (isNarrow ? 26 : 36) + builder.measure("candidate", builder.font(23, 500));
+  const widths = ["candidate", ...roles.flat()].map((text) => builder.measure(text, builder.font(23, 500)));
+  const left = margin + 2 * half + (isNarrow ? 26 : 36) + Math.max(...widths);
   const hasArcs = remarks.some(({ message }) => {
     const [from, to] = [message?.from, message?.to].map((end) => cast.findIndex(({ node }) => node === end));
     return Math.abs(from! - to!) > 1;

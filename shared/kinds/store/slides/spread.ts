@@ -52,6 +52,8 @@ function remarkOn({ lost, sent, fanout, repeats, hearers, counts }: Rumour, hasR
       fill: "warning",
     };
   }
+  if (lost > 0 && lost * 100 < sent)
+    return { text: `${plural(lost, "message")} ${lost === 1 ? "is" : "are"} lost`, fill: "danger" };
   if (lost > 0)
     return { text: `${Math.round((100 * lost) / sent)} % of all messages are lost`, fill: "danger" };
   return { text: `Each node that knows tells ${plural(fanout, "other")} per round`, fill: "text" };

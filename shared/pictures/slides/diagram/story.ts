@@ -58,11 +58,13 @@ function chosenBy(eventLog: EventLog, script: Script): Chosen {
         isEarlier(event);
   const shown = [...usual.events, ...asked].filter((event) => event.node !== labLane && !hides(event));
   const begin = from?.at ?? usual.from;
+  // Before its restart, a node must not seem to run.
+  const isRestart = script.settled !== undefined && from?.name === "start";
   let chosen: Chosen = {
     ...usual,
     events: [...new Set(shown)].sort(timeOrder),
     asked: idsOf(asked),
-    bands: usual.bands.filter(({ to }) => (to ?? Infinity) > begin),
+    bands: usual.bands.filter(({ to }) => (to ?? Infinity) > begin || (to === begin && isRestart)),
     // A slide has its own words for a broken property.
     violations: [],
     countsHeld: false,

@@ -85,17 +85,20 @@ export function* whatIfDeck(
   yield 1;
   const outcome = outcomeOf(runs);
   const { headline: caption, text } = outcome;
-  const slides = [...(yield* diagramsOf(runs, scripts, outcome)), ...figuresOf(runs)].map(
-    (panels): Slide => ({
-      kind: "what-if",
-      ...(panels.some(({ isChanged }) => isChanged)
-        ? { caption, text }
-        : { caption: "For comparison: without the change.", text: null }),
-      events: [],
-      at: null,
-      panels: () => panels,
-    }),
-  );
+  const diagrams = yield* diagramsOf(runs, scripts, outcome);
+  const figures = figuresOf(runs);
+  // The picture that the class knows from the lesson comes first.
+  const pages =
+    runs.scenario.picture?.diagram === undefined ? [...figures, ...diagrams] : [...diagrams, ...figures];
+  const slides = pages.map((panels): Slide => ({
+    kind: "what-if",
+    ...(panels.some(({ isChanged }) => isChanged)
+      ? { caption, text }
+      : { caption: "For comparison: without the change.", text: null }),
+    events: [],
+    at: null,
+    panels: () => panels,
+  }));
   // The name of a lesson waits for its answer. Its summary need not be true of the changed run.
   const title = `In the lesson: ${runs.scenario.summary ?? runs.scenario.name}`;
   const deck = { title, notes: null, choices: [], right: null, slides, problems: [] };

@@ -29,7 +29,7 @@ export interface Part {
 }
 
 /** The numbers of columns that are tried for a slide. */
-const sizes = [30, 22, 16, 11, 7];
+const sizes = [25, 19, 14, 10, 7];
 /** The first slide has at least so many columns from the difference on. */
 const effectsMin = 4;
 /** A longer run goes from its first slides straight to its last one. */
@@ -45,10 +45,17 @@ const least = { pitch: 2.7, unit: 0.95 };
 /** `height`: the room below the words of the slide, which so many panels share. */
 function fits({ figure }: Part, height: number, panels = 1): boolean {
   const canvas = { ...screen, height: height / panels - headingHeight };
-  const { missing, strays, omissions, crossings, rows, unit, plot } = figure.draw(canvas, null);
+  const { missing, strays, omissions, crossings, rows, unit, plot, labels } = figure.draw(canvas, null);
   const pitch = (rows[1]?.y ?? Infinity) - rows[0]!.y;
   // Low cards become wide, and take the room of the lanes.
   const suitsHalf = pitch >= least.pitch * sizeMin && plot.right >= canvas.width * 0.6;
+  // A picture may leave out the usual name of a message, but not many of them.
+  const named = figure.story.arrows.filter(({ isOptional, label }) => isOptional === true && label !== null);
+  const unnamed = named.filter(
+    ({ from, label }) =>
+      !labels.some(({ label: { way } }) => way?.part.from === from && way.part.label === label),
+  );
+  if (unnamed.length > Math.max(1, named.length / 5)) return false;
   const isRoomy = unit >= least.unit * sizeMin && (panels === 1 || suitsHalf);
   return isRoomy && missing.length === 0 && strays * 3 + omissions * 2 + crossings <= (panels === 1 ? 5 : 2);
 }
@@ -135,7 +142,7 @@ class Pager {
   #saidFrom(from: RecordedEvent): Map<number, Said> {
     const earlier = new Set(this.#events.slice(0, this.indexOf(from)).map(({ id }) => id));
     const crashes = this.#story.faults.filter(({ kind, event }) => kind === "down" && earlier.has(event));
-    return new Map([
+    return new Map<number, Said>([
       ...this.#script.said!,
       ...crashes.map(({ event }) => [event, { text: "still down" }] as const),
     ]);

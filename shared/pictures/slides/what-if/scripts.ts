@@ -103,6 +103,14 @@ export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
       (event.node === labLane && !setsPace(event)) ||
       (side === "right" && differing.has(event) && isResult(event));
     const unsaid = [...script.said!.keys()].flatMap((id) => eventLog.event(id) ?? []);
+    // Each crash is followed by gossip about it. It is drawn only where the author has asked for it.
+    const gossip = eventLog.all.filter(
+      (event) =>
+        event.id > lastShared &&
+        event.op === "membership" &&
+        script.only === undefined &&
+        !unsaid.includes(event),
+    );
     const sends = aimed.filter(({ node }) => node !== labLane);
     return {
       ...script,
@@ -111,7 +119,7 @@ export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
       colouredFrom: from,
       settled: eventLog,
       lanes: undefined,
-      hidden: script.hidden!.filter((event) => !isNew(event)),
+      hidden: [...script.hidden!, ...gossip].filter((event) => !isNew(event)),
       also: [...script.also!, ...unsaid.filter(({ node }) => node !== labLane), ...sends],
       only: script.only && [...script.only, ...choose(eventLog, { keys }).events.filter(isNew)],
       accented: sends,

@@ -227,11 +227,16 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
   const needsClearRoom = sheet.story.look.namesMessages && sheet.frame.slide === undefined;
   const isAlongside = needsClearRoom || sheet.frame.slide !== undefined || arrow.role !== undefined;
   const points = [0.5, 0.35, 0.65, 0.2, 0.8].map((share) => between(start, tip, share));
+  // Between close lanes, a long label has room beside a flat arrow only on the height of its middle.
+  const atMiddle = sheet.frame.slide?.isCompact === true ? [level([points[0]!], sheet.em * 1.8)] : [];
   const places =
     detour !== null
       ? detour.places
       : isAlongside
-        ? either(alongside(start, tip, sheet.em * 0.25), ...(sheet.isSlide ? [astride(start, tip)] : []))
+        ? either(
+            alongside(start, tip, sheet.em * 0.25),
+            ...(sheet.isSlide ? [astride(start, tip), ...atMiddle] : []),
+          )
         : either(level(points, sheet.em * 0.7), beside(points[0]!, sheet.em * 0.4));
   const held = arrow.wasHeld === true && arrow.isNamed !== true ? ", held" : "";
   const linesOf = (text: string) => [

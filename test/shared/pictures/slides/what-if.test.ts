@@ -37,7 +37,7 @@ function brokenCauses({ slides }: Deck, eventLog: EventLog): string[] {
   }));
   const findings = causesAreDrawn({} as Lesson, changed).map(({ message }) => message);
   // The heading says when there are too many nodes for their lanes.
-  return /without \d+ node/.test(slides[0]!.panels()[0]!.heading!) ? [] : findings;
+  return slides.some((slide) => /without \d+ node/.test(slide.panels()[0]!.heading!)) ? [] : findings;
 }
 
 describe.each(demonstrations.filter((file) => /^proof:/m.test(textOf(file))))("%s", (file) => {
