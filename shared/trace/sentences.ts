@@ -121,7 +121,7 @@ function coordinated(event: RecordedEvent): string {
   const { consistency, coordinator } = detailOf(event, "request");
   if (consistency === "strong") return ", with strong consistency";
   if (coordinator === undefined) return "";
-  return coordinator === event.node ? ", which it coordinates itself" : `; ${coordinator} coordinates it`;
+  return coordinator === event.node ? ", which it coordinates itself" : `, to be forwarded to ${coordinator}`;
 }
 
 /** The values that a client read. Null for any other event, and when the trace does not contain them. */

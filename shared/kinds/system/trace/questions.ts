@@ -16,6 +16,7 @@ import type { EventLog } from "../../../trace/event-log.ts";
 import { blindnessOf, coneCaveat, isHeld, isObservation } from "../../../trace/outside.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import { heldAmount } from "./held.ts";
+import { lostAnswersTo } from "./lost-answers.ts";
 import { type Reading, readingOf, type Write, writtenBy } from "./missed.ts";
 import { chainOf } from "./reach.ts";
 import { otherLeaders, roleSpans } from "./roles.ts";
@@ -109,6 +110,36 @@ function explainMissed(
   };
 }
 
+/**
+ * The resets and the lost answers that hit a node's connections during a request. The lab does not know which
+ * connection served the request, so the words say only that they happened meanwhile.
+ */
+function connectionFaults(
+  inquiry: Inquiry,
+  node: string,
+  asked: RecordedEvent,
+  reply: RecordedEvent,
+): Omit<Draft, "question"> {
+  const { eventLog } = inquiry;
+  const resets = eventLog.lab
+    .filter((act) => {
+      const { from = node, to = node, connections = 0 } = detailOf(act, "reset");
+      return connections > 0 && asked.at <= act.at && act.at <= reply.at && [from, to].includes(node);
+    })
+    .map((act) => inquiry.tell(act));
+  const lost = lostAnswersTo(eventLog, [node, asked.node], asked.at, reply.at).at(-1);
+  if (lost === undefined) return { answer: resets, sentences: resets };
+  const { loss, caller, ofClient } = detailOf(lost, "answer-lost");
+  const acts = eventLog.lab.filter(
+    (act) => act.name === "lose-answers" && detailOf(act, "lose-answers").id === loss,
+  );
+  const words = `The lab threw away an answer of ${lost.node} to ${ofClient === true ? "a client at " : ""}${caller} (lose-answers).`;
+  return {
+    answer: [...resets, claiming(words, is(lost, { name: "answer-lost" }), inOrder(asked, lost, reply))],
+    sentences: [...resets, ...[...acts, lost].map((event) => inquiry.tell(event))],
+  };
+}
+
 function explainFailed(inquiry: Inquiry, asked: RecordedEvent, reply: RecordedEvent): Draft {
   const [{ eventLog }, node] = [inquiry, serverOf(inquiry.eventLog, reply)];
   const obstacles = faultsTold(inquiry, faultsAround(eventLog, { node, at: asked.at }, reply.at));
@@ -116,20 +147,23 @@ function explainFailed(inquiry: Inquiry, asked: RecordedEvent, reply: RecordedEv
     { kind: "uncut", from: node, to: other, at: asked.id, until: reply.id },
     { kind: "uncut", from: other, to: node, at: asked.id, until: reply.id },
   ]);
-  const meanwhile = claimedCause(eventLog, obstacles, { ...reply, node }).map(({ words, claims }) =>
+  const broken = connectionFaults(inquiry, node, asked, reply);
+  const causes = obstacles.length === 0 ? [] : claimedCause(eventLog, obstacles, { ...reply, node });
+  const meanwhile = [...causes, ...broken.answer].map(({ words, claims }) =>
     claiming(`Meanwhile, ${words.replace(/^The /, "the ")}`, ...claims),
   );
   return {
     question: `Why did ${quoted(asked)} at ${asked.node} fail?`,
     answer: [
       inquiry.tell(reply),
-      ...(obstacles.length > 0
+      ...(obstacles.length + broken.answer.length > 0
         ? meanwhile
         : [claiming(`No fault lay on the links of ${node} meanwhile.`, ...open)]),
     ],
     sentences: inquiry.inTime([
       ...[asked, reply].map((event) => inquiry.tell(event)),
       ...obstacles,
+      ...broken.sentences,
       ...roleTold(inquiry, node, reply.at),
     ]),
   };

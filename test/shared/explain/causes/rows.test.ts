@@ -53,6 +53,40 @@ it("a write whose coordinator was killed names the kill, and who stored it", asy
     "node-1 was killed, so the client got no answer. node-1, node-2 and node-3 stored the write all the same, so later reads may see it.";
   expect(answerOf(lab, "request")).toBe(answer);
   expect(listed(lab, "failed request")).toEqual([answer]);
+  expect(stepsOf(lab, "request")).toContain("node-2 stored the write too.");
+});
+
+function stepsOf(lab: DrivenLab, kind: RowKind): string[] {
+  const inquiry = inquiryOf(lab.recorded());
+  const row = outlineOf(inquiry.eventLog).rows.findLast((each) => each.kind === kind)!;
+  return explainRow(inquiry, row)!.sentences.map(({ words }) => words);
+}
+
+it("a read that misses a lost write blames the loss, and one before the loss the quorums", async () => {
+  const lab = await started();
+  const read = () => lab.call("data.get", { node: "node-2", key: write.key });
+  await lab.call("partition.make", { kind: "isolate", node });
+  await lab.call("data.put", { ...write, w: 1 });
+  await lab.pass(3_000);
+  await read();
+  await lab.call("node.kill", { node });
+  await lab.call("node.wipe", { node });
+  await lab.pass(10_000);
+  await read();
+  expect(listed(lab, "stale read")[0]).toContain("no replica in common");
+  expect(answerOf(lab, "stale read")).toMatch(/no quorum could return it.*disk of node-1 was wiped\.$/);
+});
+
+it("a forwarded write names the node that was asked, and no coordinator that it never reached", async () => {
+  const lab = await started(4);
+  const { replicas } = await lab.call("data.put", { ...write, w: 3 });
+  const other = ["node-1", "node-2", "node-3", "node-4"].find((each) => !replicas.includes(each))!;
+  const { context } = await lab.call("data.get", { node, key: write.key });
+  for (const value of ["Ada", "Bob"]) await lab.call("data.put", { ...write, node: other, value, context });
+  expect(stepsOf(lab, "conflict")).toContain(`A client wrote “Bob” at ${other}.`);
+  await lab.call("partition.make", { kind: "isolate", node: other });
+  await Promise.allSettled([lab.call("data.put", { ...write, node: other })]);
+  expect(stepsOf(lab, "request").join()).toContain("to be forwarded to");
 });
 
 it("a request to a paused node names the pause", async () => {

@@ -100,11 +100,11 @@ export class SystemRun {
   }
 
   /** An operation of an application, during which `work` happens. Returns the reply. */
-  serve(node: string, f: string, key: string, work: () => void): RecordedEvent {
+  serve(node: string, f: string, key: string, work: () => void, ok = true): RecordedEvent {
     const common = { op: "put", request: `r${this.events.length}`, key };
     this.#add(node, "request", { ...common, detail: { client: "c", f } });
     work();
-    return this.#add(node, "reply", { ...common, detail: { client: "c", ok: true } });
+    return this.#add(node, "reply", { ...common, detail: { client: "c", ok } });
   }
 
   loseAnswer(node: string, peer: string, text: string): void {

@@ -42,7 +42,7 @@ export function describeConflict(
           lacking(proof.key, second.write, first.write),
         );
   const bothStay = claiming(
-    `Neither ${describeVersion(first.write)} nor ${describeVersion(second.write)} replaces the other. So both stay, until a client reads them and writes again.`,
+    `Neither ${describeVersion(first.write)} nor ${describeVersion(second.write)} replaces the other. So both stay, until a write that knows of both replaces them.`,
     ...unseen,
   );
   return {
@@ -51,8 +51,13 @@ export function describeConflict(
       ...reasonSentences(inquiry, second, a!),
       ...reasonSentences(inquiry, first, b!),
       ...(fault === null ? [] : [inquiry.tell(fault.event, ...fault.claims)]),
-      writeSentence(inquiry, proof.key, first.write, remark("")),
-      writeSentence(inquiry, proof.key, second.write, claiming(unseenClause(second, first.write), ...unseen)),
+      ...writeSentences(inquiry, proof.key, first.write, remark("")),
+      ...writeSentences(
+        inquiry,
+        proof.key,
+        second.write,
+        claiming(unseenClause(second, first.write), ...unseen),
+      ),
     ]),
   };
 }
@@ -108,23 +113,29 @@ function reasonSentences(inquiry: Inquiry, { write, blindness }: Side, other: Re
   return [inquiry.tell(end, is(end, { request: other.request }), ...claims)];
 }
 
-const writeSentence = ({ eventLog }: Inquiry, key: string, write: Write, more: Sentence): Sentence =>
-  say(
-    claiming(
-      `A client ${describeWrite(write)} at ${write.node}${more.words}.`,
-      ...writeClaims(write, key),
-      ...more.claims,
+/** A write that was forwarded has two steps: where the client asked, and where it was stored first. */
+function writeSentences({ eventLog }: Inquiry, key: string, write: Write, more: Sentence): Sentence[] {
+  const asked = eventLog.event(write.request ?? 0);
+  const stored = eventLog.event(write.stored);
+  const claims = writeClaims(write, key);
+  const wrote = `A client ${describeWrite(write)} at ${asked?.node ?? write.node}`;
+  const withMore = (words: string) => claiming(`${words}${more.words}.`, ...claims, ...more.claims);
+  if (asked === undefined || asked.node === write.node) return [say(withMore(wrote), asked, stored)];
+  return [
+    say(claiming(`${wrote}.`, ...claims), asked),
+    say(
+      withMore(`From ${asked.node}, ${describeVersion(write)} reached its coordinator ${write.node}`),
+      stored,
     ),
-    eventLog.event(write.request ?? 0),
-    eventLog.event(write.stored),
-  );
+  ];
+}
 
 function unseenClause({ blindness }: Side, other: Write): string {
   if (blindness.kind === "earlier") return "";
   if (blindness.kind === "apart") return `, which did not have ${describeVersion(other)} yet`;
   return blindness.context.length === 0
-    ? ", without reading the key first"
-    : `, but had read only an older value`;
+    ? ", as a blind write that replaces nothing"
+    : `, with a context that did not include ${describeVersion(other)}`;
 }
 
 /** The cause when no fault stood between the writes. */
@@ -134,7 +145,7 @@ function describeUnseen(key: string, side: Side, other: Write): Sentence {
   const unseen = unseenClaims(key, side, other);
   if (blindness.kind !== "apart")
     return claiming(
-      `The second client had not read ${missed}, and a write replaces only what its client has read.`,
+      `The second write did not have ${missed} in its context, and a write replaces only the versions in its context.`,
       ...unseen,
     );
   const lateness = describeLateness(blindness.reason, write);

@@ -175,7 +175,7 @@ function explainConflict(inquiry: Inquiry, key: Key, event: RecordedEvent): Draf
   const answer =
     requests.length < dots.length
       ? "One of the writes is not among these events."
-      : "A write replaces only what its client has read. These events do not say what the clients had read.";
+      : "A write replaces only the versions in its context. These events do not say what the contexts were.";
   return {
     question,
     answer: [remark(answer)],

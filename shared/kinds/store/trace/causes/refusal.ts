@@ -51,13 +51,14 @@ const ofReplicas = new Set(["quorum_not_met", "timed_out", "unavailable", "not_y
 /** `began`: the request, or its reply if the history lacks it. `end`: the reply, or the event that prevented one. */
 export function explainRefusal(inquiry: Inquiry, began: RecordedEvent, end: RecordedEvent): Draft {
   const { answer, sentences } = (isReply(end) ? describeError : describeInterruption)(inquiry, began, end);
-  const { summary, events } = remainsOf(inquiry, began);
+  const { describe, events } = remainsOf(inquiry, began);
   return {
     question: `Why did ${nameOf(began)} fail?`,
-    answer: [...answer, ...summary],
+    answer: events.length === 0 ? answer : [...answer, describe(events)],
     sentences: [
       ...inquiry.inTime([inquiry.tell(began), ...sentences]),
-      ...summary.map((each) => say(each, ...events)),
+      // Each node has its own step, because each has its own time.
+      ...events.map((event) => say(describe([event]), event)),
     ],
   };
 }
@@ -128,29 +129,44 @@ function reasonsFor(inquiry: Inquiry, error: string, began: RecordedEvent, reply
   return flow === null ? [] : obstaclesOf(inquiry, flow, reply);
 }
 
+interface Remains {
+  readonly events: readonly RecordedEvent[];
+  /** The sentence about some of these events. */
+  readonly describe: (events: readonly RecordedEvent[]) => Sentence;
+}
+
+const nodesOf = (events: readonly RecordedEvent[]): string =>
+  nodeList([...new Set(events.map(({ node }) => node))]);
+
 /** A write that failed is not taken back, which surprises most people. */
-function remainsOf(
-  { eventLog }: Inquiry,
-  began: RecordedEvent,
-): { summary: Sentence[]; events: RecordedEvent[] } {
+function remainsOf({ eventLog }: Inquiry, began: RecordedEvent): Remains {
   const request = requestOf(began);
   const all = request === undefined || began.op === "get" ? [] : eventsOfRequest(eventLog, request);
   const applied = all.find(({ name }) => name === "raft-apply");
   if (applied !== undefined) {
     const words = `${applied.node} committed the write all the same, so later reads see it.`;
     return {
-      summary: [claiming(words, is(applied, { name: "raft-apply", mentions: [request!] }))],
+      describe: () => claiming(words, is(applied, { name: "raft-apply", mentions: [request!] })),
       events: [applied],
     };
   }
   const overwrites = overwritesOf(eventLog, began);
-  if (overwrites.length > 0) {
-    const words = `A new leader later overwrote its entry on ${nodeList([...new Set(overwrites.map(({ node }) => node))])}, so it had no effect.`;
-    const claims = overwrites.map((event) => is(event, { name: "raft-append" }));
-    return { summary: [claiming(words, ...claims)], events: overwrites };
-  }
+  if (overwrites.length > 0)
+    return {
+      describe: (some) =>
+        claiming(
+          `A new leader later overwrote its entry on ${nodesOf(some)}, so it had no effect.`,
+          ...some.map((event) => is(event, { name: "raft-append" })),
+        ),
+      events: overwrites,
+    };
   const events = storesOf(all);
-  const words = `${nodeList(events.map(({ node }) => node))} stored the ${nounOf(began)} all the same, so later reads may see it.`;
-  const claims = events.map((event) => is(event, { name: "stored", request }));
-  return { summary: events.length === 0 ? [] : [claiming(words, ...claims)], events };
+  return {
+    describe: (some) =>
+      claiming(
+        `${nodesOf(some)} stored the ${nounOf(began)} ${some[0] === events[0] ? "all the same, so later reads may see it" : "too"}.`,
+        ...some.map((event) => is(event, { name: "stored", request })),
+      ),
+    events,
+  };
 }

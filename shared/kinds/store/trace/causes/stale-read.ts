@@ -11,6 +11,8 @@ import { type Draft, inOrder, type Inquiry, is, say } from "../../../../explain/
 import { claimedCause } from "../../../../explain/causes/cause.ts";
 import { avoidanceOf } from "./absence.ts";
 import { explainUndelivered, namesFault } from "../../../../explain/causes/undelivered.ts";
+import { outlineOf } from "../../../../trace/outline/outline.ts";
+import { explainLostWrite } from "./lost-write.ts";
 import { flowOf } from "../flow.ts";
 import { type Acknowledged, type Answer, keyStoryOf, type Read } from "./key-story.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
@@ -18,6 +20,37 @@ import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts"
 import { detailOf } from "../../../../trace/typed.ts";
 
 export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowledged): Draft {
+  const { key, node } = read.flow;
+  return {
+    question: `Why did the read of ${key} at ${node} miss ${describeVersion(missed.write)}?`,
+    ...(describeLoss(inquiry, read, missed) ?? describeQuorums(inquiry, read, missed)),
+  };
+}
+
+type Reasons = Omit<Draft, "question">;
+
+/** Null unless the last copy of the write was gone when the read began. Then the quorums are not to blame. */
+function describeLoss(inquiry: Inquiry, read: Read, missed: Acknowledged): Reasons | null {
+  const { eventLog } = inquiry;
+  const { began } = read.flow;
+  const loss = outlineOf(eventLog).rows.find(
+    ({ kind, events }) => kind === "loss" && events[1] === missed.write.request,
+  );
+  const [end, asked] = loss?.events.map((id) => eventLog.event(id)) ?? [];
+  if (end === undefined || asked === undefined || timeOrder(end, began) > 0) return null;
+  const { answer, sentences } = explainLostWrite(inquiry, asked, end);
+  const words = "The write was lost before the read began, so no quorum could return it.";
+  return {
+    answer: [claiming(words, inOrder(asked, end, began), lacking(read, missed)), ...answer],
+    sentences: inquiry.inTime([
+      ...sentences,
+      inquiry.tell(began),
+      inquiry.tell(read.reply, lacking(read, missed)),
+    ]),
+  };
+}
+
+function describeQuorums(inquiry: Inquiry, read: Read, missed: Acknowledged): Reasons {
   const { flow, reply, answers } = read;
   const version = describeVersion(missed.write);
   const writers = detailOf(missed.reply, "reply").answered ?? [];
@@ -39,7 +72,6 @@ export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowled
       : claiming(`${listed(common)} no longer had ${version}.`, ...common.map(kept), lacking(read, missed));
   const absences = answers.flatMap((answer) => absenceAt(inquiry, read, answer, missed));
   return {
-    question: `Why did the read of ${flow.key} at ${flow.node} miss ${version}?`,
     answer: [
       ...(namesFault(inquiry, absences)
         ? claimedCause(inquiry.eventLog, absences, missed.reply, flow.began.at)

@@ -39,6 +39,22 @@ describe("why, for real servers", () => {
     expect(why(run, reply)).toMatch(/\. No fault lay on the links of A meanwhile\.$/);
   });
 
+  it.each<[string, (run: SystemRun) => void]>([
+    ["the lab threw away an answer of B to A", (run) => run.loseAnswer("B", "A", "INSERT 0 1")],
+    ["the lab reset 2 connections", (run) => run.lab("reset", { from: "A", connections: 2 })],
+    ["No fault lay", (run) => run.loseAnswer("B", "C", "INSERT 0 1")],
+    ["No fault lay", (run) => run.lab("reset", { from: "B", to: "C", connections: 2 })],
+  ])("names the faults of a failed request's own node: %s", (words, fault) => {
+    const run = new SystemRun();
+    run.lab("lose-answers", { id: 1 });
+    expect(
+      why(
+        run,
+        run.serve("A", "like", "post", () => fault(run), false),
+      ),
+    ).toContain(words);
+  });
+
   it("names the node that took over after the lost writes", () => {
     const { run, read } = lostWrites(3);
     expect(why(run, read)).toMatch(/“add 1” and 2 later writes.* A was cut off\.$/);

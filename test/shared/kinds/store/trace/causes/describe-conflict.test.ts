@@ -54,7 +54,7 @@ it("begins with the cut, also when the second client had read nothing", () => {
   expect(explained({ before: cut, context: [] })).toEqual([
     cause,
     ...chain,
-    "A client wrote “eggs” at B, without reading the key first.",
+    "A client wrote “eggs” at B, as a blind write that replaces nothing.",
   ]);
 });
 
@@ -69,9 +69,9 @@ it.each<[string, Story]>([
   ],
   ["The message from A to B was lost", { between: (trace) => trace.lost("copy", "loss") }],
   ["B took “eggs” before it had “milk”, which arrived 1 ms later", { after: arrives }],
-  ["The second client had not read “milk”", { between: arrives, context: ["A:1"] }],
+  ["The second write did not have “milk” in its context", { between: arrives, context: ["A:1"] }],
   [
-    "The second client had not read “milk”",
+    "The second write did not have “milk” in its context",
     { before: cut, between: (trace) => [trace.lab("heal", {}), arrives(trace)], context: [] },
   ],
 ])("begins with the real cause: %s", (cause, story) => {
