@@ -307,12 +307,22 @@ function drawSetting(sheet: Sheet, fault: DrawnFault, span: Span, y: number, str
   sayAlong(sheet, fault, span, y, stroke);
 }
 
-/** A link's fault lies on the side of its sender that the messages leave by, unless it cuts the lanes in two. */
+/**
+ * A link's fault lies on the side of its sender that the messages leave by, unless it cuts the lanes in two. Of several
+ * links, it lies where most of them pass.
+ */
 function drawLink(sheet: Sheet, fault: Extract<DrawnFault, { kind: "link" }>, span: Span): void {
   const { rows } = sheet;
-  const [from, to] = [fault.node, fault.peer].map((node) => rows.rowOf.get(node)?.y);
-  if (from === undefined) return;
-  const y = from + ((to ?? Infinity) < from ? -1 : 1) * rows.pitch * stubShare;
+  const ways = fault.links.flatMap((link) => {
+    const [from, to = Infinity] = link.split(">").map((node) => rows.rowOf.get(node)?.y);
+    return from === undefined ? [] : { from, to };
+  });
+  const passing = (height: number) =>
+    ways.filter(({ from, to }) => (from - height) * (to - height) < 0).length;
+  const [y] = ways
+    .map(({ from, to }) => from + (to < from ? -1 : 1) * rows.pitch * stubShare)
+    .sort((a, b) => passing(b) - passing(a));
+  if (y === undefined) return;
   const borders = bordersOf(sheet, fault);
   if (borders.length === 0) return drawSetting(sheet, fault, span, y, fault.isBlocked ? "cut" : "warning");
   for (const border of borders) drawZigzag(sheet, fault, span, border);
