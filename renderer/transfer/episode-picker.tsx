@@ -76,7 +76,10 @@ export function EpisodePicker({ ids: given, slides, onChange }: Props) {
           <Preview {...{ pages, index, show }} noun={slides === undefined ? "Page" : "Slide"} />
         )}
         {eventLog.isPart && (
-          <p>The preview has only the loaded part of this long session. The export has all.</p>
+          <p>
+            The preview has only the loaded part of this long session. The export has all, so it may split a
+            group of failed requests by their causes, and draw another of them.
+          </p>
         )}
       </section>
     </div>

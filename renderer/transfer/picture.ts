@@ -3,7 +3,7 @@ import { type Lettering, textSvg } from "../../shared/pictures/handouts/drawing.
 import type { Handout, SheetFormat } from "../../shared/pictures/handouts/files.ts";
 import { pngOf } from "../../shared/pictures/handouts/png.ts";
 import type { Sheet } from "../../shared/pictures/handouts/sheet.ts";
-import { tikzOf } from "../../shared/pictures/handouts/sheets-tikz.ts";
+import { legibleInTex, tikzOf } from "../../shared/pictures/handouts/sheets-tikz.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
 import type { WindowCommand } from "../base/commands.ts";
@@ -55,12 +55,13 @@ async function printed(sheet: Sheet, format: SheetFormat, name: string): Promise
 }
 
 /** `name` is any text. */
-async function saveSheet(sheet: Sheet, format: SheetFormat, name: string): Promise<void> {
+async function saveSheet(shown: Sheet, format: SheetFormat, name: string): Promise<void> {
   try {
+    const { sheet, notes } = format === "tikz" ? legibleInTex(shown) : { sheet: shown, notes: [] };
     const handout = await printed(sheet, format, plainFileName(name));
     const file = handout.files[0]!;
     save(new Blob([file.content as BlobPart], { type: sheetFormats[format].type }), file.name);
-    for (const text of handout.notes) showToast({ level: "warning", text });
+    for (const text of [...notes, ...handout.notes]) showToast({ level: "warning", text });
   } catch (error) {
     showToast({ level: "error", text: `The picture could not be saved. ${messageOf(error)}` });
   }

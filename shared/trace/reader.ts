@@ -86,8 +86,8 @@ export interface TraceReader {
   readonly nameIn?: (eventLog: EventLog) => string | null;
   /** The settings that a person needs to know first. */
   describeSettings(model: SessionModel): string[];
-  /** Says what these settings mean, for a reader who has never seen the lab. */
-  readonly settingsLegend?: string;
+  /** For a reader who has never seen the lab: a page whose words match a `term` says its `meaning`. */
+  readonly glossary?: readonly { readonly term: RegExp; readonly meaning: string }[];
   /** Brings the indexes up to date that only this kind has. */
   updateIndexes(eventLog: EventLog): void;
 }

@@ -30,8 +30,17 @@ export interface Episode extends Group {
 /** Among the ids of episodes, it stands for the first page. */
 export const summaryId = "summary";
 const groupPrefix = "group-";
-/** Unless the user chooses, so many findings get a page. A session without any shows its first requests instead. */
-const pagesMax = { findings: 12, requests: 5 };
+/** Unless the user chooses, so many episodes follow the first page. A session without findings shows its first requests. */
+const pagesMax = { episodes: 7, requests: 5 };
+const kindsByImportance: readonly RowKind[] = [
+  "violation",
+  "loss",
+  "conflict",
+  "stale read",
+  "request",
+  "note",
+  "leader",
+];
 /** A note that belongs to no row is drawn with so much time before it. */
 const beforeNoteMs = 5_000;
 
@@ -54,7 +63,7 @@ export class Episodes {
     const ofRows = this.#ofRows(rows).sort((a, b) => a.at - b.at);
     const ofNotes = this.#notes.map((note) => noteEpisode(inquiry.eventLog, note, rows));
     this.all = [...ofRows, ...ofNotes].sort((a, b) => a.at - b.at);
-    const defaults = defaultsOf(ofRows, ofNotes);
+    const defaults = defaultsOf(ofRows, ofNotes, new Set(rows));
     this.defaultIds = [summaryId, ...this.all.filter((each) => defaults.includes(each)).map(({ id }) => id)];
   }
 
@@ -62,6 +71,16 @@ export class Episodes {
   withIds(ids: readonly string[]): Episode[] {
     const found = [...new Set(ids)].filter((id) => id !== summaryId).map((id) => this.#withId(id));
     return [...new Set(found)].sort((a, b) => a.at - b.at || this.all.indexOf(a) - this.all.indexOf(b));
+  }
+
+  /** The findings that are not among these ids, and the notes for which the default had no room. The most important first. */
+  without(ids: readonly string[]): Episode[] {
+    const chosen = this.withIds(ids);
+    const offered = [...chosen, ...this.withIds(this.defaultIds)];
+    const rest = this.all.filter((each) =>
+      each.isFinding ? !chosen.includes(each) : each.kind === "note" && addsNote(each, offered),
+    );
+    return byImportance(rest, new Set(this.outline.rows));
   }
 
   #withId(id: string): Episode {
@@ -165,16 +184,38 @@ function noteEpisode(eventLog: EventLog, note: Note, rows: readonly OutlineRow[]
   return { id, at, kind: "note", title, rows: [example], example, isFinding: false, notes };
 }
 
-/** Of too many findings, each kind gets a page in turn, its largest first. Every note is on some page. */
-function defaultsOf(ofRows: readonly Episode[], ofNotes: readonly Episode[]): Episode[] {
-  const findings = ofRows.filter(({ isFinding }) => isFinding).sort((a, b) => b.rows.length - a.rows.length);
-  const byKind = Map.groupBy(findings, ({ kind }) => kind);
+const addsNote = ({ notes }: Episode, others: readonly Episode[]): boolean =>
+  notes.some((note) => !others.some((other) => other.notes.includes(note)));
+
+/**
+ * The kinds take turns. Within a kind, those with a note come first, then those that no load has caused, and then the
+ * largest. `top`: the rows of the outline that are not folded into others.
+ */
+function byImportance(episodes: readonly Episode[], top: ReadonlySet<OutlineRow>): Episode[] {
+  const sorted = episodes.toSorted(
+    (a, b) =>
+      kindsByImportance.indexOf(a.kind) - kindsByImportance.indexOf(b.kind) ||
+      b.notes.length - a.notes.length ||
+      Number(top.has(b.example)) - Number(top.has(a.example)) ||
+      b.rows.length - a.rows.length,
+  );
+  const byKind = Map.groupBy(sorted, ({ kind }) => kind);
   const turnOf = (episode: Episode) => byKind.get(episode.kind)!.indexOf(episode);
+  return sorted.sort((a, b) => turnOf(a) - turnOf(b));
+}
+
+/** A note about another episode is on the page of that one. */
+function defaultsOf(
+  ofRows: readonly Episode[],
+  ofNotes: readonly Episode[],
+  top: ReadonlySet<OutlineRow>,
+): Episode[] {
+  const findings = ofRows.filter(({ isFinding }) => isFinding);
   const requests = ofRows.filter(({ kind }) => ["request", "load", "demonstration"].includes(kind));
-  const kept =
-    findings.length > 0
-      ? findings.sort((a, b) => turnOf(a) - turnOf(b)).slice(0, pagesMax.findings)
-      : (requests.length > 0 ? requests : ofRows).slice(0, pagesMax.requests);
-  const shown = new Set(kept.flatMap(({ notes }) => notes));
-  return [...kept, ...ofNotes.filter(({ notes }) => notes.some((note) => !shown.has(note)))];
+  const main =
+    findings.length > 0 ? findings : (requests.length > 0 ? requests : ofRows).slice(0, pagesMax.requests);
+  return byImportance([...main, ...ofNotes.filter((note) => addsNote(note, main))], top).slice(
+    0,
+    pagesMax.episodes,
+  );
 }

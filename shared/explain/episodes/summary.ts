@@ -1,4 +1,4 @@
-/** The summary of a session: what the cluster was, what was done to it, and how many requests failed. */
+/** The summary of a session: what the cluster was, what was done to it, and how much went wrong. */
 import type { TimeMs } from "../../ids.ts";
 import { readerOf } from "../../kinds/readers.ts";
 import { listed } from "../../text/listed.ts";
@@ -33,19 +33,34 @@ export function describeCluster(eventLog: EventLog): string {
   return [...facts, ...(hasTimes(eventLog) ? [length] : [])].join(" · ");
 }
 
-/** Empty if the description needs no legend. */
-export const explainCluster = (eventLog: EventLog): string =>
-  firstOfLab(eventLog)?.name === "cluster" ? (readerOf(eventLog).settingsLegend ?? "") : "";
+/** The meanings of the terms that a text uses. Empty if it has none. */
+export function explainTerms(eventLog: EventLog, text: string): string {
+  if (firstOfLab(eventLog)?.name !== "cluster") return "";
+  const { glossary = [] } = readerOf(eventLog);
+  return glossary.flatMap(({ term, meaning }) => (term.test(text) ? meaning : [])).join(" ");
+}
 
-/** The outline of an import has only the requests that failed. */
-export function describeCounts(
-  eventLog: EventLog,
-  { counts: { requests, failed, losses } }: Outline,
-): string {
+/** All that went wrong, the worst first. The outline of an import has only the requests that failed. */
+export function describeCounts(eventLog: EventLog, outline: Outline): string {
+  const { requests, failed, losses } = outline.counts;
   if (firstOfLab(eventLog) === undefined) return `The recording reports ${counted(failed, "failure")}.`;
-  if (requests === 0) return "No request was sent.";
-  const lost = ` ${counted(losses, "acknowledged write")} ${losses === 1 ? "was" : "were"} lost.`;
-  return `${withCommas(failed)} of ${counted(requests, "request")} failed.${losses === 0 ? "" : lost}`;
+  const countOf = (kind: RowKind): string[] => {
+    const count = outline.rows
+      .filter((row) => row.kind === kind)
+      .reduce((sum, { rows, leftOut = 0 }) => sum + (rows?.length ?? 1) + leftOut, 0);
+    return count === 0 ? [] : [`${outline.leftOut ? "at least " : ""}${counted(count, kind)}`];
+  };
+  const found = [
+    ...countOf("violation"),
+    ...(losses === 0 ? [] : [counted(losses, "lost write")]),
+    ...countOf("stale read"),
+    ...countOf("conflict"),
+  ];
+  const failures =
+    requests === 0
+      ? "No request was sent."
+      : `${withCommas(failed)} of ${counted(requests, "request")} failed.`;
+  return found.length === 0 ? failures : `The session had ${listed(found)}. ${failures}`;
 }
 
 interface Act {

@@ -37,7 +37,7 @@ export function tikz(source: Source, style: Style, widthCm = texPage.widthCm): s
   return text;
 }
 
-/** The lanes show the values of one key, and a label has few letters. Footnotes say the rest. */
+/** A row shows the values of one key, and a label has few letters. Footnotes say the rest. */
 function footnotesOf(eventLog: EventLog, { story, keys }: PartStory): [Mark, string][] {
   const wording = new Wording(eventLog, keys);
   const phrasesOf = (mark: Mark): (string | null)[] =>
@@ -45,7 +45,9 @@ function footnotesOf(eventLog: EventLog, { story, keys }: PartStory): [Mark, str
       ? [isRestart(eventLog, mark.events[0]!) ? "after a restart" : null, wholeText(eventLog, mark)]
       : mark.events
           .flatMap((event) => wording.holdingsFrom(event))
-          .map((holding) => (holding.key === story.key ? null : wording.describeStoring(holding)));
+          .map((holding) =>
+            keys.length === 1 && holding.key === story.key ? null : wording.describeStoring(holding),
+          );
   return story.marks.flatMap((mark): [Mark, string][] => {
     const text = shortened(phrasesOf(mark).filter(Boolean).join("; "), lineLettersMax);
     return text === "" ? [] : [[mark, `${story.nameOf(mark.node)}: ${text}`]];

@@ -5,7 +5,7 @@
 import type { PictureFormatName } from "../../contract/transfer.ts";
 import { quotedList } from "../../text/listed.ts";
 import type { Shape } from "../drawing/shapes.ts";
-import { pngOf } from "./png.ts";
+import { pngOf, resolutionNotes } from "./png.ts";
 import type { Press } from "./press.ts";
 import { editableSvg, outlinedSvg, printableSvg } from "./sheet-svg.ts";
 import { type Sheet, smallTextNotes } from "./sheet.ts";
@@ -68,7 +68,8 @@ export async function filesOf(
       const ending = endings?.[index] ?? numberOf(index, sheets.length);
       files.push({ name: `${name}${ending}.${format}`, content: await contentOf(sheet) });
     }
-  return { files, notes: [...notes, ...smallTextNotes(sheets), ...lackingNotes(typesetter)] };
+  const coarse = format === "png" ? resolutionNotes(sheets) : [];
+  return { files, notes: [...notes, ...coarse, ...smallTextNotes(sheets), ...lackingNotes(typesetter)] };
 }
 
 function fitted(shape: Shape, { measure }: Typesetter): Shape {

@@ -29,7 +29,7 @@ export interface HandoutWish extends FilesWish {
 export interface DiagramHandoutWish extends FilesWish {
   readonly figure?: FigureChoice | undefined;
   readonly widthCm?: number | undefined;
-  /** True if each page may become an SVG or PNG of its own. Otherwise these formats end with the first page. */
+  /** True if each page may become an SVG or PNG of its own. Otherwise these formats are one tall picture. */
   readonly takesSeveral?: boolean;
 }
 
@@ -60,7 +60,7 @@ export function diagramHandoutOf(
   const widthCm = wish.widthCm ?? (wish.format === "tikz" ? texPage.widthCm : undefined);
   const { sheets, notes } = diagramOf(
     source,
-    { figure: wish.figure, widthCm, isOnePage },
+    { figure: wish.figure, widthCm, ...(isOnePage && { heightMax: Infinity }) },
     typesetter.measure,
   );
   return filesOf({ title: source.title, sheets, notes }, wish, press, typesetter);

@@ -7,6 +7,26 @@ const slideScale = 2;
 /** Publishers ask for this in drawings with text. */
 const paperDpi = 600;
 
+/** A browser's canvas holds little more. */
+const pixelsMax = { high: 32_000, inAll: 40e6 };
+
+/** A very tall picture gets a lower resolution. */
+function dpiOf({ width, height }: Sheet, pointsPerPixel: number): number {
+  const scaleMax = Math.min(pixelsMax.high / height, Math.sqrt(pixelsMax.inAll / (width * height)));
+  return Math.min(paperDpi, Math.floor((scaleMax * 72) / pointsPerPixel));
+}
+
+export function resolutionNotes(sheets: readonly Sheet[]): string[] {
+  const dpi = Math.min(
+    ...sheets.map((sheet) =>
+      sheet.pointsPerPixel === undefined ? paperDpi : dpiOf(sheet, sheet.pointsPerPixel),
+    ),
+  );
+  return dpi < paperDpi
+    ? [`The picture is so large that it has only ${dpi} dpi: for print, choose PDF or a shorter part.`]
+    : [];
+}
+
 /** `svgOf` gets the sheet without its size on paper, so that one pixel of the SVG is one of the sheet. */
 export async function pngOf(
   { pointsPerPixel, ...sheet }: Sheet,
@@ -14,7 +34,8 @@ export async function pngOf(
   press: Pick<Press, "rasterise">,
 ): Promise<Uint8Array> {
   if (pointsPerPixel === undefined) return press.rasterise(svgOf(sheet), slideScale);
-  return withResolution(await press.rasterise(svgOf(sheet), (pointsPerPixel * paperDpi) / 72), paperDpi);
+  const dpi = dpiOf(sheet, pointsPerPixel);
+  return withResolution(await press.rasterise(svgOf(sheet), (pointsPerPixel * dpi) / 72), dpi);
 }
 
 /** The signature and the header, which is the first chunk of every PNG. */

@@ -41,13 +41,20 @@ export function sheetOf(
 /** Publishers ask for 6 or 7 points. */
 const pointsMin = 6;
 
+/** In pixels. Infinity if it has no text. */
+const smallestText = ({ shapes }: Sheet): number =>
+  shapes.reduce(
+    (least, shape) => (shape.kind === "text" ? Math.min(least, shape.font.size) : least),
+    Infinity,
+  );
+
+/** The least points for a pixel at which all its text can be read. */
+export const legibleScale = (sheet: Sheet): number =>
+  Math.ceil((1_000 * pointsMin) / smallestText(sheet)) / 1_000;
+
 /** Warns of text that is too small to be read on paper. */
 export function smallTextNotes(sheets: readonly Sheet[]): string[] {
-  const points = sheets
-    .flatMap(({ shapes, pointsPerPixel = Infinity }) =>
-      shapes.flatMap((shape) => (shape.kind === "text" ? shape.font.size * pointsPerPixel : [])),
-    )
-    .reduce((least, size) => Math.min(least, size), Infinity);
+  const points = Math.min(...sheets.map((sheet) => smallestText(sheet) * (sheet.pointsPerPixel ?? Infinity)));
   if (points >= pointsMin) return [];
   return [
     `At this width the smallest text has ${Math.floor(points * 10) / 10} points: print the picture wider, or show less in it.`,

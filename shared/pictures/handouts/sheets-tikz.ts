@@ -5,7 +5,7 @@
 import { quotedList } from "../../text/listed.ts";
 import { baselineOf, type Measure, type Point, type Shape } from "../drawing/shapes.ts";
 import { colourOf, type Style } from "./press.ts";
-import { pointsPerCm, type Sheet, smallTextNotes, type Text } from "./sheet.ts";
+import { legibleScale, pointsPerCm, type Sheet, smallTextNotes, type Text } from "./sheet.ts";
 import { printable, texOf, unprintableIn } from "./tex.ts";
 
 /** The text of an `article` is 12.1 cm wide, and 550 points high. */
@@ -28,6 +28,19 @@ const onPaper = (sheet: Sheet): Sheet => ({
     sheet.pointsPerPixel ??
     Math.min((texPage.widthCm * pointsPerCm) / sheet.width, texPage.points / sheet.height),
 });
+
+/** A picture of the screen keeps its layout, so it grows beyond the text of an `article` until it can be read. */
+export function legibleInTex(shown: Sheet): { readonly sheet: Sheet; readonly notes: readonly string[] } {
+  const pointsPerPixel = legibleScale(shown);
+  if (pointsPerPixel <= onPaper(shown).pointsPerPixel!) return { sheet: shown, notes: [] };
+  const cm = ((shown.width * pointsPerPixel) / pointsPerCm).toFixed(1);
+  return {
+    sheet: { ...shown, pointsPerPixel },
+    notes: [
+      `The picture is ${cm} cm wide, so that its text can be read. For a smaller page, make the window narrower, or export a diagram.`,
+    ],
+  };
+}
 
 /** `measure`: that with which the sheets were laid out. */
 export function tikzOf(laidOut: readonly Sheet[], style: Style, measure: Measure): Tikz {

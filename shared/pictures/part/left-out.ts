@@ -36,17 +36,19 @@ function conditionsOf(eventLog: EventLog, part: SessionPart): string[] {
   ].filter((text) => text !== false);
 }
 
-/** `missing`: the events that were chosen and are not drawn. */
+/** `missing`: the events that were chosen and are not drawn. `folded`: how many more belong to demonstrations. */
 export function leftOutSentences(
   eventLog: EventLog,
   part: SessionPart,
   missing: readonly RecordedEvent[],
+  folded = 0,
 ): string[] {
   const conditions = conditionsOf(eventLog, part);
   const { seesInside } = readerOf(eventLog);
   const kinds = [...Map.groupBy(missing, seesInside ? kindOf : observedKindOf)].map(
     ([kind, { length }]) => `${kind} (${counted(length)})`,
   );
+  if (folded > 0) kinds.unshift(`the lab's own demonstration writes (${counted(folded)})`);
   return [
     ...(conditions.length === 0 ? [] : [`Only a part of the session is shown: ${conditions.join(", ")}.`]),
     ...(kinds.length === 0 ? [] : [`Left out: ${kinds.join(", ")}.`]),

@@ -14,6 +14,7 @@ import { storyOf } from "../story/story.ts";
 import type { Meaning, Story } from "../story/types.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
+import { outlineOf } from "../../trace/outline/outline.ts";
 import { isReply, requestOf } from "../../trace/requests.ts";
 import { cutSentence, leftOutSentences } from "./left-out.ts";
 
@@ -41,6 +42,8 @@ export interface PartStory {
   readonly story: Story;
   /** The keys that it is about. The lanes show the values of the first one. */
   readonly keys: readonly Key[];
+  /** The same story with the values of another of its keys. An episode has its own key, and no other. */
+  readonly following?: (key: Key) => Story;
   /** The time that it covers. */
   readonly from: TimeMs;
   readonly to: TimeMs;
@@ -61,8 +64,8 @@ export interface PartStory {
 export function storyOfPart(source: StorySource, wish: StoryWish): PartStory {
   if (source.tell !== undefined) return source.tell(wish);
   const { eventsMax, relabel, coloursAll = false } = wish;
-  const { eventLog, isWanted, part = {} } = source;
-  const wanted = eventLog.all.filter(isWanted).sort(timeOrder);
+  const { eventLog, part = {} } = source;
+  const { wanted, folded } = withoutDemonstrations(source);
   const { usual, events, isLiteral } = eventsToDraw(source, wanted);
   const [kept, next] = [events.slice(0, eventsMax), events[eventsMax]];
   const isOutside = (event: RecordedEvent) =>
@@ -96,10 +99,32 @@ export function storyOfPart(source: StorySource, wish: StoryWish): PartStory {
   const missing = missingOf(story, wanted).filter((event) => !isOutside(event));
   const beyond = events.length - kept.length;
   const cut = beyond === 0 ? null : cutSentence(beyond);
-  const leftOut = [...leftOutSentences(eventLog, part, missing), ...(cut === null ? [] : [cut])];
+  const leftOut = [...leftOutSentences(eventLog, part, missing, folded), ...(cut === null ? [] : [cut])];
   const acts = eventLog.lab.filter((act) => act.at >= first && act.at <= to && !isOutside(act));
-  return { story, keys, from, to, leftOut, cut, beyond, drawn, acts, isLiteral };
+  const following = (key: Key) =>
+    storyOfChosen(eventLog, { ...chosen, keys: [...new Set([key, ...keys])] }, relabel).story;
+  return { story, keys, following, from, to, leftOut, cut, beyond, drawn, acts, isLiteral };
 }
+
+/**
+ * The wanted events in the order of time, without those of the keys that only the lab's demonstrations have used.
+ * These stay if they were picked, or if the part has no other key. `folded` counts the events that go.
+ */
+function withoutDemonstrations({ eventLog, isWanted, part = {} }: StorySource) {
+  const all = eventLog.all.filter(isWanted).sort(timeOrder);
+  const { rows } = outlineOf(eventLog);
+  const keys = new Set(
+    rows
+      .flatMap((row) => (row.kind === "demonstration" ? (row.rows ?? []) : []))
+      .map(({ subject }) => subject.key),
+  );
+  for (const { kind, subject } of rows) if (kind === "request") keys.delete(subject.key);
+  const others = all.filter(({ key }) => key === undefined || !keys.has(key));
+  const wanted = picksEvents(part) || keysOf(others).length === 0 ? all : others;
+  return { wanted, folded: all.length - wanted.length };
+}
+
+const picksEvents = ({ events, filter = "" }: SessionPart): boolean => events !== undefined || filter !== "";
 
 export function storyOfChosen(
   eventLog: EventLog,
@@ -128,7 +153,7 @@ function eventsToDraw(source: StorySource, wanted: readonly RecordedEvent[]) {
   const usual = choose(eventLog, { keys: keysOf(ofNodes), isWhole: true, showsMajorities: true });
   const shown = new Set(usual.events);
   const own = ofNodes.filter((event) => shown.has(event));
-  const isPicked = part.events !== undefined || (part.filter ?? "") !== "";
+  const isPicked = picksEvents(part);
   const isLiteral = own.length === 0 || (isPicked && !own.some(isAboutData));
   const events = isLiteral ? ofNodes.map((event) => sendIfLost(eventLog, event)) : own;
   const takesRaft = !isPicked && part.node === undefined && (part.key ?? part.request) !== undefined;

@@ -116,7 +116,7 @@ describe.concurrent("lightcone export", () => {
     for (const words of [
       'write a;b "q" #1 <b>x</b> 50% $y$ --z = line1 line2: ok',
       "write =1+1 = -5: timed out",
-      "the node's value of koszyk:Łódź",
+      "Values of koszyk:Łódź",
       "B killed (from",
       "gossip",
     ])

@@ -93,8 +93,8 @@ it.each([
   const printed = letters(run("pdftotext", ["-raw", "article.pdf", "-"], folder));
   for (const { text } of words.slice(0, 12)) expect(printed).toContain(letters(text));
 
-  // A PDF of several pages has another last sentence than the SVG, which ends with the first.
-  if (words.some(({ text }) => text.includes("cut here"))) return;
+  // The SVG has all pages of the PDF in one picture.
+  if (printed.includes("Page1of")) return;
   // Our fonts have no Chinese letters. The PDF has boxes for them here, and the SVG leaves them to its reader's fonts.
   if (words.some(({ text }) => /\p{Script=Han}/u.test(text))) return;
   run("rsvg-convert", ["--format=pdf", "--output=drawn.pdf", "figure.svg"], folder);
@@ -104,7 +104,7 @@ it.each([
 });
 
 it("pdfLaTeX places a PNG in the width that it was made for", async () => {
-  await written(await partOf(lesson("storm-kv"), { to: 200 }), "png");
+  await written(lesson("02-reply-before-question"), "png");
   const log = typeset("figure.png");
   expect(log).not.toMatch(complaints);
   expect(Number(/<figure\.png, id=\d+, ([\d.]+)pt/.exec(log)![1])).toBeCloseTo(345, -0.5);

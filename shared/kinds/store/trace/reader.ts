@@ -1,4 +1,5 @@
 /** How the events of the store are read. Imports and sketches are read in the same way. */
+import { glossary } from "./glossary.ts";
 import { plainReader, type TraceReader } from "../../../trace/reader.ts";
 import { cutsIn } from "./cuts.ts";
 import { roleSpans, startsWithLog } from "./raft/role-spans.ts";
@@ -64,8 +65,7 @@ export const storeReader: TraceReader = {
     groupsOf(model).find(({ number }) => number === groupOfKey(model.raft, key))?.leader ?? null,
   describeLead: (model, node) => describeLedGroups(groupsOf(model), node),
   isStaleLeader: (model, node) => groupsOf(model).some((group) => isStaleLeaderIn(group, node)),
-  settingsLegend:
-    "Each key has N owners. A read waits for R answers and a write for W, unless it names its own. Strong requests go through Raft, and need a majority.",
+  glossary,
   describeSettings({ replication }) {
     if (replication === null) return [];
     const { n, r, w } = replication;

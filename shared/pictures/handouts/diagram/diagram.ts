@@ -26,6 +26,7 @@ import { drawLegend } from "./legend.ts";
 import { em, fonts, pixelsPerCm, pointsPerPixel } from "./sizes.ts";
 import { placedCaptions } from "./steps.ts";
 import { beginningAt } from "./strip.ts";
+import { stripStories } from "./strip-keys.ts";
 import { relabel, withNamedArrows } from "./extra-labels.ts";
 
 export interface DiagramSource extends StorySource {
@@ -40,12 +41,10 @@ export interface DiagramWish {
   /** Only for a whole sketch. */
   readonly figure?: FigureChoice | undefined;
   readonly widthCm?: number | undefined;
-  /** The height of a page, in pixels. */
+  /** The height of a page, in pixels. Infinity gives one picture. */
   readonly heightMax?: number;
   /** True if a short diagram is stretched to the width, and not cropped. */
   readonly fillsWidth?: boolean;
-  /** True if the diagram must end with its first page. */
-  readonly isOnePage?: boolean;
   /** The diagram ends before it has more marks than these. */
   readonly stepsMax?: number;
   /** Words for some marks, in their order. They stand under the rows, like captions. */
@@ -67,7 +66,6 @@ const eventsMax = 3_000;
 interface Book extends Job {
   readonly eventLog: EventLog;
   readonly partStory: PartStory;
-  readonly isOnePage: boolean;
 }
 
 /** A whole sketch gives its figure. Throws LabError when `figure` is asked of anything else. */
@@ -77,7 +75,7 @@ export function diagramOf(source: DiagramSource, wish: DiagramWish, measure: Mea
     const page = {
       title,
       widthCm: wish.widthCm,
-      heightMax: wish.isOnePage === true ? Infinity : usualHeight,
+      heightMax: wish.heightMax ?? usualHeight,
     };
     const figure = figureOf(
       validSketch(origin.text, origin.file).sketch,
@@ -106,32 +104,29 @@ const withNote = (diagram: Diagram, note: string): Diagram => ({
 function storyDiagramOf(source: DiagramSource, wish: DiagramWish, measure: Measure): Diagram {
   const { eventLog, notes = [] } = source;
   const partStory = partStoryOf(source, wish);
-  const story = withNamedArrows(beginningAt(partStory.story, partStory.from));
+  const forPaper = (told: Story) => withNamedArrows(beginningAt(told, partStory.from));
+  const story = forPaper(partStory.story);
   const lanes = story.order.map((node) => ({ name: story.nameOf(node), nodes: [node] }));
   const book: Book = {
     eventLog,
     partStory,
     story,
+    storyOfStrip: stripStories(eventLog, partStory, forPaper),
     paper: paperOf(story, lanes, Math.floor((wish.widthCm ?? diagramWidthsCm.usual) * pixelsPerCm), measure),
     notes: notes.filter(({ at }) => partStory.from <= at && at <= partStory.to),
     captions: placedCaptions(captionsIn(source, partStory, wish), story.columns),
     timeText: timeTextOf(eventLog, story),
     fillsWidth: wish.fillsWidth,
-    isOnePage: wish.isOnePage === true,
   };
   const pages = pagesOf(book, wish.heightMax ?? usualHeight);
-  const cut = cutOf(pages.at(-1)!, book);
+  const { cut } = partStory;
   return {
     sheets: pages.map((page, index) => ({
       ...sheetOf(page, book, pages.length === 1 ? [] : [`Page ${index + 1} of ${pages.length}.`]),
       caption: pages.length === 1 ? source.title : `${source.title}, page ${index + 1}`,
     })),
     notes: [
-      ...(cut === null
-        ? []
-        : [
-            `${cut} Choose an episode or a shorter part${book.isOnePage ? ", or PDF for several pages" : ""}.`,
-          ]),
+      ...(cut === null ? [] : [`${cut} Choose an episode or a shorter part.`]),
       ...missingSentences(pages.flat()),
     ],
   };
@@ -170,22 +165,11 @@ function pagesOf(book: Book, heightMax: number): Page[] {
   const pages: Page[] = [[drawStripAfter(undefined, book)]];
   for (let page = pages[0]!; page.at(-1)!.end < book.story.columns.length; page = pages.at(-1)!) {
     const strip = drawStripAfter(page.at(-1), book);
-    if (sheetOf([...page, strip], book, ["Page 99 of 99."]).height <= heightMax)
+    if (heightMax === Infinity || sheetOf([...page, strip], book, ["Page 99 of 99."]).height <= heightMax)
       pages[pages.length - 1] = [...page, strip];
-    else if (book.isOnePage) break;
     else pages.push([strip]);
   }
   return pages;
-}
-
-/** Says that the diagram ends with this page although its part goes on; null if it does not. */
-function cutOf(page: Page, { story, partStory, timeText, isOnePage }: Book): string | null {
-  const next = story.columns[page.at(-1)!.end];
-  if (next === undefined) return partStory.cut;
-  if (!isOnePage) return null;
-  const count = story.columns.length - page.at(-1)!.end;
-  const steps = `${partStory.cut === null ? "" : "over "}${count} more ${count === 1 ? "step" : "steps"}`;
-  return `The diagram is cut here: ${steps}${timeText === null ? "" : ` from ${timeText(next.at)} on`} ${count === 1 ? "does" : "do"} not fit.`;
 }
 
 function sentencesOf(page: Page, book: Book): string[] {
@@ -222,9 +206,13 @@ function sheetOf(page: Page, book: Book, opening: readonly string[]): Omit<Sheet
     const lines = wrap(text, font, width - namesLeft * 2, measure);
     add({ shapes: paragraph(lines, 0, 0, font, fill), height: heightOf(lines, font) }, namesLeft, em * 0.3);
   };
-  for (const [index, strip] of page.entries()) add(strip, 0, index === 0 ? em * 0.2 : stripGap);
-  const cut = cutOf(page, book);
-  if (cut !== null) write(cut, 700, "text");
+  for (const [index, strip] of page.entries()) {
+    top += index === 0 ? em * 0.2 : stripGap;
+    if (book.storyOfStrip !== null) write(`Values of ${strip.story.key}`, 700, "text-2");
+    add(strip, 0, 0);
+  }
+  const { cut } = book.partStory;
+  if (cut !== null && page.at(-1)!.end === book.story.columns.length) write(cut, 700, "text");
   const stories = page.map(({ story }) => story);
   add(drawLegend(stories, width - namesLeft * 2, measure), namesLeft, em * 0.4);
   write([...opening, ...sentencesOf(page, book)].join(" "), 500, "text-2");

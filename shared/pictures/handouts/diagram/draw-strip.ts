@@ -13,6 +13,8 @@ import { type Strip, stripFrom } from "./strip.ts";
 
 export interface Job {
   readonly story: Story;
+  /** See strip-keys.ts. */
+  readonly storyOfStrip: ((strip: Strip) => Story) | null;
   readonly paper: Paper;
   /** The notes and bookmarks of readers. */
   readonly notes: NonNullable<Frame["notes"]>;
@@ -70,12 +72,14 @@ export function drawStripAfter(before: DrawnStrip | undefined, job: Job): DrawnS
   let best: { drawn: DrawnStrip; cost: number } | null = null;
   let furthest = 0;
   for (const [rank, { unit, air }] of tries.entries()) {
-    const strip = stripFrom(job.story, before?.end ?? 0, roomOf(job.paper) / unit);
+    const stripOf = (story: Story) => stripFrom(story, before?.end ?? 0, roomOf(job.paper) / unit);
+    const strip = stripOf(job.storyOfStrip?.(stripOf(job.story)) ?? job.story);
     furthest = Math.max(furthest, strip.end);
     const price = rank * (strip.end < furthest ? tryCosts.shorter : tryCosts.asLong);
     if (best !== null && best.cost <= price) continue;
     const numbers = new Map(before?.numbers);
-    for (const { from } of strip.leaving) numbers.set(from, numbers.get(from) ?? numbers.size + 1);
+    for (const id of strip.leaving.map(({ from }) => from.events[0]!.id))
+      numbers.set(id, numbers.get(id) ?? numbers.size + 1);
     const spacing = job.fillsWidth
       ? { unitMax: fillingUnitMax, air, crops: false }
       : { unitMax: Math.max(unit, unitMax), air, crops: rank < 2 };

@@ -19,8 +19,8 @@ import { nameLines, namesLeft, type Paper } from "./layout.ts";
 import { em, fonts } from "./sizes.ts";
 import type { Strip } from "./strip.ts";
 
-/** The numbers of the marks whose messages go on in a later strip. */
-export type Numbers = ReadonlyMap<Mark, number>;
+/** The numbers of the marks whose messages go on in a later strip, by the id of each mark's first event. */
+export type Numbers = ReadonlyMap<number, number>;
 
 /** The loose ends of a short arrow: pixels to the side, and the share of its greatest height. */
 const slopes: readonly Point[] = [
@@ -88,7 +88,7 @@ export function drawContinued(sheet: Sheet, { leaving, arriving }: Strip, number
     const near = (gap: number) => either(level([loose], gap), beside(loose, gap * 0.5, isBelow));
     const label = (text: string) => [{ text, fill, font: fonts.quiet }];
     // The number comes before all other words: without it, the message cannot be followed.
-    const number = `(${numbers.get(arrow.from)!})`;
+    const number = `(${numbers.get(arrow.from.events[0]!.id)!})`;
     const places = nearestTo(loose, all, either(near(em * 0.35), near(em * 0.7)));
     sheet.labels.push({ lines: label(number), priority: priorities.edgeNumber, places });
     if (caption === null) continue;

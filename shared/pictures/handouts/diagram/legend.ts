@@ -10,7 +10,7 @@ import {
   zigzag,
 } from "../../drawing/shapes.ts";
 import type { MarkKind, Story } from "../../story/types.ts";
-import { valueLabel } from "../../story/labels.ts";
+import { wrap } from "../../drawing/wrap.ts";
 import { em, fonts } from "./sizes.ts";
 
 interface Entry {
@@ -34,6 +34,22 @@ function roleToneOf(stories: readonly Story[]): string {
   return tones.find((tone) => tone !== "value-old" && tone !== "danger") ?? tones[0] ?? "value-old";
 }
 
+const showsValues = ({ look, bands }: Story): boolean =>
+  look.bands !== "labels" && look.bands !== "roles" && bands.length > 0;
+
+function bandTextOf(stories: readonly Story[]): string {
+  if (stories[0]?.look.bands === "labels") return "the node's label";
+  if (stories[0]?.look.bands === "roles") return "the role that the node reports";
+  const [key, ...others] = new Set(stories.flatMap((story) => story.key ?? []));
+  if (key === undefined) return "the node's value";
+  return `the node's value of ${others.length === 0 ? key : "the row's key"}`;
+}
+
+const swatches = ["value-1", "value-2", "value-3"].map((fill, index): Shape => {
+  const left = reach * (index * 0.7 - 1);
+  return { kind: "box", box: { left, right: left + reach * 0.6, top: -em * 0.3, bottom: em * 0.3 }, fill };
+});
+
 function entriesOf(stories: readonly Story[]): Entry[] {
   const entry = (isUsed: (story: Story) => boolean, text: string, ...sign: Shape[]): Entry[] =>
     stories.some(isUsed) ? [{ text, sign }] : [];
@@ -44,13 +60,7 @@ function entriesOf(stories: readonly Story[]): Entry[] {
       kind === "write" && stories[0]?.look.bands === "roles" ? "write, or other operation" : kind,
       ...signOf({ kind }, [0, 0], em * (kind === "step" ? 0.3 : 0.45), "text-2", thin),
     );
-  const bandText =
-    stories[0]?.look.bands === "labels"
-      ? "the node's label"
-      : stories[0]?.look.bands === "roles"
-        ? "the role that the node reports"
-        : `the node's value of ${valueLabel(stories[0]?.key ?? "")}`;
-  const tone = stories[0]?.look.bands === "roles" ? roleToneOf(stories) : "value-1";
+  const tone = stories[0]?.look.bands === "roles" ? roleToneOf(stories) : "value-old";
   const box = { left: -reach, right: reach, top: -em * 0.45, bottom: em * 0.45 };
   const bar = { kind: "box", box, radius: em * 0.2 } as const;
   return [
@@ -66,7 +76,12 @@ function entriesOf(stories: readonly Story[]): Entry[] {
       "guessed message",
       ...arrow([em * 0.25, em * 0.3]),
     ),
-    ...entry(({ bars }) => bars.length > 0, "request, until its answer", {
+    ...entry(
+      ({ stubs }) => stubs.some(({ fate }) => fate === "under way"),
+      "message still under way",
+      ...arrow([em * 0.3, em * 0.3]),
+    ),
+    ...entry(({ bars }) => bars.length > 0, "at the top: a request, until its answer", {
       ...bar,
       fill: "value-old-soft",
       stroke: "value-old",
@@ -81,13 +96,14 @@ function entriesOf(stories: readonly Story[]): Entry[] {
       stroke: "text-2",
       width: thin * 0.8,
     }),
-    ...entry(({ bands }) => bands.length > 0, bandText, {
+    ...entry(({ bands }) => bands.length > 0, `on a lane: ${bandTextOf(stories)}`, {
       ...bar,
       box: { ...box, top: -em * 0.3, bottom: em * 0.3 },
       fill: tone === "value-old" ? "surface-2" : `${tone}-soft`,
       stroke: tone,
       width: thin * 0.4,
     }),
+    ...entry(showsValues, "colours tell values apart", ...swatches),
     ...entry(({ roles }) => roles.some(({ isLeader }) => isLeader), "leader", line("consensus", em * 0.18)),
     ...entry(({ faults }) => faults.some(({ kind }) => kind === "partition"), "network cut", {
       kind: "path",
@@ -115,9 +131,17 @@ export function drawLegend(
     if (x + length > width) [x, lines] = [0, lines + 1];
     const [left, y] = [x, (lines - 0.5) * lineHeight];
     x += length + em * 1.4;
+    const parts = wrap(text, fonts.quiet, width - reach * 2 - em * 0.4, measure);
+    lines += parts.length - 1;
     return [
       ...sign.map((shape) => moved(shape, [left + reach, y])),
-      { kind: "text", at: [left + reach * 2 + em * 0.4, y], text, font: fonts.quiet, fill: "text-2" },
+      ...parts.map((part, index): Shape => ({
+        kind: "text",
+        at: [left + reach * 2 + em * 0.4, y + index * lineHeight],
+        text: part,
+        font: fonts.quiet,
+        fill: "text-2",
+      })),
     ];
   });
   return { shapes, height: lines * lineHeight };

@@ -16,6 +16,7 @@ type Write = (column: Column, heightMax: number) => void;
 
 const zooms = [1.45, 1.25, 1.1, 0.95, 0.8];
 const actsMax = 18;
+const namedMax = 8;
 const diagramSizes = [{ events: 40 }, { events: 16 }];
 const diagramGap = 12;
 
@@ -48,7 +49,7 @@ export function episodeDeck(choice: Choice): EpisodeDeck {
       writeActs(column, episodes, actsMax);
     }),
     slideOf(summaryId, "What came of it", (column) =>
-      writeOutcome(column, choice, (index) => `slide ${index + 3}`, false),
+      writeOutcome(column, choice, (index) => `slide ${index + 3}`, { saysWhy: false, namedMax }),
     ),
   ];
   const ofEpisode = (episode: Episode) =>

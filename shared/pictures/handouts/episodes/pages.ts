@@ -4,7 +4,7 @@
  */
 import { type Account, accountOf, describeMoment } from "../../../explain/episodes/account.ts";
 import { type Episode, summaryId } from "../../../explain/episodes/episodes.ts";
-import { describeCluster, explainCluster } from "../../../explain/episodes/summary.ts";
+import { describeCluster, explainTerms } from "../../../explain/episodes/summary.ts";
 import { counted } from "../../../explain/steps/words.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { type Measure, moved } from "../../drawing/shapes.ts";
@@ -23,6 +23,9 @@ const a4 = { width: 1190, height: 1684, margin: 80 };
 const roomHeight = a4.height - 2 * a4.margin;
 const figureMargin = 8;
 const diagramGap = 24;
+const termsGap = 16;
+/** The room that a diagram leaves for the meanings of its page's terms. */
+const termsHeight = 110;
 const stepsMax = 18;
 const diagramSizes = [
   { events: 120, zoom: 1.25 },
@@ -33,8 +36,9 @@ const diagramSizes = [
 ];
 /** From the fullest summary to the shortest. */
 const summaries = [
-  { acts: 60, saysWhy: true },
-  ...[60, 50, 42, 34, 26, 16].map((acts) => ({ acts, saysWhy: false })),
+  { acts: 60, saysWhy: true, namedMax: 60 },
+  ...[60, 50, 42, 34, 26, 20].map((acts) => ({ acts, saysWhy: false, namedMax: 60 })),
+  ...[40, 28, 16, 8, 0].map((namedMax) => ({ acts: 16, saysWhy: false, namedMax })),
 ];
 
 /** With `widthCm`, each page is a figure of that width. */
@@ -63,15 +67,15 @@ export function pagesOf(choice: Choice, measure: Measure, widthCm?: number): Pag
 
 function summaryPage(choice: Choice, newColumn: () => Column): Column {
   const { eventLog } = choice.episodes.inquiry;
-  const write = ({ acts, saysWhy }: (typeof summaries)[number]): Column => {
+  const write = ({ acts, ...detail }: (typeof summaries)[number]): Column => {
     const column = newColumn();
     column.write("title", choice.title);
     column.write("body", describeCluster(eventLog));
-    column.write("quiet", explainCluster(eventLog));
     column.write("heading", "What was done");
     writeActs(column, choice.episodes, acts);
     column.write("heading", "What came of it");
-    writeOutcome(column, choice, (index) => `page ${index + 2}`, saysWhy);
+    writeOutcome(column, choice, (index) => `page ${index + 2}`, detail);
+    writeTerms(column, eventLog);
     return column;
   };
   return (
@@ -91,10 +95,20 @@ function episodePage(choice: Choice, episode: Episode, place: string, newColumn:
   writeAccount(column, episode, account);
   const steps = newColumn();
   writeSteps(steps, inquiry.eventLog, account);
-  const room = roomHeight - column.height - steps.height - diagramGap;
+  const room = roomHeight - column.height - steps.height - diagramGap - termsHeight;
   column.add(fittingDiagram({ inquiry, episode, account }, column, room, diagramSizes), diagramGap);
   column.add(steps);
+  writeTerms(column, inquiry.eventLog);
   return column;
+}
+
+/** Each page explains the terms that it uses, so that it can be read alone. */
+function writeTerms(column: Column, eventLog: EventLog): void {
+  const words = column.shapes.flatMap((shape) => (shape.kind === "text" ? shape.text : []));
+  const meanings = explainTerms(eventLog, words.join(" "));
+  if (meanings === "") return;
+  column.add({ shapes: [], height: termsGap });
+  column.write("quiet", meanings);
 }
 
 /** A long list keeps its beginning, which has the causes, and its end. */

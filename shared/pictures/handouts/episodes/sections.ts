@@ -5,11 +5,12 @@ import { actsOf, describeCounts } from "../../../explain/episodes/summary.ts";
 import type { Inquiry } from "../../../explain/explanation.ts";
 import { counted } from "../../../explain/steps/words.ts";
 import { truncated } from "../../../text/phrases.ts";
+import { hasTimes } from "../../../trace/times.ts";
 import { scaled } from "../../drawing/shapes.ts";
 import { episodeSource } from "../../part/episode.ts";
 import { diagramOf } from "../diagram/diagram.ts";
 import { pixelsPerCm } from "../diagram/sizes.ts";
-import type { Block, Column } from "./column.ts";
+import { type Block, Column } from "./column.ts";
 
 /** A session, and what its user has chosen of it. */
 export interface Choice {
@@ -24,40 +25,86 @@ export const asLine = (text: string): string => truncated(text, 240).toWellForme
 /** Of too many acts, the loads stay first, and then the faults. */
 const rankOf = (kind: string): number => ["fault", "load"].indexOf(kind);
 
+const actsPerLine = 3;
+
+/** In about `most` lines. Where even the faults need more, they run on in one paragraph. */
 export function writeActs(column: Column, { outline, inquiry }: Episodes, most: number): void {
   const acts = actsOf(inquiry.eventLog, outline, most);
-  const kept = new Set(acts.toSorted((a, b) => rankOf(b.kind) - rankOf(a.kind)).slice(0, most));
-  for (const { at, text, kind } of acts.filter((act) => kept.has(act)))
-    column.write(kind === "fault" ? "fault" : "item", asLine(text), describeMoment(inquiry.eventLog, at));
+  const ranked = acts.toSorted((a, b) => rankOf(b.kind) - rankOf(a.kind));
+  const main = ranked.filter(({ kind }) => rankOf(kind) >= 0);
+  const runsOn = main.length > most;
+  const kept = new Set(runsOn ? main.slice(0, most * actsPerLine) : ranked.slice(0, most));
+  const lines = acts
+    .filter((act) => kept.has(act))
+    .map(({ at, text, kind }) => ({ time: describeMoment(inquiry.eventLog, at), text: asLine(text), kind }));
+  if (runsOn) column.write("item", lines.map(({ time, text }) => `${time} ${text}`).join(" · "));
+  else
+    for (const { time, text, kind } of lines) column.write(kind === "fault" ? "fault" : "item", text, time);
   const rest = acts.length - kept.size + (outline.leftOut ?? 0);
   if (rest > 0) column.write("quiet", `Not listed: ${counted(rest, "more row")} of the outline.`, "");
   if (acts.length === 0) column.write("quiet", "No request or fault was recorded.");
 }
 
-/** So many findings are listed although they have no page. */
-const unchosenMax = 4;
+export interface OutcomeDetail {
+  readonly saysWhy: boolean;
+  /** So many episodes without a page are named. The others are counted. */
+  readonly namedMax: number;
+}
 
 /** `placeOf` names the page or slide of a chosen episode by its index. */
 export function writeOutcome(
   column: Column,
   { episodes, ids }: Choice,
   placeOf: (index: number) => string,
-  saysWhy: boolean,
+  { saysWhy, namedMax }: OutcomeDetail,
 ): void {
-  const { inquiry, outline, all } = episodes;
+  const { inquiry, outline } = episodes;
   const chosen = episodes.withIds(ids);
-  const unchosen = all.filter((each) => each.isFinding && !chosen.includes(each));
   column.write("body", describeCounts(inquiry.eventLog, outline));
-  for (const episode of [...chosen, ...unchosen.slice(0, unchosenMax)].sort((a, b) => a.at - b.at)) {
-    const place = chosen.includes(episode) ? ` (${placeOf(chosen.indexOf(episode))})` : "";
+  if (outline.counts.failed > 0 && hasTimes(inquiry.eventLog))
+    column.write(
+      "quiet",
+      "The time of a request is when it was sent. The cause of its failure may come later.",
+    );
+  for (const [index, episode] of chosen.entries()) {
+    const place = ` (${placeOf(index)})`;
     column.write("finding", asLine(episode.title) + place, describeMoment(inquiry.eventLog, episode.at));
     if (!saysWhy) continue;
     const why = episode.isFinding ? accountOf(inquiry, episode).paragraphs.at(-1) : undefined;
     if (why !== undefined) column.write("quiet", episode.rows.length > 1 ? `For example: ${why}` : why, "");
     for (const { text } of episode.notes) column.write("quiet", `Note: ${text}`, "");
   }
-  if (unchosen.length > unchosenMax)
-    column.write("quiet", `Not listed: ${counted(unchosen.length - unchosenMax, "more finding")}.`, "");
+  writeRest(column, inquiry, episodes.without(ids), namedMax);
+}
+
+const nouns: Partial<Record<Episode["kind"], string>> = {
+  request: "failed request",
+  loss: "lost write",
+  leader: "leader change",
+};
+
+const nameOf = ({ kind, title, notes }: Episode): string =>
+  asLine(kind === "note" ? `“${notes[0]!.text}”` : title);
+
+const rowsIn = (episodes: readonly Episode[]): number =>
+  episodes.reduce((sum, { rows }) => sum + rows.length, 0);
+
+/** One paragraph for each kind. `rest` begins with the most important. */
+function writeRest(column: Column, { eventLog }: Inquiry, rest: readonly Episode[], namedMax: number): void {
+  if (rest.length === 0) return;
+  const named = rest.slice(0, namedMax).sort((a, b) => a.at - b.at);
+  column.write("finding", "Not drawn");
+  for (const [kind, all] of Map.groupBy(rest, (each) => each.kind)) {
+    const own = named.filter((each) => each.kind === kind);
+    const names = [...Map.groupBy(own, nameOf)].map(([name, same]) =>
+      hasTimes(eventLog)
+        ? `${name} (${same.map(({ at }) => describeMoment(eventLog, at)).join(", ")})`
+        : name,
+    );
+    const more = rowsIn(all) - rowsIn(own);
+    if (more > 0) names.push(counted(more, `more ${nouns[kind] ?? kind}`));
+    column.write("item", `${kind === "note" ? "Notes: " : ""}${names.join(" · ")}`);
+  }
 }
 
 export function writeAccount(column: Column, { notes }: Episode, { paragraphs }: Account): void {
@@ -78,16 +125,22 @@ export function fittingDiagram(
   heightMax: number,
   attempts: readonly Attempt[],
 ): Block {
+  const { from = episode.at, to = episode.at } = episode.example.subject.span ?? {};
+  const { eventLog } = inquiry;
+  if (eventLog.isPart && !(eventLog.holds(from) && eventLog.holds(to))) {
+    const notice = new Column(width, measure);
+    notice.write("quiet", "The window has not loaded this time. The export has its diagram and its cause.");
+    return notice;
+  }
   const draw = ({ events, zoom = 1 }: Attempt) => {
     const source = { ...episodeSource(inquiry, episode, events, account), title: episode.title };
-    const rows = zoom === 1 ? { heightMax: Infinity } : { heightMax: 0, isOnePage: true };
     const { sheets, notes } = diagramOf(
       source,
-      { ...rows, widthCm: width / zoom / pixelsPerCm, fillsWidth: true },
+      { heightMax: zoom === 1 ? Infinity : 0, widthCm: width / zoom / pixelsPerCm, fillsWidth: true },
       measure,
     );
     const height = sheets[0]!.height * zoom;
-    const fits = height <= heightMax && (zoom === 1 || notes.length === 0);
+    const fits = height <= heightMax && (zoom === 1 || (sheets.length === 1 && notes.length === 0));
     return { shapes: sheets[0]!.shapes.map((shape) => scaled(shape, zoom)), height, fits };
   };
   const better = attempts.slice(0, -1).values().map(draw);

@@ -71,11 +71,14 @@ function* flawsOf(session: Session): Generator<string> {
   const [summary, ...pages] = pagesOf({ title: "Test", episodes, ids }, measure).map(({ draw }) => draw());
   for (const sheet of [summary!, ...pages]) yield* layoutFlaws(sheet);
 
+  if (pages.length > 7) yield `too many pages: ${pages.length + 1}`;
+
   const { length } = session.events[0]!.detail!["nodes"] as string[];
   const faults = outline.rows.filter(({ kind }) => kind === "fault").map(({ title }) => title);
   for (const text of [`${length} nodes`, ...faults])
     if (!says(summary!, text)) yield `summary lacks: ${text}`;
-  for (const { text } of notes) if (!pages.some((page) => says(page, text))) yield `note lost: ${text}`;
+  for (const { text } of notes)
+    if (![summary!, ...pages].some((page) => says(page, text))) yield `note lost: ${text}`;
 
   const reported = episodes.all.flatMap(({ isFinding, rows }) => (isFinding ? rows : []));
   for (const row of outline.rows.flatMap((each) => each.rows ?? each))

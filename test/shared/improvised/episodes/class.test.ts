@@ -5,12 +5,15 @@ import { type Episodes, episodesIn } from "../../../../shared/explain/episodes/e
 import { pageEpisodesOf, sourceOfEpisode } from "../../../../shared/formats/export/episodes.ts";
 import { mermaid } from "../../../../shared/formats/export/mermaid.ts";
 import { replay } from "../../../../shared/formats/recorded-lesson/replay.ts";
+import { diagramOf } from "../../../../shared/pictures/handouts/diagram/diagram.ts";
 import { episodeDeck } from "../../../../shared/pictures/handouts/episodes/deck.ts";
 import { pagesOf } from "../../../../shared/pictures/handouts/episodes/pages.ts";
 import { sheetOf } from "../../../../shared/pictures/handouts/sheet.ts";
 import { episodeSource } from "../../../../shared/pictures/part/episode.ts";
 import { storyOfPart } from "../../../../shared/pictures/part/story.ts";
 import { drawSlide, slideSize } from "../../../../shared/pictures/slides/draw-slide.ts";
+import { Causality } from "../../../../shared/trace/causality.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { pathOf, textOf } from "../../../assets/scenarios.ts";
 import { importedSamples, lesson, sample, sessionOf } from "../../formats/export/sessions.ts";
 import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
@@ -58,6 +61,50 @@ it("has a page for each cause, and one line for the lab's own writes", () => {
   expect(wordsOf(pages[1]!)).toMatch(
     /Who gets the seat\?.*write Ada.*write Bob.*the node's value of seat:12A/,
   );
+});
+
+it("counts all that went wrong, and explains only the terms that a page uses", () => {
+  const [summary, , conflict] = sheetsOf(taught).map(wordsOf);
+  expect(summary).toMatch(/had 1 conflict.*when it was sent.*A hint is/);
+  expect(summary).not.toContain("Raft");
+  expect(conflict).toMatch(/colours tell values apart.*Siblings are/);
+});
+
+it("takes eight pages at most, and names the rest on the first", () => {
+  const { inquiry } = taught;
+  const notes = Array.from({ length: 12 }, (_, index) => ({
+    id: `${index}`,
+    at: inquiry.eventLog.first + index,
+    text: `Question ${index}?`,
+  }));
+  const episodes = episodesIn(inquiry, notes);
+  const sheets = sheetsOf(episodes);
+  expect(sheets).toHaveLength(8);
+  expect(sheets.map(({ caption }) => caption)).toEqual(expect.arrayContaining(titles));
+  expect(wordsOf(sheets[0]!)).toMatch(/Not drawn.*Question 4\?.*Question 11\?/);
+  expect(wordsOf(sheetsOf(episodes, ["summary"])[0]!)).not.toContain("Question 0?");
+});
+
+it("draws each row of a whole diagram with its own key, and the lab's writes only if they are asked for", () => {
+  const source = { title: "Class", eventLog: taught.inquiry.eventLog, isWanted: () => true };
+  const words = wordsOf(diagramOf(source, { heightMax: Infinity }, measure).sheets[0]!);
+  expect(words).toMatch(/Values of cart.*Values of seat:12A.*demonstration writes \(/);
+  expect(words).not.toMatch(/write demo-|cut here/);
+  const { key } = taught.all.find(({ kind }) => kind === "demonstration")!.example.subject;
+  const { story } = storyOfPart({ ...source, isWanted: (event) => event.key === key }, { eventsMax: 100 });
+  expect(story.bars).toHaveLength(2);
+});
+
+it("previews no empty diagram for a time that is not loaded, and offers only what the export knows", () => {
+  const { all, lab, first } = taught.inquiry.eventLog;
+  const from = lab.find(({ name }) => name === "demonstration")!.id;
+  const eventLog = new EventLog({ from, first, lanes: {}, lasting: lab.filter(({ id }) => id < from) });
+  eventLog.append(all.slice(from - 1));
+  const part = episodesIn({ eventLog, causality: new Causality(eventLog) }, [], taught.outline);
+  const pages = sheetsOf(part).map(wordsOf);
+  expect(pages[1]).toContain("has not loaded this time");
+  expect(pages.at(-1)).toContain("Time runs to the right");
+  expect(taught.withIds(part.defaultIds).map(({ title }) => title)).toEqual(titles);
 });
 
 it("has the same episodes on slides and on the web page", () => {

@@ -121,13 +121,12 @@ it.each([
   expect(reading.messages.length).toBeGreaterThan(1);
 });
 
-it("goes on over pages, or ends with the first one and says so", async () => {
+it("goes on over pages, or in one tall picture", async () => {
   const source = sourceOf(played("storm-kv").eventLog, { to: 400 });
   const [all, one] = [await read(source), await read(source, undefined, false)];
   expect(all.pages).toBeGreaterThan(1);
   expect(all.text).toContain(`Page 2 of ${all.pages}.`);
   expect(all.text).not.toContain("cut here");
   expect([one.pages, one.flaws]).toEqual([1, []]);
-  expect(one.text).toMatch(/The diagram is cut here: \d+ more steps from .* on do not fit\./);
-  expect(one.notes).toEqual([expect.stringContaining("or PDF for several pages")]);
+  expect(one.signs).toHaveLength(all.signs.length);
 });

@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { horizontalLine, type Shape } from "../../../../shared/pictures/drawing/shapes.ts";
 import { sheetOf } from "../../../../shared/pictures/handouts/sheet.ts";
+import { legibleInTex } from "../../../../shared/pictures/handouts/sheets-tikz.ts";
 import { differencesOf, fileOf, savedSketch, savedTimelines } from "./same-picture.ts";
 
 it.each([1, 2])("the timelines of session %i have the screen's marks and labels", async (seed) => {
@@ -35,4 +36,11 @@ it("TikZ has the width that was asked for, no place that TeX cannot count to, an
   );
   expect(bytes.toString()).toMatch(/pictureWidth\{8.5cm\}[^]*\(-100,50\) -- \(1100,50\)/);
   expect(notes.join()).toMatch(/smallest text has 3.1 points.*written as numbers: "节"/);
+});
+
+it("TikZ of a wide screen is as wide as its text needs, and says so", async () => {
+  const { sheet, notes } = legibleInTex(sheetOf({ ...size, width: 1_400 }, [[label("milk")]]));
+  expect(notes.join()).toContain("22.8 cm wide");
+  expect((await fileOf(sheet, "tikz")).notes).toEqual([]);
+  expect(legibleInTex(sheetOf(size, [[label("milk")]])).notes).toEqual([]);
 });
