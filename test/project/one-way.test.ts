@@ -27,6 +27,7 @@ const ways: readonly Way[] = [
     except: {
       "main/terminal/": "the place for it",
       "main/electron/command.ts": "it shares no module with the other programs",
+      "main/library/test/lab-process.ts": "it runs in a test runner, which shows the console with its test",
     },
   },
   {
