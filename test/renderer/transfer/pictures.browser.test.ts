@@ -5,6 +5,7 @@ import type { Locator } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
 import { tinyLesson } from "../../main/transfer/lesson.ts";
 import { lettersOf, readers } from "../../shared/pictures/handouts/contents.ts";
+import { lostValueFile } from "../kinds/program/lost-value.ts";
 import { RealWindow } from "../shell/real-window.ts";
 import { pictureOf, writeOf, writeOnBothSides } from "../timeline/story/by-hand.ts";
 import { dropFile } from "./ways.ts";
@@ -24,11 +25,14 @@ function keep(name: string, bytes: Buffer): Buffer {
   return bytes;
 }
 
+/** It takes the keyboard and plain selectors: a search by role, and a click, each cost several frames of a live lab. */
 async function saved(named: string, format: string): Promise<Buffer> {
-  const [download] = await Promise.all([
-    real.page.waitForEvent("download"),
-    real.command(`Save ${named} as ${format}`),
-  ]);
+  const { page } = real;
+  const title = `Save ${named} as ${format}`;
+  await page.locator('button[aria-haspopup="menu"]:visible', { hasText: /^Export$/ }).press("Enter");
+  const item = (text: string) => page.locator('[role="menuitem"]', { hasText: text }).first();
+  if (!["the timeline", "this slide"].includes(named)) await item(`Save ${named}`).press("ArrowRight");
+  const [download] = await Promise.all([page.waitForEvent("download"), item(title).press("Enter")]);
   return readFileSync(await download.path());
 }
 
@@ -120,15 +124,17 @@ it.each([
   await real.button(`Shrink ${named}`).click();
 });
 
-it("the menu saves a small view, in light colours under the dark theme", async () => {
+it("the submenu, by mouse, saves a small view, in light colours under the dark theme", async () => {
   const { page } = real;
   await real.command("Theme: dark");
   await real.button("Export").click();
-  await page.getByRole("menuitem", { name: "Save the ring" }).press("ArrowRight");
-  const [download] = await Promise.all([
-    page.waitForEvent("download"),
-    page.getByRole("menuitem", { name: "Save the ring as SVG" }).press("Enter"),
-  ]);
+  await page.getByRole("menuitem", { name: "Save the ring" }).click();
+  const item = page.getByRole("menuitem", { name: "Save the ring as SVG" });
+  await item.waitFor();
+  const { x, y, width, height } = (await item.boundingBox())!;
+  // A submenu stays open only for a pointer that moves towards it, so the pointer must not jump.
+  await page.mouse.move(x + width / 2, y + height / 2, { steps: 8 });
+  const [download] = await Promise.all([page.waitForEvent("download"), item.click()]);
   const svg = readFileSync(await download.path(), "utf8");
   expect(svg).toContain("#2b6cb3");
   expect(svg).not.toContain("#12171f");
@@ -146,4 +152,29 @@ it("a slide has the cone of its selected event", async () => {
   }
   await page.locator('[data-slide] path[data-target*="event"][d*="a"]').last().dispatchEvent("click");
   await expectSaved("slide", "this slide", page.locator("[data-slide] > svg"), ["past"]);
+});
+
+async function expectWordsSaved(name: string, named: string, words: readonly string[]): Promise<void> {
+  const { letters } = await readers.pdf(keep(`${name}.pdf`, await saved(named, "PDF")));
+  for (const each of words) expect(letters).toContain(lettersOf(each, "pdf"));
+}
+
+it("a what-if is saved in the place of its slide", async () => {
+  const { page } = real;
+  await page.getByRole("button", { name: /^What if/ }).click();
+  await page.getByRole("menuitem", { name: "A", exact: true }).click();
+  await page.getByRole("menuitem", { name: "Crash it at the start" }).press("Enter");
+  await page.locator("[data-slide]").getByText("What if A crashes").waitFor();
+  await expectWordsSaved(
+    "what-if",
+    "this slide",
+    await page.locator("[data-slide] > svg text").allTextContents(),
+  );
+});
+
+it("a proof is saved in the place of the timeline", async () => {
+  await dropFile(real.page, "session.lightcone", lostValueFile("session.lightcone"));
+  const proof = real.page.getByLabel("Why the run failed");
+  await proof.getByRole("list", { name: "Steps" }).waitFor();
+  await expectWordsSaved("proof", "the timeline", [await proof.locator("header p").innerText(), "lost"]);
 });

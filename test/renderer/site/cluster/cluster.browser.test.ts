@@ -1,6 +1,8 @@
 /** The simulated cluster of the built site, broken by hand in a real browser. */
+import { readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { expect, it } from "vitest";
+import { readPdf } from "../../../shared/pictures/handouts/pdf.ts";
 import { command, fillWrite, goTo } from "../../shell/ways.ts";
 import { labelOf, writeOnBothSides } from "../../timeline/story/by-hand.ts";
 import { Visits } from "../visit.ts";
@@ -32,6 +34,16 @@ it("starts with the lab, and is cut, written on both sides, killed, healed and r
   await page.getByRole("menuitem", { name: "node-3" }).click();
   await labelOf(page, "restarted").waitFor();
   await page.getByRole("button", { name: "1 conflict" }).waitFor();
+
+  await page.getByRole("button", { name: "Export", exact: true }).click();
+  await page.getByRole("menuitem", { name: "Episodes as PDF…" }).click();
+  await page.getByRole("region", { name: "Preview" }).getByText("What came of it").waitFor();
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("dialog").getByRole("button", { name: "Export", exact: true }).click(),
+  ]);
+  const { bookmarks } = await readPdf(readFileSync(await download.path()));
+  expect(bookmarks).toContain("Conflict in cart: 2 siblings");
 
   await page.getByRole("button", { name: "Present", exact: true }).click();
   await page
