@@ -10,7 +10,7 @@ import { openInTimeline } from "./asking.ts";
 import styles from "./proof-panel.module.css";
 
 const timelineLink: TimelineLink = (step, words) => (
-  <button type="button" onClick={() => openInTimeline(step)}>
+  <button type="button" data-control onClick={() => openInTimeline(step)}>
     {words}
   </button>
 );

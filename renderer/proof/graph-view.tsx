@@ -37,7 +37,7 @@ function SegmentView({ segment, layout }: { readonly segment: Segment; readonly 
       <marker id={marker} orient="auto" markerUnits="userSpaceOnUse" overflow="visible">
         {/* The head stops short of the dot at the end of the line. */}
         {kind === "arrow" && <path d={`M${endsAtDot ? -7 : -1} 0l-7 -3v6z`} />}
-        {(kind === "lost message" || kind === "lost answer") && <path d="M-4 -4l8 8m0 -8l-8 8" />}
+        {(kind === "lost message" || kind === "lost answer") && <path d="M-4 -4l8 8M4 -4l-8 8" />}
       </marker>
       {viaX === undefined ? (
         <line x1={x(fromX)} y2={isLevel ? 0 : "100%"} {...head} />

@@ -86,7 +86,7 @@ function textsOf(node: Text, style: CSSStyleDeclaration, opacity: number): Shape
 function shapesOf(element: Element, outerOpacity: number): Shape[] {
   const style = getComputedStyle(element);
   const isShown = style.display === "contents" || element.checkVisibility({ visibilityProperty: true });
-  if (element.matches(controls) || element instanceof SVGDefsElement || !isShown) return [];
+  if (element.matches(controls) || element.matches("defs, marker") || !isShown) return [];
   const box = boxOf(element.getBoundingClientRect());
   const isClipping = style.overflowY !== "visible";
   // Words for screen readers stand in a box of one pixel.

@@ -11,8 +11,7 @@ function scaleOf(element: SVGGraphicsElement): number {
 }
 
 /** One line for each time that the pen is put down. Points in the middle of a straight piece are left out. */
-function linesOf(element: SVGGeometryElement): Point[][] {
-  const matrix = element.getScreenCTM()!;
+function linesOf(element: SVGGeometryElement, matrix: DOMMatrix): Point[][] {
   const parts = element
     .getAttribute("d")
     ?.match(/[Mm][^M]*/g)
@@ -45,18 +44,42 @@ function corners(points: readonly Point[]): Point[] {
   return [...kept, points.at(-1)!];
 }
 
-function outlinesOf(element: SVGGeometryElement): Shape[] {
+function outlinesOf(element: SVGGeometryElement, matrix: DOMMatrix): Shape[] {
   if (!(element instanceof SVGCircleElement))
-    return linesOf(element).map((points) => ({ kind: "path", points }));
+    return linesOf(element, matrix).map((points) => ({ kind: "path", points }));
   const { cx, cy, r } = element;
-  const { x, y } = new DOMPoint(cx.baseVal.value, cy.baseVal.value).matrixTransform(element.getScreenCTM()!);
+  const { x, y } = new DOMPoint(cx.baseVal.value, cy.baseVal.value).matrixTransform(matrix);
   return [{ kind: "circle", centre: [x, y], radius: r.baseVal.value * scaleOf(element) }];
 }
 
 /** A length of a computed style may still stand inside `calc()`. */
 const numbersIn = (css: string): number[] => (css.match(/[\d.]+/g) ?? []).map(Number);
 
-export function svgShapes(element: SVGElement, style: CSSStyleDeclaration, opacity: number): Shape[] {
+/** The marker at the end of a line, such as an arrowhead. It must have the line's units, and its tip at 0, 0. */
+function markerShapes(
+  line: SVGGeometryElement,
+  { markerEnd }: CSSStyleDeclaration,
+  opacity: number,
+): Shape[] {
+  const [, id] = /#(.*)"/.exec(markerEnd) ?? [];
+  if (id === undefined) return [];
+  const length = line.getTotalLength();
+  const before = line.getPointAtLength(Math.max(0, length - 1));
+  const { x, y } = line.getPointAtLength(length);
+  const degrees = (Math.atan2(y - before.y, x - before.x) * 180) / Math.PI;
+  const place = line.getScreenCTM()!.translate(x, y).rotate(degrees);
+  return [...document.querySelectorAll<SVGElement>(`#${CSS.escape(id)} > *`)].flatMap((part) =>
+    svgShapes(part, getComputedStyle(part), opacity, place),
+  );
+}
+
+/** `place`: where a part of a marker is drawn. */
+export function svgShapes(
+  element: SVGElement,
+  style: CSSStyleDeclaration,
+  opacity: number,
+  place?: DOMMatrix,
+): Shape[] {
   const fill = paintOf(style.fill);
   const stroke = paintOf(style.stroke);
   const look = {
@@ -92,5 +115,9 @@ export function svgShapes(element: SVGElement, style: CSSStyleDeclaration, opaci
       : numbersIn(style.strokeDasharray).map((length) => length * scale),
     isBlunt: style.strokeLinecap === "butt",
   };
-  return outlinesOf(element).map((outline) => ({ ...outline, ...look, ...line }));
+  const outlines = outlinesOf(element, place ?? element.getScreenCTM()!);
+  return [
+    ...outlines.map((outline) => ({ ...outline, ...look, ...line })),
+    ...markerShapes(element, style, opacity),
+  ];
 }

@@ -177,4 +177,10 @@ it("a proof is saved in the place of the timeline", async () => {
   const proof = real.page.getByLabel("Why the run failed");
   await proof.getByRole("list", { name: "Steps" }).waitFor();
   await expectWordsSaved("proof", "the timeline", [await proof.locator("header p").innerText(), "lost"]);
+  // The cross of the lost message, whose strokes are 8 pixels wide and high, lies at the end of its dashed line.
+  const { marks } = await readers.svg(await saved("the timeline", "SVG"));
+  const [, , x = 0, y = 0] = marks.find(({ look }) => look.endsWith("dashed"))!.edges;
+  expect(marks.map(({ edges }) => edges)).toContainEqual(
+    [x - 4, y - 4, x + 4, y + 4].map((edge) => expect.closeTo(edge, 0)),
+  );
 });
