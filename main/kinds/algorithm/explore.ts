@@ -97,7 +97,7 @@ async function searchesOf(
   const searches: (FoundBeyond | null)[] = [];
   if (seeds.length === 0 || signal.aborted) return searches;
   const worker = start();
-  await new Promise<void>((resolve, reject) => {
+  const finished = new Promise<void>((resolve, reject) => {
     const ask = () => worker.postMessage({ seed: seeds[searches.length]! } satisfies ToExplorer);
     worker.on("error", reject).on("message", (message: FromExplorer) => {
       if (!("found" in message)) return;
@@ -108,7 +108,12 @@ async function searchesOf(
     });
     signal.addEventListener("abort", () => resolve());
     ask();
-  }).finally(() => worker.terminate());
+  });
+  try {
+    await finished;
+  } finally {
+    await worker.terminate();
+  }
   return searches;
 }
 

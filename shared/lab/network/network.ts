@@ -92,7 +92,7 @@ export class Network {
       case "end-rule":
         return this.endRule(value);
       default:
-        return void this.breakConnections({ name, value } as ActionOf<typeof name>);
+        return void this.breakConnections({ name, value });
     }
   }
 

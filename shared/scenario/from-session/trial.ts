@@ -27,7 +27,7 @@ export interface Trial {
 export type Errors = ReadonlyMap<string | null, string>;
 
 /** Plays the scenario, by default with the seed that the window and the commands take. */
-export function tried(scenario: Scenario, errors: Errors, seed = 1): Trial {
+function tried(scenario: Scenario, errors: Errors, seed = 1): Trial {
   const run = simulate({ scenario, seed, version: "", buggify: false, hasher: null, keepEvents: "judged" });
   const { results } = run.verdict;
   const unmet: Expectation[] = [];
@@ -73,9 +73,10 @@ export function closest(scenario: Scenario, errors: Errors): Trial {
   return inOrder.broken === null ? inOrder : best;
 }
 
+const requestOf = (step: Step) => step.do[0]!.value as Partial<Action<"put">["value"]>;
+
 /** A run ends when a write needs the context of an answer that has not come yet. So later steps wait for such answers. */
 function awaitingContexts(scenario: Scenario): Scenario {
-  const requestOf = (step: Step) => step.do[0]!.value as Partial<Action<"put">["value"]>;
   const needed = new Set<string | undefined>(scenario.steps.flatMap((step) => requestOf(step).context ?? []));
   const steps = scenario.steps.map((step) =>
     needed.has(requestOf(step).as) ? { ...step, background: undefined } : step,

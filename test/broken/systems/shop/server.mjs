@@ -51,7 +51,7 @@ async function order(key) {
   if (MISTAKE === "some-errors" && orders % 5 < 2) throw new Error("could not serialize access");
   if (MISTAKE === "mostly-sold-out" && orders % 3 !== 1) throw new Refusal("sold out");
   if (MISTAKE === "one-read-only" && isSecond) throw new Refusal("this instance only reads");
-  if (MISTAKE === "mails-late") setTimeout(() => add(key, 1), 4_000);
+  if (MISTAKE === "mails-late") setTimeout(() => void add(key, 1), 4_000);
   else if (MISTAKE !== "forgets-a-mail" || orders !== 1) await add(key, 1);
   return null;
 }

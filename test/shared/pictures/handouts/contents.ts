@@ -12,7 +12,7 @@ export interface Mark {
   readonly look: string;
 }
 
-export interface Contents {
+interface Contents {
   readonly marks: readonly Mark[];
   /** All labels in a row, as `lettersOf` spells them. */
   readonly letters: string;
