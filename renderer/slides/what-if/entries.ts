@@ -64,8 +64,12 @@ function ofMessages(basis: Basis, sends: readonly RecordedEvent[]) {
 
 function itemsOfMessage(basis: Basis, send: RecordedEvent): MenuItem[] {
   const named = nameOfSend(basis.eventLog, send);
+  const refusal =
+    send.peer === send.node
+      ? "A message of a node to itself does not cross the network."
+      : "This message never arrives anyway.";
   const item = (label: string, whatIf: WhatIf) =>
-    itemOf(basis, label, canHit(basis.eventLog, send) ? whatIf : "This message never arrives anyway.");
+    itemOf(basis, label, canHit(basis.eventLog, send) ? whatIf : refusal);
   return [
     item("Drop it", { drop: named }),
     ...delaysMs.map((by) => item(`Delay it by ${formatDuration(by)}`, { delay: { ...named, by } })),

@@ -37,6 +37,17 @@ it.each([
   [37, "crash: { node: C, at: 681.572 }", /^“milk” is chosen/],
   [38, "delay: { message: MARKER, from: A, to: B, nth: 1, by: 100 }", /is broken.*\$230.*FIFO/],
   [41, "crash: { node: A, at: 29.871 }", /B ends as primary/],
+  [
+    22,
+    "delay: { message: REPLICATE, from: A, to: B, nth: 1, by: 1500 }",
+    /^The write .*timed out\)\. Unchanged: C/,
+  ],
+  [28, "crash: { node: A, at: 837.165 }", /^Term 3 has two leaders, A and then B, because B forgets/],
+  [28, "delay: { message: APPEND, from: A, to: B, nth: 2, by: 6000 }", /two leaders.*not part of Raft/],
+  [33, "drop: { message: APPEND, from: A, to: B, nth: 2 }", /its own\. A sends the entry to B again/],
+  [49, "drop: { message: APPEND, from: B, to: C, nth: 2 }", /B has a majority without this message/],
+  [35, "crash: { node: A, at: 3033.804 }", /^The same answer.*A has reached the state “commit/],
+  [36, "drop: { message: PROMISE, from: C, to: C, nth: 1 }", /tries again with ballot 6/],
 ])("lesson %i with %s", (lesson, whatIf, expected) => {
   const tried = tryOn(lesson, whatIf);
   expect(`${tried.outcome.headline} ${tried.outcome.text}`).toMatch(expected);

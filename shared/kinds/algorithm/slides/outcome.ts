@@ -1,6 +1,7 @@
 /** An algorithm's part of a what-if: its result, its properties, the states of its nodes, and what it assumes. */
 import type { TimeMs } from "../../../ids.ts";
 import { hitBy } from "../../../pictures/slides/what-if/aims.ts";
+import { overtakersOf } from "../../../pictures/slides/what-if/coping.ts";
 import {
   type Fact,
   type KindOutcome,
@@ -11,11 +12,12 @@ import {
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { plural } from "../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
+import { timeOrder } from "../../../trace/event-log.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { PropertyCheck } from "../properties.ts";
 import { shippedAlgorithm } from "../shipped.ts";
 import { algorithmIn } from "../trace/session.ts";
+import { copingWith } from "./coping.ts";
 import { resultsOf, textsOf } from "./results.ts";
 
 /** Several rounds of the slowest timers in lessons. */
@@ -51,32 +53,23 @@ const courseFacts = (run: SettledRun): Fact[] =>
   run.record.nodes.flatMap((node): Fact[] => {
     const labels = localsOf(run, "label").filter((event) => event.node === node && event.id > run.start.id);
     const states = withoutRepeats(labels.map((event) => `“${detailOf(event, "label").text}”`));
-    const course =
-      states.length === 0
-        ? "keeps its state"
-        : `takes another course: ${states.length > 1 ? "its states are" : "its only new state is"} ${states.join(", ")}`;
     const outputs = textsOf(run, node, "output").join(", then ") || "nothing";
     return [
       { topic: `outputs of ${node}`, sentence: `${node} outputs ${outputs}.`, role: "detail" },
-      { topic: `states of ${node}`, sentence: `${node} ${course}.`, role: "detail" },
+      { topic: `states of ${node}`, sentence: `${node}: ${states.join(", ")}`, role: "untold" },
+      ...textsOf(run, node, "label")
+        .slice(-1)
+        .map((last): Fact => ({
+          topic: `last state of ${node}`,
+          sentence: `${node} ends in the state “${last}”.`,
+          role: "detail",
+        })),
     ];
   });
 
-function isOvertaken(eventLog: EventLog, send: RecordedEvent): boolean {
-  const arrival = ({ message }: RecordedEvent) => eventLog.receives(message!)[0]?.id ?? Infinity;
-  return eventLog
-    .lane(send.node)
-    .some(
-      (later) =>
-        later.type === "send" &&
-        later.peer === send.peer &&
-        later.id > send.id &&
-        arrival(later) < arrival(send),
-    );
-}
-
 /** What the algorithm assumes and this run does not keep, as a clause. */
-function assumedIn({ eventLog, record, up }: SettledRun, whatIf: WhatIf): string | null {
+function assumedIn(run: SettledRun, whatIf: WhatIf): string | null {
+  const { eventLog, record, up } = run;
   const { assumptions } = algorithmIn(eventLog)!;
   const { maxDelay, crashes } = assumptions;
   const links = record.settings?.["links"] ?? assumptions.links;
@@ -88,13 +81,20 @@ function assumedIn({ eventLog, record, up }: SettledRun, whatIf: WhatIf): string
   }
   if ("drop" in whatIf) return links === "lossy" ? null : "no message is lost";
   if (maxDelay !== null && whatIf.delay.by > maxDelay) return "messages arrive in time";
-  return links === "fifo" && isOvertaken(eventLog, hit) ? "links keep the order of messages (FIFO)" : null;
+  return links === "fifo" && overtakersOf(run, hit).length > 0
+    ? "links keep the order of messages (FIFO)"
+    : null;
 }
 
 export const algorithmOutcome: KindOutcome = {
   settlesWithin: () => settlesWithinMs,
   settledAt,
   facts: (run) => [...resultsOf(run), ...propertyFacts(run), ...courseFacts(run)],
+  copingWith,
+  remarkOnCrash(run, node) {
+    const state = textsOf(run, node, "label").at(-1);
+    return state === undefined ? null : `${node} has reached the state “${state}” when it crashes.`;
+  },
   brokenAssumption(run, whatIf) {
     const assumed = assumedIn(run, whatIf);
     return assumed && `The change breaks the assumption that ${assumed}.`;

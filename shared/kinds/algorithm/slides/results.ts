@@ -79,9 +79,7 @@ function twoPhaseCommit(run: SettledRun): Fact[] {
       localsOf(run, "output").some((output) => output.node === node && output.id > restart.id),
   );
   const before =
-    freed.length === 0
-      ? ""
-      : `${withVerb(freed, "is", "are")} blocked until ${coordinator} is back. In the end, `;
+    freed.length === 0 ? "" : `${withVerb(freed, "is", "are")} blocked until ${coordinator} is back. Then `;
   const after =
     blocked.length === 0
       ? ""

@@ -1,5 +1,6 @@
 /** The register's part of a what-if: the answers of its clients, and the copies in the end. */
 import { clientFacts, valuesText } from "../../../pictures/slides/what-if/client-facts.ts";
+import { answeredAnyway, sentAgain } from "../../../pictures/slides/what-if/coping.ts";
 import {
   byPredicate,
   type Fact,
@@ -22,5 +23,6 @@ const copyFacts = (run: SettledRun): Fact[] =>
 export const registerOutcome: KindOutcome = {
   settlesWithin: () => 3_000,
   settledAt: (events, from) => Math.max(from, events.findLast(({ name }) => name === "stored")?.at ?? from),
+  copingWith: (run, send) => sentAgain(run, send) ?? answeredAnyway(run, send),
   facts: (run) => [...clientFacts(run), ...copyFacts(run)],
 };

@@ -28,9 +28,9 @@ export function nameOfSend(eventLog: EventLog, send: RecordedEvent): OneMessage 
   return { ...like, nth: sendsLike(eventLog, like).findIndex(({ id }) => id === send.id) + 1 };
 }
 
-/** Only a message that arrives can be dropped or delayed. */
+/** Only a message that arrives over the network can be dropped or delayed. */
 export const canHit = (eventLog: EventLog, send: RecordedEvent): boolean =>
-  send.peer !== undefined && eventLog.receives(send.message!).length > 0;
+  send.peer !== undefined && send.peer !== send.node && eventLog.receives(send.message!).length > 0;
 
 export const isUpAt = (eventLog: EventLog, node: NodeId, moment: TimeMs): boolean =>
   eventLog.lab.findLast(

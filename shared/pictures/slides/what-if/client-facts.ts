@@ -56,6 +56,7 @@ export function clientFacts(run: SettledRun): Fact[] {
       topic: subject,
       sentence: `${subject} ${resultsText(own.map(resultOf))}.`,
       otherwise: `${subject} is never made.`,
+      askedAt: own[0]!.invokedAt,
       events: ends.filter(isOwn),
     };
   });

@@ -15,11 +15,18 @@ export interface Fact {
   readonly otherwise?: string;
   /** The fact answers a lesson that asks about one of these. */
   readonly events?: readonly RecordedEvent[];
+  /** When a client asked. Of several requests that end otherwise, the earliest is told first. */
+  readonly askedAt?: TimeMs;
   /**
-   * "answer": it answers any lesson that has it. "alarm": it is in the headline when its topic is new. "wait": it says who waits
-   * for whom. "detail": it is told only when nothing else differs.
+   * - "violation": it opens every headline.
+   * - "answer": it answers any lesson that has it.
+   * - "alarm": it is in the headline when its topic is new.
+   * - "wait": it says who waits for whom.
+   * - "aside": it is told below the headline.
+   * - "detail": it is told only when nothing else differs.
+   * - "untold": it is only compared.
    */
-  readonly role?: "answer" | "alarm" | "wait" | "detail";
+  readonly role?: "violation" | "answer" | "alarm" | "wait" | "aside" | "detail" | "untold";
 }
 
 export interface SettledRun {
@@ -44,6 +51,10 @@ export interface KindOutcome {
   facts(run: SettledRun): Fact[];
   /** A sentence, if the what-if breaks an assumption of the protocol. */
   brokenAssumption?(run: SettledRun, whatIf: WhatIf): string | null;
+  /** How the protocol copes with a lost or late message, if the events show it. */
+  copingWith(run: SettledRun, send: RecordedEvent): string | null;
+  /** What a crashed node had done by then, or how the others do without it. */
+  remarkOnCrash?(run: SettledRun, node: NodeId, kill: RecordedEvent): string | null;
 }
 
 export const localsOf = ({ eventLog }: SettledRun, name: string): RecordedEvent[] =>

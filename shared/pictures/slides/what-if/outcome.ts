@@ -4,6 +4,7 @@
  * The answer is made of the facts with the events that the lesson names under `proof.asked`, or else at which its proof looks.
  */
 import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
+import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { fieldOf } from "../../../trace/typed.ts";
 import { Run } from "../shot.ts";
 import { hitBy, isUpAt } from "./aims.ts";
@@ -46,7 +47,7 @@ const completed = (now: readonly Fact[], before: readonly Fact[]): Fact[] => [
   ...before.flatMap(({ topic, otherwise, role }) =>
     otherwise === undefined || now.some((fact) => fact.topic === topic)
       ? []
-      : { topic, sentence: otherwise, ...(role === "detail" && { role }) },
+      : { topic, sentence: otherwise, ...((role === "detail" || role === "violation") && { role }) },
   ),
 ];
 
@@ -65,7 +66,7 @@ const restartsIn = ({ whatIfs, right: { eventLog } }: WhatIfRuns): string[] =>
 function factsOf(run: SettledRun): Fact[] {
   const down = run.record.nodes.filter((node) => !run.up.includes(node));
   const sentence = down.length === 0 ? "All nodes run in the end." : `${withVerb(down, "stays")} down.`;
-  return [...kindOutcomeOf(run.scenario.cluster).facts(run), { topic: "down", sentence }];
+  return [...kindOutcomeOf(run.scenario.cluster).facts(run), { topic: "down", sentence, role: "aside" }];
 }
 
 /** An alarm comes first. One with events does so only if it happens before the answer, because a reader takes it for the cause. */
@@ -77,41 +78,114 @@ function withAlarm(answers: readonly Fact[], alarm: Fact | undefined): readonly 
 
 const sentencesOf = (facts: readonly Fact[]): string[] => facts.map(({ sentence }) => sentence);
 
-export function outcomeOf(runs: WhatIfRuns): Outcome {
-  const { scenario, whatIfs } = runs;
+const singleSentencesOf = (facts: readonly Fact[]): string[] =>
+  sentencesOf(facts).flatMap((text) => text.split(/(?<=\.) (?![^“]*”)/));
+const withRole = (facts: readonly Fact[], ...roles: Fact["role"][]): Fact[] =>
+  facts.filter(({ role }) => roles.includes(role));
+const missingFrom = (others: readonly Fact[], facts: readonly Fact[]): Fact[] =>
+  facts.filter(({ sentence }) => !sentencesOf(others).includes(sentence));
+
+/** What the lesson has instead of the told facts, without the words that hold in both runs. */
+function contrastTo(told: readonly Fact[], before: readonly Fact[]): string[] {
+  const now = singleSentencesOf(told);
+  const former = singleSentencesOf(
+    told.flatMap(({ topic }) => before.find((fact) => fact.topic === topic) ?? []),
+  )
+    .filter((sentence) => !now.includes(sentence))
+    .map((sentence) =>
+      sentence.replace(/^[^:]*: /, (opening) => (now.some((own) => own.startsWith(opening)) ? "" : opening)),
+    );
+  return former.length === 0 ? [] : [`(In the lesson: ${fitting(former, textMax / 2).join(" ")})`];
+}
+
+/** `isHarmless`: the answer is that of the lesson, and nothing of weight differs. */
+function reasonFor(run: SettledRun, whatIf: WhatIf, isHarmless: boolean): string | null {
+  const kind = kindOutcomeOf(run.scenario.cluster);
+  const hit = hitBy(run.eventLog, whatIf);
+  if (hit === undefined) return null;
+  if (!("crash" in whatIf)) return isHarmless ? kind.copingWith(run, hit) : null;
+  const { node } = whatIf.crash;
+  const runsAgain = run.eventLog.lane(node).some(({ id, name }) => id > hit.id && name === "start");
+  return runsAgain ? null : (kind.remarkOnCrash?.(run, node, hit) ?? null);
+}
+
+interface Comparison {
+  readonly changed: SettledRun;
+  readonly before: readonly Fact[];
+  /** The facts that only the changed run has. */
+  readonly news: readonly Fact[];
+  /** The answer to the lesson's question, with what must be said beside it. */
+  readonly leading: readonly Fact[];
+  /** The main difference, if the answer does not tell it. */
+  readonly difference: Fact | undefined;
+  readonly isSame: boolean;
+}
+
+function compare(runs: WhatIfRuns): Comparison {
+  const { scenario } = runs;
   const lesson = new Run(scenario, runs.left.eventLog);
   const settled = (played: Played): SettledRun => {
     const up = played.record.nodes.filter((node) => isUpAt(played.eventLog, node, Infinity));
     return { ...played, scenario, start: lesson.start, up };
   };
+  const original = settled(runs.left);
   const changed = settled(runs.right);
-  const before = factsOf(settled(runs.left));
+  const before = factsOf(original);
   const now = completed(factsOf(changed), before);
-  const news = now.filter(({ sentence }) => !sentencesOf(before).includes(sentence));
-  const newsAs = (...roles: Fact["role"][]) => sentencesOf(news.filter(({ role }) => roles.includes(role)));
-  const isSame = news.length === 0 && now.length === before.length;
-
-  const asked = answersIn(before, lesson);
-  const answers = asked.flatMap(({ topic }) => now.find((fact) => fact.topic === topic) ?? []);
-  const alarms = news.filter(
-    ({ role, topic }) => role === "alarm" && !before.some((fact) => fact.topic === topic),
+  const news = missingFrom(before, now);
+  const answers = answersIn(before, lesson).flatMap(
+    ({ topic }) => now.find((fact) => fact.topic === topic) ?? [],
   );
-  const leading = sentencesOf(withAlarm(answers, alarms[0]));
-  const headline = [...(isSame ? ["The same outcome."] : []), ...fitting(leading, headlineMax)];
-  const isAnswerSame = !answers.some((fact) => news.includes(fact));
-  const former = sentencesOf(asked).find((sentence) => !sentencesOf(now).includes(sentence));
+  const alarm = withRole(news, "alarm").find(({ topic }) => !before.some((fact) => fact.topic === topic));
+  const leading = [...withRole(now, "violation"), ...withAlarm(answers, alarm)];
+
+  // A sentence that only leaves out a crashed node tells no difference.
+  const survivors = original.up.filter((node) => changed.up.includes(node));
+  const differences = missingFrom(factsOf({ ...original, up: survivors }), news);
+  const [difference] = leading.some((fact) => differences.includes(fact))
+    ? []
+    : withRole(differences, undefined, "alarm").sort(
+        (a, b) => (a.askedAt ?? Number.MAX_VALUE) - (b.askedAt ?? Number.MAX_VALUE),
+      );
+  return {
+    changed,
+    before,
+    news,
+    leading,
+    difference,
+    isSame: news.length === 0 && now.length === before.length,
+  };
+}
+
+export function outcomeOf(runs: WhatIfRuns): Outcome {
+  const { scenario, whatIfs } = runs;
+  const { changed, before, news, leading, difference, isSame } = compare(runs);
+  const newsAs = (...roles: Fact["role"][]) => sentencesOf(withRole(news, ...roles));
+  const isAnswerSame = !leading.some((fact) => news.includes(fact));
+  const isStuck = newsAs("wait").length > 0;
+  const isHarmless = isAnswerSame && difference === undefined;
+
+  const answer = [...new Set(singleSentencesOf(leading))];
+  const main = [
+    ...(difference === undefined ? [] : [difference.sentence]),
+    ...(isAnswerSame && !isHarmless ? [`Unchanged: ${answer.join(" ")}`] : answer),
+  ];
+  const verdict = isSame ? "The same outcome." : "The same answer.";
+  const headline = [...(isHarmless ? [verdict] : []), ...fitting(main, headlineMax)];
+  const told = difference === undefined ? leading : [difference, ...leading];
   const others = [
-    ...(!isSame && isAnswerSame && alarms.length === 0 ? ["That is as in the lesson."] : []),
     ...whatIfs.flatMap((whatIf) => kindOutcomeOf(scenario.cluster).brokenAssumption?.(changed, whatIf) ?? []),
     ...newsAs("wait"),
-    ...leading,
+    ...main,
     ...restartsIn(runs),
-    ...newsAs(undefined, "answer", "alarm"),
-    ...(newsAs("detail").length === news.length ? newsAs("detail") : []),
-    ...(former === undefined ? [] : [`(In the lesson: ${former})`]),
+    ...sentencesOf(missingFrom(told, withRole(news, undefined, "answer", "alarm"))),
+    ...(isStuck ? [] : whatIfs.flatMap((whatIf) => reasonFor(changed, whatIf, isHarmless) ?? [])),
+    ...newsAs("aside"),
+    ...(newsAs("detail", "untold").length === news.length ? newsAs("detail") : []),
+    ...contrastTo(told, before),
   ].filter((sentence) => !headline.includes(sentence));
   return {
-    kind: isSame ? "same" : newsAs("wait").length > 0 ? "stuck" : "other",
+    kind: isSame ? "same" : isStuck ? "stuck" : "other",
     headline: headline.join(" "),
     text: others.length === 0 ? null : fitting(others, textMax).join(" "),
   };

@@ -1,5 +1,6 @@
 /** Facts about who is in the cluster. Beliefs count only in lessons that expect something of them. */
 import type { NodeId } from "../../../../ids.ts";
+import { arrivalOf } from "../../../../pictures/slides/what-if/coping.ts";
 import {
   type Fact,
   localsOf,
@@ -10,7 +11,8 @@ import { listed } from "../../../../text/listed.ts";
 import { plural } from "../../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { detailOf } from "../../../../trace/typed.ts";
-import { rumourOf } from "../spread/rounds.ts";
+import { tellerOf } from "../../trace/beliefs.ts";
+import { type Rumour, rumourOf } from "../spread/rounds.ts";
 
 function beliefFact(run: SettledRun, node: NodeId, about: NodeId): Fact {
   const own = localsOf(run, "member").filter((event) => event.node === node && event.id > run.start.id);
@@ -31,20 +33,40 @@ function beliefFact(run: SettledRun, node: NodeId, about: NodeId): Fact {
   return { topic: `${node} about ${about}`, sentence: `${node} ${verdicts}. ${end}`, role: "answer" };
 }
 
-function spreadFact({ scenario, eventLog, start }: SettledRun, about: NodeId): Fact {
-  const shot = { scenario, eventLog, whole: eventLog, start, look: [], labelled: () => undefined };
-  const { hearers, listeners } = rumourOf(shot, about);
-  const who = hearers.length === listeners ? `All ${listeners}` : `${hearers.length} of ${listeners}`;
+const rumourIn = ({ scenario, eventLog, start }: SettledRun, about: NodeId): Rumour =>
+  rumourOf({ scenario, eventLog, whole: eventLog, start, look: [], labelled: () => undefined }, about);
+
+function spreadFacts(run: SettledRun, about: NodeId): Fact[] {
+  const { hearers, listeners } = rumourIn(run, about);
+  const hasHeard = (node: NodeId) => hearers.some(({ event }) => event.node === node);
+  const down = run.scenario.cluster.nodes.filter((node) => node !== about && !run.up.includes(node));
+  const running = listeners - down.length;
+  const knowing = run.up.filter(hasHeard).length;
+  const who = `${knowing === running ? "All" : `${knowing} of`} ${running} ${down.length > 0 ? "running " : ""}nodes`;
   const rounds = Math.max(...hearers.map(({ round }) => round));
   const sentence =
     hearers.length === 0
       ? `No node hears of “${about}”.`
-      : `${who} nodes know of “${about}” after ${plural(rounds, "round")}.`;
-  const carrierOf = ({ node, id }: RecordedEvent) =>
-    eventLog.lane(node).findLast((event) => event.id < id && event.type === "receive")?.name;
-  const isProbed = hearers.some(({ event }) => carrierOf(event) === "PING_REQ");
-  const reason = isProbed ? " The probes for the silent node carry the news too." : "";
-  return { topic: `news of ${about}`, sentence: sentence + reason, role: "answer" };
+      : `${who} know of “${about}” after ${plural(rounds, "round")}.`;
+  return [
+    { topic: `news of ${about}`, sentence, role: "answer" },
+    ...down.map((node): Fact => ({
+      topic: `news at ${node}`,
+      sentence: `${node} crashes ${hasHeard(node) ? "after" : "before"} it has heard the news.`,
+      role: "aside",
+    })),
+  ];
+}
+
+/** In a lesson about a rumour: how the receiver of a lost or late message gets the news. */
+export function gossipInstead(run: SettledRun, send: RecordedEvent): string | null {
+  const [about] = run.scenario.expect.flatMap((each) => ("spread" in each ? each.spread.about : []));
+  if (about === undefined) return null;
+  const heard = rumourIn(run, about).hearers.find(({ event }) => event.node === send.peer)?.event;
+  if (heard === undefined || heard.id > arrivalOf(run, send)) return null;
+  if (heard.id < send.id) return `${send.peer} has heard the news already.`;
+  const teller = tellerOf(run.eventLog, heard);
+  return teller ? `${send.peer} hears the news in another message, from ${teller}.` : null;
 }
 
 /** The nodes that have stopped by themselves. */
@@ -76,7 +98,7 @@ const joinFacts = (run: SettledRun): Fact[] =>
       return [
         {
           topic: `join of ${node}`,
-          sentence: `To take its place in the ring, ${node} still waits for ${listed(down)}.`,
+          sentence: `Before it takes over any keys, ${node} waits for an answer from ${listed(down)}.`,
           role: "wait",
         },
       ];
@@ -84,7 +106,7 @@ const joinFacts = (run: SettledRun): Fact[] =>
 
 export function membershipFacts(run: SettledRun): Fact[] {
   const expected = run.scenario.expect.flatMap((expectation) => {
-    if ("spread" in expectation) return spreadFact(run, expectation.spread.about);
+    if ("spread" in expectation) return spreadFacts(run, expectation.spread.about);
     return "same-view" in expectation
       ? beliefFact(run, expectation["same-view"].node, expectation["same-view"].about)
       : [];

@@ -6,6 +6,7 @@ import type { RecordedEvent } from "../../../../trace/event.ts";
 import { isLocal } from "../../../../trace/typed.ts";
 import { hasStoppedTimers } from "../../replication/strong-settings.ts";
 import { applicationFacts } from "./application.ts";
+import { copingWith, remarkOnCrash } from "./coping.ts";
 import { membershipFacts } from "./membership.ts";
 import { raftFacts, raftSettledAt } from "./raft.ts";
 import { copyFacts, isAskedFor, repairFacts } from "./replicas.ts";
@@ -32,6 +33,8 @@ export const storeOutcome: KindOutcome = {
     ...repairFacts(run),
     ...copyFacts(run),
   ],
+  copingWith,
+  remarkOnCrash,
   brokenAssumption: (_, whatIf) =>
     "drop" in whatIf && whatIf.drop.message === "BROADCAST"
       ? "This broadcast assumes that no message is lost, and sends none again."

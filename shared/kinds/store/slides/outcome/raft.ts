@@ -1,6 +1,6 @@
 /** Facts about Raft: who is elected, what is committed, and who waits for votes. They are those of the first group. */
 import type { NodeId, TimeMs } from "../../../../ids.ts";
-import { type Fact, localsOf, type SettledRun, withVerb } from "../../../../pictures/slides/what-if/facts.ts";
+import { type Fact, localsOf, type SettledRun } from "../../../../pictures/slides/what-if/facts.ts";
 import { listed } from "../../../../text/listed.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { detailOf, fieldOf, isLocal } from "../../../../trace/typed.ts";
@@ -51,17 +51,29 @@ function electionsText(run: SettledRun, wins: readonly RecordedEvent[]): string 
   return `${clauses.join(", then ")}${voter === undefined ? "" : `, with the vote of ${voter}`}.`;
 }
 
-/** Speaks of the node that hears the most others. */
-function voteWaits({ record: { events, nodes, span }, up }: SettledRun): Fact[] {
-  const withdrawal = events.findLast(
+/** "Term 3 has two leaders", if a term has. */
+function rivalsText(run: SettledRun, wins: readonly RecordedEvent[]): string | null {
+  const rivals = [...Map.groupBy(wins, (win) => roleIn(win).term).values()].find(({ length }) => length > 1);
+  const [first, second] = rivals ?? [];
+  if (first === undefined || second === undefined) return null;
+  const votersOf = (win: RecordedEvent) => [win.node, deciderOf(run, win)];
+  const twice = votersOf(first).find((voter) => votersOf(second).includes(voter));
+  const reason = twice === undefined ? "" : `, because ${twice} forgets its vote`;
+  return `Term ${roleIn(first).term} has two leaders, ${first.node} and then ${second.node}${reason}.`;
+}
+
+function withdrawalIn({ record, up }: SettledRun): Fact | null {
+  const withdrawal = record.events.findLast(
     (event) => isLocal(event, "raft-amnesia", "raft-violation") && up.includes(event.node),
   );
-  if (withdrawal !== undefined) {
-    const { invariant } = detailOf(withdrawal, "raft-violation");
-    const reason = invariant === undefined ? "it has lost data" : `${invariant} is broken`;
-    const sentence = `${withdrawal.node} notices that ${reason}, and votes no more. The others wait for its vote.`;
-    return [{ topic: "votes", sentence, role: "wait" }];
-  }
+  if (withdrawal === undefined) return null;
+  const damage = withdrawal.name === "raft-amnesia" ? "its loss of data" : "the damage";
+  const sentence = `A safeguard that is not part of Raft stops ${withdrawal.node} once it notices ${damage}. Then no leader has a majority.`;
+  return { topic: "votes", sentence, role: "wait" };
+}
+
+/** Speaks of the node that hears the most others. */
+function voteWaits({ record: { events, nodes, span }, up }: SettledRun): Fact[] {
   const arrivals = events.filter(
     ({ type, op, at }) => type === "receive" && op === "consensus" && at > span!.to - campaignMs,
   );
@@ -82,27 +94,26 @@ function leaderFacts(run: SettledRun): Fact[] {
   );
   const terms = [...leaders].map(([node, term]) => `${node} stays the leader of term ${term}.`);
   const sentences = wins.length > 0 ? [electionsText(run, wins)] : terms;
-  if (leaders.size === 0)
+  const withdrawal = withdrawalIn(run);
+  if (leaders.size === 0 && (withdrawal === null || wins.length === 0))
     sentences.push(wins.length > 0 ? "In the end, nobody leads." : "No new leader is elected.");
+  const rivals = rivalsText(run, wins);
+  if (rivals !== null && wins.length === 2) sentences[0] = rivals;
   const sentence = sentences.join(" ");
   const events = run.eventLog.all.filter(({ name }) => name === "raft-role" || name.includes("VOTE"));
-  const shared = [...Map.groupBy(wins, (win) => roleIn(win).term)].filter(([, { length }]) => length > 1);
+  const waits = withdrawal === null ? voteWaits(run) : [withdrawal];
+  const safety = {
+    topic: "election safety",
+    otherwise: "No term has two leaders.",
+    role: "violation",
+  } as const;
   return [
-    ...shared.map(([term, rivals]): Fact => ({
-      topic: "election safety",
-      sentence: `${withVerb(
-        rivals.map(({ node }) => node),
-        "leads",
-        "both lead",
-      )} term ${term}.`,
-      otherwise: "No term has two leaders.",
-      role: "alarm",
-    })),
+    ...(rivals === null ? [] : [{ ...safety, sentence: rivals }]),
     { topic: "leaders", sentence, events },
     ...(wins.length > 0 || leaders.size === 0
       ? [{ topic: "change of leader", sentence, events: wins, role: "alarm" } as const]
       : []),
-    ...(leaders.size === 0 ? voteWaits(run) : []),
+    ...(leaders.size === 0 ? waits : []),
   ];
 }
 
