@@ -12,6 +12,8 @@ export interface Shot {
   readonly eventLog: EventLog;
   /** The run up to the moment of its answer. A figure takes its scale from it, so that nothing moves between slides. */
   readonly whole: EventLog;
+  /** The run that is drawn beside it, on the same scale. */
+  readonly other?: EventLog;
   /** The first step that has a slide. What comes before it only sets the scene. */
   readonly start: RecordedEvent;
   /** The events that stand out. */

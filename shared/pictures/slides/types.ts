@@ -6,6 +6,7 @@ import type { MessageId, NodeId, TimeMs } from "../../ids.ts";
 import type { ParsedLesson } from "../../scenario/parse.ts";
 import type { DiagramOptions } from "../../scenario/schema/pictures/diagram.ts";
 import type { Path } from "../../text/settings/problem.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
 import type { Measure, Point, Shape } from "../drawing/shapes.ts";
 import type { Run, Shot } from "./shot.ts";
 import type { RecordedStep } from "./steps.ts";
@@ -54,6 +55,8 @@ export interface Figure {
   readonly description: string;
   /** A sentence takes one of these with {count.noun}. */
   readonly counts?: Counts;
+  /** The events that it is about, with words. A what-if draws those of the node that it has hit. */
+  readonly milestones?: ReadonlyMap<RecordedEvent, string>;
   /** `selected`: the id of an event that somebody has clicked. */
   draw(canvas: Canvas, selected: number | null): Drawn;
 }

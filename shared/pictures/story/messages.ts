@@ -37,7 +37,7 @@ export function arrowOf(
 
 /** A fault with its place and its moments. */
 type Obstacle = TimedFault & { readonly fault: DrawnFault };
-type Ending = Pick<Stub, "fate" | "cause"> & { readonly event: RecordedEvent };
+type Ending = Pick<Stub, "fate" | "cause" | "hasArrived"> & { readonly event: RecordedEvent };
 
 /** A message has arrived by this time after the death of its sender, or it never will. */
 const afterlifeMs = 2_000;
@@ -87,6 +87,12 @@ function endingOf(
   const hasNoEnd = run.receives(message).length === 0 && run.lost(message) === undefined;
   const hasVanished = hasNoEnd && (settled !== undefined || !style.look.messagesMatterAlike);
   const death = hasVanished && met(settled?.last ?? eventLog.last - afterlifeMs, ends(node, peer));
+  if (death && settled !== undefined && ends(peer)(death.cause)) {
+    // The simulator records the loss of each message that finds its receiver dead.
+    const exit = eventLog.event(death.cause.event);
+    if (detailOf(exit, "exited").expected === false && send.at < exit!.at)
+      return { event: send, fate: "lost", hasArrived: true, ...death };
+  }
   return { event: send, fate: death ? "lost" : "under way", ...death };
 }
 
@@ -114,11 +120,12 @@ export function stubsOf(
     ].join(),
   );
   return [...groups.values()].map((same) => {
-    const { fate, cause, send } = same[0]!;
+    const { fate, cause, send, hasArrived } = same[0]!;
     return {
       from,
       fate,
       ...(cause && { cause }),
+      ...(hasArrived === true && { hasArrived }),
       receivers: [...new Set(same.map((each) => each.send.peer as NodeId))].sort(naturalOrder),
       events: same.map(({ event }) => event),
       value: carriedBy(send, values),

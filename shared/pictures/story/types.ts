@@ -96,6 +96,8 @@ export interface Stub extends Sent {
   readonly fate: "cut" | "held" | "lost" | "under way" | "unknown";
   /** The cut or the end of a process that stopped them. It may have begun after they left. */
   readonly cause?: DrawnFault;
+  /** It has reached a node that stopped by itself before it could record that. */
+  readonly hasArrived?: boolean;
   /** Their losses, or else their sends. */
   readonly events: readonly RecordedEvent[];
 }

@@ -4,6 +4,8 @@
  */
 import { sideFigure } from "../../../pictures/slides/side-figure.ts";
 import { plural } from "../../../text/phrases.ts";
+import { timeOrder } from "../../../trace/event-log.ts";
+import { detailOf } from "../../../trace/typed.ts";
 import type { SpreadOptions } from "../scenario/schema/figures.ts";
 import type { Shot } from "../../../pictures/slides/shot.ts";
 import type { Figure } from "../../../pictures/slides/types.ts";
@@ -15,7 +17,9 @@ import { type Rumour, rumourOf } from "./spread/rounds.ts";
 export function spreadOf({ about, rounds = 4, repeats = false }: SpreadOptions, shot: Shot): Figure {
   const rumour = rumourOf(shot, about);
   const { counts, listeners, source, hearers } = rumour;
-  const remark = remarkOn(rumour, repeats);
+  const remark = crashIn(shot, rumour) ?? remarkOn(rumour, repeats);
+  const otherRounds =
+    shot.other === undefined ? 0 : rumourOf({ ...shot, eventLog: shot.other }, about).counts.length;
   const description = [
     `The news of a node spreads among ${plural(listeners, "node")}.`,
     ...counts.map((count, index) => `After round ${index + 1}, ${count} know.`),
@@ -25,17 +29,34 @@ export function spreadOf({ about, rounds = 4, repeats = false }: SpreadOptions, 
     if (source === undefined && hearers.length === 0) drawNodes(builder, rumour);
     else {
       const top = drawExplanation(builder, rumour, remark);
-      drawRounds(builder, rumour, Math.max(rounds, counts.length), top, repeats ? rumour.repeats : []);
+      drawRounds(
+        builder,
+        rumour,
+        Math.max(rounds, counts.length, otherRounds),
+        top,
+        repeats ? rumour.repeats : [],
+      );
     }
   });
   // The messages of the last round.
   const messages = counts.length > 1 ? counts.at(-2)! * rumour.fanout : (counts[0] ?? 0);
-  return { ...figure, counts: { rounds: counts.length, messages } };
+  const milestones = new Map(hearers.map(({ event }) => [event, `hears of ${rumour.about}`]));
+  return { ...figure, milestones, counts: { rounds: counts.length, messages } };
 }
 
 interface Remark {
   readonly text: string;
   readonly fill: string;
+}
+
+/** The messages that a dead node misses are no fault of the network, so the crash is told instead of their share. */
+function crashIn({ eventLog, start }: Shot, { about, hearers }: Rumour): Remark | undefined {
+  const kill = eventLog.lab.findLast((act) => act.name === "kill" && timeOrder(start, act) <= 0);
+  if (kill === undefined) return undefined;
+  const { node } = detailOf(kill, "kill");
+  const knew = hearers.some(({ event }) => event.node === node && timeOrder(event, kill) < 0);
+  const when = node === about ? "" : ` ${knew ? "after" : "before"} it has heard the news`;
+  return { text: `${node} crashes${when}`, fill: "danger" };
 }
 
 function remarkOn({ lost, sent, fanout, repeats, hearers, counts }: Rumour, hasRepeats: boolean): Remark {

@@ -4,6 +4,7 @@ import { styleOf } from "../../../kinds/stories.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { nodesLabel } from "../../../trace/fault-labels.ts";
+import { detailOf } from "../../../trace/typed.ts";
 import type { Arrow, Story, Stub } from "../../story/types.ts";
 import type { Script } from "./script.ts";
 import { writtenFor } from "./words.ts";
@@ -46,7 +47,17 @@ function withoutRepeats(arrows: readonly Arrow[], { order }: Story, { look = [] 
   return arrows.map((arrow) => (repeats.has(arrow) ? { ...arrow, label: null } : arrow));
 }
 
-function labelOf(part: Arrow | Stub, eventLog: EventLog, { words = {}, look = [] }: Script): Label {
+/** A rule that delays all messages of a type sets the pace. None of them is slower than the others. */
+function isPaced(eventLog: EventLog, { name }: RecordedEvent): boolean {
+  return eventLog.lab.some((act) => {
+    const { message, from, to, key, nth, times } = detailOf(act, "rule");
+    return message === name && (from ?? to ?? key ?? nth ?? times) === undefined;
+  });
+}
+
+function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label {
+  const { words = {}, look = [], accented = [] } = script;
+  const isWhatIf = script.settled !== undefined;
   const sends = endsOf(part).flatMap(({ message }) => eventLog.send(message!) ?? []);
   const [send] = sends;
   if (send === undefined) return {};
@@ -54,14 +65,22 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, { words = {}, look = []
   const isLoop = sends.every(({ node, peer }) => node === peer);
   if (isLoop && !(look.length === 1 && look[0]!.message === send.message)) return { label: null };
   const [written] = writtenFor(words, eventLog, send);
-  if (written !== undefined) return { label: written || null, isNamed: true };
+  // No caption tells of the message that a what-if has hit, or of the one that is sent in its place.
+  const needsName = accented.some(
+    ({ id, name, node, peer }) =>
+      id <= send.id && name === send.name && node === send.node && peer === send.peer,
+  );
+  if (written !== undefined && !(written === "" && needsName))
+    return { label: written || null, isNamed: true };
   const { isDrawn, ...usual } = styleOf(eventLog).lessonWords(send);
   const isOnItsWay = "to" in part || part.fate === "under way";
-  if (isOnItsWay && sends.every((each) => isDelayedByRule(eventLog, each))) {
+  const isSlow = isOnItsWay && sends.every((each) => isDelayedByRule(eventLog, each));
+  if (isSlow && !(isWhatIf && isPaced(eventLog, send))) {
     const receivers = "to" in part ? [part.to.node] : part.receivers;
     return { label: `slow ${usual.shortLabel ?? usual.label} to ${nodesLabel(receivers)}`, isNamed: true };
   }
-  if (!isDrawn) return {};
+  const isUnexplained = part.label === null && (needsName || (isWhatIf && send.op === "membership"));
+  if (!isDrawn && !isUnexplained) return {};
   // Its dashes say that a message is under way.
   return "fate" in part && isOnItsWay
     ? { label: usual.shortLabel ?? usual.label, isNamed: true }

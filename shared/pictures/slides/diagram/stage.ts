@@ -79,6 +79,7 @@ export function focusOf(
           endsOf(part).some((end) => script.accented?.includes(end)),
         ),
       ),
+      isWhatIf: script.settled !== undefined,
       clocks: clocksOf(story, script, lanes),
       joinsClocks: script.names !== undefined,
       cone: cone ?? null,

@@ -23,10 +23,16 @@ function pairsOf({ left, right }: Both<Story>): Both<number>[] {
   return pairs;
 }
 
-/** Between two common columns, both runs get the room of the one that needs more. */
-export function commonAxis(stories: Both<Story>): Both<Placing> {
+/**
+ * Between two common columns, both runs get the room of the one that needs more. `tie`: two more places that are to
+ * stand above each other, if the order of the common columns allows it.
+ */
+export function commonAxis(stories: Both<Story>, tie?: Both<number>): Both<Placing> {
+  const pairs = pairsOf(stories);
+  if (tie !== undefined && pairs.every(({ left, right }) => (left - tie.left) * (right - tie.right) > 0))
+    pairs.push(tie);
   const knots = [{ left: -1, right: -1, common: -1 }];
-  for (const { left, right } of pairsOf(stories)) {
+  for (const { left, right } of pairs.sort((a, b) => a.left - b.left)) {
     const last = knots.at(-1)!;
     knots.push({ left, right, common: last.common + Math.max(left - last.left, right - last.right) });
   }

@@ -6,11 +6,10 @@ import { plural } from "../../../text/phrases.ts";
 import type { Work } from "../../../work.ts";
 import { type Side, sides } from "../../../trace/compare/comparison.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { panelsOf } from "../figures.ts";
-import { Run } from "../shot.ts";
 import type { Deck, Panel, Slide } from "../types.ts";
 import { describeWhatIf, hitBy } from "./aims.ts";
 import { type Outcome, outcomeOf } from "./outcome.ts";
+import { ownFiguresOf } from "./own-figures.ts";
 import { playingWhatIfs, whatIfFile, type WhatIfRuns } from "./runs.ts";
 import { pagesOf, type Part } from "./pages.ts";
 import { type Scripts, scriptsOf } from "./scripts.ts";
@@ -54,21 +53,6 @@ function* diagramsOf(runs: WhatIfRuns, scripts: Scripts, outcome: Outcome): Work
   );
 }
 
-/** A lesson's own figures, such as Raft's logs, at the end of both runs. They have none of the author's words. */
-function figuresOf(runs: WhatIfRuns): Panel[][] {
-  const { scenario } = runs;
-  const { diagram: _, ...figures } = scenario.picture ?? {};
-  return Object.entries(figures).map(([name, options]) =>
-    sides.map((side) => {
-      const { eventLog } = runs[side];
-      const { start } = new Run(scenario, eventLog);
-      const shot = { scenario, eventLog, whole: eventLog, start, look: [], labelled: () => undefined };
-      const { figure } = panelsOf({ [name]: options }, undefined, shot)[0]!;
-      return { heading: `${nameOf(runs, side)}: at its end`, figure, isChanged: side === "right" };
-    }),
-  );
-}
-
 function questionOf({ scenario, whatIfs, right }: WhatIfRuns): string {
   const met = whatIfs.filter((whatIf) => hitBy(right.eventLog, whatIf) !== undefined);
   return `What if ${listed(met.map((whatIf) => describeWhatIf(whatIf, scenario, right.eventLog)))}`;
@@ -81,12 +65,19 @@ export function* whatIfDeck(
   whatIfs: readonly WhatIf[],
 ): Work<WhatIfDeck> {
   const runs = yield* playingWhatIfs(source, recorded, whatIfs);
-  const scripts = yield* scriptsOf(runs);
+  const ownFigures = ownFiguresOf(runs);
+  const scripts = yield* scriptsOf(runs, ownFigures);
   yield 1;
   const outcome = outcomeOf(runs);
   const { headline: caption, text } = outcome;
   const diagrams = yield* diagramsOf(runs, scripts, outcome);
-  const figures = figuresOf(runs);
+  const figures = ownFigures.map((both) =>
+    sides.map((side): Panel => ({
+      heading: `${nameOf(runs, side)}: (final state)`,
+      figure: both[side],
+      isChanged: side === "right",
+    })),
+  );
   // The picture that the class knows from the lesson comes first.
   const pages =
     runs.scenario.picture?.diagram === undefined ? [...figures, ...diagrams] : [...diagrams, ...figures];

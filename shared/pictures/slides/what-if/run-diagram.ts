@@ -2,14 +2,28 @@
 import type { Both } from "../../../trace/compare/comparison.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
+import type { Story } from "../../story/types.ts";
 import { Diagram, type DrawnDiagram, type Fitting } from "../diagram/diagram.ts";
 import type { Script } from "../diagram/script.ts";
 import type { Canvas } from "../types.ts";
 import { commonAxis } from "./common-axis.ts";
+import { onBoth } from "./scripts.ts";
 
 /** On the axis: the distance of the line from the last column before a crash, and from the first of all. */
 const behind = 0.3;
 const ahead = -0.8;
+/** On the axis: a late message arrives at least so far right of the punctual one. */
+const lateness = 2;
+
+/** The axis has steps and no times. So a delay in which nothing else is drawn needs room of its own. */
+function lateArrival(stories: Both<Story>, { message }: RecordedEvent): Both<number> | undefined {
+  const { left, right } = onBoth(
+    (side) => stories[side].arrows.find(({ to }) => to.events[0]!.message === message)?.to.x,
+  );
+  if (left === undefined || right === undefined) return undefined;
+  const axis = commonAxis(stories);
+  return axis.right(right) < axis.left(left) + lateness ? { left: left + lateness, right } : undefined;
+}
 
 export class RunDiagram extends Diagram {
   /** The run up to the end of what is drawn. */
@@ -26,8 +40,10 @@ export class RunDiagram extends Diagram {
 
   /** Puts both on one axis. `split`: the send or the kill behind which the runs differ. */
   static align({ left, right }: Both<RunDiagram>, split: RecordedEvent): void {
-    const axis = commonAxis({ left: left.story, right: right.story });
-    const x = Math.min(axis.left(left.#placeOf(split)), axis.right(right.#placeOf(split)));
+    const stories = { left: left.story, right: right.story };
+    const places = { left: left.#placeOf(split), right: right.#placeOf(split) };
+    const axis = commonAxis(stories, split.node === labLane ? places : lateArrival(stories, split));
+    const x = Math.min(axis.left(places.left), axis.right(places.right));
     const span = Math.max(axis.left(left.length), axis.right(right.length));
     left.#fitting = { other: right, span, placing: axis.left, divider: { x, text: null } };
     right.#fitting = { other: left, span, placing: axis.right, divider: { x, text: "first difference" } };
@@ -52,7 +68,12 @@ export class RunDiagram extends Diagram {
   #placeOf(split: RecordedEvent): number {
     const { markOf, columns } = this.story;
     const before = columns.findLast((column) => timeOrder(column, split) < 0);
-    const sender = split.node === labLane ? undefined : markOf.get(split.id);
-    return sender?.x ?? (before === undefined ? ahead : before.x + behind);
+    const own =
+      split.node === labLane
+        ? columns.find(({ id }) => this.eventLog.event(id) === split)
+        : markOf.get(split.id);
+    if (own !== undefined || before === undefined) return own?.x ?? ahead;
+    const next = columns.find(({ x }) => x > before.x);
+    return next === undefined ? before.x + behind : (before.x + next.x) / 2;
   }
 }

@@ -21,6 +21,7 @@ import { scriptOf } from "../diagram/figure.ts";
 import type { Script } from "../diagram/script.ts";
 import { tell } from "../diagram/story.ts";
 import { Run } from "../shot.ts";
+import type { Figure } from "../types.ts";
 import { hitBy } from "./aims.ts";
 import { repeatsIn } from "./repeats.ts";
 import type { WhatIfRuns } from "./runs.ts";
@@ -47,9 +48,10 @@ function authorsScript({ scenario }: WhatIfRuns, eventLog: EventLog): Script {
   );
 }
 
-function wordsFor(whatIf: WhatIf): Said {
+function wordsFor(whatIf: WhatIf, { node, peer }: RecordedEvent): Said {
   if ("crash" in whatIf) return { text: "crashes" };
-  const text = "drop" in whatIf ? "lost" : `${formatDuration(whatIf.delay.by)} late`;
+  const lost = node === peer ? "to itself: lost" : "lost";
+  const text = "drop" in whatIf ? lost : `${formatDuration(whatIf.delay.by)} late`;
   return { text, on: "message", tone: "bad" };
 }
 
@@ -61,6 +63,22 @@ const setsPace = (act: RecordedEvent): boolean =>
 const isResult = (event: RecordedEvent): boolean =>
   isRequest(event) || isReply(event) || isLocal(event, "output");
 
+/** What a figure tells of the nodes that crash or miss a message. */
+function milestonesOf({ milestones }: Figure, hits: readonly RecordedEvent[]): [number, Said][] {
+  return [...(milestones ?? [])]
+    .filter(([{ node }]) => hits.some((hit) => (hit.peer ?? fieldOf(hit, "node")) === node))
+    .map(([{ id }, text]) => [id, { text }]);
+}
+
+/** A lesson that hides the label "promised 3" would hide "promised 6" too, if its own run had it. */
+function labelsLike(hidden: readonly RecordedEvent[], eventLog: EventLog): RecordedEvent[] {
+  const isLabel = ({ name }: RecordedEvent) => name === "label";
+  const patternOf = (event: RecordedEvent) =>
+    `${event.node} ${JSON.stringify(fieldOf(event, "text") ?? "").replaceAll(/\d+/g, "#")}`;
+  const patterns = new Set(hidden.filter(isLabel).map(patternOf));
+  return eventLog.all.filter((event) => isLabel(event) && patterns.has(patternOf(event)));
+}
+
 export interface Scripts extends Both<Script> {
   /** The earliest event of the changed run that a what-if has hit. */
   readonly first: RecordedEvent;
@@ -70,7 +88,7 @@ export interface Scripts extends Both<Script> {
   readonly repeats: readonly RecordedEvent[];
 }
 
-export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
+export function* scriptsOf(runs: WhatIfRuns, figures: readonly Both<Figure>[]): Work<Scripts> {
   const histories = onBoth((side) => runs[side].eventLog);
   const { differences } = yield* compareRuns(histories, true);
   const lastShared = histories.left.all[runs.shared - 1]!.id;
@@ -111,6 +129,9 @@ export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
         script.only === undefined &&
         !unsaid.includes(event),
     );
+    const labels = labelsLike(script.hidden!, eventLog).filter(
+      (event) => side === "right" && differing.has(event),
+    );
     const sends = aimed.filter(({ node }) => node !== labLane);
     return {
       ...script,
@@ -119,13 +140,16 @@ export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
       colouredFrom: from,
       settled: eventLog,
       lanes: undefined,
-      hidden: [...script.hidden!, ...gossip].filter((event) => !isNew(event)),
+      hidden: [...script.hidden!, ...gossip, ...labels].filter((event) => !isNew(event)),
       also: [...script.also!, ...unsaid.filter(({ node }) => node !== labLane), ...sends],
       only: script.only && [...script.only, ...choose(eventLog, { keys }).events.filter(isNew)],
       accented: sends,
       said: new Map([
+        ...figures.flatMap((both) => milestonesOf(both[side], hitEvents)),
         ...words[side],
-        ...(side === "right" ? hits.map(({ whatIf, event }) => [event.id, wordsFor(whatIf)] as const) : []),
+        ...(side === "right"
+          ? hits.map(({ whatIf, event }) => [event.id, wordsFor(whatIf, event)] as const)
+          : []),
       ]),
     };
   });
@@ -138,7 +162,15 @@ export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
   const common = Object.values(stories).flatMap((story) =>
     drawnIn(story).filter(({ id }) => id <= lastShared),
   );
-  const { left, right } = onBoth((side) => ({ ...withDrawn(scripts[side], common, histories[side]), lanes }));
+  // A lesson that leaves out the leader needs it only when another one takes over.
+  const hasRoles =
+    runs.scenario.picture?.diagram?.roles !== false ||
+    stories.right.roles.length !== stories.left.roles.length;
+  const { left, right } = onBoth((side) => ({
+    ...withDrawn(scripts[side], common, histories[side]),
+    lanes,
+    hasRoles,
+  }));
   const repeats = repeatsIn(stories.right, hitEvents.at(-1)!);
   const idle = idleIn(stories.right).filter(({ id }) => id > lastShared);
   return {

@@ -176,7 +176,10 @@ function drawChip(sheet: Sheet, fault: OfNode, start: number): void {
   if (row === undefined) return;
   const font = sheet.font(0.95, 700);
   const [width, height] = [frame.measure(fault.text, font) + em * 0.8, em * 1.5];
-  const left = story.marks.some(({ x }) => x < fault.from) ? Math.min(start, sheet.plot.right - width) : em;
+  const margin = sheet.focus.slide?.isWhatIf === true ? sheet.plot.left : em;
+  const left = story.marks.some(({ x }) => x < fault.from)
+    ? Math.min(start, sheet.plot.right - width)
+    : margin;
   const below = row.y + sheet.half + em * 0.3;
   const top = below + height < frame.height ? below : row.y * 2 - below - height;
   const [box, target] = [

@@ -210,9 +210,7 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
   if (end[0] < sheet.plot.left || start[0] > sheet.plot.right) return;
   // In the window, a click on a mark tells which arrows are its own.
   const detour = detourOf(sheet, arrow, start, end);
-  const corners =
-    detour?.corners ??
-    wayOf(start, end, sheet.frame.paper === undefined ? [] : obstaclesOf(sheet)).slice(0, -1);
+  const corners = detour?.corners ?? wayOf(start, end, obstaclesFor(sheet, start, end)).slice(0, -1);
   const last = corners.at(-1)!;
   const tip = between(
     last,
@@ -307,6 +305,15 @@ function drawHalfHidden(sheet: Sheet, { from, to }: Arrow, pen: Pen): void {
 const isOnLane = ({ rows, half }: Sheet, top: number, bottom: number): boolean =>
   rows.rows.some(({ y }) => top < y + half * 0.8 && y - half * 0.8 < bottom);
 
+/** In a what-if, an arrow bends only for a mark that it would run through. */
+function obstaclesFor(sheet: Sheet, start: Point, end: Point): Obstacle[] {
+  if (sheet.frame.paper !== undefined) return obstaclesOf(sheet);
+  if (sheet.focus.slide?.isWhatIf !== true) return [];
+  return obstaclesOf(sheet)
+    .filter(({ centre: [, y] }) => y !== start[1] && y !== end[1])
+    .map(({ centre, radius }) => ({ centre, radius: radius - sheet.em * 0.1 }));
+}
+
 /** The marks, and the crosses at which nodes go down. */
 function obstaclesOf(sheet: Sheet): Obstacle[] {
   const { story, em } = sheet;
@@ -362,11 +369,33 @@ function fateOf({ frame }: Sheet, { fate, events }: Stub): string {
   return fate === "cut" ? "lost" : fate;
 }
 
+/** The last message of a node that has stopped by itself ends at the cross of that node. */
+function drawLastArrival(sheet: Sheet, stub: Stub, start: Point, pen: Pen): void {
+  const end = sheet.pointOf({ node: stub.receivers[0]!, x: stub.cause!.from });
+  if (end === null) return;
+  const corners = wayOf(start, end, obstaclesFor(sheet, start, end)).slice(0, -1);
+  const last = corners.at(-1)!;
+  const tip = between(last, end, 1 - (sheet.em * 0.6) / Math.hypot(end[0] - last[0], end[1] - last[1]));
+  drawLine(sheet, [...corners, tip], pen);
+  drawHead(sheet, last, tip, pen);
+  const way = { part: stub, points: [...corners, end] };
+  sheet.ways.push(way);
+  if (stub.label === null) return;
+  sheet.labels.push({
+    lines: [{ text: stub.label, fill: pen.colour, font: sheet.font(1.1, 650) }],
+    way,
+    anchor: between(last, tip, 0.5),
+    priority: isAccented(sheet, stub) ? priorities.accentedMessage : priorities.stub,
+    places: alongside(last, tip, sheet.em * 0.25),
+  });
+}
+
 /** A stub ends at the cut that stopped it, or else before the next lane. It never ends on a lane. */
 function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
   const { em, rows, story, frame } = sheet;
   const start = sheet.pointOf(stub.from);
   if (start === null || !sheet.sees(stub.from.x) || stub.fate === "unknown") return;
+  if (stub.hasArrived === true) return drawLastArrival(sheet, stub, start, pen);
   const ends = Map.groupBy(
     stub.receivers.filter((node) =>
       rows.rowOf.has(node)
@@ -388,7 +417,9 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
       frame.slide !== undefined &&
       !isOpen &&
       story.stubs.some(({ from, fate }) => from === stub.from && fate === "under way");
-    const lean = isOpen ? (isBeside ? 0.5 : 0.95) : isBeside || isBesideOpen ? 0.15 : 0.95;
+    // A steep one would lie on the line at the first difference.
+    const isSteep = (isBeside || isBesideOpen) && !isAccented(sheet, stub);
+    const lean = isOpen ? (isBeside ? 0.5 : 0.95) : isSteep ? 0.15 : 0.95;
     const aim: Point = [
       Math.max(
         reachOf(sheet, stub),

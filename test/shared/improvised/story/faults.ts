@@ -167,8 +167,9 @@ const causesFirst: Rule<Probed> = function* (drawn, truth) {
       const causes = (pattern: string, until: number) => {
         const has = (facts: readonly string[]) =>
           facts.some((fact) => new RegExp(`^${pattern}( |$)`).test(fact));
+        // A send that waits for the disk is recorded after a fault that came later.
         const later = truth.changes.find(
-          ({ event, facts }) => event.id > id && event.at <= until && has(facts),
+          ({ event, facts }) => (event.id > id || event.at > send!.at) && event.at <= until && has(facts),
         );
         return has(truth.factsAt(send!)) ? send : later?.event;
       };
