@@ -34,7 +34,7 @@ function inTime(run: SettledRun, send: RecordedEvent): string | null {
   );
   return arrival === Infinity || timesOut
     ? null
-    : "The message still arrives, and no node times out meanwhile.";
+    : "The message still arrives, and no timeout changes a node's state meanwhile.";
 }
 
 export const copingWith = (run: SettledRun, send: RecordedEvent): string | null =>

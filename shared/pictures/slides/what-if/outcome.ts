@@ -19,7 +19,7 @@ export interface Outcome {
 }
 
 /** Two lines each. */
-const headlineMax = 120;
+const headlineMax = 138;
 const textMax = 190;
 
 /** The first sentence, and those others that have room. */
@@ -80,6 +80,7 @@ const sentencesOf = (facts: readonly Fact[]): string[] => facts.map(({ sentence 
 
 const singleSentencesOf = (facts: readonly Fact[]): string[] =>
   sentencesOf(facts).flatMap((text) => text.split(/(?<=\.) (?![^“]*”)/));
+const tellsEnd = (sentence: string): boolean => sentence.startsWith("In the end");
 const withRole = (facts: readonly Fact[], ...roles: Fact["role"][]): Fact[] =>
   facts.filter(({ role }) => roles.includes(role));
 const missingFrom = (others: readonly Fact[], facts: readonly Fact[]): Fact[] =>
@@ -171,7 +172,10 @@ export function outcomeOf(runs: WhatIfRuns): Outcome {
     ...(isAnswerSame && !isHarmless ? [`Unchanged: ${answer.join(" ")}`] : answer),
   ];
   const verdict = isSame ? "The same outcome." : "The same answer.";
-  const headline = [...(isHarmless ? [verdict] : []), ...fitting(main, headlineMax)];
+  const headline = isHarmless
+    ? [verdict, ...fitting(main, headlineMax - verdict.length - 1)]
+    : fitting(main, headlineMax);
+  if (difference === undefined) headline.sort((a, b) => Number(tellsEnd(a)) - Number(tellsEnd(b)));
   const told = difference === undefined ? leading : [difference, ...leading];
   const others = [
     ...whatIfs.flatMap((whatIf) => kindOutcomeOf(scenario.cluster).brokenAssumption?.(changed, whatIf) ?? []),

@@ -68,6 +68,8 @@ export function copingWith(run: SettledRun, send: RecordedEvent): string | null 
   if (send.name.includes("VOTE")) return withoutVote(run, send) ?? sentAgain(run, send);
   if (send.name === "APPEND" || send.name === "APPEND_ACK") return withoutEntry(run, send);
   if (send.name === "COMMIT") return withoutCommit(run, send);
+  if (send.name.startsWith("HEARTBEAT") && overtakersOf(run, send).some(({ name }) => name === send.name))
+    return `Heartbeats repeat, and a later ${send.name === "HEARTBEAT" ? "one" : "answer"} reaches ${send.peer}.`;
   return sentAgain(run, send) ?? answeredAnyway(run, send);
 }
 
