@@ -82,6 +82,8 @@ export interface StoryStyle {
   slideLabel(meaning: Meaning, step: NodeStep, hasBars: boolean, eventLog: EventLog): string | null;
   /** The records whose fields a lesson may put into its words about an event. Without it, that is the detail. */
   fieldsOf?(eventLog: EventLog, event: RecordedEvent): readonly (Json | undefined)[];
+  /** The earlier answers that count with this one. Undefined for those to the questions of the same step. */
+  countedAnswers?(eventLog: EventLog, arrival: RecordedEvent): RecordedEvent[] | undefined;
   /** What a node holds after each of its steps, in program order. Of a log, `since` tells which part matters. */
   states?(eventLog: EventLog, node: NodeId, since: RecordedEvent): readonly NodeState[];
 

@@ -15,7 +15,8 @@ function tried(lesson: number, change: string): Tried {
 it.each([
   { lesson: 49, change: "crash:B:1064.108", words: "leader, term 3" },
   { lesson: 24, change: "crash:B:789.862", words: "without repeats" },
-  { lesson: 36, change: "drop:PREPARE:A:A:1", words: "lost" },
+  { lesson: 36, change: "drop:PREPARE:A:A:1", words: "to itself: lost" },
+  { lesson: 34, change: "crash:C:236.869", words: "crashes" },
   { lesson: 19, change: "delay:REPLICATE:B:A:1:1500", words: "write coffee: timed out" },
 ])("lesson $lesson with $change shows $words", ({ lesson, change, words }) => {
   const whatIf = tried(lesson, change);
@@ -23,10 +24,24 @@ it.each([
   expect(whatIf.deck.slides.flatMap((_, slide) => wordsOn(whatIf.deck, slide)).join()).toContain(words);
 });
 
+const changedIn = ({ deck }: Tried) => diagramsIn(deck, sizeFor(16, 9)).find(({ isChanged }) => isChanged)!;
+
+it("lets the copy arrive whose flush stops its receiver", () => {
+  const whatIf = tried(22, "delay:REPLICATE_ACK:B:A:1:6000");
+  expect(checkPictures(whatIf)).toEqual([]);
+  expect(changedIn(whatIf).figure.story.stubs).toMatchObject([{ receivers: ["C"], hasArrived: true }]);
+});
+
+it("draws both acks of a commit among five nodes after a repair of logs", () => {
+  const { arrows } = changedIn(tried(32, "delay:APPEND:hub:C:2:1500")).figure.story;
+  const acks = arrows.filter(({ to }) => to.events[0]!.name === "APPEND_ACK");
+  expect(acks.map(({ from }) => from.node)).toEqual(expect.arrayContaining(["A", "D"]));
+});
+
 it("finds a label at another arrow, a cross before its crash, two axes and a missing crash", () => {
   const whatIf = tried(51, "crash:Coordinator:130.433");
   expect(checkPictures(whatIf)).toEqual([]);
-  const { figure, picture } = diagramsIn(whatIf.deck, sizeFor(16, 9)).find(({ isChanged }) => isChanged)!;
+  const { figure, picture } = changedIn(whatIf);
 
   const { points } = picture.ways[0]!;
   const box = around(between(points[0]!, points[1]!, 0.5), 5);

@@ -13,6 +13,7 @@ import { campaignLabel } from "./campaigns.ts";
 import { isTold, storeContext, storePlot } from "./plot.ts";
 import { isOfStrongKey, isUsedAsStrong, roleBands, strongValues } from "./raft.ts";
 import { raftStates } from "./states.ts";
+import { countedAnswers } from "./counted-answers.ts";
 
 function arrowOf(send: RecordedEvent, { from, to }: Ends, values: Values, key: string | null): Arrow {
   if (send.name === "READ_REPLY" && send.key === key && values.isStrong !== true) {
@@ -74,5 +75,6 @@ export const storeStyle: StoryStyle = {
   arrow: arrowOf,
   // Only the messages of Raft need words. The others have the colour of the value that they carry.
   lessonWords: (send) => ({ ...plainStyle.lessonWords(send), isDrawn: fieldOf(send, "term") !== undefined }),
+  countedAnswers,
   states: raftStates,
 };

@@ -11,11 +11,12 @@
  * Nobody knows why a real server sent something. Only the two ends of each of its messages are known to belong together.
  */
 import { readerOf } from "../../../kinds/readers.ts";
+import { styleOf } from "../../../kinds/stories.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { listsAllKeys } from "../../../trace/holdings.ts";
 import { isReply } from "../../../trace/requests.ts";
-import { detailOf, fieldOf, isLocal } from "../../../trace/typed.ts";
+import { detailOf, isLocal } from "../../../trace/typed.ts";
 import type { Chosen } from "../../story/chosen.ts";
 import { idsOf } from "../../story/lanes.ts";
 import { sendOf } from "../../story/marks.ts";
@@ -48,7 +49,8 @@ export function withCauses(eventLog: EventLog, chosen: Chosen, bounds: Bounds): 
       causes.add(first).add(send);
       effects.add(send);
       if (!seesInside) continue;
-      for (const answer of (isWhatIf ? countedAnswers : earlierAnswers)(eventLog, first)) {
+      const counted = isWhatIf ? styleOf(eventLog).countedAnswers?.(eventLog, first) : undefined;
+      for (const answer of counted ?? earlierAnswers(eventLog, first)) {
         const sent = sendOf(eventLog, answer)!;
         if (!bounds.hasLane(sent)) continue;
         effects.add(answer);
@@ -79,28 +81,6 @@ function earlierAnswers(eventLog: EventLog, arrival: RecordedEvent): RecordedEve
     .flatMap((asked) => arrivalsFrom(asked, arrival.name))
     .filter((answer) => answer.node === arrival.node && timeOrder(answer, arrival) < 0)
     .filter((answer) => answer.op === "consensus" || (answered?.includes(answer.peer!) ?? true));
-}
-
-/**
- * The earlier answers that have a part in what this one leads to. The repair of one follower's log needs none. After
- * such a repair, the acks that a commit counts answer messages of different steps.
- */
-function countedAnswers(eventLog: EventLog, arrival: RecordedEvent): RecordedEvent[] {
-  const results = stepOf(eventLog, arrival).slice(1);
-  const isRepair = results.every(({ name, peer }) => name === "APPEND" && peer === arrival.peer);
-  if (arrival.op === "consensus" && isRepair) return [];
-  const commit = results.find(({ name }) => name === "raft-commit");
-  if (commit === undefined) return earlierAnswers(eventLog, arrival);
-  const acks = eventLog
-    .lane(arrival.node)
-    .filter(({ type, name, id }) => type === "receive" && name === arrival.name && id < arrival.id)
-    .filter(
-      (ack) =>
-        fieldOf(ack, "group") === fieldOf(arrival, "group") &&
-        fieldOf(ack, "term") === fieldOf(arrival, "term"),
-    )
-    .filter((ack) => Number(fieldOf(ack, "match")) >= Number(fieldOf(commit, "index")));
-  return [...Map.groupBy(acks, ({ peer }) => peer).values()].map(([first]) => first!);
 }
 
 /** The events at which a lane changes its value, its label or its role, or begins again after a crash. */

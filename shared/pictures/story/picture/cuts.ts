@@ -40,6 +40,16 @@ export function bordersOf(
   });
 }
 
+/** In a what-if, a single lost message ends just before its receiver, clear of the other messages of its step. */
+export function stopBeforeReceiver(sheet: Sheet, { from, fate, cause, receivers }: Stub): number | undefined {
+  if (sheet.focus.slide?.isWhatIf !== true || receivers.length > 1) return undefined;
+  const hasNoLine = cause?.kind === "partition" && bordersOf(sheet, cause, true).length === 0;
+  if (fate !== "lost" && !(fate === "cut" && hasNoLine)) return undefined;
+  const start = heightOf(sheet, from.node, from.node);
+  const end = heightOf(sheet, receivers[0]!, from.node);
+  return start === end ? undefined : end - Math.sign(end - start) * sheet.rows.pitch * (1 - stubShare);
+}
+
 /** The height at which a message from one height to another stops: at the first border of a cut, or before the next lane. */
 export function stopOf(sheet: Sheet, cause: DrawnFault | undefined, from: number, to: number): number {
   // A message to its own sender leaves upwards, like its loop.

@@ -4,7 +4,7 @@ import { nodesLabel } from "../../../trace/fault-labels.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { orphansOf, relationOf, wayBetween } from "../order.ts";
 import type { Arrow, Mark, Stub, Value } from "../types.ts";
-import { clearOfArrows, heightOf, reachOf, stopOf } from "./cuts.ts";
+import { clearOfArrows, heightOf, reachOf, stopBeforeReceiver, stopOf } from "./cuts.ts";
 import { keepsHint, radiusOf } from "./draw-marks.ts";
 import { alongside, astride, beside, either, level } from "./labels.ts";
 import { around, between, cross, type Point, segmentsOf, type Shape } from "../../drawing/shapes.ts";
@@ -390,7 +390,7 @@ function drawLastArrival(sheet: Sheet, stub: Stub, start: Point, pen: Pen): void
   });
 }
 
-/** A stub ends at the cut that stopped it, or else before the next lane. It never ends on a lane. */
+/** A stub ends at the cut that stopped it, or else between two lanes. It never ends on a lane. */
 function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
   const { em, rows, story, frame } = sheet;
   const start = sheet.pointOf(stub.from);
@@ -402,7 +402,9 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
         ? rows.rowOf.get(node)!.y !== start[1] || isAccented(sheet, stub)
         : frame.slide === undefined,
     ),
-    (node) => stopOf(sheet, stub.cause, start[1], heightOf(sheet, node, stub.from.node)),
+    (node) =>
+      stopBeforeReceiver(sheet, stub) ??
+      stopOf(sheet, stub.cause, start[1], heightOf(sheet, node, stub.from.node)),
   );
   for (const [y, receivers] of ends) {
     // On a slide the lanes are far apart, so a stub would lie on an arrow that leaves to the same side.
