@@ -43,8 +43,9 @@ export function bordersOf(
 /** In a what-if, a single lost message ends just before its receiver, clear of the other messages of its step. */
 export function stopBeforeReceiver(sheet: Sheet, { from, fate, cause, receivers }: Stub): number | undefined {
   if (sheet.focus.slide?.isWhatIf !== true || receivers.length > 1) return undefined;
-  const hasNoLine = cause?.kind === "partition" && bordersOf(sheet, cause, true).length === 0;
-  if (fate !== "lost" && !(fate === "cut" && hasNoLine)) return undefined;
+  if (fate !== "lost" && !(fate === "cut" && cause?.kind === "partition")) return undefined;
+  // It must not seem to pass a cut.
+  if (sheet.story.faults.some((fault) => bordersOf(sheet, fault, true).length > 0)) return undefined;
   const start = heightOf(sheet, from.node, from.node);
   const end = heightOf(sheet, receivers[0]!, from.node);
   return start === end ? undefined : end - Math.sign(end - start) * sheet.rows.pitch * (1 - stubShare);

@@ -419,8 +419,9 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
       frame.slide !== undefined &&
       !isOpen &&
       story.stubs.some(({ from, fate }) => from === stub.from && fate === "under way");
+    const isLong = y === stopBeforeReceiver(sheet, stub) && Math.abs(y - start[1]) > rows.pitch;
     // A steep one would lie on the line at the first difference.
-    const isSteep = (isBeside || isBesideOpen) && !isAccented(sheet, stub);
+    const isSteep = (isBeside || isBesideOpen) && !isAccented(sheet, stub) && !isLong;
     const lean = isOpen ? (isBeside ? 0.5 : 0.95) : isSteep ? 0.15 : 0.95;
     const aim: Point = [
       Math.max(
