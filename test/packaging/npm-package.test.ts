@@ -105,7 +105,7 @@ describe("the package of npm", () => {
   it("runs the published bug of the README by its name, in any folder", () => {
     const words = [...command, "simulate", "raft-figure-8", "--seed", "1"];
     const { stdout } = spawnSync(process.execPath, words, { cwd: temporaryDir(), encoding: "utf8" });
-    expect(stdout).toMatch(/ on A, B, C[^]*verdict: /);
+    expect(stdout).toMatch(/verdict: [^]* on A, B, C/);
   });
 
   it("holds the schema that its scenarios point to", () => {

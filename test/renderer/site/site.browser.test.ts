@@ -271,7 +271,7 @@ it("from the disk, an algorithm gives the traces of the command line, and no cod
   expect([shipped, await algorithm.trace()]).toEqual(await inNode);
 
   await algorithm.button("Explore").click();
-  await algorithm.sees(/No violation in all [\d,]+ states within these bounds/);
+  await algorithm.sees(/No violation in all [\d,]+ states of runs with at most/);
 
   await algorithm.paste(endless);
   await algorithm.button("Line 9").waitFor();
