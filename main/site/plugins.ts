@@ -5,7 +5,6 @@ import { basename, join } from "node:path";
 import { build, type Plugin, type Rolldown } from "vite";
 import manifest from "../../package.json" with { type: "json" };
 import { loaderOf, scriptOf } from "./loader.ts";
-import { noPrograms } from "./no-programs.ts";
 
 /** The modules that renderer/site/built.d.ts declares. Files are parsed here, so that the page only parses the one it plays. */
 async function modulesOf(root: string): Promise<Record<string, Record<string, unknown>>> {
@@ -141,35 +140,28 @@ function pageOf({ loader, styleFile, icon }: PageParts): string {
 
 const workerId = "virtual:site/worker";
 
-/** The page has the store already, and a second copy would be a sixth of the worker. */
-const noStore = (root: string): Plugin => ({
-  name: "site-worker-no-store",
-  enforce: "pre",
-  resolveId: {
-    filter: { id: /\/replica\.ts$/ },
-    handler: () => join(root, "renderer", "site", "no-store.ts"),
-  },
-});
+/** Keeps code out of the site: each import that matches gets a small file of `renderer` instead. */
+const replacing =
+  (id: RegExp, file: string) =>
+  (root: string): Plugin => ({
+    name: `site-without-${id.source}`,
+    enforce: "pre",
+    resolveId: { filter: { id }, handler: () => join(root, "renderer", file) },
+  });
 
-/** The worker runs only algorithms, so it needs no explanations of real servers. */
-const noSystems = (root: string): Plugin => ({
-  name: "site-worker-no-systems",
-  enforce: "pre",
-  resolveId: {
-    filter: { id: /\/system\/scenario\/dialect\.ts$/ },
-    handler: () => join(root, "renderer", "site", "no-programs.ts"),
-  },
-});
+/** The site cannot start a program, so it needs neither their workloads nor their checkers. */
+const noPrograms = replacing(/\/program\/scenario\/dialect\.ts$/, "site/no-programs.ts");
 
 /** The place Report and its pictures would take the site over its limit of size. */
-const noReports = (root: string): Plugin => ({
-  name: "site-no-reports",
-  enforce: "pre",
-  resolveId: {
-    filter: { id: /\/history\/place\.tsx$/ },
-    handler: () => join(root, "renderer", "site", "no-reports.ts"),
-  },
-});
+const noReports = replacing(/\/history\/place\.tsx$/, "site/no-reports.ts");
+
+/** The worker runs only algorithms. The page has the other kinds already. */
+const noOtherKinds = [
+  noPrograms,
+  replacing(/\/replica\.ts$/, "site/no-store.ts"),
+  replacing(/\/system\/scenario\/dialect\.ts$/, "site/no-programs.ts"),
+  replacing(/\/kinds\/questions\.ts$/, "kinds/algorithm/site/questions.ts"),
+];
 
 /**
  * Builds the site's Web Worker as one script. A worker cannot load the page's files from a folder on disk, so the
@@ -185,7 +177,7 @@ const siteWorker = (root: string): Plugin => ({
         configFile: false,
         root,
         logLevel: "error",
-        plugins: [noPrograms(root), noStore(root), noSystems(root)],
+        plugins: noOtherKinds.map((plugin) => plugin(root)),
         build: {
           write: false,
           target: "es2023",

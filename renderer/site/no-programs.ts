@@ -1,4 +1,4 @@
-/** Takes the place of the programs' dialect in the site, which needs the workloads (main/site/no-programs.ts). */
+/** Takes the place of the programs' dialect in the site, which needs the workloads (main/site/plugins.ts). */
 import type { Dialect } from "../../shared/scenario/dialect.ts";
 
 export const programDialect: Dialect = {

@@ -1,4 +1,4 @@
-/** What programs add to the checking, playing and judging of scenarios. The site has another (main/site/no-programs.ts). */
+/** What programs add to the checking, playing and judging of scenarios. The site has another (main/site/plugins.ts). */
 import type { NodeId } from "../../../ids.ts";
 import type { Dialect } from "../../../scenario/dialect.ts";
 import type { Judges } from "../../../scenario/expectations/subject.ts";
