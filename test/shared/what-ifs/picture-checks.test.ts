@@ -15,7 +15,7 @@ function tried(lesson: number, change: string): Tried {
 it.each([
   { lesson: 49, change: "crash:B:1064.108", words: "leader, term 3" },
   { lesson: 24, change: "crash:B:789.862", words: "without repeats" },
-  { lesson: 36, change: "drop:PREPARE:A:A:1", words: "to itself: lost" },
+  { lesson: 36, change: "drop:PREPARE:A:B:1", words: "lost" },
   { lesson: 34, change: "crash:C:236.869", words: "crashes" },
   { lesson: 19, change: "delay:REPLICATE:B:A:1:1500", words: "write coffee: timed out" },
 ])("lesson $lesson with $change shows $words", ({ lesson, change, words }) => {

@@ -57,7 +57,7 @@ export function checkPictures({ deck, runs }: Tried): string[] {
     flawsOf(seen, runs).map((flaw) => `${flaw} (slide ${seen.slide})`),
   );
   const isChangeDrawn = changed.picture.labels.some(({ label }) =>
-    /^(crashes|(to itself: )?lost|.* late)$/.test(label.lines[0]!.text),
+    /^(crashes|lost|.* late)$/.test(label.lines[0]!.text),
   );
   if (!isChangeDrawn) flaws.push("change not drawn: in the first diagram");
   return [...new Set(flaws), ...misaligned(original, changed)];

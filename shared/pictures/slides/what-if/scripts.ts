@@ -48,10 +48,9 @@ function authorsScript({ scenario }: WhatIfRuns, eventLog: EventLog): Script {
   );
 }
 
-function wordsFor(whatIf: WhatIf, { node, peer }: RecordedEvent): Said {
+function wordsFor(whatIf: WhatIf): Said {
   if ("crash" in whatIf) return { text: "crashes" };
-  const lost = node === peer ? "to itself: lost" : "lost";
-  const text = "drop" in whatIf ? lost : `${formatDuration(whatIf.delay.by)} late`;
+  const text = "drop" in whatIf ? "lost" : `${formatDuration(whatIf.delay.by)} late`;
   return { text, on: "message", tone: "bad" };
 }
 
@@ -147,9 +146,7 @@ export function* scriptsOf(runs: WhatIfRuns, figures: readonly Both<Figure>[]): 
       said: new Map([
         ...figures.flatMap((both) => milestonesOf(both[side], hitEvents)),
         ...words[side],
-        ...(side === "right"
-          ? hits.map(({ whatIf, event }) => [event.id, wordsFor(whatIf, event)] as const)
-          : []),
+        ...(side === "right" ? hits.map(({ whatIf, event }) => [event.id, wordsFor(whatIf)] as const) : []),
       ]),
     };
   });
