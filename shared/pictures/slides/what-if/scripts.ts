@@ -69,11 +69,12 @@ function milestonesOf({ milestones }: Figure, hits: readonly RecordedEvent[]): [
     .map(([{ id }, text]) => [id, { text }]);
 }
 
+const isLabel = ({ name }: RecordedEvent): boolean => name === "label";
+const patternOf = (event: RecordedEvent): string =>
+  `${event.node} ${JSON.stringify(fieldOf(event, "text") ?? "").replaceAll(/\d+/g, "#")}`;
+
 /** A lesson that hides the label "promised 3" would hide "promised 6" too, if its own run had it. */
 function labelsLike(hidden: readonly RecordedEvent[], eventLog: EventLog): RecordedEvent[] {
-  const isLabel = ({ name }: RecordedEvent) => name === "label";
-  const patternOf = (event: RecordedEvent) =>
-    `${event.node} ${JSON.stringify(fieldOf(event, "text") ?? "").replaceAll(/\d+/g, "#")}`;
   const patterns = new Set(hidden.filter(isLabel).map(patternOf));
   return eventLog.all.filter((event) => isLabel(event) && patterns.has(patternOf(event)));
 }
