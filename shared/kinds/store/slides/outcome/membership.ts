@@ -36,6 +36,9 @@ function beliefFact(run: SettledRun, node: NodeId, about: NodeId): Fact {
 const rumourIn = ({ scenario, eventLog, start }: SettledRun, about: NodeId): Rumour =>
   rumourOf({ scenario, eventLog, whole: eventLog, start, look: [], labelled: () => undefined }, about);
 
+const carrierOf = ({ eventLog }: SettledRun, { node, id }: RecordedEvent): string | undefined =>
+  eventLog.lane(node).findLast((event) => event.id < id && event.type === "receive")?.name;
+
 function spreadFacts(run: SettledRun, about: NodeId): Fact[] {
   const { hearers, listeners } = rumourIn(run, about);
   const hasHeard = (node: NodeId) => hearers.some(({ event }) => event.node === node);
@@ -48,8 +51,12 @@ function spreadFacts(run: SettledRun, about: NodeId): Fact[] {
     hearers.length === 0
       ? `No node hears of “${about}”.`
       : `${who} know of “${about}” after ${plural(rounds, "round")}.`;
+  // Without this, a crash would seem to speed up gossip for no reason.
+  const probed = hearers.filter(({ event }) => carrierOf(run, event) === "PING_REQ").length;
+  const probes = `The crash causes extra probes, which bring the news to ${plural(probed, "node")}.`;
   return [
     { topic: `news of ${about}`, sentence, role: "answer" },
+    ...(probed > 0 && down.length > 0 ? [{ topic: "probes", sentence: probes, role: "aside" } as const] : []),
     ...down.map((node): Fact => ({
       topic: `news at ${node}`,
       sentence: `${node} crashes ${hasHeard(node) ? "after" : "before"} it has heard the news.`,
