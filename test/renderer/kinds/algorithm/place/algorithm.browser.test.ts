@@ -82,7 +82,7 @@ it("explores within bounds that can be changed, opens a counterexample, and can 
   await place.button("Run this code").click();
   await place.button("Explore").click();
   await place.sees(/"one outcome" is broken after 11 steps/);
-  await place.sees(/[BC] output abort; then A output commit/);
+  await place.sees(/A output commit; then [BC] output abort/);
   await place.button("Step through it").waitFor();
   await exploreWith("1");
   await place.sees(/No violation in all [\d,]+ states of runs with at most/);
