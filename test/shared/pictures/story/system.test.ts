@@ -29,7 +29,7 @@ describe("the story of real servers", () => {
     const { tone } = story.bands.find(({ node }) => node === "A")!.values[0]!;
     expect(drawLegend([story], 1_000, measure).shapes.slice(-2)).toMatchObject([
       { fill: `${tone}-soft`, stroke: tone },
-      { text: "the role that the node reports" },
+      { text: "on a lane: the role that the node reports" },
     ]);
   });
 
