@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { parse } from "yaml";
 import { whatIfSchema } from "../../../shared/scenario/schema/what-if.ts";
 import { textOf } from "../../assets/scenarios.ts";
-import { lessonOf } from "../pictures/slides/decks.ts";
+import { lessonOf, wordsOn } from "../pictures/slides/decks.ts";
 import { lessonFiles, play, type Tried } from "./offers.ts";
 import { majorityElects, sameIsTrue, speaksOfNodes } from "./protocol.ts";
 
@@ -36,6 +36,7 @@ it.each([
   [50, "crash: { node: A, at: 180.402 }", /^“milk” is chosen.*No node learns that/],
   [37, "crash: { node: C, at: 681.572 }", /^“milk” is chosen/],
   [38, "delay: { message: MARKER, from: A, to: B, nth: 1, by: 100 }", /is broken.*\$230.*FIFO/],
+  [44, "crash: { node: A, at: 30.577 }", /assumption that at most 1 node may lie or crash/],
   [41, "crash: { node: A, at: 29.871 }", /B ends as primary/],
   [
     22,
@@ -69,4 +70,9 @@ it("finds a false claim of the same outcome, and words about the script", () => 
 
 it("refuses a question about an unknown label", () => {
   expect(() => lessonOf(textOf(fileOf(7)).replace("asked: [read]", "asked: [reed]"))).toThrow('"reed"');
+});
+
+it("words a field of an empty value, which the lesson's own run never has", () => {
+  const { deck } = tryOn(36, "crash: { node: B, at: 31.286 }");
+  expect(deck.slides.flatMap((_, index) => wordsOn(deck, index))).toContain("reports none");
 });

@@ -71,11 +71,17 @@ const courseFacts = (run: SettledRun): Fact[] =>
 function assumedIn(run: SettledRun, whatIf: WhatIf): string | null {
   const { eventLog, record, up } = run;
   const { assumptions } = algorithmIn(eventLog)!;
-  const { maxDelay, crashes } = assumptions;
+  const { maxDelay, crashes, traitors } = assumptions;
   const links = record.settings?.["links"] ?? assumptions.links;
   const hit = hitBy(eventLog, whatIf);
   if (hit === undefined) return null;
   if ("crash" in whatIf) {
+    // A crash is one of the things that a traitor may do.
+    if (crashes === 0 && traitors > 0) {
+      const liars = localsOf(run, "traitor").map(({ node }) => node);
+      const faulty = new Set<string>([...liars, ...record.nodes.filter((node) => !up.includes(node))]);
+      return faulty.size > traitors ? `at most ${plural(traitors, "node")} may lie or crash` : null;
+    }
     if (crashes === 0) return "no node crashes";
     return record.nodes.length - up.length > crashes ? `at most ${plural(crashes, "node")} may crash` : null;
   }

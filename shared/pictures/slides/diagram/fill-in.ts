@@ -35,6 +35,7 @@ function fieldsOf(event: RecordedEvent, { eventLog, whole }: Runs): readonly (Js
 
 const fieldAt = (value: Json | undefined, path: readonly string[]): Json | undefined =>
   path.reduce((outer, name) => {
+    if (outer === null) return null;
     if (Array.isArray(outer) && name === "length") return outer.length;
     return isRecord(outer) && Object.hasOwn(outer, name) ? outer[name] : undefined;
   }, value);
@@ -55,6 +56,7 @@ function detailText(event: RecordedEvent, name: string, shot: Shot): string | un
   if (name === "wall") return wallClock(event, shot);
   const value = detailAt(event, name, shot);
   if (value === undefined) return undefined;
+  if (value === null) return fieldText(value);
   return [value]
     .flat()
     .map((part) => (typeof part === "string" ? part : JSON.stringify(part)))
