@@ -63,7 +63,7 @@ it("keeps the staging in a file that has only whatIf, where the check finds no l
 
 it("finds a false claim of the same outcome, and words about the script", () => {
   const { runs } = tryOn(40, aliveIsLate);
-  const outcome = { kind: "same", headline: "The same outcome.", text: "Step 4 waits." } as const;
+  const outcome = { kind: "same", headline: "The same outcome.", text: "Step 4 waits.", events: [] } as const;
   expect(sameIsTrue({ runs, outcome })).toEqual(["not the same: the courses differ"]);
   expect(speaksOfNodes({ runs, outcome })).toHaveLength(1);
 });

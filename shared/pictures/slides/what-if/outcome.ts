@@ -5,6 +5,7 @@
  */
 import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
 import { fieldOf } from "../../../trace/typed.ts";
 import { Run } from "../shot.ts";
 import { hitBy, isUpAt } from "./aims.ts";
@@ -16,6 +17,8 @@ export interface Outcome {
   readonly kind: "same" | "other" | "stuck";
   readonly headline: string;
   readonly text: string | null;
+  /** The events of the changed run that the sentences name. */
+  readonly events: readonly RecordedEvent[];
 }
 
 /** Two lines each. */
@@ -192,5 +195,6 @@ export function outcomeOf(runs: WhatIfRuns): Outcome {
     kind: isSame ? "same" : isStuck ? "stuck" : "other",
     headline: headline.join(" "),
     text: others.length === 0 ? null : fitting(others, textMax).join(" "),
+    events: told.flatMap(({ events }) => events ?? []),
   };
 }
