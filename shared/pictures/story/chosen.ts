@@ -71,6 +71,8 @@ export interface Chosen {
   readonly newFrom?: RecordedEvent | null;
   /** Stands for `newFrom` where a story goes on from an earlier slide, so that the values keep their colours. */
   readonly colouredFrom?: RecordedEvent | undefined;
+  /** The colours of values, by their texts, where two stories must agree on them. */
+  readonly palette?: ReadonlyMap<string, ValueTone> | undefined;
   /** By the id of a timer: how many like rounds it stands for. */
   readonly repeats?: ReadonlyMap<number, number> | undefined;
   /** The broken properties that are drawn. */

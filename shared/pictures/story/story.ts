@@ -29,6 +29,7 @@ import { shortenerOf } from "./labels.ts";
 import { untilGap, valueBands } from "./lanes.ts";
 import { sendOf, stepsOf } from "./marks.ts";
 import { arrowOf, stubsOf } from "./messages.ts";
+import { recoloured } from "./palette.ts";
 import { isForeign } from "./steps.ts";
 import type { Reword } from "./style.ts";
 import type { Moment, TimedFault } from "./timed.ts";
@@ -58,12 +59,12 @@ const keyOf = (eventLog: EventLog, { keys }: Chosen): Key | null =>
 /** What the bands on the lanes show. */
 export function laneValuesOf(eventLog: EventLog, chosen: Chosen): Values {
   const key = keyOf(eventLog, chosen);
-  return (
+  const values =
     styleOf(eventLog).values?.(eventLog, chosen) ??
     (key === null
       ? { ...noValues, shorten: shortenerOf(eventLog) }
-      : valuesOf(eventLog, key, chosen.until, chosen.colouredFrom ?? chosen.newFrom, chosen.isStrong))
-  );
+      : valuesOf(eventLog, key, chosen.until, chosen.colouredFrom ?? chosen.newFrom, chosen.isStrong));
+  return chosen.palette === undefined ? values : recoloured(values, chosen.palette);
 }
 
 export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (meaning) => meaning): Story {
@@ -85,7 +86,9 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
       fault.kind === "partition" && begin.at <= sidesAt ? [fault.groups] : [],
     ),
   );
-  const { byStep, edges, columns } = arrange(eventLog, {
+  const opening = chosen.settled && (chosen.newFrom ?? undefined);
+  const { byStep, edges, columns, recapEnd } = arrange(eventLog, {
+    opening,
     steps,
     faults: timed,
     order,
@@ -153,7 +156,7 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
       ({ id, at }) =>
         markOf.get(id)?.x ??
         faults.find(({ kind, event }) => kind === "act" && event === id)?.from ??
-        (look.bands === "labels"
+        (look.bands === "labels" || opening !== undefined
           ? placeOfLabel({ id, at })
           : at < chosen.from
             ? -Infinity
@@ -165,6 +168,7 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
     faults,
     breaches: (chosen.violations ?? []).flatMap((violation) => violation.breachOf(markOf)),
     columns,
+    recapEnd,
     hasEarlier: chosen.hasEarlier || eventLog.wholeFrom !== null,
     hasLater: chosen.hasLater,
   };
@@ -172,6 +176,7 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
 
 const asJson = (story: Story): Record<keyof Story, unknown> => ({
   ...story,
+  recapEnd: story.recapEnd ?? null,
   nameOf: story.nodes.map(story.nameOf),
   tones: [...story.tones],
   markOf: [...story.markOf.keys()],
@@ -242,7 +247,8 @@ function placed(
       ({ node, kind, x, events }) =>
         node === fault.node &&
         (kind === "start" || (look.isStepwise && events[0]!.name === "start")) &&
-        x > from,
+        x > from &&
+        (from > -Infinity || timeOrder(begin, events[0]!) < 0),
     );
   // A mistake is the crash itself, so the two share one cross.
   const mistake = markOf.get(fault.cause ?? 0);

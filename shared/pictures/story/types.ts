@@ -265,6 +265,11 @@ export interface Story {
   readonly faults: readonly DrawnFault[];
   readonly breaches: readonly Breach[];
   readonly columns: readonly Column[];
+  /**
+   * Left of this place are single steps from before a what-if's slide, such as the send of a late message. Much may have
+   * happened between them, so no state is drawn there.
+   */
+  readonly recapEnd?: number | undefined;
   /** Whether the history has more of this story before its first mark, and after its last one. */
   readonly hasEarlier: boolean;
   readonly hasLater: boolean;

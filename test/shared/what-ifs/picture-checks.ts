@@ -2,6 +2,7 @@
 import { sizeFor } from "../../../shared/pictures/slides/draw-slide.ts";
 import { sizeMin } from "../../../shared/pictures/slides/types.ts";
 import type { RunDiagram } from "../../../shared/pictures/slides/what-if/run-diagram.ts";
+import { priorities } from "../../../shared/pictures/story/picture/priorities.ts";
 import { coveredTexts } from "../improvised/labels/geometry.ts";
 import { missingWords } from "../improvised/labels/words.ts";
 import { faultRules } from "../improvised/story/faults.ts";
@@ -56,8 +57,10 @@ export function checkPictures({ deck, runs }: Tried): string[] {
   const flaws = diagrams.flatMap((seen) =>
     flawsOf(seen, runs).map((flaw) => `${flaw} (slide ${seen.slide})`),
   );
-  const isChangeDrawn = changed.picture.labels.some(({ label }) =>
-    /^(crashes|lost|.* late)$/.test(label.lines[0]!.text),
+  const isChangeDrawn = changed.picture.labels.some(
+    ({ label }) =>
+      label.lines[0]!.text === "crashes" ||
+      (label.priority === priorities.accentedMessage && /(lost| late)$/.test(label.lines.at(-1)!.text)),
   );
   if (!isChangeDrawn) flaws.push("change not drawn: in the first diagram");
   return [...new Set(flaws), ...misaligned(original, changed)];

@@ -37,10 +37,11 @@ export function campaignOf(eventLog: EventLog, candidacy: RecordedEvent): Record
 export const isFollowing = (event: RecordedEvent): boolean =>
   detailOf(event, "raft-role").role === "follower";
 
-export const stepsDown = (eventLog: EventLog, event: RecordedEvent): boolean =>
+/** Whether a node that had one of these roles becomes a follower. */
+export const stepsDown = (eventLog: EventLog, event: RecordedEvent, roles = ["leader"]): boolean =>
   isFollowing(event) &&
   roleSpans(eventLog, event.node).spans.some(
-    ({ role, group, to }) => role === "leader" && to === event.at && group === fieldOf(event, "group"),
+    ({ role, group, to }) => roles.includes(role) && to === event.at && group === fieldOf(event, "group"),
   ) &&
   // In the simulator, a leader may be killed and start as a follower at one time.
   stepOf(eventLog, event)[0]!.name !== "start";

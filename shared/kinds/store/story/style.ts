@@ -9,7 +9,7 @@ import type { EventLog } from "../../../trace/event-log.ts";
 import { isWritten } from "../../../trace/imported.ts";
 import { isReply } from "../../../trace/requests.ts";
 import { fieldOf } from "../../../trace/typed.ts";
-import { campaignLabel } from "./campaigns.ts";
+import { campaignLabel, stepsDown } from "./campaigns.ts";
 import { isTold, storeContext, storePlot } from "./plot.ts";
 import { isOfStrongKey, isUsedAsStrong, roleBands, strongValues } from "./raft.ts";
 import { raftStates } from "./states.ts";
@@ -52,6 +52,11 @@ export const storeStyle: StoryStyle = {
   context: storeContext,
   meaning(eventLog, step, values, chosen) {
     const meaning = plainStyle.meaning(eventLog, step, values, chosen);
+    if (
+      chosen.settled !== undefined &&
+      step.events.some((event) => stepsDown(eventLog, event, ["leader", "candidate"]))
+    )
+      return { ...meaning, label: meaning.label ?? "steps down" };
     return chosen.isThorough === true
       ? { ...meaning, label: meaning.label ?? campaignLabel(eventLog, step.chosen) }
       : meaning;

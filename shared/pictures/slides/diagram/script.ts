@@ -15,6 +15,7 @@ export interface Script {
   /** See `Chosen`. */
   readonly settled?: EventLog;
   readonly colouredFrom?: RecordedEvent;
+  readonly palette?: ReadonlyMap<string, ValueTone>;
   /** Nothing before this event is drawn. */
   readonly from?: RecordedEvent;
   readonly keys?: readonly Key[];

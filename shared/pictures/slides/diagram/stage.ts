@@ -4,8 +4,10 @@ import { isReply } from "../../../trace/requests.ts";
 import { lamportClocks } from "../../story/numbering.ts";
 import type { Lane } from "../../story/picture/rows.ts";
 import type { Focus, Stressed } from "../../story/picture/sheet.ts";
-import type { Arrow, Mark, Story, Stub, Value } from "../../story/types.ts";
+import type { Arrow, DrawnFault, Mark, Story, Stub, Value } from "../../story/types.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
+import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import type { Script } from "./script.ts";
 
 /** The events at the ends of a message. */
@@ -17,15 +19,29 @@ const endsOf = (part: Arrow | Stub): readonly RecordedEvent[] => {
   ];
 };
 
+/** No caption explains the faults of a what-if, so their own words must. */
+function whatIfText(fault: DrawnFault, { lab }: EventLog): string {
+  if (fault.kind === "link") return fault.text.replace(/ blocked, .*/, " blocked");
+  if (fault.kind !== "down") return fault.text;
+  if (fault.from === -Infinity) return "still down";
+  const setting = lab
+    .filter((act) => act.id < fault.event && fieldOf(act, "node") === fault.node)
+    .findLast((act) => detailOf(act, "disk").tear !== undefined || act.name === "node-started");
+  return detailOf(setting, "disk").tear === true ? "power cut" : fault.text;
+}
+
 /** The story with the script's words on its messages and faults, and with its clients. */
-export function staged(story: Story, { said, clients, hasRoles, hasTombstones }: Script): Story {
+export function staged(story: Story, { said, clients, hasRoles, hasTombstones, settled }: Script): Story {
   const along = (part: Arrow | Stub) =>
     endsOf(part)
       .map(({ id }) => said?.get(id))
-      .find((phrase) => phrase?.on === "message")?.text;
+      .find((phrase) => phrase?.on === "message");
   const reworded = <Part extends Arrow | Stub>(part: Part): Part => {
-    const text = along(part);
-    return text === undefined ? part : { ...part, label: text || null, isNamed: true };
+    const { text, tone } = along(part) ?? {};
+    if (text === undefined) return part;
+    // What a what-if does to a message joins the name of that message.
+    const name = settled !== undefined && tone === "bad" && part.label !== null ? `${part.label}: ` : "";
+    return { ...part, label: name + text || null, isNamed: true };
   };
   const bars = clients === undefined ? [] : story.bars;
   return {
@@ -35,7 +51,9 @@ export function staged(story: Story, { said, clients, hasRoles, hasTombstones }:
     faults: story.faults.map((fault) => ({
       ...fault,
       usualText: fault.text,
-      text: (said?.get(fault.event) ?? said?.get(fault.cause ?? 0))?.text ?? fault.text,
+      text:
+        (said?.get(fault.event) ?? said?.get(fault.cause ?? 0))?.text ??
+        (settled === undefined ? fault.text : whatIfText(fault, settled)),
     })),
     bars: bars.map((bar) => ({
       ...bar,

@@ -74,6 +74,7 @@ function chosenBy(eventLog: EventLog, script: Script): Chosen {
     hides,
     leftOut: left,
     colouredFrom: script.colouredFrom,
+    palette: script.palette && new Map([...script.palette, ...(script.labelTones ?? [])]),
     settled: script.settled,
     newFrom: from ?? null,
     labelTones: script.labelTones,

@@ -33,9 +33,6 @@ export class RunDiagram extends Diagram {
   constructor(eventLog: EventLog, script: Script) {
     super(eventLog, { ...script, whole: eventLog });
     this.eventLog = eventLog;
-    // A message or request that an earlier slide began is drawn from its beginning again.
-    const earlier = this.story.marks.findLast(({ events }) => timeOrder(events[0]!, script.from!) < 0);
-    if (earlier !== undefined) this.#fitting = { divider: { x: earlier.x + behind, text: "continues here" } };
   }
 
   /** Puts both on one axis. `split`: the send or the kill behind which the runs differ. */

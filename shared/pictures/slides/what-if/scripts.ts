@@ -15,6 +15,7 @@ import { isReply, isRequest } from "../../../trace/requests.ts";
 import { detailOf, fieldOf, isLocal } from "../../../trace/typed.ts";
 import { choose } from "../../story/choose.ts";
 import { withOtherEnds } from "../../story/chosen.ts";
+import { paletteOf } from "../../story/palette.ts";
 import { stepOf } from "../../story/steps.ts";
 import type { Mark, Story } from "../../story/types.ts";
 import { scriptOf } from "../diagram/figure.ts";
@@ -168,6 +169,7 @@ export function* scriptsOf(runs: WhatIfRuns, figures: readonly Both<Figure>[]): 
     ...withDrawn(scripts[side], common, histories[side]),
     lanes,
     hasRoles,
+    palette: paletteOf(stories.left, stories.right),
   }));
   const repeats = repeatsIn(stories.right, hitEvents.at(-1)!);
   const idle = idleIn(stories.right).filter(({ id }) => id > lastShared);

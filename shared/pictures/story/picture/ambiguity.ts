@@ -10,11 +10,12 @@ import {
   crosses,
   distanceToLine,
   middleOf,
+  overlaps,
   type Point,
   segmentsOf,
 } from "../../drawing/shapes.ts";
 import type { Arrow, Stub, Way } from "../types.ts";
-import type { Label } from "./labels.ts";
+import type { Label, PlacedLabel } from "./labels.ts";
 import type { Sheet } from "./sheet.ts";
 
 const gapToPoint = ({ left, top, right, bottom }: Box, [x, y]: Point): number =>
@@ -60,14 +61,29 @@ function ofMark({ ways, plot, em }: Sheet, centre: Point, box: Box): number {
   return isOverName ? 1.5 : 0;
 }
 
+/** Words in this room above or below a label read as another line of it. */
+const nextLinesOf = (box: Box, em: number): Box => ({
+  ...box,
+  top: box.top - em * 0.5,
+  bottom: box.bottom + em * 0.5,
+});
+
+/** The edge of a band or a bar keeps its words apart from others. */
+const isFramed = ({ halo }: Label): boolean => halo !== undefined;
+
 /** 1 is as bad as a line through the label. Infinity rules the place out. */
-export function ambiguityOf(sheet: Sheet, { way, about }: Label, box: Box): number {
+export function ambiguityOf(sheet: Sheet, label: Label, box: Box, placed: readonly PlacedLabel[]): number {
+  const { way, about } = label;
+  if (sheet.isWhatIf && !isFramed(label)) {
+    const near = nextLinesOf(box, sheet.em);
+    if (placed.some((other) => !isFramed(other.label) && overlaps(other.box, near))) return Infinity;
+  }
   if (way !== undefined) return ofMessage(sheet, way, box);
   return about === undefined ? 0 : ofMark(sheet, about, box);
 }
 
 /** Boxes that cover the lanes and the messages. A label with a leader line keeps off them. */
-export function coversOf({ ways, rows, plot, em }: Sheet): Box[] {
+export function coversOf({ ways, rows, plot, em, isWhatIf }: Sheet, placed: readonly PlacedLabel[]): Box[] {
   const ofWays = ways
     .flatMap(({ points }) => segmentsOf(points))
     .flatMap(([start, end]) => {
@@ -76,6 +92,7 @@ export function coversOf({ ways, rows, plot, em }: Sheet): Box[] {
     });
   return [
     ...ofWays,
+    ...(isWhatIf ? placed.map(({ box }) => nextLinesOf(box, em)) : []),
     ...rows.rows.map(({ y }) => ({ ...plot, left: 0, top: y - em / 2, bottom: y + em / 2 })),
   ];
 }

@@ -42,7 +42,7 @@ export function bordersOf(
 
 /** In a what-if, a single lost message ends just before its receiver, clear of the other messages of its step. */
 export function stopBeforeReceiver(sheet: Sheet, { from, fate, cause, receivers }: Stub): number | undefined {
-  if (sheet.focus.slide?.isWhatIf !== true || receivers.length > 1) return undefined;
+  if (!sheet.isWhatIf || receivers.length > 1) return undefined;
   if (fate !== "lost" && !(fate === "cut" && cause?.kind === "partition")) return undefined;
   // It must not seem to pass a cut.
   if (sheet.story.faults.some((fault) => bordersOf(sheet, fault, true).length > 0)) return undefined;

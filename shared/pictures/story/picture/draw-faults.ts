@@ -1,7 +1,9 @@
 /** Draws faults where they act: a cut between its sides, a death on its lane. */
 import { priorities } from "./priorities.ts";
+import { cutBy } from "../network-faults.ts";
 import type { DrawnFault } from "../types.ts";
 import { bordersOf, stubShare } from "./cuts.ts";
+import { cutLinksLabel, drawCutLinks } from "./draw-cut-links.ts";
 import { beside, either, level, type Line, type Places } from "./labels.ts";
 import { around, type Box, cross, type Point, type Target, zigzag } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
@@ -14,7 +16,7 @@ export function drawFaults(sheet: Sheet): void {
   // A chip covers what is under it, so it needs an author who has looked at the slide.
   const hasChips = sheet.frame.slide !== undefined && sheet.frame.paper === undefined;
   for (const fault of sheet.story.faults) {
-    const span = sheet.spanOf(fault);
+    const span = spanOf(sheet, fault);
     if (fault.kind === "act") drawAct(sheet, fault);
     if (span === null || fault.kind === "gap") continue;
     if (fault.kind === "partition") drawPartition(sheet, fault, span);
@@ -25,6 +27,13 @@ export function drawFaults(sheet: Sheet): void {
     else if (fault.kind === "node" && hasChips) drawChip(sheet, fault, span[0]);
     else drawOnLane(sheet, fault, span);
   }
+}
+
+/** A cut that is older than all steps of the recap holds there too. */
+function spanOf(sheet: Sheet, fault: DrawnFault): Span | null {
+  const span = sheet.spanOf(fault);
+  if (span === null || fault.from > -Infinity || cutBy(fault).length === 0) return span;
+  return sheet.story.marks.every(({ lead }) => fault.event < lead.id) ? [sheet.plot.left, span[1]] : span;
 }
 
 /** In font sizes. */
@@ -78,7 +87,7 @@ function drawPartition(sheet: Sheet, fault: Partition, span: Span): void {
   const { em, layers, rows, plot } = sheet;
   const [left, right] = span;
   const target = { kind: "event", id: fault.event } as const;
-  const reach = sheet.frame.slide === undefined ? Infinity : em * 3.8;
+  const reach = sheet.frame.slide === undefined || sheet.isWhatIf ? Infinity : em * 3.8;
   const [top, bottom] = [
     Math.max(rows.top, (rows.rows[0]?.y ?? 0) - reach),
     Math.min(plot.bottom, (rows.rows.at(-1)?.y ?? 0) + reach),
@@ -90,7 +99,8 @@ function drawPartition(sheet: Sheet, fault: Partition, span: Span): void {
   });
   const borders = bordersOf(sheet, fault);
   for (const y of borders) drawZigzag(sheet, fault, span, y);
-  if (borders.length === 0)
+  if (sheet.isWhatIf) drawCutLinks(sheet, fault, left);
+  else if (borders.length === 0)
     for (const y of bordersOf(sheet, fault, true)) drawDots(sheet, fault, span, y, "cut");
   // Without this line, a cut and the one that takes its place would look like one.
   if (
@@ -143,21 +153,24 @@ function labelPartition(
     along(span, bottom, em),
     ...rows.rows.map(({ y, reach = sheet.half }) => along(span, y + reach, em)),
   );
-  sheet.labels.push({
-    lines: [
-      { text: wordsOf(sheet, fault, span), fill: "cut", font: sheet.font(1.05, 650) },
-      ...(showSides(sheet, fault, borders) ? [] : sideLines(sheet, fault, right - left)),
-    ],
-    anchor: [Math.min(left + em * 0.5, right), borders[0] ?? top + em],
-    span,
-    priority: priorities.partition,
-    // In another cut, the words would be taken for that one's.
-    places: (width, height) =>
-      places(width, height).filter(
-        ([x]) => !others.some(([from, to]) => from < x + width / 2 && x + width / 2 < to),
-      ),
-    target,
-  });
+  if (sheet.isWhatIf && !showSides(sheet, fault, borders))
+    sayInMargin(sheet, fault, span, `${fault.text}: ${cutLinksLabel(fault.cut, sheet.story.nodes)}`);
+  else
+    sheet.labels.push({
+      lines: [
+        { text: wordsOf(sheet, fault, span), fill: "cut", font: sheet.font(1.05, 650) },
+        ...(showSides(sheet, fault, borders) ? [] : sideLines(sheet, fault, right - left)),
+      ],
+      anchor: [Math.min(left + em * 0.5, right), borders[0] ?? top + em],
+      span,
+      priority: priorities.partition,
+      // In another cut, the words would be taken for that one's.
+      places: (width, height) =>
+        places(width, height).filter(
+          ([x]) => !others.some(([from, to]) => from < x + width / 2 && x + width / 2 < to),
+        ),
+      target,
+    });
   if (!fault.isHealed || fault.to === null || !sheet.sees(fault.to)) return;
   const ends = [...borders, top + em].map((y): Point => [right, y]);
   sheet.labels.push({
@@ -169,6 +182,23 @@ function labelPartition(
   });
 }
 
+/** Between two lanes, the words for single links would seem to be about those two. */
+function sayInMargin(sheet: Sheet, { event }: DrawnFault, span: Span, text: string): void {
+  const { em, plot, rows } = sheet;
+  sheet.labels.push({
+    lines: [{ text, fill: "cut", font: sheet.font(1, 650) }],
+    anchor: [span[0], rows.top + em],
+    span,
+    priority: priorities.partition,
+    places: (width, height) =>
+      [plot.bottom - height - 1, rows.top + 1].map((top) => [
+        Math.min(span[0] + em * 0.4, plot.right - width),
+        top,
+      ]),
+    target: { kind: "event", id: event },
+  });
+}
+
 /** On a slide, a fault of a clock or a disk is a chip where it begins, or beside its lane's name if no mark is earlier. */
 function drawChip(sheet: Sheet, fault: OfNode, start: number): void {
   const { em, frame, rows, story, layers, thin } = sheet;
@@ -176,7 +206,7 @@ function drawChip(sheet: Sheet, fault: OfNode, start: number): void {
   if (row === undefined) return;
   const font = sheet.font(0.95, 700);
   const [width, height] = [frame.measure(fault.text, font) + em * 0.8, em * 1.5];
-  const margin = sheet.focus.slide?.isWhatIf === true ? sheet.plot.left : em;
+  const margin = sheet.isWhatIf ? sheet.spanOf({ from: -Infinity, to: null })![0] : em;
   const left = story.marks.some(({ x }) => x < fault.from)
     ? Math.min(start, sheet.plot.right - width)
     : margin;
@@ -327,6 +357,12 @@ function drawLink(sheet: Sheet, fault: Extract<DrawnFault, { kind: "link" }>, sp
     .sort((a, b) => passing(b) - passing(a));
   if (y === undefined) return;
   const borders = bordersOf(sheet, fault);
+  if (borders.length === 0 && fault.isBlocked && sheet.isWhatIf) {
+    const box = { left: span[0], right: span[1], top: rows.top, bottom: sheet.plot.bottom };
+    sheet.layers.ground.push({ kind: "box", box, fill: "cut-soft" });
+    drawCutLinks(sheet, fault, span[0]);
+    return sayInMargin(sheet, fault, span, fault.text);
+  }
   if (borders.length === 0) return drawSetting(sheet, fault, span, y, fault.isBlocked ? "cut" : "warning");
   for (const border of borders) drawZigzag(sheet, fault, span, border);
   sayAlong(sheet, fault, span, borders[0]!, "cut");

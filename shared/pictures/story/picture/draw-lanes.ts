@@ -205,6 +205,8 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
   );
   // On a slide the words stand in the band of the lane, so that it is clear whose role they are.
   const isInBand = isOnSlide && isOverValues(sheet, role);
+  // A long strip has many places for its words, so the messages choose first.
+  const isLong = sheet.isWhatIf && span[1] - span[0] > em * 20;
   const within = along((height) => row.y - height / 2);
   sheet.labels.push({
     lines: [
@@ -216,7 +218,7 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
     ],
     anchor: anchorOf(sheet, role, span, y),
     fences: sheet.fencesOf(role.node),
-    priority: role.isLeader ? priorities.leader : priorities.role,
+    priority: isLong ? priorities.longRole : role.isLeader ? priorities.leader : priorities.role,
     places: isInBand
       ? either(within, below)
       : sheet.frame.slide?.isCompact === true

@@ -4,9 +4,10 @@ import { nodesLabel } from "../../../trace/fault-labels.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { orphansOf, relationOf, wayBetween } from "../order.ts";
 import type { Arrow, Mark, Stub, Value } from "../types.ts";
+import { betweenLanes } from "./between-lanes.ts";
 import { clearOfArrows, heightOf, reachOf, stopBeforeReceiver, stopOf } from "./cuts.ts";
 import { keepsHint, radiusOf } from "./draw-marks.ts";
-import { alongside, astride, beside, either, level } from "./labels.ts";
+import { alongside, astride, beside, either, type Label, level, type Line } from "./labels.ts";
 import { around, between, cross, type Point, segmentsOf, type Shape } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 import { type Obstacle, wayOf } from "./way.ts";
@@ -28,6 +29,12 @@ const matterAlike = ({ story }: Sheet): boolean => story.look.messagesMatterAlik
 
 const isAccented = ({ focus }: Sheet, part: Arrow | Stub): boolean =>
   focus.slide?.accented?.has(part) === true;
+
+/** Where room is short, "entry: 6 s late" takes two lines. */
+const accentedLabel = (line: Line): Pick<Label, "priority" | "shorter"> => ({
+  priority: priorities.accentedMessage,
+  shorter: line.text.split(/(?<=:) /).map((text) => ({ ...line, text })),
+});
 
 export function drawMessages(sheet: Sheet): void {
   const { story, focus } = sheet;
@@ -225,17 +232,14 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
   const needsClearRoom = sheet.story.look.namesMessages && sheet.frame.slide === undefined;
   const isAlongside = needsClearRoom || sheet.frame.slide !== undefined || arrow.role !== undefined;
   const points = [0.5, 0.35, 0.65, 0.2, 0.8].map((share) => between(start, tip, share));
-  // Between close lanes, a long label has room beside a flat arrow only on the height of its middle.
-  const atMiddle = sheet.frame.slide?.isCompact === true ? [level([points[0]!], sheet.em * 1.8)] : [];
   const places =
     detour !== null
       ? detour.places
-      : isAlongside
-        ? either(
-            alongside(start, tip, sheet.em * 0.25),
-            ...(sheet.isSlide ? [astride(start, tip), ...atMiddle] : []),
-          )
-        : either(level(points, sheet.em * 0.7), beside(points[0]!, sheet.em * 0.4));
+      : sheet.isWhatIf
+        ? betweenLanes(sheet, way.points)
+        : isAlongside
+          ? either(alongside(start, tip, sheet.em * 0.25), ...(sheet.isSlide ? [astride(start, tip)] : []))
+          : either(level(points, sheet.em * 0.7), beside(points[0]!, sheet.em * 0.4));
   const held = arrow.wasHeld === true && arrow.isNamed !== true ? ", held" : "";
   const linesOf = (text: string) => [
     {
@@ -269,7 +273,7 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
     // The words for a repair or for a value that was read are a part of the story. Those of an errand are not.
     anchor: label === arrow.label && !isAlongside ? points[0] : undefined,
     ...(sheet.isSlide && { way, anchor: detour?.corners[corners.length >> 1] ?? points[1] }),
-    ...(isAccented(sheet, arrow) && { priority: priorities.accentedMessage }),
+    ...(isAccented(sheet, arrow) && accentedLabel(linesOf(label)[0]!)),
     isOptional,
     needsClearRoom,
     ...(isAlongside && detour === null && { along: start }),
@@ -308,7 +312,7 @@ const isOnLane = ({ rows, half }: Sheet, top: number, bottom: number): boolean =
 /** In a what-if, an arrow bends only for a mark that it would run through. */
 function obstaclesFor(sheet: Sheet, start: Point, end: Point): Obstacle[] {
   if (sheet.frame.paper !== undefined) return obstaclesOf(sheet);
-  if (sheet.focus.slide?.isWhatIf !== true) return [];
+  if (!sheet.isWhatIf) return [];
   return obstaclesOf(sheet)
     .filter(({ centre: [, y] }) => y !== start[1] && y !== end[1])
     .map(({ centre, radius }) => ({ centre, radius: radius - sheet.em * 0.1 }));
@@ -432,8 +436,9 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
     ];
     const end = isOpen && !sheet.isSlide ? aim : clearOfArrows(sheet, stub, aim);
     const target = { kind: "event", id: stub.events[0]!.id } as const;
-    drawLine(sheet, [start, end], pen, isOpen ? [em * 0.3, em * 0.3] : undefined);
-    const way = { part: stub, points: [start, end] };
+    const points = sheet.isWhatIf ? wayOf(start, end, obstaclesFor(sheet, start, end)) : [start, end];
+    drawLine(sheet, points, pen, isOpen ? [em * 0.3, em * 0.3] : undefined);
+    const way = { part: stub, points };
     sheet.ways.push(way);
     if (isOpen) drawHead(sheet, start, end, pen);
     else if (stub.fate === "held") drawHeld(sheet, end, target);
@@ -473,7 +478,7 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
         }),
       priority:
         pen.isHighlighted || (matterAlike(sheet) && !isOpen) ? priorities.highlightedStub : priorities.stub,
-      ...(isAccented(sheet, stub) && { priority: priorities.accentedMessage }),
+      ...(isAccented(sheet, stub) && accentedLabel(line)),
       ...(story.look.namesMessages &&
         !matterAlike(sheet) &&
         frame.slide === undefined && { along: start, needsClearRoom: true }),

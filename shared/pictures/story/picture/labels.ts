@@ -77,6 +77,8 @@ export interface Room {
   readonly lines: readonly Segment[];
   readonly groundAt: (point: Point) => string;
   readonly crossingCost?: number;
+  /** True when the name of a message takes a poor place rather than none. */
+  readonly keepsNames?: boolean;
   /** On a slide: see ambiguity.ts. */
   readonly slide?: { ambiguityOf(label: Label, box: Box): number; covers(): readonly Box[] };
   readonly onPlaced?: (placed: PlacedLabel) => void;
@@ -123,7 +125,9 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
     const best = bestOfGroup(group, { ...room, taken }, subjects, measure);
     if (
       best === undefined ||
-      (best.label.isOptional === true && best.cost >= (room.crossingCost ?? Infinity) * 2)
+      (best.label.isOptional === true &&
+        !(room.keepsNames === true && best.label.way !== undefined) &&
+        best.cost >= (room.crossingCost ?? Infinity) * 2)
     ) {
       const isNeeded = room.slide === undefined || group[0]!.isOptional !== true;
       if (isNeeded && isAnchoredIn(room.bounds, group[0]!) && strays.length < (room.leadersMax ?? 0))

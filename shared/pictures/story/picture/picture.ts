@@ -17,6 +17,7 @@ import { drawMarks } from "./draw-marks.ts";
 import { drawMessages } from "./draw-messages.ts";
 import { drawNext } from "./draw-next.ts";
 import { drawOrder } from "./draw-order.ts";
+import { drawRecap } from "./draw-recap.ts";
 import { drawSpans } from "./draw-spans.ts";
 import { isAnchoredIn, type Label, type PlacedLabel, placeLabels } from "./labels.ts";
 import type { Row } from "./rows.ts";
@@ -63,6 +64,7 @@ export function pictureOf(story: Story, frame: Frame, focus: Focus): Picture {
 function drawn(sheet: Sheet): Picture {
   for (const draw of [
     drawFaults,
+    drawRecap,
     drawOrder,
     drawLanes,
     drawLabelBands,
@@ -112,9 +114,13 @@ function drawn(sheet: Sheet): Picture {
       lines,
       groundAt,
       onLeftOut,
+      keepsNames: sheet.isWhatIf,
       onPlaced: (label) => placed.push(label),
       ...(sheet.isSlide && {
-        slide: { ambiguityOf: (label, box) => ambiguityOf(sheet, label, box), covers: () => coversOf(sheet) },
+        slide: {
+          ambiguityOf: (label, box) => ambiguityOf(sheet, label, box, placed),
+          covers: () => coversOf(sheet, placed),
+        },
       }),
       onCrossing: () => (crossings += 1),
       ...(frame.slide && { crossingCost: 25 }),

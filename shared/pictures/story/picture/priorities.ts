@@ -2,6 +2,7 @@
 export const priorities = {
   violation: 110,
   edgeNumber: 110,
+  recap: 102,
   clientBar: 101,
   selected: 100,
   selectedClock: 99,
@@ -48,6 +49,7 @@ export const priorities = {
   request: 10,
   logLine: 8,
   optionalMessage: 5,
+  longRole: 4,
   minorBand: 4,
   repeatedBand: 3,
 } as const;

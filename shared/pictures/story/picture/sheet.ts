@@ -179,6 +179,10 @@ export class Sheet {
     return this.frame.slide !== undefined && this.frame.paper === undefined;
   }
 
+  get isWhatIf(): boolean {
+    return this.focus.slide?.isWhatIf === true;
+  }
+
   /** Whether somebody has zoomed out so far that the words cannot have their room. */
   get isSqueezed(): boolean {
     return this.frame.unit < readableZoom * this.em * 0.7;
@@ -195,7 +199,7 @@ export class Sheet {
   /** The part of a stretch that is in sight, in pixels; null when there is none. */
   spanOf({ from, to }: Interval): readonly [left: number, right: number] | null {
     const [left, right] = [
-      Math.max(this.plot.left, this.px(from)),
+      Math.max(this.plot.left, this.px(Math.max(from, this.story.recapEnd ?? -Infinity))),
       Math.min(this.plot.right, this.px(to ?? Infinity)),
     ];
     return left < right ? [left, right] : null;
