@@ -51,6 +51,8 @@ export type Counts = Readonly<Record<string, number>>;
 export interface Figure {
   /** Wide figures stand above each other, and all others side by side. */
   readonly isWide: boolean;
+  /** True when it has no room beside the figure of another run. */
+  readonly needsWholeSlide?: boolean;
   /** What it shows, in words for a screen reader. */
   readonly description: string;
   /** A sentence takes one of these with {count.noun}. */

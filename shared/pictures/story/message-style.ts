@@ -15,6 +15,8 @@ export interface MessageStyle {
   readonly label?: (end: RecordedEvent) => string | null;
   /** What a lesson calls it. By default, that is its `label`, or else its name in lower case. */
   readonly words?: (send: RecordedEvent) => string;
+  /** True for a question of which a what-if draws all copies and all answers, because the answers are counted. */
+  readonly beginsRound?: true;
   /** A word that is shown only for the request that somebody looks at. */
   readonly errand?: string;
   /** On paper, the label of the step that sends it. */

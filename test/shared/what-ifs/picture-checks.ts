@@ -52,7 +52,7 @@ function* misaligned(original: SeenDiagram, changed: SeenDiagram): Generator<str
 
 export function checkPictures({ deck, runs }: Tried): string[] {
   const diagrams = diagramsIn(deck, sizeFor(16, 9));
-  const original = diagrams.find(({ isChanged }) => !isChanged)!;
+  const original = diagrams.find(({ isChanged }) => !isChanged);
   const changed = diagrams.find(({ isChanged }) => isChanged)!;
   const flaws = diagrams.flatMap((seen) =>
     flawsOf(seen, runs).map((flaw) => `${flaw} (slide ${seen.slide})`),
@@ -63,5 +63,5 @@ export function checkPictures({ deck, runs }: Tried): string[] {
       (label.priority === priorities.accentedMessage && /(lost| late)$/.test(label.lines.at(-1)!.text)),
   );
   if (!isChangeDrawn) flaws.push("change not drawn: in the first diagram");
-  return [...new Set(flaws), ...misaligned(original, changed)];
+  return [...new Set(flaws), ...(original === undefined ? [] : misaligned(original, changed))];
 }

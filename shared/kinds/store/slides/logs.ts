@@ -33,6 +33,7 @@ export function logsOf(options: LogsOptions, shot: Shot): Figure {
   const sentences = [cast.length === 0 ? noGroup : "The Raft logs", ...rows, ...remarks.map(describeRemark)];
   return {
     isWide: false,
+    needsWholeSlide: table.columns.length > 3,
     description: spoken(sentences),
     draw: (canvas, selected) => draw({ cast, roles, table, remarks }, canvas, selected),
   };

@@ -9,7 +9,8 @@ import type { EventLog } from "../../../trace/event-log.ts";
 import { isWritten } from "../../../trace/imported.ts";
 import { isReply } from "../../../trace/requests.ts";
 import { fieldOf } from "../../../trace/typed.ts";
-import { campaignLabel, stepsDown } from "./campaigns.ts";
+import { campaignLabel } from "./campaigns.ts";
+import { explanationOf } from "./explanations.ts";
 import { isTold, storeContext, storePlot } from "./plot.ts";
 import { isOfStrongKey, isUsedAsStrong, roleBands, strongValues } from "./raft.ts";
 import { raftStates } from "./states.ts";
@@ -52,11 +53,6 @@ export const storeStyle: StoryStyle = {
   context: storeContext,
   meaning(eventLog, step, values, chosen) {
     const meaning = plainStyle.meaning(eventLog, step, values, chosen);
-    if (
-      chosen.settled !== undefined &&
-      step.events.some((event) => stepsDown(eventLog, event, ["leader", "candidate"]))
-    )
-      return { ...meaning, label: meaning.label ?? "steps down" };
     return chosen.isThorough === true
       ? { ...meaning, label: meaning.label ?? campaignLabel(eventLog, step.chosen) }
       : meaning;
@@ -81,5 +77,6 @@ export const storeStyle: StoryStyle = {
   // Only the messages of Raft need words. The others have the colour of the value that they carry.
   lessonWords: (send) => ({ ...plainStyle.lessonWords(send), isDrawn: fieldOf(send, "term") !== undefined }),
   countedAnswers,
+  explanationOf,
   states: raftStates,
 };

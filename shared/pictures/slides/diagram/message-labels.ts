@@ -1,10 +1,11 @@
 /** The labels of a lesson's messages, where its author has written none for the single message. */
 import { isDelayedByRule } from "../../../explain/causes/undelivered.ts";
+import { messageStyleOf } from "../../../kinds/messages.ts";
 import { styleOf } from "../../../kinds/stories.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { nodesLabel } from "../../../trace/fault-labels.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import type { Arrow, Story, Stub } from "../../story/types.ts";
 import type { Script } from "./script.ts";
 import { writtenFor } from "./words.ts";
@@ -56,7 +57,7 @@ function isPaced(eventLog: EventLog, { name }: RecordedEvent): boolean {
 }
 
 function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label {
-  const { words = {}, look = [], accented = [] } = script;
+  const { words = {}, look = [] } = script;
   const isWhatIf = script.settled !== undefined;
   const sends = endsOf(part).flatMap(({ message }) => eventLog.send(message!) ?? []);
   const [send] = sends;
@@ -65,11 +66,8 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label 
   const isLoop = sends.every(({ node, peer }) => node === peer);
   if (isLoop && !(look.length === 1 && look[0]!.message === send.message)) return { label: null };
   const [written] = writtenFor(words, eventLog, send);
-  // No caption tells of the message that a what-if has hit, or of the one that is sent in its place.
-  const needsName = accented.some(
-    ({ id, name, node, peer }) =>
-      id <= send.id && name === send.name && node === send.node && peer === send.peer,
-  );
+  // No caption tells of the messages of a what-if. Each needs words, unless the step that sends it has them.
+  const needsName = isWhatIf && part.from.label === null;
   if (written !== undefined && !(written === "" && needsName))
     return { label: written || null, isNamed: true };
   const { isDrawn, ...usual } = styleOf(eventLog).lessonWords(send);
@@ -79,8 +77,12 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label 
     const receivers = "to" in part ? [part.to.node] : part.receivers;
     return { label: `slow ${usual.shortLabel ?? usual.label} to ${nodesLabel(receivers)}`, isNamed: true };
   }
-  const isUnexplained = part.label === null && (needsName || (isWhatIf && send.op === "membership"));
-  if (!isDrawn && !isUnexplained) return {};
+  if (isWhatIf && "to" in part && messageStyleOf(send).role === "copies")
+    return { label: part.value?.text ?? (fieldOf(send, "value") as string | undefined) ?? part.label ?? usual.label, isNamed: true };
+  const isUnexplained = part.label === null && (needsName || (isWhatIf && part.value === null));
+  if (!isDrawn && !isUnexplained && !(isWhatIf && part.label?.startsWith(send.name) === true)) return {};
+  const explanation = script.settled && styleOf(eventLog).explanationOf?.(script.settled, send);
+  if (explanation != null && "to" in part) return { label: explanation, shortLabel: usual.label, isOptional: true };
   // Its dashes say that a message is under way.
   return "fate" in part && isOnItsWay
     ? { label: usual.shortLabel ?? usual.label, isNamed: true }

@@ -26,7 +26,7 @@ export function tell(eventLog: EventLog, script: Script): Story {
 
 const idsOf = (events: readonly RecordedEvent[]) => new Set(events.map(({ id }) => id));
 
-function chosenBy(eventLog: EventLog, script: Script): Chosen {
+export function chosenBy(eventLog: EventLog, script: Script): Chosen {
   const { keys = [], from, look = [], also = [], said = new Map(), only, hidden = [], lanes } = script;
   const usual = choose(eventLog, { keys, showsMajorities: true });
   const named = [...look, ...[...said.keys()].flatMap((id: number) => eventLog.event(id) ?? [])];
@@ -79,6 +79,7 @@ function chosenBy(eventLog: EventLog, script: Script): Chosen {
     newFrom: from ?? null,
     labelTones: script.labelTones,
   };
+  if (script.exactly !== undefined) return withExactly(chosen, script.exactly);
   const bounds = { isEarlier, hasLane: ({ node }: RecordedEvent) => isDrawn(node) };
   // A cause may be a request, whose reply has causes of its own.
   for (let size = -1; size < chosen.events.length;) {
@@ -88,6 +89,16 @@ function chosenBy(eventLog: EventLog, script: Script): Chosen {
     if (script.clients === undefined) break;
   }
   return chosen;
+}
+
+function withExactly(chosen: Chosen, events: readonly RecordedEvent[]): Chosen {
+  const kept = idsOf(events);
+  return {
+    ...chosen,
+    events: [...new Set(events)].sort(timeOrder),
+    kept,
+    hides: (event) => !kept.has(event.id) && (event.type === "send" || chosen.hides!(event)),
+  };
 }
 
 /** Without its reply, a request would seem to be still under way. Without its request, a reply has no bar. */
@@ -121,6 +132,13 @@ function stepWords(
   return { text, ...(others.length > 0 && { note: others.join(", ") }) };
 }
 
+/** A what-if has no captions for its steps, so it has more words than a lesson. */
+function explanationOf({ events }: NodeStep, { settled, hasRoles }: Script): string | null {
+  if (settled === undefined || hasRoles === false) return null;
+  const locals = events.filter(({ type }) => type === "local");
+  return locals.flatMap((event) => styleOf(settled).explanationOf?.(settled, event) ?? []).at(-1) ?? null;
+}
+
 /** The script's words replace those that the kind of node has for a slide. */
 function reworded(eventLog: EventLog, meaning: Meaning, step: NodeStep, script: Script): Meaning {
   const { said, clients, names } = script;
@@ -129,7 +147,7 @@ function reworded(eventLog: EventLog, meaning: Meaning, step: NodeStep, script: 
     .find((text) => text !== undefined && text.on !== "message");
   const own =
     single?.text === undefined ? { ...stepWords(eventLog, meaning, step, script), ...single } : single;
-  const usual = styleOf(eventLog).slideLabel(meaning, step, clients !== undefined, eventLog);
+  const usual = styleOf(eventLog).slideLabel(meaning, step, clients !== undefined, eventLog) ?? explanationOf(step, script);
   const label =
     own.text === undefined || (clients !== undefined && isRequest(meaning.lead)) ? usual : own.text || null;
   const name = names?.get(step.events[0]!.id);

@@ -11,9 +11,9 @@ import type { Shot } from "../shot.ts";
 import { onEachSlide } from "./rule.ts";
 
 export const causesAreDrawn = onEachSlide((slide) =>
-  slide.panels().flatMap(({ figure, origin }) => {
+  slide.panels().flatMap(({ figure, origin, isChanged }) => {
     if (!(figure instanceof Diagram) || origin === undefined) return [];
-    return [...changesWithoutMark(figure), ...marksWithoutArrow(figure, origin.shot)];
+    return [...changesWithoutMark(figure), ...marksWithoutArrow(figure, origin.shot, isChanged)];
   }),
 );
 
@@ -38,12 +38,14 @@ function changesWithoutMark({ story, nodes }: Diagram): string[] {
     });
 }
 
-function marksWithoutArrow({ story, nodes, from }: Diagram, { eventLog }: Shot): string[] {
+function marksWithoutArrow({ story, nodes, from }: Diagram, { eventLog }: Shot, isChanged: boolean): string[] {
   const { seesInside } = readerOf(eventLog);
   return story.marks.flatMap((mark) => {
     // What a real server sends after a message need not be an answer to it.
     const first = seesInside ? mark.events[0]! : mark.lead;
     const isEarlier = from !== undefined && timeOrder(first, from) < 0;
+    // A slide of a changed run may open with the step at which the part before it ends.
+    if (isChanged && first === from) return [];
     if (first.type !== "receive" || isEarlier || story.arrows.some(({ to }) => to === mark)) return [];
     const { node, name, peer } = first;
     return nodes.includes(peer!)

@@ -11,7 +11,7 @@ import { describeWhatIf, hitBy } from "./aims.ts";
 import { type Outcome, outcomeOf } from "./outcome.ts";
 import { ownFiguresOf } from "./own-figures.ts";
 import { playingWhatIfs, whatIfFile, type WhatIfRuns } from "./runs.ts";
-import { pagesOf, type Part } from "./pages.ts";
+import { draws, pagesOf, type Part } from "./pages.ts";
 import { type Scripts, scriptsOf } from "./scripts.ts";
 
 export interface WhatIfDeck {
@@ -25,33 +25,36 @@ export interface WhatIfDeck {
 const nameOf = (runs: WhatIfRuns, side: Side): string =>
   side === "left" ? "The lesson's run" : questionOf(runs);
 
-/** Says what a slide leaves out of one run. `before`: the part of that run on the slide before. */
-function remarksOn({ side, begin, isLast }: Part, before: Part | undefined): string[] {
-  const skipped = begin - (before?.end ?? 0);
-  return [
-    ...(skipped > 0 ? [`after ${plural(skipped, "step")} not drawn`] : []),
-    ...(before !== undefined && skipped === 0 ? ["continued"] : []),
-    ...(isLast ? [] : [side === "left" ? "without its end" : "more on the next slide"]),
-  ];
+/** Says what a slide leaves out of one run. `before`: the part on the slide before. */
+function panelOf(runs: WhatIfRuns, scripts: Scripts, part: Part, before: Part | undefined): Panel {
+  const { side, begin, isLast, figure } = part;
+  const isChanged = side === "right";
+  const remarks: string[] = [];
+  if (before !== undefined) remarks.push(begin === before.end ? "continued" : "later in the run");
+  else if (begin > 0 || !isLast) remarks.push("around the change");
+  if (isChanged && scripts.repeats.some((event) => figure.leavesOut(event))) remarks.push("without repeats");
+  if (scripts.undrawn > 0) remarks.push(`without ${plural(scripts.undrawn, "node")}`);
+  const heading = `${nameOf(runs, side)}${remarks.length === 0 ? "" : `: ${remarks.join(", ")}`}`;
+  return { heading, figure, isChanged };
 }
 
-/** The panels of each slide. */
-function* diagramsOf(runs: WhatIfRuns, scripts: Scripts, outcome: Outcome): Work<Panel[][]> {
-  const pages = yield* pagesOf(runs, scripts, outcome);
-  return pages.map((parts, slide) =>
-    parts.map((part) => {
-      const remarks = remarksOn(
-        part,
-        pages[slide - 1]?.find(({ side }) => side === part.side),
-      );
-      if (part.side === "right" && scripts.repeats.some((event) => part.figure.leavesOut(event)))
-        remarks.unshift("without repeats");
-      if (scripts.undrawn > 0) remarks.push(`without ${plural(scripts.undrawn, "node")}`);
-      const heading = `${nameOf(runs, part.side)}${remarks.length === 0 ? "" : `: ${remarks.join(", ")}`}`;
-      return { heading, figure: part.figure, isChanged: part.side === "right" };
-    }),
-  );
+type Words = Pick<Slide, "caption" | "text">;
+
+/** A later slide says only what it draws. */
+function wordsOver({ figure }: Part, told: Outcome["told"], isFirst: boolean): Words {
+  const [caption = isFirst ? "The moment of the change." : "The run goes on.", ...others] = told
+    .filter(({ events }) => events.some((event) => draws(figure, event)))
+    .map(({ sentence }) => sentence);
+  return { caption, text: others.join(" ") || null };
 }
+
+const slideOf = (words: Words, panels: readonly Panel[]): Slide => ({
+  kind: "what-if",
+  ...words,
+  events: [],
+  at: null,
+  panels: () => panels,
+});
 
 function questionOf({ scenario, whatIfs, right }: WhatIfRuns): string {
   const met = whatIfs.filter((whatIf) => hitBy(right.eventLog, whatIf) !== undefined);
@@ -65,31 +68,32 @@ export function* whatIfDeck(
   whatIfs: readonly WhatIf[],
 ): Work<WhatIfDeck> {
   const runs = yield* playingWhatIfs(source, recorded, whatIfs);
-  const ownFigures = ownFiguresOf(runs);
-  const scripts = yield* scriptsOf(runs, ownFigures);
-  yield 1;
   const outcome = outcomeOf(runs);
-  const { headline: caption, text } = outcome;
-  const diagrams = yield* diagramsOf(runs, scripts, outcome);
-  const figures = ownFigures.map((both) =>
-    sides.map((side): Panel => ({
+  yield 1;
+  const ownFigures = ownFiguresOf(runs);
+  // The picture that the class knows from the lesson comes first. The diagrams behind it show only what is new.
+  const opensWithFigure = ownFigures.length > 0 && runs.scenario.picture?.diagram === undefined;
+  const told = (outcome.told ?? [{sentence: outcome.headline, events: outcome.events.slice(-3), isNew: outcome.kind !== "same"}]).filter(({ isNew }) => isNew || !opensWithFigure);
+  const scripts = yield* scriptsOf(runs, ownFigures, told.flatMap(({ events }) => events));
+  const pages = yield* pagesOf(runs, scripts, outcome);
+  const answer = { caption: outcome.headline, text: outcome.text };
+  const diagrams = pages.map((parts, index) => {
+    const changed = parts.at(-1)!;
+    const hasAnswer = index === 0 && (!opensWithFigure || (changed.begin === 0 && changed.isLast));
+    return slideOf(
+      hasAnswer ? answer : wordsOver(changed, told, index === 0),
+      parts.map((part) => panelOf(runs, scripts, part, pages[index - 1]?.at(-1))),
+    );
+  });
+  const figures = ownFigures.map((both) => {
+    const panels = sides.map((side): Panel => ({
       heading: `${nameOf(runs, side)}: (final state)`,
       figure: both[side],
       isChanged: side === "right",
-    })),
-  );
-  // The picture that the class knows from the lesson comes first.
-  const pages =
-    runs.scenario.picture?.diagram === undefined ? [...figures, ...diagrams] : [...diagrams, ...figures];
-  const slides = pages.map((panels): Slide => ({
-    kind: "what-if",
-    ...(panels.some(({ isChanged }) => isChanged)
-      ? { caption, text }
-      : { caption: "For comparison: without the change.", text: null }),
-    events: [],
-    at: null,
-    panels: () => panels,
-  }));
+    }));
+    return slideOf(answer, both.right.needsWholeSlide === true ? panels.slice(1) : panels);
+  });
+  const slides = opensWithFigure ? [...figures, ...diagrams] : [...diagrams, ...figures];
   // The name of a lesson waits for its answer. Its summary need not be true of the changed run.
   const title = `In the lesson: ${runs.scenario.summary ?? runs.scenario.name}`;
   const deck = { title, notes: null, choices: [], right: null, slides, problems: [] };

@@ -1,23 +1,18 @@
 /**
- * The pages of a what-if: which part of which run each slide shows. A part is drawn on trial, and made shorter until
- * its labels have room. The runs stand above each other if half a slide is enough for the lesson's run. Otherwise the
- * changed run comes first, and the lesson's run follows on a slide of its own.
+ * The pages of a what-if: which part of which run each slide shows. Short runs are drawn whole, if possible above each
+ * other. Of a long run, only the changed one is drawn, and only its rounds with the change or with an event that a
+ * sentence names. A part is drawn on trial, and made shorter until its labels have room.
  */
-import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
-import type { Both, Side } from "../../../trace/compare/comparison.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
-import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
+import type { Side } from "../../../trace/compare/comparison.ts";
+import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import type { Work } from "../../../work.ts";
-import type { Story } from "../../story/types.ts";
-import type { Script } from "../diagram/script.ts";
-import { tell } from "../diagram/story.ts";
 import { sizeFor, slideWords } from "../draw-slide.ts";
-import { Moments } from "../shot.ts";
 import { type Canvas, sizeMin } from "../types.ts";
+import { Excerpts } from "./excerpts.ts";
 import type { Outcome } from "./outcome.ts";
 import { RunDiagram } from "./run-diagram.ts";
 import type { WhatIfRuns } from "./runs.ts";
-import { drawnIn, onBoth, type Scripts, withDrawn } from "./scripts.ts";
+import { onBoth, type Scripts } from "./scripts.ts";
 
 /** The columns of one run that a slide shows: from an index up to the one before `end`. */
 export interface Part {
@@ -29,11 +24,11 @@ export interface Part {
 }
 
 /** The numbers of columns that are tried for a slide. */
-const sizes = [25, 19, 14, 10, 7];
-/** The first slide has at least so many columns from the difference on. */
-const effectsMin = 4;
-/** A longer run goes from its first slides straight to its last one. */
-const slidesMax = 4;
+const sizes = [25, 21, 17, 13, 10, 7] as const;
+/** So few columns are drawn rather than skipped. */
+const gapMax = 4;
+/** A slide gives up or adds so many columns to leave one message less under way. */
+const openCost = 6;
 
 /** A deck knows neither its screen nor its font. These are usual ones. */
 const screen: Canvas = { ...sizeFor(16, 9), measure: (text, { size }) => text.length * size * 0.53 };
@@ -49,165 +44,95 @@ function fits({ figure }: Part, height: number, panels = 1): boolean {
   const pitch = (rows[1]?.y ?? Infinity) - rows[0]!.y;
   // Low cards become wide, and take the room of the lanes.
   const suitsHalf = pitch >= least.pitch * sizeMin && plot.right >= canvas.width * 0.6;
-  // A picture may leave out the usual name of a message, but not many of them.
+  // A picture leaves out the usual name of a message that has no room.
   const named = figure.story.arrows.filter(({ isOptional, label }) => isOptional === true && label !== null);
   const unnamed = named.filter(
     ({ from, label }) =>
       !labels.some(({ label: { way } }) => way?.part.from === from && way.part.label === label),
   );
-  if (unnamed.length > Math.max(1, named.length / 5)) return false;
+  if (unnamed.length > 0) return false;
   const isRoomy = unit >= least.unit * sizeMin && (panels === 1 || suitsHalf);
   return isRoomy && missing.length === 0 && strays * 3 + omissions * 2 + crossings <= (panels === 1 ? 5 : 2);
 }
 
-/** One run, from which parts are cut. */
-class Pager {
-  readonly #side: Side;
-  readonly #script: Script;
-  readonly #story: Story;
-  readonly #moments: Moments;
-  /** The event of each column. */
-  readonly #events: readonly RecordedEvent[];
-  readonly #parts = new Map<string, Part>();
-
-  constructor(side: Side, eventLog: EventLog, script: Script) {
-    this.#side = side;
-    this.#script = script;
-    this.#story = tell(eventLog, script);
-    this.#moments = new Moments(eventLog);
-    this.#events = this.#story.columns
-      .flatMap(({ id }) => eventLog.event(id) ?? [])
-      .filter((event) => timeOrder(event, script.from!) >= 0);
-  }
-
-  get count(): number {
-    return this.#events.length;
-  }
-
-  /** The number of columns before this event. */
-  indexOf(event: RecordedEvent): number {
-    return this.#events.filter((each) => timeOrder(each, event) < 0).length;
-  }
-
-  eventAt(index: number): RecordedEvent {
-    return index <= 0 ? this.#script.from! : this.#events[index]!;
-  }
-
-  /** The last of these indexes before which the fewest messages and requests are under way. */
-  calmest(first: number, last: number): number {
-    const { arrows, bars, columns } = this.#story;
-    const spans = [...arrows.map(({ from, to }) => ({ from: from.x, to: to.x })), ...bars];
-    const openAt = (index: number) => {
-      const { x } = columns.find(({ id }) => id === this.#events[index]!.id)!;
-      return spans.filter(({ from, to }) => from < x && x <= (to ?? Infinity)).length;
-    };
-    const indexes = Array.from({ length: last - first + 1 }, (_, step) => last - step);
-    return indexes.sort((a, b) => openAt(a) - openAt(b))[0]!;
-  }
-
-  /** At most `size` columns. It leaves more than a few for the next slide, or none. */
-  part(from: RecordedEvent, size: number, endMin = 0): Part {
-    const begin = this.indexOf(from);
-    const isLast = begin + size >= this.count;
-    const first = Math.min(begin + size, Math.max(endMin, begin + Math.ceil(size * 0.6)));
-    const end = isLast
-      ? this.count
-      : this.calmest(first, Math.max(first, Math.min(begin + size, this.count - 5)));
-    const key = `${from.id} ${end}`;
-    if (!this.#parts.has(key)) {
-      const eventLog = isLast ? this.#moments.eventLog : this.#runBefore(end);
-      // An event may be drawn only as the cause of one on a later slide.
-      const drawn = drawnIn(this.#story);
-      const figure = new RunDiagram(eventLog, {
-        ...withDrawn(this.#script, drawn, eventLog),
-        from,
-        said: this.#saidFrom(from),
-      });
-      this.#parts.set(key, { side: this.#side, begin, end, isLast, figure });
-    }
-    return this.#parts.get(key)!;
-  }
-
-  /** With the losses that come before that column, so that a message to a dead node does not stay under way. */
-  #runBefore(index: number): EventLog {
-    const { all } = this.#moments.eventLog;
-    const last = this.#events[index - 1]!;
-    const next = this.#events[index]!;
-    return this.#moments.until(
-      all.findLast(({ type, at }) => type === "lost" && last.at < at && at < next.at) ?? last,
-    );
-  }
-
-  /** A node that has crashed on an earlier slide must not seem to crash again. */
-  #saidFrom(from: RecordedEvent): Map<number, Said> {
-    const earlier = new Set(this.#events.slice(0, this.indexOf(from)).map(({ id }) => id));
-    const crashes = this.#story.faults.filter(({ kind, event }) => kind === "down" && earlier.has(event));
-    return new Map<number, Said>([
-      ...this.#script.said!,
-      ...crashes.map(({ event }) => [event, { text: "still down" }] as const),
-    ]);
-  }
+function partOf(side: Side, run: Excerpts, begin = 0, end = run.count): Part {
+  return { side, begin, end, isLast: run.lastOf(end) === run.count - 1, figure: run.figureOf(begin, end) };
 }
 
-/** The parts of both runs around their first difference. They begin with the lesson if there is room for that. */
-function openingOf(pagers: Both<Pager>, split: RecordedEvent, size: number): Both<Part> {
-  const { right } = pagers;
-  const index = right.indexOf(split);
-  const earliest = Math.min(index - Math.floor(size / 2), right.count - size);
-  const begin =
-    earliest <= 0 || index + effectsMin <= size
-      ? 0
-      : right.calmest(earliest, earliest + Math.floor(size / 4));
-  const parts = onBoth((side) => pagers[side].part(right.eventAt(begin), size, index + effectsMin));
-  RunDiagram.align(
-    onBoth((side) => parts[side].figure),
-    split,
-  );
+/** Where a slide about this event begins: with its round, and with as many of their causes as half a slide holds. */
+function beginFor(run: Excerpts, event: RecordedEvent, shown: number, size: number): number {
+  const index = run.indexOf(event);
+  // A fault has no cause, but it needs something to come after.
+  const anchor = event.node === labLane ? Math.max(0, index - 1) : index;
+  const origins = run.originsOf(anchor).filter((origin, step) => index - origin < (step === 0 ? size : size / 2));
+  const begin = origins.at(-1) ?? anchor;
+  return begin - shown <= gapMax && index - shown < size ? shown : Math.max(begin, shown);
+}
+
+/** Where it ends: behind as many needed events as possible, and where little is under way. */
+function endFor(run: Excerpts, needed: readonly RecordedEvent[], { begin, size, endMin }: Record<"begin" | "size" | "endMin", number>): number {
+  const ends = needed.map((event) => run.endFor(event));
+  const first = Math.max(begin + 1, ends[0]!, endMin);
+  const scoreOf = (end: number) => {
+    const useful = ends.findLast((each) => each <= end)!;
+    return useful - (run.lastOf(end) - useful) / 2 - run.openAt(end) * openCost;
+  };
+  return Array.from({ length: size }, (_, step) => first + step)
+    .filter((end) => end === first || (end <= run.count && run.lastOf(end) < begin + size))
+    .map((end) => ({ end, score: scoreOf(end) }))
+    .sort((a, b) => b.score - a.score)[0]!.end;
+}
+
+/** The parts of the changed run that have the needed events. Each is the largest that fits, or else the smallest. */
+function* excerptsOf(run: Excerpts, scripts: Scripts, height: number): Work<Part[]> {
+  const parts: Part[] = [];
+  const change = run.indexOf(scripts.first);
+  let needed = scripts.needed
+    .filter((event) => event.node === labLane || run.hasMark(event))
+    .sort((a, b) => run.endFor(a) - run.endFor(b));
+  while (needed.length > 0) {
+    let part: Part | undefined;
+    for (const size of sizes) {
+      yield 1;
+      // The class has seen the run up to the change, so that gives way first.
+      if (parts.length === 0) needed = needed.filter((event) => run.indexOf(event) > change - size / 2);
+      const begin = beginFor(run, needed[0]!, parts.at(-1)?.end ?? 0, size);
+      const end = endFor(run, needed, { begin, size, endMin: run.endFor(scripts.first) });
+      if (part?.begin === begin && part.end === end) continue;
+      part = partOf("right", run, begin, end);
+      if (parts.length === 0) part.figure.divideAt(scripts.first);
+      if (fits(part, height)) break;
+    }
+    parts.push(part!);
+    needed = needed.filter((event) => !isIn(part!, run, event));
+  }
   return parts;
 }
 
-/** The largest that fits, or else the smallest. */
-function* largest<Made>(make: (size: number) => Made, isGood: (made: Made) => boolean): Work<Made> {
-  for (const size of sizes.slice(0, -1)) {
-    yield 1;
-    const made = make(size);
-    if (isGood(made)) return made;
-  }
-  return make(sizes.at(-1)!);
-}
+const isIn = ({ end, figure }: Part, run: Excerpts, event: RecordedEvent): boolean =>
+  run.endFor(event) <= end || draws(figure, event);
 
-/** The changed run behind its first part, on whole slides. */
-function* continuationOf(pager: Pager, first: Part, height: number): Work<Part[][]> {
-  const parts = [first];
-  while (!parts.at(-1)!.isLast) {
-    const { end } = parts.at(-1)!;
-    const beginOf = (size: number) =>
-      parts.length + 1 < slidesMax ? end : Math.max(end, pager.count - size);
-    parts.push(
-      yield* largest(
-        (size) => pager.part(pager.eventAt(beginOf(size)), size),
-        (part) => fits(part, height),
-      ),
-    );
-  }
-  return parts.slice(1).map((part) => [part]);
+export function draws({ story: { markOf, arrows, stubs } }: RunDiagram, event: RecordedEvent): boolean {
+  if (event.type !== "send") return markOf.has(event.id);
+  const ends = [...arrows.map(({ to }) => to.events[0]!), ...stubs.flatMap(({ events }) => events)];
+  return ends.some(({ message }) => message === event.message);
 }
 
 /** The parts on each slide. */
 export function* pagesOf(runs: WhatIfRuns, scripts: Scripts, { headline, text }: Outcome): Work<Part[][]> {
   const height = screen.height - slideWords({ kind: "what-if", caption: headline, text }, screen).below;
-  const pagers = onBoth((side) => new Pager(side, runs[side].eventLog, scripts[side]));
-  const opening = (size: number) => openingOf(pagers, scripts.first, size);
-  for (const size of sizes.slice(0, 3)) {
-    yield 1;
-    const { left, right } = opening(size);
-    if (left.begin > 0 || !left.isLast) break;
-    if (fits(left, height, 2) && fits(right, height, 2))
-      return [[left, right], ...(yield* continuationOf(pagers.right, right, height))];
+  const both = onBoth((side) => new Excerpts(runs[side].eventLog, scripts[side]));
+  yield 1;
+  if (Math.max(both.left.count, both.right.count) <= sizes[0]) {
+    const { left, right } = onBoth((side) => partOf(side, both[side]));
+    RunDiagram.align({ left: left.figure, right: right.figure }, scripts.first);
+    if (fits(right, height, 2) && fits(left, height, 2)) return [[left, right]];
   }
-  const { left, right } = yield* largest(
-    opening,
-    (parts) => fits(parts.right, height) && fits(parts.left, height),
-  );
-  return [[right], ...(yield* continuationOf(pagers.right, right, height)), [left]];
+  yield 1;
+  if (both.right.count <= sizes[0]) {
+    const whole = partOf("right", both.right);
+    whole.figure.divideAt(scripts.first);
+    if (fits(whole, height)) return [[whole]];
+  }
+  return (yield* excerptsOf(both.right, scripts, height)).map((part) => [part]);
 }

@@ -46,6 +46,11 @@ export class RunDiagram extends Diagram {
     right.#fitting = { other: left, span, placing: axis.right, divider: { x, text: "first difference" } };
   }
 
+  /** For a changed run that is drawn alone. */
+  divideAt(split: RecordedEvent): void {
+    this.#fitting = { divider: { x: this.#placeOf(split), text: "first difference" } };
+  }
+
   /** On its own axis. */
   get length(): number {
     return this.story.columns.at(-1)?.x ?? 0;

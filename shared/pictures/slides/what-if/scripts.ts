@@ -1,6 +1,6 @@
 /**
  * The scripts of the two diagrams of a what-if. They keep the author's choice of events and add each
- * fault, and each result that only the changed run has. The diagram adds their causes.
+ * fault, each result that only the changed run has, and all that a sentence names. The diagram adds their causes.
  */
 import { withoutAbsent } from "../../../fields.ts";
 import type { NodeId } from "../../../ids.ts";
@@ -23,8 +23,9 @@ import type { Script } from "../diagram/script.ts";
 import { tell } from "../diagram/story.ts";
 import { Run } from "../shot.ts";
 import type { Figure } from "../types.ts";
-import { hitBy } from "./aims.ts";
+import { hitBy, nameOfSend, sendNamed } from "./aims.ts";
 import { repeatsIn } from "./repeats.ts";
+import { roundsFrom } from "./rounds.ts";
 import type { WhatIfRuns } from "./runs.ts";
 import { sayingsOf } from "./sayings.ts";
 
@@ -83,13 +84,16 @@ function labelsLike(hidden: readonly RecordedEvent[], eventLog: EventLog): Recor
 export interface Scripts extends Both<Script> {
   /** The earliest event of the changed run that a what-if has hit. */
   readonly first: RecordedEvent;
+  /** The events of the changed run that its slides must show, however long it is. */
+  readonly needed: readonly RecordedEvent[];
   /** The number of nodes that take part and have no lane. */
   readonly undrawn: number;
   /** The events of the changed run that are left out as repeats. */
   readonly repeats: readonly RecordedEvent[];
 }
 
-export function* scriptsOf(runs: WhatIfRuns, figures: readonly Both<Figure>[]): Work<Scripts> {
+/** `named`: the events of the changed run that the sentences above its diagrams name. */
+export function* scriptsOf(runs: WhatIfRuns, figures: readonly Both<Figure>[], named: readonly RecordedEvent[]): Work<Scripts> {
   const histories = onBoth((side) => runs[side].eventLog);
   const { differences } = yield* compareRuns(histories, true);
   const lastShared = histories.left.all[runs.shared - 1]!.id;
@@ -109,7 +113,7 @@ export function* scriptsOf(runs: WhatIfRuns, figures: readonly Both<Figure>[]): 
   const from = [authors.left.from!, start].find((event) => timeOrder(event, opening) <= 0) ?? opening;
   const words = sayingsOf(runs, authors);
   yield 0;
-  const scripts = onBoth((side): Script => {
+  const authored = onBoth((side): Script => {
     const [eventLog, script] = [histories[side], authors[side]];
     const differing = new Set(
       differences.flatMap((row) => row[side] ?? []).filter(({ id }) => id > lastShared),
@@ -153,11 +157,18 @@ export function* scriptsOf(runs: WhatIfRuns, figures: readonly Both<Figure>[]): 
     };
   });
   yield 0;
+  const isOwn = picture.diagram !== undefined;
+  const missed = isOwn ? lostOf(tell(histories.left, authored.left), histories) : [];
+  const scripts = onBoth((side) => {
+    const script = withDrawn(authored[side], side === "left" ? [] : [...named, ...missed], histories[side]);
+    return isOwn ? script : withRounds(script, histories[side]);
+  });
   const aimedNodes = hitEvents.flatMap((event) =>
     [fieldOf(event, "node") ?? event.node, event.peer ?? []].flat(),
   );
   const stories = onBoth((side) => tell(histories[side], scripts[side]));
   const { lanes, undrawn } = lanesOf(stories, authors.left, aimedNodes as NodeId[]);
+  // An early event may be drawn as the cause of a later one. The other run must have it too, or the two would not line up.
   const common = Object.values(stories).flatMap((story) =>
     drawnIn(story).filter(({ id }) => id <= lastShared),
   );
@@ -171,15 +182,29 @@ export function* scriptsOf(runs: WhatIfRuns, figures: readonly Both<Figure>[]): 
     hasRoles,
     palette: paletteOf(stories.left, stories.right),
   }));
-  const repeats = repeatsIn(stories.right, hitEvents.at(-1)!);
+  const needed = [...hitEvents, ...named.flatMap((event) => withOtherEnds(histories.right, event))];
+  const repeats = repeatsIn(stories.right, hitEvents.at(-1)!, needed);
   const idle = idleIn(stories.right).filter(({ id }) => id > lastShared);
   return {
     left,
     right: { ...right, hidden: [...right.hidden!, ...repeats, ...idle] },
     repeats,
+    needed,
     first,
     undrawn,
   };
+}
+
+/** The messages that the lesson draws, and that are lost in the changed run. They must not seem to be never sent. */
+const lostOf = (lesson: Story, { left, right }: Both<EventLog>): RecordedEvent[] =>
+  drawnIn(lesson)
+    .filter(({ type }) => type === "send")
+    .flatMap((send) => sendNamed(right, nameOfSend(left, send)) ?? [])
+    .filter(({ message }) => right.lost(message!) !== undefined);
+
+function withRounds(script: Script, eventLog: EventLog): Script {
+  const steps = tell(eventLog, script).marks.map(({ lead }) => lead);
+  return withDrawn(script, roundsFrom(eventLog, steps), eventLog);
 }
 
 /** The events of the marks that have no words, no message and no request. Such a dot tells nothing. */
@@ -195,7 +220,7 @@ function idleIn({ marks, arrows, stubs, bars }: Story): RecordedEvent[] {
 }
 
 /** An event for each mark, and the sends of the messages. */
-export const drawnIn = ({ marks, arrows, stubs }: Story): RecordedEvent[] => [
+const drawnIn = ({ marks, arrows, stubs }: Story): RecordedEvent[] => [
   ...marks.flatMap(({ events }) => events.find(({ type }) => type !== "send") ?? []),
   ...arrows.flatMap(({ from, to }) => sendsIn(from, to.events.slice(0, 1))),
   ...stubs.flatMap(({ from, events }) => sendsIn(from, events)),
@@ -204,8 +229,8 @@ export const drawnIn = ({ marks, arrows, stubs }: Story): RecordedEvent[] => [
 const sendsIn = ({ events }: Mark, ends: readonly RecordedEvent[]): RecordedEvent[] =>
   events.filter(({ type, message }) => type === "send" && ends.some((end) => end.message === message));
 
-/** An early event may be drawn as the cause of a later one. The other run must have it too, or the two would not line up. */
-export function withDrawn(script: Script, events: readonly RecordedEvent[], eventLog: EventLog): Script {
+/** Adds these events, also if the author hides them. */
+function withDrawn(script: Script, events: readonly RecordedEvent[], eventLog: EventLog): Script {
   const ends = new Set(events.flatMap((event) => withOtherEnds(eventLog, event)));
   return {
     ...script,

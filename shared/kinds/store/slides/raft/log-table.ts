@@ -54,7 +54,10 @@ const writesMax = 4;
 export function logTableOf(options: LogsOptions, shot: Shot, cast: readonly Actor[]): LogTable {
   const entries = entriesIn(shot.eventLog);
   const all = shot.whole.size > shot.eventLog.size ? entriesIn(shot.whole).all : entries.all;
-  const indexes = options.indexes ?? writesOf(options, shot, all).map(({ index }) => index);
+  const chosen = options.indexes ?? writesOf(options, shot, all).map(({ index }) => index);
+  // Where two runs are compared, the logs are drawn to their ends: a later entry may be the one that commits the others.
+  const later = shot.other === undefined ? [] : all.filter(({ index }) => index > Math.max(...chosen));
+  const indexes = [...chosen, ...[...new Set(later.map(({ index }) => index))].slice(-writesMax)];
   const spans = spansOf(indexes, cast);
   const shown = all.filter(({ index }) => indexes.includes(index));
   const isNew = ({ event }: Entry) => timeOrder(shot.start, shot.eventLog.event(event) ?? shot.start) <= 0;
@@ -62,7 +65,7 @@ export function logTableOf(options: LogsOptions, shot: Shot, cast: readonly Acto
   const held = cast.map(({ member }) => spans.map((span) => entryAt(span, entriesOf(member))));
   const lost = cast.map(({ node }) => spans.map((span) => entryAt(span, entries.lost.get(node))));
   const hasTerms =
-    options.terms ?? shown.some((a) => shown.some((b) => a.index === b.index && a.term !== b.term));
+    options.terms ?? (shot.other !== undefined || shown.some((a) => shown.some((b) => a.index === b.index && a.term !== b.term)));
   const cellOf = (kind: "entry" | "lost", entry: Entry, place: number): Cell => ({
     kind,
     from: place,

@@ -1,0 +1,51 @@
+/** Words for what the store does in a what-if, where no author's caption explains a step or names an entry. */
+import { shortened } from "../../../pictures/story/labels.ts";
+import { stepOf } from "../../../pictures/story/steps.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
+import { detailOf, fieldOf, typed } from "../../../trace/typed.ts";
+import { roleSpans } from "../trace/raft/role-spans.ts";
+import { stepsDown } from "./campaigns.ts";
+
+const lettersMax = 16;
+
+/** The last entry that the event's node has put at this index before: "x = new", or "no-op". */
+function entryBefore(eventLog: EventLog, event: RecordedEvent, index: number): string | null {
+  const append = eventLog
+    .lane(event.node)
+    .filter(({ id }) => id < event.id)
+    .map((each) => detailOf(each, "raft-append"))
+    .findLast((each) => each.group === fieldOf(event, "group") && each.index! <= index);
+  const entry = append?.entries![index - append.index!];
+  return entry === undefined ? null : shortened(entry.text.replace(/^put /, ""), lettersMax);
+}
+
+const leads = (eventLog: EventLog, { node, at }: RecordedEvent): boolean =>
+  roleSpans(eventLog, node).spans.some(({ role, from, to }) => role === "leader" && from <= at && at < (to ?? Infinity));
+
+export function explanationOf(eventLog: EventLog, event: RecordedEvent): string | null {
+  const { name, detail } = typed(event);
+  switch (name) {
+    case "APPEND": {
+      const entry = detail.entries === 1 ? entryBefore(eventLog, event, detail.previousIndex! + 1) : null;
+      return entry && `entry ${entry}`;
+    }
+    case "raft-append": {
+      const former = entryBefore(eventLog, event, detail.index!);
+      const now = entryBefore(eventLog, { ...event, id: event.id + 1 }, detail.index!);
+      return former === null || former === now ? null : `drops ${former}`;
+    }
+    case "raft-commit":
+      return leads(eventLog, event) ? "commits" : null;
+    case "raft-role":
+      if (stepsDown(eventLog, event)) return "steps down";
+      return detail.role!.endsWith("candidate") && stepOf(eventLog, event)[0]!.type === "local" ? "timeout" : null;
+    case "raft-amnesia":
+    case "raft-violation":
+      return "safeguard stops it";
+    case "exchange-ended":
+      return detail.outcome === "given up" ? "gives up" : null;
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,164 @@
+/**
+ * Excerpts: the parts of one run's diagram that a slide may show. An excerpt has the rounds that begin in its columns,
+ * with their last answers. So the step that ends one round and begins the next may be on two slides.
+ */
+import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
+import { isRequest } from "../../../trace/requests.ts";
+import { sendOf } from "../../story/marks.ts";
+import type { Mark, Story } from "../../story/types.ts";
+import type { Script } from "../diagram/script.ts";
+import { chosenBy, tell } from "../diagram/story.ts";
+import { Moments } from "../shot.ts";
+import { questionOf } from "./rounds.ts";
+import { RunDiagram } from "./run-diagram.ts";
+
+/** The indexes of the columns in which a message's round begins, in which it is sent, and in which it arrives. */
+interface Message {
+  readonly send: RecordedEvent;
+  readonly round: number;
+  readonly from: number;
+  /** Null when it is lost. */
+  readonly to: number | null;
+}
+
+export class Excerpts {
+  readonly #script: Script;
+  readonly #story: Story;
+  readonly #moments: Moments;
+  /** The event of each column. */
+  readonly #columns: readonly RecordedEvent[];
+  readonly #messages: readonly Message[];
+  readonly #locals: readonly RecordedEvent[];
+
+  constructor(eventLog: EventLog, script: Script) {
+    this.#script = script;
+    this.#story = tell(eventLog, script);
+    this.#moments = new Moments(eventLog);
+    this.#locals = chosenBy(eventLog, script).events.filter(({ type }) => type === "local");
+    const { columns, arrows, stubs, markOf } = this.#story;
+    this.#columns = columns
+      .flatMap(({ id }) => markOf.get(id)?.events[0] ?? eventLog.event(id) ?? [])
+      .filter((event) => timeOrder(event, script.from!) >= 0)
+      .sort(timeOrder);
+    const messageOf = (send: RecordedEvent, arrival?: RecordedEvent): Message => ({
+      send,
+      round: this.indexOf(questionOf(eventLog, send) ?? send),
+      from: this.indexOf(send),
+      to: arrival === undefined ? null : this.indexOf(arrival),
+    });
+    this.#messages = [
+      ...arrows.map(({ to }) => messageOf(sendOf(eventLog, to.events[0]!)!, to.events[0])),
+      ...stubs.flatMap(({ events }) => events.map(({ message }) => messageOf(eventLog.send(message!)!))),
+    ];
+  }
+
+  get count(): number {
+    return this.#columns.length;
+  }
+
+  /** The number of columns before the step of this event. */
+  indexOf(event: RecordedEvent): number {
+    const first = this.#story.markOf.get(event.id)?.events[0] ?? event;
+    return this.#columns.filter((each) => timeOrder(each, first) < 0).length;
+  }
+
+  hasMark({ id }: RecordedEvent): boolean {
+    return this.#story.markOf.has(id);
+  }
+
+  /** The columns in which the rounds begin that lead to this one, the nearest first. */
+  originsOf(index: number): number[] {
+    const round = this.#messages.find(({ to }) => to === index)?.round ?? index;
+    return round < index ? [round, ...this.originsOf(round)] : [];
+  }
+
+  /** The least `end` of an excerpt that draws this event. */
+  endFor(event: RecordedEvent): number {
+    const index = this.indexOf(event);
+    const own = this.#messages.find(({ send, to }) => (event.type === "send" ? send === event : to === index));
+    return own !== undefined && own.round < index ? index : Math.min(index + 1, this.count);
+  }
+
+  /** The messages and requests that would go from one slide to the next, if a slide ended before this column. */
+  openAt(end: number): number {
+    const last = this.lastOf(end);
+    const messages = this.#messages.filter(({ round, from, to }) => round < end && (to ?? from) > last);
+    const requests = this.#story.bars.filter(
+      ({ asked, answered }) => answered != null && this.indexOf(asked.lead) < end && this.indexOf(answered.lead) > last,
+    );
+    return messages.length + requests.length;
+  }
+
+  /** The last column of an excerpt. Beyond `end`, it follows its rounds for as long as nothing else changes. */
+  lastOf(end: number): number {
+    let last = end - 1;
+    for (let index = end; index < this.count; index++) {
+      const isOwn = this.#messages.some(({ round, to }) => round < end && to === index);
+      if (!this.#isPlain(index) && !(isOwn && index === end)) break;
+      if (isOwn) last = index;
+    }
+    return last;
+  }
+
+  figureOf(begin: number, end: number): RunDiagram {
+    const last = this.lastOf(end);
+    const eventLog = this.#runUntil(last);
+    const shown = this.lastOf(begin);
+    const ends = this.#messages
+      .filter(({ round, from, to }) => round < end && from <= last && (round >= begin || (to ?? from) > shown))
+      // A message that only passes over this slide has no end to be drawn at.
+      .filter(({ from, to }) => from >= begin || to! <= last)
+      .flatMap(({ send }) => [send, ...eventLog.receives(send.message!)]);
+    const marks = new Set<Mark | undefined>([
+      ...ends.filter((event) => this.indexOf(event) >= begin),
+      ...this.#columns.slice(begin, end).filter((_, step) => !this.#isPlain(begin + step)),
+    ].map(({ id }) => this.#story.markOf.get(id)));
+    // Without its request, a reply has no bar.
+    const requests = this.#story.bars
+      .filter(({ answered }) => this.#script.clients !== undefined && answered != null && marks.has(answered))
+      .flatMap(({ asked }) => asked.events.filter(isRequest));
+    const locals = this.#locals.filter((event) => this.hasMark(event) && marks.has(this.#story.markOf.get(event.id)));
+    return new RunDiagram(eventLog, {
+      ...this.#script,
+      from: begin === 0 ? this.#script.from! : this.#columns[begin]!,
+      exactly: [...ends, ...locals, ...requests].filter(({ id }) => eventLog.event(id) !== undefined),
+      said: this.#saidFrom(begin),
+    });
+  }
+
+  /** Whether a message arrives in this column, and nothing comes of it but an answer. */
+  #isPlain(index: number): boolean {
+    const { markOf, bands, roles } = this.#story;
+    const mark = markOf.get(this.#columns[index]!.id);
+    return (
+      mark?.kind === "step" &&
+      mark.label === null &&
+      this.#messages.some(({ to }) => to === index) &&
+      this.#messages.every(({ round }) => round !== index) &&
+      [...bands, ...roles].every(({ node, from, to }) => node !== mark.node || (from !== mark.x && to !== mark.x))
+    );
+  }
+
+  /** With the losses that come before the next column, so that a message to a dead node does not stay under way. */
+  #runUntil(index: number): EventLog {
+    const { eventLog } = this.#moments;
+    const last = this.#columns[index]!;
+    const next = this.#columns[index + 1];
+    if (next === undefined) return eventLog;
+    return this.#moments.until(
+      eventLog.all.findLast(({ type, at }) => type === "lost" && last.at < at && at < next.at) ?? last,
+    );
+  }
+
+  /** A node that has crashed before this slide must not seem to crash again. */
+  #saidFrom(begin: number): Map<number, Said> {
+    const earlier = new Set(this.#columns.slice(0, begin).map(({ id }) => id));
+    const crashes = this.#story.faults.filter(({ kind, event }) => kind === "down" && earlier.has(event));
+    return new Map<number, Said>([
+      ...this.#script.said!,
+      ...crashes.map(({ event }) => [event, { text: "still down" }] as const),
+    ]);
+  }
+}

@@ -1,0 +1,36 @@
+/** Rounds: the questions that one step sends, and their answers. A what-if draws a round whole, and on one slide. */
+import { messageStyleOf } from "../../../kinds/messages.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
+import { sendOf } from "../../story/marks.ts";
+import { stepOf } from "../../story/steps.ts";
+
+const sendsWith = (eventLog: EventLog, event: RecordedEvent): RecordedEvent[] =>
+  stepOf(eventLog, event).filter(({ type }) => type === "send");
+
+/** The send that this one answers. An answer goes only to the node that asked, and is not answered itself. */
+export function questionOf(eventLog: EventLog, send: RecordedEvent): RecordedEvent | undefined {
+  const cause = sendOf(eventLog, stepOf(eventLog, send)[0]!);
+  if (cause === undefined || messageStyleOf(send).beginsRound === true) return undefined;
+  const goesBack = sendsWith(eventLog, send).every(({ name, peer }) => name !== send.name || peer === cause.node);
+  return goesBack && questionOf(eventLog, cause) === undefined ? cause : undefined;
+}
+
+const answersTo = (eventLog: EventLog, question: RecordedEvent): RecordedEvent[] =>
+  eventLog
+    .receives(question.message!)
+    .flatMap((arrival) => sendsWith(eventLog, arrival))
+    .filter((send) => questionOf(eventLog, send) === question);
+
+/** The sends of the rounds that the steps of these events begin, and of those that the answers lead to. */
+export function roundsFrom(eventLog: EventLog, events: readonly RecordedEvent[]): RecordedEvent[] {
+  const questionsWith = (event: RecordedEvent) =>
+    sendsWith(eventLog, event).filter((send) => messageStyleOf(send).beginsRound === true);
+  // A set visits what is added to it on the way.
+  const sends = new Set(events.flatMap(questionsWith));
+  for (const send of sends) {
+    const next = eventLog.receives(send.message!).flatMap(questionsWith);
+    for (const each of [...answersTo(eventLog, send), ...next]) sends.add(each);
+  }
+  return [...sends];
+}
