@@ -25,7 +25,7 @@ export function drawPanels(
   const size = isStacked
     ? { width, height: height / panels.length }
     : { width: width / panels.length, height };
-  const room = size.width - margin * (isStacked ? 2 : 1.25);
+  const room = size.width - margin * (isStacked || panels.length === 1 ? 2 : 1.25);
   const headings = panels.map((panel) => headingOf(panel, room - 2 * padding, measure));
   // All headings have one height, so that the figures can be compared.
   const used = Math.max(0, ...headings.map((heading) => heading?.height ?? 0));

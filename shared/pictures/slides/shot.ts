@@ -14,6 +14,8 @@ export interface Shot {
   readonly whole: EventLog;
   /** The run that is drawn beside it, on the same scale. */
   readonly other?: EventLog;
+  /** The replies to clients that the words of a what-if tell of. */
+  readonly replies?: readonly RecordedEvent[];
   /** The first step that has a slide. What comes before it only sets the scene. */
   readonly start: RecordedEvent;
   /** The events that stand out. */

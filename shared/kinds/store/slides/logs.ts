@@ -15,6 +15,8 @@ interface Logs {
   readonly cast: readonly Actor[];
   /** For each node, the words beside its name. */
   readonly roles: readonly (readonly string[])[];
+  /** True when no later slide needs room for remarks. */
+  readonly isFinal: boolean;
   readonly table: LogTable;
   readonly remarks: readonly Remark[];
 }
@@ -25,7 +27,7 @@ export function logsOf(options: LogsOptions, shot: Shot): Figure {
     options.votes === true && vote !== null ? ["voted", `for ${vote}`] : role,
   );
   const table = logTableOf(options, shot, cast);
-  const remarks = remarksOf(options.say, shot).map(withOutcome);
+  const remarks = remarksOf(options.say, { ...shot, look: shot.replies ?? shot.look }).map(withOutcome);
   const rows = cast.map(({ node }, row) => {
     const cells = table.rows[row]!.toSorted((a, b) => a.from - b.from).map(describeCell);
     return `${[node, ...roles[row]!].join(" ")}: ${cells.join(", ") || "none of these entries"}`;
@@ -33,9 +35,10 @@ export function logsOf(options: LogsOptions, shot: Shot): Figure {
   const sentences = [cast.length === 0 ? noGroup : "The Raft logs", ...rows, ...remarks.map(describeRemark)];
   return {
     isWide: false,
-    needsWholeSlide: table.columns.length > 3,
+    needsWholeSlide: table.columns.length > 3 || remarks.length > 0,
     description: spoken(sentences),
-    draw: (canvas, selected) => draw({ cast, roles, table, remarks }, canvas, selected),
+    draw: (canvas, selected) =>
+      draw({ cast, roles, table, remarks, isFinal: shot.other !== undefined }, canvas, selected),
   };
 }
 
@@ -92,7 +95,11 @@ const sharesOf = ({ columns, rows }: LogTable): number[] =>
 const columnGap = 10;
 
 /** `listHeight`: the room that words take below the table. */
-function stageOf(builder: RaftBuilder, { cast, roles, table, remarks }: Logs, listHeight: number): Stage {
+function stageOf(
+  builder: RaftBuilder,
+  { cast, roles, table, remarks, isFinal }: Logs,
+  listHeight: number,
+): Stage {
   const { width, height, margin, isNarrow } = builder;
   const room = height - headHeight - footHeight - listHeight - 12;
   const cellHeight = Math.min(80, Math.max(room / cast.length - 8, 1), (room / cast.length) * 0.3 + 42);
@@ -107,7 +114,8 @@ function stageOf(builder: RaftBuilder, { cast, roles, table, remarks }: Logs, li
     const [from, to] = [message?.from, message?.to].map((end) => cast.findIndex(({ node }) => node === end));
     return Math.abs(from! - to!) > 1;
   });
-  const right = width - margin - (isNarrow ? (hasArcs ? 40 : 0) : width * 0.28);
+  const right =
+    width - margin - (isNarrow || (remarks.length === 0 && isFinal) ? (hasArcs ? 40 : 0) : width * 0.28);
   const shares = sharesOf(table);
   const unit = Math.min(
     width < 700 ? 270 : 330,

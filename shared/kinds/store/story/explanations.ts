@@ -21,25 +21,31 @@ function entryBefore(eventLog: EventLog, event: RecordedEvent, index: number): s
 }
 
 const leads = (eventLog: EventLog, { node, at }: RecordedEvent): boolean =>
-  roleSpans(eventLog, node).spans.some(({ role, from, to }) => role === "leader" && from <= at && at < (to ?? Infinity));
+  roleSpans(eventLog, node).spans.some(
+    ({ role, from, to }) => role === "leader" && from <= at && at < (to ?? Infinity),
+  );
 
 export function explanationOf(eventLog: EventLog, event: RecordedEvent): string | null {
   const { name, detail } = typed(event);
   switch (name) {
     case "APPEND": {
       const entry = detail.entries === 1 ? entryBefore(eventLog, event, detail.previousIndex! + 1) : null;
-      return entry && `entry ${entry}`;
+      return entry && `entry (${entry})`;
     }
     case "raft-append": {
       const former = entryBefore(eventLog, event, detail.index!);
       const now = entryBefore(eventLog, { ...event, id: event.id + 1 }, detail.index!);
       return former === null || former === now ? null : `drops ${former}`;
     }
+    case "request":
+      return event.op === "get" ? "read" : null;
     case "raft-commit":
       return leads(eventLog, event) ? "commits" : null;
     case "raft-role":
-      if (stepsDown(eventLog, event)) return "steps down";
-      return detail.role!.endsWith("candidate") && stepOf(eventLog, event)[0]!.type === "local" ? "timeout" : null;
+      if (stepsDown(eventLog, event, ["leader", "candidate"])) return "steps down";
+      return detail.role!.endsWith("candidate") && stepOf(eventLog, event)[0]!.type === "local"
+        ? "timeout"
+        : null;
     case "raft-amnesia":
     case "raft-violation":
       return "safeguard stops it";

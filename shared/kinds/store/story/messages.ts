@@ -39,7 +39,11 @@ export const storeMessageStyles: Readonly<Record<string, MessageStyle>> = {
   PRE_VOTE_REPLY: { words: verdict },
   VOTE_REPLY: { words: verdict },
   SNAPSHOT: { label: () => "snapshot" },
-  VOTE: { senderLabel: ({ op }) => (op === "consensus" ? "asks for votes" : null), words: () => "vote?", beginsRound: true },
+  VOTE: {
+    senderLabel: ({ op }) => (op === "consensus" ? "asks for votes" : null),
+    words: () => "vote?",
+    beginsRound: true,
+  },
   TELL: { text, label: (end) => text(end) ?? "" },
   BROADCAST: { text, words: () => "copy" },
 };

@@ -32,7 +32,7 @@ export function withMessageLabels(story: Story, eventLog: EventLog, script: Scri
  * Of more than two like messages from one step, or of the answers to them, only the longest arrow keeps its words: it
  * has the most room. So do those that stand out.
  */
-function withoutRepeats(arrows: readonly Arrow[], { order }: Story, { look = [] }: Script): Arrow[] {
+function withoutRepeats(arrows: readonly Arrow[], { order }: Story, { look = [], settled }: Script): Arrow[] {
   const roundOf = ({ from, to }: Arrow) => {
     const isOnly = arrows.filter((other) => other.from === from).length === 1;
     const question = arrows.find((other) => other.to === from && other.from.node === to.node);
@@ -44,7 +44,16 @@ function withoutRepeats(arrows: readonly Arrow[], { order }: Story, { look = [] 
     .filter(({ to }) => !look.some(({ message }) => message === to.events[0]!.message))
     .sort((a, b) => lengthOf(b) - lengthOf(a));
   const rounds = Map.groupBy(usual, (arrow) => `${roundOf(arrow)} ${arrow.label}`);
-  const repeats = new Set([...rounds.values()].flatMap((round) => (round.length > 2 ? round.slice(1) : [])));
+  // In a what-if, a reader counts the answers of each kind.
+  const isMixed = (arrow: Arrow) =>
+    settled !== undefined &&
+    usual.some(
+      (other) =>
+        other.to.node === arrow.to.node && other.label !== arrow.label && roundOf(other) === roundOf(arrow),
+    );
+  const repeats = new Set(
+    [...rounds.values()].flatMap((round) => (round.length > 2 && !isMixed(round[0]!) ? round.slice(1) : [])),
+  );
   return arrows.map((arrow) => (repeats.has(arrow) ? { ...arrow, label: null } : arrow));
 }
 
@@ -67,22 +76,26 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label 
   if (isLoop && !(look.length === 1 && look[0]!.message === send.message)) return { label: null };
   const [written] = writtenFor(words, eventLog, send);
   // No caption tells of the messages of a what-if. Each needs words, unless the step that sends it has them.
-  const needsName = isWhatIf && part.from.label === null;
+  const needsName = isWhatIf && (part.from.label === null || part.from.request !== null);
   if (written !== undefined && !(written === "" && needsName))
     return { label: written || null, isNamed: true };
   const { isDrawn, ...usual } = styleOf(eventLog).lessonWords(send);
   const isOnItsWay = "to" in part || part.fate === "under way";
   const isSlow = isOnItsWay && sends.every((each) => isDelayedByRule(eventLog, each));
-  if (isSlow && !(isWhatIf && isPaced(eventLog, send))) {
+  if (isSlow && written === undefined && !(isWhatIf && isPaced(eventLog, send))) {
     const receivers = "to" in part ? [part.to.node] : part.receivers;
     return { label: `slow ${usual.shortLabel ?? usual.label} to ${nodesLabel(receivers)}`, isNamed: true };
   }
   if (isWhatIf && "to" in part && messageStyleOf(send).role === "copies")
-    return { label: part.value?.text ?? (fieldOf(send, "value") as string | undefined) ?? part.label ?? usual.label, isNamed: true };
+    return {
+      label: part.value?.text ?? (fieldOf(send, "value") as string | undefined) ?? part.label ?? usual.label,
+      isNamed: true,
+    };
   const isUnexplained = part.label === null && (needsName || (isWhatIf && part.value === null));
   if (!isDrawn && !isUnexplained && !(isWhatIf && part.label?.startsWith(send.name) === true)) return {};
   const explanation = script.settled && styleOf(eventLog).explanationOf?.(script.settled, send);
-  if (explanation != null && "to" in part) return { label: explanation, shortLabel: usual.label, isOptional: true };
+  if (explanation != null && "to" in part)
+    return { label: explanation, shortLabel: usual.label, isOptional: true };
   // Its dashes say that a message is under way.
   return "fate" in part && isOnItsWay
     ? { label: usual.shortLabel ?? usual.label, isNamed: true }

@@ -147,7 +147,9 @@ function reworded(eventLog: EventLog, meaning: Meaning, step: NodeStep, script: 
     .find((text) => text !== undefined && text.on !== "message");
   const own =
     single?.text === undefined ? { ...stepWords(eventLog, meaning, step, script), ...single } : single;
-  const usual = styleOf(eventLog).slideLabel(meaning, step, clients !== undefined, eventLog) ?? explanationOf(step, script);
+  const usual =
+    styleOf(eventLog).slideLabel(meaning, step, clients !== undefined, eventLog) ??
+    explanationOf(step, script);
   const label =
     own.text === undefined || (clients !== undefined && isRequest(meaning.lead)) ? usual : own.text || null;
   const name = names?.get(step.events[0]!.id);

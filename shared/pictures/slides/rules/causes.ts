@@ -38,7 +38,11 @@ function changesWithoutMark({ story, nodes }: Diagram): string[] {
     });
 }
 
-function marksWithoutArrow({ story, nodes, from }: Diagram, { eventLog }: Shot, isChanged: boolean): string[] {
+function marksWithoutArrow(
+  { story, nodes, from }: Diagram,
+  { eventLog }: Shot,
+  isChanged: boolean,
+): string[] {
   const { seesInside } = readerOf(eventLog);
   return story.marks.flatMap((mark) => {
     // What a real server sends after a message need not be an answer to it.

@@ -70,11 +70,19 @@ export function* whatIfDeck(
   const runs = yield* playingWhatIfs(source, recorded, whatIfs);
   const outcome = outcomeOf(runs);
   yield 1;
-  const ownFigures = ownFiguresOf(runs);
+  const ownFigures = ownFiguresOf(runs, outcome.events);
   // The picture that the class knows from the lesson comes first. The diagrams behind it show only what is new.
   const opensWithFigure = ownFigures.length > 0 && runs.scenario.picture?.diagram === undefined;
-  const told = (outcome.told ?? [{sentence: outcome.headline, events: outcome.events.slice(-3), isNew: outcome.kind !== "same"}]).filter(({ isNew }) => isNew || !opensWithFigure);
-  const scripts = yield* scriptsOf(runs, ownFigures, told.flatMap(({ events }) => events));
+  const told = (
+    outcome.told ?? [
+      { sentence: outcome.headline, events: outcome.events.slice(-3), isNew: outcome.kind !== "same" },
+    ]
+  ).filter(({ isNew }) => isNew || !opensWithFigure);
+  const scripts = yield* scriptsOf(
+    runs,
+    ownFigures,
+    told.flatMap(({ events }) => events),
+  );
   const pages = yield* pagesOf(runs, scripts, outcome);
   const answer = { caption: outcome.headline, text: outcome.text };
   const diagrams = pages.map((parts, index) => {

@@ -2,7 +2,6 @@
  * Excerpts: the parts of one run's diagram that a slide may show. An excerpt has the rounds that begin in its columns,
  * with their last answers. So the step that ends one round and begins the next may be on two slides.
  */
-import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { isRequest } from "../../../trace/requests.ts";
@@ -77,7 +76,9 @@ export class Excerpts {
   /** The least `end` of an excerpt that draws this event. */
   endFor(event: RecordedEvent): number {
     const index = this.indexOf(event);
-    const own = this.#messages.find(({ send, to }) => (event.type === "send" ? send === event : to === index));
+    const own = this.#messages.find(({ send, to }) =>
+      event.type === "send" ? send === event : to === index,
+    );
     return own !== undefined && own.round < index ? index : Math.min(index + 1, this.count);
   }
 
@@ -86,9 +87,14 @@ export class Excerpts {
     const last = this.lastOf(end);
     const messages = this.#messages.filter(({ round, from, to }) => round < end && (to ?? from) > last);
     const requests = this.#story.bars.filter(
-      ({ asked, answered }) => answered != null && this.indexOf(asked.lead) < end && this.indexOf(answered.lead) > last,
+      ({ asked, answered }) =>
+        answered != null && this.indexOf(asked.lead) < end && this.indexOf(answered.lead) > last,
     );
-    return messages.length + requests.length;
+    // Faults of one moment share a place.
+    const places = [end - 1, end].map(
+      (index) => this.#story.columns.find(({ id }) => id === this.#columns[index]?.id)?.x ?? NaN,
+    );
+    return messages.length + requests.length + Number(places[0] === places[1]);
   }
 
   /** The last column of an excerpt. Beyond `end`, it follows its rounds for as long as nothing else changes. */
@@ -107,24 +113,29 @@ export class Excerpts {
     const eventLog = this.#runUntil(last);
     const shown = this.lastOf(begin);
     const ends = this.#messages
-      .filter(({ round, from, to }) => round < end && from <= last && (round >= begin || (to ?? from) > shown))
+      .filter(
+        ({ round, from, to }) => round < end && from <= last && (round >= begin || (to ?? from) > shown),
+      )
       // A message that only passes over this slide has no end to be drawn at.
       .filter(({ from, to }) => from >= begin || to! <= last)
       .flatMap(({ send }) => [send, ...eventLog.receives(send.message!)]);
-    const marks = new Set<Mark | undefined>([
-      ...ends.filter((event) => this.indexOf(event) >= begin),
-      ...this.#columns.slice(begin, end).filter((_, step) => !this.#isPlain(begin + step)),
-    ].map(({ id }) => this.#story.markOf.get(id)));
+    const marks = new Set<Mark | undefined>(
+      [
+        ...ends.filter((event) => this.indexOf(event) >= begin),
+        ...this.#columns.slice(begin, end).filter((_, step) => !this.#isPlain(begin + step)),
+      ].map(({ id }) => this.#story.markOf.get(id)),
+    );
     // Without its request, a reply has no bar.
     const requests = this.#story.bars
       .filter(({ answered }) => this.#script.clients !== undefined && answered != null && marks.has(answered))
       .flatMap(({ asked }) => asked.events.filter(isRequest));
-    const locals = this.#locals.filter((event) => this.hasMark(event) && marks.has(this.#story.markOf.get(event.id)));
+    const locals = this.#locals.filter(
+      (event) => this.hasMark(event) && marks.has(this.#story.markOf.get(event.id)),
+    );
     return new RunDiagram(eventLog, {
       ...this.#script,
       from: begin === 0 ? this.#script.from! : this.#columns[begin]!,
       exactly: [...ends, ...locals, ...requests].filter(({ id }) => eventLog.event(id) !== undefined),
-      said: this.#saidFrom(begin),
     });
   }
 
@@ -137,7 +148,9 @@ export class Excerpts {
       mark.label === null &&
       this.#messages.some(({ to }) => to === index) &&
       this.#messages.every(({ round }) => round !== index) &&
-      [...bands, ...roles].every(({ node, from, to }) => node !== mark.node || (from !== mark.x && to !== mark.x))
+      [...bands, ...roles].every(
+        ({ node, from, to }) => node !== mark.node || (from !== mark.x && to !== mark.x),
+      )
     );
   }
 
@@ -150,15 +163,5 @@ export class Excerpts {
     return this.#moments.until(
       eventLog.all.findLast(({ type, at }) => type === "lost" && last.at < at && at < next.at) ?? last,
     );
-  }
-
-  /** A node that has crashed before this slide must not seem to crash again. */
-  #saidFrom(begin: number): Map<number, Said> {
-    const earlier = new Set(this.#columns.slice(0, begin).map(({ id }) => id));
-    const crashes = this.#story.faults.filter(({ kind, event }) => kind === "down" && earlier.has(event));
-    return new Map<number, Said>([
-      ...this.#script.said!,
-      ...crashes.map(({ event }) => [event, { text: "still down" }] as const),
-    ]);
   }
 }

@@ -64,13 +64,19 @@ function beginFor(run: Excerpts, event: RecordedEvent, shown: number, size: numb
   const index = run.indexOf(event);
   // A fault has no cause, but it needs something to come after.
   const anchor = event.node === labLane ? Math.max(0, index - 1) : index;
-  const origins = run.originsOf(anchor).filter((origin, step) => index - origin < (step === 0 ? size : size / 2));
+  const origins = run
+    .originsOf(anchor)
+    .filter((origin, step) => index - origin < (step === 0 ? size : size / 2));
   const begin = origins.at(-1) ?? anchor;
   return begin - shown <= gapMax && index - shown < size ? shown : Math.max(begin, shown);
 }
 
 /** Where it ends: behind as many needed events as possible, and where little is under way. */
-function endFor(run: Excerpts, needed: readonly RecordedEvent[], { begin, size, endMin }: Record<"begin" | "size" | "endMin", number>): number {
+function endFor(
+  run: Excerpts,
+  needed: readonly RecordedEvent[],
+  { begin, size, endMin }: Record<"begin" | "size" | "endMin", number>,
+): number {
   const ends = needed.map((event) => run.endFor(event));
   const first = Math.max(begin + 1, ends[0]!, endMin);
   const scoreOf = (end: number) => {

@@ -16,7 +16,11 @@ const isRoutine = ({ kind, events }: Mark): boolean =>
   (kind === "step" || kind === "timer") && !events.some(isReply);
 
 /** The events of the repeats that come after `since`. A round with a needed event stays. */
-export function repeatsIn({ marks, arrows }: Story, since: RecordedEvent, needed: readonly RecordedEvent[]): RecordedEvent[] {
+export function repeatsIn(
+  { marks, arrows }: Story,
+  since: RecordedEvent,
+  needed: readonly RecordedEvent[],
+): RecordedEvent[] {
   const senders = new Map(arrows.map(({ from, to }) => [to, from]));
   const later = marks.filter((mark) => timeOrder(mark.events[0]!, since) > 0 && isRoutine(mark));
   const known = new Set(
@@ -24,6 +28,8 @@ export function repeatsIn({ marks, arrows }: Story, since: RecordedEvent, needed
   );
   const beginningOf = (mark: Mark): Mark => (senders.has(mark) ? beginningOf(senders.get(mark)!) : mark);
   return [...Map.groupBy(marks, beginningOf).values()]
-    .filter((round) => round.every((mark) => known.has(mark) && !mark.events.some((event) => needed.includes(event))))
+    .filter((round) =>
+      round.every((mark) => known.has(mark) && !mark.events.some((event) => needed.includes(event))),
+    )
     .flatMap((round) => round.flatMap(({ events }) => events.filter(({ name }) => name !== "label")));
 }

@@ -12,7 +12,9 @@ const sendsWith = (eventLog: EventLog, event: RecordedEvent): RecordedEvent[] =>
 export function questionOf(eventLog: EventLog, send: RecordedEvent): RecordedEvent | undefined {
   const cause = sendOf(eventLog, stepOf(eventLog, send)[0]!);
   if (cause === undefined || messageStyleOf(send).beginsRound === true) return undefined;
-  const goesBack = sendsWith(eventLog, send).every(({ name, peer }) => name !== send.name || peer === cause.node);
+  const goesBack = sendsWith(eventLog, send).every(
+    ({ name, peer }) => name !== send.name || peer === cause.node,
+  );
   return goesBack && questionOf(eventLog, cause) === undefined ? cause : undefined;
 }
 

@@ -93,7 +93,11 @@ export interface Scripts extends Both<Script> {
 }
 
 /** `named`: the events of the changed run that the sentences above its diagrams name. */
-export function* scriptsOf(runs: WhatIfRuns, figures: readonly Both<Figure>[], named: readonly RecordedEvent[]): Work<Scripts> {
+export function* scriptsOf(
+  runs: WhatIfRuns,
+  figures: readonly Both<Figure>[],
+  named: readonly RecordedEvent[],
+): Work<Scripts> {
   const histories = onBoth((side) => runs[side].eventLog);
   const { differences } = yield* compareRuns(histories, true);
   const lastShared = histories.left.all[runs.shared - 1]!.id;
@@ -151,7 +155,7 @@ export function* scriptsOf(runs: WhatIfRuns, figures: readonly Both<Figure>[], n
       accented: sends,
       said: new Map([
         ...figures.flatMap((both) => milestonesOf(both[side], hitEvents)),
-        ...words[side],
+        ...[...words[side]].filter(([, { text, on }]) => text !== "" || on !== "message"),
         ...(side === "right" ? hits.map(({ whatIf, event }) => [event.id, wordsFor(whatIf)] as const) : []),
       ]),
     };

@@ -65,7 +65,9 @@ export function logTableOf(options: LogsOptions, shot: Shot, cast: readonly Acto
   const held = cast.map(({ member }) => spans.map((span) => entryAt(span, entriesOf(member))));
   const lost = cast.map(({ node }) => spans.map((span) => entryAt(span, entries.lost.get(node))));
   const hasTerms =
-    options.terms ?? (shot.other !== undefined || shown.some((a) => shown.some((b) => a.index === b.index && a.term !== b.term)));
+    options.terms ??
+    (shot.other !== undefined ||
+      shown.some((a) => shown.some((b) => a.index === b.index && a.term !== b.term)));
   const cellOf = (kind: "entry" | "lost", entry: Entry, place: number): Cell => ({
     kind,
     from: place,
