@@ -80,7 +80,7 @@ expect:
   - order: [first vote, power cut, C is answered]
 picture: { logs: { say: { the cut: A and C cannot reach each other } } }
 proof:
-  asked: [Bob is told, C is answered]
+  asked: [Bob is told]
   look: [power cut, C is answered]
   until: Bob is told
   picture:

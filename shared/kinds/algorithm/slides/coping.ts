@@ -1,30 +1,63 @@
 /** Coping: how an algorithm does without a lost or late message. Each sentence is read from the changed run. */
-import { arrivalOf, sentAgain } from "../../../pictures/slides/what-if/coping.ts";
-import { localsOf, type SettledRun } from "../../../pictures/slides/what-if/facts.ts";
+import { describeSend } from "../../../pictures/slides/what-if/aims.ts";
+import { arrivalOf, overtakersOf, sentAgain } from "../../../pictures/slides/what-if/coping.ts";
+import {
+  firstOf,
+  localsOf,
+  type SettledRun,
+  type Statement,
+  stating,
+} from "../../../pictures/slides/what-if/facts.ts";
+import { stepOf } from "../../../pictures/story/steps.ts";
+import { listed } from "../../../text/listed.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 
 const ballotOf = ({ detail }: RecordedEvent): number => Number(detail?.["ballot"]);
 
+/** The answers that a proposer has for a ballot by the time of one of its events. */
+export const answersBefore = (
+  run: SettledRun,
+  { node, id }: RecordedEvent,
+  name: string,
+  ballot: number,
+): RecordedEvent[] =>
+  run.eventLog
+    .lane(node)
+    .filter(
+      (event) =>
+        event.type === "receive" && event.name === name && event.id < id && ballotOf(event) === ballot,
+    );
+
 /** What becomes of the message's ballot while the message is missing. */
-function inPaxos(run: SettledRun, send: RecordedEvent): string | null {
-  if (!["PREPARE", "PROMISE", "ACCEPT", "ACCEPTED"].includes(send.name)) return null;
+function inPaxos(run: SettledRun, send: RecordedEvent): Statement[] {
+  if (send.name === "CHOSEN") return stating(`This message only tells ${send.peer} what is chosen already.`);
   const proposer = ["PREPARE", "ACCEPT"].includes(send.name) ? send.node : send.peer!;
   const ballot = ballotOf(send);
   const isFirstPhase = ["PREPARE", "PROMISE"].includes(send.name);
   for (const event of run.eventLog.lane(proposer).filter(({ id }) => id < arrivalOf(run, send))) {
     const sent = event.type === "send" ? event.name : null;
-    if (sent === "PREPARE" && ballotOf(event) > ballot)
-      return `${proposer} does not finish ballot ${ballot}, and tries again with ballot ${ballotOf(event)}.`;
-    if (isFirstPhase && sent === "ACCEPT" && ballotOf(event) === ballot)
-      return `${proposer} has promises from a majority without this message.`;
-    if (!isFirstPhase && isLocal(event, "output"))
-      return `${proposer} learns the result without this message.`;
+    if (sent === "PREPARE" && event.id > send.id && ballotOf(event) > ballot)
+      return stating(
+        `${proposer} gets no majority for ballot ${ballot}, and tries again with ballot ${ballotOf(event)}.`,
+        event,
+      );
+    const endsPhase = isFirstPhase
+      ? sent === "ACCEPT" && ballotOf(event) === ballot
+      : isLocal(event, "output");
+    const answers = endsPhase ? answersBefore(run, event, isFirstPhase ? "PROMISE" : "ACCEPTED", ballot) : [];
+    if (answers.length > run.record.nodes.length / 2)
+      return stating(
+        `${proposer} does not need this message: the answers of ${listed(answers.map(({ peer }) => peer!).sort())} make a majority.`,
+        ...answers,
+      );
   }
-  return null;
+  return stating(
+    `${proposer} waits for the answer to ballot ${ballot}, and starts no higher ballot meanwhile.`,
+  );
 }
 
-function inTime(run: SettledRun, send: RecordedEvent): string | null {
+function inTime(run: SettledRun, send: RecordedEvent): Statement[] {
   const arrival = arrivalOf(run, send);
   const timesOut = localsOf(run, "state").some(
     (event) =>
@@ -32,10 +65,39 @@ function inTime(run: SettledRun, send: RecordedEvent): string | null {
       event.id < arrival &&
       detailOf(event, "state").handler?.startsWith("timers.") === true,
   );
-  return arrival === Infinity || timesOut
-    ? null
-    : "The message still arrives, and no timeout changes a node's state meanwhile.";
+  if (arrival === Infinity || timesOut) return [];
+  const overtaker = overtakersOf(run, send).find(({ name }) => [name, send.name].includes("MARKER"));
+  return overtaker === undefined
+    ? stating(`${send.peer} still gets the message, only later, and no timeout comes between.`)
+    : stating(
+        `${describeSend(run.scenario, run.eventLog, overtaker)} overtakes the late message.`,
+        overtaker,
+      );
 }
 
-export const copingWith = (run: SettledRun, send: RecordedEvent): string | null =>
-  (run.record.kind === "paxos" ? inPaxos(run, send) : sentAgain(run, send)) ?? inTime(run, send);
+/** A timer that changes a node's label while the message is missing, and does not in the lesson. */
+function timeoutFor(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
+  const label = localsOf(run, "label")
+    .filter(({ id }) => id > run.lastShared && id < arrivalOf(run, send))
+    .filter(({ node }) => node === send.node || node === send.peer)
+    .find((event) => stepOf(run.eventLog, event)[0]!.name === "timer");
+  if (label === undefined) return [];
+  const { text } = detailOf(label, "label");
+  const isUsual = localsOf(lesson, "label").some(
+    (event) =>
+      event.node === label.node &&
+      detailOf(event, "label").text === text &&
+      event.at <= label.at &&
+      event.id > run.lastShared,
+  );
+  return isUsual
+    ? []
+    : stating(`Without the message, ${label.node} times out, and its state becomes “${text}”.`, label);
+}
+
+export function copingWith(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
+  if (run.record.kind === "paxos") return inPaxos(run, send);
+  // The result of a commit has its own words for a timeout.
+  const timeout = run.record.kind === "two-phase-commit" ? [] : timeoutFor(run, send, lesson);
+  return firstOf(timeout, sentAgain(run, send), inTime(run, send));
+}

@@ -44,7 +44,7 @@ function propertyFacts({ record, eventLog }: SettledRun): Fact[] {
     ...unmet.map((name): Fact => ({
       topic: name,
       sentence: `The property “${name}” is false in the end.`,
-      role: "detail",
+      role: "untold",
     })),
   ];
 }
@@ -55,15 +55,8 @@ const courseFacts = (run: SettledRun): Fact[] =>
     const states = withoutRepeats(labels.map((event) => `“${detailOf(event, "label").text}”`));
     const outputs = textsOf(run, node, "output").join(", then ") || "nothing";
     return [
-      { topic: `outputs of ${node}`, sentence: `${node} outputs ${outputs}.`, role: "detail" },
+      { topic: `outputs of ${node}`, sentence: `${node} outputs ${outputs}.`, role: "untold" },
       { topic: `states of ${node}`, sentence: `${node}: ${states.join(", ")}`, role: "untold" },
-      ...textsOf(run, node, "label")
-        .slice(-1)
-        .map((last): Fact => ({
-          topic: `last state of ${node}`,
-          sentence: `${node} ends in the state “${last}”.`,
-          role: "detail",
-        })),
     ];
   });
 
@@ -97,10 +90,6 @@ export const algorithmOutcome: KindOutcome = {
   settledAt,
   facts: (run) => [...resultsOf(run), ...propertyFacts(run), ...courseFacts(run)],
   copingWith,
-  remarkOnCrash(run, node) {
-    const state = textsOf(run, node, "label").at(-1);
-    return state === undefined ? null : `${node} has reached the state “${state}” when it crashes.`;
-  },
   brokenAssumption(run, whatIf) {
     const assumed = assumedIn(run, whatIf);
     return assumed && `The change breaks the assumption that ${assumed}.`;

@@ -8,6 +8,8 @@ import {
   type Fact,
   localsOf,
   type SettledRun,
+  type Statement,
+  stating,
   withoutRepeats,
   withVerb,
 } from "../../../pictures/slides/what-if/facts.ts";
@@ -16,6 +18,7 @@ import { listed } from "../../../text/listed.ts";
 import { isRecord, texts } from "../../../trace/detail.ts";
 import type { Detail, RecordedEvent } from "../../../trace/event.ts";
 import { detailOf, fieldOf, isLocal } from "../../../trace/typed.ts";
+import { answersBefore } from "./coping.ts";
 
 const textOf = (event: RecordedEvent): string => String(fieldOf(event, "text"));
 
@@ -62,6 +65,20 @@ const waits = (nodes: readonly NodeId[], what: (node: NodeId) => string): Fact[]
         },
       ];
 
+/** Why a coordinator aborts although nobody has voted no. */
+function abortIn(run: SettledRun, coordinator: NodeId): Statement[] {
+  const decision = localsOf(run, "state").find(
+    (event) =>
+      event.node === coordinator && Object.values(detailOf(event, "state").disk ?? {}).includes("abort"),
+  );
+  const { handler } = detailOf(decision, "state");
+  if (handler === "timers.timeout")
+    return stating(`${coordinator} times out before it has all votes.`, decision);
+  return handler === "start"
+    ? stating(`${coordinator} finds no decision on its disk, so it aborts.`, decision)
+    : [];
+}
+
 function twoPhaseCommit(run: SettledRun): Fact[] {
   const { nodes } = run.record;
   const coordinator = nodes[0]!;
@@ -84,29 +101,46 @@ function twoPhaseCommit(run: SettledRun): Fact[] {
     blocked.length === 0
       ? ""
       : ` ${withVerb(blocked, "has voted yes, and stays", "have voted yes, and stay")} blocked.`;
-  const timesOut = localsOf(run, "state").some(
-    (event) => detailOf(event, "state").handler === "timers.timeout",
-  );
-  const reasons = timesOut
-    ? [{ topic: "timeout", sentence: `${coordinator} times out before it has all votes.` }]
-    : [];
   return [
-    answer(`${before}${decisions}.${after}`),
-    ...reasons,
+    { ...answer(`${before}${decisions}.${after}`), reasons: () => abortIn(run, coordinator) },
     ...waits(blocked, () => `the decision of ${coordinator}`),
   ];
 }
 
+/** Why the proposer of a ballot asks for its value. */
+function proposalIn(run: SettledRun, ballot: number): Statement[] {
+  const proposal = run.eventLog.all.find(
+    ({ name, detail }) => name === "ACCEPT" && detail?.["ballot"] === ballot,
+  )!;
+  const value = proposal.detail!["value"] as string;
+  const promises = answersBefore(run, proposal, "PROMISE", ballot);
+  const report = promises.find(
+    ({ detail }) => isRecord(detail?.["accepted"]) && detail["accepted"]["value"] === value,
+  );
+  const promisers = listed(promises.map(({ peer }) => peer!).sort());
+  return stating(
+    report === undefined
+      ? `${promisers} report no accepted value, so ${proposal.node} proposes its own.`
+      : `${proposal.node} must propose “${value}”, the latest value that ${promisers} report.`,
+    ...promises,
+  );
+}
+
 /** The first value that a majority has accepted in one ballot. */
-function choiceIn(run: SettledRun): string | null {
-  const acceptors = new Map<unknown, Set<NodeId>>();
+function choiceIn(run: SettledRun): Fact | null {
+  const acceptances = new Map<number, RecordedEvent[]>();
   for (const event of localsOf(run, "state")) {
     const vote = detailOf(event, "state").disk?.["accepted"];
     if (!isRecord(vote)) continue;
-    const nodes = (acceptors.get(vote["ballot"]) ?? new Set<NodeId>()).add(event.node);
-    acceptors.set(vote["ballot"], nodes);
-    if (nodes.size > run.record.nodes.length / 2)
-      return `“${vote["value"] as string}” is chosen: ${withVerb([...nodes].sort(), "accepts")} it in ballot ${vote["ballot"] as number}.`;
+    const ballot = vote["ballot"] as number;
+    const earlier = acceptances.get(ballot) ?? [];
+    if (earlier.some(({ node }) => node === event.node)) continue;
+    const events = [...earlier, event];
+    acceptances.set(ballot, events);
+    if (events.length <= run.record.nodes.length / 2) continue;
+    const acceptors = withVerb(events.map(({ node }) => node).sort(), "accepts");
+    const sentence = `“${vote["value"] as string}” is chosen: ${acceptors} it in ballot ${ballot}.`;
+    return { ...answer(sentence), events, reasons: () => (ballot > 1 ? proposalIn(run, ballot) : []) };
   }
   return null;
 }
@@ -121,8 +155,16 @@ function paxos(run: SettledRun): Fact[] {
   const lateArrivals = events.filter(
     ({ type, at }) => type === "receive" && at > (span!.from + span!.to) / 2,
   );
+  const refusals = run.eventLog.all.filter(
+    ({ type, name, id }) => type === "receive" && name === "REJECT" && id > run.lastShared,
+  );
   if (choice === null && lateArrivals.some(({ name }) => name === "REJECT"))
-    return [answer(`Nothing is chosen: ${listed(proposers)} keep outbidding each other.`)];
+    return [
+      {
+        ...answer(`Nothing is chosen: ${listed(proposers)} keep outbidding each other.`),
+        events: refusals.slice(0, 2),
+      },
+    ];
   const unheard = (node: NodeId) =>
     nodes.filter(
       (other) => other !== node && !lateArrivals.some((event) => event.node === node && event.peer === other),
@@ -136,7 +178,18 @@ function paxos(run: SettledRun): Fact[] {
       ...waiting,
     ];
   const learning = learners.length === 0 ? "No node learns" : withVerb(learners, "learns");
-  return [answer(`${choice} ${learning} that.`), ...waiting];
+  return [
+    {
+      ...choice,
+      sentence: `${choice.sentence} ${learning} that.`,
+      events: [...choice.events!, ...localsOf(run, "output")],
+      ...(learners.length === 0 && {
+        reasons: () =>
+          stating("Acceptors answer only the proposer, which never gets a majority of these answers."),
+      }),
+    },
+    ...waiting,
+  ];
 }
 
 function chandyLamport(run: SettledRun): Fact[] {
@@ -161,7 +214,7 @@ function ricartAgrawala(run: SettledRun): Fact[] {
   const order =
     later.length === 0 ? `Only ${first} enters.` : `${first} enters first, then ${later.join(", then ")}.`;
   return [
-    answer(first === undefined ? "Nobody enters." : order),
+    { ...answer(first === undefined ? "Nobody enters." : order), events: turnsAs(run, "inside") },
     ...waits(
       upWith(run, "wanting"),
       (node) => `the OK of ${listedOr(silentTo(run, node, "OK"), "another node")}`,
@@ -207,7 +260,7 @@ function bullyElection(run: SettledRun): Fact[] {
     ({ node, id }) => id > run.start.id && node === (later.at(-1) ?? first),
   );
   return [
-    answer(`${order}${isRestarted ? " after its restart" : ""}.`),
+    { ...answer(`${order}${isRestarted ? " after its restart" : ""}.`), events: turnsAs(run, "leader") },
     ...rivalsIn(run),
     { topic: "beliefs", sentence: `In the end, ${beliefs}.` },
   ];
@@ -215,14 +268,15 @@ function bullyElection(run: SettledRun): Fact[] {
 
 function primaryBackup(run: SettledRun): Fact[] {
   const confirmed = localsOf(run, "output").map(textOf);
+  const logs = run.up.map((node) => texts(stateOf(run, node)["log"]));
+  const isKept = logs.length > 0 && logs.every((log) => confirmed.every((value) => log.includes(value)));
+  const values = withVerb(
+    confirmed.map((value) => `“${value}”`),
+    "is",
+    "are",
+  );
   const opening =
-    confirmed.length === 0
-      ? "No write is confirmed"
-      : `${withVerb(
-          confirmed.map((value) => `“${value}”`),
-          "is",
-          "are",
-        )} confirmed`;
+    confirmed.length === 0 ? "No write is confirmed" : `${values} confirmed${isKept ? ", and not lost" : ""}`;
   const ends = byPredicate(
     run.up,
     (node) =>
@@ -286,4 +340,14 @@ const results: Readonly<Record<string, (run: SettledRun) => Fact[]>> = {
   "byzantine-generals": byzantineGenerals,
 };
 
-export const resultsOf = (run: SettledRun): Fact[] => results[run.record.kind!]?.(run) ?? [];
+/** Unless it names its own events, an answer rests on the outputs and on the last state of each node. */
+export function resultsOf(run: SettledRun): Fact[] {
+  const labels = localsOf(run, "label").filter(({ id }) => id > run.start.id);
+  const events = [
+    ...localsOf(run, "output").filter(({ id }) => id > run.start.id),
+    ...run.record.nodes.flatMap((node) => labels.findLast((label) => label.node === node) ?? []),
+  ];
+  return (results[run.record.kind!]?.(run) ?? []).map((fact) =>
+    fact.role === "answer" ? { events, ...fact } : fact,
+  );
+}

@@ -1,6 +1,6 @@
 /** The register's part of a what-if: the answers of its clients, and the copies in the end. */
 import { clientFacts, valuesText } from "../../../pictures/slides/what-if/client-facts.ts";
-import { answeredAnyway, sentAgain } from "../../../pictures/slides/what-if/coping.ts";
+import { quorumAround, type QuorumSize } from "../../../pictures/slides/what-if/quorums.ts";
 import {
   byPredicate,
   type Fact,
@@ -10,6 +10,8 @@ import {
 } from "../../../pictures/slides/what-if/facts.ts";
 import { fieldOf } from "../../../trace/typed.ts";
 
+const majority: QuorumSize = ({ record }) => Math.floor(record.nodes.length / 2) + 1;
+
 const copyFacts = (run: SettledRun): Fact[] =>
   [...Map.groupBy(localsOf(run, "stored"), ({ key }) => key)].map(([key, stored]) => {
     const copies = byPredicate(run.up, (node) => {
@@ -17,12 +19,12 @@ const copyFacts = (run: SettledRun): Fact[] =>
       const value = last && fieldOf(last, "value");
       return `holds ${valuesText(typeof value === "string" ? [value] : [])}`;
     });
-    return { topic: `copies of ${key}`, sentence: `In the end, ${copies}.` };
+    return { topic: `copies of ${key}`, sentence: `In the end, ${copies}.`, isOfEnd: true };
   });
 
 export const registerOutcome: KindOutcome = {
   settlesWithin: () => 3_000,
   settledAt: (events, from) => Math.max(from, events.findLast(({ name }) => name === "stored")?.at ?? from),
-  copingWith: (run, send) => sentAgain(run, send) ?? answeredAnyway(run, send),
-  facts: (run) => [...clientFacts(run), ...copyFacts(run)],
+  copingWith: (run, send) => quorumAround(run, send, majority),
+  facts: (run) => [...clientFacts(run, majority), ...copyFacts(run)],
 };

@@ -5,6 +5,7 @@ import { capitalised } from "../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { shortened } from "../../story/labels.ts";
 import { type Fact, localsOf, type SettledRun } from "./facts.ts";
+import { quorumOf, type QuorumSize } from "./quorums.ts";
 
 const valueMax = 24;
 
@@ -41,7 +42,7 @@ function resultsText(results: readonly string[]): string {
 }
 
 /** The latest first, because a lesson leads up to its last request. */
-export function clientFacts(run: SettledRun): Fact[] {
+export function clientFacts(run: SettledRun, sizeOf: QuorumSize): Fact[] {
   const { calls, span } = run.record;
   const ends = [...localsOf(run, "request"), ...localsOf(run, "reply")];
   const isTold = ({ call, returnedAt, outcome }: CallRecord) =>
@@ -56,7 +57,8 @@ export function clientFacts(run: SettledRun): Fact[] {
       topic: subject,
       sentence: `${subject} ${resultsText(own.map(resultOf))}.`,
       otherwise: `${subject} is never made.`,
-      askedAt: own[0]!.invokedAt,
+      askedAt: span!.from + own[0]!.invokedAt,
+      reasons: () => quorumOf(run, own.findLast(({ outcome }) => outcome !== "ok") ?? own[0]!, sizeOf),
       events: ends.filter(isOwn),
     };
   });

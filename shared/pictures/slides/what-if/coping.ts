@@ -1,11 +1,17 @@
-/** Coping: reasons why a lost or late message does no harm, for any kind of node. Each is read from the changed run. */
+/** Coping: what follows from a lost or late message, for any kind of node. Each sentence is read from the changed run. */
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { fieldOf } from "../../../trace/typed.ts";
-import { localsOf, type SettledRun } from "./facts.ts";
+import { stepOf } from "../../story/steps.ts";
+import { type SettledRun, type Statement, stating } from "./facts.ts";
 
 /** The id of the event in which a message arrives, or infinity. */
 export const arrivalOf = ({ eventLog }: SettledRun, send: RecordedEvent): number =>
   eventLog.receives(send.message!)[0]?.id ?? Infinity;
+
+/** The send of the message whose arrival leads to this event. */
+export function triggerOf({ eventLog }: SettledRun, event: RecordedEvent): RecordedEvent | undefined {
+  const [first] = stepOf(eventLog, event);
+  return first?.type === "receive" ? eventLog.send(first.message!) : undefined;
+}
 
 /** The later sends on the same link that arrive before this one does. */
 export const overtakersOf = (run: SettledRun, send: RecordedEvent): RecordedEvent[] =>
@@ -17,17 +23,18 @@ export const overtakersOf = (run: SettledRun, send: RecordedEvent): RecordedEven
 const contentOf = ({ name, key, request, detail }: RecordedEvent): string =>
   JSON.stringify([name, key, request, detail]);
 
-export const sentAgain = (run: SettledRun, send: RecordedEvent): string | null =>
-  overtakersOf(run, send).some((later) => contentOf(later) === contentOf(send))
-    ? `${send.node} sends the same message again, and ${send.peer} gets that one.`
-    : null;
-
-/** For a message of a request that succeeds. */
-export function answeredAnyway(run: SettledRun, send: RecordedEvent): string | null {
-  if (send.request === undefined) return null;
-  const reply = localsOf(run, "reply").find(({ request }) => request === send.request);
-  if (reply === undefined || fieldOf(reply, "ok") !== true) return null;
-  return reply.id < arrivalOf(run, send)
-    ? `${reply.node} does not need this message to answer its client.`
-    : "The message still arrives before the request times out.";
+/** An answer is repeated only because its question is. */
+export function sentAgain(run: SettledRun, send: RecordedEvent): Statement[] {
+  const again = overtakersOf(run, send).find((later) => contentOf(later) === contentOf(send));
+  if (again === undefined) return [];
+  const question = triggerOf(run, again);
+  return question !== undefined && question.node === send.peer && question.name === triggerOf(run, send)?.name
+    ? stating(`${send.peer} tries again, and this time the answer of ${send.node} arrives.`, question, again)
+    : stating(`${send.node} sends the message again, and ${send.peer} gets that one.`, again);
 }
+
+/** `answers`: the arrivals that a node has counted. True if the message is one of them, or has asked for one. */
+export const isCounted = (run: SettledRun, send: RecordedEvent, answers: readonly RecordedEvent[]): boolean =>
+  answers
+    .flatMap(({ message }) => run.eventLog.send(message!) ?? [])
+    .some((answer) => answer === send || triggerOf(run, answer) === send);

@@ -7,14 +7,25 @@ import { listed } from "../../../text/listed.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 
-export interface Fact {
+export interface Statement {
+  readonly sentence: string;
+  /** What the sentence names, and a diagram should show. Either end stands for a message. */
+  readonly events?: readonly RecordedEvent[];
+}
+
+export interface Fact extends Statement {
   /** Pairs the facts of two runs. */
   readonly topic: string;
-  readonly sentence: string;
+  /** The topic of a fact that tells this too. */
+  readonly partOf?: string;
   /** What is said of a run that has no fact of this topic. */
   readonly otherwise?: string;
-  /** The fact answers a lesson that asks about one of these. */
-  readonly events?: readonly RecordedEvent[];
+  /** The fact answers a lesson that asks about one of these. By default, they are its `events`. */
+  readonly subjects?: readonly RecordedEvent[];
+  /** Why it is so. */
+  readonly reasons?: () => Statement[];
+  /** It describes the end of the run, so its events alone do not settle it. */
+  readonly isOfEnd?: boolean;
   /** When a client asked. Of several requests that end otherwise, the earliest is told first. */
   readonly askedAt?: TimeMs;
   /**
@@ -22,11 +33,9 @@ export interface Fact {
    * - "answer": it answers any lesson that has it.
    * - "alarm": it is in the headline when its topic is new.
    * - "wait": it says who waits for whom.
-   * - "aside": it is told below the headline.
-   * - "detail": it is told only when nothing else differs.
-   * - "untold": it is only compared.
+   * - "untold": it is only compared, unless the lesson asks about it.
    */
-  readonly role?: "violation" | "answer" | "alarm" | "wait" | "aside" | "detail" | "untold";
+  readonly role?: "violation" | "answer" | "alarm" | "wait" | "untold";
 }
 
 export interface SettledRun {
@@ -37,6 +46,8 @@ export interface SettledRun {
   readonly verdict: RunVerdict;
   /** What comes before this event only sets the scene. */
   readonly start: RecordedEvent;
+  /** The id of the last event before the change. */
+  readonly lastShared: number;
   /** The nodes that run at the end. */
   readonly up: readonly NodeId[];
 }
@@ -52,10 +63,21 @@ export interface KindOutcome {
   /** A sentence, if the what-if breaks an assumption of the protocol. */
   brokenAssumption?(run: SettledRun, whatIf: WhatIf): string | null;
   /** How the protocol copes with a lost or late message, if the events show it. */
-  copingWith(run: SettledRun, send: RecordedEvent): string | null;
-  /** What a crashed node had done by then, or how the others do without it. */
-  remarkOnCrash?(run: SettledRun, node: NodeId, kill: RecordedEvent): string | null;
+  copingWith(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[];
+  /** How the others do without a crashed node. */
+  remarkOnCrash?(run: SettledRun, node: NodeId, kill: RecordedEvent): Statement[];
 }
+
+export const stating = (sentence: string, ...events: (RecordedEvent | undefined)[]): Statement[] => [
+  { sentence, events: events.filter((event) => event !== undefined) },
+];
+
+/** The first that says anything. */
+export const firstOf = (...choices: Statement[][]): Statement[] =>
+  choices.find(({ length }) => length > 0) ?? [];
+
+export const withRole = (facts: readonly Fact[], role: Fact["role"]): Fact[] =>
+  facts.filter((fact) => fact.role === role);
 
 export const localsOf = ({ eventLog }: SettledRun, name: string): RecordedEvent[] =>
   eventLog.all.filter((event) => event.type === "local" && event.name === name);

@@ -52,17 +52,23 @@ function isOnlyTimed({ when, do: actions }: Step): boolean {
   );
 }
 
+const acts = (step: Step): boolean => step.do.some(({ name }) => name !== "note");
+const campaigns = (step: Step): boolean => step.do.some(({ name }) => name === "campaign");
+
 /** The scenario of the changed run. `recorded` is the lesson's own. */
 export function unstaged(lesson: Scenario, recorded: EventLog, whatIfs: readonly WhatIf[]): Scenario {
   const begun = recorded.lab.filter(({ name }) => name === "step");
   const timeOf = (step: number): TimeMs => (step < 0 ? recorded.first : (begun[step]?.at ?? recorded.last));
   const delayMs = whatIfs.reduce((sum, whatIf) => sum + ("delay" in whatIf ? whatIf.delay.by : 0), 0);
+  // An election by hand stands for a timer, which waits for no message. If it came late, it would meet the real timers.
+  const lastCampaign = lesson.steps.findLastIndex(campaigns);
   const steps = lesson.steps.map((step, index): Step => {
     if (step.when === undefined) return step;
     const waitedMs = Math.ceil(timeOf(index) - timeOf(index - 1));
-    return { ...step, within: waitedMs + (isOnlyTimed(step) ? 1 : delayMs + patienceMs) };
+    const keepsTime = isOnlyTimed(step) || campaigns(step) || (index < lastCampaign && !acts(step));
+    return { ...step, within: waitedMs + (keepsTime ? 1 : delayMs + patienceMs) };
   });
-  const lastAct = steps.findLastIndex((step) => step.do.some(({ name }) => name !== "note"));
+  const lastAct = steps.findLastIndex(acts);
   return {
     ...lesson,
     steps,

@@ -1,7 +1,13 @@
 /** Facts about the store's small application: its messages, broadcasts, timestamps, ids and snapshots. */
 import { filledInWords } from "../../../../pictures/slides/diagram/fill-in.ts";
 import { quoted } from "../../../../pictures/slides/what-if/client-facts.ts";
-import { type Fact, localsOf, type SettledRun, withVerb } from "../../../../pictures/slides/what-if/facts.ts";
+import {
+  type Fact,
+  localsOf,
+  type SettledRun,
+  stating,
+  withVerb,
+} from "../../../../pictures/slides/what-if/facts.ts";
 import { labelled } from "../../../../scenario/match.ts";
 import { listed } from "../../../../text/listed.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
@@ -27,15 +33,18 @@ const concurrencyFacts = ({ scenario, eventLog, verdict }: SettledRun): Fact[] =
     const named = labels.flatMap(({ name, match }) => {
       if ("action" in match || match.text === undefined) return [];
       const words = `${match.node}'s ${match.type === "send" || match.type === "receive" ? `${match.type} of` : "event"} ${match.text}`;
-      return { words, happens: labelled(eventLog.all, scenario.label, name) !== undefined };
+      return { words, event: labelled(eventLog.all, scenario.label, name) };
     });
     if (named.length < labels.length) return [];
-    const absent = named.filter(({ happens }) => !happens).map(({ words }) => words);
+    const absent = named.filter(({ event }) => event === undefined).map(({ words }) => words);
     const sentence =
       absent.length > 0
         ? `${withVerb(absent, "never happens")}, so there is nothing to order.`
         : `${listed(named.map(({ words }) => words))} are ${verdict.results[index]!.verdict === "holds" ? "" : "not "}concurrent.`;
-    return [{ topic: `concurrent ${index}`, sentence, role: "answer" }];
+    const events = named.flatMap(({ event }) => event ?? []);
+    const isConcurrent = absent.length === 0 && verdict.results[index]!.verdict === "holds";
+    const reasons = () => (isConcurrent ? stating("No chain of messages leads from one to the other.") : []);
+    return [{ topic: `concurrent ${index}`, sentence, role: "answer", events, reasons }];
   });
 
 /** Only a run with a wrong clock has it. */
@@ -49,6 +58,7 @@ function timestampFacts(run: SettledRun): Fact[] {
       topic: "timestamps",
       sentence: `By their timestamps, ${sorted.map(textOf).join(" comes before ")}.`,
       otherwise: "Fewer than two messages are sent, so there is nothing to sort.",
+      events: sent,
       role: "answer",
     },
   ];
@@ -63,15 +73,16 @@ function deliveryFacts(run: SettledRun): Fact[] {
     const shown = events.map(textOf);
     const missing = sent.map(textOf).filter((text) => !shown.includes(text));
     const never = shown.length > 0 && missing.length > 0 ? `, and never ${missing.join(" or ")}` : "";
-    const held = arrivalsOf(run, "BROADCAST")
-      .filter((event) => event.node === node && missing.includes(textOf(event)))
-      .map(textOf);
+    const arrivals = arrivalsOf(run, "BROADCAST").filter((event) => event.node === node);
+    const isInOrder = shown.length > 1 && arrivals.map(textOf).join() === shown.join();
+    const held = arrivals.map(textOf).filter((text) => missing.includes(text));
     const awaited = sent.find((event) => missing.includes(textOf(event)) && !held.includes(textOf(event)));
     const facts: Fact[] = [
       {
         topic: `shown at ${node}`,
         sentence: `${node} shows ${shown.join(", then ") || "nothing"}${never}.`,
         otherwise: `${node} shows nothing.`,
+        reasons: () => (isInOrder ? stating(`${node} shows each message as it arrives.`, ...arrivals) : []),
         events,
       },
     ];
@@ -79,6 +90,7 @@ function deliveryFacts(run: SettledRun): Fact[] {
       facts.push({
         topic: `held at ${node}`,
         sentence: `${node} holds back ${listed(held)}, and waits for ever for ${textOf(awaited)} from ${awaited.node}.`,
+        events: arrivals,
         role: "wait",
       });
     return facts;
@@ -118,22 +130,27 @@ function snapshotFacts(run: SettledRun): Fact[] {
     const send = run.eventLog.send(arrival.message!)!;
     return `${send.node} sends ${textOf(send)} ${sideOf(send)} saving its state, and ${arrival.node} receives it ${sideOf(arrival)} saving its own.`;
   });
-  const savers = [...new Set(cuts.map(({ node }) => node))].sort();
+  const missing = run.record.nodes.filter((node) => !cuts.some((cut) => cut.node === node));
+  const gap = `The snapshot is never complete: ${withVerb(missing, "never saves its", "never save their")} state.`;
   return [
     {
       topic: "snapshot",
-      sentence: crossings[0] ?? "The snapshot shows no message as received, because none arrives.",
+      sentence:
+        missing.length > 0
+          ? gap
+          : (crossings[0] ?? "All nodes save their state, and no message crosses the snapshot."),
       otherwise: "No snapshot is taken.",
       role: "answer",
-    },
-    {
-      topic: "savers",
-      sentence: `${savers.length < run.record.nodes.length ? "Only " : ""}${withVerb(savers, "saves its", "save their")} state.`,
+      events: [...cuts, ...arrivalsOf(run, "TELL")],
+      reasons: () =>
+        missing
+          .filter((node) => run.up.includes(node))
+          .flatMap((node) => stating(`No message that tells of the snapshot reaches ${node}.`)),
     },
   ];
 }
 
 export const applicationFacts = (run: SettledRun): Fact[] =>
-  [concurrencyFacts, timestampFacts, snapshotFacts, deliveryFacts, idFacts, messageFacts].flatMap((factsOf) =>
+  [concurrencyFacts, timestampFacts, snapshotFacts, messageFacts, deliveryFacts, idFacts].flatMap((factsOf) =>
     factsOf(run),
   );

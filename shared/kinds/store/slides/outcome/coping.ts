@@ -1,17 +1,28 @@
 /** Coping: how the store does without a message or a node. Each sentence is read from the changed run. */
 import type { NodeId } from "../../../../ids.ts";
 import {
-  answeredAnyway,
+  isCounted,
+  triggerOf,
   arrivalOf,
   overtakersOf,
   sentAgain,
 } from "../../../../pictures/slides/what-if/coping.ts";
-import { localsOf, type SettledRun } from "../../../../pictures/slides/what-if/facts.ts";
+import {
+  firstOf,
+  localsOf,
+  type SettledRun,
+  type Statement,
+  stating,
+} from "../../../../pictures/slides/what-if/facts.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import { detailOf, isLocal } from "../../../../trace/typed.ts";
-import { gossipInstead } from "./membership.ts";
-
-const numberIn = ({ detail }: RecordedEvent, name: string): number => Number(detail?.[name]);
+import { quorumAround } from "../../../../pictures/slides/what-if/quorums.ts";
+import { listed } from "../../../../text/listed.ts";
+import { requestOf } from "../../../../trace/requests.ts";
+import { numberIn } from "../../trace/raft/state.ts";
+import { campaignAround, electionsBefore, electionsIn } from "./campaigns.ts";
+import { gossipInstead, gossipWithout } from "./membership.ts";
+import { confirmationsOf } from "./raft.ts";
+import { quorumSize } from "./replicas.ts";
 
 /** The index of the last entry that an APPEND carries, or that its answer confirms. */
 const lastIndexIn = (send: RecordedEvent): number =>
@@ -19,68 +30,120 @@ const lastIndexIn = (send: RecordedEvent): number =>
     ? numberIn(send, "previousIndex") + numberIn(send, "entries")
     : numberIn(send, "match");
 
-/** The events of a node while the message is missing. */
-const meanwhile = (run: SettledRun, send: RecordedEvent, node: NodeId): RecordedEvent[] =>
-  run.eventLog.lane(node).filter(({ id }) => id > send.id && id < arrivalOf(run, send));
+const majorityText = (leader: NodeId, confirmations: readonly RecordedEvent[]): string =>
+  `${listed([leader, ...confirmations.map(({ peer }) => peer!)].sort())} make a majority`;
 
-function withoutVote(run: SettledRun, send: RecordedEvent): string | null {
-  if (overtakersOf(run, send).some(({ name }) => name === send.name)) return null;
-  const candidate = send.name.endsWith("REPLY") ? send.peer! : send.node;
-  const wins = meanwhile(run, send, candidate)
-    .map((event) => detailOf(event, "raft-role"))
-    .some(({ role, term }) => role === "leader" && term === numberIn(send, "term"));
-  return wins ? `${candidate} gets a majority without this message.` : null;
-}
-
-function withoutEntry(run: SettledRun, send: RecordedEvent): string | null {
+/** How the follower gets the entry after all, or the leader its confirmation. */
+function entryAgain(run: SettledRun, send: RecordedEvent): Statement[] {
   const index = lastIndexIn(send);
-  const isEntry = send.name === "APPEND";
-  if (isEntry && numberIn(send, "entries") === 0) return null;
-  const leader = isEntry ? send.node : send.peer!;
   const again = overtakersOf(run, send).find(
     (later) =>
       later.name === send.name &&
       numberIn(later, "term") === numberIn(send, "term") &&
       lastIndexIn(later) >= index &&
-      (!isEntry || numberIn(later, "previousIndex") < index),
+      numberIn(later, "previousIndex") < index,
   );
-  const before = run.eventLog.lane(leader).filter(({ id }) => id < arrivalOf(run, again ?? send));
-  const commit = before.findIndex(
-    (event) => isLocal(event, "raft-commit") && numberIn(event, "index") >= index,
+  if (again === undefined) return [];
+  if (send.name === "APPEND") return stating(`${send.node} sends the entry to ${send.peer} again.`, again);
+  const entry = triggerOf(run, again);
+  return entry !== undefined && lastIndexIn(entry) > index
+    ? stating(`${send.node} confirms a later entry, and with it this one.`, entry, again)
+    : stating(`${send.peer} tries again, and ${send.node} confirms the entry once more.`, entry, again);
+}
+
+function withoutEntry(run: SettledRun, send: RecordedEvent): Statement[] {
+  const isEntry = send.name === "APPEND";
+  if (isEntry && numberIn(send, "entries") === 0) return sentAgain(run, send);
+  const leader = isEntry ? send.node : send.peer!;
+  const follower = isEntry ? send.peer! : send.node;
+  const again = entryAgain(run, send);
+  const commit = localsOf(run, "raft-commit").find(
+    (event) => event.node === leader && numberIn(event, "index") >= lastIndexIn(send),
   );
-  const role = before.slice(0, commit + 1).findLast((event) => isLocal(event, "raft-role"));
-  const commits = detailOf(role, "raft-role").term === numberIn(send, "term");
-  const repeat = isEntry ? `sends the entry to ${send.peer} again` : "confirms the entry in a later message";
-  const sentences = [
-    ...(commits ? [`${leader} has a majority without this message.`] : []),
-    ...(again === undefined ? [] : [`${send.node} ${repeat}.`]),
+  const confirmations = commit === undefined ? [] : confirmationsOf(run, commit);
+  if (!confirmations.some((each) => numberIn(each, "term") === numberIn(send, "term")))
+    return firstOf(
+      again,
+      stating(`${leader} does not get to commit this entry in term ${numberIn(send, "term")}.`),
+    );
+  const majority = majorityText(leader, confirmations);
+  const shown = [...confirmations, commit];
+  if (!confirmations.some(({ peer }) => peer === follower))
+    return [
+      ...stating(`${leader} commits without ${follower}'s answer: ${majority}.`, ...shown),
+      ...(isEntry ? again : []),
+    ];
+  const wait =
+    isCounted(run, send, confirmations) || again.length === 0
+      ? stating(`${leader} has to wait for ${follower}'s answer.`)
+      : again;
+  return [...wait, ...stating(`Then ${majority}, and ${leader} commits.`, ...shown)];
+}
+
+function withoutCommit(run: SettledRun, send: RecordedEvent): Statement[] {
+  const later = overtakersOf(run, send).find((each) => numberIn(each, "commit") >= numberIn(send, "commit"));
+  return [
+    ...stating(`This message only tells ${send.peer} what ${send.node} has committed already.`),
+    ...(later === undefined
+      ? []
+      : stating(
+          `${send.peer} learns that from a later ${later.name === "HEARTBEAT" ? "heartbeat" : "message"}.`,
+          later,
+        )),
   ];
-  return sentences.join(" ") || null;
 }
 
-const withoutCommit = (run: SettledRun, send: RecordedEvent): string | null =>
-  overtakersOf(run, send).some((later) => numberIn(later, "commit") >= numberIn(send, "commit"))
-    ? `A later message from ${send.node} also tells ${send.peer} what is committed.`
-    : null;
-
-export function copingWith(run: SettledRun, send: RecordedEvent): string | null {
-  if (send.op === "membership") return gossipInstead(run, send);
-  if (send.name.includes("VOTE")) return withoutVote(run, send) ?? sentAgain(run, send);
-  if (send.name === "APPEND" || send.name === "APPEND_ACK") return withoutEntry(run, send);
-  if (send.name === "COMMIT") return withoutCommit(run, send);
-  if (send.name.startsWith("HEARTBEAT") && overtakersOf(run, send).some(({ name }) => name === send.name))
-    return `Heartbeats repeat, and a later ${send.name === "HEARTBEAT" ? "one" : "answer"} reaches ${send.peer}.`;
-  return sentAgain(run, send) ?? answeredAnyway(run, send);
+function withoutHeartbeat(run: SettledRun, send: RecordedEvent): Statement[] {
+  const later = overtakersOf(run, send).find(({ name }) => name === send.name);
+  const noun = send.name === "HEARTBEAT" ? "one" : "answer";
+  return later === undefined
+    ? []
+    : stating(`Heartbeats repeat, and a later ${noun} reaches ${send.peer}.`, later);
 }
 
-/** The commit of an entry that the node has never stored proves that the others are enough. */
-export function remarkOnCrash(run: SettledRun, node: NodeId, kill: RecordedEvent): string | null {
-  const stored = localsOf(run, "raft-append")
-    .filter((event) => event.node === node)
-    .map((event) => detailOf(event, "raft-append"))
-    .map(({ index = 0, entries = [] }) => index + entries.length - 1);
-  const goesOn = localsOf(run, "raft-commit").some(
-    (event) => event.id > kill.id && numberIn(event, "index") > Math.max(...stored),
+/** A follower passes a write on to the leader. */
+function withoutProposal(run: SettledRun, send: RecordedEvent): Statement[] {
+  const again = run.eventLog
+    .lane(send.node)
+    .filter(
+      (later) => later.type === "send" && later.name === send.name && requestOf(later) === requestOf(send),
+    )
+    .find((later) => later.id > send.id && arrivalOf(run, later) < arrivalOf(run, send));
+  return again === undefined
+    ? []
+    : stating(`${send.node} gets no result, and forwards the request again, to ${again.peer}.`, again);
+}
+
+export function copingWith(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
+  const { op, name } = send;
+  if (op === "membership") return gossipInstead(run, send);
+  if (name.includes("VOTE")) return campaignAround(run, send, lesson);
+  if (name === "APPEND" || name === "APPEND_ACK") return withoutEntry(run, send);
+  if (name === "COMMIT") return withoutCommit(run, send);
+  if (name === "PROPOSE") return withoutProposal(run, send);
+  if (name === "RAFT_HELLO")
+    return stating("This greeting is not part of Raft, and carries no vote and no entry.");
+  if (name.startsWith("HEARTBEAT")) return withoutHeartbeat(run, send);
+  if (op === "get" && name.startsWith("REPLICATE")) return stating("This message belongs to a read repair.");
+  return firstOf(quorumAround(run, send, quorumSize), sentAgain(run, send));
+}
+
+/** A majority that forms without the node. */
+export function remarkOnCrash(run: SettledRun, node: NodeId, kill: RecordedEvent): Statement[] {
+  const isWithout = (answers: readonly RecordedEvent[]) =>
+    answers.length > 0 && answers.every(({ peer }) => peer !== node);
+  const win = electionsIn(run).findLast(
+    (election) => (election.win?.id ?? 0) > kill.id && isWithout(election.answers),
+  )?.win;
+  if (win !== undefined) return electionsBefore(run, win);
+  const commit = localsOf(run, "raft-commit").find(
+    (event) => event.id > kill.id && isWithout(confirmationsOf(run, event)),
   );
-  return goesOn ? `The others make a majority without ${node}.` : null;
+  if (commit === undefined) return gossipWithout(run, node);
+  const confirmations = confirmationsOf(run, commit);
+  return stating(
+    `${commit.node} commits without ${node}: ${majorityText(commit.node, confirmations)}.`,
+    ...confirmations,
+    commit,
+  );
 }

@@ -1,10 +1,12 @@
 /** Facts about who is in the cluster. Beliefs count only in lessons that expect something of them. */
 import type { NodeId } from "../../../../ids.ts";
-import { arrivalOf } from "../../../../pictures/slides/what-if/coping.ts";
+import { arrivalOf, overtakersOf, triggerOf } from "../../../../pictures/slides/what-if/coping.ts";
 import {
   type Fact,
   localsOf,
   type SettledRun,
+  type Statement,
+  stating,
   withoutRepeats,
 } from "../../../../pictures/slides/what-if/facts.ts";
 import { listed } from "../../../../text/listed.ts";
@@ -16,12 +18,9 @@ import { type Rumour, rumourOf } from "../spread/rounds.ts";
 
 function beliefFact(run: SettledRun, node: NodeId, about: NodeId): Fact {
   const own = localsOf(run, "member").filter((event) => event.node === node && event.id > run.start.id);
-  const statuses = withoutRepeats(
-    own
-      .map((event) => detailOf(event, "member"))
-      .filter((belief) => belief.about === about)
-      .map(({ status }) => status!),
-  );
+  const beliefs = own.filter((event) => detailOf(event, "member").about === about);
+  const statusIn = (event: RecordedEvent) => detailOf(event, "member").status!;
+  const statuses = withoutRepeats(beliefs.map(statusIn));
   const deaths = statuses.filter((status) => status === "dead").length;
   const verdicts =
     deaths === 0
@@ -30,14 +29,25 @@ function beliefFact(run: SettledRun, node: NodeId, about: NodeId): Fact {
   const end = run.up.includes(node)
     ? `In the end, it sees ${about} as ${statuses.at(-1) ?? "alive"}.`
     : "After its own crash, it sees nothing.";
-  return { topic: `${node} about ${about}`, sentence: `${node} ${verdicts}. ${end}`, role: "answer" };
+  return {
+    topic: `${node} about ${about}`,
+    sentence: `${node} ${verdicts}. ${end}`,
+    role: "answer",
+    events: beliefs.filter((event) => statusIn(event) !== "suspect"),
+    isOfEnd: true,
+    reasons: () =>
+      run.up.includes(node) && !run.up.includes(about)
+        ? stating(`To ${node}, this crash looks like any other silence of ${about}.`)
+        : [],
+  };
 }
 
 const rumourIn = ({ scenario, eventLog, start }: SettledRun, about: NodeId): Rumour =>
   rumourOf({ scenario, eventLog, whole: eventLog, start, look: [], labelled: () => undefined }, about);
 
-const carrierOf = ({ eventLog }: SettledRun, { node, id }: RecordedEvent): string | undefined =>
-  eventLog.lane(node).findLast((event) => event.id < id && event.type === "receive")?.name;
+/** In a lesson about a rumour: the node that it is about. */
+const newcomerIn = ({ scenario }: SettledRun): NodeId | undefined =>
+  scenario.expect.flatMap((each) => ("spread" in each ? each.spread.about : []))[0];
 
 function spreadFacts(run: SettledRun, about: NodeId): Fact[] {
   const { hearers, listeners } = rumourIn(run, about);
@@ -51,29 +61,58 @@ function spreadFacts(run: SettledRun, about: NodeId): Fact[] {
     hearers.length === 0
       ? `No node hears of “${about}”.`
       : `${who} know of “${about}” after ${plural(rounds, "round")}.`;
-  // Without this, a crash would seem to speed up gossip for no reason.
-  const probed = hearers.filter(({ event }) => carrierOf(run, event) === "PING_REQ").length;
-  const probes = `The crash causes extra probes, which bring the news to ${plural(probed, "node")}.`;
+  // Without this, a fault would seem to speed up gossip.
+  const chance = "Peers are picked at random, so any change can add or save a round.";
   return [
-    { topic: `news of ${about}`, sentence, role: "answer" },
-    ...(probed > 0 && down.length > 0 ? [{ topic: "probes", sentence: probes, role: "aside" } as const] : []),
-    ...down.map((node): Fact => ({
-      topic: `news at ${node}`,
-      sentence: `${node} crashes ${hasHeard(node) ? "after" : "before"} it has heard the news.`,
-      role: "aside",
-    })),
+    {
+      topic: `news of ${about}`,
+      sentence,
+      role: "answer",
+      reasons: () => [
+        ...down.flatMap((node) => gossipWithout(run, node)),
+        ...(knowing === running ? stating(chance) : []),
+      ],
+    },
   ];
 }
 
-/** In a lesson about a rumour: how the receiver of a lost or late message gets the news. */
-export function gossipInstead(run: SettledRun, send: RecordedEvent): string | null {
-  const [about] = run.scenario.expect.flatMap((each) => ("spread" in each ? each.spread.about : []));
-  if (about === undefined) return null;
-  const heard = rumourIn(run, about).hearers.find(({ event }) => event.node === send.peer)?.event;
-  if (heard === undefined || heard.id > arrivalOf(run, send)) return null;
-  if (heard.id < send.id) return `${send.peer} has heard the news already.`;
+const hearingOf = (run: SettledRun, about: NodeId, node: NodeId): RecordedEvent | undefined =>
+  rumourIn(run, about).hearers.find(({ event }) => event.node === node)?.event;
+
+/** In a lesson about a rumour: whether a node has it when it crashes. */
+export function gossipWithout(run: SettledRun, node: NodeId): Statement[] {
+  const about = newcomerIn(run);
+  if (about === undefined || rumourIn(run, about).hearers.length === 0) return [];
+  if (about === node) return stating(`The news is out when ${node} crashes, and the others pass it on.`);
+  const heard = hearingOf(run, about, node);
+  return stating(
+    `${node} crashes ${heard === undefined ? "before" : "after"} it has heard the news, whose spread depends on no single node.`,
+  );
+}
+
+/** How the receiver of a lost or late message gets the rumour. */
+function rumourInstead(run: SettledRun, send: RecordedEvent, about: NodeId): Statement[] {
+  if (send.peer === about)
+    return stating(`This message goes to ${about} itself, so it spreads no news of it.`);
+  const heard = hearingOf(run, about, send.peer!);
+  if (heard === undefined) return [];
+  if (heard.id <= run.lastShared) return stating(`${send.peer} has heard the news already.`, heard);
+  if (triggerOf(run, heard) === send)
+    return stating(`The late message is still the first to tell ${send.peer}.`, heard);
   const teller = tellerOf(run.eventLog, heard);
-  return teller ? `${send.peer} hears the news in another message, from ${teller}.` : null;
+  return teller ? stating(`${send.peer} hears the news in another message, from ${teller}.`, heard) : [];
+}
+
+/** For a lost or late message about membership. */
+export function gossipInstead(run: SettledRun, send: RecordedEvent): Statement[] {
+  const about = newcomerIn(run);
+  if (about !== undefined) return rumourInstead(run, send, about);
+  if (!run.scenario.expect.some((each) => "same-view" in each))
+    return stating("This message is only about which nodes are in the cluster and alive.");
+  const later = overtakersOf(run, send).find(({ op }) => op === send.op);
+  return later === undefined
+    ? []
+    : stating(`Probes and gossip go on, and a later message from ${send.node} reaches ${send.peer}.`, later);
 }
 
 /** The nodes that have stopped by themselves. */
@@ -118,5 +157,5 @@ export function membershipFacts(run: SettledRun): Fact[] {
       ? beliefFact(run, expectation["same-view"].node, expectation["same-view"].about)
       : [];
   });
-  return [...expected, ...exitFacts(run), ...joinFacts(run)];
+  return [...expected, ...exitFacts(run), ...(newcomerIn(run) === undefined ? joinFacts(run) : [])];
 }

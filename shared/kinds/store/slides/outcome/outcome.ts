@@ -9,7 +9,7 @@ import { applicationFacts } from "./application.ts";
 import { copingWith, remarkOnCrash } from "./coping.ts";
 import { membershipFacts } from "./membership.ts";
 import { raftFacts, raftSettledAt } from "./raft.ts";
-import { copyFacts, isAskedFor, repairFacts } from "./replicas.ts";
+import { copyFacts, isAskedFor, quorumSize, repairFacts } from "./replicas.ts";
 
 const isNews = (event: RecordedEvent): boolean =>
   isLocal(event, "stored", "delivered", "handover", "hints-delivered");
@@ -28,7 +28,7 @@ export const storeOutcome: KindOutcome = {
   facts: (run) => [
     ...applicationFacts(run),
     ...membershipFacts(run),
-    ...clientFacts(run),
+    ...clientFacts(run, quorumSize),
     ...raftFacts(run),
     ...repairFacts(run),
     ...copyFacts(run),

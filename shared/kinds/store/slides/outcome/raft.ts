@@ -4,7 +4,10 @@ import { type Fact, localsOf, type SettledRun } from "../../../../pictures/slide
 import { listed } from "../../../../text/listed.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { detailOf, fieldOf, isLocal } from "../../../../trace/typed.ts";
+import { triggerOf } from "../../../../pictures/slides/what-if/coping.ts";
 import { isStrong } from "../../scenario/strong.ts";
+import { numberIn } from "../../trace/raft/state.ts";
+import { electionsBefore, failedPreVote } from "./campaigns.ts";
 
 /** Longer than two heartbeats, which would carry any news. */
 const quietMs = 700;
@@ -41,6 +44,18 @@ function deciderOf({ eventLog, record }: SettledRun, { node, id }: RecordedEvent
   return eventLog.lane(node).findLast((event) => event.id < id && event.type === "receive")?.peer;
 }
 
+/** The first answer of each follower that a leader has counted for a commit. None if the node only follows. */
+export function confirmationsOf(run: SettledRun, commit: RecordedEvent): RecordedEvent[] {
+  const last = triggerOf(run, commit);
+  if (last?.name !== "APPEND_ACK") return [];
+  const answers = run.eventLog
+    .lane(commit.node)
+    .filter(({ type, name, id }) => type === "receive" && name === last.name && id < commit.id)
+    .filter((answer) => numberIn(answer, "term") === numberIn(last, "term"))
+    .filter((answer) => numberIn(answer, "match") >= numberIn(commit, "index"));
+  return [...Map.groupBy(answers, ({ peer }) => peer).values()].map(([first]) => first!);
+}
+
 const inTerm = (win: RecordedEvent) => `in term ${roleIn(win).term}`;
 
 function electionsText(run: SettledRun, wins: readonly RecordedEvent[]): string {
@@ -52,28 +67,42 @@ function electionsText(run: SettledRun, wins: readonly RecordedEvent[]): string 
 }
 
 /** "Term 3 has two leaders", if a term has. */
-function rivalsText(run: SettledRun, wins: readonly RecordedEvent[]): string | null {
+function rivalFacts(run: SettledRun, wins: readonly RecordedEvent[]): Fact[] {
   const rivals = [...Map.groupBy(wins, (win) => roleIn(win).term).values()].find(({ length }) => length > 1);
   const [first, second] = rivals ?? [];
-  if (first === undefined || second === undefined) return null;
+  if (first === undefined || second === undefined) return [];
   const votersOf = (win: RecordedEvent) => [win.node, deciderOf(run, win)];
   const twice = votersOf(first).find((voter) => votersOf(second).includes(voter));
   const reason = twice === undefined ? "" : `, because ${twice} forgets its vote`;
-  return `Term ${roleIn(first).term} has two leaders, ${first.node} and then ${second.node}${reason}.`;
+  const sentence = `Term ${roleIn(first).term} has two leaders, ${first.node} and then ${second.node}${reason}.`;
+  return [
+    {
+      topic: "election safety",
+      sentence,
+      otherwise: "No term has two leaders.",
+      role: "violation",
+      events: [first, second],
+    },
+  ];
 }
 
-function withdrawalIn({ record, up }: SettledRun): Fact | null {
+function withdrawalIn({ record, eventLog, up }: SettledRun): Fact | null {
   const withdrawal = record.events.findLast(
     (event) => isLocal(event, "raft-amnesia", "raft-violation") && up.includes(event.node),
   );
   if (withdrawal === undefined) return null;
-  const damage = withdrawal.name === "raft-amnesia" ? "its loss of data" : "the damage";
-  const sentence = `A safeguard that is not part of Raft stops ${withdrawal.node} once it notices ${damage}. Then no leader has a majority.`;
-  return { topic: "votes", sentence, role: "wait" };
+  const damage = withdrawal.name === "raft-amnesia" ? "its loss of data" : "the conflict";
+  const sentence = `Later, ${withdrawal.node} notices ${damage} and withdraws (a safeguard, not part of Raft), so no majority is left.`;
+  return {
+    topic: "votes",
+    sentence,
+    role: "wait",
+    events: eventLog.all.filter(({ id }) => id === withdrawal.id),
+  };
 }
 
-/** Speaks of the node that hears the most others. */
-function voteWaits({ record: { events, nodes, span }, up }: SettledRun): Fact[] {
+/** If no node hears a majority, it speaks of the candidate that hears the most others. */
+function voteWaits({ record: { events, nodes, span }, eventLog, up }: SettledRun): Fact[] {
   const arrivals = events.filter(
     ({ type, op, at }) => type === "receive" && op === "consensus" && at > span!.to - campaignMs,
   );
@@ -81,10 +110,28 @@ function voteWaits({ record: { events, nodes, span }, up }: SettledRun): Fact[] 
     nodes.filter(
       (other) => other !== node && !arrivals.some((event) => event.node === node && event.peer === other),
     );
-  const [best] = up.toSorted((a, b) => unheardBy(a).length - unheardBy(b).length);
-  if (best === undefined || unheardBy(best).length === 0) return [];
-  const sentence = `No node gets a majority: ${best} waits for votes, and cannot reach ${listed(unheardBy(best))}.`;
-  return [{ topic: "votes", sentence, role: "wait" }];
+  if (up.some((node) => unheardBy(node).length < nodes.length / 2)) return [];
+  const [campaign] = up
+    .toSorted((a, b) => unheardBy(a).length - unheardBy(b).length)
+    .flatMap((node) => eventLog.lane(node).findLast((event) => isLocal(event, "raft-role")) ?? [])
+    .filter((event) => roleIn(event).role!.endsWith("candidate"));
+  if (campaign === undefined) return [];
+  const sentence = `No majority is left: ${campaign.node} waits for votes, and cannot reach ${listed(unheardBy(campaign.node))}.`;
+  return [{ topic: "votes", sentence, role: "wait", events: [campaign] }];
+}
+
+/** `leaders`: those in the end, with their terms. */
+function leadersText(
+  run: SettledRun,
+  wins: readonly RecordedEvent[],
+  leaders: ReadonlyMap<string, number>,
+): string {
+  if (wins.length > 0) return electionsText(run, wins);
+  const [leader] = leaders;
+  if (leader === undefined) return "No new leader is elected.";
+  const [node, term] = leader;
+  const rises = localsOf(run, "raft-role").some((event) => roleIn(event).term! > term);
+  return `${rises ? "" : "The term never rises: "}${node} stays the leader of term ${term}.`;
 }
 
 function leaderFacts(run: SettledRun): Fact[] {
@@ -92,28 +139,23 @@ function leaderFacts(run: SettledRun): Fact[] {
   const wins = run.eventLog.all.filter(
     (event) => follow(leaders, event) && roleIn(event).role === "leader" && event.id > run.start.id,
   );
-  const terms = [...leaders].map(([node, term]) => `${node} stays the leader of term ${term}.`);
-  const sentences = wins.length > 0 ? [electionsText(run, wins)] : terms;
+  const subjects = run.eventLog.all.filter(({ name }) => name === "raft-role" || name.includes("VOTE"));
   const withdrawal = withdrawalIn(run);
-  if (leaders.size === 0 && (withdrawal === null || wins.length === 0))
-    sentences.push(wins.length > 0 ? "In the end, nobody leads." : "No new leader is elected.");
-  const rivals = rivalsText(run, wins);
-  if (rivals !== null && wins.length === 2) sentences[0] = rivals;
-  const sentence = sentences.join(" ");
-  const events = run.eventLog.all.filter(({ name }) => name === "raft-role" || name.includes("VOTE"));
-  const waits = withdrawal === null ? voteWaits(run) : [withdrawal];
-  const safety = {
-    topic: "election safety",
-    otherwise: "No term has two leaders.",
-    role: "violation",
-  } as const;
+  const waits = withdrawal === null ? voteWaits(run) : leaders.size === 0 ? [withdrawal] : [];
+  const told = (events: readonly RecordedEvent[]) => ({
+    sentence: leadersText(run, events, leaders),
+    events,
+    reasons: () =>
+      events.length > 0 ? electionsBefore(run, events.at(-1)!) : leaders.size > 0 ? failedPreVote(run) : [],
+  });
+  const later = wins.filter(({ id }) => id > run.lastShared);
+  const hasCrash = run.scenario.whatIf?.some((whatIf) => "crash" in whatIf) === true;
+  const change = { topic: "change of leader", partOf: "leaders", role: "alarm", subjects: [] } as const;
   return [
-    ...(rivals === null ? [] : [{ ...safety, sentence: rivals }]),
-    { topic: "leaders", sentence, events },
-    ...(wins.length > 0 || leaders.size === 0
-      ? [{ topic: "change of leader", sentence, events: wins, role: "alarm" } as const]
-      : []),
-    ...(leaders.size === 0 ? waits : []),
+    ...rivalFacts(run, wins),
+    { topic: "leaders", role: "untold", subjects, ...told(wins) },
+    ...(hasCrash && later.length > 0 ? [{ ...change, ...told(later) }] : []),
+    ...waits,
   ];
 }
 
@@ -144,7 +186,10 @@ function entryFact(run: SettledRun, key: string, value: string): Fact | null {
     return {
       topic,
       sentence: `${commit.node} commits ${topic}${howCommitted(run, commit)}.`,
-      events: applied,
+      role: "untold",
+      subjects: applied,
+      events: [...confirmationsOf(run, commit), commit],
+      reasons: () => electionsBefore(run, commit),
     };
   }
   const places = new Map<NodeId, number>();
@@ -162,10 +207,25 @@ function entryFact(run: SettledRun, key: string, value: string): Fact | null {
       fieldOf(event, "requests")?.some((request) => requests.includes(request)),
     )
   )
-    return { topic, sentence: `${topic} does not take effect.` };
-  const fate =
-    overwrites.length > 0 ? `is never committed, and is overwritten on ${where}` : "is not committed";
-  return { topic, sentence: `${topic} ${fate}.`, events: overwrites };
+    return { topic, sentence: `${topic} does not take effect.`, role: "untold" };
+  const [overwrite] = overwrites;
+  if (overwrite !== undefined) {
+    const leader = triggerOf(run, overwrite)?.node ?? "another leader";
+    const sentence = `${topic} is never committed: ${leader} overwrites it on ${where}.`;
+    return {
+      topic,
+      sentence,
+      role: "untold",
+      events: overwrites,
+      reasons: () => electionsBefore(run, overwrite),
+    };
+  }
+  return places.size > 0 && places.size <= run.record.nodes.length / 2
+    ? {
+        topic,
+        sentence: `${topic} is not committed: it reaches only ${listed([...places.keys()].sort())}, which is no majority.`,
+      }
+    : { topic, sentence: `${topic} is not committed.`, role: "untold" };
 }
 
 export function raftFacts(run: SettledRun): Fact[] {

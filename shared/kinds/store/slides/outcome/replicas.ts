@@ -5,13 +5,25 @@ import {
   type Fact,
   localsOf,
   type SettledRun,
+  type Statement,
+  stating,
 } from "../../../../pictures/slides/what-if/facts.ts";
+import { triggerOf } from "../../../../pictures/slides/what-if/coping.ts";
+import type { QuorumSize } from "../../../../pictures/slides/what-if/quorums.ts";
 import { listed } from "../../../../text/listed.ts";
 import { plural } from "../../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { detailOf } from "../../../../trace/typed.ts";
 import type { Replica } from "../../replica/replica.ts";
 import { isStrong } from "../../scenario/strong.ts";
+
+export const quorumSize: QuorumSize = ({ scenario, eventLog }, request) => {
+  if (isStrong(request, scenario.cluster)) return null;
+  const name = request.op === "get" ? "r" : "w";
+  const size =
+    request.quorum?.[name] ?? eventLog.lab.find((event) => event.name === "cluster")?.detail?.[name];
+  return typeof size === "number" ? size : null;
+};
 
 /** True for the end of a comparison that a step has asked for. The periodic ones never stop. */
 export const isAskedFor = (event: RecordedEvent): boolean =>
@@ -52,8 +64,8 @@ const hintFacts = (run: SettledRun): Fact[] =>
         topic: `hint for ${target}`,
         sentence: `${node} keeps a hint for ${target}, ${end}.`,
         otherwise: `Nobody keeps a hint for ${target}.`,
-        role: "detail",
-        events,
+        role: "untold",
+        events: [...events, ...delivered],
       };
     },
   );
@@ -65,7 +77,7 @@ const readRepairFacts = (run: SettledRun): Fact[] => {
   return [...Map.groupBy(repairs, ({ node }) => node)].map(([node, [first]]) => ({
     topic: `repair of ${node}`,
     sentence: `${first!.peer} repairs ${node} after a read.`,
-    role: "detail",
+    role: "untold",
     otherwise: `No read repairs ${node}.`,
     events: localsOf(run, "stored").filter(
       (event) => event.node === node && event.request === first!.request,
@@ -88,6 +100,19 @@ const handoverFacts = (run: SettledRun): Fact[] =>
 
 export const repairFacts = (run: SettledRun): Fact[] =>
   [hintFacts, readRepairFacts, comparisonFacts, handoverFacts].flatMap((factsOf) => factsOf(run));
+
+/** When a value loses under last write wins. */
+function lossOf(run: SettledRun, key: string): Statement[] {
+  const loss = localsOf(run, "discarded").find((event) => event.key === key);
+  const { value } = detailOf(loss, "discarded");
+  if (loss === undefined || value === undefined) return [];
+  const meeting =
+    triggerOf(run, loss)?.op === "get" ? "A read brings the two values together" : "The two values meet";
+  return stating(
+    `${meeting}, and ${loss.node} discards ${valuesText([value])}, whose timestamp is lower.`,
+    loss,
+  );
+}
 
 /** For the keys that the lesson writes one by one. */
 export function copyFacts(run: SettledRun): Fact[] {
@@ -112,7 +137,12 @@ export function copyFacts(run: SettledRun): Fact[] {
     return {
       topic: `copies of ${key}`,
       sentence: `In the end, ${copies}${keys.size > 1 ? ` for ${key}` : ""}.`,
-      events,
+      subjects: events,
+      events: run.up.flatMap(
+        (node) => events.findLast((event) => event.node === node && event.id > run.start.id) ?? [],
+      ),
+      reasons: () => lossOf(run, key),
+      isOfEnd: true,
     };
   });
 }

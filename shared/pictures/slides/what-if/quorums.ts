@@ -1,0 +1,75 @@
+/** Quorums: how many replicas a request needs, and which of them answer. */
+import type { CallRecord, DataRequest } from "../../../scenario/run.types.ts";
+import { plural } from "../../../text/phrases.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { detailOf } from "../../../trace/typed.ts";
+import { isUpAt } from "./aims.ts";
+import { isCounted } from "./coping.ts";
+import { localsOf, type SettledRun, type Statement, stating, withVerb } from "./facts.ts";
+
+/** The number of replicas that a request waits for. Null if it does not go by a quorum. */
+export type QuorumSize = (run: SettledRun, request: DataRequest) => number | null;
+
+const isReading = ({ name }: RecordedEvent): boolean => name.startsWith("READ");
+
+/** An error does not name its request, so the reply is found by its time. */
+function replyTo(
+  run: SettledRun,
+  { call, invokedAt, returnedAt, answer }: CallRecord,
+): RecordedEvent | undefined {
+  if (answer === null || (!answer.ok && answer.code === "unreachable")) return undefined;
+  const { from } = run.record.span!;
+  return localsOf(run, "reply").findLast(({ node, at, request }) =>
+    answer.request === undefined
+      ? node === call.node && at >= from + invokedAt - 0.001 && at <= from + returnedAt! + 0.001
+      : request === answer.request,
+  );
+}
+
+/** If a request has several rounds, it speaks of that of the message `hit`, or else of the last. */
+export function quorumOf(
+  run: SettledRun,
+  record: CallRecord,
+  sizeOf: QuorumSize,
+  hit?: RecordedEvent,
+): Statement[] {
+  const reply = replyTo(run, record);
+  const { call, answer } = record;
+  const needed = call.request.kind === "data" ? sizeOf(run, call.request) : null;
+  if (reply === undefined || needed === null) return [];
+  const { node, op } = reply;
+  const own = run.eventLog.lane(node).filter(({ request, id }) => request === reply.request && id < reply.id);
+  const reads = hit === undefined ? op === "get" : isReading(hit);
+  const arrivals = own.filter((event) => event.type === "receive" && isReading(event) === reads);
+  const { ok, answered } = detailOf(reply, "reply");
+  const all = (ok === true && answered) || [node, ...arrivals.map(({ peer }) => peer!)];
+  const counted = [...new Set<string>(all)].slice(0, needed).sort();
+  const answers = arrivals.filter(({ peer }) => counted.includes(peer!));
+  const needs = `The ${op === "get" ? "read" : op === "put" ? "write" : op} at ${node} needs`;
+  const count = `${needs} ${plural(needed, "replica")}`;
+  if (ok !== true) {
+    if (counted.length === needed) return [];
+    const down = run.record.nodes.filter((other) => !isUpAt(run.eventLog, other, reply.at));
+    return answer?.ok === false && answer.code === "timed_out"
+      ? stating(`${count}, but only ${withVerb(counted, "answers")} in time.`, ...answers, reply)
+      : stating(
+          `${count}, but ${down.length > 0 ? `${withVerb(down, "is", "are")} down` : "reaches too few"}.`,
+          reply,
+        );
+  }
+  if (counted.join() === node)
+    return stating(`${needs} only ${node}'s own copy, and waits for nobody.`, reply);
+  return hit !== undefined && isCounted(run, hit, answers)
+    ? stating(
+        `${count}, so it waits for the late message, which comes before the timeout.`,
+        ...answers,
+        reply,
+      )
+    : stating(`${count}, and ${withVerb(counted, "makes")} up that quorum.`, ...answers, reply);
+}
+
+/** For a lost or late message of a request. */
+export function quorumAround(run: SettledRun, send: RecordedEvent, sizeOf: QuorumSize): Statement[] {
+  const call = run.record.calls.find((each) => replyTo(run, each)?.request === send.request);
+  return send.request === undefined || call === undefined ? [] : quorumOf(run, call, sizeOf, send);
+}

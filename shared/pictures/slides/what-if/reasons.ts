@@ -1,0 +1,102 @@
+/** Reasons: what the change of a what-if does, and why the answer follows. */
+import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
+import { carriesDataIn } from "../../../trace/data-messages.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { fieldOf } from "../../../trace/typed.ts";
+import type { NodeId } from "../../../ids.ts";
+import type { WhatIf } from "../../../scenario/schema/what-if.ts";
+import { messageName } from "../diagram/words.ts";
+import { hitBy } from "./aims.ts";
+import type { Comparison } from "./comparison.ts";
+import { arrivalOf } from "./coping.ts";
+import { type Fact, firstOf, type SettledRun, type Statement, stating, withRole } from "./facts.ts";
+
+const isOver = ({ lastShared }: SettledRun, { events = [] }: Statement): boolean =>
+  events.length > 0 && events.every(({ id }) => id <= lastShared);
+
+/** True if all that the headline tells has happened before the change. */
+const isSettled = ({ changed, leading, news }: Comparison): boolean =>
+  leading.every((fact) => isOver(changed, fact) && !news.includes(fact) && fact.isOfEnd !== true);
+
+/** Between which of its messages in the lesson a node crashes. */
+function momentOfCrash({ scenario, eventLog, start, lastShared }: SettledRun, node: NodeId): Statement[] {
+  const messages = eventLog
+    .lane(node)
+    .filter(({ type, peer }) => ["send", "receive"].includes(type) && peer !== node)
+    .filter(carriesDataIn(eventLog));
+  const nameOf = ({ message }: RecordedEvent) =>
+    `“${messageName(scenario, eventLog, eventLog.send(message!)!)}”`;
+  const last = messages.findLast(({ id, type }) => type === "send" && id > start.id && id <= lastShared);
+  const next = messages.find(({ id }) => id > lastShared);
+  const clauses = last === undefined ? [] : [`after it has sent ${nameOf(last)}`];
+  if (next?.type === "receive") clauses.push(`before it gets ${nameOf(next)} from ${next.peer}`);
+  if (next?.type === "send" && (last === undefined || nameOf(last) !== nameOf(next)))
+    clauses.push(`before it sends ${nameOf(next)}`);
+  return clauses.length === 0 ? [] : stating(`${node} crashes ${clauses.join(", and ")}.`, last);
+}
+
+const reasonsFor = (run: SettledRun, facts: readonly Fact[]): Statement[] =>
+  facts.flatMap(({ reasons }) => reasons?.() ?? []).filter((reason) => !isOver(run, reason));
+
+/** Why the answer is another one. */
+function newReasons({ changed, differing, cause }: Comparison): Statement[] {
+  return [...cause, ...reasonsFor(changed, [...cause, ...differing])];
+}
+
+const lastIdIn = ({ events = [] }: Statement): number => Math.max(...events.map(({ id }) => id));
+
+/** Leaves out what would go back in time. */
+function followedBy(first: readonly Statement[], others: readonly Statement[]): Statement[] {
+  const last = Math.max(...first.map(lastIdIn));
+  return [
+    ...first,
+    ...others.filter((other) => (other.events ?? []).length === 0 || lastIdIn(other) >= last),
+  ];
+}
+
+function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedEvent): Statement[] {
+  const { original, changed, leading, differing, cause } = comparison;
+  if (isSettled(comparison)) return stating(`${node} crashes only after that.`);
+  const reasons = newReasons(comparison);
+  const restart = changed.eventLog.lab.find(
+    (act) => act.id > kill.id && act.name === "restart" && fieldOf(act, "node") === node,
+  );
+  if (restart !== undefined)
+    return [...stating(`${node} is down until the lesson restarts it.`, restart), ...reasons];
+  // The lesson's run tells only what the first change prevents.
+  const moment = kill.id === changed.lastShared + 1 ? momentOfCrash(original, node) : [];
+  if (differing.length > 0) {
+    const isExplained =
+      [...cause, ...differing].some(({ askedAt }) => askedAt !== undefined) || reasons.length > 1;
+    return isExplained ? reasons : [...moment, ...reasons];
+  }
+  return firstOf(
+    kindOutcomeOf(changed.scenario.cluster).remarkOnCrash?.(changed, node, kill) ?? [],
+    reasonsFor(changed, leading),
+    moment,
+    stating(`From its crash on, ${node} is not needed for that.`),
+  );
+}
+
+function reasonsAfterMessage(comparison: Comparison, send: RecordedEvent): Statement[] {
+  const { original, changed, leading, differing, differences } = comparison;
+  const effect = kindOutcomeOf(changed.scenario.cluster).copingWith(changed, send, original);
+  const consequence = withRole(differences, undefined)
+    .filter((fact) => fact.askedAt === undefined && !leading.includes(fact))
+    .slice(0, 1);
+  if (differing.length > 0) return firstOf(followedBy(effect, newReasons(comparison)), consequence);
+  if (effect.length > 0) return [...effect, ...consequence];
+  if (isSettled(comparison)) return [...stating("That happens before this message is due."), ...consequence];
+  const isOnlyLate = arrivalOf(changed, send) < Infinity && differences.length === 0;
+  return isOnlyLate
+    ? stating(`${send.peer} still gets the message, only later.`)
+    : [...consequence, ...reasonsFor(changed, leading)];
+}
+
+/** In the order in which they are told. */
+export function reasonsOf(comparison: Comparison, whatIf: WhatIf): Statement[] {
+  const hit = hitBy(comparison.changed.eventLog, whatIf)!;
+  return "crash" in whatIf
+    ? reasonsAfterCrash(comparison, whatIf.crash.node, hit)
+    : reasonsAfterMessage(comparison, hit);
+}
