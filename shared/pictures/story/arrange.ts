@@ -42,6 +42,7 @@ const behind = {
   edge: 1.2,
   start: 1,
   loss: 2,
+  looseEnd: 2.6,
   lead: 3.2,
   clock: 0.8,
   span: 1.6,
@@ -102,6 +103,7 @@ export function arrange(eventLog: EventLog, parts: Parts): Arranged {
       }
       if (isWhatIf && crashTogether(parts.faults, waiting[0], last)) {
         edges.set(waiting[0], axis.join(waiting.shift()!));
+        axis.reserve(behind.looseEnd);
         continue;
       }
       // One act may end a fault and begin another.
@@ -152,7 +154,7 @@ export function arrange(eventLog: EventLog, parts: Parts): Arranged {
     if (meant.kind === "start") axis.reserve(behind.start);
     if (step.chosen.some(({ message }) => message && eventLog.lost(message))) axis.reserve(behind.loss);
     if (isWhatIf && step.chosen.some(({ message }) => message && eventLog.receives(message).length === 0))
-      axis.reserve(behind.loss);
+      axis.reserve(behind.looseEnd);
     if (step === lastEarlier) axis.reserve(recapMargin * 2);
     const clock = tick(merge(before?.clock ?? {}, sender?.clock ?? {}), first.node);
     const mark = { ...meant, node: first.node, events: step.events, clock, x };

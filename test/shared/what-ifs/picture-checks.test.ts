@@ -4,6 +4,7 @@ import { around, between } from "../../../shared/pictures/drawing/shapes.ts";
 import { sizeFor } from "../../../shared/pictures/slides/draw-slide.ts";
 import { wordsOn } from "../pictures/slides/decks.ts";
 import { diagramsIn, misplacedLabels } from "../pictures/slides/label-owners.ts";
+import { checkGeometry } from "./geometry.ts";
 import { lessonFiles, offersOf, play, type Tried } from "./offers.ts";
 import { checkPictures } from "./picture-checks.ts";
 
@@ -54,4 +55,31 @@ it("finds a label at another arrow, a cross before its crash, two axes and a mis
   expect(checkPictures(whatIf).join()).toContain("two axes");
   Object.assign(figure.story, { faults: [] });
   expect(checkPictures(whatIf).join()).toContain("fault missing: down Coordinator");
+});
+
+it("draws a power cut of three nodes at one place", () => {
+  const { faults } = changedIn(tried(23, "delay:REPLICATE:A:C:1:100")).figure.story;
+  expect(faults.map(({ text }) => text)).toEqual(["power cut", "power cut", "power cut"]);
+  expect(new Set(faults.map(({ from }) => from)).size).toBe(1);
+});
+
+it.each([
+  [30, "delay:APPEND_ACK:D:B:2:6000", /network cut: A–C, A–D, all links of E/],
+  [33, "delay:TELL:B:C:1:1500", /payment: 1.5 s late.*A → C blocked(?!,)/],
+])("names the cut links of lesson %i with %s", (lesson, change, words) => {
+  const { labels } = changedIn(tried(lesson, change)).picture;
+  expect(labels.flatMap(({ label }) => label.lines.map(({ text }) => text)).join(" ")).toMatch(words);
+});
+
+it("finds a false order, a second colour, stacked labels and an arrow through a dot", () => {
+  const seen = changedIn(tried(49, "delay:HEARTBEAT:B:C:1:1500"));
+  expect(checkGeometry([seen])).toEqual([]);
+  const { bands, marks } = seen.figure.story;
+  const { labels, ways, rows, px } = seen.picture;
+  Object.assign(bands[0]!, { from: -Infinity, values: [{ ...bands[0]!.values[0], tone: "value-6" }] });
+  const [upper, lower] = labels.filter(({ label }) => label.way !== undefined);
+  Object.assign(lower!, { box: { ...upper!.box, top: upper!.box.bottom } });
+  const dot = [px(marks.find(({ node }) => node === "A")!.x), rows[0]!.y];
+  for (const way of ways) Object.assign(way, { points: [...way.points, dot] });
+  expect(checkGeometry([seen]).join()).toMatch(/false order.*through a dot.*labels as one.*two colours/);
 });

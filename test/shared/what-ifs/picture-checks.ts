@@ -8,6 +8,7 @@ import { missingWords } from "../improvised/labels/words.ts";
 import { faultRules } from "../improvised/story/faults.ts";
 import { Truth } from "../improvised/story/truth.ts";
 import { diagramsIn, misplacedLabels, type SeenDiagram } from "../pictures/slides/label-owners.ts";
+import { checkGeometry } from "./geometry.ts";
 import type { Tried } from "./offers.ts";
 
 /**
@@ -63,5 +64,9 @@ export function checkPictures({ deck, runs }: Tried): string[] {
       (label.priority === priorities.accentedMessage && /(lost| late)$/.test(label.lines.at(-1)!.text)),
   );
   if (!isChangeDrawn) flaws.push("change not drawn: in the first diagram");
-  return [...new Set(flaws), ...(original === undefined ? [] : misaligned(original, changed))];
+  return [
+    ...new Set(flaws),
+    ...checkGeometry(diagrams),
+    ...(original === undefined ? [] : misaligned(original, changed)),
+  ];
 }

@@ -40,7 +40,10 @@ export function staged(story: Story, { said, clients, hasRoles, hasTombstones, s
     const { text, tone } = along(part) ?? {};
     if (text === undefined) return part;
     // What a what-if does to a message joins the name of that message.
-    const name = settled !== undefined && tone === "bad" && part.label !== null ? `${part.label}: ` : "";
+    const name =
+      settled !== undefined && tone === "bad" && part.label !== null
+        ? `${part.label}: `.replace("?:", "?")
+        : "";
     return { ...part, label: name + text || null, isNamed: true };
   };
   const bars = clients === undefined ? [] : story.bars;

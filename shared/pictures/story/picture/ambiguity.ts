@@ -40,17 +40,20 @@ const areAlike = (a: Arrow | Stub, b: Arrow | Stub): boolean =>
 /** In font sizes: by how much another arrow must be further away, and by how much it should be. */
 const lead = { least: 0.15, clear: 0.6 };
 
-function ofMessage({ ways, em, rows }: Sheet, own: Way, box: Box): number {
+function ofMessage({ ways, em, rows, isWhatIf }: Sheet, own: Way, box: Box): number {
   const others = ways.filter(({ part }) => !areAlike(part, own.part));
   const ahead = Math.min(...others.map((way) => gapToWay(box, way))) - gapToWay(box, own);
   if (ahead < em * lead.least) return Infinity;
   const middle = middleOf(box);
   const distance = distanceToLine(middle, own.points);
+  // Words with the arrow through their middle leave no doubt.
+  if (isWhatIf && "to" in own.part && distance < em * 0.1) return 0;
   const heights = own.points.map(([, y]) => y);
   const nearest = Math.max(Math.min(...heights) + em / 2, Math.min(Math.max(...heights) - em / 2, middle[1]));
   const isBeyondLane = rows.rows.some(({ y }) => (y - middle[1]) * (y - nearest) < 0);
   const leansAway = others.some(({ points }) => distanceToLine(middle, points) < distance);
-  return (ahead < em * lead.clear ? 0.5 : 0) + (leansAway ? 0.6 : 0) + (isBeyondLane ? 1 : 0);
+  const doubt = isWhatIf ? Math.max(0, 2 - ahead / em) : ahead < em * lead.clear ? 0.5 : 0;
+  return doubt + (leansAway ? 0.6 : 0) + (isBeyondLane ? 1 : 0);
 }
 
 function ofMark({ ways, plot, em }: Sheet, centre: Point, box: Box): number {
@@ -68,15 +71,18 @@ const nextLinesOf = (box: Box, em: number): Box => ({
   bottom: box.bottom + em * 0.5,
 });
 
-/** The edge of a band or a bar keeps its words apart from others. */
-const isFramed = ({ halo }: Label): boolean => halo !== undefined;
+/** Words on a lane or in a client's row clearly belong there. */
+const isInRow = ({ rows }: Sheet, { top, bottom }: Box): boolean =>
+  bottom < rows.top || rows.rows.some(({ y }) => top - 1 < y && y < bottom + 1);
 
 /** 1 is as bad as a line through the label. Infinity rules the place out. */
 export function ambiguityOf(sheet: Sheet, label: Label, box: Box, placed: readonly PlacedLabel[]): number {
   const { way, about } = label;
-  if (sheet.isWhatIf && !isFramed(label)) {
+  if (sheet.isWhatIf && !isInRow(sheet, box) && label.isOnBand !== true) {
     const near = nextLinesOf(box, sheet.em);
-    if (placed.some((other) => !isFramed(other.label) && overlaps(other.box, near))) return Infinity;
+    const sameLine = { ...box, left: box.left - sheet.em * 1.2, right: box.right + sheet.em * 1.2 };
+    const others = placed.filter((other) => !isInRow(sheet, other.box));
+    if (others.some((other) => overlaps(other.box, near) || overlaps(other.box, sameLine))) return Infinity;
   }
   if (way !== undefined) return ofMessage(sheet, way, box);
   return about === undefined ? 0 : ofMark(sheet, about, box);

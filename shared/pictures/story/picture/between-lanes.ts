@@ -18,13 +18,13 @@ export function betweenLanes({ em, half, rows: { rows, pitch } }: Sheet, way: re
     if (height > pitch - half) return [];
     const play = Math.max(em * 0.2, (pitch - height) / 2 - half * 0.7);
     const tops = [0, 0.5, -0.5, 1, -1].flatMap((share) => gaps.map((y) => y + share * play - height / 2));
-    const beside = tops.flatMap((top): Point[] => [
-      [Math.max(xAt(top), xAt(top + height)) + em * 0.2, top],
-      [Math.min(xAt(top), xAt(top + height)) - em * 0.2 - width, top],
+    const astride = (top: number, share: number): Point => [xAt(top + height / 2) - width * share, top];
+    const best = tops.flatMap((top): Point[] => [
+      [Math.max(xAt(top), xAt(top + height)) + em * 0.25, top],
+      [Math.min(xAt(top), xAt(top + height)) - em * 0.25 - width, top],
+      // Enough of the arrow must stay in sight.
+      ...(pitch > height * 2.6 ? [astride(top, 0.5)] : []),
     ]);
-    const astride = [0.5, 0.2, 0.8].flatMap((share) =>
-      tops.map((top): Point => [xAt(top + height / 2) - width * share, top]),
-    );
-    return [...beside, ...astride];
+    return [...best, ...[0.5, 0.3, 0.7, 0.1, 0.9].flatMap((share) => tops.map((top) => astride(top, share)))];
   };
 }

@@ -40,15 +40,17 @@ export function bordersOf(
   });
 }
 
-/** In a what-if, a single lost message ends just before its receiver, clear of the other messages of its step. */
-export function stopBeforeReceiver(sheet: Sheet, { from, fate, cause, receivers }: Stub): number | undefined {
-  if (!sheet.isWhatIf || receivers.length > 1) return undefined;
-  if (fate !== "lost" && !(fate === "cut" && cause?.kind === "partition")) return undefined;
-  // It must not seem to pass a cut.
-  if (sheet.story.faults.some((fault) => bordersOf(sheet, fault, true).length > 0)) return undefined;
+/** In a what-if, a lost message ends just before its receiver, so that it is clear which link has failed. */
+export function stopBeforeReceiver(sheet: Sheet, { from, fate }: Stub, receiver: NodeId): number | undefined {
+  if (!sheet.isWhatIf || (fate !== "lost" && fate !== "cut")) return undefined;
   const start = heightOf(sheet, from.node, from.node);
-  const end = heightOf(sheet, receivers[0]!, from.node);
-  return start === end ? undefined : end - Math.sign(end - start) * sheet.rows.pitch * (1 - stubShare);
+  const end = heightOf(sheet, receiver, from.node);
+  // It must not seem to pass a cut.
+  const borders = sheet.story.faults
+    .filter(({ to }) => (to ?? Infinity) > from.x)
+    .flatMap((fault) => bordersOf(sheet, fault));
+  if (start === end || borders.some((y) => (y - start) * (y - end) < 0)) return undefined;
+  return end - Math.sign(end - start) * sheet.rows.pitch * (1 - stubShare);
 }
 
 /** The height at which a message from one height to another stops: at the first border of a cut, or before the next lane. */
@@ -94,7 +96,10 @@ export function clearOfArrows(sheet: Sheet, { from, cause }: Stub, [x, y]: Point
     .filter((place) => left <= place && place <= right);
   const clearBy = (gap: number) =>
     places.find((place) => !lines.some((line) => crosses(line, around([place, y], gap * em))));
-  return [clearBy(0.55) ?? clearBy(0.3) ?? clearBy(0.15) ?? x, y];
+  return [
+    (sheet.isWhatIf ? clearBy(1.1) : undefined) ?? clearBy(0.55) ?? clearBy(0.3) ?? clearBy(0.15) ?? x,
+    y,
+  ];
 }
 
 /**

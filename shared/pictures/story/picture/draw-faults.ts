@@ -285,7 +285,11 @@ function drawOnLane(sheet: Sheet, fault: OfNode, span: Span): void {
     }
     const inGap: Places = (width, height) =>
       start[0] + em + width < span[1] + em ? [[start[0] + em, row.y - height / 2]] : [];
-    say(colour, either(inGap, beside(start, half + em * 0.2), level([start], em)));
+    // Without a cross, the words may stand anywhere in the gap, but not in the recap before it.
+    const anywhere: Places = (width, height) =>
+      along(span, row.y, em)(width, height).map(([x]) => [x, row.y - height / 2]);
+    if (fault.from === -Infinity) say(colour, either(anywhere, along(span, row.y, em)));
+    else say(colour, either(inGap, beside(start, half + em * 0.2), level([start], em)));
   } else if (fault.kind === "paused") {
     const box = { left: span[0], right: span[1], top: row.y - half - 2, bottom: row.y + half + 2 };
     // It lies above the band of its lane.

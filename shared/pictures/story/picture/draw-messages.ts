@@ -33,7 +33,7 @@ const isAccented = ({ focus }: Sheet, part: Arrow | Stub): boolean =>
 /** Where room is short, "entry: 6 s late" takes two lines. */
 const accentedLabel = (line: Line): Pick<Label, "priority" | "shorter"> => ({
   priority: priorities.accentedMessage,
-  shorter: line.text.split(/(?<=:) /).map((text) => ({ ...line, text })),
+  shorter: line.text.split(/(?<=[:?]) /).map((text) => ({ ...line, text })),
 });
 
 export function drawMessages(sheet: Sheet): void {
@@ -217,7 +217,7 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
   if (end[0] < sheet.plot.left || start[0] > sheet.plot.right) return;
   // In the window, a click on a mark tells which arrows are its own.
   const detour = detourOf(sheet, arrow, start, end);
-  const corners = detour?.corners ?? wayOf(start, end, obstaclesFor(sheet, start, end)).slice(0, -1);
+  const corners = detour?.corners ?? wayOf(start, end, obstaclesFor(sheet)).slice(0, -1);
   const last = corners.at(-1)!;
   const tip = between(
     last,
@@ -274,6 +274,7 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
     anchor: label === arrow.label && !isAlongside ? points[0] : undefined,
     ...(sheet.isSlide && { way, anchor: detour?.corners[corners.length >> 1] ?? points[1] }),
     ...(isAccented(sheet, arrow) && accentedLabel(linesOf(label)[0]!)),
+    interruptsWay: sheet.isWhatIf && detour === null,
     isOptional,
     needsClearRoom,
     ...(isAlongside && detour === null && { along: start }),
@@ -310,12 +311,10 @@ const isOnLane = ({ rows, half }: Sheet, top: number, bottom: number): boolean =
   rows.rows.some(({ y }) => top < y + half * 0.8 && y - half * 0.8 < bottom);
 
 /** In a what-if, an arrow bends only for a mark that it would run through. */
-function obstaclesFor(sheet: Sheet, start: Point, end: Point): Obstacle[] {
+function obstaclesFor(sheet: Sheet): Obstacle[] {
   if (sheet.frame.paper !== undefined) return obstaclesOf(sheet);
   if (!sheet.isWhatIf) return [];
-  return obstaclesOf(sheet)
-    .filter(({ centre: [, y] }) => y !== start[1] && y !== end[1])
-    .map(({ centre, radius }) => ({ centre, radius: radius - sheet.em * 0.1 }));
+  return obstaclesOf(sheet).map(({ centre, radius }) => ({ centre, radius: radius - sheet.em * 0.1 }));
 }
 
 /** The marks, and the crosses at which nodes go down. */
@@ -367,17 +366,19 @@ export function drawHead(sheet: Sheet, [x1, y1]: Point, tip: Point, { colour, is
 }
 
 /** A lesson has rules only to set its stage, so its slides do not speak of them. */
-function fateOf({ frame }: Sheet, { fate, events }: Stub): string {
+function fateOf({ frame, isWhatIf }: Sheet, { fate, events }: Stub): string {
   const isRuled = events.every((event) => detailOf(event, "lost").reason === "rule");
   if (isRuled && (frame.slide === undefined || frame.paper !== undefined)) return "lost by a rule";
-  return fate === "cut" ? "lost" : fate;
+  if (fate !== "cut") return fate;
+  // In a what-if, "lost" would read as a second change.
+  return isWhatIf ? "blocked" : "lost";
 }
 
 /** The last message of a node that has stopped by itself ends at the cross of that node. */
 function drawLastArrival(sheet: Sheet, stub: Stub, start: Point, pen: Pen): void {
   const end = sheet.pointOf({ node: stub.receivers[0]!, x: stub.cause!.from });
   if (end === null) return;
-  const corners = wayOf(start, end, obstaclesFor(sheet, start, end)).slice(0, -1);
+  const corners = wayOf(start, end, obstaclesFor(sheet)).slice(0, -1);
   const last = corners.at(-1)!;
   const tip = between(last, end, 1 - (sheet.em * 0.6) / Math.hypot(end[0] - last[0], end[1] - last[1]));
   drawLine(sheet, [...corners, tip], pen);
@@ -407,7 +408,7 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
         : frame.slide === undefined,
     ),
     (node) =>
-      stopBeforeReceiver(sheet, stub) ??
+      stopBeforeReceiver(sheet, stub, node) ??
       stopOf(sheet, stub.cause, start[1], heightOf(sheet, node, stub.from.node)),
   );
   for (const [y, receivers] of ends) {
@@ -423,7 +424,8 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
       frame.slide !== undefined &&
       !isOpen &&
       story.stubs.some(({ from, fate }) => from === stub.from && fate === "under way");
-    const isLong = y === stopBeforeReceiver(sheet, stub) && Math.abs(y - start[1]) > rows.pitch;
+    const isLong =
+      y === stopBeforeReceiver(sheet, stub, receivers[0]!) && Math.abs(y - start[1]) > rows.pitch;
     // A steep one would lie on the line at the first difference.
     const isSteep = (isBeside || isBesideOpen) && !isAccented(sheet, stub) && !isLong;
     const lean = isOpen ? (isBeside ? 0.5 : 0.95) : isSteep ? 0.15 : 0.95;
@@ -436,11 +438,11 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
     ];
     const end = isOpen && !sheet.isSlide ? aim : clearOfArrows(sheet, stub, aim);
     const target = { kind: "event", id: stub.events[0]!.id } as const;
-    const points = sheet.isWhatIf ? wayOf(start, end, obstaclesFor(sheet, start, end)) : [start, end];
+    const points = sheet.isWhatIf ? wayOf(start, end, obstaclesFor(sheet)) : [start, end];
     drawLine(sheet, points, pen, isOpen ? [em * 0.3, em * 0.3] : undefined);
     const way = { part: stub, points };
     sheet.ways.push(way);
-    if (isOpen) drawHead(sheet, start, end, pen);
+    if (isOpen) drawHead(sheet, points.at(-2)!, end, pen);
     else if (stub.fate === "held") drawHeld(sheet, end, target);
     else {
       const radius = Math.min(em * (pen.isHighlighted ? 0.44 : 0.3), rows.pitch * 0.16);

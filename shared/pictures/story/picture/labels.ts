@@ -48,6 +48,8 @@ export interface Label {
   readonly along?: Point;
   /** The message that it names. */
   readonly way?: Way;
+  /** True when it may stand on that line, and takes a poor place rather than none. */
+  readonly interruptsWay?: boolean;
   /** True when it is left out rather than put on a line, or near an arrow other than that of `along`. */
   readonly needsClearRoom?: boolean;
   /** The height of the bar that it is written on. The bar hides the lines there. */
@@ -77,8 +79,6 @@ export interface Room {
   readonly lines: readonly Segment[];
   readonly groundAt: (point: Point) => string;
   readonly crossingCost?: number;
-  /** True when the name of a message takes a poor place rather than none. */
-  readonly keepsNames?: boolean;
   /** On a slide: see ambiguity.ts. */
   readonly slide?: { ambiguityOf(label: Label, box: Box): number; covers(): readonly Box[] };
   readonly onPlaced?: (placed: PlacedLabel) => void;
@@ -126,7 +126,7 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
     if (
       best === undefined ||
       (best.label.isOptional === true &&
-        !(room.keepsNames === true && best.label.way !== undefined) &&
+        best.label.interruptsWay !== true &&
         best.cost >= (room.crossingCost ?? Infinity) * 2)
     ) {
       const isNeeded = room.slide === undefined || group[0]!.isOptional !== true;
@@ -221,8 +221,10 @@ const widthOf = ({ lines }: Label, measure: Measure): number =>
 
 const heightOf = ({ lines }: Label): number => lines.reduce((sum, { font }) => sum + font.size * leading, 0);
 
-const avoidedBy = ({ onBar }: Label, { lines }: Room): Room["lines"] =>
-  onBar === undefined ? lines : lines.filter((line) => line.some(([, y]) => y !== onBar));
+function avoidedBy({ onBar, way, interruptsWay }: Label, { lines }: Room): Room["lines"] {
+  if (interruptsWay === true) return lines.filter(([, end]) => !way!.points.includes(end));
+  return onBar === undefined ? lines : lines.filter((line) => line.some(([, y]) => y !== onBar));
+}
 
 /** `subjects`: the points that labels speak of. */
 function bestPlace(label: Label, room: Room, subjects: readonly Point[], measure: Measure): Placed | null {

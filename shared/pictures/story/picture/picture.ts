@@ -4,6 +4,7 @@ import type { NodeId } from "../../../ids.ts";
 import { placeOf } from "../axis.ts";
 import type { Story } from "../types.ts";
 import { ambiguityOf, coversOf } from "./ambiguity.ts";
+import { interruptLines } from "./behind-words.ts";
 import { dividerOf, labelDivider } from "./draw-divider.ts";
 import { drawBars } from "./draw-bars.ts";
 import { drawBreaches } from "./draw-breaches.ts";
@@ -114,7 +115,6 @@ function drawn(sheet: Sheet): Picture {
       lines,
       groundAt,
       onLeftOut,
-      keepsNames: sheet.isWhatIf,
       onPlaced: (label) => placed.push(label),
       ...(sheet.isSlide && {
         slide: {
@@ -128,6 +128,7 @@ function drawn(sheet: Sheet): Picture {
     frame.measure,
   );
   layers.lanes.push(...dividerOf(sheet, placed));
+  if (sheet.isWhatIf) interruptLines(sheet, placed);
   return {
     layers: [...sheet.inOrder, labels, names],
     rows: sheet.rows.rows,

@@ -2,7 +2,7 @@
 import type { LogsOptions } from "../../scenario/schema/figures.ts";
 import { isRequest } from "../../../../trace/requests.ts";
 import { tonesInTurn, type ValueTone } from "../../../../pictures/story/tones.ts";
-import { timeOrder } from "../../../../trace/event-log.ts";
+import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
 import { type Actor, isOfFirstGroup } from "./cast.ts";
 import { type Entries, entriesIn, entriesOf, type Entry } from "./entries.ts";
@@ -61,7 +61,10 @@ export function logTableOf(options: LogsOptions, shot: Shot, cast: readonly Acto
   const spans = spansOf(indexes, cast);
   const shown = all.filter(({ index }) => indexes.includes(index));
   const isNew = ({ event }: Entry) => timeOrder(shot.start, shot.eventLog.event(event) ?? shot.start) <= 0;
-  const toneOf = tonesInTurn(shown.filter(isNew).map(({ id }) => id));
+  const toneOf =
+    shot.other === undefined
+      ? tonesInTurn(shown.filter(isNew).map(({ id }) => id))
+      : commonTones(options, shot, shot.other);
   const held = cast.map(({ member }) => spans.map((span) => entryAt(span, entriesOf(member))));
   const lost = cast.map(({ node }) => spans.map((span) => entryAt(span, entries.lost.get(node))));
   const hasTerms =
@@ -99,6 +102,21 @@ export function logTableOf(options: LogsOptions, shot: Shot, cast: readonly Acto
 }
 
 const shortened = ({ text }: Entry): string => text.replace(/^put /, "");
+
+/** Where two runs are compared, a write has one colour in both, at whatever index. Other entries are grey. */
+function commonTones(options: LogsOptions, shot: Shot, other: EventLog): (id: string) => ValueTone {
+  const writes = [shot.eventLog, other]
+    .flatMap((run) =>
+      writesOf(options, shot, entriesIn(run).all).map((entry) => ({
+        ...entry,
+        at: run.event(entry.event)!.at,
+      })),
+    )
+    .filter(({ at }) => at >= shot.start.at)
+    .sort((a, b) => a.index - b.index || a.at - b.at);
+  const toneOf = tonesInTurn([...new Set(writes.map(({ text }) => text))]);
+  return (id) => toneOf(writes.find((entry) => entry.id === id)?.text ?? "");
+}
 
 function writesOf({ keys }: LogsOptions, { whole, start }: Shot, all: readonly Entry[]): readonly Entry[] {
   const wanted = keys ?? [whole.all.find((event) => isRequest(event) && timeOrder(start, event) <= 0)?.key];
