@@ -73,11 +73,7 @@ export function* whatIfDeck(
   const ownFigures = ownFiguresOf(runs, outcome.events);
   // The picture that the class knows from the lesson comes first. The diagrams behind it show only what is new.
   const opensWithFigure = ownFigures.length > 0 && runs.scenario.picture?.diagram === undefined;
-  const told = (
-    outcome.told ?? [
-      { sentence: outcome.headline, events: outcome.events.slice(-3), isNew: outcome.kind !== "same" },
-    ]
-  ).filter(({ isNew }) => isNew || !opensWithFigure);
+  const told = outcome.told.filter(({ isNew }) => isNew || !opensWithFigure);
   const scripts = yield* scriptsOf(
     runs,
     ownFigures,
