@@ -73,6 +73,8 @@ export interface Chosen {
   readonly colouredFrom?: RecordedEvent | undefined;
   /** The colours of values, by their texts, where two stories must agree on them. */
   readonly palette?: ReadonlyMap<string, ValueTone> | undefined;
+  /** True when the lanes do not show the applied values of a strong key, which a reader would take for its log. */
+  readonly hidesApplied?: boolean | undefined;
   /** By the id of a timer: how many like rounds it stands for. */
   readonly repeats?: ReadonlyMap<number, number> | undefined;
   /** The broken properties that are drawn. */

@@ -61,7 +61,7 @@ export function plainMeaning(eventLog: EventLog, step: NodeStep, values: Values,
     label:
       said !== undefined
         ? (emptyStartLabel(eventLog, said) ?? hintsLabel(own) ?? labelOf(said, values.shorten))
-        : pointedAt?.op === "membership"
+        : pointedAt?.op === "membership" && chosen.settled === undefined
           ? nameLabel(pointedAt)
           : null,
     value: stored === undefined ? null : values.at(stored),

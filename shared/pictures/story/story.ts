@@ -64,7 +64,11 @@ export function laneValuesOf(eventLog: EventLog, chosen: Chosen): Values {
     (key === null
       ? { ...noValues, shorten: shortenerOf(eventLog) }
       : valuesOf(eventLog, key, chosen.until, chosen.colouredFrom ?? chosen.newFrom, chosen.isStrong));
-  return chosen.palette === undefined ? values : recoloured(values, chosen.palette);
+  const shown =
+    chosen.hidesApplied === true && values.isStrong === true
+      ? { ...values, changes: noValues.changes }
+      : values;
+  return chosen.palette === undefined ? shown : recoloured(shown, chosen.palette);
 }
 
 export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (meaning) => meaning): Story {

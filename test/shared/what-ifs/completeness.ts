@@ -19,12 +19,19 @@ export function checkCompleteness({ deck, outcome, runs }: Tried): string[] {
       .filter((event) => !diagrams.some(({ story }) => has(story, event)))
       .map(({ node, name, id }) => `${rule}: ${name} of ${node}, event ${id}`);
   // Faults have checks of their own, and the lesson has shown what comes before the change.
+  // A lesson's own figure shows what its clients are told.
+  const hasFigure = !(deck.slides[0]!.panels()[0]!.figure instanceof RunDiagram);
   const named = outcome.told
+    .filter(({ events }) => !hasFigure || events.some(({ name }) => name !== "request" && name !== "reply"))
     .flatMap(({ events, isNew }) => (isNew ? events : []))
     .filter(({ id, node, name }) => id > runs.shared && node !== labLane && name !== "crash");
   const arrows = diagrams.flatMap(({ story }) => story.arrows);
-  const votes = arrows.flatMap(({ to }) => to.events).filter(({ type, name }) => type === "send" && name.endsWith("VOTE_REPLY"));
-  const labels = [...arrows, ...diagrams.flatMap(({ story }) => story.marks)].flatMap(({ label }) => label ?? []);
+  const votes = arrows
+    .flatMap(({ to }) => to.events)
+    .filter(({ type, name }) => type === "send" && name.endsWith("VOTE_REPLY"));
+  const labels = [...arrows, ...diagrams.flatMap(({ story }) => story.marks)].flatMap(
+    ({ label }) => label ?? [],
+  );
   return [
     ...missing("named event not drawn", named),
     ...missing("vote not drawn", votes),

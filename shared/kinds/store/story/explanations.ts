@@ -3,13 +3,14 @@ import { shortened } from "../../../pictures/story/labels.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
+import { isRestated } from "../../../trace/present.ts";
 import { detailOf, fieldOf, typed } from "../../../trace/typed.ts";
 import { roleSpans } from "../trace/raft/role-spans.ts";
 import { stepsDown } from "./campaigns.ts";
 
 const lettersMax = 16;
 
-/** The last entry that the event's node has put at this index before: "x = new", or "no-op". */
+/** The last entry that the event's node has put at this index before: "x = new", or "term 2" for a no-op. */
 function entryBefore(eventLog: EventLog, event: RecordedEvent, index: number): string | null {
   const append = eventLog
     .lane(event.node)
@@ -17,7 +18,10 @@ function entryBefore(eventLog: EventLog, event: RecordedEvent, index: number): s
     .map((each) => detailOf(each, "raft-append"))
     .findLast((each) => each.group === fieldOf(event, "group") && each.index! <= index);
   const entry = append?.entries![index - append.index!];
-  return entry === undefined ? null : shortened(entry.text.replace(/^put /, ""), lettersMax);
+  if (entry === undefined) return null;
+  return entry.text === "no-op"
+    ? `term ${entry.term}`
+    : shortened(entry.text.replace(/^put /, ""), lettersMax);
 }
 
 const leads = (eventLog: EventLog, { node, at }: RecordedEvent): boolean =>
@@ -35,14 +39,16 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
     case "raft-append": {
       const former = entryBefore(eventLog, event, detail.index!);
       const now = entryBefore(eventLog, { ...event, id: event.id + 1 }, detail.index!);
-      return former === null || former === now ? null : `drops ${former}`;
+      return former === null || former === now ? null : `overwrites ${former.replace(/^term .*/, "a no-op")}`;
     }
     case "request":
       return event.op === "get" ? "read" : null;
     case "raft-commit":
-      return leads(eventLog, event) ? "commits" : null;
+      if (leads(eventLog, event)) return "commits";
+      return stepOf(eventLog, event)[0]!.name === "HEARTBEAT" ? "applies" : null;
     case "raft-role":
       if (stepsDown(eventLog, event, ["leader", "candidate"])) return "steps down";
+      if (detail.role === "leader" && !isRestated(event)) return "elected";
       return detail.role!.endsWith("candidate") && stepOf(eventLog, event)[0]!.type === "local"
         ? "timeout"
         : null;
@@ -50,7 +56,7 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
     case "raft-violation":
       return "safeguard stops it";
     case "exchange-ended":
-      return detail.outcome === "given up" ? "gives up" : null;
+      return detail.outcome === "given up" ? "gives up" : (detail.outcome ?? null);
     default:
       return null;
   }

@@ -34,6 +34,8 @@ export const storeMessageStyles: Readonly<Record<string, MessageStyle>> = {
   APPEND_ACK: { errand: "ack", words: () => "stored" },
   APPEND_REJECT: { words: () => "log differs" },
   HEARTBEAT_ACK: { words: () => "ack" },
+  READ_INDEX: { words: () => "read index?" },
+  READ_INDEX_REPLY: { words: () => "index" },
   COMMIT: { words: () => "committed" },
   PRE_VOTE: { words: () => "pre-vote?", beginsRound: true },
   PRE_VOTE_REPLY: { words: verdict },

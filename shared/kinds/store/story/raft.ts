@@ -51,11 +51,7 @@ export function strongValues(
   for (const version of versions) {
     const tone = toneOf(version.request);
     const label = version.value === null ? "deleted" : valueLabel(version.value, shortenerOf(eventLog));
-    // On a slide, writes of the same value are numbered.
-    const alike = coloured.filter(({ value }) => value === version.value);
-    const text =
-      alike.length > 1 && alike.includes(version) ? `${label} #${alike.indexOf(version) + 1}` : label;
-    written.set(version.request, { id: String(version.index), text, tone });
+    written.set(version.request, { id: String(version.index), text: label, tone });
   }
   const at = (event: RecordedEvent): Value | null => {
     const { request: id, index } = detailOf(event, "raft-apply");

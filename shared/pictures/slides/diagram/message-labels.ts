@@ -44,15 +44,11 @@ function withoutRepeats(arrows: readonly Arrow[], { order }: Story, { look = [],
     .filter(({ to }) => !look.some(({ message }) => message === to.events[0]!.message))
     .sort((a, b) => lengthOf(b) - lengthOf(a));
   const rounds = Map.groupBy(usual, (arrow) => `${roundOf(arrow)} ${arrow.label}`);
-  // In a what-if, a reader counts the answers of each kind.
-  const isMixed = (arrow: Arrow) =>
-    settled !== undefined &&
-    usual.some(
-      (other) =>
-        other.to.node === arrow.to.node && other.label !== arrow.label && roundOf(other) === roundOf(arrow),
-    );
+  // In a what-if, a reader counts the answers.
+  const isCounted = ([first, second]: readonly Arrow[]) =>
+    settled !== undefined && first!.from !== second!.from;
   const repeats = new Set(
-    [...rounds.values()].flatMap((round) => (round.length > 2 && !isMixed(round[0]!) ? round.slice(1) : [])),
+    [...rounds.values()].flatMap((round) => (round.length > 2 && !isCounted(round) ? round.slice(1) : [])),
   );
   return arrows.map((arrow) => (repeats.has(arrow) ? { ...arrow, label: null } : arrow));
 }
@@ -77,10 +73,12 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label 
   const [written] = writtenFor(words, eventLog, send);
   // No caption tells of the messages of a what-if. Each needs words, unless the step that sends it has them.
   const needsName = isWhatIf && (part.from.label === null || part.from.request !== null);
+  const isOnItsWay = "to" in part || part.fate === "under way";
+  // The picture adds the receivers and the fate.
+  if (isWhatIf && !isOnItsWay && written !== undefined) return { label: written || null };
   if (written !== undefined && !(written === "" && needsName))
     return { label: written || null, isNamed: true };
   const { isDrawn, ...usual } = styleOf(eventLog).lessonWords(send);
-  const isOnItsWay = "to" in part || part.fate === "under way";
   const isSlow = isOnItsWay && sends.every((each) => isDelayedByRule(eventLog, each));
   if (isSlow && written === undefined && !(isWhatIf && isPaced(eventLog, send))) {
     const receivers = "to" in part ? [part.to.node] : part.receivers;

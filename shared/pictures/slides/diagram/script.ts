@@ -14,6 +14,7 @@ export interface Script {
   readonly whole?: EventLog;
   /** See `Chosen`. */
   readonly settled?: EventLog;
+  readonly hidesApplied?: boolean;
   readonly colouredFrom?: RecordedEvent;
   readonly palette?: ReadonlyMap<string, ValueTone>;
   /** Nothing before this event is drawn. */

@@ -75,6 +75,7 @@ export function chosenBy(eventLog: EventLog, script: Script): Chosen {
     leftOut: left,
     colouredFrom: script.colouredFrom,
     palette: script.palette && new Map([...script.palette, ...(script.labelTones ?? [])]),
+    hidesApplied: script.hidesApplied,
     settled: script.settled,
     newFrom: from ?? null,
     labelTones: script.labelTones,
@@ -133,8 +134,8 @@ function stepWords(
 }
 
 /** A what-if has no captions for its steps, so it has more words than a lesson. */
-function explanationOf({ events }: NodeStep, { settled, hasRoles }: Script): string | null {
-  if (settled === undefined || hasRoles === false) return null;
+function explanationOf({ events }: NodeStep, { settled }: Script): string | null {
+  if (settled === undefined) return null;
   const locals = events.filter(({ type }) => type === "local");
   return locals.flatMap((event) => styleOf(settled).explanationOf?.(settled, event) ?? []).at(-1) ?? null;
 }
@@ -147,9 +148,9 @@ function reworded(eventLog: EventLog, meaning: Meaning, step: NodeStep, script: 
     .find((text) => text !== undefined && text.on !== "message");
   const own =
     single?.text === undefined ? { ...stepWords(eventLog, meaning, step, script), ...single } : single;
-  const usual =
-    styleOf(eventLog).slideLabel(meaning, step, clients !== undefined, eventLog) ??
-    explanationOf(step, script);
+  const plain = styleOf(eventLog).slideLabel(meaning, step, clients !== undefined, eventLog);
+  const explanation = explanationOf(step, script);
+  const usual = plain === "ok" && explanation !== null ? `${explanation}: ok` : (plain ?? explanation);
   const label =
     own.text === undefined || (clients !== undefined && isRequest(meaning.lead)) ? usual : own.text || null;
   const name = names?.get(step.events[0]!.id);

@@ -2,6 +2,7 @@
  * The words of a lesson for a type of message or event. They come from the lesson's `words`, or else from the kind of
  * node. They say nothing about the course of a run, so they hold in every run, unlike those under `say`.
  */
+import { messageStyleOf } from "../../../kinds/messages.ts";
 import { styleOf } from "../../../kinds/stories.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import type { DiagramOptions } from "../../../scenario/schema/pictures/diagram.ts";
@@ -23,4 +24,5 @@ export const writtenFor = (words: Words, eventLog: EventLog, event: RecordedEven
 /** What a sentence or a menu calls a message: "accept 3", "vote?", "copy". Never empty, also if its arrow has no words. */
 export const messageName = ({ picture }: Scenario, eventLog: EventLog, send: RecordedEvent): string =>
   writtenFor(picture?.diagram?.words ?? {}, eventLog, send).find((text) => text !== "") ??
+  messageStyleOf(send).text?.(send) ??
   styleOf(eventLog).lessonWords(send).label;

@@ -6,12 +6,14 @@ import { plural } from "../../../text/phrases.ts";
 import type { Work } from "../../../work.ts";
 import { type Side, sides } from "../../../trace/compare/comparison.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
+import { isReply, isRequest } from "../../../trace/requests.ts";
 import type { Deck, Panel, Slide } from "../types.ts";
 import { describeWhatIf, hitBy } from "./aims.ts";
+import { type Caption, captionsOf } from "./captions.ts";
 import { type Outcome, outcomeOf } from "./outcome.ts";
 import { ownFiguresOf } from "./own-figures.ts";
 import { playingWhatIfs, whatIfFile, type WhatIfRuns } from "./runs.ts";
-import { draws, pagesOf, type Part } from "./pages.ts";
+import { pagesOf, type Part } from "./pages.ts";
 import { type Scripts, scriptsOf } from "./scripts.ts";
 
 export interface WhatIfDeck {
@@ -23,7 +25,7 @@ export interface WhatIfDeck {
 }
 
 const nameOf = (runs: WhatIfRuns, side: Side): string =>
-  side === "left" ? "The lesson's run" : questionOf(runs);
+  side === "left" ? "The lesson's run" : `What if ${changesOf(runs)}`;
 
 /** Says what a slide leaves out of one run. `before`: the part on the slide before. */
 function panelOf(runs: WhatIfRuns, scripts: Scripts, part: Part, before: Part | undefined): Panel {
@@ -38,17 +40,7 @@ function panelOf(runs: WhatIfRuns, scripts: Scripts, part: Part, before: Part | 
   return { heading, figure, isChanged };
 }
 
-type Words = Pick<Slide, "caption" | "text">;
-
-/** A later slide says only what it draws. */
-function wordsOver({ figure }: Part, told: Outcome["told"], isFirst: boolean): Words {
-  const [caption = isFirst ? "The moment of the change." : "The run goes on.", ...others] = told
-    .filter(({ events }) => events.some((event) => draws(figure, event)))
-    .map(({ sentence }) => sentence);
-  return { caption, text: others.join(" ") || null };
-}
-
-const slideOf = (words: Words, panels: readonly Panel[]): Slide => ({
+const slideOf = (words: Caption, panels: readonly Panel[]): Slide => ({
   kind: "what-if",
   ...words,
   events: [],
@@ -56,9 +48,9 @@ const slideOf = (words: Words, panels: readonly Panel[]): Slide => ({
   panels: () => panels,
 });
 
-function questionOf({ scenario, whatIfs, right }: WhatIfRuns): string {
+function changesOf({ scenario, whatIfs, right }: WhatIfRuns): string {
   const met = whatIfs.filter((whatIf) => hitBy(right.eventLog, whatIf) !== undefined);
-  return `What if ${listed(met.map((whatIf) => describeWhatIf(whatIf, scenario, right.eventLog)))}`;
+  return listed(met.map((whatIf) => describeWhatIf(whatIf, scenario, right.eventLog)));
 }
 
 /** `recorded`: the run that the slides show. Throws an error with a sentence when there is no such what-if. */
@@ -71,9 +63,12 @@ export function* whatIfDeck(
   const outcome = outcomeOf(runs);
   yield 1;
   const ownFigures = ownFiguresOf(runs, outcome.events);
-  // The picture that the class knows from the lesson comes first. The diagrams behind it show only what is new.
+  // The picture that the class knows from the lesson comes first. It shows what clients are told, and what stays the same.
   const opensWithFigure = ownFigures.length > 0 && runs.scenario.picture?.diagram === undefined;
-  const told = outcome.told.filter(({ isNew }) => isNew || !opensWithFigure);
+  const told = outcome.told.filter(
+    ({ isNew, events }) =>
+      !opensWithFigure || (isNew && !events.every((event) => isRequest(event) || isReply(event))),
+  );
   const scripts = yield* scriptsOf(
     runs,
     ownFigures,
@@ -81,11 +76,16 @@ export function* whatIfDeck(
   );
   const pages = yield* pagesOf(runs, scripts, outcome);
   const answer = { caption: outcome.headline, text: outcome.text };
+  const captions = captionsOf(
+    pages.map((parts) => parts.at(-1)!),
+    outcome,
+    `${changesOf(runs)}.`,
+  );
   const diagrams = pages.map((parts, index) => {
     const changed = parts.at(-1)!;
     const hasAnswer = index === 0 && (!opensWithFigure || (changed.begin === 0 && changed.isLast));
     return slideOf(
-      hasAnswer ? answer : wordsOver(changed, told, index === 0),
+      hasAnswer ? answer : captions[index]!,
       parts.map((part) => panelOf(runs, scripts, part, pages[index - 1]?.at(-1))),
     );
   });

@@ -26,7 +26,7 @@ export interface Part {
 /** The numbers of columns that are tried for a slide. */
 const sizes = [25, 21, 17, 13, 10, 7] as const;
 /** So few columns are drawn rather than skipped. */
-const gapMax = 4;
+const gapMax = 3;
 /** A slide gives up or adds so many columns to leave one message less under way. */
 const openCost = 6;
 
@@ -50,7 +50,7 @@ function fits({ figure }: Part, height: number, panels = 1): boolean {
     ({ from, label }) =>
       !labels.some(({ label: { way } }) => way?.part.from === from && way.part.label === label),
   );
-  if (unnamed.length > 0) return false;
+  if (unnamed.length > (panels === 1 ? Math.floor(named.length / 8) : 0)) return false;
   const isRoomy = unit >= least.unit * sizeMin && (panels === 1 || suitsHalf);
   return isRoomy && missing.length === 0 && strays * 3 + omissions * 2 + crossings <= (panels === 1 ? 5 : 2);
 }
@@ -59,14 +59,14 @@ function partOf(side: Side, run: Excerpts, begin = 0, end = run.count): Part {
   return { side, begin, end, isLast: run.lastOf(end) === run.count - 1, figure: run.figureOf(begin, end) };
 }
 
-/** Where a slide about this event begins: with its round, and with as many of their causes as half a slide holds. */
+/** Where a slide about this event begins: with its round, and with as many of their causes as a third of a slide holds. */
 function beginFor(run: Excerpts, event: RecordedEvent, shown: number, size: number): number {
   const index = run.indexOf(event);
   // A fault has no cause, but it needs something to come after.
   const anchor = event.node === labLane ? Math.max(0, index - 1) : index;
   const origins = run
     .originsOf(anchor)
-    .filter((origin, step) => index - origin < (step === 0 ? size : size / 2));
+    .filter((origin, step) => index - origin < (step === 0 ? size : size / 3));
   const begin = origins.at(-1) ?? anchor;
   return begin - shown <= gapMax && index - shown < size ? shown : Math.max(begin, shown);
 }
@@ -77,7 +77,7 @@ function endFor(
   needed: readonly RecordedEvent[],
   { begin, size, endMin }: Record<"begin" | "size" | "endMin", number>,
 ): number {
-  const ends = needed.map((event) => run.endFor(event));
+  const ends = needed.map((event) => run.endFor(event)).sort((a, b) => a - b);
   const first = Math.max(begin + 1, ends[0]!, endMin);
   const scoreOf = (end: number) => {
     const useful = ends.findLast((each) => each <= end)!;
@@ -90,7 +90,12 @@ function endFor(
 }
 
 /** The parts of the changed run that have the needed events. Each is the largest that fits, or else the smallest. */
-function* excerptsOf(run: Excerpts, scripts: Scripts, height: number): Work<Part[]> {
+function* excerptsOf(
+  run: Excerpts,
+  scripts: Scripts,
+  named: readonly RecordedEvent[],
+  height: number,
+): Work<Part[]> {
   const parts: Part[] = [];
   const change = run.indexOf(scripts.first);
   let needed = scripts.needed
@@ -101,9 +106,16 @@ function* excerptsOf(run: Excerpts, scripts: Scripts, height: number): Work<Part
     for (const size of sizes) {
       yield 1;
       // The class has seen the run up to the change, so that gives way first.
-      if (parts.length === 0) needed = needed.filter((event) => run.indexOf(event) > change - size / 2);
+      if (parts.length === 0) needed = needed.filter((event) => run.indexOf(event) > change - size * 0.7);
       const begin = beginFor(run, needed[0]!, parts.at(-1)?.end ?? 0, size);
-      const end = endFor(run, needed, { begin, size, endMin: run.endFor(scripts.first) });
+      // A slide that is half empty goes on to what else is named.
+      const near = named.filter(
+        (event) =>
+          run.hasMark(event) &&
+          run.endFor(event) > run.endFor(needed[0]!) &&
+          run.endFor(event) < begin + size / 2,
+      );
+      const end = endFor(run, [...needed, ...near], { begin, size, endMin: run.endFor(scripts.first) });
       if (part?.begin === begin && part.end === end) continue;
       part = partOf("right", run, begin, end);
       if (parts.length === 0) part.figure.divideAt(scripts.first);
@@ -125,7 +137,11 @@ export function draws({ story: { markOf, arrows, stubs } }: RunDiagram, event: R
 }
 
 /** The parts on each slide. */
-export function* pagesOf(runs: WhatIfRuns, scripts: Scripts, { headline, text }: Outcome): Work<Part[][]> {
+export function* pagesOf(
+  runs: WhatIfRuns,
+  scripts: Scripts,
+  { headline, text, events }: Outcome,
+): Work<Part[][]> {
   const height = screen.height - slideWords({ kind: "what-if", caption: headline, text }, screen).below;
   const both = onBoth((side) => new Excerpts(runs[side].eventLog, scripts[side]));
   yield 1;
@@ -140,5 +156,5 @@ export function* pagesOf(runs: WhatIfRuns, scripts: Scripts, { headline, text }:
     whole.figure.divideAt(scripts.first);
     if (fits(whole, height)) return [[whole]];
   }
-  return (yield* excerptsOf(both.right, scripts, height)).map((part) => [part]);
+  return (yield* excerptsOf(both.right, scripts, events, height)).map((part) => [part]);
 }

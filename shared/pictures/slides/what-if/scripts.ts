@@ -11,7 +11,7 @@ import type { Work } from "../../../work.ts";
 import { type Both, compareRuns, type Side } from "../../../trace/compare/comparison.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
-import { isReply, isRequest } from "../../../trace/requests.ts";
+import { isReply, isRequest, requestOf } from "../../../trace/requests.ts";
 import { detailOf, fieldOf, isLocal } from "../../../trace/typed.ts";
 import { choose } from "../../story/choose.ts";
 import { withOtherEnds } from "../../story/chosen.ts";
@@ -149,6 +149,7 @@ export function* scriptsOf(
       colouredFrom: from,
       settled: eventLog,
       lanes: undefined,
+      hidesApplied: picture.diagram === undefined,
       hidden: [...script.hidden!, ...gossip, ...labels].filter((event) => !isNew(event)),
       also: [...script.also!, ...unsaid.filter(({ node }) => node !== labLane), ...sends],
       only: script.only && [...script.only, ...choose(eventLog, { keys }).events.filter(isNew)],
@@ -162,9 +163,16 @@ export function* scriptsOf(
   });
   yield 0;
   const isOwn = picture.diagram !== undefined;
-  const missed = isOwn ? lostOf(tell(histories.left, authored.left), histories) : [];
+  const missed = lostOf(tell(histories.left, authored.left), histories);
+  const states = named
+    .filter(({ node }) => node !== labLane)
+    .flatMap((event) => stepOf(histories.right, event).filter(isLabel));
   const scripts = onBoth((side) => {
-    const script = withDrawn(authored[side], side === "left" ? [] : [...named, ...missed], histories[side]);
+    const script = withDrawn(
+      authored[side],
+      side === "left" ? [] : [...named, ...states, ...missed],
+      histories[side],
+    );
     return isOwn ? script : withRounds(script, histories[side]);
   });
   const aimedNodes = hitEvents.flatMap((event) =>
@@ -206,9 +214,16 @@ const lostOf = (lesson: Story, { left, right }: Both<EventLog>): RecordedEvent[]
     .flatMap((send) => sendNamed(right, nameOfSend(left, send)) ?? [])
     .filter(({ message }) => right.lost(message!) !== undefined);
 
+/** Where no author has chosen the events, each drawn question and request gets its answers. */
 function withRounds(script: Script, eventLog: EventLog): Script {
-  const steps = tell(eventLog, script).marks.map(({ lead }) => lead);
-  return withDrawn(script, roundsFrom(eventLog, steps), eventLog);
+  const { marks } = tell(eventLog, script);
+  const requests = marks.flatMap(({ events }) => events.filter(isRequest)).map(requestOf);
+  const replies = eventLog.all.filter((event) => isReply(event) && requests.includes(requestOf(event)));
+  const rounds = roundsFrom(
+    eventLog,
+    marks.map(({ lead }) => lead),
+  );
+  return withDrawn(script, [...rounds, ...replies], eventLog);
 }
 
 /** The events of the marks that have no words, no message and no request. Such a dot tells nothing. */

@@ -90,8 +90,9 @@ export function logTableOf(options: LogsOptions, shot: Shot, cast: readonly Acto
     columns: spans.map((span, place) => {
       const [own, gone] = [held, lost].map((rows) => rows.flatMap((row) => row[place] ?? []));
       const isPartlyCompacted = cast.some(({ member }) => member.base >= span.first);
+      const missed = gone!.filter(({ text }) => shot.other === undefined || text !== "no-op");
       const verdict =
-        lossOf(gone!, own!, entries, cast.length) ?? verdictOf(own!, entries, cast.length, toneOf);
+        lossOf(missed, own!, entries, cast.length) ?? verdictOf(own!, entries, cast.length, toneOf);
       return { ...span, verdict: isPartlyCompacted ? null : verdict };
     }),
     rows: cast.map((actor, row) => [
