@@ -41,18 +41,44 @@ it.each([
   [
     22,
     "delay: { message: REPLICATE, from: A, to: B, nth: 1, by: 1500 }",
-    /^The write .*timed out\)\. Unchanged: C/,
+    /^C stops .* But the write .*timed out\)\. .*needs 2 replicas, but only A answers/,
   ],
   [28, "crash: { node: A, at: 837.165 }", /^Term 3 has two leaders, A and then B, because B forgets/],
   [28, "delay: { message: APPEND, from: A, to: B, nth: 2, by: 6000 }", /two leaders.*not part of Raft/],
   [33, "drop: { message: APPEND, from: A, to: B, nth: 2 }", /its own\. A sends the entry to B again/],
-  [49, "drop: { message: APPEND, from: B, to: C, nth: 2 }", /B has a majority without this message/],
-  [35, "crash: { node: A, at: 3033.804 }", /^The same answer.*A has reached the state “commit/],
+  [
+    49,
+    "drop: { message: APPEND, from: B, to: C, nth: 2 }",
+    /B commits without C's answer: A and B make a majority/,
+  ],
+  [35, "crash: { node: A, at: 3033.804 }", /^The same answer.*A crashes /],
   [36, "drop: { message: PROMISE, from: C, to: C, nth: 1 }", /tries again with ballot 6/],
+  [
+    6,
+    "delay: { message: REPAIR, from: B, to: A, nth: 1, by: 6000 }",
+    /^The same answer.*A read .* discards “later”/,
+  ],
+  [23, "drop: { message: READ_REPLY, from: C, to: A, nth: 1 }", /needs 3 replicas, but only A and B answer/],
+  [24, "delay: { message: APPEND_REJECT, from: C, to: B, nth: 1, by: 100 }", /B tries again/],
+  [25, "crash: { node: B, at: 792.736 }", /returns “old”.*The write of “new” at B fails/],
+  [28, "crash: { node: C, at: 839.493 }", /^(?!.*elected).*because C is down/],
+  [29, "drop: { message: VOTE_REPLY, from: S4, to: S5, nth: 1 }", /forces 2 more elections\. S3 wins term 5/],
+  [29, "crash: { node: S4, at: 2799.831 }", /only 2 of 5 votes in term 4: S1 and S2 hold a newer log/],
+  [30, "drop: { message: PRE_VOTE, from: C, to: B, nth: 1 }", /fails in the lesson too: B still follows/],
+  [31, "crash: { node: A, at: 1150.639 }", /^(?!.*No majority).*B wins term 2 with 3 of 5/],
+  [33, "crash: { node: B, at: 889.466 }", /^The snapshot is never complete.*before it sends “payment”/],
+  [34, "delay: { message: READ, from: C, to: B, nth: 1, by: 100 }", /A and C make up that quorum/],
 ])("lesson %i with %s", (lesson, whatIf, expected) => {
   const tried = tryOn(lesson, whatIf);
   expect(`${tried.outcome.headline} ${tried.outcome.text}`).toMatch(expected);
   expect([majorityElects, sameIsTrue, speaksOfNodes].flatMap((check) => check(tried))).toEqual([]);
+});
+
+it("gives the votes that a sentence names", () => {
+  const { told } = tryOn(30, "drop: { message: VOTE, from: B, to: A, nth: 1 }").outcome;
+  const { sentence, events } = told.at(-1)!;
+  expect(sentence).toBe("B wins term 2 with 3 of 5 votes: its own, C's and D's.");
+  expect(events.flatMap(({ peer }) => peer ?? []).sort()).toEqual(["C", "D"]);
 });
 
 it("keeps the staging in a file that has only whatIf, where the check finds no leader", () => {
@@ -63,7 +89,13 @@ it("keeps the staging in a file that has only whatIf, where the check finds no l
 
 it("finds a false claim of the same outcome, and words about the script", () => {
   const { runs } = tryOn(40, aliveIsLate);
-  const outcome = { kind: "same", headline: "The same outcome.", text: "Step 4 waits.", events: [] } as const;
+  const outcome = {
+    kind: "same",
+    headline: "The same outcome.",
+    text: "Step 4 waits.",
+    told: [],
+    events: [],
+  } as const;
   expect(sameIsTrue({ runs, outcome })).toEqual(["not the same: the courses differ"]);
   expect(speaksOfNodes({ runs, outcome })).toHaveLength(1);
 });

@@ -13,7 +13,7 @@ import { listed } from "../../../text/listed.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 
-const ballotOf = ({ detail }: RecordedEvent): number => Number(detail?.["ballot"]);
+export const ballotOf = ({ detail }: RecordedEvent): number => Number(detail?.["ballot"]);
 
 /** The answers that a proposer has for a ballot by the time of one of its events. */
 export const answersBefore = (
@@ -68,7 +68,7 @@ function inTime(run: SettledRun, send: RecordedEvent): Statement[] {
   if (arrival === Infinity || timesOut) return [];
   const overtaker = overtakersOf(run, send).find(({ name }) => [name, send.name].includes("MARKER"));
   return overtaker === undefined
-    ? stating(`${send.peer} still gets the message, only later, and no timeout comes between.`)
+    ? stating(`${send.peer} still gets the message, only later.`)
     : stating(
         `${describeSend(run.scenario, run.eventLog, overtaker)} overtakes the late message.`,
         overtaker,
@@ -79,9 +79,8 @@ function inTime(run: SettledRun, send: RecordedEvent): Statement[] {
 function timeoutFor(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
   const label = localsOf(run, "label")
     .filter(({ id }) => id > run.lastShared && id < arrivalOf(run, send))
-    .filter(({ node }) => node === send.node || node === send.peer)
-    .find((event) => stepOf(run.eventLog, event)[0]!.name === "timer");
-  if (label === undefined) return [];
+    .find(({ node }) => node === send.node || node === send.peer);
+  if (label === undefined || stepOf(run.eventLog, label)[0]!.name !== "timer") return [];
   const { text } = detailOf(label, "label");
   const isUsual = localsOf(lesson, "label").some(
     (event) =>

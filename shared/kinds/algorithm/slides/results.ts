@@ -18,7 +18,7 @@ import { listed } from "../../../text/listed.ts";
 import { isRecord, texts } from "../../../trace/detail.ts";
 import type { Detail, RecordedEvent } from "../../../trace/event.ts";
 import { detailOf, fieldOf, isLocal } from "../../../trace/typed.ts";
-import { answersBefore } from "./coping.ts";
+import { answersBefore, ballotOf } from "./coping.ts";
 
 const textOf = (event: RecordedEvent): string => String(fieldOf(event, "text"));
 
@@ -107,11 +107,13 @@ function twoPhaseCommit(run: SettledRun): Fact[] {
   ];
 }
 
-/** Why the proposer of a ballot asks for its value. */
-function proposalIn(run: SettledRun, ballot: number): Statement[] {
+/** Why a proposer asks for its value, in the first ballot from `chosen` on that can have an earlier one. */
+function proposalIn(run: SettledRun, chosen: number): Statement[] {
   const proposal = run.eventLog.all.find(
-    ({ name, detail }) => name === "ACCEPT" && detail?.["ballot"] === ballot,
-  )!;
+    (event) => event.name === "ACCEPT" && ballotOf(event) >= Math.max(chosen, 2),
+  );
+  if (proposal === undefined) return [];
+  const ballot = ballotOf(proposal);
   const value = proposal.detail!["value"] as string;
   const promises = answersBefore(run, proposal, "PROMISE", ballot);
   const report = promises.find(
@@ -140,7 +142,13 @@ function choiceIn(run: SettledRun): Fact | null {
     if (events.length <= run.record.nodes.length / 2) continue;
     const acceptors = withVerb(events.map(({ node }) => node).sort(), "accepts");
     const sentence = `“${vote["value"] as string}” is chosen: ${acceptors} it in ballot ${ballot}.`;
-    return { ...answer(sentence), events, reasons: () => (ballot > 1 ? proposalIn(run, ballot) : []) };
+    const hasRival = localsOf(run, "action").some(
+      ({ detail, id }) => id < event.id && detail?.["value"] !== vote["value"],
+    );
+    const undisturbed = hasRival
+      ? stating(`No higher ballot reaches ${event.node} before it accepts.`, event)
+      : [];
+    return { ...answer(sentence), events, reasons: () => [...proposalIn(run, ballot), ...undisturbed] };
   }
   return null;
 }

@@ -13,9 +13,12 @@ export const quoted = (value: string): string => `“${shortened(value, valueMax
 export const valuesText = (values: readonly string[]): string =>
   values.length === 0 ? "nothing" : listed(values.toSorted().map(quoted));
 
-function subjectOf({ call: { request, node, client } }: CallRecord): string {
+const isFilling = ({ call }: CallRecord): boolean => call.client.startsWith("fill-");
+
+function subjectOf(record: CallRecord): string {
+  const { request, node, client } = record.call;
   const { op, value = "" } = request as DataRequest;
-  if (client.startsWith("fill-")) return `The write of other keys at ${node}`;
+  if (isFilling(record)) return `The write of other keys at ${node}`;
   if (op === "put") return `The write of ${quoted(value)} at ${node}`;
   const isNamed = /^([A-Z]|client \d)/.test(client);
   return `${isNamed ? `${capitalised(client)}'s` : "The"} ${op === "get" ? "read" : op} at ${node}`;
@@ -37,7 +40,9 @@ function resultsText(results: readonly string[]): string {
   if (results.length === 2) return `${results[0]}; the next one ${results[1]}`;
   const counted = Map.groupBy(results, (result) => result);
   return listed(
-    [...counted].map(([result, { length }]) => `${result} ${length === 1 ? "once" : `${length} times`}`),
+    [...counted].map(([result, { length }]) =>
+      result.replace(/(?=,)|$/, length === 1 ? " once" : ` ${length} times`),
+    ),
   );
 }
 
@@ -57,7 +62,7 @@ export function clientFacts(run: SettledRun, sizeOf: QuorumSize): Fact[] {
       topic: subject,
       sentence: `${subject} ${resultsText(own.map(resultOf))}.`,
       otherwise: `${subject} is never made.`,
-      askedAt: span!.from + own[0]!.invokedAt,
+      ...(isFilling(own[0]!) ? { role: "untold" as const } : { askedAt: span!.from + own[0]!.invokedAt }),
       reasons: () => quorumOf(run, own.findLast(({ outcome }) => outcome !== "ok") ?? own[0]!, sizeOf),
       events: ends.filter(isOwn),
     };

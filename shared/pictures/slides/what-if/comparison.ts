@@ -43,12 +43,12 @@ function answersIn(facts: readonly Fact[], lesson: Run): Fact[] {
 
 /** With a fact for each topic that only the lesson's run has. */
 const completed = (now: readonly Fact[], before: readonly Fact[]): Fact[] => [
-  ...now,
   ...before.flatMap(({ topic, otherwise, role }) =>
     otherwise === undefined || now.some((fact) => fact.topic === topic)
       ? []
       : { topic, sentence: otherwise, ...(role !== "answer" && role !== undefined && { role }) },
   ),
+  ...now,
 ];
 
 const factsOf = (run: SettledRun): Fact[] => kindOutcomeOf(run.scenario.cluster).facts(run);

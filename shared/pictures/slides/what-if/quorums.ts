@@ -2,6 +2,7 @@
 import type { CallRecord, DataRequest } from "../../../scenario/run.types.ts";
 import { plural } from "../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
+import { isRequest } from "../../../trace/requests.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { isUpAt } from "./aims.ts";
 import { isCounted } from "./coping.ts";
@@ -42,13 +43,17 @@ export function quorumOf(
   const reads = hit === undefined ? op === "get" : isReading(hit);
   const arrivals = own.filter((event) => event.type === "receive" && isReading(event) === reads);
   const { ok, answered } = detailOf(reply, "reply");
-  const all = (ok === true && answered) || [node, ...arrivals.map(({ peer }) => peer!)];
+  // A node that only keeps a hint answers too.
+  const replicas: readonly string[] = detailOf(own.find(isRequest), "request").replicas ?? run.record.nodes;
+  const all =
+    (ok === true && answered) ||
+    [node, ...arrivals.map(({ peer }) => peer!)].filter((each) => replicas.includes(each));
   const counted = [...new Set<string>(all)].slice(0, needed).sort();
   const answers = arrivals.filter(({ peer }) => counted.includes(peer!));
   const needs = `The ${op === "get" ? "read" : op === "put" ? "write" : op} at ${node} needs`;
   const count = `${needs} ${plural(needed, "replica")}`;
   if (ok !== true) {
-    if (counted.length === needed) return [];
+    if (counted.length === 0 || counted.length === needed) return [];
     const down = run.record.nodes.filter((other) => !isUpAt(run.eventLog, other, reply.at));
     return answer?.ok === false && answer.code === "timed_out"
       ? stating(`${count}, but only ${withVerb(counted, "answers")} in time.`, ...answers, reply)

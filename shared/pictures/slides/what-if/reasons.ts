@@ -22,15 +22,19 @@ const isSettled = ({ changed, leading, news }: Comparison): boolean =>
 function momentOfCrash({ scenario, eventLog, start, lastShared }: SettledRun, node: NodeId): Statement[] {
   const messages = eventLog
     .lane(node)
-    .filter(({ type, peer }) => ["send", "receive"].includes(type) && peer !== node)
+    .filter(
+      ({ type, peer, name }) =>
+        ["send", "receive"].includes(type) && peer !== node && !name.startsWith("HEARTBEAT"),
+    )
     .filter(carriesDataIn(eventLog));
   const nameOf = ({ message }: RecordedEvent) =>
     `“${messageName(scenario, eventLog, eventLog.send(message!)!)}”`;
   const last = messages.findLast(({ id, type }) => type === "send" && id > start.id && id <= lastShared);
   const next = messages.find(({ id }) => id > lastShared);
+  if (next === undefined) return [];
   const clauses = last === undefined ? [] : [`after it has sent ${nameOf(last)}`];
-  if (next?.type === "receive") clauses.push(`before it gets ${nameOf(next)} from ${next.peer}`);
-  if (next?.type === "send" && (last === undefined || nameOf(last) !== nameOf(next)))
+  if (next.type === "receive") clauses.push(`before it gets ${nameOf(next)} from ${next.peer}`);
+  if (next.type === "send" && (last === undefined || nameOf(last) !== nameOf(next)))
     clauses.push(`before it sends ${nameOf(next)}`);
   return clauses.length === 0 ? [] : stating(`${node} crashes ${clauses.join(", and ")}.`, last);
 }
@@ -45,13 +49,11 @@ function newReasons({ changed, differing, cause }: Comparison): Statement[] {
 
 const lastIdIn = ({ events = [] }: Statement): number => Math.max(...events.map(({ id }) => id));
 
-/** Leaves out what would go back in time. */
+/** Leaves out what would go back in time. After a long beginning, only the last reason has room. */
 function followedBy(first: readonly Statement[], others: readonly Statement[]): Statement[] {
   const last = Math.max(...first.map(lastIdIn));
-  return [
-    ...first,
-    ...others.filter((other) => (other.events ?? []).length === 0 || lastIdIn(other) >= last),
-  ];
+  const later = others.filter((other) => (other.events ?? []).length === 0 || lastIdIn(other) >= last);
+  return [...first, ...(first.length > 1 ? later.slice(-1) : later)];
 }
 
 function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedEvent): Statement[] {
@@ -62,19 +64,24 @@ function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedE
     (act) => act.id > kill.id && act.name === "restart" && fieldOf(act, "node") === node,
   );
   if (restart !== undefined)
-    return [...stating(`${node} is down until the lesson restarts it.`, restart), ...reasons];
+    return [
+      ...stating(`${node} is down until the lesson restarts it.`, restart),
+      ...firstOf(reasons, reasonsFor(changed, leading)),
+    ];
   // The lesson's run tells only what the first change prevents.
   const moment = kill.id === changed.lastShared + 1 ? momentOfCrash(original, node) : [];
   if (differing.length > 0) {
-    const isExplained =
-      [...cause, ...differing].some(({ askedAt }) => askedAt !== undefined) || reasons.length > 1;
-    return isExplained ? reasons : [...moment, ...reasons];
+    const requests = [...cause, ...differing].filter(({ askedAt }) => askedAt !== undefined);
+    // A request to a node that is down has no events, and its sentence says it all.
+    if (requests.length > 0) return firstOf(reasons, requests[0]!.events!.length > 0 ? moment : []);
+    const isElection = reasons.some(({ events }) => events?.[0]?.op === "consensus");
+    return isElection || reasons.length > 1 ? reasons : [...moment, ...reasons];
   }
   return firstOf(
     kindOutcomeOf(changed.scenario.cluster).remarkOnCrash?.(changed, node, kill) ?? [],
     reasonsFor(changed, leading),
     moment,
-    stating(`From its crash on, ${node} is not needed for that.`),
+    stating(`That needs nothing more from ${node}.`),
   );
 }
 

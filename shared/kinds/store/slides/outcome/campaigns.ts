@@ -8,6 +8,7 @@ import {
   withVerb,
 } from "../../../../pictures/slides/what-if/facts.ts";
 import { listed } from "../../../../text/listed.ts";
+import { plural } from "../../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { fieldOf } from "../../../../trace/typed.ts";
 import { foldRaft, noRaft, numberIn, roleIn, termAt } from "../../trace/raft/state.ts";
@@ -26,14 +27,15 @@ const hearsMs = 500;
 
 const isGranted = (answer: RecordedEvent): boolean => fieldOf(answer, "granted") === true;
 
+const roundOf = (ask: RecordedEvent): string =>
+  [ask.node, ask.life, numberIn(ask, "term"), numberIn(ask, "round")].join();
+
 function campaignsIn(run: SettledRun, name: string): Campaign[] {
   const { eventLog } = run;
   const sends = eventLog.all.filter(
     (event) => event.type === "send" && event.name === name && numberIn(event, "group") === 0,
   );
   const roles = localsOf(run, "raft-role");
-  const roundOf = (ask: RecordedEvent) =>
-    [ask.node, ask.life, numberIn(ask, "term"), numberIn(ask, "round")].join();
   return [...Map.groupBy(sends, roundOf).values()].map((asks) => {
     const first = asks[0]!;
     const isRestated = (role: RecordedEvent) =>
@@ -133,6 +135,15 @@ export function failedPreVote(run: SettledRun): Statement[] {
   return round === undefined || round.win !== undefined ? [] : describeCampaign(run, round);
 }
 
+/** Without this, the elections that a lesson starts by hand would seem to be the price of the change. */
+function forcedAfter({ eventLog, scenario }: SettledRun, send: RecordedEvent): Statement[] {
+  const forced = eventLog.lab
+    .filter(({ id, name }) => id > send.id && name === "step")
+    .flatMap((event) => scenario.steps[numberIn(event, "number") - 1]!.do)
+    .filter(({ name }) => name === "campaign");
+  return forced.length === 0 ? [] : stating(`The lesson forces ${plural(forced.length, "more election")}.`);
+}
+
 /** What becomes of the round of a lost or late message. */
 export function campaignAround(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
   const ask = send.name.endsWith("REPLY") ? triggerOf(run, send) : send;
@@ -157,5 +168,5 @@ export function campaignAround(run: SettledRun, send: RecordedEvent, lesson: Set
   const later = electionsIn(run).filter(({ asks }) => asks[0]!.id > send.id && !asks.includes(ask));
   const next = later.findIndex(({ win }) => win !== undefined);
   const lasts = next >= 0 && later.slice(next).every(({ win }) => win !== undefined);
-  return lasts ? [...result, ...describeCampaign(run, later[next]!)] : result;
+  return [...result, ...(lasts ? describeCampaign(run, later[next]!) : forcedAfter(run, send))];
 }

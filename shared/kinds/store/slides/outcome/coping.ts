@@ -116,6 +116,7 @@ function withoutProposal(run: SettledRun, send: RecordedEvent): Statement[] {
 
 export function copingWith(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
   const { op, name } = send;
+  if (name.startsWith("HEARTBEAT")) return withoutHeartbeat(run, send);
   if (op === "membership") return gossipInstead(run, send);
   if (name.includes("VOTE")) return campaignAround(run, send, lesson);
   if (name === "APPEND" || name === "APPEND_ACK") return withoutEntry(run, send);
@@ -123,7 +124,6 @@ export function copingWith(run: SettledRun, send: RecordedEvent, lesson: Settled
   if (name === "PROPOSE") return withoutProposal(run, send);
   if (name === "RAFT_HELLO")
     return stating("This greeting is not part of Raft, and carries no vote and no entry.");
-  if (name.startsWith("HEARTBEAT")) return withoutHeartbeat(run, send);
   if (op === "get" && name.startsWith("REPLICATE")) return stating("This message belongs to a read repair.");
   return firstOf(quorumAround(run, send, quorumSize), sentAgain(run, send));
 }

@@ -1,6 +1,6 @@
 /** Facts about who is in the cluster. Beliefs count only in lessons that expect something of them. */
 import type { NodeId } from "../../../../ids.ts";
-import { arrivalOf, overtakersOf, triggerOf } from "../../../../pictures/slides/what-if/coping.ts";
+import { overtakersOf, triggerOf } from "../../../../pictures/slides/what-if/coping.ts";
 import {
   type Fact,
   localsOf,
@@ -16,10 +16,11 @@ import { detailOf } from "../../../../trace/typed.ts";
 import { tellerOf } from "../../trace/beliefs.ts";
 import { type Rumour, rumourOf } from "../spread/rounds.ts";
 
+const statusIn = (event: RecordedEvent) => detailOf(event, "member").status!;
+
 function beliefFact(run: SettledRun, node: NodeId, about: NodeId): Fact {
   const own = localsOf(run, "member").filter((event) => event.node === node && event.id > run.start.id);
   const beliefs = own.filter((event) => detailOf(event, "member").about === about);
-  const statusIn = (event: RecordedEvent) => detailOf(event, "member").status!;
   const statuses = withoutRepeats(beliefs.map(statusIn));
   const deaths = statuses.filter((status) => status === "dead").length;
   const verdicts =
@@ -86,7 +87,7 @@ export function gossipWithout(run: SettledRun, node: NodeId): Statement[] {
   if (about === node) return stating(`The news is out when ${node} crashes, and the others pass it on.`);
   const heard = hearingOf(run, about, node);
   return stating(
-    `${node} crashes ${heard === undefined ? "before" : "after"} it has heard the news, whose spread depends on no single node.`,
+    `${node} crashes ${heard === undefined ? "before" : "after"} it has heard the news, and gossip goes on among the others.`,
   );
 }
 

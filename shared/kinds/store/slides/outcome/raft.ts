@@ -104,7 +104,10 @@ function withdrawalIn({ record, eventLog, up }: SettledRun): Fact | null {
 /** If no node hears a majority, it speaks of the candidate that hears the most others. */
 function voteWaits({ record: { events, nodes, span }, eventLog, up }: SettledRun): Fact[] {
   const arrivals = events.filter(
-    ({ type, op, at }) => type === "receive" && op === "consensus" && at > span!.to - campaignMs,
+    ({ type, op, name, at }) =>
+      type === "receive" &&
+      (op === "consensus" || name.startsWith("HEARTBEAT")) &&
+      at > span!.to - campaignMs,
   );
   const unheardBy = (node: NodeId) =>
     nodes.filter(
@@ -192,6 +195,13 @@ function entryFact(run: SettledRun, key: string, value: string): Fact | null {
       reasons: () => electionsBefore(run, commit),
     };
   }
+  return unappliedFact(run, topic, requests);
+}
+
+/** What becomes of the entry of these requests, which no node applies. */
+function unappliedFact(run: SettledRun, topic: string, requests: readonly string[]): Fact {
+  const isOwn = (event: RecordedEvent) =>
+    fieldOf(event, "requests")?.some((request) => requests.includes(request)) === true;
   const places = new Map<NodeId, number>();
   const overwrites: RecordedEvent[] = [];
   for (const event of localsOf(run, "raft-append")) {
@@ -202,11 +212,7 @@ function entryFact(run: SettledRun, key: string, value: string): Fact | null {
   }
   const where = listed(overwrites.map(({ node }) => node).sort());
   // A write whose condition is false is committed too.
-  if (
-    localsOf(run, "raft-commit").some((event) =>
-      fieldOf(event, "requests")?.some((request) => requests.includes(request)),
-    )
-  )
+  if (localsOf(run, "raft-commit").some(isOwn))
     return { topic, sentence: `${topic} does not take effect.`, role: "untold" };
   const [overwrite] = overwrites;
   if (overwrite !== undefined) {
@@ -224,6 +230,8 @@ function entryFact(run: SettledRun, key: string, value: string): Fact | null {
     ? {
         topic,
         sentence: `${topic} is not committed: it reaches only ${listed([...places.keys()].sort())}, which is no majority.`,
+        role: "wait",
+        events: localsOf(run, "raft-append").filter(isOwn),
       }
     : { topic, sentence: `${topic} is not committed.`, role: "untold" };
 }
