@@ -12,6 +12,7 @@ import { detailOf, fieldOf } from "./typed.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
 import { EventLog } from "./event-log.ts";
 import { type Hits, Traffic } from "./fault-hits.ts";
+import { describeRule } from "./faults.ts";
 import { blindnessOf, isBlindSpot } from "./outside.ts";
 
 /**
@@ -235,6 +236,7 @@ function describe(
 
 function nameOfAct(event: RecordedEvent): string {
   const { name } = event;
+  if (name === "rule") return `rule: ${describeRule(detailOf(event, "rule"))}`;
   if (name !== "reset") return [name.replace("node-", ""), fieldOf(event, "node") ?? []].flat().join(" ");
   const { from = "", to = "" } = detailOf(event, "reset");
   return `reset ${from === "" && to === "" ? "all links" : `${from || "any"} → ${to || "any"}`}`;

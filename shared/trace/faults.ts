@@ -232,7 +232,7 @@ function ruleFault([rule = {}, ...more]: readonly RuleDetail[]): Fault {
   return { kind: "rule", how: more.length > 0 && name !== null ? name : describeRule(rule), name };
 }
 
-function describeRule(rule: RuleDetail): string {
+export function describeRule(rule: RuleDetail): string {
   const terms = (["from", "to", "key", "nth", "times"] as const).flatMap((name) =>
     rule[name] === undefined ? [] : [` ${name} ${rule[name]}`],
   );

@@ -193,7 +193,9 @@ function decideObject(
 
 function gaveUp({ shortage, open }: Undecided, limits: Limits, objects: Objects): string {
   const why =
-    shortage === "time" ? "the time was up" : `${plural(limits.states, "search state")} did not suffice`;
+    shortage === "time"
+      ? "the time was up"
+      : `the memory for ${plural(limits.states, "search state")} did not suffice`;
   const where =
     open[0] === null
       ? ""

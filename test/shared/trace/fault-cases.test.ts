@@ -68,3 +68,9 @@ it("demands a hit of a step's fault, and not of a storm's beside it", () => {
   run.loseAnswer("A", "B", "INSERT 0 1");
   expect(misaimedFaults(faultsOf(run, { stepFaults }))).toEqual([]);
 });
+
+it("names a message rule by what it matches, so that a mistyped key shows", () => {
+  const run = new SystemRun();
+  run.lab("rule", { do: "drop", message: "REPLICATE", key: "typo" });
+  expect(faultsOf(run)).toMatchObject([{ name: "rule: drop REPLICATE key typo" }]);
+});

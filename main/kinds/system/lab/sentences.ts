@@ -85,7 +85,7 @@ export function endedByItself(
 }
 
 export const restarts = (culprit: Culprit, exit: Exit): string =>
-  `${subjectOf(culprit)} ${howOf(exit)}, and is started again. ${outputOf(culprit)}`;
+  `${subjectOf(culprit)} ${howOf(exit)}, and is started again. ${outputOf(culprit)} Only the first restart in the cluster gets this warning.`;
 
 export const setUpFailed = (culprit: Culprit, exit: Exit, around: Surroundings): string =>
   `The set-up command ${culprit.name} on ${culprit.node} ${howOf(exit)}. ${outputOf(culprit)} ${adviceOn(culprit, exit, around)}`;

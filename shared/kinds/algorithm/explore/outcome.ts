@@ -12,7 +12,7 @@ import type { Bounds } from "./bounds.ts";
 import { boundDoubts, propertyDoubts, type Untested, untestedOf } from "./evidence.ts";
 import type { Expander } from "./expander.ts";
 import type { Exploration, Progress, Trails } from "./exploration.ts";
-import { unsetCuts } from "./growth.ts";
+import { covers, unsetCuts } from "./growth.ts";
 
 /** Why the caller has ended an exploration. */
 export type Stop = "time" | "memory" | "interrupted";
@@ -117,6 +117,8 @@ function boundSentences({ bounds, cut, other, also, ended, counterexample }: Fac
   if (counterexample?.isWithinBounds === false)
     return [`No violation was found with at most ${boundsText(bounds)}.`];
   if (counterexample !== null) return [own];
+  if (ended !== "finished" && other !== null && covers(other.bounds, bounds))
+    return [own, "These bounds were finished, but the search beyond them was not."];
   if (ended !== "finished") return other === null ? [own] : [own, finished(other)];
   return [
     cut.length === 0 ? "No bound has cut a run." : `Runs were cut by: ${listed(cut)}.`,
@@ -144,12 +146,17 @@ function gaps({ needs }: Progress, maxDelay: number | null): string[] {
 }
 
 function reachSentences(
-  { sometimes = [] }: AlgorithmInfo,
-  { reached, unreached, ended }: Facts,
+  { sometimes = [], atEnd }: AlgorithmInfo,
+  { reached, unreached, ended, cut }: Facts,
   handlers: number,
 ): string[] {
   const never = unreached.length === 0 ? "" : `, but not ${listed(unreached)}`;
   return [
+    ...(atEnd.length > 0 && cut.length > 0
+      ? [
+          "atEnd was not judged in runs that were cut. Hunt to find a node that waits while messages keep flowing.",
+        ]
+      : []),
     ...sometimes.map((name) => `Sometimes "${name}": ${reached.includes(name) ? "reached" : "never true"}.`),
     ...(ended === "finished"
       ? [`Handlers: ${handlers - unreached.length} of ${handlers} reached${never}.`]

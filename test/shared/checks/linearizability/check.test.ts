@@ -229,7 +229,7 @@ describe("limits", () => {
       verdict: "unknown",
       checker: "counter",
       operations: 25,
-      summary: "Not decided: 5000 search states did not suffice.",
+      summary: "Not decided: the memory for 5000 search states did not suffice.",
     });
   });
 
@@ -250,7 +250,7 @@ describe("limits", () => {
     const onKey = explosive.map((line) => line.replace(/(add|read)/, "$1@sums"));
     const limits = { ...enough, states: 5000 };
     expect(check("counter", [...onKey, "A read@y", "A ok 0"], limits).summary).toBe(
-      "Not decided: 5000 search states did not suffice. Undecided: 1 of 2 keys, the first is sums.",
+      "Not decided: the memory for 5000 search states did not suffice. Undecided: 1 of 2 keys, the first is sums.",
     );
     expect(check("counter", ["A read@y", "A ok 9", ...onKey], limits).verdict).toBe("invalid");
     expect(check("counter", [...onKey, "A read@y", "A ok 9"], limits).verdict).toBe("invalid");

@@ -26,6 +26,11 @@ it.each<[string, string, Partial<Counter>]>([
   ["holds", 'Sometimes "two": reached.', { sometimes: { two: isAt(2) } }],
   ["unknown", 'Sometimes "three": never true.', { sometimes: { two: isAt(2), three: isAt(3) } }],
   ["unknown", '"two" under atEnd was not judged', { atEnd: { two: isAt(2) } }],
+  [
+    "holds",
+    "atEnd was not judged in runs that were cut",
+    { atEnd: { small: (all) => all.every(({ state }) => state.count < 1e15) } },
+  ],
   ["unknown", "It has no property", { always: {} }],
   ["unknown", "The algorithm assumes a maxDelay", { maxDelay: 10 }],
   ["unknown", "actions.add calls now()", { actions: { add: (n) => void (n.state.count = n.now()) } }],
