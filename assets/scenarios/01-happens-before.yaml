@@ -20,14 +20,14 @@ steps:
     look: [e]
   - after: 50ms
     do: { local: { node: A, text: a } }
-  - do: { tell: { node: A, to: B, text: m1 } }
-    caption: A does a, and sends m1 to B.
+  - do:
+      - tell: { node: A, to: B, text: m1 }
+      - local: { node: A, text: g }
+    caption: A does a, sends m1 to B, and does g.
     look: [a, c]
   - when: { event: { node: B, type: receive, name: TELL, text: m1 } }
-    do:
-      - local: { node: A, text: g }
-      - tell: { node: B, to: C, text: m2 }
-    caption: A does g. B sends m2 to C.
+    do: { tell: { node: B, to: C, text: m2 } }
+    caption: B sends m2 to C.
     look: [d]
   - when: { event: { node: C, type: receive, name: TELL, text: m2 } }
     do: { note: Now compare e with the sending of m2. }

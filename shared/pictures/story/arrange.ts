@@ -23,6 +23,8 @@ interface Parts {
   readonly barRoom?: ((reply: RecordedEvent) => number) | undefined;
   /** In a what-if: the event with which the slide begins. */
   readonly opening?: RecordedEvent | undefined;
+  /** See `Chosen`. */
+  readonly changed?: readonly RecordedEvent[] | undefined;
   meaningOf(step: NodeStep): Meaning;
 }
 
@@ -55,6 +57,9 @@ const gapWidth = 7;
 
 /** On either side of the end of the recap. */
 const recapMargin = 1;
+
+/** The least length of the arrow that a what-if has delayed. */
+const lateLength = 5;
 
 /** An arrow with a name is longer by this, so that the name fits between it and the next one. */
 const roomForName = 1.5;
@@ -135,8 +140,10 @@ export function arrange(eventLog: EventLog, parts: Parts): Arranged {
         : undefined;
     const origin = sender ?? (teller && byStep.get(teller));
     const asked = isReply(meant.lead) ? requests.get(meant.request) : undefined;
+    const isLate =
+      sender !== undefined && parts.changed?.some(({ message }) => message === first.message) === true;
     const x = axis.add(first, {
-      least: asked && parts.barRoom && asked.x + parts.barRoom(meant.lead),
+      least: isLate ? sender.x + lateLength : asked && parts.barRoom && asked.x + parts.barRoom(meant.lead),
       lane:
         before &&
         before.x +

@@ -75,6 +75,8 @@ export interface Chosen {
   readonly palette?: ReadonlyMap<string, ValueTone> | undefined;
   /** True when the lanes do not show the applied values of a strong key, which a reader would take for its log. */
   readonly hidesApplied?: boolean | undefined;
+  /** The sends that a what-if has delayed or dropped. Their arrows are longer than others. */
+  readonly changed?: readonly RecordedEvent[] | undefined;
   /** By the id of a timer: how many like rounds it stands for. */
   readonly repeats?: ReadonlyMap<number, number> | undefined;
   /** The broken properties that are drawn. */

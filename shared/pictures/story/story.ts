@@ -93,6 +93,7 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
   const opening = chosen.settled && (chosen.newFrom ?? undefined);
   const { byStep, edges, columns, recapEnd } = arrange(eventLog, {
     opening,
+    changed: chosen.changed,
     steps,
     faults: timed,
     order,
@@ -233,7 +234,11 @@ function untilCrash(role: Story["roles"][number], faults: readonly DrawnFault[])
   const { node, from, to } = role;
   const crash = faults.find(
     (fault) =>
-      fault.kind === "down" && fault.node === node && fault.from > from && to !== null && fault.from < to,
+      fault.kind === "down" &&
+      fault.node === node &&
+      (fault.from > from || from === -Infinity) &&
+      to !== null &&
+      fault.from < to,
   );
   return crash === undefined ? role : { ...role, to: crash.from };
 }

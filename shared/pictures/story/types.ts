@@ -79,6 +79,8 @@ interface Sent {
 
 export interface Arrow extends Sent {
   readonly to: Mark;
+  /** The label that it has left to a like arrow. A what-if repeats it where there is clear room. */
+  readonly spareLabel?: string | null;
   /** True when a cut has held it, on links that promise delivery. */
   readonly wasHeld?: true;
   /** What it is to the spans at its ends. */

@@ -70,6 +70,8 @@ export const storeStyle: StoryStyle = {
       marks.some(({ events }) => events.some(({ op }) => op === "consensus"));
     const earlier =
       chosen.isThorough === true ? columns.map(({ at }) => at).filter((at) => at <= chosen.from) : [];
+    // A slide of a what-if may begin with the end of a role.
+    if (chosen.settled !== undefined) earlier.push(chosen.from);
     return isAboutRaft ? roleBands(eventLog, key, nodes, { ...chosen, earlier }, placeOf) : [];
   },
   messageWords: (send, eventLog) => ({ label: stubLabel(eventLog, send) }),

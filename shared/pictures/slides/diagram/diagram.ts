@@ -21,6 +21,9 @@ const ems = [28, 25, 22] as const;
 /** In multiples of the font size: the room before the first mark and behind the last one, and the largest unit of the axis. */
 const room = { before: 3, beforeWithCards: 2.4, behind: 3.2, unit: 6 };
 
+/** On the axis. */
+const looseEndRoom = 2;
+
 export interface DrawnDiagram extends Drawn, Picture {
   /** The horizontal position of a place on the story's axis. */
   px(x: number): number;
@@ -144,7 +147,17 @@ export class Diagram implements Figure {
     const before = em * (this.cards.length === 0 ? room.before : room.beforeWithCards);
     const still = { ...canvas, width, height, em, lanes: this.#lanes, slide };
     const plot = plotOf(still);
-    const span = Math.max(1, common, ...[...wholes, this.story].map(({ columns }) => columns.at(-1)?.x ?? 0));
+    // A message that ends in the air needs room for its words.
+    const looseEnds =
+      fitting.isCompact === true && other === this
+        ? this.story.stubs.map(({ from }) => from.x + looseEndRoom)
+        : [];
+    const span = Math.max(
+      1,
+      common,
+      ...looseEnds,
+      ...[...wholes, this.story].map(({ columns }) => columns.at(-1)?.x ?? 0),
+    );
     // The last band of a lane needs room for its words. A role that began early has it already.
     const late = this.#whole.look.bands === "roles" ? span * 0.7 : -Infinity;
     const held = wholes

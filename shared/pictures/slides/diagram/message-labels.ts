@@ -50,7 +50,9 @@ function withoutRepeats(arrows: readonly Arrow[], { order }: Story, { look = [],
   const repeats = new Set(
     [...rounds.values()].flatMap((round) => (round.length > 2 && !isCounted(round) ? round.slice(1) : [])),
   );
-  return arrows.map((arrow) => (repeats.has(arrow) ? { ...arrow, label: null } : arrow));
+  return arrows.map((arrow) =>
+    repeats.has(arrow) ? { ...arrow, label: null, spareLabel: arrow.label } : arrow,
+  );
 }
 
 /** A rule that delays all messages of a type sets the pace. None of them is slower than the others. */

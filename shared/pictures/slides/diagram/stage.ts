@@ -23,7 +23,6 @@ const endsOf = (part: Arrow | Stub): readonly RecordedEvent[] => {
 function whatIfText(fault: DrawnFault, { lab }: EventLog): string {
   if (fault.kind === "link") return fault.text.replace(/ blocked, .*/, " blocked");
   if (fault.kind !== "down") return fault.text;
-  if (fault.from === -Infinity) return "still down";
   const setting = lab
     .filter((act) => act.id < fault.event && fieldOf(act, "node") === fault.node)
     .findLast((act) => detailOf(act, "disk").tear !== undefined || act.name === "node-started");
@@ -55,8 +54,10 @@ export function staged(story: Story, { said, clients, hasRoles, hasTombstones, s
       ...fault,
       usualText: fault.text,
       text:
-        (said?.get(fault.event) ?? said?.get(fault.cause ?? 0))?.text ??
-        (settled === undefined ? fault.text : whatIfText(fault, settled)),
+        fault.kind === "down" && fault.from === -Infinity
+          ? "still down"
+          : ((said?.get(fault.event) ?? said?.get(fault.cause ?? 0))?.text ??
+            (settled === undefined ? fault.text : whatIfText(fault, settled))),
     })),
     bars: bars.map((bar) => ({
       ...bar,

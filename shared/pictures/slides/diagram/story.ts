@@ -76,6 +76,7 @@ export function chosenBy(eventLog: EventLog, script: Script): Chosen {
     colouredFrom: script.colouredFrom,
     palette: script.palette && new Map([...script.palette, ...(script.labelTones ?? [])]),
     hidesApplied: script.hidesApplied,
+    changed: script.accented?.filter(({ id }) => script.said?.get(id)?.tone === "bad"),
     settled: script.settled,
     newFrom: from ?? null,
     labelTones: script.labelTones,
@@ -157,5 +158,8 @@ function reworded(eventLog: EventLog, meaning: Meaning, step: NodeStep, script: 
   // The author's words replace both usual lines.
   const { note: usualNote, ...rest } = meaning;
   const note = own.note ?? (own.text === undefined ? usualNote : undefined);
+  // A red cross under the result of a read would say that the read has failed.
+  if (script.settled !== undefined && meaning.kind === "discard" && isReply(meaning.lead))
+    return { ...rest, kind: "step", label, note: "discards the other value" };
   return { ...rest, label: name === undefined ? label : name || null, ...(note !== undefined && { note }) };
 }

@@ -40,7 +40,7 @@ const areAlike = (a: Arrow | Stub, b: Arrow | Stub): boolean =>
 /** In font sizes: by how much another arrow must be further away, and by how much it should be. */
 const lead = { least: 0.15, clear: 0.6 };
 
-function ofMessage({ ways, em, rows, isWhatIf }: Sheet, own: Way, box: Box): number {
+function ofMessage({ ways, em, rows, plot, isWhatIf }: Sheet, own: Way, box: Box): number {
   const others = ways.filter(({ part }) => !areAlike(part, own.part));
   const ahead = Math.min(...others.map((way) => gapToWay(box, way))) - gapToWay(box, own);
   if (ahead < em * lead.least) return Infinity;
@@ -53,7 +53,9 @@ function ofMessage({ ways, em, rows, isWhatIf }: Sheet, own: Way, box: Box): num
   const isBeyondLane = rows.rows.some(({ y }) => (y - middle[1]) * (y - nearest) < 0);
   const leansAway = others.some(({ points }) => distanceToLine(middle, points) < distance);
   const doubt = isWhatIf ? Math.max(0, 2 - ahead / em) : ahead < em * lead.clear ? 0.5 : 0;
-  return doubt + (leansAway ? 0.6 : 0) + (isBeyondLane ? 1 : 0);
+  const isOnBand = isWhatIf && rows.rows.some(({ y }) => box.top < y + em / 2 && y - em / 2 < box.bottom);
+  const isOverName = isWhatIf && box.left < plot.left;
+  return doubt + (isOverName ? 1.5 : 0) + (leansAway ? 0.6 : 0) + (isBeyondLane || isOnBand ? 1 : 0);
 }
 
 function ofMark({ ways, plot, em }: Sheet, centre: Point, box: Box): number {

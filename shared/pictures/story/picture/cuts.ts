@@ -40,9 +40,9 @@ export function bordersOf(
   });
 }
 
-/** In a what-if, a lost message ends just before its receiver, so that it is clear which link has failed. */
+/** In a what-if, a message that does not arrive ends just before its receiver, so that it is clear who that is. */
 export function stopBeforeReceiver(sheet: Sheet, { from, fate }: Stub, receiver: NodeId): number | undefined {
-  if (!sheet.isWhatIf || (fate !== "lost" && fate !== "cut")) return undefined;
+  if (!sheet.isWhatIf || fate === "held") return undefined;
   const start = heightOf(sheet, from.node, from.node);
   const end = heightOf(sheet, receiver, from.node);
   // It must not seem to pass a cut.
@@ -50,7 +50,7 @@ export function stopBeforeReceiver(sheet: Sheet, { from, fate }: Stub, receiver:
     .filter(({ to }) => (to ?? Infinity) > from.x)
     .flatMap((fault) => bordersOf(sheet, fault));
   if (start === end || borders.some((y) => (y - start) * (y - end) < 0)) return undefined;
-  return end - Math.sign(end - start) * sheet.rows.pitch * (1 - stubShare);
+  return end - Math.sign(end - start) * sheet.rows.pitch * (fate === "under way" ? 0.3 : 1 - stubShare);
 }
 
 /** The height at which a message from one height to another stops: at the first border of a cut, or before the next lane. */
@@ -86,7 +86,8 @@ export function clearOfArrows(sheet: Sheet, { from, cause }: Stub, [x, y]: Point
   const { em, plot, ways } = sheet;
   if (!sheet.isSlide && (sheet.frame.paper !== undefined || sheet.isSqueezed)) return [x, y];
   const left = Math.max(
-    sheet.px(from.x),
+    // An upright line could lie on that at the first difference.
+    sheet.px(from.x) + (sheet.isWhatIf ? em * 0.8 : 0),
     sheet.px(cause?.from ?? -Infinity) + (sheet.isSlide ? em * 0.6 : 1),
   );
   const right = Math.max(x, Math.min(plot.right, sheet.px(cause?.to ?? Infinity) - 1));

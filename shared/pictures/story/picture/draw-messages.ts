@@ -3,7 +3,7 @@ import { priorities } from "./priorities.ts";
 import { nodesLabel } from "../../../trace/fault-labels.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { orphansOf, relationOf, wayBetween } from "../order.ts";
-import type { Arrow, Mark, Stub, Value } from "../types.ts";
+import type { Arrow, Mark, Stub, Value, Way } from "../types.ts";
 import { betweenLanes } from "./between-lanes.ts";
 import { clearOfArrows, heightOf, reachOf, stopBeforeReceiver, stopOf } from "./cuts.ts";
 import { keepsHint, radiusOf } from "./draw-marks.ts";
@@ -35,6 +35,9 @@ const accentedLabel = (line: Line): Pick<Label, "priority" | "shorter"> => ({
   priority: priorities.accentedMessage,
   shorter: line.text.split(/(?<=[:?]) /).map((text) => ({ ...line, text })),
 });
+
+/** For a label that is drawn only where it disturbs nothing. */
+const spare = { priority: priorities.spareMessage, isOptional: true, needsClearRoom: true } as const;
 
 export function drawMessages(sheet: Sheet): void {
   const { story, focus } = sheet;
@@ -228,6 +231,16 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
   drawHead(sheet, last, tip, pen);
   const way = { part: arrow, points: [...corners, tip] };
   sheet.ways.push(way);
+  if (label === null && sheet.isWhatIf && arrow.spareLabel != null)
+    sheet.labels.push({
+      ...spare,
+      lines: [
+        { text: arrow.spareLabel, fill: pen.isHighlighted ? pen.colour : "text-3", font: sheet.font(1, 450) },
+      ],
+      way,
+      interruptsWay: true,
+      places: betweenLanes(sheet, way.points),
+    });
   if (label === null) return;
   const needsClearRoom = sheet.story.look.namesMessages && sheet.frame.slide === undefined;
   const isAlongside = needsClearRoom || sheet.frame.slide !== undefined || arrow.role !== undefined;
@@ -436,7 +449,13 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
       ),
       y,
     ];
-    const end = isOpen && !sheet.isSlide ? aim : clearOfArrows(sheet, stub, aim);
+    // A short arrow would make a late message look fast.
+    const isLate = isOpen && isAccented(sheet, stub);
+    const end: Point = isLate
+      ? [sheet.plot.right, y]
+      : isOpen && !sheet.isSlide
+        ? aim
+        : clearOfArrows(sheet, stub, aim);
     const target = { kind: "event", id: stub.events[0]!.id } as const;
     const points = sheet.isWhatIf ? wayOf(start, end, obstaclesFor(sheet)) : [start, end];
     drawLine(sheet, points, pen, isOpen ? [em * 0.3, em * 0.3] : undefined);
@@ -451,45 +470,59 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
       );
       sheet.taken.push(around(end, radius + 1));
     }
-    const goal = `to ${nodesLabel(receivers.map((node) => story.nameOf(node)))}`;
-    // In the window, the dashes say enough about a message of an algorithm that is under way.
-    const isPlain = isOpen && matterAlike(sheet) && frame.slide === undefined;
-    const fate = fateOf(sheet, stub);
-    const text =
-      stub.isNamed === true
-        ? stub.label
-        : `${stub.label === null ? "" : `${stub.label} `}${goal}${isPlain ? "" : `: ${fate}`}`;
-    // On a slide, a cross at a cut needs no words.
-    if (
-      text === null ||
-      isSilent ||
-      (frame.slide !== undefined && stub.fate === "cut" && !pen.isHighlighted && stub.isNamed !== true)
-    )
-      continue;
-    const font =
-      frame.slide !== undefined && pen.isHighlighted ? sheet.font(1.1, 650) : sheet.font(0.95, 450);
-    const line = { text, fill: !isOpen ? "cut" : isAccented(sheet, stub) ? "accent" : "text-3", font };
-    sheet.labels.push({
-      lines: [line],
-      way,
-      anchor: isOpen && !sheet.isSlide ? undefined : [Math.min(end[0], sheet.plot.right), end[1]],
-      ...(frame.slide?.isCompact === true && stub.isNamed !== true && { shorter: [{ ...line, text: fate }] }),
-      ...(stub.shortLabel !== undefined &&
-        stub.isNamed !== true && {
-          shorter: [{ ...line, text: isPlain ? stub.shortLabel : `${stub.shortLabel} ${fate}` }],
-        }),
-      priority:
-        pen.isHighlighted || (matterAlike(sheet) && !isOpen) ? priorities.highlightedStub : priorities.stub,
-      ...(isAccented(sheet, stub) && accentedLabel(line)),
-      ...(story.look.namesMessages &&
-        !matterAlike(sheet) &&
-        frame.slide === undefined && { along: start, needsClearRoom: true }),
-      places: either(
-        level([end], em * 0.7),
-        beside(end, em * (stub.fate === "held" ? 0.7 : 0.55)),
-        ...(sheet.isSlide ? [alongside(start, end, em * 0.25)] : []),
-      ),
-      target,
-    });
+    if (!isSilent) labelStub(sheet, way, receivers, pen);
   }
+}
+
+function labelStub(
+  sheet: Sheet,
+  way: Way & { readonly part: Stub },
+  receivers: Stub["receivers"],
+  pen: Pen,
+): void {
+  const { em, story, frame } = sheet;
+  const { part: stub, points } = way;
+  const start = points[0]!;
+  const end = points.at(-1)!;
+  const isOpen = stub.fate === "under way";
+  const isLate = isOpen && isAccented(sheet, stub);
+  const goal = `to ${nodesLabel(receivers.map((node) => story.nameOf(node)))}`;
+  // In the window, the dashes say enough about a message of an algorithm that is under way.
+  const isPlain = isOpen && matterAlike(sheet) && frame.slide === undefined;
+  const fate = fateOf(sheet, stub);
+  const text =
+    stub.isNamed === true
+      ? stub.label
+      : `${stub.label === null ? "" : `${stub.label} `}${goal}${isPlain ? "" : `: ${fate}`}`;
+  // On a slide, a cross at a cut needs no words.
+  const isSpare =
+    frame.slide !== undefined && stub.fate === "cut" && !pen.isHighlighted && stub.isNamed !== true;
+  if (text === null || (isSpare && !sheet.isWhatIf)) return;
+  const font = frame.slide !== undefined && pen.isHighlighted ? sheet.font(1.1, 650) : sheet.font(0.95, 450);
+  const line = { text, fill: !isOpen ? "cut" : isAccented(sheet, stub) ? "accent" : "text-3", font };
+  sheet.labels.push({
+    lines: [line],
+    way,
+    anchor: isOpen && !sheet.isSlide ? undefined : [Math.min(end[0], sheet.plot.right), end[1]],
+    ...(frame.slide?.isCompact === true && stub.isNamed !== true && { shorter: [{ ...line, text: fate }] }),
+    ...(stub.shortLabel !== undefined &&
+      stub.isNamed !== true && {
+        shorter: [{ ...line, text: isPlain ? stub.shortLabel : `${stub.shortLabel} ${fate}` }],
+      }),
+    priority:
+      pen.isHighlighted || (matterAlike(sheet) && !isOpen) ? priorities.highlightedStub : priorities.stub,
+    ...(isAccented(sheet, stub) && accentedLabel(line)),
+    ...(isSpare && spare),
+    ...(story.look.namesMessages &&
+      !matterAlike(sheet) &&
+      frame.slide === undefined && { along: start, needsClearRoom: true }),
+    interruptsWay: isLate,
+    places: either(
+      ...(isLate ? [betweenLanes(sheet, points)] : []),
+      level([end], em * 0.7),
+      beside(end, em * (stub.fate === "held" ? 0.7 : 0.55)),
+      ...(sheet.isSlide ? [alongside(start, end, em * 0.25)] : []),
+    ),
+    target: { kind: "event", id: stub.events[0]!.id },
+  });
 }

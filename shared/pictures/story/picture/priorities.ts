@@ -52,4 +52,5 @@ export const priorities = {
   longRole: 4,
   minorBand: 4,
   repeatedBand: 3,
+  spareMessage: 2,
 } as const;
