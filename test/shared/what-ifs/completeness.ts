@@ -19,9 +19,10 @@ export function checkCompleteness({ deck, outcome, runs }: Tried): string[] {
       .filter((event) => !diagrams.some(({ story }) => has(story, event)))
       .map(({ node, name, id }) => `${rule}: ${name} of ${node}, event ${id}`);
   // Faults have checks of their own, and the lesson has shown what comes before the change.
-  // A lesson's own figure shows what its clients are told.
+  // A lesson's own figure shows the headline, and what its clients are told.
   const hasFigure = !(deck.slides[0]!.panels()[0]!.figure instanceof RunDiagram);
   const named = outcome.told
+    .filter(({ sentence }) => !hasFigure || !outcome.headline.includes(sentence))
     .filter(({ events }) => !hasFigure || events.some(({ name }) => name !== "request" && name !== "reply"))
     .flatMap(({ events, isNew }) => (isNew ? events : []))
     .filter(({ id, node, name }) => id > runs.shared && node !== labLane && name !== "crash");

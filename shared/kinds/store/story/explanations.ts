@@ -3,7 +3,6 @@ import { shortened } from "../../../pictures/story/labels.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { isRestated } from "../../../trace/present.ts";
 import { detailOf, fieldOf, typed } from "../../../trace/typed.ts";
 import { roleSpans } from "../trace/raft/role-spans.ts";
 import { stepsDown } from "./campaigns.ts";
@@ -29,6 +28,14 @@ const leads = (eventLog: EventLog, { node, at }: RecordedEvent): boolean =>
     ({ role, from, to }) => role === "leader" && from <= at && at < (to ?? Infinity),
   );
 
+/** A node also reports its role when only its timer changes. */
+function roleChangeOf(eventLog: EventLog, event: RecordedEvent): string | null {
+  if (stepsDown(eventLog, event, ["leader", "candidate"])) return "steps down";
+  const [cause, ...results] = stepOf(eventLog, event);
+  if (cause!.name === "VOTE_REPLY" && fieldOf(event, "role") === "leader") return "elected";
+  return cause!.type === "local" && results.some(({ name }) => name.endsWith("VOTE")) ? "timeout" : null;
+}
+
 export function explanationOf(eventLog: EventLog, event: RecordedEvent): string | null {
   const { name, detail } = typed(event);
   switch (name) {
@@ -47,11 +54,9 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
       if (leads(eventLog, event)) return "commits";
       return stepOf(eventLog, event)[0]!.name === "HEARTBEAT" ? "applies" : null;
     case "raft-role":
-      if (stepsDown(eventLog, event, ["leader", "candidate"])) return "steps down";
-      if (detail.role === "leader" && !isRestated(event)) return "elected";
-      return detail.role!.endsWith("candidate") && stepOf(eventLog, event)[0]!.type === "local"
-        ? "timeout"
-        : null;
+      return roleChangeOf(eventLog, event);
+    case "member":
+      return detail.previous === "dead" && detail.status === "alive" ? `“${detail.about} is alive”` : null;
     case "raft-amnesia":
     case "raft-violation":
       return "safeguard stops it";

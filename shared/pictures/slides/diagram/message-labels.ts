@@ -74,10 +74,10 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label 
   if (isLoop && !(look.length === 1 && look[0]!.message === send.message)) return { label: null };
   const [written] = writtenFor(words, eventLog, send);
   // No caption tells of the messages of a what-if. Each needs words, unless the step that sends it has them.
-  const needsName = isWhatIf && (part.from.label === null || part.from.request !== null);
+  const needsName = isWhatIf && (part.from.label === null || part.from.request !== null || "fate" in part);
   const isOnItsWay = "to" in part || part.fate === "under way";
   // The picture adds the receivers and the fate.
-  if (isWhatIf && !isOnItsWay && written !== undefined) return { label: written || null };
+  if (isWhatIf && !isOnItsWay && written) return { label: written };
   if (written !== undefined && !(written === "" && needsName))
     return { label: written || null, isNamed: true };
   const { isDrawn, ...usual } = styleOf(eventLog).lessonWords(send);
@@ -86,12 +86,14 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label 
     const receivers = "to" in part ? [part.to.node] : part.receivers;
     return { label: `slow ${usual.shortLabel ?? usual.label} to ${nodesLabel(receivers)}`, isNamed: true };
   }
-  if (isWhatIf && "to" in part && messageStyleOf(send).role === "copies")
+  if (isWhatIf && "to" in part && messageStyleOf(send).role === "copies" && !script.accented?.includes(send))
     return {
       label: part.value?.text ?? (fieldOf(send, "value") as string | undefined) ?? part.label ?? usual.label,
       isNamed: true,
     };
-  const isUnexplained = part.label === null && (needsName || (isWhatIf && part.value === null));
+  const isUnexplained =
+    script.accented?.includes(send) === true ||
+    (part.label === null && (needsName || (isWhatIf && part.value === null)));
   if (!isDrawn && !isUnexplained && !(isWhatIf && part.label?.startsWith(send.name) === true)) return {};
   const explanation = script.settled && styleOf(eventLog).explanationOf?.(script.settled, send);
   if (explanation != null && "to" in part)

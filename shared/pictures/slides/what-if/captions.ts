@@ -6,19 +6,21 @@ import { draws, type Part } from "./pages.ts";
 
 export type Caption = Pick<Slide, "caption" | "text">;
 
-/** One for each part of the changed run. `change`: the sentence for the first part, if it has no other. */
-export function captionsOf(parts: readonly Part[], { told, headline }: Outcome, change: string): Caption[] {
+/** One for each part of the changed run. */
+export function captionsOf(parts: readonly Part[], { told, headline }: Outcome, isCrash: boolean): Caption[] {
   const places = told.map(({ sentence, events, isNew }) => {
     const last = events.toSorted(timeOrder).at(-1);
     if (last !== undefined) return parts.findIndex(({ figure }) => draws(figure, last));
     // A reason without events speaks of the change itself.
     return isNew && !headline.includes(sentence) && !sentence.startsWith("(") ? 0 : -1;
   });
-  return parts.map((_, index) => {
-    const own = told.filter((_each, place) => places[place] === index);
-    const [caption = index === 0 ? change : "The run goes on.", ...others] = own
-      .sort((a, b) => Number(b.isNew) - Number(a.isNew))
-      .map(({ sentence }) => sentence);
-    return { caption, text: others.join(" ") || null };
+  return parts.map(({ figure }, index) => {
+    const ending = told.filter((_, place) => places[place] === index);
+    const own =
+      ending.length > 0 ? ending : told.filter(({ events }) => events.some((event) => draws(figure, event)));
+    const sentences = own.map(({ sentence }) => sentence);
+    // Such a reason for a crash refers to the headline: "B crashes only after that."
+    if (own.length === 0 || (isCrash && own[0]!.events.length === 0)) sentences.unshift(headline);
+    return { caption: sentences[0]!, text: sentences.slice(1).join(" ") || null };
   });
 }

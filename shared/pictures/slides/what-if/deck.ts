@@ -5,6 +5,7 @@ import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
 import type { Work } from "../../../work.ts";
 import { type Side, sides } from "../../../trace/compare/comparison.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import type { Deck, Panel, Slide } from "../types.ts";
@@ -40,6 +41,12 @@ function panelOf(runs: WhatIfRuns, scripts: Scripts, part: Part, before: Part | 
   return { heading, figure, isChanged };
 }
 
+/** A lesson's own figure shows the headline, and what clients are told. These events are left for the diagrams. */
+const reasonsIn = ({ told, headline }: Outcome): RecordedEvent[] =>
+  told
+    .filter(({ sentence }) => !headline.includes(sentence))
+    .flatMap(({ events }) => (events.every((event) => isRequest(event) || isReply(event)) ? [] : events));
+
 const slideOf = (words: Caption, panels: readonly Panel[]): Slide => ({
   kind: "what-if",
   ...words,
@@ -63,23 +70,15 @@ export function* whatIfDeck(
   const outcome = outcomeOf(runs);
   yield 1;
   const ownFigures = ownFiguresOf(runs, outcome.events);
-  // The picture that the class knows from the lesson comes first. It shows what clients are told, and what stays the same.
+  // The picture that the class knows from the lesson comes first.
   const opensWithFigure = ownFigures.length > 0 && runs.scenario.picture?.diagram === undefined;
-  const told = outcome.told.filter(
-    ({ isNew, events }) =>
-      !opensWithFigure || (isNew && !events.every((event) => isRequest(event) || isReply(event))),
-  );
-  const scripts = yield* scriptsOf(
-    runs,
-    ownFigures,
-    told.flatMap(({ events }) => events),
-  );
-  const pages = yield* pagesOf(runs, scripts, outcome);
+  const scripts = yield* scriptsOf(runs, ownFigures, outcome.events);
+  const pages = yield* pagesOf(runs, scripts, outcome, opensWithFigure ? reasonsIn(outcome) : outcome.events);
   const answer = { caption: outcome.headline, text: outcome.text };
   const captions = captionsOf(
     pages.map((parts) => parts.at(-1)!),
     outcome,
-    `${changesOf(runs)}.`,
+    "crash" in whatIfs[0]!,
   );
   const diagrams = pages.map((parts, index) => {
     const changed = parts.at(-1)!;

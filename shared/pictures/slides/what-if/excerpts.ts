@@ -102,7 +102,7 @@ export class Excerpts {
     let last = end - 1;
     for (let index = end; index < this.count; index++) {
       const isOwn = this.#messages.some(({ round, to }) => round < end && to === index);
-      if (!this.#isPlain(index) && !(isOwn && index === end)) break;
+      if (!this.#isQuiet(index) && !(isOwn && index === end)) break;
       if (isOwn) last = index;
     }
     return last;
@@ -111,11 +111,9 @@ export class Excerpts {
   figureOf(begin: number, end: number): RunDiagram {
     const last = this.lastOf(end);
     const eventLog = this.#runUntil(last);
-    const shown = this.lastOf(begin);
     const ends = this.#messages
-      .filter(
-        ({ round, from, to }) => round < end && from <= last && (round >= begin || (to ?? from) > shown),
-      )
+      .filter(({ round, from }) => round < end && from <= last)
+      .filter((message) => message.round >= begin || this.#reachesInto(message, begin))
       // A message that only passes over this slide has no end to be drawn at.
       .filter(({ from, to }) => from >= begin || to! <= last)
       .flatMap(({ send }) => [send, ...eventLog.receives(send.message!)]);
@@ -139,15 +137,28 @@ export class Excerpts {
     });
   }
 
+  /** Whether a message of an earlier round is drawn in the excerpt that begins with this column. */
+  #reachesInto({ send, round, from, to }: Message, begin: number): boolean {
+    if (to === null || to < begin) return from >= begin;
+    if (this.#script.accented!.includes(send)) return true;
+    if (!this.#isPlain(to)) return to > begin;
+    const answer = this.#messages.find((other) => other.from === to);
+    return answer === undefined ? round < from && to > this.lastOf(begin) : this.#reachesInto(answer, begin);
+  }
+
   /** Whether a message arrives in this column, and nothing comes of it but an answer. */
   #isPlain(index: number): boolean {
+    return this.#isQuiet(index) && this.#messages.every(({ round }) => round !== index);
+  }
+
+  /** Whether a message arrives in this column, and its lane stays as it is. */
+  #isQuiet(index: number): boolean {
     const { markOf, bands, roles } = this.#story;
     const mark = markOf.get(this.#columns[index]!.id);
     return (
       mark?.kind === "step" &&
       mark.label === null &&
       this.#messages.some(({ to }) => to === index) &&
-      this.#messages.every(({ round }) => round !== index) &&
       [...bands, ...roles].every(
         ({ node, from, to }) => node !== mark.node || (from !== mark.x && to !== mark.x),
       )

@@ -6,6 +6,7 @@
 import type { Side } from "../../../trace/compare/comparison.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import type { Work } from "../../../work.ts";
+import { withOtherEnds } from "../../story/chosen.ts";
 import { sizeFor, slideWords } from "../draw-slide.ts";
 import { type Canvas, sizeMin } from "../types.ts";
 import { Excerpts } from "./excerpts.ts";
@@ -93,12 +94,12 @@ function endFor(
 function* excerptsOf(
   run: Excerpts,
   scripts: Scripts,
-  named: readonly RecordedEvent[],
+  { must, may }: Record<"must" | "may", readonly RecordedEvent[]>,
   height: number,
 ): Work<Part[]> {
   const parts: Part[] = [];
   const change = run.indexOf(scripts.first);
-  let needed = scripts.needed
+  let needed = must
     .filter((event) => event.node === labLane || run.hasMark(event))
     .sort((a, b) => run.endFor(a) - run.endFor(b));
   while (needed.length > 0) {
@@ -109,7 +110,7 @@ function* excerptsOf(
       if (parts.length === 0) needed = needed.filter((event) => run.indexOf(event) > change - size * 0.7);
       const begin = beginFor(run, needed[0]!, parts.at(-1)?.end ?? 0, size);
       // A slide that is half empty goes on to what else is named.
-      const near = named.filter(
+      const near = may.filter(
         (event) =>
           run.hasMark(event) &&
           run.endFor(event) > run.endFor(needed[0]!) &&
@@ -136,11 +137,12 @@ export function draws({ story: { markOf, arrows, stubs } }: RunDiagram, event: R
   return ends.some(({ message }) => message === event.message);
 }
 
-/** The parts on each slide. */
+/** The parts on each slide. `required`: the events that they must show besides the change. */
 export function* pagesOf(
   runs: WhatIfRuns,
   scripts: Scripts,
   { headline, text, events }: Outcome,
+  required: readonly RecordedEvent[],
 ): Work<Part[][]> {
   const height = screen.height - slideWords({ kind: "what-if", caption: headline, text }, screen).below;
   const both = onBoth((side) => new Excerpts(runs[side].eventLog, scripts[side]));
@@ -156,5 +158,10 @@ export function* pagesOf(
     whole.figure.divideAt(scripts.first);
     if (fits(whole, height)) return [[whole]];
   }
-  return (yield* excerptsOf(both.right, scripts, events, height)).map((part) => [part]);
+  // The arrival of a late message needs no slide, unless a sentence names it.
+  const ends = required.flatMap((event) =>
+    scripts.hits.includes(event) ? [] : withOtherEnds(runs.right.eventLog, event),
+  );
+  const wishes = { must: [...scripts.hits, ...ends], may: events };
+  return (yield* excerptsOf(both.right, scripts, wishes, height)).map((part) => [part]);
 }

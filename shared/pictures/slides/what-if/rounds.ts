@@ -24,15 +24,10 @@ const answersTo = (eventLog: EventLog, question: RecordedEvent): RecordedEvent[]
     .flatMap((arrival) => sendsWith(eventLog, arrival))
     .filter((send) => questionOf(eventLog, send) === question);
 
-/** The sends of the rounds that the steps of these events begin, and of those that the answers lead to. */
+/** The sends of the rounds that the steps of these events begin. */
 export function roundsFrom(eventLog: EventLog, events: readonly RecordedEvent[]): RecordedEvent[] {
-  const questionsWith = (event: RecordedEvent) =>
-    sendsWith(eventLog, event).filter((send) => messageStyleOf(send).beginsRound === true);
-  // A set visits what is added to it on the way.
-  const sends = new Set(events.flatMap(questionsWith));
-  for (const send of sends) {
-    const next = eventLog.receives(send.message!).flatMap(questionsWith);
-    for (const each of [...answersTo(eventLog, send), ...next]) sends.add(each);
-  }
-  return [...sends];
+  return events
+    .flatMap((event) => sendsWith(eventLog, event))
+    .filter((send) => messageStyleOf(send).beginsRound === true)
+    .flatMap((question) => [question, ...answersTo(eventLog, question)]);
 }

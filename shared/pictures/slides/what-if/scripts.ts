@@ -84,15 +84,15 @@ function labelsLike(hidden: readonly RecordedEvent[], eventLog: EventLog): Recor
 export interface Scripts extends Both<Script> {
   /** The earliest event of the changed run that a what-if has hit. */
   readonly first: RecordedEvent;
-  /** The events of the changed run that its slides must show, however long it is. */
-  readonly needed: readonly RecordedEvent[];
+  /** All events that a what-if has hit. */
+  readonly hits: readonly RecordedEvent[];
   /** The number of nodes that take part and have no lane. */
   readonly undrawn: number;
   /** The events of the changed run that are left out as repeats. */
   readonly repeats: readonly RecordedEvent[];
 }
 
-/** `named`: the events of the changed run that the sentences above its diagrams name. */
+/** `named`: the events of the changed run that its sentences name. */
 export function* scriptsOf(
   runs: WhatIfRuns,
   figures: readonly Both<Figure>[],
@@ -194,14 +194,13 @@ export function* scriptsOf(
     hasRoles,
     palette: paletteOf(stories.left, stories.right),
   }));
-  const needed = [...hitEvents, ...named.flatMap((event) => withOtherEnds(histories.right, event))];
-  const repeats = repeatsIn(stories.right, hitEvents.at(-1)!, needed);
-  const idle = idleIn(stories.right).filter(({ id }) => id > lastShared);
+  const repeats = repeatsIn(stories.right, hitEvents.at(-1)!, named);
+  const idle = idleIn(stories.right).filter((event) => event.id > lastShared && !named.includes(event));
   return {
     left,
     right: { ...right, hidden: [...right.hidden!, ...repeats, ...idle] },
     repeats,
-    needed,
+    hits: hitEvents,
     first,
     undrawn,
   };
