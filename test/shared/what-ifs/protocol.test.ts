@@ -65,7 +65,7 @@ it.each([
   [29, "drop: { message: VOTE_REPLY, from: S4, to: S5, nth: 1 }", /forces 2 more elections\. S3 wins term 5/],
   [29, "crash: { node: S4, at: 2799.831 }", /only 2 of 5 votes in term 4: S1 and S2 hold a newer log/],
   [30, "drop: { message: PRE_VOTE, from: C, to: B, nth: 1 }", /fails in the lesson too: B still follows/],
-  [31, "crash: { node: A, at: 1150.639 }", /^(?!.*No majority).*B wins term 2 with 3 of 5/],
+  [31, "crash: { node: A, at: 1150.639 }", /^(?!.*No majority).*B wins term 2 once it has 3 of 5/],
   [33, "crash: { node: B, at: 889.466 }", /^The snapshot is never complete.*before it sends “payment”/],
   [34, "delay: { message: READ, from: C, to: B, nth: 1, by: 100 }", /A and C make up that quorum/],
 ])("lesson %i with %s", (lesson, whatIf, expected) => {
@@ -77,7 +77,7 @@ it.each([
 it("gives the votes that a sentence names", () => {
   const { told } = tryOn(30, "drop: { message: VOTE, from: B, to: A, nth: 1 }").outcome;
   const { sentence, events } = told.at(-1)!;
-  expect(sentence).toBe("B wins term 2 with 3 of 5 votes: its own, C's and D's.");
+  expect(sentence).toBe("Without A's answer, B wins term 2 once it has 3 of 5 votes: its own, C's and D's.");
   expect(events.flatMap(({ peer }) => peer ?? []).sort()).toEqual(["C", "D"]);
 });
 

@@ -66,9 +66,12 @@ function inTime(run: SettledRun, send: RecordedEvent): Statement[] {
       detailOf(event, "state").handler?.startsWith("timers.") === true,
   );
   if (arrival === Infinity || timesOut) return [];
+  const label = localsOf(run, "label").findLast(({ node, id }) => node === send.peer && id < arrival);
+  if (send.name === "LEADER" && detailOf(label, "label").text === "leader")
+    return stating(`${send.peer} goes on leading until the late message arrives.`, send);
   const overtaker = overtakersOf(run, send).find(({ name }) => [name, send.name].includes("MARKER"));
   return overtaker === undefined
-    ? stating(`${send.peer} still gets the message, only later.`)
+    ? stating(`${send.peer} still gets the message, only later.`, send)
     : stating(
         `${describeSend(run.scenario, run.eventLog, overtaker)} overtakes the late message.`,
         overtaker,

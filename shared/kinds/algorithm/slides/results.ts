@@ -122,8 +122,8 @@ function proposalIn(run: SettledRun, chosen: number): Statement[] {
   const promisers = listed(promises.map(({ peer }) => peer!).sort());
   return stating(
     report === undefined
-      ? `${promisers} report no accepted value, so ${proposal.node} proposes its own.`
-      : `${proposal.node} must propose “${value}”, the latest value that ${promisers} report.`,
+      ? `For ballot ${ballot}, ${promisers} report no accepted value, so ${proposal.node} proposes its own.`
+      : `In ballot ${ballot}, ${proposal.node} must propose “${value}”, the latest value that ${promisers} report.`,
     ...promises,
   );
 }

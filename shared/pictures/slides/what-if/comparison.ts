@@ -6,7 +6,7 @@
 import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
 import { Run } from "../shot.ts";
 import { isUpAt } from "./aims.ts";
-import { type Fact, type SettledRun, withRole } from "./facts.ts";
+import { type Fact, isOver, type SettledRun, withRole } from "./facts.ts";
 import type { Played, WhatIfRuns } from "./runs.ts";
 
 export interface Comparison {
@@ -78,9 +78,12 @@ export function compare(runs: WhatIfRuns): Comparison {
   const before = factsOf(original);
   const now = completed(factsOf(changed), before);
   const news = missingFrom(before, now);
-  const answers = answersIn(before, lesson).flatMap(
+  const asked = answersIn(before, lesson).flatMap(
     ({ topic }) => now.find((fact) => fact.topic === topic) ?? [],
   );
+  // An election that was over before the change only sets the scene for the rest of the answer.
+  const isOpen = asked.some((fact) => !isOver(changed, fact));
+  const answers = asked.filter((fact) => !(isOpen && fact.role === "untold" && isOver(changed, fact)));
   const alarm = withRole(news, "alarm").find(({ topic }) => !before.some((fact) => fact.topic === topic));
   const answer = [...new Set([...withRole(now, "violation"), ...withAlarm(answers, alarm)])];
 

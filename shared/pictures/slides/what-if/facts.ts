@@ -76,6 +76,10 @@ export const stating = (sentence: string, ...events: (RecordedEvent | undefined)
 export const firstOf = (...choices: Statement[][]): Statement[] =>
   choices.find(({ length }) => length > 0) ?? [];
 
+/** True if all that it names has happened before the change. */
+export const isOver = ({ lastShared }: SettledRun, { events = [] }: Statement): boolean =>
+  events.length > 0 && events.every(({ id }) => id <= lastShared);
+
 export const withRole = (facts: readonly Fact[], role: Fact["role"]): Fact[] =>
   facts.filter((fact) => fact.role === role);
 

@@ -9,10 +9,7 @@ import { messageName } from "../diagram/words.ts";
 import { hitBy } from "./aims.ts";
 import type { Comparison } from "./comparison.ts";
 import { arrivalOf } from "./coping.ts";
-import { type Fact, firstOf, type SettledRun, type Statement, stating, withRole } from "./facts.ts";
-
-const isOver = ({ lastShared }: SettledRun, { events = [] }: Statement): boolean =>
-  events.length > 0 && events.every(({ id }) => id <= lastShared);
+import { type Fact, firstOf, isOver, type SettledRun, type Statement, stating, withRole } from "./facts.ts";
 
 /** True if all that the headline tells has happened before the change. */
 const isSettled = ({ changed, leading, news }: Comparison): boolean =>
@@ -47,17 +44,29 @@ function newReasons({ changed, differing, cause }: Comparison): Statement[] {
   return [...cause, ...reasonsFor(changed, [...cause, ...differing])];
 }
 
-const lastIdIn = ({ events = [] }: Statement): number => Math.max(...events.map(({ id }) => id));
+const lastIdIn = ({ events = [] }: Statement): number => Math.max(0, ...events.map(({ id }) => id));
 
-/** Leaves out what would go back in time. After a long beginning, only the last reason has room. */
+/** No event is told twice. After a long beginning, only the last reason has room, if it does not go back in time. */
 function followedBy(first: readonly Statement[], others: readonly Statement[]): Statement[] {
-  const last = Math.max(...first.map(lastIdIn));
-  const later = others.filter((other) => (other.events ?? []).length === 0 || lastIdIn(other) >= last);
-  return [...first, ...(first.length > 1 ? later.slice(-1) : later)];
+  const ends = first.map(lastIdIn);
+  const later = others.filter((other) => lastIdIn(other) === 0 || !ends.includes(lastIdIn(other)));
+  if (first.length < 2) return [...first, ...later];
+  return [...first, ...later.filter((other) => lastIdIn(other) > Math.max(...ends)).slice(-1)];
+}
+
+/** The messages of a node that are under way when it crashes. */
+function inFlightFrom(run: SettledRun, node: NodeId, kill: RecordedEvent): Statement[] {
+  const sends = run.eventLog
+    .lane(node)
+    .filter(
+      (event) => event.type === "send" && arrivalOf(run, event) > kill.id && arrivalOf(run, event) < Infinity,
+    )
+    .filter(carriesDataIn(run.eventLog));
+  return sends.length === 0 ? [] : stating(`What ${node} has sent before its crash still arrives.`, ...sends);
 }
 
 function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedEvent): Statement[] {
-  const { original, changed, leading, differing, cause } = comparison;
+  const { original, changed, leading, news, differing, cause } = comparison;
   if (isSettled(comparison)) return stating(`${node} crashes only after that.`);
   const reasons = newReasons(comparison);
   const restart = changed.eventLog.lab.find(
@@ -72,16 +81,17 @@ function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedE
   const moment = kill.id === changed.lastShared + 1 ? momentOfCrash(original, node) : [];
   if (differing.length > 0) {
     const requests = [...cause, ...differing].filter(({ askedAt }) => askedAt !== undefined);
-    // A request to a node that is down has no events, and its sentence says it all.
-    if (requests.length > 0) return firstOf(reasons, requests[0]!.events!.length > 0 ? moment : []);
+    // The moment matters only for a request that the crash cuts short.
+    if (requests.length > 0)
+      return firstOf(reasons, requests[0]!.events!.at(-1)?.name === "request" ? moment : []);
     const isElection = reasons.some(({ events }) => events?.[0]?.op === "consensus");
     return isElection || reasons.length > 1 ? reasons : [...moment, ...reasons];
   }
   return firstOf(
     kindOutcomeOf(changed.scenario.cluster).remarkOnCrash?.(changed, node, kill) ?? [],
-    reasonsFor(changed, leading),
+    [...inFlightFrom(changed, node, kill), ...reasonsFor(changed, leading)],
     moment,
-    stating(`That needs nothing more from ${node}.`),
+    leading.some((fact) => news.includes(fact)) ? [] : stating(`That needs nothing more from ${node}.`),
   );
 }
 
@@ -96,7 +106,7 @@ function reasonsAfterMessage(comparison: Comparison, send: RecordedEvent): State
   if (isSettled(comparison)) return [...stating("That happens before this message is due."), ...consequence];
   const isOnlyLate = arrivalOf(changed, send) < Infinity && differences.length === 0;
   return isOnlyLate
-    ? stating(`${send.peer} still gets the message, only later.`)
+    ? stating(`${send.peer} still gets the message, only later.`, send)
     : [...consequence, ...reasonsFor(changed, leading)];
 }
 

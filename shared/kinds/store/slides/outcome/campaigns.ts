@@ -7,6 +7,7 @@ import {
   stating,
   withVerb,
 } from "../../../../pictures/slides/what-if/facts.ts";
+import { stepOf } from "../../../../pictures/story/steps.ts";
 import { listed } from "../../../../text/listed.ts";
 import { plural } from "../../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
@@ -24,6 +25,8 @@ interface Campaign {
 
 /** A follower whose timer was reset this recently still hears its leader. */
 const hearsMs = 500;
+
+const afterTimeout = "After a timeout, ";
 
 const isGranted = (answer: RecordedEvent): boolean => fieldOf(answer, "granted") === true;
 
@@ -95,26 +98,31 @@ function deposedBy(run: SettledRun, asks: readonly RecordedEvent[]): RecordedEve
     .find((role) => asks.includes(triggerOf(run, role)!));
 }
 
-function describeCampaign(run: SettledRun, { asks, answers, win }: Campaign): Statement[] {
+/** `opening`: words before the name of a winner. */
+function describeCampaign(run: SettledRun, { asks, answers, win }: Campaign, opening = ""): Statement[] {
   const ask = asks[0]!;
   const votes = answers.filter(isGranted);
   const voters = [...new Set(votes.map(({ peer }) => peer!))].sort();
   const count = `${voters.length + 1} of ${new Set(asks.map(({ peer }) => peer)).size + 1}`;
   const term = `term ${numberIn(ask, "term")}`;
   if (win !== undefined) {
-    const result = ask.name === "VOTE" ? `wins ${term} with ${count} votes` : `gets ${count} pre-votes`;
+    const result =
+      ask.name === "VOTE" ? `wins ${term} once it has ${count} votes` : `gets ${count} pre-votes`;
     return stating(
-      `${ask.node} ${result}: ${listed(["its own", ...voters.map((voter) => `${voter}'s`)])}.`,
+      `${opening}${ask.node} ${result}: ${listed(["its own", ...voters.map((voter) => `${voter}'s`)])}.`,
       ...votes,
       win,
     );
   }
-  const result = ask.name === "VOTE" ? `${count} votes in ${term}` : `${count} pre-votes`;
+  const noun = ask.name === "VOTE" ? "vote" : "pre-vote";
+  const share = voters.length === 0 ? `its own ${noun}` : `${count} ${noun}s`;
+  const result = ask.name === "VOTE" ? `${share} in ${term}` : share;
   const deposed = deposedBy(run, asks);
-  const opening = deposed === undefined ? ask.node : `${ask.node} times out and deposes ${deposed.node}, but`;
+  const subject = deposed === undefined ? ask.node : `${ask.node} deposes ${deposed.node}, but`;
+  const candidacy = stepOf(run.eventLog, ask).find(({ name }) => name === "raft-role") ?? ask;
   return stating(
-    `${opening} gets only ${result}${refusalsText(run, ask, answers)}.`,
-    ...asks,
+    `${subject} gets only ${result}${refusalsText(run, ask, answers)}.`,
+    candidacy,
     ...answers,
     deposed,
   );
@@ -126,7 +134,9 @@ export function electionsBefore(run: SettledRun, { id }: RecordedEvent): Stateme
   const last = elections.findLastIndex(({ win }) => win !== undefined && win.id <= id);
   if (last < 0) return [];
   const first = elections.slice(0, last).findLastIndex(({ win }) => win !== undefined) + 1;
-  return [...new Set([first, last])].flatMap((index) => describeCampaign(run, elections[index]!));
+  const won = elections[last]!;
+  if (first < last) return [...describeCampaign(run, elections[first]!), ...describeCampaign(run, won)];
+  return describeCampaign(run, won, won.asks[0]!.id > run.lastShared ? afterTimeout : "");
 }
 
 /** The first round of pre-votes after the change, if it fails. */
@@ -151,14 +161,11 @@ export function campaignAround(run: SettledRun, send: RecordedEvent, lesson: Set
   const roundIn = (each: SettledRun) => campaignsIn(each, ask.name).find(({ asks }) => asks.includes(ask));
   const campaign = roundIn(run);
   if (campaign === undefined) return [];
-  const result = describeCampaign(run, campaign);
   if (campaign.win !== undefined) {
     const waits = isCounted(run, send, campaign.answers.filter(isGranted));
-    return [
-      ...stating(`${ask.node} ${waits ? "waits for the late" : "does not need this"} message.`),
-      ...result,
-    ];
+    return describeCampaign(run, campaign, waits ? "After the delay, " : `Without ${ask.peer}'s answer, `);
   }
+  const result = describeCampaign(run, campaign);
   const former = roundIn(lesson);
   if (former !== undefined && former.win === undefined) {
     const why = campaign.answers.every(isGranted) ? refusalsText(lesson, ask, former.answers) : "";
@@ -168,5 +175,5 @@ export function campaignAround(run: SettledRun, send: RecordedEvent, lesson: Set
   const later = electionsIn(run).filter(({ asks }) => asks[0]!.id > send.id && !asks.includes(ask));
   const next = later.findIndex(({ win }) => win !== undefined);
   const lasts = next >= 0 && later.slice(next).every(({ win }) => win !== undefined);
-  return [...result, ...(lasts ? describeCampaign(run, later[next]!) : forcedAfter(run, send))];
+  return [...result, ...(lasts ? describeCampaign(run, later[next]!, afterTimeout) : forcedAfter(run, send))];
 }

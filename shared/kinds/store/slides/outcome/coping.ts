@@ -51,21 +51,37 @@ function entryAgain(run: SettledRun, send: RecordedEvent): Statement[] {
     : stating(`${send.peer} tries again, and ${send.node} confirms the entry once more.`, entry, again);
 }
 
-function withoutEntry(run: SettledRun, send: RecordedEvent): Statement[] {
+/** The leader's commit of the message's entry, if it comes in the message's term. */
+function commitOf(run: SettledRun, send: RecordedEvent, leader: NodeId): RecordedEvent | undefined {
+  const commit = localsOf(run, "raft-commit").find(
+    (event) => event.node === leader && numberIn(event, "index") >= lastIndexIn(send),
+  );
+  const isOwn =
+    commit !== undefined &&
+    confirmationsOf(run, commit).some((each) => numberIn(each, "term") === numberIn(send, "term"));
+  return isOwn ? commit : undefined;
+}
+
+function withoutEntry(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
   const isEntry = send.name === "APPEND";
   if (isEntry && numberIn(send, "entries") === 0) return sentAgain(run, send);
   const leader = isEntry ? send.node : send.peer!;
   const follower = isEntry ? send.peer! : send.node;
   const again = entryAgain(run, send);
-  const commit = localsOf(run, "raft-commit").find(
-    (event) => event.node === leader && numberIn(event, "index") >= lastIndexIn(send),
-  );
-  const confirmations = commit === undefined ? [] : confirmationsOf(run, commit);
-  if (!confirmations.some((each) => numberIn(each, "term") === numberIn(send, "term")))
+  const commit = commitOf(run, send, leader);
+  if (commit === undefined) {
+    const failure = `${leader} does not commit this entry in term ${numberIn(send, "term")}`;
+    const isUsual = commitOf(lesson, send, leader) === undefined;
     return firstOf(
       again,
-      stating(`${leader} does not get to commit this entry in term ${numberIn(send, "term")}.`),
+      stating(
+        isUsual
+          ? `With this message or without it, ${failure}.`
+          : `Without ${follower}'s answer, ${failure}.`,
+      ),
     );
+  }
+  const confirmations = confirmationsOf(run, commit);
   const majority = majorityText(leader, confirmations);
   const shown = [...confirmations, commit];
   if (!confirmations.some(({ peer }) => peer === follower))
@@ -119,12 +135,22 @@ export function copingWith(run: SettledRun, send: RecordedEvent, lesson: Settled
   if (name.startsWith("HEARTBEAT")) return withoutHeartbeat(run, send);
   if (op === "membership") return gossipInstead(run, send);
   if (name.includes("VOTE")) return campaignAround(run, send, lesson);
-  if (name === "APPEND" || name === "APPEND_ACK") return withoutEntry(run, send);
+  if (name === "APPEND" || name === "APPEND_ACK") return withoutEntry(run, send, lesson);
+  if (name === "APPEND_REJECT")
+    return firstOf(
+      sentAgain(run, send),
+      stating(
+        `As long as this answer is missing, ${send.peer} does not send the entries that ${send.node} lacks.`,
+      ),
+    );
   if (name === "COMMIT") return withoutCommit(run, send);
   if (name === "PROPOSE") return withoutProposal(run, send);
   if (name === "RAFT_HELLO")
     return stating("This greeting is not part of Raft, and carries no vote and no entry.");
-  if (op === "get" && name.startsWith("REPLICATE")) return stating("This message belongs to a read repair.");
+  if (op === "get" && name.startsWith("REPLICATE"))
+    return name === "REPLICATE"
+      ? []
+      : stating(`${send.node} has the repair already, and this message only confirms it.`);
   return firstOf(quorumAround(run, send, quorumSize), sentAgain(run, send));
 }
 

@@ -97,7 +97,8 @@ function rumourInstead(run: SettledRun, send: RecordedEvent, about: NodeId): Sta
     return stating(`This message goes to ${about} itself, so it spreads no news of it.`);
   const heard = hearingOf(run, about, send.peer!);
   if (heard === undefined) return [];
-  if (heard.id <= run.lastShared) return stating(`${send.peer} has heard the news already.`, heard);
+  if (heard.id <= run.lastShared)
+    return stating(`${send.peer} has heard the news already, and does not need this message.`, heard);
   if (triggerOf(run, heard) === send)
     return stating(`The late message is still the first to tell ${send.peer}.`, heard);
   const teller = tellerOf(run.eventLog, heard);
