@@ -98,6 +98,8 @@ function flagText(event: RecordedEvent, bands: readonly Band[]): string {
       return `lab loses its connection to ${node}`;
     case "lease-ended":
       return `faults of ${node} end by themselves`;
+    case "workload-failed":
+      return "violation found";
     case "property-broken":
       return `“${detail.name ?? "a property"}” is broken`;
     default:

@@ -4,6 +4,7 @@
  */
 import { isRecord } from "../detail.ts";
 import { type Detail, labLane, type RecordedEvent } from "../event.ts";
+import { isProof } from "../proof.ts";
 import { type EventLog, timeOrder } from "../event-log.ts";
 import { type Change, changesOf, isBackground, outcomeOf } from "./likeness.ts";
 import { type Entry, entryOf, outOfOrder, pair, rounds } from "./pairing.ts";
@@ -71,9 +72,10 @@ export function* compareRuns(runs: Both<EventLog>, isWhole = false): Generator<n
 function* entriesOf(eventLog: EventLog, isWhole: boolean, done: number): Generator<number, Entry[]> {
   // In a log from another system, the background cannot be distinguished from the rest.
   const isForeign = !eventLog.lab.some(({ name }) => name === "cluster");
-  const events = eventLog.all.filter((event) =>
-    isWhole || isForeign ? event.name !== "cluster" : !isBackground(eventLog, event),
-  );
+  // A proof is said about a run, and did not happen in it.
+  const events = eventLog.all
+    .filter((event) => !isProof(event))
+    .filter((event) => (isWhole || isForeign ? event.name !== "cluster" : !isBackground(eventLog, event)));
   const entries: Entry[] = [];
   let step = 0;
   for (const event of events.sort(timeOrder)) {
