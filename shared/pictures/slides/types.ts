@@ -53,6 +53,8 @@ export interface Figure {
   readonly isWide: boolean;
   /** True when it has no room beside the figure of another run. */
   readonly needsWholeSlide?: boolean;
+  /** True when its arrows stand for only some messages, so that it cannot show one that is lost or late. */
+  readonly simplifiesMessages?: boolean;
   /** What it shows, in words for a screen reader. */
   readonly description: string;
   /** A sentence takes one of these with {count.noun}. */

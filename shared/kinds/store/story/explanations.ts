@@ -48,6 +48,8 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
       const now = entryBefore(eventLog, { ...event, id: event.id + 1 }, detail.index!);
       return former === null || former === now ? null : `overwrites ${former.replace(/^term .*/, "a no-op")}`;
     }
+    case "BROADCAST":
+      return shortened(detail.text ?? "", lettersMax) || null;
     case "request":
       return event.op === "get" ? "read" : null;
     case "raft-commit":
@@ -61,7 +63,7 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
     case "raft-violation":
       return "safeguard stops it";
     case "exchange-ended":
-      return detail.outcome === "given up" ? "gives up" : (detail.outcome ?? null);
+      return detail.outcome === "given up" ? "gives up" : "done";
     default:
       return null;
   }

@@ -77,7 +77,7 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label 
   const needsName = isWhatIf && (part.from.label === null || part.from.request !== null || "fate" in part);
   const isOnItsWay = "to" in part || part.fate === "under way";
   // The picture adds the receivers and the fate.
-  if (isWhatIf && !isOnItsWay && written) return { label: written };
+  if (isWhatIf && !isOnItsWay && written) return { label: written, shortLabel: written };
   if (written !== undefined && !(written === "" && needsName))
     return { label: written || null, isNamed: true };
   const { isDrawn, ...usual } = styleOf(eventLog).lessonWords(send);

@@ -19,8 +19,9 @@ export function captionsOf(parts: readonly Part[], { told, headline }: Outcome, 
     const own =
       ending.length > 0 ? ending : told.filter(({ events }) => events.some((event) => draws(figure, event)));
     const sentences = own.map(({ sentence }) => sentence);
-    // Such a reason for a crash refers to the headline: "B crashes only after that."
-    if (own.length === 0 || (isCrash && own[0]!.events.length === 0)) sentences.unshift(headline);
+    // Such a reason may refer to the headline: "B crashes only after that."
+    if (own.every(({ events }) => events.length === 0) || (isCrash && own[0]!.events.length === 0))
+      sentences.unshift(headline);
     return { caption: sentences[0]!, text: sentences.slice(1).join(" ") || null };
   });
 }

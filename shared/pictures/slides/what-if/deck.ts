@@ -69,7 +69,10 @@ export function* whatIfDeck(
   const runs = yield* playingWhatIfs(source, recorded, whatIfs);
   const outcome = outcomeOf(runs);
   yield 1;
-  const ownFigures = ownFiguresOf(runs, outcome.events);
+  const isCrash = whatIfs.every((whatIf) => "crash" in whatIf);
+  const ownFigures = ownFiguresOf(runs, outcome.events).filter(
+    ({ right }) => isCrash || right.simplifiesMessages !== true,
+  );
   // The picture that the class knows from the lesson comes first.
   const opensWithFigure = ownFigures.length > 0 && runs.scenario.picture?.diagram === undefined;
   const scripts = yield* scriptsOf(runs, ownFigures, outcome.events);
@@ -78,7 +81,7 @@ export function* whatIfDeck(
   const captions = captionsOf(
     pages.map((parts) => parts.at(-1)!),
     outcome,
-    "crash" in whatIfs[0]!,
+    isCrash,
   );
   const diagrams = pages.map((parts, index) => {
     const changed = parts.at(-1)!;

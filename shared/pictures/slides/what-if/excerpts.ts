@@ -82,10 +82,12 @@ export class Excerpts {
     return own !== undefined && own.round < index ? index : Math.min(index + 1, this.count);
   }
 
-  /** The messages and requests that would go from one slide to the next, if a slide ended before this column. */
+  /** The messages and requests that would go from one slide to the next, if it ended before this column. A late one may. */
   openAt(end: number): number {
     const last = this.lastOf(end);
-    const messages = this.#messages.filter(({ round, from, to }) => round < end && (to ?? from) > last);
+    const messages = this.#messages
+      .filter(({ round, from, to }) => round < end && (to ?? from) > last)
+      .filter(({ send }) => !this.#script.accented!.includes(send));
     const requests = this.#story.bars.filter(
       ({ asked, answered }) =>
         answered != null && this.indexOf(asked.lead) < end && this.indexOf(answered.lead) > last,

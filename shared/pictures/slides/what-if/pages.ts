@@ -25,7 +25,9 @@ export interface Part {
 }
 
 /** The numbers of columns that are tried for a slide. */
-const sizes = [25, 21, 17, 13, 10, 7] as const;
+const sizes = [20, 16, 13, 10, 7];
+/** The most columns of a run that is drawn whole. The class can follow more of a diagram that it knows from the lesson. */
+const wholeMax = { known: 26, unknown: 18 };
 /** So few columns are drawn rather than skipped. */
 const gapMax = 3;
 /** A slide gives up or adds so many columns to leave one message less under way. */
@@ -145,15 +147,16 @@ export function* pagesOf(
   required: readonly RecordedEvent[],
 ): Work<Part[][]> {
   const height = screen.height - slideWords({ kind: "what-if", caption: headline, text }, screen).below;
+  const most = runs.scenario.picture?.diagram === undefined ? wholeMax.unknown : wholeMax.known;
   const both = onBoth((side) => new Excerpts(runs[side].eventLog, scripts[side]));
   yield 1;
-  if (Math.max(both.left.count, both.right.count) <= sizes[0]) {
+  if (Math.max(both.left.count, both.right.count) <= most) {
     const { left, right } = onBoth((side) => partOf(side, both[side]));
     RunDiagram.align({ left: left.figure, right: right.figure }, scripts.first);
     if (fits(right, height, 2) && fits(left, height, 2)) return [[left, right]];
   }
   yield 1;
-  if (both.right.count <= sizes[0]) {
+  if (both.right.count <= most) {
     const whole = partOf("right", both.right);
     whole.figure.divideAt(scripts.first);
     if (fits(whole, height)) return [[whole]];

@@ -162,18 +162,12 @@ export function* scriptsOf(
     };
   });
   yield 0;
-  const isOwn = picture.diagram !== undefined;
   const missed = lostOf(tell(histories.left, authored.left), histories);
-  const states = named
-    .filter(({ node }) => node !== labLane)
-    .flatMap((event) => stepOf(histories.right, event).filter(isLabel));
   const scripts = onBoth((side) => {
-    const script = withDrawn(
-      authored[side],
-      side === "left" ? [] : [...named, ...states, ...missed],
-      histories[side],
-    );
-    return isOwn ? script : withRounds(script, histories[side]);
+    const eventLog = histories[side];
+    const script =
+      side === "left" ? authored.left : withNamed(authored.right, [...named, ...missed], eventLog);
+    return picture.diagram === undefined ? withRounds(script, eventLog) : script;
   });
   const aimedNodes = hitEvents.flatMap((event) =>
     [fieldOf(event, "node") ?? event.node, event.peer ?? []].flat(),
@@ -213,6 +207,16 @@ const lostOf = (lesson: Story, { left, right }: Both<EventLog>): RecordedEvent[]
     .flatMap((send) => sendNamed(right, nameOfSend(left, send)) ?? [])
     .filter(({ message }) => right.lost(message!) !== undefined);
 
+/** A named step shows the state that it leads to, unless cards do that. A named timeout shows the round that it begins. */
+function withNamed(script: Script, named: readonly RecordedEvent[], eventLog: EventLog): Script {
+  const steps = named.filter(({ node }) => node !== labLane).map((event) => stepOf(eventLog, event));
+  const labels = script.states === undefined ? steps.flat().filter(isLabel) : [];
+  const timeouts = steps
+    .map(([cause]) => cause!)
+    .filter((cause) => cause.type === "local" && !isRequest(cause));
+  return withDrawn(script, [...named, ...labels, ...roundsFrom(eventLog, timeouts)], eventLog);
+}
+
 /** Where no author has chosen the events, each drawn question and request gets its answers. */
 function withRounds(script: Script, eventLog: EventLog): Script {
   const { marks } = tell(eventLog, script);
@@ -250,10 +254,11 @@ const sendsIn = ({ events }: Mark, ends: readonly RecordedEvent[]): RecordedEven
 /** Adds these events, also if the author hides them. */
 function withDrawn(script: Script, events: readonly RecordedEvent[], eventLog: EventLog): Script {
   const ends = new Set(events.flatMap((event) => withOtherEnds(eventLog, event)));
+  const messages = new Set(events.flatMap(({ message }) => message ?? []));
   return {
     ...script,
     also: [...script.also!, ...events],
-    hidden: script.hidden!.filter((event) => !ends.has(event)),
+    hidden: script.hidden!.filter((event) => !ends.has(event) && !messages.has(event.message!)),
   };
 }
 
