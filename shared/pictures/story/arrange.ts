@@ -44,6 +44,7 @@ const behind = {
   edge: 1.2,
   start: 1,
   loss: 2,
+  change: 3.5,
   looseEnd: 2.6,
   lead: 3.2,
   clock: 0.8,
@@ -124,6 +125,8 @@ export function arrange(eventLog: EventLog, parts: Parts): Arranged {
       axis.reserve(behind.edge);
     }
   };
+  // Room for the words that the node is down until then.
+  if (opening?.name === "start") axis.reserve(behind.looseEnd);
   for (const step of parts.steps) {
     const first = step.events[0]!;
     addEdges(first);
@@ -162,6 +165,7 @@ export function arrange(eventLog: EventLog, parts: Parts): Arranged {
     if (step.chosen.some(({ message }) => message && eventLog.lost(message))) axis.reserve(behind.loss);
     if (isWhatIf && step.chosen.some(({ message }) => message && eventLog.receives(message).length === 0))
       axis.reserve(behind.looseEnd);
+    if (step.chosen.some((event) => parts.changed?.includes(event))) axis.reserve(behind.change);
     if (step === lastEarlier) axis.reserve(recapMargin * 2);
     const clock = tick(merge(before?.clock ?? {}, sender?.clock ?? {}), first.node);
     const mark = { ...meant, node: first.node, events: step.events, clock, x };

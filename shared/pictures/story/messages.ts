@@ -86,7 +86,10 @@ function endingOf(
   const run = settled ?? eventLog;
   const hasNoEnd = run.receives(message).length === 0 && run.lost(message) === undefined;
   const hasVanished = hasNoEnd && (settled !== undefined || !style.look.messagesMatterAlike);
-  const death = hasVanished && met(settled?.last ?? eventLog.last - afterlifeMs, ends(node, peer));
+  // In the simulator, a message that has left outlives its sender.
+  const ofReceiver = settled && met(settled.last, ends(peer));
+  const death =
+    hasVanished && (ofReceiver ?? met(settled?.last ?? eventLog.last - afterlifeMs, ends(node, peer)));
   if (death && settled !== undefined && ends(peer)(death.cause)) {
     // The simulator records the loss of each message that finds its receiver dead.
     const exit = eventLog.event(death.cause.event);
@@ -102,7 +105,7 @@ export function stubsOf(
   from: Mark,
   sends: readonly RecordedEvent[],
   values: Values,
-  chosen: Pick<Chosen, "until" | "hides" | "settled">,
+  chosen: Pick<Chosen, "until" | "hides" | "settled" | "changed">,
   faults: readonly Obstacle[],
 ): Stub[] {
   const style = styleOf(eventLog);
@@ -114,6 +117,7 @@ export function stubsOf(
   const groups = Map.groupBy(endings, ({ fate, send, cause }) =>
     [
       fate,
+      chosen.changed?.includes(send),
       Math.max(from.x, cause?.from ?? from.x),
       // One step of an algorithm or a program may say different things to different nodes.
       style.look.messagesMatterAlike && style.messageWords(send, eventLog).label,

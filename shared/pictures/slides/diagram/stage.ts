@@ -19,6 +19,14 @@ const endsOf = (part: Arrow | Stub): readonly RecordedEvent[] => {
   ];
 };
 
+/** What a what-if does to a message joins the name of that message: "entry: 6 s late", "read to B: lost". */
+function changeLabel(part: Arrow | Stub, change: string): string {
+  const name = part.shortLabel ?? part.label;
+  if (name === null) return change;
+  const goal = "fate" in part && part.fate === "lost" ? ` to ${part.receivers[0]}` : "";
+  return `${name}${goal}: ${change}`.replace("?:", "?");
+}
+
 /** No caption explains the faults of a what-if, so their own words must. */
 function whatIfText(fault: DrawnFault, { lab }: EventLog): string {
   if (fault.kind === "link") return fault.text.replace(/ blocked, .*/, " blocked");
@@ -38,12 +46,8 @@ export function staged(story: Story, { said, clients, hasRoles, hasTombstones, s
   const reworded = <Part extends Arrow | Stub>(part: Part): Part => {
     const { text, tone } = along(part) ?? {};
     if (text === undefined) return part;
-    // What a what-if does to a message joins the name of that message.
-    const name =
-      settled !== undefined && tone === "bad" && part.label !== null
-        ? `${part.label}: `.replace("?:", "?")
-        : "";
-    return { ...part, label: name + text || null, isNamed: true };
+    const isChanged = settled !== undefined && tone === "bad";
+    return { ...part, label: isChanged ? changeLabel(part, text) : text || null, isNamed: true };
   };
   const bars = clients === undefined ? [] : story.bars;
   return {

@@ -40,9 +40,11 @@ export function bordersOf(
   });
 }
 
-/** In a what-if, a message that does not arrive ends just before its receiver, so that it is clear who that is. */
-export function stopBeforeReceiver(sheet: Sheet, { from, fate }: Stub, receiver: NodeId): number | undefined {
-  if (!sheet.isWhatIf || fate === "held") return undefined;
+/** In a what-if, a lost or late message ends just before its receiver, so that it is clear who that is. */
+export function stopBeforeReceiver(sheet: Sheet, stub: Stub, receiver: NodeId): number | undefined {
+  const { from, fate } = stub;
+  const isLate = fate === "under way" && sheet.focus.slide?.accented?.has(stub) === true;
+  if (!sheet.isWhatIf || !(fate === "lost" || fate === "cut" || isLate)) return undefined;
   const start = heightOf(sheet, from.node, from.node);
   const end = heightOf(sheet, receiver, from.node);
   // It must not seem to pass a cut.
@@ -50,7 +52,7 @@ export function stopBeforeReceiver(sheet: Sheet, { from, fate }: Stub, receiver:
     .filter(({ to }) => (to ?? Infinity) > from.x)
     .flatMap((fault) => bordersOf(sheet, fault));
   if (start === end || borders.some((y) => (y - start) * (y - end) < 0)) return undefined;
-  return end - Math.sign(end - start) * sheet.rows.pitch * (fate === "under way" ? 0.3 : 1 - stubShare);
+  return end - Math.sign(end - start) * sheet.rows.pitch * (isLate ? 0.3 : 1 - stubShare);
 }
 
 /** The height at which a message from one height to another stops: at the first border of a cut, or before the next lane. */

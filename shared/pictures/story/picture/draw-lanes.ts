@@ -203,8 +203,8 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
   const atEnd: Places = (width) => (sheet.isSlide ? [[span[1] - width, y + em * 0.25]] : []);
   const below = sheet.isWhatIf
     ? either(
-        along((height) => y - em * 0.5 - height),
-        along(() => y + em * 0.5),
+        along((height) => y - em * 0.6 - height),
+        along(() => y + em * 0.6),
         beside([(span[0] + span[1]) / 2, y], em * 0.65),
       )
     : either(

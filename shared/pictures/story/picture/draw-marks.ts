@@ -174,7 +174,7 @@ function labelOnSlide(
     0,
     ...story.bands.flatMap(({ node, values }) => (node === mark.node ? values.length : [])),
   );
-  const hasRole = sheet.isSlide && story.roles.some(({ node }) => node === mark.node);
+  const hasRole = sheet.isSlide && !sheet.isWhatIf && story.roles.some(({ node }) => node === mark.node);
   const gap =
     Math.max(
       radius,

@@ -517,12 +517,13 @@ function labelStub(
       !matterAlike(sheet) &&
       frame.slide === undefined && { along: start, needsClearRoom: true }),
     interruptsWay: isLate,
-    places: either(
-      ...(isLate ? [betweenLanes(sheet, points)] : []),
-      level([end], em * 0.7),
-      beside(end, em * (stub.fate === "held" ? 0.7 : 0.55)),
-      ...(sheet.isSlide ? [alongside(start, end, em * 0.25)] : []),
-    ),
+    places: isLate
+      ? betweenLanes(sheet, points)
+      : either(
+          level([end], em * 0.7),
+          beside(end, em * (stub.fate === "held" ? 0.7 : 0.55)),
+          ...(sheet.isSlide ? [alongside(start, end, em * 0.25)] : []),
+        ),
     target: { kind: "event", id: stub.events[0]!.id },
   });
 }

@@ -86,7 +86,10 @@ export function slideRowsOf(
   const share = (height - top) / (lanes.length + (isCompact ? 2.5 : 1.2));
   const margin = Math.min(em * 4.2, Math.max(em * (isCompact ? 2.7 : 2.3), share));
   const depth = lanes.length - 1;
-  const pitch = Math.min(em * 8, lanes.length < 2 ? height - top : (height - top - margin * 2) / depth);
+  const pitch = Math.min(
+    em * (isCompact ? 11 : 8),
+    lanes.length < 2 ? height - top : (height - top - margin * 2) / depth,
+  );
   const first = (top + height - pitch * depth) / 2;
   const rows = lanes.map((lane, index) => ({ ...lane, y: first + index * pitch }));
   const rowOf = new Map(rows.flatMap((row) => row.nodes.map((node) => [node, row] as const)));
