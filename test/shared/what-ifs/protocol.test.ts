@@ -19,7 +19,7 @@ it.each([
   [49, "crash: { node: B, at: 1094.268 }", /^B commits x = tea.* is elected in term 3/],
   [9, "drop: { message: REPLICATE_ACK, from: B, to: A, nth: 2 }", /is not acknowledged \(timed out\)/],
   [49, leaderCrashes, /^([AC]) is elected in term 3.* \1 commits x = tea/],
-  [28, "drop: { message: VOTE_REPLY, from: B, to: A, nth: 2 }", /is elected in term 4/],
+  [28, "drop: { message: VOTE_REPLY, from: B, to: A, nth: 2 }", /wins term 4/],
   [
     12,
     "delay: { message: READ_REPLY, from: B, to: C, nth: 1, by: 1500 }",
@@ -43,7 +43,7 @@ it.each([
     "delay: { message: REPLICATE, from: A, to: B, nth: 1, by: 1500 }",
     /^C stops .* But the write .*timed out\)\. .*needs 2 replicas, but only A answers/,
   ],
-  [28, "crash: { node: A, at: 837.165 }", /^Term 3 has two leaders, A and then B, because B forgets/],
+  [28, "crash: { node: A, at: 837.165 }", /^Term 3 has two leaders, A and then C, because B forgets/],
   [28, "delay: { message: APPEND, from: A, to: B, nth: 2, by: 6000 }", /two leaders.*not part of Raft/],
   [33, "drop: { message: APPEND, from: A, to: B, nth: 2 }", /its own\. A sends the entry to B again/],
   [
@@ -51,7 +51,7 @@ it.each([
     "drop: { message: APPEND, from: B, to: C, nth: 2 }",
     /B commits without C's answer: A and B make a majority/,
   ],
-  [35, "crash: { node: A, at: 3033.804 }", /^The same answer.*A crashes /],
+  [35, "crash: { node: A, at: 3033.804 }", /^The same answer.*needs nothing more from A/],
   [36, "drop: { message: PROMISE, from: C, to: C, nth: 1 }", /tries again with ballot 6/],
   [
     6,

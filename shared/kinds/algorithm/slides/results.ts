@@ -146,9 +146,16 @@ function choiceIn(run: SettledRun): Fact | null {
       ({ detail, id }) => id < event.id && detail?.["value"] !== vote["value"],
     );
     const undisturbed = hasRival
-      ? stating(`No higher ballot reaches ${event.node} before it accepts.`, event)
+      ? stating(`No higher ballot reaches ${event.node} before it accepts ballot ${ballot}.`, event)
       : [];
-    return { ...answer(sentence), events, reasons: () => [...proposalIn(run, ballot), ...undisturbed] };
+    return {
+      ...answer(sentence),
+      events,
+      reasons: () =>
+        ballot === 1
+          ? [...undisturbed, ...proposalIn(run, ballot)]
+          : [...proposalIn(run, ballot), ...undisturbed],
+    };
   }
   return null;
 }
@@ -290,9 +297,17 @@ function primaryBackup(run: SettledRun): Fact[] {
     (node) =>
       `ends as ${labelOf(run, node)} with ${listedOr(texts(stateOf(run, node)["log"]), "an empty log")}`,
   );
+  const silences = localsOf(run, "state").filter(
+    (event) => detailOf(event, "state").handler === "timers.silence",
+  );
   const orphans = upWith(run, "primary").length === 0 ? run.up : [];
   return [
-    answer(`${opening}. ${ends}.`),
+    answer(`${opening}.`),
+    {
+      ...answer(`${ends}.`, "roles"),
+      reasons: () =>
+        silences.length > 1 ? stating("Each takes the other's silence for a crash.", ...silences) : [],
+    },
     ...waits(orphans, () => "a first heartbeat, which would start its timer"),
   ];
 }

@@ -5,13 +5,11 @@ import type { RecordedEvent } from "../../../trace/event.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { isUpAt } from "./aims.ts";
-import { isCounted } from "./coping.ts";
+import { isCounted, triggerOf } from "./coping.ts";
 import { localsOf, type SettledRun, type Statement, stating, withVerb } from "./facts.ts";
 
 /** The number of replicas that a request waits for. Null if it does not go by a quorum. */
 export type QuorumSize = (run: SettledRun, request: DataRequest) => number | null;
-
-const isReading = ({ name }: RecordedEvent): boolean => name.startsWith("READ");
 
 /** An error does not name its request, so the reply is found by its time. */
 function replyTo(
@@ -27,7 +25,7 @@ function replyTo(
   );
 }
 
-/** If a request has several rounds, it speaks of that of the message `hit`, or else of the last. */
+/** If a request has several rounds, it speaks of that of the message `hit`, or else of the deciding one. */
 export function quorumOf(
   run: SettledRun,
   record: CallRecord,
@@ -40,8 +38,14 @@ export function quorumOf(
   if (reply === undefined || needed === null) return [];
   const { node, op } = reply;
   const own = run.eventLog.lane(node).filter(({ request, id }) => request === reply.request && id < reply.id);
-  const reads = hit === undefined ? op === "get" : isReading(hit);
-  const arrivals = own.filter((event) => event.type === "receive" && isReading(event) === reads);
+  const questionOf = (send: RecordedEvent) => (send.node === node ? send : triggerOf(run, send))?.name;
+  const round = hit ?? own.filter(({ type }) => type === "send").at(op === "get" ? 0 : -1);
+  const arrivals = own.filter(
+    ({ type, message }) =>
+      type === "receive" &&
+      round !== undefined &&
+      questionOf(run.eventLog.send(message!)!) === questionOf(round),
+  );
   const { ok, answered } = detailOf(reply, "reply");
   // A node that only keeps a hint answers too.
   const replicas: readonly string[] = detailOf(own.find(isRequest), "request").replicas ?? run.record.nodes;

@@ -19,10 +19,7 @@ const isSettled = ({ changed, leading, news }: Comparison): boolean =>
 function momentOfCrash({ scenario, eventLog, start, lastShared }: SettledRun, node: NodeId): Statement[] {
   const messages = eventLog
     .lane(node)
-    .filter(
-      ({ type, peer, name }) =>
-        ["send", "receive"].includes(type) && peer !== node && !name.startsWith("HEARTBEAT"),
-    )
+    .filter(({ type, peer, op }) => ["send", "receive"].includes(type) && peer !== node && op !== "consensus")
     .filter(carriesDataIn(eventLog));
   const nameOf = ({ message }: RecordedEvent) =>
     `“${messageName(scenario, eventLog, eventLog.send(message!)!)}”`;
@@ -79,16 +76,17 @@ function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedE
     ];
   // The lesson's run tells only what the first change prevents.
   const moment = kill.id === changed.lastShared + 1 ? momentOfCrash(original, node) : [];
+  const remark = kindOutcomeOf(changed.scenario.cluster).remarkOnCrash?.(changed, node, kill) ?? [];
   if (differing.length > 0) {
     const requests = [...cause, ...differing].filter(({ askedAt }) => askedAt !== undefined);
     // The moment matters only for a request that the crash cuts short.
     if (requests.length > 0)
       return firstOf(reasons, requests[0]!.events!.at(-1)?.name === "request" ? moment : []);
     const isElection = reasons.some(({ events }) => events?.[0]?.op === "consensus");
-    return isElection || reasons.length > 1 ? reasons : [...moment, ...reasons];
+    return isElection || reasons.length > 1 ? reasons : firstOf([...moment, ...reasons], remark);
   }
   return firstOf(
-    kindOutcomeOf(changed.scenario.cluster).remarkOnCrash?.(changed, node, kill) ?? [],
+    remark,
     [...inFlightFrom(changed, node, kill), ...reasonsFor(changed, leading)],
     moment,
     leading.some((fact) => news.includes(fact)) ? [] : stating(`That needs nothing more from ${node}.`),
@@ -104,10 +102,12 @@ function reasonsAfterMessage(comparison: Comparison, send: RecordedEvent): State
   if (differing.length > 0) return firstOf(followedBy(effect, newReasons(comparison)), consequence);
   if (effect.length > 0) return [...effect, ...consequence];
   if (isSettled(comparison)) return [...stating("That happens before this message is due."), ...consequence];
-  const isOnlyLate = arrivalOf(changed, send) < Infinity && differences.length === 0;
-  return isOnlyLate
-    ? stating(`${send.peer} still gets the message, only later.`, send)
-    : [...consequence, ...reasonsFor(changed, leading)];
+  const delay =
+    arrivalOf(changed, send) < Infinity
+      ? stating(`${send.peer} still gets the message, only later.`, send)
+      : [];
+  const others = [...consequence, ...reasonsFor(changed, leading)];
+  return differences.length === 0 ? firstOf(delay, others) : firstOf(others, delay);
 }
 
 /** In the order in which they are told. */

@@ -1,6 +1,7 @@
 /** Facts about the store's small application: its messages, broadcasts, timestamps, ids and snapshots. */
 import { filledInWords } from "../../../../pictures/slides/diagram/fill-in.ts";
 import { quoted } from "../../../../pictures/slides/what-if/client-facts.ts";
+import { triggerOf } from "../../../../pictures/slides/what-if/coping.ts";
 import {
   type Fact,
   localsOf,
@@ -141,7 +142,7 @@ function snapshotFacts(run: SettledRun): Fact[] {
           : (crossings[0] ?? "All nodes save their state, and no message crosses the snapshot."),
       otherwise: "No snapshot is taken.",
       role: "answer",
-      events: [...cuts, ...arrivalsOf(run, "TELL")],
+      events: [...cuts.flatMap((cut) => triggerOf(run, cut) ?? []), ...cuts, ...arrivalsOf(run, "TELL")],
       reasons: () =>
         missing
           .filter((node) => run.up.includes(node))
