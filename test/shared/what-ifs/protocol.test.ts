@@ -64,6 +64,7 @@ it.each([
   [28, "crash: { node: C, at: 839.493 }", /^(?!.*elected).*because C is down/],
   [29, "drop: { message: VOTE_REPLY, from: S4, to: S5, nth: 1 }", /forces 2 more elections\. S3 wins term 5/],
   [29, "crash: { node: S4, at: 2799.831 }", /only 2 of 5 votes in term 4: S1 and S2 hold a newer log/],
+  [29, "drop: { message: READ_INDEX, from: S1, to: S5, nth: 1 }", /^The same.*S1 sends the message again/],
   [30, "drop: { message: PRE_VOTE, from: C, to: B, nth: 1 }", /fails in the lesson too: B still follows/],
   [31, "crash: { node: A, at: 1150.639 }", /^(?!.*No majority).*B wins term 2 once it has 3 of 5/],
   [33, "crash: { node: B, at: 889.466 }", /^The snapshot is never complete.*before it sends “payment”/],

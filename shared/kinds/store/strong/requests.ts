@@ -87,6 +87,14 @@ export class Requests {
     this.wake();
   }
 
+  /** No planned retry comes after this moment. */
+  retryBy(moment: TimeMs): void {
+    for (const list of this.#all)
+      for (const waiting of list.values())
+        if (waiting.retryAt < Infinity) waiting.retryAt = Math.min(waiting.retryAt, moment);
+    this.wake();
+  }
+
   /** Makes a tick due, because requests may be able to go on. */
   wake(): void {
     if (!this.isIdle) this.deadline = this.#options.fx.now;

@@ -220,6 +220,7 @@ export class StrongStore {
     for (const group of this.groups) {
       group.raft.timers.limit(timeout);
       group.allowFor(this.#roundTrip);
+      group.requests.retryBy(this.#fx.now + timeout);
     }
   }
 
