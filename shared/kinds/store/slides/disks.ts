@@ -45,7 +45,8 @@ export function disksOf(options: DisksOptions, shot: Shot): Figure {
   const noteTexts = scene.notes.map(
     ({ moment, text, note = "" }) => `At ${moment.node}: ${`${text} ${note}`.trim()}.`,
   );
-  return sideFigure([...noteTexts, ...held].join(" "), (builder) => draw(builder, scene));
+  const figure = sideFigure([...noteTexts, ...held].join(" "), (builder) => draw(builder, scene));
+  return { ...figure, simplifiesMessages: true };
 }
 
 function sceneOf({ key: named, memory = true, say }: DisksOptions, shot: Shot): Scene {

@@ -53,7 +53,7 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
     case "request":
       return event.op === "get" ? "read" : null;
     case "raft-commit":
-      if (leads(eventLog, event)) return "commits";
+      if (leads(eventLog, event)) return detail.requests?.length === 0 ? "commits no-op" : "commits";
       return stepOf(eventLog, event)[0]!.name === "HEARTBEAT" ? "applies" : null;
     case "raft-role":
       return roleChangeOf(eventLog, event);
@@ -61,7 +61,7 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
       return detail.previous === "dead" && detail.status === "alive" ? `“${detail.about} is alive”` : null;
     case "raft-amnesia":
     case "raft-violation":
-      return "safeguard stops it";
+      return "withdraws";
     case "exchange-ended":
       return detail.outcome === "given up" ? "gives up" : "done";
     default:

@@ -71,7 +71,7 @@ function beginFor(run: Excerpts, event: RecordedEvent, shown: number, size: numb
     .originsOf(anchor)
     .filter((origin, step) => index - origin < (step === 0 ? size : size / 3));
   const begin = origins.at(-1) ?? anchor;
-  return begin - shown <= gapMax && index - shown < size ? shown : Math.max(begin, shown);
+  return shown > 0 && begin - shown <= gapMax && index - shown < size ? shown : Math.max(begin, shown);
 }
 
 /** Where it ends: behind as many needed events as possible, and where little is under way. */

@@ -18,11 +18,12 @@ export function questionOf(eventLog: EventLog, send: RecordedEvent): RecordedEve
   return goesBack && questionOf(eventLog, cause) === undefined ? cause : undefined;
 }
 
+/** They are named after it, as VOTE_REPLY is after VOTE. */
 const answersTo = (eventLog: EventLog, question: RecordedEvent): RecordedEvent[] =>
   eventLog
     .receives(question.message!)
     .flatMap((arrival) => sendsWith(eventLog, arrival))
-    .filter((send) => questionOf(eventLog, send) === question);
+    .filter(({ name }) => name.startsWith(`${question.name}_`));
 
 /** The sends of the rounds that the steps of these events begin. */
 export function roundsFrom(eventLog: EventLog, events: readonly RecordedEvent[]): RecordedEvent[] {

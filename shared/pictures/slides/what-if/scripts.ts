@@ -114,7 +114,10 @@ export function* scriptsOf(
   const keys = [...new Set([...ownKeys, ...hitEvents.flatMap(({ key }) => key ?? [])])];
   const opening = first.node === labLane ? first : stepOf(histories.right, first)[0]!;
   const { start } = new Run(runs.scenario, histories.left);
-  const from = [authors.left.from!, start].find((event) => timeOrder(event, opening) <= 0) ?? opening;
+  const firsts = [opening, ...named.filter((event) => timeOrder(start, event) <= 0)];
+  const from =
+    [authors.left.from!, start].find((event) => firsts.every((each) => timeOrder(event, each) <= 0)) ??
+    opening;
   const words = sayingsOf(runs, authors);
   yield 0;
   const authored = onBoth((side): Script => {
@@ -210,7 +213,10 @@ const lostOf = (lesson: Story, { left, right }: Both<EventLog>): RecordedEvent[]
 /** A named step shows the state that it leads to, unless cards do that. A named timeout shows the round that it begins. */
 function withNamed(script: Script, named: readonly RecordedEvent[], eventLog: EventLog): Script {
   const steps = named.filter(({ node }) => node !== labLane).map((event) => stepOf(eventLog, event));
-  const labels = script.states === undefined ? steps.flat().filter(isLabel) : [];
+  const changes = steps.filter((step) =>
+    step.some((event) => event.type === "local" && named.includes(event)),
+  );
+  const labels = script.states === undefined ? changes.flat().filter(isLabel) : [];
   const timeouts = steps
     .map(([cause]) => cause!)
     .filter((cause) => cause.type === "local" && !isRequest(cause));

@@ -131,7 +131,13 @@ it("tells another outcome, draws what the author hides if it is new, and drops t
     headline: "Coordinator, A and B abort.",
   });
   const words = wordsOn(deck, 0);
-  expect(words).toEqual(expect.arrayContaining(["lost", "here we go", expect.stringContaining("timeout")]));
+  expect(words).toEqual(
+    expect.arrayContaining([
+      expect.stringMatching(/^(vote yes: )?lost$/),
+      "here we go",
+      expect.stringContaining("timeout"),
+    ]),
+  );
   expect(words).not.toContain("all said yes");
   expect(words).not.toContain("and it will work");
 });
