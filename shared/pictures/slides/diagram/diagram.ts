@@ -163,9 +163,12 @@ export class Diagram implements Figure {
     const held = wholes
       .flatMap(({ bands }) => bands)
       .flatMap(({ from, to, values }) => (to === null && from >= late ? values : []));
+    const lastRoles = wholes
+      .flatMap(({ roles }) => roles)
+      .filter(({ from, to }) => fitting.isCompact === true && to === null && from >= span * 0.8);
     const widest = Math.max(
       0,
-      ...held.map(({ text }) => canvas.measure(text, { size: em * 1.05, weight: 650 })),
+      ...[...held, ...lastRoles].map(({ text }) => canvas.measure(text, { size: em * 1.05, weight: 650 })),
     );
     const free = plot.right - plot.left - before - Math.max(em * room.behind, widest + em * 2.2);
     const unit = Math.min(em * room.unit, Math.max(free, em) / span);

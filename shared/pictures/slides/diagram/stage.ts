@@ -21,7 +21,7 @@ const endsOf = (part: Arrow | Stub): readonly RecordedEvent[] => {
 
 /** What a what-if does to a message joins the name of that message: "entry: 6 s late", "read to B: lost". */
 function changeLabel(part: Arrow | Stub, change: string): string {
-  const name = part.shortLabel ?? part.label;
+  const name = part.isNamed === true ? part.label : (part.shortLabel ?? part.label);
   if (name === null) return change;
   const goal = "fate" in part && part.fate === "lost" ? ` to ${part.receivers[0]}` : "";
   return `${name}${goal}: ${change}`.replace("?:", "?");

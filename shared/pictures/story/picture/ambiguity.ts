@@ -73,17 +73,17 @@ const nextLinesOf = (box: Box, em: number): Box => ({
   bottom: box.bottom + em * 0.5,
 });
 
-/** Words on a lane or in a client's row clearly belong there. */
-const isInRow = ({ rows }: Sheet, { top, bottom }: Box): boolean =>
-  bottom < rows.top || rows.rows.some(({ y }) => top - 1 < y && y < bottom + 1);
+/** Words on a lane or in a client's row clearly belong there, unless they name a message. */
+const isInRow = ({ rows }: Sheet, { way }: Label, { top, bottom }: Box): boolean =>
+  way === undefined && (bottom < rows.top || rows.rows.some(({ y }) => top - 1 < y && y < bottom + 1));
 
 /** 1 is as bad as a line through the label. Infinity rules the place out. */
 export function ambiguityOf(sheet: Sheet, label: Label, box: Box, placed: readonly PlacedLabel[]): number {
   const { way, about } = label;
-  if (sheet.isWhatIf && !isInRow(sheet, box) && label.isOnBand !== true) {
+  if (sheet.isWhatIf && !isInRow(sheet, label, box) && label.isOnBand !== true) {
     const near = nextLinesOf(box, sheet.em);
     const sameLine = { ...box, left: box.left - sheet.em * 1.2, right: box.right + sheet.em * 1.2 };
-    const others = placed.filter((other) => !isInRow(sheet, other.box));
+    const others = placed.filter((other) => !isInRow(sheet, other.label, other.box));
     if (others.some((other) => overlaps(other.box, near) || overlaps(other.box, sameLine))) return Infinity;
   }
   if (way !== undefined) return ofMessage(sheet, way, box);
