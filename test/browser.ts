@@ -1,5 +1,5 @@
 /**
- * A real Chromium for tests, on any machine: the one installed there, else the one inside an npm package.
+ * A real Chromium for tests: the one that is installed, or else on Linux the one inside an npm package.
  *
  * `LIGHTCONE_CHROMIUM` names a certain one; the word "packaged" asks for the package's even if there is another.
  */
@@ -16,14 +16,25 @@ import {
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { type Browser, chromium } from "playwright-core";
+import { skipped } from "./skipped.ts";
 
 const flags = ["--no-sandbox", "--disable-gpu", "--disable-background-networking"];
 /** Ends a browser that hangs, not one on a slow machine. */
 const timeout = 120_000;
 
+/** The package's binary runs only there. */
+const canRunPackaged = process.platform === "linux" && process.arch === "x64";
+const noBrowser =
+  "No browser was found: install Chrome, Chromium or Edge, or name one in LIGHTCONE_CHROMIUM.";
+
+/** For `skipIf` in the files of `npm test`, which needs nothing but Node. */
+export const isBrowserMissing = (): boolean =>
+  skipped(!canRunPackaged && findInstalled() === null, `the tests of the window. ${noBrowser}`);
+
 export async function launchBrowser(): Promise<Browser> {
   const installed = findInstalled();
   if (installed !== null) return chromium.launch({ executablePath: installed, args: flags, timeout });
+  if (!canRunPackaged) throw new Error(noBrowser);
   const folder = await unpackPackaged();
   // The package's own flags switch web security off, which would make half of our tests worthless.
   return chromium.launch({
@@ -38,11 +49,11 @@ export async function launchBrowser(): Promise<Browser> {
   });
 }
 
-/** Unpacks the package's Chromium once per machine, whole or not at all: test files run in several processes. */
+/** Unpacks the package's Chromium once per user, whole or not at all: test files run in several processes. */
 async function unpackPackaged(): Promise<string> {
   const manifest = join(import.meta.dirname, "..", "node_modules", "@sparticuz", "chromium", "package.json");
   const { version } = JSON.parse(readFileSync(manifest, "utf8")) as { version: string };
-  const folder = join(tmpdir(), `lightcone-chromium-${version}`);
+  const folder = join(tmpdir(), `lightcone-chromium-${version}-${process.getuid!()}`);
   if (existsSync(folder)) return folder;
   const unpacking = mkdtempSync(`${folder}-`);
   const before = process.env.TMPDIR;

@@ -328,7 +328,7 @@ describe.skipIf(skipped(process.platform !== "linux", "every other system can op
       );
       const lab = new LabCommand(temporaryDir(), [], undefined, {
         ...env,
-        NODE_OPTIONS: `--require=${held}`,
+        NODE_OPTIONS: `--require=${JSON.stringify(held)}`,
       });
       await eventually(() => expect(opened()).toHaveLength(1));
       expect(lab.stdout).not.toContain("http:");

@@ -1,8 +1,9 @@
+import { join } from "node:path";
 import { expect, it } from "vitest";
 import { Library } from "../../../main/studio/library.ts";
 import { chapters, chaptersWith, lessonsOf, paths } from "../../../renderer/catalogue/course.ts";
 
-const all = new Library([new URL("../../../assets/scenarios", import.meta.url).pathname]).list();
+const all = new Library([join(import.meta.dirname, "../../../assets/scenarios")]).list();
 const found = (typed: string, scenarios = all) =>
   chaptersWith(scenarios, typed).flatMap(({ lessons }) => lessons.map(({ lesson }) => lesson));
 

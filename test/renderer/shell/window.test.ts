@@ -2,6 +2,7 @@
 import type { Page } from "playwright-core";
 import { beforeEach, describe, expect, it } from "vitest";
 import { addressShowing } from "../../../main/web/running.ts";
+import { isBrowserMissing } from "../../browser.ts";
 import type { RunningLab } from "../../main/lab/running-lab.ts";
 import { sessionFileIn } from "../../main/sessions/session-file-in.ts";
 import { temporaryDir } from "../../main/lab/temporary.ts";
@@ -10,7 +11,7 @@ import { dropFile } from "../transfer/ways.ts";
 import { useRealWindow } from "./real-window.ts";
 import { statusInCluster, undoOffered } from "./ways.ts";
 
-describe("the window", () => {
+describe.skipIf(isBrowserMissing())("the window", () => {
   const real = useRealWindow();
   const { idle, button, panel } = real;
   let page: Page;

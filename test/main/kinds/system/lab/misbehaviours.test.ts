@@ -1,6 +1,7 @@
 /** Servers that do not start or do not behave. Each gets a sentence with the end of its output. */
 import { once } from "node:events";
 import { createServer } from "node:net";
+import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { listenersIn } from "../../../../../main/kinds/system/lab/listeners.ts";
 import { eventually } from "../../../../eventually.ts";
@@ -100,7 +101,7 @@ describe.skipIf(process.platform !== "linux").concurrent("a start fails", () => 
   });
 
   it("when the driver cannot be loaded", async () => {
-    const driver = new URL("broken-driver.mjs", import.meta.url).pathname;
+    const driver = join(import.meta.dirname, "broken-driver.mjs");
     expect((await errorsOf({ ...driven, driver }))[0]).toMatch(/broken-driver\.mjs.*no-such-package/);
   });
 });
