@@ -48,8 +48,6 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
       const now = entryBefore(eventLog, { ...event, id: event.id + 1 }, detail.index!);
       return former === null || former === now ? null : `overwrites ${former.replace(/^term .*/, "a no-op")}`;
     }
-    case "BROADCAST":
-      return shortened(detail.text ?? "", lettersMax) || null;
     case "request":
       return event.op === "get" ? "read" : null;
     case "raft-commit":

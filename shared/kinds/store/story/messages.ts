@@ -26,6 +26,7 @@ export const storeMessageStyles: Readonly<Record<string, MessageStyle>> = {
   READ: { role: "read", errand: "ask" },
   READ_REPLY: { role: "copies", words: () => "answer" },
   HINTS: { role: "handoff", label: () => "hinted handoff" },
+  COMPARED: { words: () => "differences" },
   COMPARED_KEYS: { words: () => "differences" },
   REPAIR: { label: () => "anti-entropy" },
   REPAIRED: { label: () => "anti-entropy" },

@@ -81,14 +81,16 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label 
   if (written !== undefined && !(written === "" && needsName))
     return { label: written || null, isNamed: true };
   const { isDrawn, ...usual } = styleOf(eventLog).lessonWords(send);
+  if (isWhatIf) usual.label = messageStyleOf(send).text?.(send) ?? usual.label;
   const isSlow = isOnItsWay && sends.every((each) => isDelayedByRule(eventLog, each));
   if (isSlow && written === undefined && !(isWhatIf && isPaced(eventLog, send))) {
     const receivers = "to" in part ? [part.to.node] : part.receivers;
     return { label: `slow ${usual.shortLabel ?? usual.label} to ${nodesLabel(receivers)}`, isNamed: true };
   }
+  const value = fieldOf(send, "value");
   if (isWhatIf && "to" in part && messageStyleOf(send).role === "copies" && !script.accented?.includes(send))
     return {
-      label: part.value?.text ?? (fieldOf(send, "value") as string | undefined) ?? part.label ?? usual.label,
+      label: part.value?.text ?? (typeof value === "string" ? value : null) ?? part.label ?? usual.label,
       isNamed: true,
     };
   const isUnexplained =

@@ -5,6 +5,7 @@ import { isReply, isRequest, requestOf } from "../../../trace/requests.ts";
 import { isLocal } from "../../../trace/typed.ts";
 import { choose } from "../../story/choose.ts";
 import type { Chosen } from "../../story/chosen.ts";
+import { hintsLabel } from "../../story/labels.ts";
 import type { NodeStep } from "../../story/marks.ts";
 import { stepOf } from "../../story/steps.ts";
 import { storyOf } from "../../story/story.ts";
@@ -157,7 +158,8 @@ function reworded(eventLog: EventLog, meaning: Meaning, step: NodeStep, script: 
   const name = names?.get(step.events[0]!.id);
   // The author's words replace both usual lines.
   const { note: usualNote, ...rest } = meaning;
-  const note = own.note ?? (own.text === undefined ? usualNote : undefined);
+  const hints = script.settled !== undefined && isRequest(meaning.lead) ? hintsLabel(step.chosen) : null;
+  const note = own.note ?? hints ?? (own.text === undefined ? usualNote : undefined);
   // A red cross under the result of a read would say that the read has failed.
   if (script.settled !== undefined && meaning.kind === "discard" && isReply(meaning.lead))
     return { ...rest, kind: "step", label, note: "discards the other value" };

@@ -6,16 +6,24 @@ import { draws, type Part } from "./pages.ts";
 
 export type Caption = Pick<Slide, "caption" | "text">;
 
-/** One for each part of the changed run. */
-export function captionsOf(parts: readonly Part[], { told, headline }: Outcome, isCrash: boolean): Caption[] {
+/** One for each part of the changed run. `change`: the words for a first part that ends no sentence. */
+export function captionsOf(
+  parts: readonly Part[],
+  { told, headline }: Outcome,
+  change: string,
+  isCrash: boolean,
+): Caption[] {
   const places = told.map(({ sentence, events, isNew }) => {
     const last = events.toSorted(timeOrder).at(-1);
+    if (last !== undefined && !isNew)
+      return parts.findIndex(({ figure }) => events.every((event) => draws(figure, event)));
     if (last !== undefined) return parts.findIndex(({ figure }) => draws(figure, last));
     // A reason without events speaks of the change itself.
     return isNew && !headline.includes(sentence) && !sentence.startsWith("(") ? 0 : -1;
   });
   return parts.map(({ figure }, index) => {
     const ending = told.filter((_, place) => places[place] === index);
+    if (index === 0 && ending.length === 0) return { caption: `The change: ${change}.`, text: null };
     const own =
       ending.length > 0 ? ending : told.filter(({ events }) => events.some((event) => draws(figure, event)));
     const sentences = own.map(({ sentence }) => sentence);

@@ -81,6 +81,7 @@ export function* whatIfDeck(
   const captions = captionsOf(
     pages.map((parts) => parts.at(-1)!),
     outcome,
+    changesOf(runs),
     isCrash,
   );
   const diagrams = pages.map((parts, index) => {

@@ -69,8 +69,23 @@ export class Excerpts {
 
   /** The columns in which the rounds begin that lead to this one, the nearest first. */
   originsOf(index: number): number[] {
-    const round = this.#messages.find(({ to }) => to === index)?.round ?? index;
+    // A request that times out ends without a message.
+    const bar = this.#story.bars.find(
+      ({ answered }) => answered != null && this.indexOf(answered.lead) === index,
+    );
+    const round =
+      this.#messages.find(({ to }) => to === index)?.round ??
+      (bar === undefined ? index : this.indexOf(bar.asked.lead));
     return round < index ? [round, ...this.originsOf(round)] : [];
+  }
+
+  /** Whether it is one of several like messages of its step. Their round is understood without the one before. */
+  isInFan(event: RecordedEvent): boolean {
+    const index = this.indexOf(event);
+    return (
+      event.type === "send" &&
+      this.#messages.filter(({ send, from }) => from === index && send.name === event.name).length > 1
+    );
   }
 
   /** The least `end` of an excerpt that draws this event. */

@@ -27,7 +27,7 @@ export interface Part {
 /** The numbers of columns that are tried for a slide. */
 const sizes = [20, 16, 13, 10, 7];
 /** The most columns of a run that is drawn whole. The class can follow more of a diagram that it knows from the lesson. */
-const wholeMax = { known: 26, unknown: 18 };
+const wholeMax = { known: 26, unknown: 21 };
 /** So few columns are drawn rather than skipped. */
 const gapMax = 3;
 /** A slide gives up or adds so many columns to leave one message less under way. */
@@ -69,7 +69,9 @@ function beginFor(run: Excerpts, event: RecordedEvent, shown: number, size: numb
   const anchor = event.node === labLane ? Math.max(0, index - 1) : index;
   const origins = run
     .originsOf(anchor)
-    .filter((origin, step) => index - origin < (step === 0 ? size : size / 3));
+    .filter(
+      (origin, step) => index - origin < (run.isInFan(event) ? size / 5 : step === 0 ? size : size / 3),
+    );
   const begin = origins.at(-1) ?? anchor;
   return shown > 0 && begin - shown <= gapMax && index - shown < size ? shown : Math.max(begin, shown);
 }
@@ -165,6 +167,6 @@ export function* pagesOf(
   const ends = required.flatMap((event) =>
     scripts.hits.includes(event) ? [] : withOtherEnds(runs.right.eventLog, event),
   );
-  const wishes = { must: [...scripts.hits, ...ends], may: events };
+  const wishes = { must: [...scripts.hits, ...ends], may: [...events, ...scripts.losses] };
   return (yield* excerptsOf(both.right, scripts, wishes, height)).map((part) => [part]);
 }

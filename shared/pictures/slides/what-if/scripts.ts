@@ -4,6 +4,7 @@
  */
 import { withoutAbsent } from "../../../fields.ts";
 import type { NodeId } from "../../../ids.ts";
+import { messageStyleOf } from "../../../kinds/messages.ts";
 import { formatDuration } from "../../../scenario/phrases.ts";
 import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
@@ -25,7 +26,7 @@ import { Run } from "../shot.ts";
 import type { Figure } from "../types.ts";
 import { hitBy, nameOfSend, sendNamed } from "./aims.ts";
 import { repeatsIn } from "./repeats.ts";
-import { roundsFrom } from "./rounds.ts";
+import { questionOf, roundsFrom } from "./rounds.ts";
 import type { WhatIfRuns } from "./runs.ts";
 import { sayingsOf } from "./sayings.ts";
 
@@ -81,11 +82,27 @@ function labelsLike(hidden: readonly RecordedEvent[], eventLog: EventLog): Recor
   return eventLog.all.filter((event) => isLabel(event) && patterns.has(patternOf(event)));
 }
 
+/** The answers to these reads. A lesson that ends before they come has had no need to hide them. */
+const answersTo = (hidden: readonly RecordedEvent[], eventLog: EventLog): RecordedEvent[] =>
+  eventLog.all
+    .filter((event) => event.type === "send" && messageStyleOf(event).role === "copies")
+    .filter((answer) => hidden.includes(questionOf(eventLog, answer) ?? answer));
+
+/** The first message, apart from gossip, that finds a crashed node dead. It shows where that node is missed. */
+function firstLossAfter(hit: RecordedEvent, eventLog: EventLog): RecordedEvent[] {
+  const sends = eventLog.all
+    .filter(({ type, id, op }) => type === "lost" && id > hit.id && op !== "membership")
+    .flatMap(({ message }) => eventLog.send(message!) ?? []);
+  return sends.filter(({ peer }) => hit.node === labLane && peer === fieldOf(hit, "node")).slice(0, 1);
+}
+
 export interface Scripts extends Both<Script> {
   /** The earliest event of the changed run that a what-if has hit. */
   readonly first: RecordedEvent;
   /** All events that a what-if has hit. */
   readonly hits: readonly RecordedEvent[];
+  /** See `firstLossAfter`. */
+  readonly losses: readonly RecordedEvent[];
   /** The number of nodes that take part and have no lane. */
   readonly undrawn: number;
   /** The events of the changed run that are left out as repeats. */
@@ -153,7 +170,9 @@ export function* scriptsOf(
       settled: eventLog,
       lanes: undefined,
       hidesApplied: picture.diagram === undefined,
-      hidden: [...script.hidden!, ...gossip, ...labels].filter((event) => !isNew(event)),
+      hidden: [...script.hidden!, ...gossip, ...labels, ...answersTo(script.hidden!, eventLog)].filter(
+        (event) => !isNew(event),
+      ),
       also: [...script.also!, ...unsaid.filter(({ node }) => node !== labLane), ...sends],
       only: script.only && [...script.only, ...choose(eventLog, { keys }).events.filter(isNew)],
       accented: sends,
@@ -165,7 +184,8 @@ export function* scriptsOf(
     };
   });
   yield 0;
-  const missed = lostOf(tell(histories.left, authored.left), histories);
+  const losses = picture.diagram === undefined ? firstLossAfter(first, histories.right) : [];
+  const missed = [...losses, ...lostOf(tell(histories.left, authored.left), histories)];
   const scripts = onBoth((side) => {
     const eventLog = histories[side];
     const script =
@@ -198,6 +218,7 @@ export function* scriptsOf(
     right: { ...right, hidden: [...right.hidden!, ...repeats, ...idle] },
     repeats,
     hits: hitEvents,
+    losses,
     first,
     undrawn,
   };
@@ -207,7 +228,10 @@ export function* scriptsOf(
 const lostOf = (lesson: Story, { left, right }: Both<EventLog>): RecordedEvent[] =>
   drawnIn(lesson)
     .filter(({ type }) => type === "send")
-    .flatMap((send) => sendNamed(right, nameOfSend(left, send)) ?? [])
+    .flatMap((send) => {
+      const same = sendNamed(right, nameOfSend(left, send));
+      return same !== undefined && stepOf(right, same)[0]!.name === stepOf(left, send)[0]!.name ? same : [];
+    })
     .filter(({ message }) => right.lost(message!) !== undefined);
 
 /** A named step shows the state that it leads to, unless cards do that. A named timeout shows the round that it begins. */
