@@ -308,6 +308,7 @@ const allowed: Record<string, readonly string[]> = {
     "main/electron/locate.ts",
     "package.json",
     "main/kinds/commands.ts",
+    "main/kinds/subcommands.ts",
     "main/kinds/flags.ts",
     "main/kinds/playing.ts",
     "main/kinds/runs.ts",

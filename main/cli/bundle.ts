@@ -5,7 +5,6 @@ import { tell, tellError } from "../terminal/print.ts";
 import { lightconeProgram } from "./program.ts";
 import { announceExitCode, joinSupervisor } from "./supervisor/supervised.ts";
 import { testLabFlag } from "./test-lab/messages.ts";
-import { serveTest } from "./test-lab/serve.ts";
 
 let isOutputLost = false;
 
@@ -13,10 +12,16 @@ export async function runCommandLine(): Promise<void> {
   const givesVerdict = joinSupervisor();
   for (const stream of [process.stdout, process.stderr])
     stream.on("error", (error) => cannotWrite(stream, error));
-  noteSecrets(process.argv.slice(2), ownVariables(process.env));
+  const args = process.argv.slice(2);
+  noteSecrets(args, ownVariables(process.env));
   try {
-    if (process.argv[2] === testLabFlag && process.connected) await serveTest(process.argv[3]);
-    else await lightconeProgram().parseAsync(process.argv, { from: "node" });
+    if (args[0] === testLabFlag && process.connected) {
+      const { serveTest } = await import("./test-lab/serve.ts");
+      await serveTest(args[1]);
+    } else {
+      const program = await lightconeProgram(args);
+      await program.parseAsync(process.argv, { from: "node" });
+    }
   } catch (error) {
     tellError(error);
     process.exitCode = givesVerdict ? 2 : 1;

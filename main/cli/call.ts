@@ -61,7 +61,6 @@ function jsonParams(text: string): unknown {
 
 export function callCommand(): Command {
   return new Command("call")
-    .description("Send one command to the running lab and print its answer as JSON")
     .addArgument(new Argument("<command>", "what to do").choices(names))
     .argument("[params...]", `its parameters, like node=node-3, or as JSON, like '{"node":"node-3"}'`)
     .option("--data-dir <dir>", "the running lab's data directory", defaultDataDir())

@@ -27,7 +27,6 @@ interface Result {
 
 export function checkStoreCommand(): Command {
   return new Command("check-store")
-    .description("Check a vector-clock store of your own against the contract of all stores")
     .argument("<file>", "a JavaScript or TypeScript file whose default export makes the store; it is run")
     .addOption(
       new Option("--timeout <duration>", "how long one call of the store may take")

@@ -44,7 +44,6 @@ const modelIn = (text: string): string =>
 
 export function checkCommand(): Command {
   return new Command("check")
-    .description("Check a history of operations: exit code 0 valid, 1 invalid, 2 unknown or unusable")
     .addArgument(
       new Argument(
         "<history>",

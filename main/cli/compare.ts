@@ -44,7 +44,6 @@ interface Run {
 
 export function compareCommand(version: string): Command {
   return new Command("compare")
-    .description("Compare two runs, aligned by the steps of their scenario")
     .argument("[left]", "a session file (.lightcone), or the folder of a run", typedPath)
     .argument("[right]", "the run to compare it with", typedPath)
     .addOption(

@@ -59,9 +59,6 @@ const examples = `
 
 export function exportCommand(version: string): Command {
   return new Command("export")
-    .description(
-      "Write a session, lesson or sketch as a web page, as slides or a diagram, as a scenario, or for another tool",
-    )
     .argument(
       "<file>",
       "a session file, the folder of a run, a scenario file, an algorithm, the name of a lesson, or a sketch",

@@ -114,7 +114,6 @@ function parseShardFlag(text: string): ShardFlag | null {
 
 export function huntCommand(version: string): Command {
   return new Command("hunt")
-    .description("Play a scenario or an algorithm under many seeds, and minimise or keep the failures")
     .usage("[options] <scenario>")
     .argument("<scenario>", scenarioOrAlgorithm)
     .addOption(

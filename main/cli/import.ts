@@ -55,9 +55,6 @@ Examples:
 
 export function importCommand(version: string): Command {
   return new Command("import")
-    .description(
-      "Make sessions of traces (OpenTelemetry, Jaeger, Zipkin), logs, JSON Lines, sketches or pages",
-    )
     .argument("<files...>", "the files; session files are copied", (text, before?: string[]) => [
       ...(before ?? []),
       typedPath(text),

@@ -19,7 +19,6 @@ interface InspectFlags extends LogFilter {
 
 export function inspectCommand(): Command {
   return new Command("inspect")
-    .description("Show what a transaction log holds: counts, modules, tables, ranges, damage, or its records")
     .argument("<log>", "a data directory, its log, one segment, or node.db")
     .option("--module <name>", "only this module")
     .option("--table <name>", "only this table")

@@ -5,8 +5,6 @@ import { storageNames } from "./lab-storage.ts";
 import { parsed } from "./typed-values.ts";
 
 export interface KindCommands {
-  /** Its subcommands. Each list stands in the help behind the general command that names it. */
-  commands?(version: string): Readonly<Record<string, readonly Command[]>>;
   /** Its subcommands of `lightcone new`. */
   starter?(): Command | Command[];
   /** For `lightcone validate`: the check of a file of this kind, which returns the exit code. Undefined for any other path. */

@@ -118,7 +118,6 @@ export function labCommand(version: string): Command {
   for (const kind of kindCommands) kind.addLabFlags?.(lab);
   const namesFiles = () => !kindCommands.some((kind) => kind.takesArguments?.(lab));
   return lab
-    .description("Open the lab with a running cluster, or with recordings")
     .argument(
       "[files...]",
       "an algorithm to run, or session files or folders of runs to open; with only those no cluster starts, unless --nodes, --kind, --system, --settings, --preset, --consistency, --resume or --join is given",

@@ -4,68 +4,42 @@
  */
 import { Command } from "commander";
 import packageJson from "../../package.json" with { type: "json" };
-import { loadSqlite } from "../storage/sqlite-binary.ts";
+import { kindSubcommands } from "../kinds/subcommands.ts";
 import { tellMistake, tellError } from "../terminal/print.ts";
-import { nodeCommand, prepareProcess } from "../worker/command.ts";
-import { callCommand } from "./call.ts";
-import { checkCommand } from "./check.ts";
-import { checkStoreCommand } from "./check-store.ts";
-import { exportCommand } from "./export.ts";
-import { huntCommand } from "./hunt.ts";
-import { importCommand } from "./import.ts";
-import { inspectCommand } from "./inspect.ts";
-import { labCommand } from "./lab.ts";
-import { eventsCommand, sessionsCommand } from "./sessions.ts";
-import { newCommand } from "./new.ts";
-import { runCommand } from "./run.ts";
-import { simulateCommand } from "./simulate.ts";
-import { announceExitCode } from "./supervisor/supervised.ts";
-import { tidyCommand } from "./tidy.ts";
 import { refuseUnreadable, refuseWhatNpmKept, addArgumentParsers } from "./arguments.ts";
-import { validateCommand } from "./validate.ts";
-import { whyCommand } from "./why.ts";
-import { compareCommand } from "./compare.ts";
-import { sqlCommand } from "./sql.ts";
-import { kindCommands } from "../kinds/commands.ts";
+import { generalSubcommands, type Subcommand } from "./subcommands.ts";
+import { announceExitCode } from "./supervisor/supervised.ts";
+
+const nameOf = ({ usage }: Subcommand): string => usage.split(" ")[0]!;
 
 /** In the order of the help. */
-function subcommands(version: string): Command[] {
-  const ofKinds = kindCommands.map((kind) => kind.commands?.(version));
-  return [
-    labCommand(version),
-    nodeCommand(),
-    callCommand(),
-    newCommand(),
-    runCommand(version),
-    simulateCommand(version),
-    huntCommand(version),
-    checkCommand(),
-    checkStoreCommand(),
-    validateCommand(),
-    inspectCommand(),
-    sessionsCommand(),
-    eventsCommand(),
-    whyCommand(),
-    compareCommand(version),
-    sqlCommand(),
-    exportCommand(version),
-    importCommand(version),
-    tidyCommand(),
-  ].flatMap((command) => [command, ...ofKinds.flatMap((behind) => behind?.[command.name()] ?? [])]);
-}
+const subcommands = new Map(
+  generalSubcommands
+    .flatMap((general) => [general, ...(kindSubcommands[nameOf(general)] ?? [])])
+    .map((subcommand) => [nameOf(subcommand), subcommand]),
+);
 
-export function lightconeProgram(): Command {
+/** With `args`, only the first subcommand that they name is loaded. The others have just their line in the help. */
+export async function lightconeProgram(args?: readonly string[]): Promise<Command> {
   const program = new Command("lightcone")
     .description("Runs real clusters on this machine, breaks them, and shows what caused what.")
     .version(packageJson.version)
-    .hook("preSubcommand", (program, command) => {
-      if (command.name() === "node") prepareProcess(program.args);
+    .configureHelp({
+      subcommandTerm: (command) => subcommands.get(command.name())?.usage ?? "help [command]",
+    })
+    .hook("preSubcommand", async (program, command) => {
+      if (command.name() === "node") (await import("../worker/command.ts")).prepareProcess(program.args);
       refuseUnreadable(command, program.args);
       if (command.name() === "lab") refuseWhatNpmKept(command);
     })
     .hook("preAction", (_program, command) => refuseUnfitSystem(command))
     .showHelpAfterError("Run it with --help to see what it takes.");
-  for (const command of subcommands(packageJson.version)) program.addCommand(command);
+  const named = args?.find((word) => subcommands.has(word));
+  for (const [name, subcommand] of subcommands) {
+    const isNeeded = args === undefined || name === named;
+    const command = isNeeded ? (await subcommand.load())(packageJson.version) : new Command(name);
+    program.addCommand(command.description(subcommand.description));
+  }
 
   for (const command of [program, ...program.commands.flatMap((each) => [each, ...each.commands])]) {
     addArgumentParsers(command);
@@ -98,8 +72,9 @@ function hintFor(command: Command, mistake: string): string {
 const worksWithoutSqlite = ["call", "check", "cluster", "cluster-snapshot", "merge-check", "new"];
 
 /** Ends with code 2, because 1 would be a verdict about the user's files. */
-function refuseUnfitSystem(command: Command): void {
+async function refuseUnfitSystem(command: Command): Promise<void> {
   if ([command, command.parent].some((each) => worksWithoutSqlite.includes(each?.name() ?? ""))) return;
+  const { loadSqlite } = await import("../storage/sqlite-binary.ts");
   try {
     loadSqlite();
   } catch (error) {

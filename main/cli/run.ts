@@ -17,7 +17,6 @@ import { againCommand, leftJson, runCommandFor, type RunFlags, withRunFolder } f
 
 export function runCommand(version: string): Command {
   return runCommandFor("run", "the seed of storm and load; processes and networks stay unpredictable")
-    .description("Run a scenario on real processes and judge it")
     .addHelpText(
       "after",
       "\nExit code 0: every expectation holds. 1: one is violated. 2: unknown, or the file cannot be used.",

@@ -31,7 +31,6 @@ import { withoutExplanation } from "../../shared/trace/proof.ts";
 
 export function sessionsCommand(): Command {
   return new Command("sessions")
-    .description("List the recorded sessions, newest first")
     .option("--data-dir <dir>", "the lab's data directory", defaultDataDir())
     .option("--json", "print one JSON object a line")
     .action(
@@ -98,7 +97,6 @@ const queryLines = [
 
 export function eventsCommand(): Command {
   return new Command("events")
-    .description("Print the events of a recorded session, with the clocks the nodes believed in")
     .argument("<file>", "a session file (.lightcone), or the folder of a run")
     .option("--filter <query>", "only events that match the query; see below")
     .option(

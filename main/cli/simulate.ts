@@ -43,7 +43,6 @@ const progressMs = 2_000;
 
 export function simulateCommand(version: string): Command {
   return runCommandFor("simulate", "the seed of everything random")
-    .description("Run a scenario or an algorithm on virtual time: the same seed, the same run")
     .option("--expect-sha256 <hash>", "fail when the trace has another hash")
     .option("--compare <folder>", "show the first event at which this run differs from the one in the folder")
     .option("--rare-paths", "switch rare paths on by seed, as a hunt does (default: unless it is a lesson)")

@@ -8,7 +8,6 @@ import { refusing } from "./refuse.ts";
 
 export function sqlCommand(): Command {
   return new Command("sql")
-    .description("Run a read-only SQL query over a recorded session")
     .argument("<file>", "a session file (.lightcone), or the folder of a run")
     .argument("<query>", "one SELECT statement of SQLite")
     .option("--json", "print one JSON object a row")

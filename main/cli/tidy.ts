@@ -41,7 +41,6 @@ const size = parsed((text) => parseBytes(text, 1000), "a size like 500M or 2G");
 
 export function tidyCommand(): Command {
   return new Command("tidy")
-    .description("Delete the data of earlier clusters, after showing what would go")
     .option("--data-dir <dir>", "the lab's data directory", defaultDataDir())
     .option(
       "--older-than <age>",

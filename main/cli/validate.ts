@@ -16,7 +16,6 @@ const progressMs = 1_000;
 
 export function validateCommand(): Command {
   return new Command("validate")
-    .description("Check a node's data or a system file: exit code 0 sound, 1 damaged, 2 cannot tell")
     .argument(
       "<path>",
       "a data directory, its log, a log segment, a snapshot, a clock file, node.db, a session or a system file",

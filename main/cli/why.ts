@@ -51,7 +51,6 @@ Examples:
 
 export function whyCommand(): Command {
   return new Command("why")
-    .description("Explain a conflict, a stale read, a suspicion, a failed request, a value or a verdict")
     .argument("<file>", "a session file (.lightcone), or the folder of a run")
     .argument("[event]", "the number of an event, or a query as in events --filter")
     .argument("[other]", "a second event: find the shortest causal path between the two")

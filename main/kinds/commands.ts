@@ -1,13 +1,7 @@
-/** What each kind of node adds to the command line. */
+/** What each kind of node adds to the commands `lab`, `new` and `validate`. */
 import type { KindCommands } from "../cli/kind-commands.ts";
 import { algorithmCommands } from "./algorithm/commands.ts";
 import { programCommands } from "./program/commands.ts";
-import { storeCommands } from "./store/commands.ts";
 import { systemCommands } from "./system/commands.ts";
 
-export const kindCommands: readonly KindCommands[] = [
-  algorithmCommands,
-  programCommands,
-  systemCommands,
-  storeCommands,
-];
+export const kindCommands: readonly KindCommands[] = [algorithmCommands, programCommands, systemCommands];

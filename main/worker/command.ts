@@ -17,7 +17,6 @@ interface Flags extends TypedFlags {
 
 export function nodeCommand(): Command {
   const command = new Command("node")
-    .description("Run one node by itself")
     .requiredOption("--node-id <id>", "who this node is, e.g. node-1")
     .requiredOption("--data-dir <dir>", "where it keeps its data; one directory per node")
     .option(

@@ -17,10 +17,9 @@ const found = (files: readonly string[], pattern: RegExp): string[] =>
     ].map(([, group]) => group!),
   );
 
+const { commands: subcommands } = await lightconeProgram();
 const flagsOf = (name: string) =>
-  lightconeProgram()
-    .commands.find((command) => command.name() === name)!
-    .options.map(({ long }) => long);
+  subcommands.find((command) => command.name() === name)!.options.map(({ long }) => long);
 
 it("the image's label and its tag in the manifests are the version", () => {
   const { version } = JSON.parse(textOfFile("package.json")) as { version: string };

@@ -43,7 +43,7 @@ const falseClaims = (text: string): string[] =>
 
 /** Rejects unless the command exists and takes these words. Nothing runs. */
 async function parse(line: string): Promise<void> {
-  const program = lightconeProgram();
+  const program = await lightconeProgram();
   const words = wordsOf(line).slice(1);
   if (words[0]!.startsWith("-")) return;
   const command = program.commands.find((each) => each.name() === words[0]);

@@ -3,6 +3,8 @@ import type { Command } from "commander";
 import { lightconeProgram } from "../../main/cli/program.ts";
 import { codeBlocks, commandLines, withoutBlocks, wordsOf } from "./guides/guide.ts";
 
+const lightcone = await lightconeProgram();
+
 const command = /^(?:[A-Z_]+=\S+ )*((?:lightcone|curl|docker|kubectl|npm|npx|openssl) [a-z-].*)/;
 
 const commandsAmong = (lines: readonly string[]): string[] =>
@@ -36,7 +38,7 @@ const namesIn = (parent: Command): string[] =>
 function isOnlyName(line: string): boolean {
   const [program, ...words] = wordsOf(line).filter((word) => !word.startsWith("-"));
   if (program !== "lightcone") return words.every((word) => /^[a-z]+$/.test(word));
-  const names = namesIn(lightconeProgram());
+  const names = namesIn(lightcone);
   return words.every((word) => names.includes(word));
 }
 

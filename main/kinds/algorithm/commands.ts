@@ -2,7 +2,6 @@
 import type { Command } from "commander";
 import { isAlgorithm } from "../../../shared/kinds/algorithm/shipped.ts";
 import type { KindCommands } from "../../cli/kind-commands.ts";
-import { exploreCommand } from "./cli/explore.ts";
 import { newAlgorithmCommand } from "./cli/new.ts";
 
 /** Makes the algorithm among the arguments the value of --kind, and returns the others. */
@@ -22,7 +21,6 @@ function withoutAlgorithm(named: readonly string[], command: Command): string[] 
 }
 
 export const algorithmCommands: KindCommands = {
-  commands: (version) => ({ hunt: [exploreCommand(version)] }),
   starter: newAlgorithmCommand,
   takeFiles: withoutAlgorithm,
 };

@@ -1,5 +1,5 @@
 /**
- * A user's program on the command line: `lightcone maelstrom`, and flags of `lightcone lab`. These are a short way to give
+ * A user's program on the command line: its starter file, and flags of `lightcone lab`. These are a short way to give
  * --kind, --settings, --nodes and --load.
  */
 import { type Command, Option } from "commander";
@@ -16,7 +16,6 @@ import {
   topologyOption,
   workloadOption,
 } from "./cli/program-options.ts";
-import { maelstromCommand } from "./cli/command.ts";
 import { newProgramCommand } from "./cli/new.ts";
 
 interface ProgramFlags extends Pick<ProgramSettings, "workload" | "topology" | "latency" | "latencyDist"> {
@@ -73,7 +72,6 @@ function takeProgram(command: Command, named: readonly string[]): void {
 }
 
 export const programCommands: KindCommands = {
-  commands: (version) => ({ hunt: [maelstromCommand(version)] }),
   starter: newProgramCommand,
   addLabFlags: addProgramFlags,
   takeLabFlags: takeProgram,

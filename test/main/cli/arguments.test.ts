@@ -5,7 +5,7 @@ import type { Argument, Command, Option } from "commander";
 import { describe, expect, it } from "vitest";
 import { lightconeProgram } from "../../../main/cli/program.ts";
 
-const commands = lightconeProgram().commands;
+const { commands } = await lightconeProgram();
 
 /** What `--help` calls a value that is not a path. Whatever has another name is taken for one. */
 const others =

@@ -53,7 +53,6 @@ Exit code 0: no violation in all states within the bounds. 1: a counterexample. 
 export function exploreCommand(version: string): Command {
   const { actions, waiting, depth } = usualBounds;
   return new Command("explore")
-    .description("Try every order of an algorithm's steps within bounds, and find a shortest counterexample")
     .argument(
       "<algorithm>",
       "a file (TypeScript or JavaScript), or the name of one that comes with Lightcone",

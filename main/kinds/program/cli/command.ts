@@ -29,9 +29,7 @@ Example:
 Exit code 0: valid. 1: invalid. 2: unknown, or the flags or the program cannot be used.`,
     )
     .action(refusing((args: string[], flags: TestFlags) => runTests(test, args, flags, version)));
-  const maelstrom = new Command("maelstrom")
-    .description("Test a program in any language that speaks Maelstrom's protocol: maelstrom test")
-    .addCommand(test);
+  const maelstrom = new Command("maelstrom").addCommand(test);
   for (const [name, sentence] of Object.entries(replacements)) {
     const refuse = refusing(() => {
       throw badInput(sentence);

@@ -36,7 +36,6 @@ const pollMs = 100;
 
 export function clusterSnapshotCommand(): Command {
   const snapshots = new Command("cluster-snapshot")
-    .description("Take, verify and restore consistent snapshots of a running cluster")
     .addArgument(new Argument("<action>", "what to do").choices(actions))
     .argument("[snapshot]", "an id or an epoch; for verify and restore also a collected folder")
     .option("--url <address>", "any node of the cluster", "localhost:8081")

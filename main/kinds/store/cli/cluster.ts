@@ -23,7 +23,6 @@ interface Flags extends CredentialFlags {
 
 export function clusterCommand(): Command {
   const command = new Command("cluster")
-    .description("Show the members of a running cluster, and decommission or evict one")
     .addArgument(new Argument("<action>", "what to do").choices(actions))
     .argument(
       "[id]",

@@ -9,9 +9,6 @@ const exitCodes = { lawful: 0, broken: 1, unknown: 2 } as const;
 
 export function mergeCheckCommand(): Command {
   return new Command("merge-check")
-    .description(
-      "Test a merge function for commutativity, associativity and idempotence: exit code 0 lawful, 1 broken, 2 cannot tell",
-    )
     .argument("<file>", "JavaScript that exports merge(a, b) on strings")
     .addHelpText("after", helpText)
     .action(refusing(checkFile));

@@ -15,7 +15,6 @@ interface RestoreFlags {
 
 export function restoreCommand(): Command {
   return new Command("restore")
-    .description("Make a data directory from a snapshot")
     .argument("<snapshot>", "a snapshot file, as lightcone snapshot --out writes it")
     .argument("<data-dir>", "a new directory, or an empty one")
     .option("--node-id <id>", "the node it is for (default: the node of the snapshot)", nodeId)

@@ -26,7 +26,6 @@ interface SnapshotFlags extends CredentialFlags {
 
 export function snapshotCommand(): Command {
   const command = new Command("snapshot")
-    .description("Take a snapshot of a stopped node, or ask a running one to take it")
     .argument("<data-dir>", "the node's data directory")
     .option("--out <file>", "write it to this file as well, for lightcone restore")
     .option("--module <file>", "a module that the node runs with; repeat it for more", typedPaths)

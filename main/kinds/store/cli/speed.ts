@@ -28,9 +28,6 @@ function checked(plan: Partial<SpeedPlan>, expected: string): SpeedPlan {
 export function speedCommand(): Command {
   const usual = speedPlanSchema.parse({});
   return new Command("speed")
-    .description(
-      "Measure the latency and throughput of writes: one node against several, eventual and strong",
-    )
     .addOption(
       new Option("--nodes <count>", "size of a cluster, or several with commas")
         .argParser(

@@ -42,7 +42,7 @@ async function expectClean(args: readonly string[], variables: Record<string, st
   for (const needle of needles) expect.soft(output, args.join(" ")).not.toContain(needle);
 }
 
-const { commands } = lightconeProgram();
+const { commands } = await lightconeProgram();
 const node = { LIGHTCONE_NODE_ID: "a", LIGHTCONE_DATA_DIR: "a", LIGHTCONE_PORT: String(port) };
 const calls = {
   node: [],

@@ -10,7 +10,9 @@ import { oneOf, type Shape, type SurfaceBuilder } from "../surface.ts";
 export async function programOf(root: string): Promise<Command> {
   const file = join(root, "main", "cli", "program.ts");
   if (existsSync(file))
-    return ((await import(pathToFileURL(file).href)) as { lightconeProgram(): Command }).lightconeProgram();
+    return (
+      (await import(pathToFileURL(file).href)) as { lightconeProgram(): Command | Promise<Command> }
+    ).lightconeProgram();
   // The first release makes its program where it parses the arguments.
   const { promise, resolve } = Promise.withResolvers<Command>();
   Command.prototype.parseAsync = function (this: Command) {
