@@ -126,7 +126,8 @@ export function arrange(eventLog: EventLog, parts: Parts): Arranged {
     }
   };
   // Room for the words that the node is down until then.
-  if (opening?.name === "start") axis.reserve(behind.looseEnd);
+  if (isWhatIf && parts.steps[0]?.events[0]!.name === "start" && waiting.some(isEarlier))
+    axis.reserve(behind.looseEnd);
   for (const step of parts.steps) {
     const first = step.events[0]!;
     addEdges(first);

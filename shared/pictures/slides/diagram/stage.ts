@@ -21,7 +21,9 @@ const endsOf = (part: Arrow | Stub): readonly RecordedEvent[] => {
 
 /** What a what-if does to a message joins the name of that message: "entry: 6 s late", "read to B: lost". */
 function changeLabel(part: Arrow | Stub, change: string): string {
-  const name = part.isNamed === true ? part.label : (part.shortLabel ?? part.label);
+  const { label, shortLabel } = part;
+  // The short label serves only where it is the same name without its details.
+  const name = shortLabel !== undefined && label?.startsWith(shortLabel) === true ? shortLabel : label;
   if (name === null) return change;
   const goal = "fate" in part && part.fate === "lost" ? ` to ${part.receivers[0]}` : "";
   return `${name}${goal}: ${change}`.replace("?:", "?");
