@@ -27,8 +27,8 @@ it("the examples on causes do what the page says, and mistakes get one sentence"
     ends(0, /^(C answered the client: k is “v[01]”\. Event \d+, at .* It follows .*\n){2}$/),
     ends(0, /^node \| replies\nA \| 2\nC \| 2\n$/),
   ]);
-  expect(run("lightcone why run 99999")).toEqual(ends(2, /^None of the \d+ events matches/));
-  expect(run("lightcone events run --filter after:noon")).toEqual(ends(2, /^“after:” takes a time/));
+  expect(run("lightcone why stale 99999")).toEqual(ends(2, /^None of the \d+ events matches/));
+  expect(run("lightcone events stale --filter after:noon")).toEqual(ends(2, /^“after:” takes a time/));
 });
 
 it("the examples on comparing do what the page says", () => {
