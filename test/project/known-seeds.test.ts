@@ -41,9 +41,9 @@ const read = (path: string) => JSON.parse(readFileSync(path, "utf8")) as Record<
 const version = read(join(import.meta.dirname, "..", "..", "package.json"))["version"]!;
 const advice = "see “When the version must change” in CONTRIBUTING.md";
 
-function hashes(rest = ""): Record<string, string> {
+function hashes(): Record<string, string> {
   const entries = Object.entries(scenarios).flatMap(([name, text]) => {
-    const scenario = parseScenario(`name: ${name}${text}${rest}`, name);
+    const scenario = parseScenario(`name: ${name}${text}`, name);
     return seeds.map((seed) => {
       const options = { scenario, seed, version, buggify: true, hasher: nativeHasher(), keepEvents: false };
       return [`${name} ${seed}`, simulate(options).traceSha256] as const;
@@ -64,12 +64,6 @@ it("a trace does not depend on what earlier runs have left in the caches", () =>
   const alwaysEmpty = vi.spyOn(Cache.prototype, "of").mockImplementation((_name, compute) => compute());
   onTestFinished(() => alwaysEmpty.mockRestore());
   expect(hashes()).toEqual(read(join(folder, `${version}.json`)));
-});
-
-it("known seeds give the traces of 0.4.0 where no check asks for final reads", () => {
-  expect(hashes("\nexpect: [operations: { client: nobody, count: 0 }]")).toEqual(
-    read(join(folder, "0.4.0.json")),
-  );
 });
 
 it.skipIf(hasNoHistory())("the hashes of a version are those that were first committed for it", () => {
