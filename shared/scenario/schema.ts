@@ -98,6 +98,15 @@ const loadSchema = z.strictObject({
     .default(20)
     .describe("Operations per second of all clients together. Only programs take 0."),
   for: duration.describe("How long the load lasts."),
+  minOperations: z
+    .number()
+    .int()
+    .min(1)
+    .max(100_000)
+    .optional()
+    .describe(
+      "For programs and real servers: the load goes on past its time until it has made this many operations, so a busy machine tests as much. An operation with an unknown outcome cancels that.",
+    ),
   workload: z
     .union([z.enum(workloadNames), z.string().regex(codeFileEnding, workloadChoice)], workloadChoice)
     .optional()

@@ -261,6 +261,7 @@ type WrittenLoad = {
   clients?: number | undefined;
   rate?: number | undefined;
   for: string | number;
+  minOperations?: number | undefined;
   workload?: string | undefined;
   keys?: number | undefined;
   prefixes?: string[] | undefined;

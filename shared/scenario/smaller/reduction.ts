@@ -109,7 +109,7 @@ export class Reducible {
     return {
       ...played,
       name,
-      ...(load && { load: { ...load, for: reduction.to - reduction.from } }),
+      ...(load && { load: { ...load, for: reduction.to - reduction.from, minOperations: undefined } }),
       ...(planned.faults.length + planned.operations.length > 0 && { planned }),
       label,
       expect,

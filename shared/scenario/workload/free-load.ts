@@ -28,6 +28,8 @@ export class FreeLoad {
   /** In the order of their numbers, so that the choice does not depend on the order of their answers. */
   readonly #free: number[];
   #turnAt: TimeMs;
+  /** How many operations must still begin, even after the load's time. */
+  #required: number;
   #hasTimer = false;
   #isStopped = false;
 
@@ -39,12 +41,13 @@ export class FreeLoad {
     const draw = drawFrom(Math.floor(this.#random() * 2 ** 32));
     this.#generator = generatorOf(scenario, client, draw, () => String(++written));
     this.#free = Array.from({ length: this.#load.clients }, (_, number) => number);
+    this.#required = this.#load.minOperations ?? 0;
     this.#turnAt = this.#load.rate === 0 ? Infinity : this.#interval();
   }
 
   /** True when no new request will begin. */
   get isOver(): boolean {
-    return this.#isStopped || this.#acts.timers.now >= this.#load.for;
+    return this.#isStopped || this.#isOverAt(this.#acts.timers.now);
   }
 
   start(): void {
@@ -56,6 +59,10 @@ export class FreeLoad {
   /** Ends the load before its time. */
   stop(): void {
     this.#isStopped = true;
+  }
+
+  #isOverAt(time: TimeMs): boolean {
+    return time >= this.#load.for && this.#required <= 0;
   }
 
   #interval(): TimeMs {
@@ -71,7 +78,7 @@ export class FreeLoad {
       this.#turnAt += this.#interval();
       this.#send(number);
     }
-    if (this.#free.length === 0 || this.#hasTimer || this.#turnAt >= this.#load.for) return;
+    if (this.#free.length === 0 || this.#hasTimer || this.#isOverAt(this.#turnAt)) return;
     this.#hasTimer = true;
     timers.set(this.#turnAt, () => {
       this.#hasTimer = false;
@@ -84,7 +91,10 @@ export class FreeLoad {
     const nodes = this.#client.locations?.(all) ?? all;
     const invocation = this.#generator.next(number);
     const name = `c${number + 1}`;
+    this.#required -= 1;
     const returned = () => {
+      // A silent node would cost a time-out for each operation that is still required.
+      if (this.#required > 0 && this.#acts.calls.lastOf(name).outcome === "unknown") this.#required = 0;
       const meaning =
         this.#generator.completed && this.#client.decode(this.#acts.calls.lastOf(name), invocation.type);
       if (meaning) this.#generator.completed!(meaning);

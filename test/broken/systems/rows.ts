@@ -38,6 +38,20 @@ function commandOf(program: string, mistake: string): string[] {
   return [process.execPath, join(programs, "wrong", `${program}.mjs`), ...mistake.split(" ")];
 }
 
+/**
+ * A load without faults ends by a count of operations, so a busy machine meets the same mistakes. A load with faults
+ * ends by the clock, as its faults do: requests after the healing could repair what they broke.
+ */
+const minOperationsOf = (seconds: string, rate: number): number =>
+  Math.floor((Number.parseFloat(seconds) * rate * 2) / 3);
+
+function withCount(flags: readonly string[]): readonly string[] {
+  if (flags.includes("--nemesis")) return flags;
+  const valueOf = (flag: string) => flags[flags.lastIndexOf(flag) + 1]!;
+  const count = minOperationsOf(valueOf("--time-limit"), Number(valueOf("--rate")));
+  return count > 0 ? [...flags, "--min-operations", String(count)] : flags;
+}
+
 /** A file of test/programs under a workload. */
 export function program(
   workload: string,
@@ -55,7 +69,7 @@ export function program(
       return [{ title, kind: "program", input: { scenario }, verdict, says, shows }];
     }
     const bin = command.map((word) => `'${word}'`).join(" ");
-    const words = ["-w", workload, "--bin", bin, ...`${flags} ${more ?? ""}`.trim().split(" ")];
+    const words = ["-w", workload, "--bin", bin, ...withCount(`${flags} ${more ?? ""}`.trim().split(" "))];
     const strict: Case = { title, kind: "program", input: { flags: words }, verdict, says, shows };
     if (maelstrom === undefined) return [strict];
     const input = { flags: [...words, "--maelstrom-rules"] };
@@ -79,10 +93,11 @@ export function server(load: string | Record<string, number>, rows: readonly Row
     typeof load === "string" ? [load, { workload: load }] : [Object.keys(load).join("+"), { mix: load }];
   return rows.map(([mistake, verdict, says, { script, models, storm, shows, loadFor = "3s" } = {}]) => {
     const title = titleOf(`${name}: server`, mistake, script?.name, storm && "storm", models?.join("+"));
+    const minOperations = (script ?? storm) ? undefined : minOperationsOf(loadFor, 30);
     const scenario = {
       name: title,
       cluster: { kind: join(import.meta.dirname, "server/system.yaml"), settings: { mistake } },
-      load: { for: script?.loadFor ?? loadFor, rate: 30, ...requests },
+      load: { for: script?.loadFor ?? loadFor, minOperations, rate: 30, ...requests },
       steps: script?.steps,
       storm,
       calm: "1s",
@@ -110,10 +125,17 @@ export function application(
   const pathOf = (file: string): string => join(import.meta.dirname, folder, file);
   return rows.map(([mistake, verdict, says, { script, name, load, fields, shows, prints } = {}]) => {
     const title = titleOf(`application: ${folder}`, mistake, script?.name, name);
+    const minOperations = (script ?? load ?? fields) ? undefined : minOperationsOf("2s", 30);
     const scenario = {
       name: title,
       cluster: { kind: pathOf("system.yaml"), settings: { mistake } },
-      load: { workload: pathOf("workload.mjs"), for: script?.loadFor ?? "2s", rate: 30, ...load },
+      load: {
+        workload: pathOf("workload.mjs"),
+        for: script?.loadFor ?? "2s",
+        minOperations,
+        rate: 30,
+        ...load,
+      },
       steps: script?.steps,
       calm: 0,
       ...fields,

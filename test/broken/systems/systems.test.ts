@@ -41,6 +41,22 @@ it.concurrent("the history keeps 64-bit ids exact", async ({ expect }) => {
   expect(new Set(ids.map(Number)).size).toBeLessThan(ids.length);
 });
 
+it.concurrent.for([
+  ["none", "valid", 40, 60],
+  ["falls-silent", "invalid", 2, 39],
+] as const)(
+  "a count of operations prolongs a load while it is answered: %s",
+  async ([mistake, verdict, least, most], { expect }) => {
+    const flags = "--node-count 1 --time-limit 0.01 --rate 100 --min-operations 40";
+    const wanted = program("echo", "echo", flags, [[mistake, verdict]])[0]!;
+    const cwd = folder();
+    expect(complaintAbout(wanted, await play(wanted, cwd))).toBeUndefined();
+    const { length } = readFileSync(join(cwd, "run/history.jsonl"), "utf8").match(/"invoke"/g)!;
+    expect(length).toBeGreaterThanOrEqual(least);
+    expect(length).toBeLessThanOrEqual(most);
+  },
+);
+
 // It runs after all cases. Which operations a checker cites depends on timing: about three proofs miss, and seven may.
 it("the proofs show where the mistakes fired", ({ expect, skip }) => {
   skip(proofs.size < cases.length / 2, "Too few cases have run.");

@@ -27,6 +27,7 @@ export interface TestFlags extends Omit<ProgramSettings, "command"> {
   readonly nodesFile?: string;
   /** This and the two other times are in seconds. */
   readonly timeLimit: number;
+  readonly minOperations?: number;
   readonly nemesisInterval: number;
   readonly finalWait: number;
   readonly rate: number;
@@ -153,6 +154,11 @@ function addClusterFlags(command: Command): void {
 function addLoadFlags(command: Command): void {
   command
     .option("--time-limit <seconds>", "how long the load lasts", seconds(0.001, "above 0"), 60)
+    .option(
+      "--min-operations <count>",
+      "go on past the time limit until this many operations were made",
+      wholeNumber(1, 100_000),
+    )
     .addOption(rateOption())
     .option(
       "--concurrency <count>",

@@ -43,7 +43,7 @@ export function scenarioOfFlags(
   const source = {
     name: `${workload} with ${programName(command)}`.slice(0, 100),
     cluster: { kind: programKind, nodes, settings: withoutAbsent(settings) },
-    load: { for: time, rate: flags.rate, clients },
+    load: { for: time, minOperations: flags.minOperations, rate: flags.rate, clients },
     storm:
       nemesis.length === 0
         ? undefined
