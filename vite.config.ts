@@ -1,6 +1,7 @@
 import react from "@vitejs/plugin-react";
+import { isAscii } from "node:buffer";
 import { globSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, normalize } from "node:path";
 import { constants, zstdCompressSync } from "node:zlib";
 import { build, minifySync, defineConfig, type Plugin, type Rolldown, type UserConfig } from "vite";
 import manifest from "./package.json" with { type: "json" };
@@ -30,6 +31,32 @@ const sqlite: Plugin = {
 const sqlitePaths = { "better-sqlite3": "./better-sqlite3/lib/index.js" };
 const handouts = at("main", "transfer", "handouts.ts");
 
+/** Leaves out unused schemas, and unused modules of `shared`. Making schemas is the largest part of loading our code. */
+const onlyWhatIsUsed = {
+  manualPureFunctions: ["z"],
+  moduleSideEffects: (id: string) => (normalize(id).startsWith(at("shared")) ? false : undefined),
+};
+
+/**
+ * A bundle would load all its external modules in its first lines. Behind a small module of its own, each is loaded
+ * with the first module that imports it.
+ */
+const externalsOnDemand: Plugin = {
+  name: "externals-on-demand",
+  enforce: "pre",
+  resolveId: {
+    filter: { id: /^(node:|better-sqlite3$)/ },
+    handler: (id, _importer, { kind }) => (kind === "import-statement" ? `\0external/${id}` : null),
+  },
+  load: {
+    filter: { id: /^.external\// },
+    handler: (id) => ({
+      code: `module.exports = require("${id.replace("\0external/", "")}");`,
+      moduleSideEffects: false,
+    }),
+  },
+};
+
 /**
  * A program as one CommonJS file, which its `main.ts` loads: only the bytecode of such a file can be cached whole
  * (main/worker/code-cache.ts). It is compressed, because most of its code is in the package a second time.
@@ -43,6 +70,7 @@ const bundleOf = (program: "worker" | "cli"): Plugin => ({
         configFile: false,
         root: at(),
         logLevel: "error",
+        plugins: [externalsOnDemand],
         ssr: { noExternal: true, external: ["better-sqlite3"] },
         build: {
           ssr: at("main", program, "bundle.ts"),
@@ -51,6 +79,7 @@ const bundleOf = (program: "worker" | "cli"): Plugin => ({
           rolldownOptions: {
             // Megabytes that few commands need. They are an entry of the build `main`, with error classes of its own.
             external: [handouts],
+            treeshake: onlyWhatIsUsed,
             // Most of the modules that the command loads on demand are rarely used, so they stay out of its cache.
             optimization: { pifeForModuleWrappers: program === "worker" },
             output: {
@@ -71,8 +100,11 @@ const bundleOf = (program: "worker" | "cli"): Plugin => ({
         },
       })) as Rolldown.RolldownOutput;
       const [{ code, moduleIds }] = output;
+      if (!isAscii(Buffer.from(code)))
+        this.error("A bundle must be ASCII: escape the characters in raw templates.");
+      const wrapped = `(function (exports, require, __filename, __dirname) {${code}\n})`;
       // The command is so large that a higher level is worth its two seconds: it saves 120 kB.
-      const source = compressed(code, program === "cli" ? 16 : undefined);
+      const source = compressed(wrapped, program === "cli" ? 16 : undefined);
       this.emitFile({ type: "asset", fileName: `${program}-bundle.cjs.zst`, source });
       return { meta: { bundled: moduleIds } };
     },
@@ -254,6 +286,7 @@ const builds: Record<string, UserConfig> = {
       },
       rolldownOptions: {
         input: ["index.html", "desktop.html", "page.html", "report.html"].map((name) => at("renderer", name)),
+        treeshake: onlyWhatIsUsed,
       },
     },
   },
@@ -273,6 +306,7 @@ const builds: Record<string, UserConfig> = {
       chunkSizeWarningLimit: 2000,
       rolldownOptions: {
         input: { site: at("renderer", "entry.site.tsx") },
+        treeshake: onlyWhatIsUsed,
         output: { format: "cjs", strict: true },
         // A classic script has no `import.meta`. PDFKit refuses to start without its address.
         transform: { define: { "import.meta.url": "document.baseURI", "import.meta": "{}" } },
@@ -328,6 +362,7 @@ const builds: Record<string, UserConfig> = {
           ...packedInputs,
         },
         external: ["better-sqlite3", "electron", "vite"],
+        treeshake: onlyWhatIsUsed,
         // It would warn that the plugins take most of the time. They make the two bundles.
         checks: { bundlerTimings: false },
         // All beside each other, so that import.meta.dirname is dist/main whichever file a module ends up in.

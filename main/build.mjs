@@ -3,8 +3,8 @@
 // A build is made in its own folder inside `dist`. When it is complete, its files are moved to their places one by one,
 // and the stamp, `dist/build.json`, comes last. So an interrupted build leaves the previous files, and the next start
 // builds again. Only files that the stamp of the last build lists are ever deleted.
-import { spawn } from "node:child_process";
-import { createHash } from "node:crypto";
+//
+// Every command of a checkout begins here, so what only a build needs is loaded later.
 import {
   existsSync,
   mkdirSync,
@@ -16,7 +16,6 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
-import { setTimeout as wait } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 
 const sourceNames = ["shared", "main", "renderer", "vite.config.ts", "package.json"];
@@ -102,6 +101,7 @@ async function build(root, dist, about, last) {
 
 /** Runs Vite in its own process. In this one, it would keep half a gigabyte of memory as long as the lab runs. */
 async function vite(root, mode, outDir) {
+  const { spawn } = process.getBuiltinModule("node:child_process");
   const words = ["--mode", mode, "--outDir", outDir, "--configLoader", "native", "--logLevel", "error"];
   const child = spawn(process.execPath, [join(root, "main", "node.mjs"), "vite", "build", ...words], {
     cwd: root,
@@ -155,7 +155,7 @@ async function othersAreDone(dist) {
     while (isRunning(pid) && readJson(join(folder, markName)) !== null && Date.now() < latest) {
       if (!hasWaited) say("Another start is building Lightcone: waiting for it …");
       hasWaited = true;
-      await wait(100);
+      await new Promise((resolve) => setTimeout(resolve, 100));
     }
     attempt(() => rmSync(folder, { recursive: true, force: true }));
   }
@@ -169,13 +169,13 @@ function isRunning(pid) {
   }
 }
 
-/** All files below `name` in `folder`, sorted by name. */
-function filesIn(folder, name) {
-  const info = statSync(join(folder, name));
-  if (!info.isDirectory()) return [{ name, changedAt: info.mtimeMs }];
-  return readdirSync(join(folder, name))
-    .sort()
-    .flatMap((child) => filesIn(folder, `${name}/${child}`));
+/** All files below `name` in `folder`, sorted by name. Over thousands of files, `join` would take longer than `stat`. */
+function filesIn(folder, name, found = []) {
+  const path = `${folder}/${name}`;
+  const info = statSync(path);
+  if (!info.isDirectory()) found.push({ name, changedAt: info.mtimeMs });
+  else for (const child of readdirSync(path).sort()) filesIn(folder, `${name}/${child}`, found);
+  return found;
 }
 
 /** A fast check whether anything has changed: the number of files, and the time of the last change. */
@@ -186,7 +186,7 @@ function glanceOf(root) {
 
 /** A certain check, which also works for a copy. */
 function digestOf(root, files) {
-  const hash = createHash("sha256");
+  const hash = process.getBuiltinModule("node:crypto").createHash("sha256");
   for (const { name } of files) {
     const bytes = readFileSync(join(root, name));
     hash.update(`${name} ${bytes.length}\n`).update(bytes);
@@ -200,7 +200,7 @@ const isBuiltOf = (stamp, { count, changedAt }) => stamp?.count === count && sta
 function readStamp(dist) {
   const stamp = readJson(join(dist, stampName));
   const isStamp = typeof stamp?.sources === "string" && Array.isArray(stamp.files);
-  return isStamp && stamp.files.every((file) => existsSync(join(dist, file))) ? stamp : null;
+  return isStamp && stamp.files.every((file) => existsSync(`${dist}/${file}`)) ? stamp : null;
 }
 
 const textOf = (stamp) => `${JSON.stringify(stamp, null, 1)}\n`;

@@ -10,7 +10,8 @@ import { readJsonFile } from "../files/json.ts";
 import { isSqlite } from "../files/text.ts";
 import { closing } from "../files/with-file.ts";
 import { closingEvents } from "../scenario/run-explanation.ts";
-import { RunFiles, runFiles, sha256Of } from "../scenario/run-files.ts";
+import { RunFiles, sha256Of } from "../scenario/run-files.ts";
+import { runFiles } from "../scenario/run-file-names.ts";
 import { SessionFile } from "../sessions/file.ts";
 import { tell } from "../terminal/print.ts";
 

@@ -18,8 +18,8 @@ import { timingRows } from "../../shared/report/timing.ts";
 import type { Report, ReportPage } from "../../shared/report/types.ts";
 import { messageOf, plural } from "../../shared/text/phrases.ts";
 import { isCodeFile } from "../../shared/text/code-file.ts";
-import { WorkloadProcess } from "../kinds/runs.ts";
-import { runFiles } from "../scenario/run-files.ts";
+import { isSqlite } from "../files/text.ts";
+import { runFiles } from "../scenario/run-file-names.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
 import {
   checkFile,
@@ -28,10 +28,7 @@ import {
   commandOf,
   usualLimits,
 } from "../transfer/history-file.ts";
-import { isTaken, writeReportFile } from "../transfer/report-file.ts";
-import { builtRenderer } from "../transfer/viewer.ts";
 import { choiceOf, typedPath } from "./arguments.ts";
-import { withRecording } from "./check-run.ts";
 import { consistencyModelsOption, maelstromRulesOption } from "./model-options.ts";
 import { refusing } from "./refuse.ts";
 import { exitCodes, reportLine, terminalColumns } from "./report.ts";
@@ -104,7 +101,7 @@ async function check(
   flags: CheckOptions & { model: string; json?: boolean; report?: string },
 ): Promise<number> {
   const { report: page } = flags;
-  if (page !== undefined) assertFreeForPage(page);
+  if (page !== undefined) await assertFreeForPage(page);
   let told: string | undefined;
   const onInvalid = (summary: string) => {
     if (flags.json) return;
@@ -115,7 +112,8 @@ async function check(
   const judged = isCodeFile(flags.model)
     ? await checkOwn(file, flags)
     : await checkFile(file, { ...flags, onInvalid, warn: tell });
-  const checked = flags.json && page === undefined ? judged : withRecording(judged, file);
+  const needsRecording = (!flags.json || page !== undefined) && mayHaveRecording(file);
+  const checked = needsRecording ? (await import("./check-run.ts")).withRecording(judged, file) : judged;
   const { verdict } = checked;
   const again = { command: commandOf(path, flags) };
   const report = historyReport(checked, again);
@@ -125,7 +123,7 @@ async function check(
     // The proof may have made the summary more exact.
     print(...(told === undefined ? [first] : first === told ? [] : [headlineOf(verdict, report)]), ...rest);
   }
-  if (page !== undefined) writePage(page, historyPage(checked, again, report));
+  if (page !== undefined) await writePage(page, historyPage(checked, again, report));
   if (!flags.json) print("", reportLine(page ?? "add --report report.html for a page with pictures"));
   return exitCodes[report.verdict];
 }
@@ -136,12 +134,16 @@ function historyIn(path: string): string {
   return existsSync(inFolder) ? inFolder : path;
 }
 
+const mayHaveRecording = (file: string): boolean =>
+  isSqlite(file) || existsSync(join(dirname(file), runFiles.run));
+
 /** Naming the file is the user's agreement to run it. */
 async function checkOwn(path: string, flags: CheckOptions & { model: string }): Promise<Checked> {
   if ((flags.initial ?? flags.total ?? flags.consistencyModels ?? flags.maelstromRules) !== undefined)
     throw new Error(
       "--initial, --total, --consistency-models and --maelstrom-rules are for the shipped models: leave them out.",
     );
+  const { WorkloadProcess } = await import("../kinds/runs.ts");
   const opened = await WorkloadProcess.open(resolve(flags.model));
   try {
     return await checkFileUnder(opened.model(flags.time), path, flags);
@@ -150,14 +152,17 @@ async function checkOwn(path: string, flags: CheckOptions & { model: string }): 
   }
 }
 
-function assertFreeForPage(path: string): void {
+async function assertFreeForPage(path: string): Promise<void> {
+  const { isTaken } = await import("../transfer/report-file.ts");
   if (!/\.html?$/i.test(path)) throw new Error(`--report writes a page, so ${path} must end in .html.`);
   if (isTaken(path)) throw new Error(`${path} exists, and is not a report: give --report another name.`);
   if (statSync(dirname(path), { throwIfNoEntry: false })?.isDirectory() !== true)
     throw new Error(`There is no folder ${dirname(path)}: make it, or give --report another path.`);
 }
 
-function writePage(path: string, page: ReportPage): void {
+async function writePage(path: string, page: ReportPage): Promise<void> {
+  const { writeReportFile } = await import("../transfer/report-file.ts");
+  const { builtRenderer } = await import("../transfer/viewer.ts");
   try {
     writeReportFile(path, page, builtRenderer);
   } catch (cause) {

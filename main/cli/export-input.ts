@@ -8,7 +8,7 @@ import { scratchDir } from "../files/scratch.ts";
 import { SessionFile } from "../sessions/file.ts";
 import { readScenario } from "../scenario/read-scenario.ts";
 import { hasRecording, leaveReplay } from "../scenario/recorded-lesson.ts";
-import { runFiles } from "../scenario/run-files.ts";
+import { runFiles } from "../scenario/run-file-names.ts";
 import { namesAlgorithm } from "../kinds/playing.ts";
 import { leaveRun, simulatedRun } from "../scenario/run-folder.ts";
 import { asSessionFiles, readImport } from "../transfer/import.ts";

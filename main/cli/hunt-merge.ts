@@ -6,7 +6,7 @@ import { fillCommand, gapSeedsText, unknownScenario } from "../hunt/describe-gap
 import type { LedgerContents } from "../hunt/ledger-file.ts";
 import { type Gap, type MergedHunt, scenarioOf } from "../hunt/merge.ts";
 import { findLedgers, writeMerged } from "../hunt/merged-folder.ts";
-import { runFiles } from "../scenario/run-files.ts";
+import { runFiles } from "../scenario/run-file-names.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
 import {
   aboutGroups,

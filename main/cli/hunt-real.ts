@@ -11,7 +11,7 @@ import { type MinimisedFailure, runFolderName } from "../hunt/ledger-file.ts";
 import { realHunt, type RealHuntOptions } from "../hunt/real-hunt.ts";
 import type { Trial, TrialOutcome } from "../hunt/real-minimise.ts";
 import { readExplanation } from "../scenario/run-explanation.ts";
-import { runFiles } from "../scenario/run-files.ts";
+import { runFiles } from "../scenario/run-file-names.ts";
 import { StatusLine, tell } from "../terminal/print.ts";
 import { cutText } from "./hunt-smallest.ts";
 import { terminalColumns } from "./report.ts";

@@ -4,7 +4,7 @@ import type { Finding, ReportPage, Row, VerdictName } from "../../shared/report/
 import { asSentence, plural } from "../../shared/text/phrases.ts";
 import type { FailureGroup } from "../hunt/groups.ts";
 import type { HuntProgress } from "../hunt/hunt.ts";
-import { runFiles } from "../scenario/run-files.ts";
+import { runFiles } from "../scenario/run-file-names.ts";
 import { isTaken, writeReportFile } from "../transfer/report-file.ts";
 import { builtRenderer } from "../transfer/viewer.ts";
 import { failedText, needsTexts, printedMax, seedsText } from "./hunt-outcome.ts";

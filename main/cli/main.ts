@@ -2,14 +2,30 @@
  * The entry of the `lightcone` command.
  *
  * Loading a hundred modules takes longer than most commands do. So the build has the whole command in one file, whose
- * bytecode is cached when the first command ends.
+ * bytecode is cached for each subcommand.
  */
 import { enableCompileCache, getCompileCacheDir } from "node:module";
 import { join } from "node:path";
 import { loadBundle } from "../worker/code-cache.ts";
 import type * as Bundle from "./bundle.ts";
-import { givesVerdict, supervise } from "./supervisor/supervise.ts";
 import { supervisionVariable } from "./supervisor/supervised.ts";
+
+const givesVerdict = ([command = ""]: readonly string[]): boolean =>
+  [
+    "check",
+    "check-store",
+    "compare",
+    "explore",
+    "hunt",
+    "maelstrom",
+    "merge-check",
+    "run",
+    "simulate",
+    "validate",
+  ].includes(command);
+
+/** A long command saves its bytecode early, because V8 discards that of the start after a while. */
+const saveAfterMs = 5_000;
 
 // A desktop package runs this command with the variable set. A browser that inherited it would pass it on, and every
 // Electron application that it starts would run as plain Node.
@@ -17,10 +33,16 @@ delete process.env["ELECTRON_RUN_AS_NODE"];
 
 const args = process.argv.slice(2);
 if (givesVerdict(args) && process.env[supervisionVariable] === undefined) {
+  const { supervise } = await import("./supervisor/supervise.ts");
   process.exitCode = await supervise(import.meta.filename, args);
 } else {
   enableCompileCache();
-  const bundle = loadBundle(join(import.meta.dirname, "cli-bundle.cjs.zst"), getCompileCacheDir());
-  if (!bundle.isCached) process.once("exit", () => bundle.save());
+  // Help and refusals run little of a command, so their bytecode must not become its cache.
+  const use = args.includes("--help") || args.includes("-h") ? "help" : args[0];
+  const bundle = loadBundle(join(import.meta.dirname, "cli-bundle.cjs.zst"), getCompileCacheDir(), use);
+  if (!bundle.isCached) {
+    setTimeout(() => bundle.save(), saveAfterMs).unref();
+    process.once("exit", (code) => code !== 2 && bundle.save());
+  }
   await (bundle.exports as typeof Bundle).runCommandLine();
 }

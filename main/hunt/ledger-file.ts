@@ -15,7 +15,7 @@ import { coverageSchema } from "../../shared/simulation/coverage.ts";
 import { parseJson } from "../../shared/text/json.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { withFile } from "../files/with-file.ts";
-import { runFiles } from "../scenario/run-files.ts";
+import { runFiles } from "../scenario/run-file-names.ts";
 import { isForbidden } from "../storage/refused-access.ts";
 import { shardOf, shardsMax } from "./seeds.ts";
 

@@ -8,7 +8,7 @@ import { badInput } from "../../shared/contract/errors.ts";
 import { isOnlyReal } from "../../shared/scenario/only-real.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
-import { runFiles } from "../scenario/run-files.ts";
+import { runFiles } from "../scenario/run-file-names.ts";
 import { Coverage, type Span } from "./coverage.ts";
 import { type FailureGroup, groupFailures } from "./groups.ts";
 import { shardFolder } from "./hunt-folder.ts";

@@ -7,7 +7,7 @@ import { join, resolve } from "node:path";
 import { badInput, LabError } from "../../shared/contract/errors.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { namesIn } from "../files/size.ts";
-import { runFiles } from "../scenario/run-files.ts";
+import { runFiles } from "../scenario/run-file-names.ts";
 import { isDirectory } from "../storage/directory-contents.ts";
 import { setAsideFolder } from "../storage/set-aside.ts";
 import { FolderWriter } from "./folder-writer.ts";

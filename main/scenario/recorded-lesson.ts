@@ -11,7 +11,7 @@ import {
 } from "../../shared/formats/recorded-lesson/format.ts";
 import { replay, type Replayed } from "../../shared/formats/recorded-lesson/replay.ts";
 import { writeRecording } from "../transfer/recording.ts";
-import { runFiles } from "./run-files.ts";
+import { runFiles } from "./run-file-names.ts";
 
 export const hasRecording = (scenarioFile: string): boolean =>
   statSync(recordingFileOf(scenarioFile), { throwIfNoEntry: false })?.isFile() === true;

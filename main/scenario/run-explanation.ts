@@ -7,7 +7,7 @@ import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { EventLog } from "../../shared/trace/event-log.ts";
 import { closing } from "../files/with-file.ts";
 import { SessionFile } from "../sessions/file.ts";
-import { runFiles } from "./run-files.ts";
+import { runFiles } from "./run-file-names.ts";
 
 /** Number of events at the end of a recording that are searched for verdicts before all are read. */
 const closingCount = 100;

@@ -15,19 +15,7 @@ import { kindOfFolder, markName } from "../files/mark.ts";
 import { SessionFile } from "../sessions/file.ts";
 import { withFile } from "../files/with-file.ts";
 import { isCodeFile } from "../../shared/text/code-file.ts";
-
-export const runFiles = {
-  scenario: "scenario.yaml",
-  run: "run.json",
-  verdict: "verdict.json",
-  history: "history.jsonl",
-  setHistory: "set-history.jsonl",
-  nodes: "nodes",
-  session: "session.lightcone",
-  page: "violation.html",
-  report: "report.html",
-  figures: "figures.json",
-} as const;
+import { runFiles } from "./run-file-names.ts";
 
 /**
  * Files that SQLite keeps beside a session that was not closed. The next session would take them for its own and be

@@ -45,11 +45,11 @@ import {
   type RunFacts,
   readRunFacts,
   RunFiles,
-  runFiles,
   runLock,
   sha256Of,
   sqliteCompanions,
 } from "./run-files.ts";
+import { runFiles } from "./run-file-names.ts";
 import { aboutSeeds, clockOf, runPage, runReport, type CommandFacts } from "../../shared/report/run.ts";
 import type { Report } from "../../shared/report/types.ts";
 import { writeReportFile } from "../transfer/report-file.ts";

@@ -17,7 +17,7 @@ import {
 } from "../hunt/ledger-file.ts";
 import { type MergedHunt, mergeLedgers, scenarioOf } from "../hunt/merge.ts";
 import { findLedgers } from "../hunt/merged-folder.ts";
-import { runFiles } from "../scenario/run-files.ts";
+import { runFiles } from "../scenario/run-file-names.ts";
 import type { Library } from "./library.ts";
 
 /** Every window gets the whole state at every change, so it has at most this many groups, gaps, and seeds of a group. */

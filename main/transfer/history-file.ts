@@ -34,7 +34,6 @@ import { messageOf, plural } from "../../shared/text/phrases.ts";
 import { workloads } from "../../shared/workloads/all.ts";
 import { shellWord } from "../files/path.ts";
 import { isSqlite, textOf } from "../files/text.ts";
-import { SessionFile } from "../sessions/file.ts";
 import type { Report } from "./recording.ts";
 
 export const usualLimits = { time: 30_000, memory: 512 * 2 ** 20 };
@@ -72,7 +71,7 @@ export async function checkFile(
   const deadline = performance.now() + time;
   const limits = { states: Math.floor(memory / stateBytes), isTimeUp: () => performance.now() >= deadline };
   const read = isSession(path)
-    ? readSession(path, named, options)
+    ? await readSession(path, named, options)
     : await readHistory(path, name, options, limits);
   if (read === null) {
     const late = `The time was up before ${name} had been read: raise --time.`;
@@ -231,8 +230,13 @@ function isSession(path: string): boolean {
   }
 }
 
-function readSession(path: string, model: ModelName | undefined, { warn }: CheckOptions): Read {
+async function readSession(
+  path: string,
+  model: ModelName | undefined,
+  { warn }: CheckOptions,
+): Promise<Read> {
   if (model === undefined) throw new Error("The model of a session is not guessed: name one.");
+  const { SessionFile } = await import("../sessions/file.ts");
   const session = SessionFile.open(resolve(path), true);
   try {
     const reader = new SessionHistory(basename(path));

@@ -126,7 +126,8 @@ function servePacked(rendererDir: string, path: string, response: ServerResponse
   response.writeHead(200, {
     "Content-Type": type,
     "Content-Length": bytes.length,
-    "Cache-Control": "no-store",
+    // The name has a hash of the content. A browser that keeps the file also keeps its compiled code.
+    "Cache-Control": "max-age=31536000, immutable",
   });
   response.end(bytes);
 }

@@ -28,8 +28,8 @@ import { crc32, zstdDecompressSync } from "node:zlib";
 const checksumBytes = 4;
 /** Room for the whole source, so that it is not put together from pieces. */
 const sourceBytesUsual = 2 ** 23;
-/** Each build has a cache of its own. Only so many are kept. */
-const cachesMax = 8;
+/** Each build has a cache for each use. Only so many are kept. */
+const cachesMax = 48;
 
 export interface LoadedBundle {
   readonly exports: unknown;
@@ -39,15 +39,18 @@ export interface LoadedBundle {
   save(): void;
 }
 
-/** `path` is compressed with zstd. Without a folder nothing is cached. */
-export function loadBundle(path: string, cacheFolder: string | undefined): LoadedBundle {
+/**
+ * `path` is compressed with zstd, and holds one function in ASCII, with the parameters of a CommonJS module. Without a
+ * folder nothing is cached. Each `use` has its own cache, because reading bytecode takes time also if it never runs.
+ */
+export function loadBundle(path: string, cacheFolder: string | undefined, use = ""): LoadedBundle {
   const compressed = readFileSync(path);
-  const seed = crc32(compressed);
+  const seed = crc32(compressed, crc32(use));
   const file = cacheFolder === undefined ? null : join(cacheFolder, `lightcone-${seed}`);
   const cachedData = file === null ? undefined : readCache(file, seed);
   const source = zstdDecompressSync(compressed, { chunkSize: sourceBytesUsual });
-  const wrapped = `(function (exports, require, __filename, __dirname) {${source.toString()}\n})`;
-  const script = new Script(wrapped, { filename: path, cachedData });
+  // In this encoding, a long text stays outside the heap.
+  const script = new Script(source.toString("latin1"), { filename: path, cachedData });
   const run = script.runInThisContext() as (...parameters: unknown[]) => void;
   const exports = {};
   run(exports, createRequire(path), path, dirname(path));

@@ -10,8 +10,13 @@ export function plural(count: number, one: string, many = `${one}s`): string {
   return `${groupedCount(count)} ${count === 1 ? one : many}`;
 }
 
-const dateFormat = new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: "short" });
-export const dateText = (at: number) => dateFormat.format(at);
+let dateFormat: Intl.DateTimeFormat | undefined;
+
+export function dateText(at: number): string {
+  // Making the format loads the time zones, which would delay the first picture.
+  dateFormat ??= new Intl.DateTimeFormat("en-GB", { dateStyle: "medium", timeStyle: "short" });
+  return dateFormat.format(at);
+}
 
 /** "0.4 s", "12 s", "3 min": how long ago. */
 export function agoText(ms: number): string {

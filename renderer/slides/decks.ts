@@ -8,6 +8,8 @@ import { hasSlides } from "../../shared/scenario/has-slides.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 
+export { parseScenario };
+
 /**
  * Whether a recording opens with its deck. A default deck opens only for the lab's last run, and a run that has failed
  * opens in the lab, unless it asks a question first.

@@ -25,12 +25,16 @@ const whenRead = (): Promise<void> =>
 type Decks = typeof import("./decks.ts");
 const loadDecks = (): Promise<Decks> => import("./decks.ts");
 
-function makeDeck({ deckFor }: Decks, source: Source, changes: readonly ChangedRun[]): Deck | null {
+function makeDeck(
+  { deckFor, parseScenario }: Decks,
+  source: Source,
+  changes: readonly ChangedRun[],
+): Deck | null {
   const { eventLog } = labStore.getState();
   const deck = deckFor(source, eventLog, changes);
   if (deck === null) return null;
   useSlides.setState(({ own, slide, isExplained }) => ({
-    recorded: { deck, eventLog, source },
+    recorded: { deck, eventLog, source, readScenario: () => parseScenario(source.text, source.file) },
     // The verdict of a default deck names a single expectation, so all of them stand beside it.
     ...(own === null && { slide: within(deck, slide), isExplained: isExplained || deck.isDefault === true }),
   }));
@@ -103,10 +107,17 @@ function follow({ mode, lab }: LabStore): void {
   });
 }
 
+/**
+ * Loads the code ahead of time, so that the lab is not seen before the slides. A window that only shows the live cluster
+ * starts without it. A failure is reported when a deck is needed.
+ */
+function preloadDecks({ isPage, isSite, place, lab }: LabStore): void {
+  if (!isPage && (isSite || place !== "lab" || lab?.studio.run)) loadDecks().catch(() => undefined);
+}
+
 /** Returns the function that stops this. */
 export function watchRecordings(): () => void {
-  // Ahead of time, so that the lab is not seen before the slides. A failure is reported when a deck is needed.
-  if (!labStore.getState().isPage) loadDecks().catch(() => undefined);
+  preloadDecks(labStore.getState());
   if (labStore.getState().mode.kind === "recorded") follow(labStore.getState());
   return labStore.subscribe((now, before) => {
     const { own } = useSlides.getState();
@@ -114,6 +125,7 @@ export function watchRecordings(): () => void {
       useSlides.setState({ ...atStart, own: null });
       own.onClose?.();
     }
+    if (now.place !== before.place || now.lab?.studio.run !== before.lab?.studio.run) preloadDecks(now);
     if (now.mode !== before.mode) follow(now);
   });
 }

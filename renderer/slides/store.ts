@@ -1,6 +1,7 @@
 /** The deck that is played, and what the person has done in it. The lab's store says whether it is in sight. */
 import { create } from "zustand";
 import type { Source } from "../../shared/contract/source.ts";
+import type { Scenario } from "../../shared/scenario/schema.ts";
 import type { Deck, Handle } from "../../shared/pictures/slides/types.ts";
 import type { WhatIfDeck } from "../../shared/pictures/slides/what-if/deck.ts";
 import type { WhatIf } from "../../shared/scenario/schema/what-if.ts";
@@ -55,7 +56,7 @@ interface Progress extends Trying {
 
 export interface Slides extends Progress {
   /** The deck of the open recording. */
-  readonly recorded: (Played & { readonly source: Source }) | null;
+  readonly recorded: (Played & { readonly source: Source; readonly readScenario: () => Scenario }) | null;
   /** A deck without a session. It hides the deck of the recording. */
   readonly own: (Played & { readonly onClose?: (() => void) | undefined }) | null;
   /** The id of the scenario that is played or being opened. Null for a deck that came from a file or a sketch. */

@@ -1,6 +1,6 @@
-/** The flags with which a lab's first cluster gets its settings and the names of its nodes. */
+/** The flags with which a lab's first cluster gets its settings, its load and the names of its nodes. */
 import { z } from "zod";
-import { clusterNodes } from "../contract/contract.ts";
+import { clusterNodes, commandSchemas } from "../contract/contract.ts";
 import { parseJson } from "../text/json.ts";
 
 /** The flag `--settings`. */
@@ -17,3 +17,11 @@ export const nodeNamesFlagSchema = z
       .filter(Boolean),
   )
   .pipe(clusterNodes.options[1]);
+
+/** The flag `--load`: 0 for none, or a rate that `load.set` takes. */
+export const startLoadSchema = z
+  .string()
+  .trim()
+  .min(1)
+  .transform(Number)
+  .pipe(z.literal(0).or(commandSchemas["load.set"].shape.opsPerSecond.unwrap()));

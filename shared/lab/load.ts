@@ -5,8 +5,6 @@
  * There are few keys on purpose: they show up again and again, and both sides of a partition soon write the same one.
  * The load is limited: when the cluster does not answer, requests are skipped and not queued.
  */
-import { z } from "zod";
-import { commandSchemas } from "../contract/contract.ts";
 import { LabError } from "../contract/errors.ts";
 import { type Draw, drawOf } from "../draw.ts";
 import { type Mix, mixGenerator } from "../workloads/mix.ts";
@@ -23,14 +21,6 @@ const goods = ["tea", "bread", "apples", "rice", "lemons", "honey", "coffee", "p
 export const inFlightMax = 32;
 /** Shortest interval of the timer. At a high rate, several operations are sent each time. */
 const beatMsMin = 10;
-
-/** The flag `--load`: 0 for none, or a rate that `load.set` takes. */
-export const startLoadSchema = z
-  .string()
-  .trim()
-  .min(1)
-  .transform(Number)
-  .pipe(z.literal(0).or(commandSchemas["load.set"].shape.opsPerSecond.unwrap()));
 
 export interface LoadState {
   readonly running: boolean;

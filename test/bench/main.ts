@@ -29,8 +29,9 @@ import { recoverFive, recoverMillion, recoverTail } from "./recover.ts";
 import { allDemonstrations, simulateFive, simulateForAnHour, thousandMembers } from "./simulate.ts";
 import { firstLesson, siteSize } from "./site.ts";
 import { sizeOfCluster, sizeOfStore, sizeOfValues } from "./size.ts";
+import { shortCommands, startToCluster } from "./start.ts";
 import { systemEtcd, systemLatency } from "./system.ts";
-import { eventToScreen, frames, framesSlow, pageMemory, startToCluster } from "./window.ts";
+import { eventToScreen, frames, framesSlow, pageMemory } from "./window.ts";
 import { causes } from "./causes.ts";
 
 const benches: Record<string, () => Promise<void>> = {
@@ -70,6 +71,7 @@ const benches: Record<string, () => Promise<void>> = {
   "open-million-story": millionAsStory,
   "open-foreign-million": foreignMillion,
   "start-to-cluster": startToCluster,
+  "start-commands": shortCommands,
   "live-5000": liveMinute,
   "html-page": htmlPage,
   "report-page": reportPage,

@@ -1,5 +1,4 @@
 /** The window under a real lab in a real browser: how soon an event is seen, and whether drawing keeps up. */
-import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { WebSocket } from "ws";
 import { connectToLab } from "../../main/web/connect.ts";
@@ -76,47 +75,6 @@ export async function eventToScreen(): Promise<void> {
     target: 80,
     better: "lower",
     detail: { p50ms: Math.round(median(samples)), worst: Math.round(Math.max(...samples)) },
-  });
-}
-
-const command = join(import.meta.dirname, "../../main/start.mjs");
-
-/** From the command to a window in which five nodes are drawn. The browser runs already, as a person's does. */
-export async function startToCluster(): Promise<void> {
-  const browser = await launchBrowser();
-  const times: number[] = [];
-  try {
-    for (let round = 0; round < 6; round++) {
-      const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-      const start = performance.now();
-      await withShownLab(
-        ["--pace=slow", "--load=0"],
-        async (url) => {
-          await page.goto(url, { waitUntil: "commit" });
-          await page.waitForFunction(() => {
-            const starts = window.__lightcone?.events().filter(({ name }) => name === "start");
-            const cluster = document.querySelector('[data-part="cluster"]')?.textContent ?? "";
-            return starts?.length === 5 && cluster.includes("5") && !cluster.includes("starting");
-          });
-          await page.evaluate(() => new Promise(requestAnimationFrame));
-          times.push(Math.round(performance.now() - start));
-        },
-        { entry: command, opensBrowser: process.platform === "linux" },
-      );
-      await page.close();
-    }
-  } finally {
-    await browser.close();
-  }
-  // The first start of a build has no compiled code to load.
-  const [first, ...later] = times;
-  report({
-    bench: "start-to-cluster",
-    value: median(later),
-    unit: "ms",
-    target: 2_000,
-    better: "lower",
-    detail: { first: first!, later },
   });
 }
 

@@ -10,24 +10,11 @@ import type { Readable } from "node:stream";
 import { parseArgs } from "node:util";
 import { parseBytes } from "../../../shared/text/size.ts";
 import { nodeProgram } from "../../files/installation.ts";
+import { Guard } from "../../lab/processes/guard.ts";
 import { printJson, tell, tellLines } from "../../terminal/print.ts";
 import { type Ending, failureOf, interrupts } from "./failure.ts";
 import { heapFlags } from "./memory.ts";
 import { type Supervision, supervisionVariable } from "./supervised.ts";
-
-export const givesVerdict = ([command = ""]: readonly string[]): boolean =>
-  [
-    "check",
-    "check-store",
-    "compare",
-    "explore",
-    "hunt",
-    "maelstrom",
-    "merge-check",
-    "run",
-    "simulate",
-    "validate",
-  ].includes(command);
 
 /** A child that ends with one of these codes has said why. */
 const explainedCodes = [2, 3, 4, 130];
@@ -48,11 +35,7 @@ export async function supervise(entry: string, args: string[]): Promise<number> 
   const { memoryBytes, isJson, isBatch } = flagsIn(args);
   // The exit code must also be right when nothing can be printed.
   for (const stream of [process.stdout, process.stderr]) stream.on("error", () => undefined);
-  const ending = await runChild(entry, args, {
-    parent: process.pid,
-    isCheck: args[0] === "check",
-    memoryBytes,
-  });
+  const ending = await runChild(entry, args, { memoryBytes });
   const { code, announced } = ending;
   if (code !== null && (code === announced || explainedCodes.includes(code))) return code;
   const { cause, advice } = failureOf(ending, args[0]!, memoryBytes);
@@ -68,11 +51,14 @@ export async function supervise(entry: string, args: string[]): Promise<number> 
 }
 
 function runChild(entry: string, args: string[], supervision: Supervision): Promise<Ending> {
-  const { isCheck, memoryBytes } = supervision;
+  const { memoryBytes } = supervision;
+  const isCheck = args[0] === "check";
   const { promise, resolve } = Promise.withResolvers<Ending>();
   // On Windows, the terminal signals every process itself, and a signal from here would end the child at once.
   for (const signal of interrupts)
     process.on(signal, () => process.platform === "win32" || child.kill(signal));
+  // A check blocks its main thread, so it would not notice that this process was killed.
+  const guard = isCheck ? new Guard(null) : null;
   const child = fork(entry, args, {
     execPath: nodeProgram(process.platform),
     execArgv: [...process.execArgv, ...(memoryBytes === null ? [] : heapFlags(memoryBytes))],
@@ -80,6 +66,8 @@ function runChild(entry: string, args: string[], supervision: Supervision): Prom
     // The other commands need the terminal for their progress and their questions.
     stdio: ["inherit", "inherit", isCheck ? "pipe" : "inherit", "ipc"],
   });
+  if (child.pid !== undefined) guard?.watch([child.pid]);
+  child.on("exit", () => guard?.close());
   const isFull = child.stderr ? relayUntilFull(child.stderr) : () => false;
   let announced: number | null = null;
   child.on("message", (message) => {

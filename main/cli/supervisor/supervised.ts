@@ -1,14 +1,10 @@
 /** The child's side of ./supervise.ts: it announces its exit code, and ends with its supervisor. */
 import { join } from "node:path";
-import { Worker } from "node:worker_threads";
 
 export const supervisionVariable = "LIGHTCONE_SUPERVISION";
 
 export interface Supervision {
-  /** The process id of the supervisor. */
-  readonly parent: number;
-  /** A check blocks its main thread, so it needs ./watchdog.ts. */
-  readonly isCheck: boolean;
+  /** The value of `check --memory`, which ./watchdog.ts enforces. */
   readonly memoryBytes: number | null;
 }
 
@@ -27,7 +23,10 @@ export function joinSupervisor(): boolean {
   process.on("disconnect", die);
   process.channel?.unref();
   const workerData = JSON.parse(given) as Supervision;
-  if (workerData.isCheck) new Worker(join(import.meta.dirname, "check-watchdog.js"), { workerData }).unref();
+  if (workerData.memoryBytes !== null) {
+    const { Worker } = process.getBuiltinModule("node:worker_threads");
+    new Worker(join(import.meta.dirname, "check-watchdog.js"), { workerData }).unref();
+  }
   return true;
 }
 

@@ -4,7 +4,7 @@ import { join, resolve } from "node:path";
 import { reportLines } from "../../../shared/report/lines.ts";
 import type { CommandFacts } from "../../../shared/report/run.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
-import { runFiles } from "../../scenario/run-files.ts";
+import { runFiles } from "../../scenario/run-file-names.ts";
 import { type FinishedRun, reportOfRun } from "../../scenario/run-folder.ts";
 import { makeDirectory } from "../../storage/make-directory.ts";
 import type { NamedScenario } from "../kind-playing.ts";

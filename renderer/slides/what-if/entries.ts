@@ -9,7 +9,6 @@ import {
   nameOfSend,
   sendsAround,
 } from "../../../shared/pictures/slides/what-if/aims.ts";
-import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { formatDuration } from "../../../shared/scenario/phrases.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
 import type { WhatIf } from "../../../shared/scenario/schema/what-if.ts";
@@ -28,8 +27,8 @@ interface Basis {
 
 function basisOf({ recorded, tried }: Slides, isChanged: boolean): Basis {
   if (tried === null) {
-    const { deck, source, eventLog } = recorded!;
-    const scenario = deck.lesson?.scenario ?? parseScenario(source.text, source.file);
+    const { deck, readScenario, eventLog } = recorded!;
+    const scenario = deck.lesson?.scenario ?? readScenario();
     return { scenario, eventLog: eventLog!, whatIfs: [] };
   }
   const { scenario, left, right, whatIfs } = tried.runs;

@@ -23,7 +23,7 @@ const program = `
 
 let dir: string;
 const build = (word: string) =>
-  writeFileSync(join(dir, "bundle.cjs"), zstdCompressSync(`exports.word = () => "${word}";`));
+  writeFileSync(join(dir, "bundle.cjs"), zstdCompressSync(`(exports) => (exports.word = () => "${word}");`));
 const cacheFile = () => join(dir, globSync("lightcone-*", { cwd: dir })[0]!);
 
 /** In a new process, because V8 remembers what it has compiled. */
@@ -52,13 +52,13 @@ it("uses the same cache for a program that has another path at each start", () =
 });
 
 it("keeps only the newest caches", () => {
-  for (let day = 1; day <= 20; day++) {
+  for (let day = 1; day <= 60; day++) {
     writeFileSync(join(dir, `lightcone-${day}`), "");
     utimesSync(join(dir, `lightcone-${day}`), day * 86_400, day * 86_400);
   }
   build("two");
   expect([start(), start()]).toEqual(["two compiled", "two cached"]);
-  expect(globSync("lightcone-*", { cwd: dir })).toHaveLength(8);
+  expect(globSync("lightcone-*", { cwd: dir })).toHaveLength(48);
 });
 
 it("ignores a cache that is damaged or empty, or cannot be written", () => {

@@ -8,7 +8,7 @@ import { Inquiry } from "../../../shared/explain/explanation.ts";
 import { describePair } from "../../../shared/explain/causes/pair.ts";
 import { explainPath } from "../../../shared/explain/causes/path.ts";
 import { findingsOf, questionsAbout } from "../../../shared/explain/causes/questions.ts";
-import { explainCheck } from "../../../shared/explain/causes/verdict.ts";
+import { explainCheck } from "../../../shared/explain/causes/check.ts";
 import { finish } from "../../../shared/work.ts";
 import { type Detail, labLane, type TraceEvent } from "../../../shared/trace/event.ts";
 import { standingFaults } from "../../../shared/trace/faults.ts";

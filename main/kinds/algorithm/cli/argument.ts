@@ -2,11 +2,8 @@
 import { statSync } from "node:fs";
 import { badInput } from "../../../../shared/contract/errors.ts";
 import { infoOf } from "../../../../shared/kinds/algorithm/info.ts";
-import {
-  defaultScenario,
-  type Variant,
-  variantSchema,
-} from "../../../../shared/kinds/algorithm/scenario/default.ts";
+import { defaultScenario, type Variant } from "../../../../shared/kinds/algorithm/scenario/default.ts";
+import { variantSchema } from "../../../../shared/kinds/algorithm/scenario/variant.ts";
 import { shippedAlgorithm } from "../../../../shared/kinds/algorithm/shipped.ts";
 import { parseScenario, ScenarioError } from "../../../../shared/scenario/parse.ts";
 import { isAlgorithmFile } from "../../../../shared/text/code-file.ts";

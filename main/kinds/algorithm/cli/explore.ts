@@ -22,7 +22,7 @@ import { memorySize, timeLimit, wholeNumber } from "../../../cli/typed-values.ts
 import { shellWord } from "../../../files/path.ts";
 import { usableCores } from "../../../hunt/cores.ts";
 import { codeFlag } from "../../../hunt/describe-gap.ts";
-import { runFiles } from "../../../scenario/run-files.ts";
+import { runFiles } from "../../../scenario/run-file-names.ts";
 import { simulatedRun } from "../../../scenario/run-folder.ts";
 import { print, printJson, StatusLine } from "../../../terminal/print.ts";
 import { onInterrupts } from "../../../worker/interrupts.ts";

@@ -16,7 +16,7 @@ import { shellWord } from "../../../files/path.ts";
 import { kindSettingsOf } from "../../hosts.ts";
 import { ProgramBackend } from "../lab/backend.ts";
 import { type RealRunResult, runScenario } from "../../../scenario/real-run.ts";
-import { runFiles } from "../../../scenario/run-files.ts";
+import { runFiles } from "../../../scenario/run-file-names.ts";
 import { type LeftRun, realRun } from "../../../scenario/run-folder.ts";
 import { exitCodes, runLines, terminalColumns } from "../../../cli/report.ts";
 import { print, printJson, tell } from "../../../terminal/print.ts";

@@ -11,7 +11,7 @@ import { clusterNodes, type CommandParams } from "../../../contract/contract.ts"
 import { badInput } from "../../../contract/errors.ts";
 import { parsedOrRefused } from "../../../contract/handlers.ts";
 import { withoutAbsent } from "../../../fields.ts";
-import { variantSchema } from "../scenario/default.ts";
+import { variantSchema } from "../scenario/variant.ts";
 import { listed } from "../../../text/listed.ts";
 import type { LabEventDetails } from "../../../trace/names.ts";
 import { type PaceTimers, travelMsMax } from "../../../lab/pacer.ts";

@@ -2,23 +2,14 @@
  * The scenario of an algorithm that is run without one: all its actions, the faults that fit its assumptions, and all
  * its properties.
  */
-import { z } from "zod";
+import type { z } from "zod";
 import { nodesOf } from "../members.ts";
-import { algorithmSettings } from "../settings.ts";
 import type { AlgorithmInfo } from "../types.ts";
 import { withoutAbsent } from "../../../fields.ts";
 import type { FaultKind } from "../../../scenario/schema.ts";
-import { count } from "../../../scenario/schema/terms.ts";
 import { yamlOf } from "../../../scenario/write/yaml.ts";
+import type { variantSchema } from "./variant.ts";
 
-/** What a user may change for one run or hunt, such as an assumption that is taken away. */
-export const variantSchema = algorithmSettings.extend({
-  nodes: z.union([z.number().int().min(1).max(1_000), z.array(z.string()).min(1)]).optional(),
-  maxDelay: z.number().min(1).nullable().optional(),
-  crashes: count.optional(),
-  restarts: z.boolean().optional(),
-  traitors: count.optional(),
-});
 export type Variant = z.infer<typeof variantSchema>;
 
 /** Without an assumption about time, a message at rest takes up to this long. */
