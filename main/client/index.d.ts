@@ -767,6 +767,7 @@ export type CommandParams = {
   };
   /** Ends this cluster and its session, and starts an earlier cluster again with its data, in a new session. */
   "cluster.resume": { cluster: string; allowCode?: readonly string[] | undefined };
+  /** Deletes a key through a node. */
   "data.delete": {
     n?: number | undefined;
     r?: number | undefined;
@@ -781,6 +782,7 @@ export type CommandParams = {
     node: string;
     key: string;
   };
+  /** Reads a key through a node, and returns its `values` and their `context`. */
   "data.get": {
     n?: number | undefined;
     r?: number | undefined;
@@ -792,6 +794,7 @@ export type CommandParams = {
     node: string;
     key: string;
   };
+  /** Writes a value through a node. */
   "data.put": {
     n?: number | undefined;
     r?: number | undefined;
@@ -874,7 +877,9 @@ export type CommandParams = {
    * It contains as many events as belong together.
    */
   "events.piece": { session: string; before?: number | undefined; at?: number | undefined };
+  /** Stops the running hunt. */
   "hunt.cancel": Record<string, never>;
+  /** Lists the hunts that `hunt.open` can open. */
   "hunt.list": Record<string, never>;
   /** Puts a hunt from the disk into the state: a merged one, a plain one, or the folder with its shards. */
   "hunt.open": { path: string };
@@ -888,9 +893,11 @@ export type CommandParams = {
   };
   /** Lists the kinds of node that a new cluster can have. The first is the default. */
   "kind.list": Record<string, never>;
+  /** Returns the lab's state: its cluster, nodes, links, load and session. */
   "lab.state": Record<string, never>;
   /** Real servers only: resets the TCP connections that carry bytes on a link. A missing end means every node. */
   "link.reset": { from?: string | undefined; to?: string | undefined };
+  /** Changes one direction of a link, for example its latency or loss. */
   "link.set": {
     from: string;
     to: string;
@@ -925,6 +932,7 @@ export type CommandParams = {
       bandwidth?: number | null | undefined;
     };
   };
+  /** Starts or stops the background load. */
   "load.set": { running: boolean; opsPerSecond?: number | undefined };
   /** `from` now compares the keys that both nodes own, and repairs differences. */
   "merkle.compare": { from: string; to: string };
@@ -933,6 +941,7 @@ export type CommandParams = {
    * it writes some first. All its keys begin with "demo-".
    */
   "merkle.differ": { from: string; to: string };
+  /** Starts one more node, and returns its name. */
   "node.add": Record<string, never>;
   /**
    * Sends a request that the node's kind defines, such as `{ kind: "state", key: "x" }` to a register. A program
@@ -940,7 +949,9 @@ export type CommandParams = {
    * For real servers it is `{ kind, key, value }`: an operation of the driver, from a client at that node.
    */
   "node.call": { node: string; request: { [x: string]: unknown; kind: string } };
+  /** Ends a node at once, as SIGKILL does. Its data stays. */
   "node.kill": { node: string };
+  /** Freezes a node until `node.resume`. */
   "node.pause": { node: string };
   /** Lists the records of one file or table of the log in their order. `StorageView.log.segments` has the names. */
   "node.records": {
@@ -969,7 +980,9 @@ export type CommandParams = {
         }
       | undefined;
   };
+  /** Lets a paused node go on. */
   "node.resume": { node: string };
+  /** Ends a node gracefully. A node of the store hands over its keys first. */
   "node.stop": { node: string };
   /** Describes a node's storage. If the node does not run, its files are read and not changed. */
   "node.storage": { node: string };
@@ -1001,7 +1014,9 @@ export type CommandParams = {
   "raft.voters": { group?: number | undefined; nodes: string[] | null };
   /** Ends the message rules with this name, such as those of `merkle.differ`. */
   "rule.end": { name: string };
+  /** Stops the running scenario. */
   "scenario.cancel": Record<string, never>;
+  /** Lists the scenarios that the lab can start. */
   "scenario.list": Record<string, never>;
   /**
    * Adds a file to the list until the lab ends, in place of an earlier one with this name. `content` is in base64. The
@@ -1016,7 +1031,10 @@ export type CommandParams = {
   };
   /** Simulates a scenario without showing it, and returns the id of its recording. */
   "scenario.record": { scenario: string; seed: number; allowCode?: readonly string[] | undefined };
-  /** Without `world`, it is played from its recording, or else simulated if it can be. */
+  /**
+   * Runs a scenario beside the running cluster. Its progress is in the state. Without `world`, it is played from its
+   * recording, or else simulated if it can be.
+   */
   "scenario.start": {
     scenario: string;
     world?: "real" | "recorded" | "simulated" | undefined;
@@ -1035,7 +1053,9 @@ export type CommandParams = {
    * that was imported before is not copied again: the answer is the earlier copy, with its notes.
    */
   "session.import": { path: string; reuse?: boolean | undefined; checkLater?: boolean | undefined };
+  /** Lists the recordings. */
   "session.list": Record<string, never>;
+  /** Opens a recording, and returns its description. */
   "session.open": { session: string; checkLater?: boolean | undefined };
   /** Saves the recording so far under a name. Recording continues. */
   "session.save": { name: string };
@@ -1049,6 +1069,7 @@ export type CommandParams = {
   "snapshot.restore": { id: string };
   "snapshot.take": Record<string, never>;
   "snapshot.verify": { id: string };
+  /** Stops the measurement. */
   "speed.cancel": Record<string, never>;
   /** Measures one node against several, on clusters of its own. Progress and results are in the state. */
   "speed.start": { nodes?: number[] | undefined; seconds?: number | undefined };

@@ -77,7 +77,9 @@ export const noAnnotations: Annotations = {
 
 /** Both commands return all annotations of the session. */
 export const annotationSchemas = {
+  /** Returns the notes that people have added to a session. */
   "annotations.get": z.object({ session: z.string() }),
+  /** Changes the notes of a session. */
   "annotations.change": z.object({ session: z.string(), ...changeSchema.shape }),
 } as const;
 

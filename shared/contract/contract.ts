@@ -113,6 +113,7 @@ const linkPair = { from: nodeIdSchema, to: nodeIdSchema };
 
 /** The parameters of every command. */
 export const commandSchemas = {
+  /** Returns the lab's state: its cluster, nodes, links, load and session. */
   "lab.state": empty,
   /** Lists the kinds of node that a new cluster can have. The first is the default. */
   "kind.list": empty,
@@ -167,9 +168,13 @@ export const commandSchemas = {
   "cluster.resume": cluster.extend({ allowCode: allowCodeSchema }),
   /** Deletes the data of a cluster that does not run. Its recordings stay. This cannot be undone. */
   "cluster.delete": cluster,
+  /** Ends a node at once, as SIGKILL does. Its data stays. */
   "node.kill": node,
+  /** Freezes a node until `node.resume`. */
   "node.pause": node,
+  /** Lets a paused node go on. */
   "node.resume": node,
+  /** Ends a node gracefully. A node of the store hands over its keys first. */
   "node.stop": node,
   /** Starts a node. If it is running, it is killed first. `clock: "lose"` starts it without its clock. */
   "node.restart": z.object({
@@ -190,6 +195,7 @@ export const commandSchemas = {
    * With null, no fault reaches them.
    */
   "clients.locate": z.object({ node: nodeIdSchema.nullable() }),
+  /** Starts one more node, and returns its name. */
   "node.add": empty,
   /** Removes a node from the cluster and from the lab. If it is running, it leaves gracefully first. */
   "node.remove": node,
@@ -213,6 +219,7 @@ export const commandSchemas = {
   "disk.copy": z.object({ node: nodeIdSchema, label: diskLabelSchema.optional() }),
   /** Replaces the data directory of a node that is not running with a copy. The replaced directory is set aside. */
   "disk.putBack": z.object({ node: nodeIdSchema, label: diskLabelSchema }),
+  /** Changes one direction of a link, for example its latency or loss. */
   "link.set": z.object({ ...linkPair, settings: linkSettingsSchema.partial() }),
   /** Changes several links in the same way. Undo takes this back in one step. */
   "links.set": z.object({
@@ -237,14 +244,18 @@ export const commandSchemas = {
   "partition.heal": z.object({ all: z.boolean().optional() }),
   /** Ends the message rules with this name, such as those of `merkle.differ`. */
   "rule.end": z.object({ name: z.string() }),
+  /** Takes back the last action that can be undone. */
   undo: empty,
+  /** Writes a value through a node. */
   "data.put": z.object({
     node: nodeIdSchema,
     key: keySchema,
     value: textSchema,
     ...written,
   }),
+  /** Reads a key through a node, and returns its `values` and their `context`. */
   "data.get": z.object({ node: nodeIdSchema, key: keySchema, ...asked }),
+  /** Deletes a key through a node. */
   "data.delete": z.object({ node: nodeIdSchema, key: keySchema, ...written }),
   /** `from` now compares the keys that both nodes own, and repairs differences. */
   "merkle.compare": z.object(linkPair),
@@ -253,16 +264,20 @@ export const commandSchemas = {
    * it writes some first. All its keys begin with "demo-".
    */
   "merkle.differ": z.object(linkPair),
+  /** Starts or stops the background load. */
   "load.set": z.object({ running: z.boolean(), opsPerSecond: loadRate.optional() }),
   /**
    * Sets slow motion or real speed for the running cluster and all later ones. Resolves when every node has changed its
    * pace.
    */
   "pace.set": z.object({ pace: z.enum(paces) }),
+  /** Writes a note into the recording. */
   note: z.object({ text: z.string().min(1).max(1000) }),
+  /** Lists the recordings. */
   "session.list": empty,
   /** Saves the recording so far under a name. Recording continues. */
   "session.save": z.object({ name: z.string().min(1).max(100) }),
+  /** Opens a recording, and returns its description. */
   "session.open": session.extend({ checkLater }),
   /** Returns the scenario or sketch that a session was made from, or null. */
   "session.source": session,

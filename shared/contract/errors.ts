@@ -1,18 +1,29 @@
 /** The error that windows, tests and the command line get from the lab. */
 
 export const labErrorCodes = [
+  /** A parameter, or a file that it names, is wrong. */
   "bad_input",
+  /** The cluster has no node of that name. */
   "unknown_node",
+  /** The lab has no recording with that id. */
   "unknown_session",
+  /** The command is not possible in the present state of the node or the lab. */
   "wrong_state",
+  /** The file is damaged, or is not a session. */
   "bad_session_file",
+  /** A newer version of Lightcone has written the data. */
   "newer_version",
   /** Only 0.4.0 answers with this code; it is a `reason` now. It stays so that programs which name it compile. */
   "unsupported_format",
+  /** A port that the lab needs is taken. */
   "port_in_use",
+  /** A node could not start, or could not leave. */
   "node_failed",
+  /** There is no connection to the lab or the node. */
   "unreachable",
+  /** No answer came in time. */
   "timed_out",
+  /** The lab or a node has refused. A node's error without a code in this list gets this one. */
   "refused",
   /** A strong write found another value or version than it expected. */
   "compare_failed",
@@ -20,6 +31,7 @@ export const labErrorCodes = [
   "not_leader",
   /** A file mentions code, and the user has not agreed to run it. The message names the code. */
   "needs_agreement",
+  /** An unexpected failure of the lab or a node. */
   "internal",
 ] as const;
 export type LabErrorCode = (typeof labErrorCodes)[number];

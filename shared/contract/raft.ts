@@ -13,7 +13,9 @@ export const raftSchemas = {
   "raft.campaign": ofGroup.extend({ node: nodeIdSchema }),
   /** Pins the voters. With null, the cluster chooses them again. */
   "raft.voters": ofGroup.extend({ nodes: z.array(nodeIdSchema).min(1).max(9).nullable() }),
+  /** Kills the node that leads now. */
   "raft.killLeader": ofGroup,
+  /** Cuts off the node that leads now. */
   "raft.isolateLeader": ofGroup,
 } as const;
 

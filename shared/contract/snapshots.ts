@@ -8,8 +8,11 @@ export const epochOfSnapshot = (id: string): number => Number.parseInt(id);
 const named = z.object({ id: z.string().regex(snapshotIdPattern, "must be like 3-9f2c41d0") });
 
 export const snapshotSchemas = {
+  /** Takes a snapshot of the whole cluster. */
   "snapshot.take": z.object({}),
+  /** Lists the cluster snapshots. */
   "snapshot.list": z.object({}),
+  /** Checks that all parts of a snapshot are there and undamaged. */
   "snapshot.verify": named,
   /** Copies all parts into the lab's data folder. From there, the snapshot can be restored into any cluster. */
   "snapshot.collect": named,
@@ -17,7 +20,9 @@ export const snapshotSchemas = {
   "snapshot.delete": named,
   /** Begins a restore. `snapshot.progress` says how it ends. */
   "snapshot.restore": named,
+  /** Says how far the restore is. */
   "snapshot.progress": z.object({}),
+  /** Stops the restore. What it has written stays. */
   "snapshot.cancel": z.object({}),
 } as const;
 

@@ -6,6 +6,7 @@ const id = z.string().min(1).max(100);
 export const sqlSchemas = {
   /** Runs one statement that only reads. With an `id` of the caller's choice, it can be cancelled. */
   "sql.query": z.object({ session: z.string(), sql: z.string().min(1).max(100_000), id: id.optional() }),
+  /** Stops the query with this `id`. */
   "sql.cancel": z.object({ id }),
 } as const;
 

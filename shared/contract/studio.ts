@@ -150,6 +150,7 @@ export const allowCodeSchema = z.array(z.string().max(10_000)).max(1_000).readon
 const allowCode = allowCodeSchema;
 
 export const studioSchemas = {
+  /** Lists the scenarios that the lab can start. */
   "scenario.list": z.object({}),
   /**
    * Adds a file to the list until the lab ends, in place of an earlier one with this name. `content` is in base64. The
@@ -165,8 +166,10 @@ export const studioSchemas = {
       .max(100)
       .optional(),
   }),
-  /** Runs a scenario beside the running cluster. Its progress is in the state. */
-  /** Without `world`, it is played from its recording, or else simulated if it can be. */
+  /**
+   * Runs a scenario beside the running cluster. Its progress is in the state. Without `world`, it is played from its
+   * recording, or else simulated if it can be.
+   */
   "scenario.start": z.object({
     scenario,
     world: z.enum(worlds).optional(),
@@ -175,15 +178,19 @@ export const studioSchemas = {
   }),
   /** Simulates a scenario without showing it, and returns the id of its recording. */
   "scenario.record": z.object({ scenario, seed, allowCode }),
+  /** Stops the running scenario. */
   "scenario.cancel": z.object({}),
   /** Tries every seed of the range on simulated clusters and collects failures, until it is cancelled. */
   "hunt.start": z.object({ scenario, from: seed, to: seed, stopAtFirst: z.boolean().optional(), allowCode }),
+  /** Stops the running hunt. */
   "hunt.cancel": z.object({}),
+  /** Lists the hunts that `hunt.open` can open. */
   "hunt.list": z.object({}),
   /** Puts a hunt from the disk into the state: a merged one, a plain one, or the folder with its shards. */
   "hunt.open": z.object({ path: z.string().min(1).max(10_000) }),
   /** Measures one node against several, on clusters of its own. Progress and results are in the state. */
   "speed.start": speedPlanSchema,
+  /** Stops the measurement. */
   "speed.cancel": z.object({}),
 } as const;
 

@@ -123,6 +123,7 @@ export type HistoryWish = z.infer<typeof historyWishSchema>;
 const transfer = z.object({ transfer: z.string() });
 
 export const transferSchemas = {
+  /** Begins an import, check or export, and returns the id that the other `transfer` commands take. */
   "transfer.begin": z.object({}),
   /** Appends a piece, in base64, to a file for an import or a check. Files are numbered from 0. */
   "transfer.write": transfer.extend({ file: z.number().int().min(0), name: z.string(), piece: z.string() }),

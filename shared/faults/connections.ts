@@ -26,7 +26,7 @@ export const answerLossSchema = z.strictObject({
   share: share
     .optional()
     .describe(
-      "The share of these answers that is lost: 1 by default. 0 ends the losses with this from and to.",
+      "The share of these answers that is lost: 1 by default. 0 ends an earlier fault with the same `from` and `to`.",
     ),
   times: z.number().int().min(1).optional().describe("It ends after so many lost answers."),
   as: z

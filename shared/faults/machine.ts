@@ -38,7 +38,9 @@ const diskSchema = z.strictObject({
     ),
   fail: failureSchema
     .optional()
-    .describe("One operation of the disk fails, or all operations from then on until the process ends."),
+    .describe(
+      "The `nth` write, sync or rename fails, as `operation` says. With `lasts: always` instead of `once`, all later ones fail too, until the process ends.",
+    ),
   tear: z
     .boolean()
     .optional()

@@ -42,7 +42,7 @@ export const ruleSchema = z.strictObject({
     .int()
     .min(1)
     .optional()
-    .describe("On how many. By default one with nth, and otherwise all."),
+    .describe("How many messages it affects. By default all, or one if `nth` is given."),
   by: duration.optional().describe("For delay."),
   name: label.optional().describe("For end-rule."),
 });

@@ -96,7 +96,9 @@ const loadSchema = z.strictObject({
     .min(0)
     .max(100_000)
     .default(20)
-    .describe("Operations per second of all clients together. Only programs take 0."),
+    .describe(
+      "Operations per second of all clients together. 0 means no requests, and is only for programs.",
+    ),
   for: duration.describe("How long the load lasts."),
   minOperations: z
     .number()
@@ -208,7 +210,9 @@ export const scenarioSchema = z.strictObject({
     clocks: z
       .enum(["durable", "memory"])
       .default("durable")
-      .describe('"memory": the clock is lost in every crash.'),
+      .describe(
+        '"memory": a crash loses the vector clock. `storage.clocks` says where a durable one is kept.',
+      ),
     storage: storageSettingsSchema
       .strict()
       .partial()
@@ -245,13 +249,15 @@ export const scenarioSchema = z.strictObject({
         .describe("The average time between two faults. For real servers, by default 2 s."),
       longest: duration
         .optional()
-        .describe("How long a fault may last. By default, three times as long as every."),
+        .describe("How long a fault may last. By default, three times the value of `every`."),
       kinds: z
         .number()
         .int()
         .min(1)
         .optional()
-        .describe("Each run uses this many of the kinds, chosen by its seed. So rare kinds meet more often."),
+        .describe(
+          "Each run uses only this many of the `faults`, chosen by its seed, so that these coincide more often (swarm testing).",
+        ),
       crashes: z
         .number()
         .int()
@@ -273,7 +279,9 @@ export const scenarioSchema = z.strictObject({
     .describe(
       "How long the run continues after the storm, so that the cluster can recover. For programs and real servers, the wait before the final reads: by default 10 s for a program whose nodes may lag behind, and 2 s for real servers.",
     ),
-  planned: plannedSchema.optional(),
+  planned: plannedSchema
+    .optional()
+    .describe("Faults and operations at fixed times. The minimiser writes them."),
   steps: z.array(stepSchema).max(10_000).default([]),
   whatIf: z
     .array(whatIfSchema)

@@ -50,8 +50,8 @@ export const nodeEvents = {
     ...holdings,
   },
   /**
-   * The node's state, for a lab that has missed events (./present.ts). The last three fields are the store's: the nodes
-   * that own keys, and those that do not yet or any more.
+   * The node's state, for a lab that has missed events (./present.ts). `onRing` are the nodes of the store that own
+   * keys, and `offRing` those that do not yet or any more.
    */
   present: {
     ...holdings,
@@ -110,9 +110,9 @@ export const nodeEvents = {
   },
   /** op internal: a connection was refused because the other side did not prove the cluster's secret, or differs in version. */
   stranger: { from: text, reason: text },
-  /** A message of a kind that names its versions, as in "stored". */
+  /** A message has left. It has `version` and `value` if the kind names its versions, as in "stored". */
   send: { version: optional(text), value: optional(text) },
-  /** `reason` is "blocked", "loss", "rule", "hand" or "unreachable". `rule` is the name of the rule, if it has one. */
+  /** A message did not arrive. `reason` is "blocked", "loss", "rule", "hand" or "unreachable". `rule` names the rule. */
   lost: { reason: text, rule: optional(text) },
 };
 export type NodeEventDetails = WrittenDetails<typeof nodeEvents>;
@@ -156,7 +156,7 @@ export const labEvents = {
   cluster: {
     name: text,
     nodes: texts,
-    /** These three are absent for the store, which has every feature. */
+    /** `kind`, `features` and `settings` are absent for the store, which has every feature. */
     kind: optional(text),
     features: optional(texts),
     settings: optional(jsonObject),
@@ -164,7 +164,7 @@ export const labEvents = {
     algorithm: optional(jsonObject),
     /** For real servers: their `SystemInfo`. */
     system: optional(jsonObject),
-    /** These five are present only for the store. */
+    /** Only for the store, like `n`, `r`, `w` and `virtualNodes`. */
     preset: optional(text),
     n: optional(number),
     r: optional(number),
@@ -181,8 +181,11 @@ export const labEvents = {
     /** Settings of storage that were chosen. */
     storage: optional(jsonObject),
   },
+  /** The lab has added a node to the cluster. */
   "node-added": { node: text, address: text },
+  /** The lab has removed a node. */
   "node-removed": { node: text },
+  /** A node's process has started. */
   "node-started": { node: text, pid: number, life: number, clockStore: text },
   /**
    * In a joined cluster, in place of "node-started": the lab hears the node from now on, for the first time or again.
@@ -206,13 +209,15 @@ export const labEvents = {
    * "link" and "heal" that follow say which.
    */
   "lease-ended": { node: text },
-  /** These are acts of the lab, recorded before they are carried out. A node of a joined cluster has no `pid`. */
+  /** The lab kills a node. Its acts are recorded before they are carried out. */
   kill: { node: text, pid: number },
-  /** `expected` is false when somebody else stopped or continued the process and the lab noticed it. */
+  /** A node is frozen. `expected` is false when somebody else did that. A node of a joined cluster has no `pid`. */
   pause: { node: text, pid: optional(number), expected: optional(boolean) },
+  /** A paused node goes on. The fields are those of "pause". */
   resume: { node: text, pid: optional(number), expected: optional(boolean) },
+  /** The lab ends a node gracefully. */
   stop: { node: text, pid: number },
-  /** `storage`: the node's settings of storage from now on, if they change. */
+  /** The lab starts a node again. `storage` has its settings of storage from now on, if they change. */
   restart: { node: text, clock: oneOf("keep", "lose"), storage: optional(jsonObject) },
   /** Settings that apply from the next start of the node on. Without `node`, they apply to all nodes. */
   settings: {
@@ -246,7 +251,7 @@ export const labEvents = {
   "disk-copy": { node: text, label: text },
   /** The data directory of a stopped node was replaced by the copy. */
   "old-disk": { node: text, of: text },
-  /** What the operating system reported. `expected` is false when nobody asked for it (killed from another terminal, crashed). */
+  /** A node's process has ended. `expected` is false when the lab did not ask for it, as in a crash. */
   exited: { node: text, code: nullable(number), signal: nullable(text), expected: boolean },
   /** The settings of one ordered link changed. Missing settings mean no fault. */
   link: { from: text, to: text, settings: jsonObject },
@@ -263,9 +268,11 @@ export const labEvents = {
     times: optional(number),
     as: optional(text),
   },
+  /** The faults "lose-answers" with these ids have ended. */
   "end-answer-loss": { ids: list(number) },
-  /** `groups` lists the sides; `cut` every ordered pair "a>b" that is blocked. `id` is repeated by its heal. */
+  /** The network is split. `groups` lists the sides, and `cut` each blocked pair "a>b". Its heal repeats `id`. */
   partition: { id: number, kind: text, groups: list(texts), cut: texts },
+  /** Blocked links work again. */
   heal: {
     id: nullable(number),
     /** Present when message rules ended too. */
@@ -289,9 +296,11 @@ export const labEvents = {
     by: optional(number),
     name: optional(text),
   },
+  /** The message rule of this name has ended. */
   "end-rule": { name: text },
   /** The node's wall clock is wrong by `offset` ms from now on, and by `drift` millionths more. */
   clock: { node: text, offset: number, drift: number },
+  /** The background load was started, stopped or changed. */
   load: { running: boolean, opsPerSecond: number },
   /** Messages travel slowly from now on ("slow"), or as fast as they can ("real"). A session begins at real speed. */
   pace: { pace: text },
@@ -299,7 +308,7 @@ export const labEvents = {
   step: { number, of: number, words: text, show: optional(json) },
   /** The node was told to compare its keys with those of another. */
   compare: { node: text, with: text },
-  /** Only for a request by hand to a node that is paused, or that has other clients because the lab has joined it. */
+  /** The lab has sent a request by hand. It is recorded only if the node is paused, or the cluster is joined. */
   "request-sent": sentRequest,
   /** No answer came for a request that was sent `ms` before. Without `ms`, one that has a "request-sent" was refused. */
   "request-failed": { ...sentRequest, ms: optional(number), error: text },
@@ -334,6 +343,7 @@ export const labEvents = {
     /** See ../explain/stored.ts. */
     explanation: optional(json),
   },
+  /** A note of a person or a scenario. */
   note: { text },
 };
 /** The lab's events about its own requests. They do not act on the cluster. */
@@ -344,7 +354,7 @@ export type LabEventDetails = WrittenDetails<typeof labEvents>;
 export const sketchedEvents = {
   /** The first event, on the lab's lane: the ids of the lanes, and the names that were written for them. */
   sketch: { nodes: texts, names: texts },
-  /** On the lab's lane. */
+  /** On the lab's lane: a node of the sketch crashes. */
   crash: { node: text, line: number },
   /** The name of the send itself, if one was written. A receive has this field too. */
   send: { eventName: text },

@@ -1,4 +1,4 @@
-/** The reference of scenarios is the one that the schema gives, and all its examples can be used. */
+/** The generated references are those that the source gives, and all examples of scenarios can be used. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
@@ -6,10 +6,22 @@ import { parseScenario } from "../../shared/scenario/parse.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
 import { everyFile, sourceOf, textOf } from "../assets/scenarios.ts";
 import { parts } from "../shared/scenario/parts.ts";
-import { descriptionOf, reference } from "./reference.ts";
+import { codeBlocks, guideText, sectionOf } from "./guides/guide.ts";
+import { commandReference } from "./references/commands.ts";
+import { errorReference } from "./references/errors.ts";
+import { eventReference } from "./references/events.ts";
+import { descriptionOf } from "./references/fields.ts";
+import { labCommandReference } from "./references/lab-commands.ts";
+import { scenarioReference } from "./references/scenarios.ts";
 
-it("docs/reference.md is current (UPDATE=1 writes it)", () => {
-  const path = join(import.meta.dirname, "../../docs/reference.md");
+it.each([
+  ["reference.md", scenarioReference],
+  ["commands.md", commandReference],
+  ["lab-commands.md", labCommandReference],
+  ["events.md", eventReference],
+  ["errors.md", errorReference],
+])("docs/%s is current (UPDATE=1 writes it)", (page, reference) => {
+  const path = join(import.meta.dirname, "../../docs", page);
   if (process.env["UPDATE"]) writeFileSync(path, reference);
   expect(readFileSync(path, "utf8")).toBe(reference);
 });
@@ -32,12 +44,11 @@ it.each(Object.entries(parts))(
   },
 );
 
-it("the example of another kind of node in docs/scenarios.md holds", () => {
-  const page = readFileSync(join(import.meta.dirname, "../../docs/scenarios.md"), "utf8");
-  const scenario = parseScenario(
-    /### Other kinds of node[^]*?```yaml\n([^]*?)```/.exec(page)![1]!,
-    "example",
-  );
+it.each([
+  ["Other kinds of node", "scenarios.md"],
+  ["Labels", "reference.md"],
+])("the example under %s in docs/%s holds", (heading, page) => {
+  const scenario = parseScenario(codeBlocks(sectionOf(guideText(page), heading))[0]!.text, "example");
   expect(simulate({ scenario, seed: 1, version: "test", buggify: false, hasher: null }).verdict.verdict).toBe(
     "holds",
   );

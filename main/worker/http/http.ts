@@ -24,34 +24,63 @@ export interface Responder {
 export type ErrorCode = keyof typeof statusOf;
 
 export const statusOf = {
+  /** The path, an option, a header or the body is wrong. */
   bad_input: 400,
+  /** The request's `n`, `r` or `w` is not possible. */
   bad_quorum: 400,
+  /** The context or causal session cannot be used in this cluster. Read again without it. */
   bad_context: 400,
+  /** The node speaks only TLS. Use `https://`. */
   tls_required: 400,
+  /** The access token is missing or unknown. */
   unauthorized: 401,
+  /** The node does not answer this machine, `Host` header or web page. */
   forbidden: 403,
+  /** The access token lacks the right for this request. */
   missing_right: 403,
+  /** The key has no value, or the path names nothing. */
   not_found: 404,
+  /** The cluster has no such member. */
   no_such_member: 404,
+  /** The path does not take this method. */
   method_not_allowed: 405,
+  /** The request did not arrive whole in time. Send it again. */
   request_timeout: 408,
+  /** The request is not possible in the cluster's present state. */
   refused: 409,
+  /** The request is too large, or the key has too many siblings. */
   too_large: 413,
+  /** The node cannot unpack this `Content-Encoding`. Use gzip, or none. */
   unsupported_encoding: 415,
+  /** The path is a WebSocket. */
   upgrade_required: 426,
+  /** An unexpected failure of the node. */
   internal: 500,
+  /** Reserved for a request that the node does not support. */
   not_implemented: 501,
+  /** Too few replicas answered, or no leader took the request. */
   quorum_not_met: 503,
+  /** The node cannot serve this now. Try again, or ask another. */
   unavailable: 503,
+  /** The node is leaving the cluster. Ask another. */
   leaving: 503,
+  /** The node is still reading its log. Try again. */
   replaying: 503,
+  /** The request was not confirmed in time. A write may still take effect. */
   timed_out: 504,
+  /** A strong request with `forward=false` reached a follower. Ask the node in `leader`. */
   not_leader: 421,
+  /** The key does not have the value or version that `if` expects. */
   compare_failed: 412,
+  /** No replica in reach has a write that the session or context names. Try again. */
   not_yet: 503,
+  /** The causal session is too large for a coordinator of an earlier version. */
   session_too_large: 400,
+  /** The value cannot be used, for example by the key's conflict strategy. */
   bad_value: 400,
+  /** The node has too many connections or large requests. Try again later. */
   busy: 503,
+  /** The node has no room for more data. Delete some, or give it a larger heap. */
   out_of_memory: 507,
 } as const;
 

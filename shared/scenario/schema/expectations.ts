@@ -36,7 +36,9 @@ export const expectationSchemas = {
   event: z
     .strictObject({ ...eventMatchSchema.shape, ...numbers })
     .describe("The number of events that match."),
-  order: labels.describe("The labelled events happened in this order: on their node, or in true time."),
+  order: labels.describe(
+    "The labelled events happened in this order. For concurrent events, the lab's clock decides.",
+  ),
   before: labels.describe("Each labelled event happened before the next: a chain of messages leads there."),
   concurrent: labels.describe("No chain of messages leads from one of the labelled events to another."),
   past: z
@@ -81,7 +83,7 @@ export const expectationSchemas = {
       consistency: isolationLevels,
     })
     .describe(
-      'Checks the history of the clients against a model. "kv": each key is linearizable. "list-append": the transactions of append are strictly serializable. "set-full": no node of real servers has lost an element of the set. "workload": the model and the checks in the file of the load. After a load, every node makes final reads, and "valid" needs evidence.',
+      'Checks the history of the clients against any model that knows their operations. The usual ones follow. "kv": each key is linearizable. "list-append": the transactions of append are strictly serializable. "set-full": no node of real servers has lost an element of the set. "workload": the model and the checks in the file of the load. After a load, every node makes final reads, and "valid" needs evidence.',
     ),
   "next-write": z
     .strictObject({ after: label, within: duration })

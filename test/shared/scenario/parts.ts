@@ -10,6 +10,8 @@ import { expectationSchemas } from "../../../shared/scenario/schema/expectations
 export interface Part {
   readonly name: string;
   readonly schema: z.ZodType;
+  readonly requirements: readonly Requirement[];
+  /** For each requirement, the first feature that meets it. */
   readonly needs: readonly Feature[];
   /** As it stands in a file. */
   readonly example: string;
@@ -54,7 +56,14 @@ function partsOf<Name extends string>(
       const isByHand = name in handActions && table === (needs.actionNeeds as object);
       return `${head}${isByHand ? "byHand: true\n" : ""}${usual}${own}`;
     };
-    return { name, schema: schemas[name], needs: table[name].map(usualFeature), example, fileFor };
+    return {
+      name,
+      schema: schemas[name],
+      requirements: table[name],
+      needs: table[name].map(usualFeature),
+      example,
+      fileFor,
+    };
   });
 }
 
@@ -159,6 +168,7 @@ const conditions = partsOf(
 const faults = Object.entries(stormFaults).map(([name, description]): Part => ({
   name,
   schema: z.literal(name).describe(description),
+  requirements: needs.faultNeeds[name as keyof typeof stormFaults],
   needs: needs.faultNeeds[name as keyof typeof stormFaults].map(usualFeature),
   example: `faults: [${name}]`,
   fileFor: (kind) => `${head}${cluster(kind)}storm: { for: 4s, every: 300ms, faults: [${name}] }`,

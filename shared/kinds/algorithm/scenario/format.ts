@@ -25,7 +25,7 @@ const searchField = z
   })
   .optional()
   .describe(
-    "A hunt of an algorithm also searches its single steps, with the actions of `load`, and the crashes and traitors of `storm`. It has one field, `maxDelay`: the longest time that a message takes in milliseconds, or null.",
+    "A hunt of an algorithm also searches the orders in which messages and timers can come, with the actions of `load`, and the crashes and traitors of `storm`. It has one field, `maxDelay`: the longest time that a message takes in milliseconds, or null.",
   );
 
 const actions = {
@@ -39,7 +39,7 @@ const actions = {
   crash: z
     .strictObject({ node: nodeId, sends: count.describe("How many more of its messages leave.") })
     .describe("Makes the node crash between two sends. Its disk has been saved by then."),
-  betray: nodeId.describe("Makes the node a traitor: from now on it uses the file's handlers for one."),
+  betray: nodeId.describe("Makes the node a traitor: from now on it uses the handlers under `traitor`."),
 };
 
 export type AlgorithmAction = ActionOf<typeof actions>;

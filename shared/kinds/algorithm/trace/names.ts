@@ -17,13 +17,17 @@ import {
 } from "../../../trace/schema.ts";
 
 export const algorithmEvents = {
+  /** One of the file's actions begins. */
   action: { action: text, value: optional(json) },
+  /** A timer has fired. */
   timer: { timer: text },
   /** The node is a traitor from now on. */
   traitor: {},
   /** One call of `console.log` in the handler. */
   print: { text, line: number },
+  /** The node has output a value, such as its decision. */
   output: { value: json, text },
+  /** The node's label has changed. */
   label: { text },
   /** The whole state. `handler` is the part of the file that has run, such as "on.ASK". */
   state: { state: record(json), disk: record(json), handler: text, traitor: mark },

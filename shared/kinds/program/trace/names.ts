@@ -25,7 +25,7 @@ const tracedBody = {
 export type TracedBody = Written<typeof tracedBody>;
 
 export const programEvents = {
-  /** The detail of each event of the type "send". A "receive" and a "lost" have no body. `src`: it names another sender. */
+  /** A program has printed a message. Its "receive" or "lost" has no body. `src`: it names another sender. */
   send: { ...tracedBody, src: optional(text) },
   /** The process was started. Each life of a node begins with it. */
   start: {},

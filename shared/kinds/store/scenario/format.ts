@@ -50,7 +50,7 @@ const load = {
   retries: share
     .default(0)
     .describe(
-      "Share of the writes to every other key that have a token and are repeated with it some time later, at any node.",
+      "The share of writes that get an idempotency key, and are sent again later to any node. Only every second key has such writes.",
     ),
   n: quorum.n,
   r: eachTime(quorum.r, "read quorum"),
@@ -67,7 +67,7 @@ const mix = {
     .describe("Reads a strong key, and writes it if it still has that value. For other keys, a put."),
   append: weight
     .optional()
-    .describe("Transactions that append to two strong keys of their own, such as k1-a and k1-c."),
+    .describe("Transactions that append to two strong keys, such as k1-a, which puts and gets do not use."),
 };
 
 const conditions = {
@@ -79,7 +79,7 @@ const conditions = {
   leader: z
     .strictObject({ leader: z.union([z.literal(true), someNode]), group })
     .describe(
-      "This node, one of these, or with true any node leads the group, and has committed an entry of its term.",
+      "A leader has committed an entry of its term. Give its name, a list of possible names, or true for any node.",
     ),
   "caught-up": z
     .strictObject({ "caught-up": z.literal(true) })

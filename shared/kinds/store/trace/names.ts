@@ -36,7 +36,7 @@ export const storeEvents = {
      */
     options: optional(jsonObject),
   },
-  /** The same for a reply. `hash` is the causal hash of the operation. A strong one names its entry, and the key's version. */
+  /** What the store adds to a reply. `hash` is its causal hash. A strong one names its entry, and the key's version. */
   reply: {
     hash: optional(text),
     /** Nodes whose answers the coordinator had counted by then, itself included. */
@@ -75,7 +75,7 @@ export const storeEvents = {
   "hints-dropped": { target: text, keys: texts, reason: oneOf("expired", "left", "outdated") },
   /** op internal: a comparison with `peer` began, over the key ranges both own. Its messages carry the same number. */
   exchange: { exchange: text, peer: text, ranges: texts, reason: oneOf("interval", "command") },
-  /** op internal. `bytes` counts both directions; `everything` is what sending every key would have taken. */
+  /** op internal: a comparison has ended. `bytes` counts both directions; `everything` is the size of all keys. */
   "exchange-ended": {
     exchange: text,
     peer: text,
@@ -124,12 +124,15 @@ export const storeEvents = {
    * null when the epoch came from the node's Raft log. `keys` is the number of its eventual keys.
    */
   "snapshot-cut": { epoch: number, from: nullable(text), keys: number },
-  /** These five are the application's (../broadcast/types.ts). */
+  /** A local event of the lessons' application (../broadcast/types.ts). */
   event: { text, ...stamp },
+  /** The application has made an id from the node's clock. */
   minted: { id: text, ...stamp },
+  /** The application has begun a broadcast. */
   broadcast: { ...broadcast, ...stamp },
-  /** It is received, but not delivered yet. */
+  /** A broadcast is received, but not delivered yet. */
   held: { text, origin: text, number, waitsFor: text },
+  /** A broadcast is delivered to the application. */
   delivered: { ...broadcast, ...stamp, sentWall: number, sentVector: record(number) },
 };
 export type StoreEventDetails = WrittenDetails<typeof storeEvents>;
@@ -175,37 +178,60 @@ export const storeMessages = {
   },
   /** For each key that differs: the digest in the question, and that of the answering side. */
   COMPARED_KEYS: { ...exchangeStep, range: text, differ: record(pair(text, text)), more: optional(number) },
-  /** The states of keys: first those of the asking side; the answer has the ones of which the other side knew more. */
+  /** Carries the asking side's states of keys that differ. */
   REPAIR: { ...exchangeStep, keys: texts },
+  /** Answers REPAIR, with the states of which this side knew more. */
   REPAIRED: { ...exchangeStep, keys: texts },
+  /** Refuses a comparison, because the two nodes see different rings. */
   DECLINE: { ...exchangeStep, reason: oneOf("ring") },
   /**
    * Offers keys that the sender holds but does not own to an owner. They are sent with REPAIR if the owner lacks a
    * write.
    */
   OFFER: { ...exchangeStep, keys: texts },
+  /** Answers OFFER with the keys that the owner needs. */
   WANTED: { ...exchangeStep, keys: texts },
+  /** Probes whether a node is alive. */
   PING: gossip,
+  /** Answers a probe. */
   ACK: gossip,
+  /** Asks a node to probe a third one. */
   PING_REQ: gossip,
+  /** Answers PING_REQ: the third node was silent. */
   NACK: gossip,
+  /** Spreads rumours about members. */
   GOSSIP: gossip,
+  /** Carries all members that the sender knows, and asks for the receiver's. */
   JOIN: { members: texts },
+  /** Answers JOIN. */
   JOIN_REPLY: { members: texts },
+  /** Spreads the nodes' phases on the ring. */
   TOPOLOGY: { epoch: number, records: texts },
+  /** Copies a write to a replica, or to a stand-in for the owner `hintFor`. */
   REPLICATE: { hintFor: optional(text) },
+  /** The replica has stored the write. */
   REPLICATE_ACK: { hintFor: optional(text) },
+  /** Asks a replica for its versions of a key. */
   READ: { insteadOf: optional(text) },
+  /** Answers READ. */
   READ_REPLY: { insteadOf: optional(text) },
+  /** Asks whether these tombstones may be forgotten. */
   REAP_ASK: { keys: texts },
+  /** Answers REAP_ASK. */
   REAP_ANSWER: { keys: texts },
+  /** All members have agreed to forget these tombstones. */
   REAP: { keys: texts },
+  /** Asks whether the clock entries of nodes that left may be forgotten. */
   PRUNE_ASK: { keys: texts },
+  /** Answers PRUNE_ASK. */
   PRUNE_ANSWER: { keys: texts },
+  /** All members have agreed to forget those entries. */
   PRUNE: { keys: texts },
+  /** Updates a node that could not agree to forget, because it holds other states of these keys. */
   CATCH_UP: { keys: texts },
+  /** A direct message of the lessons' application. */
   TELL: { text, ...stamp },
-  /** Its receive has the order and the number; its send has the stamp. */
+  /** A broadcast of the application. Its receive has the order and the number; its send has the stamp. */
   BROADCAST: {
     text,
     order: optional(text),
@@ -215,16 +241,28 @@ export const storeMessages = {
     lamport: optional(number),
     wall: optional(number),
   },
+  /** Gives a broadcast its position in the total order. */
   ORDER: { origin: text, number, position: number },
+  /** Passes a client's request to an owner of its key. */
   FORWARD: {},
+  /** Answers FORWARD. */
   FORWARD_REPLY: {},
+  /** Refuses a request whose sender has missed a change of the ring. */
   STALE: {},
+  /** Carries keys to a new owner. */
   HANDOVER: {},
+  /** Answers HANDOVER. */
   HANDOVER_ACK: {},
+  /** The sender has sent all its keys for a change of the ring. */
   HANDOVER_DONE: {},
+  /** Answers HANDOVER_DONE. */
   HANDOVER_DONE_ACK: {},
+  /** Carries writes that a stand-in has kept. */
   HINTS: {},
+  /** Answers HINTS. */
   HINTS_ACK: {},
+  /** Asks a node about its part of a cluster snapshot. */
   PART_ASK: {},
+  /** Answers PART_ASK. */
   PART_REPLY: {},
 };

@@ -95,6 +95,7 @@ export const raftEvents = {
     action: optional(text),
     options: optional(record(json)),
   },
+  /** The answer to a "raft-request" has left. */
   "raft-reply": { request: text, ok: boolean, error: optional(text) },
 };
 export type RaftEventDetails = WrittenDetails<typeof raftEvents>;
@@ -105,11 +106,17 @@ const logEnd = { ...ofGroup, lastIndex: number, lastTerm: number };
 
 /** The small fields of each message (../raft/types.ts). Instead of entries and proposals, it has their count and their requests. */
 export const raftMessages = {
+  /** Introduces a node's member and charter. */
   RAFT_HELLO: { member: text, charter: nullable(text) },
+  /** Asks whether the receiver would vote for the sender, without raising the term. */
   PRE_VOTE: { ...logEnd, round: number },
+  /** Answers PRE_VOTE. */
   PRE_VOTE_REPLY: { ...ofGroup, round: number, granted: boolean },
+  /** A candidate asks for a vote: RequestVote in the paper. */
   VOTE: { ...logEnd, transfer: boolean },
+  /** Grants or refuses the vote. */
   VOTE_REPLY: { ...ofGroup, granted: boolean },
+  /** The leader sends entries: AppendEntries in the paper. */
   APPEND: {
     ...ofGroup,
     previousIndex: number,
@@ -118,20 +125,36 @@ export const raftMessages = {
     commit: number,
     requests: texts,
   },
+  /** The follower's log equals the leader's up to `match`. */
   APPEND_ACK: { ...ofGroup, match: number },
+  /** The follower lacks the entry before the new ones. */
   APPEND_REJECT: { ...ofGroup, previousIndex: number, hintIndex: number, hintTerm: number },
+  /** The leader shows that it is alive, or confirms its lead for reads. */
   HEARTBEAT: { ...ofGroup, round: number, commit: number },
+  /** Answers HEARTBEAT. */
   HEARTBEAT_ACK: { ...ofGroup, round: number },
+  /** The leader says how far the log is committed. */
   COMMIT: { ...ofGroup, commit: number },
+  /** One chunk of a snapshot, for a follower that is far behind. */
   SNAPSHOT: { ...ofGroup, index: number, number, total: number },
+  /** Asks for the chunk `next`. */
   SNAPSHOT_ACK: { ...ofGroup, transfer: number, next: number },
+  /** The leader hands over, and tells the receiver to start an election. */
   TIMEOUT_NOW: logEnd,
+  /** Refuses TIMEOUT_NOW. */
   NOT_READY: ofGroup,
+  /** Tells a leader or a candidate that its term is over. */
   STALE_TERM: ofGroup,
+  /** Passes clients' writes to the leader. */
   PROPOSE: { ...ofGroup, requests: texts },
+  /** Asks the leader which entry a read must wait for. */
   READ_INDEX: { ...ofGroup, life: number, number },
+  /** Answers READ_INDEX. */
   READ_INDEX_REPLY: { ...ofGroup, life: number, number, index: number },
+  /** Passes an operator's command, such as a transfer, to the leader. */
   STEER: { ...ofGroup, order: text },
+  /** The leader refuses that command. */
   STEER_REFUSED: { ...ofGroup, request: text, why: text },
+  /** The sender was taken for the leader, and does not lead. */
   NOT_LEADER: { ...ofGroup, leader: nullable(text) },
 };

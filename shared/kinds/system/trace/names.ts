@@ -42,6 +42,7 @@ const transfer = {
 };
 
 export const systemEvents = {
+  /** The lab has read bytes that a node sends to another. */
   send: transfer,
   /** On the receiver's lane: the lab has read bytes whose sender it could not find. `first` is the name of a send. */
   "unknown-sender": { ...transfer, first: text },
@@ -61,9 +62,15 @@ export const systemEvents = {
   start: {},
   /** A sample of what the node believes. Recorded when it differs from the last one. Null: it does not answer. */
   role: { role: nullable(text) },
-  /** On the lane of the client's location. The op is "get" for "get" and "read", "delete" for "delete", otherwise "put". */
+  /**
+   * A client begins an operation, on the lane of its location. The op is "get" for "get" and "read", "delete" for
+   * "delete", otherwise "put".
+   */
   request: { client: text, f: text, value: optional(json), size: optional(number) },
-  /** `servedBy`: the node that the client has dialled, when that is not its location. `size`: of a value that was cut. */
+  /**
+   * An operation has ended. `servedBy`: the node that the client has dialled, when that is not its location. `size`: of
+   * a value that was shortened.
+   */
   reply: {
     client: text,
     ok: boolean,

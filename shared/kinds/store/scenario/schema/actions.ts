@@ -50,7 +50,9 @@ const comparisonSchema = z
       read: label.describe("The name of an earlier get. The key must still have its value."),
     }),
   ])
-  .describe("Compare-and-set: the write is carried out only when the strong key is like this.");
+  .describe(
+    "Compare-and-set: the write is carried out only when the strong key has this value or version. With `read`, it must have the value that the get with this `as` has returned.",
+  );
 
 export const readOptions = {
   context: z
@@ -129,7 +131,7 @@ export const storeActions = {
         .describe("Without it, the keys are only read."),
     })
     .describe(
-      "Reads these strong keys in one transaction. A second one adds the word to each, if none has changed. The model list-append checks that.",
+      "Reads these strong keys in one transaction. A second transaction appends `value` to each, if no key has changed meanwhile. The model list-append checks that.",
     ),
   reduce: z
     .strictObject({ ...ofModule("reducer", "counter.add"), token })
@@ -155,14 +157,12 @@ export const storeActions = {
   "cluster-snapshot": z
     .strictObject(caller)
     .describe("All nodes cut for a cluster snapshot. Real nodes also store their parts."),
-  "kill-leader": leaderFault.describe(
-    "Kills the node that leads the group, or the real servers, at that moment.",
-  ),
+  "kill-leader": leaderFault.describe("Kills the present leader of the Raft group, or of the real servers."),
   "pause-leader": leaderFault.describe(
-    "Pauses the node that leads the group, or the real servers, at that moment.",
+    "Pauses the present leader of the Raft group, or of the real servers.",
   ),
   "isolate-leader": leaderFault.describe(
-    "Isolates the node that leads the group, or the real servers, at that moment.",
+    "Isolates the present leader of the Raft group, or of the real servers.",
   ),
 } as const;
 

@@ -57,7 +57,7 @@ export const storeExpectations = {
   "explained-reads": z
     .literal([true, "unless-lost"])
     .describe(
-      'The answers that clients got explain all that they read, and all that the nodes hold at the end. It does not trust dots or contexts. "unless-lost" leaves out keys with a write whose disks were all wiped or removed, if the cluster has reported that loss.',
+      'No value is lost or invented, in any read or on any node at the end. It goes only by the answers that clients got, and does not trust dots or contexts. "unless-lost" leaves out keys with a write whose disks were all wiped or removed, if the cluster has reported that loss.',
     ),
   "causal-sessions": yes(
     "A causal read includes all that its client has read or written, and what came before that.",
@@ -85,7 +85,7 @@ export const storeExpectations = {
   membership: z
     .enum(["accurate", "complete", "both"])
     .describe(
-      "Accurate: no node calls another one dead that runs and can be reached, or takes back a belief without a higher incarnation. Complete: every node notices in time when another one does not run.",
+      "Accurate: a node that runs and can be reached is never declared dead, and a suspect or dead node counts as alive again only with a higher incarnation. Complete: every node notices in time when another one does not run.",
     ),
   settled: yes("At the end, every running node sees exactly the running nodes alive."),
   "same-view": z
@@ -95,7 +95,9 @@ export const storeExpectations = {
       statuses: z.array(z.string()).min(1),
       after: z.array(label).min(2),
     })
-    .describe("After each of these labelled events, the node sees a member go through the same statuses."),
+    .describe(
+      "After each label in `after`, `node` sees the member `about` go through `statuses`. This can show that a crash and a partition look alike.",
+    ),
   state: z
     .strictObject({ node: nodeId, key, values: z.array(z.string()) })
     .describe("The live values of a key on a node at the end, in any order."),
@@ -106,7 +108,7 @@ export const storeExpectations = {
       keys: count.describe("The number of sample keys."),
       ring: z.tuple([share, share]).describe("The least and the largest share that moves on the ring."),
       modulo: z.tuple([share, share]).describe("The same, if keys were placed by hash modulo n."),
-      "gained-only-by": nodeId.optional(),
+      "gained-only-by": nodeId.optional().describe("The only node to which keys may move."),
     })
     .describe("The share of keys whose first owner differs between two snapshots."),
   spread: z
@@ -114,8 +116,8 @@ export const storeExpectations = {
       about: nodeId,
       status: z.enum(["alive", "suspect", "dead", "left"]),
       rounds: z.number().positive(),
-      "s-curve": z.boolean().default(false).describe("Whether its growth must slow down at the end."),
-      after: label.optional(),
+      "s-curve": z.boolean().default(false).describe("The rumour must spread more slowly at the end."),
+      after: label.optional().describe("Only a rumour after this labelled event counts."),
     })
     .describe("A rumour about a node reaches every node within this many rounds of gossip."),
 } as const;

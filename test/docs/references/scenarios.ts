@@ -1,80 +1,35 @@
 /** Writes docs/reference.md from the schema of scenarios. */
 import { z } from "zod";
-import { kinds as builtIn } from "../../shared/kinds/cores.ts";
-import { type Feature, featureNames } from "../../shared/node/features.ts";
-import type { NodeKind } from "../../shared/node/types.ts";
-import { programKind, programTraits } from "../../shared/kinds/program/settings.ts";
-import { scenarioSchema } from "../../shared/scenario/schema.ts";
-import { whatIfSchemas } from "../../shared/scenario/schema/what-if.ts";
-import { type Part, parts } from "../shared/scenario/parts.ts";
-
-type Json = z.core.JSONSchema.JSONSchema;
+import { kinds as builtIn } from "../../../shared/kinds/cores.ts";
+import {
+  type Feature,
+  featureNames,
+  featuresMeeting,
+  type Requirement,
+} from "../../../shared/node/features.ts";
+import type { NodeKind } from "../../../shared/node/types.ts";
+import { programKind, programTraits } from "../../../shared/kinds/program/settings.ts";
+import { scenarioSchema } from "../../../shared/scenario/schema.ts";
+import { whatIfSchemas } from "../../../shared/scenario/schema/what-if.ts";
+import { type Part, parts } from "../../shared/scenario/parts.ts";
+import {
+  bullets,
+  code,
+  codes,
+  defaultOf,
+  descriptionOf,
+  generatedNote,
+  jsonOf,
+  sentence,
+  type Shape,
+  traitsOf,
+  typeOf,
+} from "./fields.ts";
 
 const kinds: readonly Pick<NodeKind, "name" | "features" | "settings">[] = [
   ...builtIn,
   { name: programKind, ...programTraits },
 ];
-
-const jsonOf = (schema: z.ZodType): Json => z.toJSONSchema(schema, { io: "input" });
-const code = (text: unknown): string => `\`${String(text)}\``;
-const codes = (names: readonly string[]): string => names.map(code).join(", ");
-
-const typeNames: Readonly<Record<string, string>> = {
-  string: "text",
-  integer: "integer",
-  number: "number",
-  boolean: "boolean",
-  null: "`null`",
-};
-const durationNote = "a duration like 250ms, 5s or 2m";
-
-/** Maps with more fields are explained elsewhere. */
-const fieldsMax = 6;
-
-/** Long lists of names have pages of their own. */
-function namesOf(names: readonly unknown[]): string {
-  if (names.includes("strict-serializable")) return "[consistency models](histories.md#consistency-models)";
-  if (names.includes("lin-kv") && !names.includes("register")) return "[workload](workloads.md)";
-  return names.length > 12 ? "text" : names.map(code).join(", ");
-}
-
-function typeOf(json: Json): string {
-  const { anyOf, type, items, prefixItems, properties = {} } = json;
-  const choices = anyOf?.map(typeOf) ?? (Array.isArray(type) ? type.map((one) => typeNames[one]) : undefined);
-  if (choices?.join() === "text,number") return "duration";
-  if (choices !== undefined) return choices.join(" or ");
-  if (json.const !== undefined) return code(json.const);
-  if (json.enum !== undefined) return namesOf(json.enum);
-  if (prefixItems !== undefined) return `pair of ${typeOf(prefixItems[0] as Json)}s`;
-  if (type === "array") return `list of ${typeOf(items as Json).replace(/^(text|number|integer)$/, "$1s")}`;
-  if (type !== "object") return typeNames[String(type)] ?? "any value";
-  const names = Object.keys(properties);
-  return names.length === 0 || names.length > fieldsMax ? "map" : code(`{ ${names.join(", ")} }`);
-}
-
-export const descriptionOf = (schema: z.ZodType): string => meaningOf(jsonOf(schema));
-const meaningOf = ({ description = "" }: Json): string => (description === durationNote ? "" : description);
-
-/** The default as a file would have it. A schema with a conversion does not say it in its JSON. */
-function defaultOf(schema: z.ZodType): string {
-  const { success, data } = schema.safeParse(undefined);
-  if (!success) return "required";
-  if (data === undefined || (typeof data === "object" && !Array.isArray(data))) return "";
-  return `default ${code(Array.isArray(data) ? `[${data.join(", ")}]` : data)}`;
-}
-
-type Shape = Readonly<Record<string, z.ZodType>>;
-
-const sentence = (...pieces: readonly string[]): string => pieces.filter((piece) => piece !== "").join(" ");
-const bullets = (lines: readonly string[], indent = ""): string =>
-  lines.map((line) => `${indent}- ${line}`).join("\n");
-
-/** Such as "(duration, required)". Text is the usual type, and is not named. */
-function traitsOf(schema: z.ZodType): string {
-  const type = typeOf(jsonOf(schema));
-  const traits = [type === "text" ? "" : type, defaultOf(schema)].filter((trait) => trait !== "");
-  return traits.length === 0 ? "" : `(${traits.join(", ")})`;
-}
 
 /** Fields of which the same is to be said share a line. */
 function fieldLines(shape: Shape, without: readonly string[] = []): string[] {
@@ -86,9 +41,13 @@ function fieldLines(shape: Shape, without: readonly string[] = []): string[] {
 const fieldList = (shape: Shape, without: readonly string[] = []): string =>
   bullets(fieldLines(shape, without));
 
+const describeRequirement = (need: Requirement): string => featuresMeeting(need).map(code).join(" or ");
+
 /** The parts under what they need. Those that need nothing come first. */
 function byNeeds(all: readonly Part[], listOf: (group: readonly Part[]) => string): string {
-  const groups = [...Map.groupBy(all, ({ needs }) => needs.map(code).join(" and "))];
+  const groups = [
+    ...Map.groupBy(all, ({ requirements }) => requirements.map(describeRequirement).join(" and ")),
+  ];
   return groups
     .toSorted(([one], [other]) => Number(one !== "") - Number(other !== ""))
     .map(([needs, group]) => (needs === "" ? listOf(group) : `**With ${needs}:**\n\n${listOf(group)}`))
@@ -97,7 +56,7 @@ function byNeeds(all: readonly Part[], listOf: (group: readonly Part[]) => strin
 
 /** A required field is written for every kind of node. */
 const withoutNeedsIfRequired = (part: Part): Part =>
-  defaultOf(part.schema) === "required" ? { ...part, needs: [] } : part;
+  defaultOf(part.schema) === "required" ? { ...part, requirements: [] } : part;
 
 /** Only a map needs its example: the type says how any other value is written. */
 const optionList = (options: readonly Part[]): string =>
@@ -174,10 +133,13 @@ const meaningList = (all: readonly Part[], label: (part: Part) => string): strin
 const kindName = ({ name, features }: (typeof kinds)[number]): string =>
   features.includes("algorithm") ? "algorithms" : code(name);
 
-const featureLines = Object.entries(featureNames).map(([feature, name]) => {
-  const having = kinds.filter(({ features }) => features.includes(feature as Feature)).map(kindName);
-  return `${code(feature)} (${name}): ${[...new Set(having)].join(", ") || "real servers"}`;
-});
+/** Only the live lab asks for a driver. */
+const featureLines = Object.entries(featureNames)
+  .filter(([feature]) => feature !== "driver")
+  .map(([feature, name]) => {
+    const having = kinds.filter(({ features }) => features.includes(feature as Feature)).map(kindName);
+    return `${code(feature)} (${name}): ${[...new Set(having)].join(", ") || "real servers"}`;
+  });
 
 const ownSettings = new Set(
   kinds.flatMap((kind) =>
@@ -193,18 +155,47 @@ const whatIfs = Object.entries(whatIfSchemas).map(
 );
 
 const { byHand, exact, search, steps, storm, network } = scenarioSchema.shape;
+const { name: title, about, calm, end, rarePaths, seedOffset, unstaged, planned } = scenarioSchema.shape;
 
-export const reference = `# Scenario reference
+export const scenarioReference = `# Scenario reference
 
-Every setting, action, condition, fault and expectation of a [scenario](scenarios.md). [Writing a lesson](writing-lessons.md) has the fields of slides.
+Every setting, action, condition, fault and expectation of a [scenario](scenarios.md). [Writing a lesson](writing-lessons.md) has the fields of slides, such as a step's \`caption\`. Other references list [the command line](commands.md) and [the names of events](events.md).
 
-<!-- Made from the schema by: UPDATE=1 npm test -- test/docs/reference.test.ts -->
+${generatedNote}
 
-A field is an optional text unless its brackets say otherwise. A duration is written as \`250ms\`, \`5s\` or \`2m\`, or as a number of milliseconds. The examples use the nodes \`A\` to \`D\` and the labels \`a\` and \`b\`.
+A field is an optional text unless its brackets say otherwise. A duration is written as \`250ms\`, \`5s\` or \`2m\`, or as a number of milliseconds. The examples use the nodes \`A\` to \`D\` and the [labels](#labels) \`a\` and \`b\`.
+
+## The file
+
+A scenario has the sections [\`cluster\`](#cluster), [\`network\`](#network), [\`steps\`](#steps), [\`load\`](#load), [\`storm\`](#storm), [\`label\`](#labels) and [\`expect\`](#expectations). These fields stand beside them:
+
+${fieldList({ name: title, about, calm, end, rarePaths, seedOffset, planned })}
+
+## Labels
+
+A label names one event, so that expectations can refer to it. This scenario cuts off the leader, and demands a successful write within 3 s of the cut:
+
+\`\`\`yaml
+name: The cluster fails over in time
+cluster: { nodes: [A, B, C], replication: { consistency: strong } }
+rarePaths: false
+load: { for: 5s, clients: 10 }
+steps:
+  - after: 1s
+    do: { isolate-leader: {} }
+label:
+  cut: { node: lab, name: partition }
+  elected: { name: raft-role, detail: { role: leader }, after: cut }
+expect:
+  - order: [cut, elected]
+  - next-write: { after: cut, within: 3s }
+\`\`\`
+
+A label matches an event with the fields of the expectation \`event\`, or an action of the lab, as in \`{ action: kill, node: C }\`. With \`after\`, only events after that other label count.
 
 ## Features
 
-The parts under "With …" need a feature that only some kinds of node have. With another kind, the file is refused. [Real servers](scenarios.md#real-servers) also take requests for keys, \`check\`, \`wipe\` and the faults of the leader.
+The parts under "With …" need a feature that only some kinds of node have. With another kind, the file is refused. [Programs](scenarios.md#programs) and [real servers](scenarios.md#real-servers) also refuse some general faults, such as \`clock\`: their pages list what they take. Real servers take one form of the expectation \`workload\`, which is [\`availability\`](own-workloads.md#availability).
 
 ${bullets(featureLines)}
 
@@ -212,7 +203,7 @@ ${bullets(featureLines)}
 
 ${optionList(parts.clusterSettings)}
 
-[Configuration](configuration.md) has the fields of \`membership\`, \`replication\` and \`storage\`.
+[Configuration](configuration.md) has the fields of \`membership\`, \`replication\` and \`storage\`. [Storage and recovery](recovery.md#the-logs-place-and-size) has those for the log's place and size.
 
 ${[...ownSettings].join("\n\n")}
 
@@ -226,17 +217,21 @@ ${fieldList(linkShape)}
 
 \`do\` is one [action](#actions), or a list of them that run in order.
 
-${fieldList(steps.unwrap().element.shape, ["do", "when", "caption", "look", "until", "picture"])}
+${fieldList(steps.unwrap().element.shape, ["do", "when", "caption", "look", "until", "picture", "slides"])}
 
-The scenario of [an algorithm](algorithms.md) has more fields at its top. Steps by hand are 10 ms apart, unless they have an \`after\`.
+The scenario of [an algorithm](algorithms.md) has more fields at its top. With \`byHand\`, its steps are 10 ms apart, unless they have an \`after\`.
 
 ${fieldList({ byHand, exact, search })}
 
 ## What-ifs
 
-\`whatIf\` at the top of a scenario is a list of single faults, as [a lesson's slides](lessons.md) save them. Each leaves the run as it was up to its moment, and does nothing if that never comes. Such a scenario can only be simulated.
+\`whatIf\` at the top of a scenario is a list of single faults, as [a lesson's slides](lessons.md) save them. The run is unchanged until such a fault hits. A fault whose message or moment never comes has no effect. Such a scenario can only be simulated.
 
 ${whatIfs.join("\n")}
+
+A saved what-if may also have this field at the top:
+
+${fieldList({ unstaged })}
 
 ## Conditions
 
