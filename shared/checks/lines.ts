@@ -15,9 +15,8 @@ export const isRemark = (text: string): boolean => /^\s*(?:$|#|\/\/)/.test(text)
 
 export class Lines {
   readonly #file: string;
-  /** Parts of the line that has not ended yet. */
-  #parts: string[] = [];
-  #chars = 0;
+  /** The line that has not ended yet. */
+  #open = "";
   #line = 0;
 
   constructor(file: string) {
@@ -28,13 +27,12 @@ export class Lines {
   *push(chunk: string): Generator<Line> {
     let start = 0;
     for (let end = chunk.indexOf("\n"); end >= 0; end = chunk.indexOf("\n", start)) {
-      this.#parts.push(chunk.slice(start, end));
+      this.#open += chunk.slice(start, end);
       yield this.end();
       start = end + 1;
     }
-    this.#parts.push(chunk.slice(start));
-    this.#chars += chunk.length - start;
-    if (this.#chars > lineCharsMax) {
+    this.#open += chunk.slice(start);
+    if (this.#open.length > lineCharsMax) {
       throw new HistoryError(
         this.#file,
         this.#line + 1,
@@ -45,9 +43,8 @@ export class Lines {
 
   /** Ends the line that has begun, and returns it. */
   end(): Line {
-    const text = this.#parts.join("");
-    this.#parts = [];
-    this.#chars = 0;
+    const text = this.#open;
+    this.#open = "";
     this.#line += 1;
     return { text, line: this.#line };
   }

@@ -14,8 +14,9 @@ import type { HistoryLine } from "./history-line.ts";
 import { IndependentKeys } from "./independent-keys.ts";
 import { inOrderOf, type LineOrder } from "./line-order.ts";
 import { nemesis, type NemesisLine } from "./nemesis.ts";
+import { SharedSteps } from "./transactions/shared-steps.ts";
 import type { History, Operation } from "./types.ts";
-import { canonical, isList, type Value } from "./value.ts";
+import { canonical } from "./value.ts";
 
 export interface PairingRules {
   /**
@@ -39,16 +40,6 @@ function changedField(operation: Operation, ending: HistoryLine): string | null 
   return token !== undefined && token !== operation.token ? "token" : null;
 }
 
-/** A transaction's answer repeats the writes of its request. Each is kept only once, to save memory. */
-function sharingSteps(request: Value, answer: Value): Value {
-  if (!isList(request) || !isList(answer)) return answer;
-  return answer.map((step, at) => {
-    const asked = request[at] ?? null;
-    if (!isList(step) || !isList(asked) || step.length !== asked.length) return step;
-    return step.every((part, index) => part === asked[index]) ? asked : step;
-  });
-}
-
 export class Pairing {
   /** The nemesis is not a client, so its lines are not operations. They are complete after `finish`. */
   readonly nemesisLines: NemesisLine[] = [];
@@ -59,6 +50,7 @@ export class Pairing {
   readonly #operations: Mutable<Operation>[] = [];
   readonly #underWay = new Map<string, Mutable<Operation>>();
   readonly #keys: IndependentKeys;
+  readonly #steps = new SharedSteps();
   /** For each field, a note on the first line where it was ignored. */
   readonly #ignored = new Map<string, string>();
   #position = 0;
@@ -164,7 +156,7 @@ export class Pairing {
       process: clientName ?? process,
       f,
       key,
-      input: value,
+      input: f === "txn" ? this.#steps.ofRequest(value) : value,
       output: null,
       outcome: "unknown",
       invoked: this.#position++,
@@ -218,7 +210,7 @@ export class Pairing {
     if (type !== "ok" && type !== "fail") return;
     operation.outcome = type;
     operation.returned = this.#position++;
-    if (type === "ok") operation.output = f === "txn" ? sharingSteps(operation.input, value) : value;
+    if (type === "ok") operation.output = f === "txn" ? this.#steps.ofAnswer(value, operation.input) : value;
     if (type === "ok" && version !== undefined) operation.version = version;
     if (type === "fail" && error === preconditionFailed && operation.if !== undefined)
       operation.isMismatch = true;

@@ -85,13 +85,15 @@ export function decimalText(digits: string, exponent: number): string {
  * because they may be rounded.
  */
 const mayBeRounded = /(?<![\d.]|"(?:time|index)"\s*:\s*)[\d.]{16,}|\d[eE][+-]?\d/;
+/** Rules out most texts in an eighth of the time. V8 skips ahead only if the repetition is written out. */
+const hasLongNumber = new RegExp(`${"[0-9.]".repeat(digitsKept + 1)}|[0-9][eE][+-]?[0-9]`);
 
 type Reviver = (name: string, value: Value, context: { readonly source: string }) => Value;
 const parse = JSON.parse as (text: string, reviver?: Reviver) => Value;
 
 /** Like `JSON.parse`, but every number is exact. Throws an Error. */
 export const parseJson = (text: string): Value =>
-  mayBeRounded.test(text)
+  hasLongNumber.test(text) && mayBeRounded.test(text)
     ? parse(text, (_, value, { source }) => (typeof value === "number" ? exactNumber(source) : value))
     : parse(text);
 
@@ -122,10 +124,9 @@ export function inShort(value: Value, lengthMax = 60): string {
 /** True when the value is not nested more deeply than `depthMax`, so that recursion cannot overflow the stack. */
 export function isShallow(value: Value, depth = 0): boolean {
   if (typeof value !== "object" || value === null || value instanceof Numeral) return true;
-  return (
-    depth < depthMax &&
-    (isList(value) ? value : Object.values(value)).every((item) => isShallow(item, depth + 1))
-  );
+  if (depth >= depthMax) return false;
+  const items = isList(value) ? value : Object.values(value);
+  return items.every((item) => typeof item !== "object" || isShallow(item, depth + 1));
 }
 
 /** A missing value counts as null. */

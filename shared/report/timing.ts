@@ -8,7 +8,7 @@ export const hasTimes = (history: History): boolean =>
   history.some(({ invokedNs, returnedNs }) => invokedNs > 0 || (returnedNs ?? 0) > 0);
 
 function latencyOf(f: string, operations: History): Latency {
-  const all = Float64Array.from(operations, (each) => (each.returnedNs! - each.invokedNs) / 1e6).sort();
+  const all = new Float64Array(operations.map((each) => (each.returnedNs! - each.invokedNs) / 1e6)).sort();
   // The nearest rank, so that each figure is the latency of an operation.
   const at = (share: number) => all[Math.ceil(all.length * share) - 1]!;
   return { f, count: all.length, median: at(0.5), p95: at(0.95), p99: at(0.99), max: at(1) };

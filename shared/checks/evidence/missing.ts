@@ -45,8 +45,9 @@ export function missingIn(observed: Observed): string[] {
   });
 }
 
+const isAnswered = ({ outcome, isMismatch }: Operation): boolean => outcome === "ok" || isMismatch === true;
 const isAnsweredRead = (operation: Operation): boolean =>
-  (operation.outcome === "ok" || operation.isMismatch === true) && keysReadBy(operation).length > 0;
+  isAnswered(operation) && keysReadBy(operation).length > 0;
 
 /** The least that any pass needs, also by Maelstrom's rules. */
 export const hasAnsweredRead = (history: History): boolean => history.some(isAnsweredRead);
@@ -85,12 +86,13 @@ function shownIn(answers: History): (write: Operation) => boolean {
 
 /** The kinds of operation that never succeeded, each with its attempts. The crash of a kafka client ends as "info" by design. */
 function failingKinds(history: History, answers: History): [string, History][] {
-  const good = new Set(
-    history
-      .filter((each, index) => (isWrite(each) ? hasSucceeded(each) : answers[index]!.outcome === "ok"))
-      .map(kindOf),
-  );
-  return [...Map.groupBy(history, kindOf)].filter(([kind]) => !good.has(kind) && kind !== "crash");
+  const good = new Set(["crash"]);
+  const failed: Operation[] = [];
+  for (const [index, each] of history.entries()) {
+    if (isWrite(each) ? hasSucceeded(each) : answers[index]!.outcome === "ok") good.add(kindOf(each));
+    else failed.push(each);
+  }
+  return [...Map.groupBy(failed, kindOf)].filter(([kind]) => !good.has(kind));
 }
 
 /** For a kind of operation that failed throughout the load, and succeeded in the retries or final reads. */
@@ -177,14 +179,13 @@ function silentNodes({ answers, faults }: Observed): string[] | null {
 function unreadKeys({ history, answers, faults }: Observed): string[] {
   const healed = healedAt(faults);
   // Maelstrom marks the `assign` before the final polls of a log, and not the polls.
-  const reads = answers.filter(isAnsweredRead);
-  const hasFinals = reads.some(({ isFinal }) => isFinal);
+  const hasFinals = answers.some((read) => read.isFinal && isAnsweredRead(read));
   const lastRead = new Map<string | null, Operation>();
-  for (const read of hasFinals ? reads.filter(({ isFinal }) => isFinal) : reads)
-    for (const key of keysReadBy(read)) lastRead.set(key, read);
+  for (const read of hasFinals ? answers.filter(({ isFinal }) => isFinal) : answers)
+    if (isAnswered(read)) for (const key of keysReadBy(read)) lastRead.set(key, read);
   const writes = new Map<string | null, Operation>();
-  for (const write of history.filter(hasSucceeded))
-    for (const key of keysWrittenBy(write))
+  for (const write of history)
+    for (const key of hasSucceeded(write) ? keysWrittenBy(write) : [])
       if (write.returned < (writes.get(key)?.returned ?? Infinity)) writes.set(key, write);
   const unread = [...writes].filter(([key, write]) => {
     const read = lastRead.get(key);
@@ -192,7 +193,7 @@ function unreadKeys({ history, answers, faults }: Observed): string[] {
     return read.invoked < write.returned && !shownIn([read])(write);
   });
   if (unread.length === 0)
-    return reads.length > 0
+    return lastRead.size > 0
       ? []
       : ["No read was answered, so nothing shows what the system holds: let a client read at the end."];
   const keys = unread.flatMap(([key]) => key ?? []);

@@ -154,6 +154,6 @@ function visitEdges(
       if (read.from !== null) add({ from: read.from.by, to, why: "read", write: read.from, depth });
     }
   }
-  for (const edge of versions.edges()) add(edge);
+  versions.forEachEdge(add);
   effort.look();
 }

@@ -23,6 +23,7 @@ import {
   operationsOf,
   type Question,
   type Read,
+  stepsBy,
   type Transaction,
   trimmed,
   type Versions,
@@ -71,7 +72,11 @@ export class Lists implements Versions {
   readonly #transactions: readonly Transaction[];
   readonly #question: Question;
   readonly #initial: readonly Value[];
-  /** For each key, the longest list that was read, and its appends. */
+  /** For each key, the first of its longest readings. The others are not kept, to save memory. */
+  readonly #longest = new Map<string, Reading>();
+  /** The keys whose reads disagree. */
+  readonly #disputed = new Set<string>();
+  /** For each other key, the appends in its longest reading. */
   readonly #orders = new Map<string, { readonly reader: Transaction; readonly order: readonly Write[] }>();
   /** For keys whose reads disagree: each committed append, with those that some read shows directly after it. */
   readonly #forks = new Map<Write, Set<Write>>();
@@ -81,10 +86,9 @@ export class Lists implements Versions {
     this.#question = question;
     this.#initial = isList(question.initial) ? question.initial : [];
     this.writes = writes;
-    const readings = transactions
-      .values()
-      .flatMap((reader) => (reader.operation.outcome === "ok" ? this.#read(reader) : []));
-    for (const ofKey of Map.groupBy(readings, ({ key }) => key).values()) this.#order(ofKey);
+    for (const reader of transactions) if (reader.operation.outcome === "ok") this.#read(reader);
+    const deviant = Map.groupBy(this.#deviantReadings(), ({ key }) => key);
+    for (const longest of this.#longest.values()) this.#order(longest, deviant.get(longest.key) ?? []);
   }
 
   get showsAllOrders(): boolean {
@@ -114,7 +118,7 @@ export class Lists implements Versions {
     return { kind, key, value: value.filter(isKept) };
   }
 
-  *edges(): Generator<Edge> {
+  forEachEdge(visit: (edge: Edge) => void): void {
     const { rules, isMaelstrom } = this.#question;
     const unseen = new Map<string, readonly Write[]>();
     for (const [key, writes] of this.writes.committed()) {
@@ -123,19 +127,19 @@ export class Lists implements Versions {
       unseen.set(key, isMaelstrom ? last : last.slice(0, neighboursMax));
       for (const [at, { by }] of order.entries()) {
         for (const write of at + 1 < order.length ? [order[at + 1]!] : last) {
-          yield { from: by, to: write.by, why: "overwrote", write };
+          visit({ from: by, to: write.by, why: "overwrote", write });
         }
       }
     }
     for (const [{ by }, later] of this.#forks) {
-      for (const write of later) yield { from: by, to: write.by, why: "overwrote", write };
+      for (const write of later) visit({ from: by, to: write.by, why: "overwrote", write });
     }
     if (rules.misses === undefined) return;
     for (const reader of this.#transactions) {
       for (const { key, from } of reader.reads) {
         const next = this.#orders.get(key)!.order[from === null ? 0 : from.position! + 1];
         for (const write of next === undefined ? (unseen.get(key) ?? []) : [next]) {
-          yield { from: reader, to: write.by, why: "missed", write };
+          visit({ from: reader, to: write.by, why: "missed", write });
         }
       }
     }
@@ -176,7 +180,7 @@ export class Lists implements Versions {
     };
     const readers = this.#transactions
       .values()
-      .filter(({ operation, steps }) => operation.outcome === "ok" && steps.some(showsOrder))
+      .filter((reader) => reader.reads.some((read) => read.key === key) && stepsBy(reader).some(showsOrder))
       .take(2)
       .toArray();
     if (readers.length !== 1) return undefined;
@@ -185,11 +189,10 @@ export class Lists implements Versions {
   }
 
   /** Finds the reads of one transaction, and compares each with the steps before it. */
-  #read(reader: Transaction): Reading[] {
-    const readings: Reading[] = [];
+  #read(reader: Transaction): void {
     const reads: Read[] = [];
     const views = new Map<string, View>();
-    for (const [step, { kind, key, value }] of reader.steps.entries()) {
+    for (const [step, { kind, key, value }] of stepsBy(reader).entries()) {
       const isFirst = !views.has(key);
       if (isFirst) views.set(key, { others: undefined, own: [] });
       const view = views.get(key)!;
@@ -207,15 +210,34 @@ export class Lists implements Versions {
       view.others = others;
       const from = others.length === 0 ? null : (this.writes.find(key, others.at(-1)!) ?? null);
       reads.push({ key, step, isFirst, from });
-      readings.push(reading);
+      this.#compareWithLongest(reading);
     }
     reader.reads = trimmed(reads);
-    return readings;
+  }
+
+  #compareWithLongest(reading: Reading): void {
+    const { key, list } = reading;
+    const longest = this.#longest.get(key)?.list;
+    if (longest === undefined || list.length > longest.length) this.#longest.set(key, reading);
+    if (longest === undefined) return;
+    const at = differenceOf(list, longest);
+    if (at !== -1 && at < longest.length) this.#disputed.add(key);
+  }
+
+  /** Those that are not the beginning of their key's longest list. */
+  *#deviantReadings(): Generator<Reading> {
+    for (const reader of this.#disputed.size > 0 ? this.#transactions : []) {
+      for (const { kind, key, value: list } of reader.operation.outcome === "ok" ? stepsBy(reader) : []) {
+        if (kind !== "r" || !isList(list)) continue;
+        this.#question.effort.step(1 + list.length);
+        if (differenceOf(list, this.#longest.get(key)!.list) !== -1) yield { reader, key, list };
+      }
+    }
   }
 
   /** The elements that other transactions have appended. Notes a read that disagrees with the steps before it. */
   #othersIn({ reader, key, list }: Reading, view: View): readonly Value[] {
-    const added = list.slice(this.#initial.length);
+    const added = this.#initial.length === 0 ? list : list.slice(this.#initial.length);
     if (view.others === undefined && lastWriteOf(reader, key) === undefined) return added;
     const own: Value[] = [];
     const others: Value[] = [];
@@ -229,15 +251,10 @@ export class Lists implements Versions {
     return others;
   }
 
-  /** Finds the order of one key from all its readings. */
-  #order(readings: readonly Reading[]): void {
-    const { rules, isMaelstrom, effort } = this.#question;
-    const longest = readings.reduce((a, b) => (b.list.length > a.list.length ? b : a));
+  /** Finds the order of one key. `others` are the readings that disagree with the longest. */
+  #order(longest: Reading, others: readonly Reading[]): void {
+    const { rules, isMaelstrom } = this.#question;
     const order = this.#appendsIn(longest);
-    const others = readings.filter(({ list }) => {
-      effort.step(1 + list.length);
-      return differenceOf(list, longest.list) !== -1;
-    });
     if (others.length === 0) {
       this.#orders.set(longest.key, { reader: longest.reader, order });
       order.forEach((write, at) => (write.position = at));

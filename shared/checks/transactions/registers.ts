@@ -34,6 +34,7 @@ import {
   neighboursMax,
   type Question,
   type Read,
+  stepsBy,
   type Transaction,
   trimmed,
   type Versions,
@@ -88,7 +89,7 @@ export class Registers implements Versions {
     return from && !kept.has(from.by) ? null : step;
   }
 
-  *edges(): Generator<Edge> {
+  forEachEdge(visit: (edge: Edge) => void): void {
     const { misses, order } = this.#question.rules;
     const versions = new Map(
       this.writes.committed().map(([key, writes]) => [key, writes.filter(({ isLast }) => isLast)]),
@@ -98,12 +99,12 @@ export class Registers implements Versions {
     const counts = new Map<Write, number>();
     for (const successions of [this.#byReads(), ordered]) {
       for (const { older, newer, depth, basis } of successions) {
-        yield { from: older.by, to: newer.by, why: "overwrote", write: newer, depth, basis };
+        visit({ from: older.by, to: newer.by, why: "overwrote", write: newer, depth, basis });
         counts.set(older, (counts.get(older) ?? 0) + 1);
         if (misses === undefined || counts.get(older)! > 4 * neighboursMax) continue;
         const because = basis ?? (() => overwriting(older, newer, order === "time"));
         for (const from of this.#readers.get(older) ?? []) {
-          yield { from, to: newer.by, why: "missed", write: newer, depth, basis: because };
+          visit({ from, to: newer.by, why: "missed", write: newer, depth, basis: because });
         }
       }
     }
@@ -111,7 +112,7 @@ export class Registers implements Versions {
     for (const reader of this.#transactions) {
       for (const { key, from } of reader.reads) {
         const missed = from === null ? (versions.get(key)?.slice(0, neighboursMax) ?? []) : [];
-        for (const write of missed) yield { from: reader, to: write.by, why: "missed", write };
+        for (const write of missed) visit({ from: reader, to: write.by, why: "missed", write });
       }
     }
   }
@@ -126,7 +127,7 @@ export class Registers implements Versions {
     const reads: Read[] = [];
     /** For each key, the transaction's latest write, or else its latest read. */
     const view = new Map<string, MicroOperation>();
-    for (const [step, now] of reader.steps.entries()) {
+    for (const [step, now] of stepsBy(reader).entries()) {
       effort.step();
       const { kind, key, value } = now;
       const before = view.get(key);

@@ -33,17 +33,19 @@ export function stepsOf(operation: Operation): readonly MicroOperation[] {
   return stepsIn(outcome === "ok" ? (output ?? input) : input, operation);
 }
 
+const notSteps = (found: Value, operation: Operation): Error =>
+  new Error(
+    `A transaction is a list of steps such as ["append","x",1], ["r","x",null] or ["w","x",1], not ${inShort(found)} (${placeOf(operation)}).`,
+  );
+
 function stepsIn(steps: Value, operation: Operation): readonly MicroOperation[] {
-  const wrong = (found: Value) =>
-    new Error(
-      `A transaction is a list of steps such as ["append","x",1], ["r","x",null] or ["w","x",1], not ${inShort(found)} (${placeOf(operation)}).`,
-    );
-  if (!isList(steps)) throw wrong(steps);
+  if (!isList(steps)) throw notSteps(steps, operation);
   return steps.map((step): MicroOperation => {
-    const [kind, key, value, more] = isList(step) ? step : [];
-    if (kind !== "r" && ((kind !== "append" && kind !== "w") || value === undefined)) throw wrong(step);
-    if (key === undefined || more !== undefined) throw wrong(step);
-    return { kind, key: nameOf(key), value: value ?? null };
+    if (!isList(step) || step.length < 2 || step.length > 3) throw notSteps(step, operation);
+    const kind = step[0];
+    if (kind !== "r" && ((kind !== "append" && kind !== "w") || step.length < 3))
+      throw notSteps(step, operation);
+    return { kind, key: nameOf(step[1]!), value: step[2] ?? null };
   });
 }
 

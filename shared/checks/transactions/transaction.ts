@@ -27,7 +27,8 @@ export interface Transaction {
   /** The position in the history. */
   readonly index: number;
   readonly operation: Operation;
-  readonly steps: readonly MicroOperation[];
+  /** For {@link stepsBy}. Null when they are those of the operation, which are not copied, to save memory. */
+  changedSteps: readonly MicroOperation[] | null;
   writes: readonly Write[];
   /** For {@link lastWriteOf}. A short transaction has none, because a Map would double its memory. */
   readonly lastWrites: ReadonlyMap<string, Write> | null;
@@ -98,7 +99,7 @@ export interface Versions {
   /** True when the read certainly shows the key as it was before this write. */
   lacks(read: Read, write: Write): boolean;
   /** The edges "overwrote", and "missed" where the rules need them. */
-  edges(): Iterable<Edge>;
+  forEachEdge(visit: (edge: Edge) => void): void;
   /** Edges among these transactions that skip writes in between. They shorten cycles, and make no new ones. */
   shortcuts?(members: readonly Transaction[]): IteratorObject<Edge>;
   /** The basis of an edge that has none of its own, if it needs one. */
@@ -118,22 +119,39 @@ export const operationsOf = (...transactions: readonly Transaction[]): Operation
   ...new Set(transactions.map(({ operation }) => operation)),
 ];
 
+export const stepsBy = ({ changedSteps, operation }: Transaction): readonly MicroOperation[] =>
+  changedSteps ?? stepsOf(operation);
+
 const shortStepsMax = 16;
 
-export const lastWriteOf = ({ writes, lastWrites }: Transaction, key: string): Write | undefined =>
+export const lastWriteOf = (
+  { writes, lastWrites }: Pick<Transaction, "writes" | "lastWrites">,
+  key: string,
+): Write | undefined =>
   lastWrites === null ? writes.findLast((write) => write.key === key) : lastWrites.get(key);
 
 /** A copy without the spare room of an array that has grown, which is 16 elements or more. */
 export const trimmed = <Item>(items: readonly Item[]): Item[] => items.slice();
 
+const none: readonly never[] = [];
+
 function transactionOf(operation: Operation, steps: readonly MicroOperation[], index: number): Transaction {
   const writes: Write[] = [];
   const lastWrites = steps.length > shortStepsMax ? new Map<string, Write>() : null;
   const isCommitted = operation.outcome === "ok";
-  const by: Transaction = { index, operation, steps, writes, lastWrites, reads: [], isCommitted };
+  // V8 would put the growing array among the long-lived objects if the transaction began with it.
+  const by: Transaction = {
+    index,
+    operation,
+    changedSteps: null,
+    writes: none,
+    lastWrites,
+    reads: none,
+    isCommitted,
+  };
   for (const [step, { kind, key, value }] of steps.entries()) {
     if (kind === "r") continue;
-    const previous = lastWriteOf(by, key);
+    const previous = lastWriteOf({ writes, lastWrites }, key);
     if (previous !== undefined) previous.isLast = false;
     writes.push({ by, key, value, step, previous, isLast: true, position: undefined });
     lastWrites?.set(key, writes.at(-1)!);
@@ -167,13 +185,13 @@ export const withSteps = (
   changed: (step: MicroOperation) => MicroOperation | null,
   { effort }: Pick<Question, "effort">,
 ): Transaction[] =>
-  transactions.map(({ operation, steps }, index) => {
+  transactions.map((original, index) => {
+    const steps = stepsBy(original);
     effort.step(1 + steps.length);
-    return transactionOf(
-      operation,
-      steps.flatMap((step) => changed(step) ?? []),
-      index,
-    );
+    const changedSteps = steps.flatMap((step) => changed(step) ?? []);
+    const transaction = transactionOf(original.operation, changedSteps, index);
+    transaction.changedSteps = changedSteps;
+    return transaction;
   });
 
 /** All writes by key and value. */

@@ -4,7 +4,7 @@ import { placeOf } from "../models/model.ts";
 import { identityOf, inShort, isList, type Value } from "../value.ts";
 import type { Effort } from "./effort.ts";
 import type { MicroOperation } from "./steps.ts";
-import { type Question, type Transaction, withSteps, type Writes } from "./transaction.ts";
+import { type Question, stepsBy, type Transaction, withSteps, type Writes } from "./transaction.ts";
 
 type Asked = Omit<Question, "rules">;
 
@@ -16,7 +16,7 @@ function* answeredReads(
   effort: Effort,
 ): Generator<readonly [Transaction, MicroOperation]> {
   for (const reader of transactions) {
-    for (const step of reader.operation.outcome === "ok" ? reader.steps : []) {
+    for (const step of reader.operation.outcome === "ok" ? stepsBy(reader) : []) {
       effort.step(isList(step.value) ? 1 + step.value.length : 1);
       if (step.kind === "r") yield [reader, step];
     }
@@ -62,22 +62,24 @@ export function withoutAmbiguousReads(
   const { kind, initial, effort } = asked;
   if (kind === "lists" && writes.repeated.size === 0) return { transactions, doubt: null };
   const isInitial = (value: Value) => kind === "registers" && identityOf(value) === identityOf(initial);
-  const steps = new Set<MicroOperation>();
+  const isAmbiguous = (key: string, value: Value): boolean => {
+    const write = writes.find(key, value);
+    if (write === undefined || write.by.operation.outcome === "fail") return false;
+    return writes.repeated.has(write) || isInitial(value);
+  };
   const lists = new Set<string>();
   let doubt: string | null = null;
   for (const [reader, step] of answeredReads(transactions, effort)) {
     for (const value of shownBy(step, asked)) {
-      const write = writes.find(step.key, value);
-      if (write === undefined || write.by.operation.outcome === "fail") continue;
-      if (!writes.repeated.has(write) && !isInitial(value)) continue;
+      if (!isAmbiguous(step.key, value)) continue;
       const how = isInitial(value) ? ", which also held it at first" : " twice";
       doubt ??= `${inShort(value)} was written to ${keyName(step.key)}${how}, so it is not certain which one a read shows (${placeOf(reader.operation)}); write every value once to a key.`;
-      steps.add(step);
       if (kind === "lists") lists.add(step.key);
     }
   }
   if (doubt === null) return { transactions, doubt };
-  const isLeftOut = (step: MicroOperation) => steps.has(step) || (step.kind === "r" && lists.has(step.key));
+  const isLeftOut = (step: MicroOperation) =>
+    step.kind === "r" && (kind === "lists" ? lists.has(step.key) : isAmbiguous(step.key, step.value));
   return { transactions: withSteps(transactions, (step) => (isLeftOut(step) ? null : step), asked), doubt };
 }
 
@@ -87,7 +89,8 @@ export function unsharedNote(
   writes: Writes,
   asked: Asked,
 ): string | undefined {
-  const nodes = new Set(transactions.flatMap(({ operation }) => operation.node ?? []));
+  const nodes = new Set<string>();
+  for (const { operation } of transactions) if (operation.node !== undefined) nodes.add(operation.node);
   if (nodes.size < 2) return undefined;
   for (const [{ operation }, step] of answeredReads(transactions, asked.effort)) {
     const isForeign = (value: Value) =>

@@ -31,10 +31,16 @@ function keysOf({ f, key, input, output }: Operation): string[] {
   if (f === "assign") return isList(input) ? input.map(nameOf) : [];
   if (f.endsWith("_offsets")) return parts.filter(isMap).flatMap((offsets) => Object.keys(offsets));
   if (!["txn", "send", "poll"].includes(f)) return [];
-  const steps = parts.filter(isList).flatMap((each) => each.filter(isList));
-  return steps.flatMap(([, name]) =>
-    name === undefined ? [] : isMap(name) ? Object.keys(name) : nameOf(name),
-  );
+  // This runs for each operation of the history, and `flatMap` is several times slower.
+  const keys: string[] = [];
+  for (const steps of parts.filter(isList)) {
+    for (const step of steps) {
+      const name = isList(step) ? step[1] : undefined;
+      if (isMap(name)) keys.push(...Object.keys(name));
+      else if (name !== undefined) keys.push(nameOf(name));
+    }
+  }
+  return keys;
 }
 
 export const contains = (whole: Value, part: Value): boolean =>
@@ -115,7 +121,9 @@ function findFirst(related: History, cited: History, lastRight: Operation | unde
 export function focusOn(example: CounterExample, history: History): Focus {
   const { operations: proof, failures = [], order, anomaly, blame } = example;
   const named = [...proof, ...failures, ...(order?.others ?? [])];
-  const byCall = new Map(history.map((operation) => [operation.invoked, operation]));
+  const calls = new Set(named.map(({ invoked }) => invoked));
+  const called = history.filter(({ invoked }) => calls.has(invoked));
+  const byCall = new Map(called.map((operation) => [operation.invoked, operation]));
   const originals = (some: History) => some.flatMap(({ invoked }) => byCall.get(invoked) ?? []);
   const ids = new Set(originals(named).map(({ id }) => id));
   const cited = history.filter(({ id }) => ids.has(id));
