@@ -26,7 +26,8 @@ function run(program, args, options = {}) {
 
 /** A global installation gets none of the packages that the build needs (npm/cli#8440). */
 function installPackages() {
-  const here = ["--prefix=.", "--no-global", "--location=project", "--no-install-links", "--no-dry-run"];
+  // `--prefix` would also move npm's global configuration, which may name a registry, a proxy or a CA.
+  const here = ["--no-global", "--location=project", "--no-install-links", "--no-dry-run"];
   const what = ["--include=dev", "--include=optional", "--ignore-scripts", "--no-audit", "--no-fund"];
   // npm refuses this setting inside a project.
   const { npm_config_allow_scripts: _, ...others } = env;

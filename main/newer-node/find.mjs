@@ -73,9 +73,18 @@ async function fetchNode(name, version, home) {
   }
 }
 
-/** These flags replace settings of the npm that started this process, which are passed on in the environment. */
+/**
+ * These flags replace settings of the npm that started this process, which are passed on in the environment. `--prefix`
+ * must not be among them: it also moves npm's global configuration, which may name a registry, a proxy or a CA.
+ */
 async function npmInstall(wanted, folder) {
-  const here = ["--prefix=.", "--no-global", "--no-workspaces", "--no-dry-run", "--no-package-lock-only"];
+  const here = [
+    "--no-global",
+    "--location=project",
+    "--no-workspaces",
+    "--no-dry-run",
+    "--no-package-lock-only",
+  ];
   const quiet = ["--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"];
   const child = spawn("npm", ["install", wanted, ...here, ...quiet], {
     cwd: folder,
