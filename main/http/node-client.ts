@@ -57,6 +57,8 @@ export interface NodeRequest {
   readonly timeoutMs?: number;
   /** Must fit the scheme. When absent, connections are kept for some seconds; `false` opens one for this request. */
   readonly agent?: Agent | false | undefined;
+  /** Ends the request as a broken connection does. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 export interface NodeAnswer {
@@ -140,7 +142,7 @@ export class NodeClient {
   }
 
   #send(
-    { method = "GET", path, headers, body, timeoutMs = answerMs, agent }: NodeRequest,
+    { method = "GET", path, headers, body, timeoutMs = answerMs, agent, signal }: NodeRequest,
     answered: (answer: NodeAnswer) => void,
     failed: (error: CallError) => void,
   ): ClientRequest {
@@ -154,6 +156,7 @@ export class NodeClient {
       method,
       path,
       agent,
+      signal,
       headers: {
         ...(token !== undefined && { Authorization: `Bearer ${token}` }),
         ...(body !== undefined && { "Content-Length": Buffer.byteLength(body) }),

@@ -16,8 +16,9 @@ import { SnapshotClient } from "../lab/snapshots/client.ts";
 import { SnapshotFolder } from "../storage/cluster-snapshots/folder.ts";
 import { summaryOf } from "../storage/cluster-snapshots/manifest.ts";
 import { isDirectory } from "../../../storage/directory-contents.ts";
-import { print, printJson, StatusLine } from "../../../terminal/print.ts";
+import { print, printJson, StatusLine, tell } from "../../../terminal/print.ts";
 import { refuse } from "../../../cli/refuse.ts";
+import { abortOnInterrupt, onInterrupts } from "../../../worker/interrupts.ts";
 
 const actions = ["take", "list", "verify", "collect", "restore", "delete"] as const;
 type Action = (typeof actions)[number];
@@ -33,6 +34,8 @@ interface Flags extends CredentialFlags {
 type Report = readonly [result: unknown, ...lines: string[]];
 
 const pollMs = 100;
+/** How often a command that takes long says so. */
+const reminderMs = 10_000;
 
 export function clusterSnapshotCommand(): Command {
   const snapshots = new Command("cluster-snapshot")
@@ -47,16 +50,22 @@ export function clusterSnapshotCommand(): Command {
     .action(async (action: Action, name: string | undefined, flags: Flags, command: Command) => {
       const mistake = mistakeIn(action, name, flags);
       if (mistake !== null) command.error(`error: ${mistake}`);
+      // A collect that fails removes its files, so an interrupt makes it fail.
+      const interrupt = action === "collect" ? abortOnInterrupt(130) : undefined;
       try {
-        const [result, ...lines] = await carryOut(action, name ?? "", flags);
+        const [result, ...lines] = await carryOut(action, name ?? "", flags, interrupt);
         if (flags.json) printJson(result);
         else print(...lines);
       } catch (error) {
-        refuse(error, flags.json);
-        process.exitCode = 1;
+        const isInterrupted = interrupt?.aborted === true;
+        refuse(isInterrupted ? new Error(interrupted) : error, flags.json);
+        process.exitCode = isInterrupted ? 130 : 1;
       }
     });
 }
+
+const interrupted =
+  "The command was interrupted, and has left no files: run it again to collect the snapshot.";
 
 const helpText = `
 A restore gives every key and replicated table its values from the snapshot, and deletes keys that were created since.
@@ -78,10 +87,19 @@ function mistakeIn(action: Action, name: string | undefined, { note, out }: Flag
   return isFree ? null : `${out} is not an empty folder: choose another name`;
 }
 
-async function carryOut(action: Action, name: string, flags: Flags): Promise<Report> {
+async function carryOut(
+  action: Action,
+  name: string,
+  flags: Flags,
+  interrupt?: AbortSignal,
+): Promise<Report> {
   const { url, note, out } = flags;
-  const client = new SnapshotClient(new NodeClient(url, readCredentials(flags)));
+  const server = new NodeClient(url, readCredentials(flags));
+  const client = new SnapshotClient(server, interrupt);
   const folder = /^\d+$/.test(name) || snapshotIdPattern.test(name) ? null : new SnapshotFolder(name);
+  // A restore shows its own progress.
+  if (folder === null && action !== "restore")
+    setInterval(() => tell(`Still waiting for the node at ${server.url}.`), reminderMs).unref();
   switch (action) {
     case "take": {
       const taken = await client.take(note);
@@ -118,7 +136,11 @@ async function carryOut(action: Action, name: string, flags: Flags): Promise<Rep
 async function restore(client: SnapshotClient, id: string): Promise<RestoreProgress> {
   const status = new StatusLine();
   let isCancelled = false;
-  process.once("SIGINT", () => (isCancelled = true));
+  onInterrupts(
+    ["SIGINT"],
+    () => (isCancelled = true),
+    () => process.exit(130),
+  );
   let progress = await client.beginRestore(id);
   while (isRestoring(progress)) {
     if (status.isTerminal) status.show(progress.message);

@@ -24,9 +24,12 @@ const answerMs = 300_000;
 /** Its methods reject with LabError, or with SnapshotError for a folder. An `id` may also be an epoch. */
 export class SnapshotClient {
   readonly #node: NodeClient;
+  readonly #signal: AbortSignal | undefined;
 
-  constructor(node: NodeClient) {
+  /** When `signal` is aborted, the present request and all later ones fail. */
+  constructor(node: NodeClient, signal?: AbortSignal) {
     this.#node = node;
+    this.#signal = signal;
   }
 
   take(note = ""): Promise<SnapshotSummary> {
@@ -96,7 +99,7 @@ export class SnapshotClient {
   async #send(...[method, path, query, body]: Request): Promise<Buffer<ArrayBuffer>> {
     const target = `/api/v1/cluster-snapshots${path}?${new URLSearchParams(query).toString()}`;
     const { status, body: bytes } = await this.#node
-      .request({ method, path: target, body, timeoutMs: answerMs })
+      .request({ method, path: target, body, timeoutMs: answerMs, signal: this.#signal })
       .catch(({ kind, message, definite }: CallError) => {
         const isRefused = kind === "token" || kind === "forbidden" || kind === "tls";
         throw new LabError(isRefused ? "refused" : "unreachable", message, definite);

@@ -1,10 +1,14 @@
 /** Cluster snapshots over HTTP and by the command, on real processes. The tests build on each other. */
-import { execFile } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer, get } from "node:http";
+import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { RestoreProgress, SnapshotSummary } from "../../../../../../shared/contract/snapshots.ts";
 import { createRandom } from "../../../../../../shared/random.ts";
+import { cliEntry } from "../../../../../entries.ts";
 import { type Answer, eventually, patient, TestCluster, type TestNode } from "../../../../worker/cluster.ts";
 
 const cluster = new TestCluster();
@@ -28,11 +32,10 @@ const add = (name: string): Promise<Answer> =>
   nodes[1].request("POST", "/api/v1/call/counter/add?consistency=strong", { name });
 
 function command(node: TestNode, ...words: string[]): Promise<string> {
-  const cli = join(import.meta.dirname, "../../../../../../dist/main/cli.js");
   return new Promise((resolve) =>
     execFile(
       process.execPath,
-      [cli, "cluster-snapshot", ...words, "--url", node.address],
+      [cliEntry, "cluster-snapshot", ...words, "--url", node.address],
       (error, out, err) => resolve(`${error?.code ?? 0} ${out}${err}`),
     ),
   );
@@ -171,6 +174,31 @@ describe("a cluster snapshot", () => {
 
 describe("lightcone cluster-snapshot", () => {
   let single: TestNode;
+
+  it.skipIf(process.platform === "win32").for(["SIGINT", "SIGTERM"] as const)(
+    "leaves no part when %s ends a stalled collect",
+    async (signal, { onTestFinished }) => {
+      const hasPart = () => existsSync(backup) && readdirSync(backup).length > 0;
+      const stalling = createServer((request, response) => {
+        if (hasPart()) child.kill(signal);
+        else get(`http://${nodes[1].address}${request.url}`, (answer) => answer.pipe(response));
+      });
+      onTestFinished(() => void stalling.close());
+      await once(stalling.listen(0, "127.0.0.1"), "listening");
+      const url = `--url=127.0.0.1:${(stalling.address() as AddressInfo).port}`;
+      const child = spawn(process.execPath, [
+        cliEntry,
+        "cluster-snapshot",
+        "collect",
+        "1",
+        "--out",
+        backup,
+        url,
+      ]);
+      expect(await once(child, "exit")).toEqual([130, null]);
+      expect(hasPart()).toBe(false);
+    },
+  );
 
   it("collects all parts, and restores them into a cluster of another size with other groups", async () => {
     expect(await command(nodes[1], "collect", "1", "--out", backup)).toMatch(/^0 /);
