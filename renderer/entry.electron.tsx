@@ -1,5 +1,6 @@
 import { connectElectron } from "./base/host/connect.electron.ts";
 import { desktopFiles } from "./base/host/files.electron.ts";
+import { labShown } from "./base/idle.ts";
 import { showToast } from "./base/toasts.ts";
 import { serveMenuBar } from "./shell/menus/menu-bar.ts";
 import { refuse, startWindow } from "./shell/start.tsx";
@@ -20,4 +21,5 @@ if (bridge === undefined) {
     else showToast({ level: "info", text: `Opening ${news.opening.join(", ")}…` });
   });
   serveMenuBar(bridge);
+  void labShown().then(() => bridge.reportDrawn());
 }

@@ -306,6 +306,7 @@ const allowed: Record<string, readonly string[]> = {
     "main/web",
     "main/electron/flag-names.ts",
     "main/electron/locate.ts",
+    "main/electron/watch-window.ts",
     "package.json",
     "main/kinds/commands.ts",
     "main/kinds/subcommands.ts",

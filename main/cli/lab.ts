@@ -15,13 +15,8 @@ import { isAlgorithmFile } from "../../shared/text/code-file.ts";
 import { messageOf, plural } from "../../shared/text/phrases.ts";
 import { bytesText } from "../../shared/text/size.ts";
 import { clusterFlags, flagsAgainstJoin, terminalFlag } from "../electron/flag-names.ts";
-import {
-  desktopObstacle,
-  electronBinary,
-  fetchElectron,
-  launchElectron,
-  quitElectron,
-} from "../electron/locate.ts";
+import { desktopObstacle, electronBinary, fetchElectron, launchElectron } from "../electron/locate.ts";
+import { drawMsMax, watchWindow, type WindowOutcome } from "../electron/watch-window.ts";
 import { addCredentialFlags, type CredentialFlags } from "../http/credentials.ts";
 import { connect } from "../client/main.ts";
 import { Clusters } from "../lab/clusters.ts";
@@ -316,10 +311,9 @@ async function showLabThere(address: string, flags: LabFlags, command: Command):
     desktopObstacle() === null &&
     electronBinary() !== null
   ) {
-    print(there, address);
-    // It hands the files to the application that runs, and ends.
-    process.exitCode = await runDesktop(flags);
-    return;
+    // It hands the files to the application that runs, and ends without a window of its own.
+    const outcome = await runDesktop(flags);
+    if (outcome.exitCode === 0 || !needsBrowser(outcome, flags)) return print(there, address);
   }
   const lab = await connect({ address });
   const url = addressShowing(
@@ -345,13 +339,22 @@ async function runLab(flags: LabFlags, version: string): Promise<void> {
   if (wantsWindow(flags)) {
     const obstacle = desktopObstacle() ?? (await fetchDesktop());
     if (obstacle === null) {
-      process.exitCode = await runDesktop(flags);
-      return;
-    }
-    if (flags.host === "desktop") throw new LabError("refused", obstacle);
-    print(`${obstacle} The same lab opens in the browser.`);
+      if (!needsBrowser(await runDesktop(flags), flags)) return;
+    } else if (flags.host === "desktop") throw new LabError("refused", obstacle);
+    else print(`${obstacle} The same lab opens in the browser.`);
   }
   await runInBrowser(flags, version);
+}
+
+/** Reports how the desktop host has ended. Sets the exit code, unless the browser is to take over. */
+function needsBrowser({ exitCode, failure }: WindowOutcome, { host }: LabFlags): boolean {
+  if (failure !== null && host !== "desktop") {
+    print(`${failure} The same lab opens in the browser. With --host browser, the window is not tried.`);
+    return true;
+  }
+  if (failure !== null) tell(failure);
+  process.exitCode = failure === null ? exitCode : exitCode || 1;
+  return false;
 }
 
 /** Returns null when the desktop window can be used now, otherwise a sentence that says why not. */
@@ -365,22 +368,14 @@ async function fetchDesktop(): Promise<string | null> {
   return obstacle === null ? null : `${obstacle} With --host browser it is not tried.`;
 }
 
-function runDesktop(flags: LabFlags): Promise<number> {
+function runDesktop(flags: LabFlags): Promise<WindowOutcome> {
   const child = launchElectron([
     terminalFlag,
     ...flags.files.map((path) => `--open=${path}`),
     `--data-dir=${flags.dataDir}`,
     ...(flags.join === undefined ? startingFlags(flags) : joiningFlags(flags)),
   ]);
-  const ending: readonly NodeJS.Signals[] = ["SIGINT", "SIGTERM", "SIGHUP"];
-  for (const signal of ending) process.on(signal, () => quitElectron(child));
-  return new Promise((resolve) =>
-    child.once("exit", (code, signal) => {
-      if (signal !== null && !ending.includes(signal))
-        tell(`The window was ended by the signal ${signal}. With --host browser, the lab needs no window.`);
-      resolve(code ?? 1);
-    }),
-  );
+  return watchWindow(child, flags.host === "desktop" ? null : drawMsMax);
 }
 
 const joiningFlags = ({ join: addresses = [], tokenFile, tlsCa }: LabFlags): string[] => [

@@ -2,6 +2,8 @@
 export const channels = {
   /** Window to host, once for each loaded document: the host must answer to this document from now on. */
   hello: "lightcone:hello",
+  /** Window to host: it has drawn the lab. */
+  drawn: "lightcone:drawn",
   /** Window to host: a ClientFrame. */
   toHost: "lightcone:to-host",
   /** Host to window: the document it is meant for, and a HostFrame. */

@@ -131,7 +131,7 @@ function prepareElectron(): void {
   else app.enableSandbox();
   confinePages(app);
   // The terminal that started this process is gone, or asks it to quit: on Windows there is no signal for that (see
-  // locate.ts).
+  // watch-window.ts).
   process.on("disconnect", () => app.quit());
 }
 
@@ -173,7 +173,7 @@ async function showLab(
   const preferences = new Preferences();
   serveWindow(window, equipWindow(window, { lab, opened, preferences, version: desktop.version }));
   opened.eachInto(window, lab, ending);
-  showPage(window, { ending, address });
+  showPage(window, { ending, address, isFromTerminal: flags.isFromTerminal });
   if (!hasFiles && !flags.hasOwnDataDir) void offerMove(window, preferences);
   try {
     if (!hasFiles || flags.namesCluster) await lab.begin();

@@ -1,4 +1,4 @@
-/** Flags that `lightcone lab` and the desktop application must understand alike. This module imports nothing of Electron. */
+/** Flags and messages that `lightcone lab` and the desktop application must understand alike. This module imports nothing of Electron. */
 
 /** With one of these, a cluster starts or is joined although there are files to open. */
 export const clusterFlags = ["nodes", "kind", "settings", "preset", "consistency", "resume", "join"] as const;
@@ -23,3 +23,6 @@ export const flagsAgainstJoin = [
 
 /** Says that `lightcone lab` has started the application, so that somebody reads what it prints. */
 export const terminalFlag = "--from-terminal";
+
+/** The application sends this to `lightcone lab` when its window has drawn the lab. */
+export const drawnMessage = "drawn";

@@ -2,9 +2,9 @@
  * Finds out whether the desktop window can be used on this machine, and starts it. This module runs under plain Node
  * and imports nothing of Electron.
  *
- * Electron's package contains no binary; it is downloaded when it is first needed. Everything that can prevent the
- * window is found before it is opened, and reported in one sentence: the same lab opens in the browser, and nobody
- * should have to read a stack trace to get there.
+ * Electron's package contains no binary; it is downloaded when it is first needed. Known obstacles are found before
+ * the window is opened, and reported in one sentence: the same lab opens in the browser, and nobody should have to read
+ * a stack trace to get there. ./watch-window.ts notices all other failures.
  */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { existsSync, readFileSync, statSync } from "node:fs";
@@ -185,13 +185,8 @@ export function launchElectron(args: readonly string[]): ChildProcess {
   // It is set when an Electron application started this process. With it, Electron would run as plain Node.
   delete env["ELECTRON_RUN_AS_NODE"];
   return spawn(binary, isInstalled ? args : [root, ...args], {
-    stdio: ["inherit", "inherit", "inherit", "ipc"],
+    // Chromium on Linux uses descriptor 3 itself (electron/electron#17044).
+    stdio: ["inherit", "inherit", "inherit", "ignore", "ipc"],
     env,
   });
-}
-
-/** Asks the host to quit. On Windows a signal would end it at once, and the lab with it. */
-export function quitElectron(child: ChildProcess): void {
-  if (process.platform !== "win32") child.kill("SIGTERM");
-  else if (child.connected) child.disconnect();
 }

@@ -1,11 +1,14 @@
 /** Loads the window's page and keeps it alive. When that is not possible, a dialog offers the ways on. */
 import { setImmediate } from "node:timers/promises";
-import { type BrowserWindow, shell } from "electron";
+import { type BrowserWindow, ipcMain, shell } from "electron";
 import { messageOf } from "../../shared/text/phrases.ts";
+import { channels } from "./channels.ts";
 import type { Ending } from "./ending.ts";
 import { reportFailure } from "./failure.ts";
-import { log } from "./log.ts";
+import { drawnMessage } from "./flag-names.ts";
+import { log, logAndTell } from "./log.ts";
 import { startPage } from "./scheme.ts";
+import { isTrustedSender } from "./security.ts";
 
 /** A page that crashes this often within `crashesMs` is not loaded again without a question. */
 const crashesMax = 3;
@@ -21,18 +24,25 @@ export interface PageWays {
   readonly ending: Ending;
   /** Resolves to the address at which a browser shows the same lab, or to null. */
   readonly address: () => Promise<string | null>;
+  readonly isFromTerminal: boolean;
 }
 
-export function showPage(window: BrowserWindow, { ending, address }: PageWays): void {
+export function showPage(window: BrowserWindow, { ending, address, isFromTerminal }: PageWays): void {
   const contents = window.webContents;
   let crashes: number[] = [];
   let isAsking = false;
+  /** Whether `lightcone lab` still waits for the page. If this process ends meanwhile, it opens the browser. */
+  let isAwaited = isFromTerminal;
 
   async function ask(why: string): Promise<void> {
     if (isAsking || window.isDestroyed() || ending.hasBegun) return;
+    const title = "The window cannot show the lab.";
+    if (isAwaited) {
+      logAndTell(`${title} ${why}`);
+      return ending.end(1);
+    }
     isAsking = true;
     const url = await address();
-    const title = "The window cannot show the lab.";
     const choice = await (url === null
       ? reportFailure({ title, text: why, choices: ["Try again", "Quit"], window })
       : reportFailure({
@@ -61,6 +71,12 @@ export function showPage(window: BrowserWindow, { ending, address }: PageWays): 
     });
   }
 
+  ipcMain.on(channels.drawn, (event) => {
+    if (!isAwaited || !isTrustedSender(event, contents)) return;
+    isAwaited = false;
+    // With a callback, a closed channel is not an uncaught error.
+    process.send?.(drawnMessage, () => undefined);
+  });
   contents.on("render-process-gone", (_event, { reason, exitCode }) => {
     if (reason === "clean-exit") return;
     log(`The page has ended: ${reason}, exit code ${exitCode}.`);

@@ -30,6 +30,7 @@ const bridge: LightconeBridge = {
     ipcRenderer.send(channels.opened);
     return stop;
   },
+  reportDrawn: () => ipcRenderer.send(channels.drawn),
   platform: process.platform,
   setMenuBar: (bar) => ipcRenderer.invoke(channels.menuBar, bar) as Promise<void>,
   onMenu: (listener) => listen(channels.menu, (commandId) => listener(commandId as string)),

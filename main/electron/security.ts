@@ -34,6 +34,7 @@ export function confinePages(app: App): void {
 function confine(contents: WebContents): void {
   // It comes for every frame, before "will-navigate". Once it is cancelled, that one does not come.
   contents.on("will-frame-navigate", (event) => {
+    if (event.isMainFrame && isReload(event.url, contents)) return;
     event.preventDefault();
     if (event.isMainFrame) openOutside(event.url);
   });
@@ -48,6 +49,9 @@ function confine(contents: WebContents): void {
     return { action: "deny" };
   });
 }
+
+const isReload = (url: string, contents: WebContents): boolean =>
+  isOwnUrl(url) && url.split("#")[0] === contents.getURL().split("#")[0];
 
 /** Opens a link in the user's browser. Only plain https is allowed, since other schemes start other programs. */
 function openOutside(text: string): void {

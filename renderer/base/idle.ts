@@ -21,6 +21,17 @@ export async function drawn(): Promise<void> {
   while (document.querySelector('[data-idle="false"]') !== null);
 }
 
+/** Resolves when the lab has answered and the page shows it. A page that stays blank never gets there. */
+export async function labShown(): Promise<void> {
+  let hasAnswered: boolean;
+  do {
+    hasAnswered = labStore.getState().lab !== null;
+    await new Promise((resolve) => setTimeout(resolve, 100));
+    // A window that is minimised or covered gets no frames.
+    if (!document.hidden) await nextFrame();
+  } while (!hasAnswered || document.querySelector("#lab button") === null);
+}
+
 export function exposeIdle(loop: { settled(): Promise<void> }): void {
   const hook: LightconeHook = {
     events: () => labStore.getState().eventLog.all,

@@ -58,6 +58,8 @@ export interface LightconeBridge {
   onFrame(listener: (frame: HostFrame) => void): () => void;
   /** Calls the listener for files that the system has asked to open, also for those of a moment before. */
   onOpened(listener: (news: OpenedNews) => void): () => void;
+  /** Says that the lab is on the screen. Without this, `lightcone lab` ends the window and opens the browser. */
+  reportDrawn(): void;
   /** "linux", "darwin" or "win32". Names of keys depend on it. */
   readonly platform: string;
   /** Replaces the window's part of the menus. */

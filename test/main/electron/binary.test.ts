@@ -161,8 +161,9 @@ if (!skipped(obstacle !== null, obstacle ?? "")) {
     const scratch = scratchDir();
     const port = await freePort();
     const flags = [`--remote-debugging-port=${port}`, `--data-dir=${join(scratch, "data")}`, "--nodes=2"];
-    const child = launchElectron(flags);
+    const child = launchElectron(["--from-terminal", ...flags]);
     const ended = once(child, "exit");
+    expect((await once(child, "message"))[0]).toBe("drawn");
     await eventually(async () => expect(await textAt(port)).toContain("nodes alive 2/2"));
     // As when the terminal's process is gone, however it went.
     child.disconnect();

@@ -94,6 +94,7 @@ export function desktopSuite<Kind extends Application>(
           "onOpened",
           "pathOf",
           "platform",
+          "reportDrawn",
           "saveDialog",
           "send",
           "setMenuBar",

@@ -88,6 +88,7 @@ describe("the desktop host", () => {
         "onOpened",
         "pathOf",
         "platform",
+        "reportDrawn",
         "saveDialog",
         "send",
         "setMenuBar",
@@ -184,6 +185,14 @@ describe("a hostile page in the desktop window", () => {
       frame,
     );
     expect(lab.calls, "the same frame from the right place is heard").toHaveLength(2);
+  });
+
+  it("can reload itself", async () => {
+    await Promise.all([
+      desktop.page.waitForEvent("load"),
+      desktop.page.evaluate("setTimeout(() => location.reload())"),
+    ]);
+    expect(await desktop.page.evaluate('performance.getEntriesByType("navigation")[0].type')).toBe("reload");
   });
 
   it("cannot leave for another address", async () => {

@@ -329,6 +329,13 @@ describe("a failure while it runs", () => {
     expect(messages()).toEqual([expect.stringMatching(/^The window cannot show the lab.*ERR_FAILED/)]);
   });
 
+  it("a page that cannot be loaded ends a start from a terminal, which then opens the browser", async () => {
+    vi.spyOn(electron.BrowserWindow.prototype, "loadURL").mockRejectedValueOnce(new Error("ERR_FAILED (-2)"));
+    await start({ args: ["--from-terminal"], begin: () => vi.waitUntil(() => app.exitCode, 60_000).then() });
+    expect([app.exitCode, messages()]).toEqual([1, []]);
+    expect(logged()).toMatch(/The window cannot show the lab.*ERR_FAILED/);
+  });
+
   it("a part of the page that is gone with the application is told once", async () => {
     const { page, rendererDir } = await open();
     renameSync(rendererDir, `${rendererDir}-moved`);

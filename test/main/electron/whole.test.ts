@@ -68,7 +68,10 @@ interface DoubledApplication extends Application {
   readonly place: Place;
 }
 
-async function start(placeIn: (scratch: string) => Place | Promise<Place>): Promise<DoubledApplication> {
+async function start(
+  placeIn: (scratch: string) => Place | Promise<Place>,
+  flags: readonly string[] = [],
+): Promise<DoubledApplication> {
   const browser = await launchBrowser();
   const scratch = mkdtempSync(join(tmpdir(), "lightcone-whole-"));
   const place = await placeIn(scratch);
@@ -94,7 +97,7 @@ async function start(placeIn: (scratch: string) => Place | Promise<Place>): Prom
     return electron.currentWindow().webContents.page;
   }
   return {
-    page: await launch(clusterFlagsIn(folder)),
+    page: await launch([...clusterFlagsIn(folder), ...flags]),
     place,
     folder,
     dataDir,
@@ -113,6 +116,15 @@ async function start(placeIn: (scratch: string) => Place | Promise<Place>): Prom
     },
   };
 }
+
+it.skipIf(process.platform === "win32")("tells the terminal when it has drawn the lab", async () => {
+  const send = vi.spyOn(process as { send(message: unknown): boolean }, "send").mockReturnValue(true);
+  onTestFinished(() => send.mockRestore());
+  const application = await start(checkout, ["--from-terminal"]);
+  onTestFinished(() => application.clean());
+  await eventually(() => expect(send).toHaveBeenCalledWith("drawn", expect.anything()));
+  expect(await application.page.locator("[data-part]").count()).toBeGreaterThan(0);
+});
 
 it.runIf(process.platform === "linux")(
   "started by its icon, it runs a program whose interpreter only the profile knows",
