@@ -17,7 +17,7 @@ publish: null
 # The build needs no package beside it. Of the binaries of SQLite each platform takes its own (below).
 files:
   - filter:
-      - dist/{main,preload,renderer}/**
+      - dist/{client,main,preload,renderer}/**
       - "!**/*.map"
       - "!dist/main/better-sqlite3/prebuilds/**"
       - package.json
@@ -27,10 +27,12 @@ files:
       - docs/**
       - assets/algorithms/{*,new/*}.ts
       - assets/algorithms/published/*
+      - assets/deploy/**
       - assets/icons/icon.png
       - assets/programs/*
       - assets/scenario.schema.json
-      - assets/scenarios/*.{yaml,gz}
+      - assets/scenarios/*
+      - assets/sketches/*
       - assets/system.schema.json
       - assets/systems/**
 
@@ -38,13 +40,17 @@ files:
 asar: true
 asarUnpack:
   - package.json
+  # Workloads and drivers import "lightcone".
+  - dist/client/**
   - dist/main/!(electron).js
-  - dist/main/*.zst
+  - dist/main/*.{txt,zst}
   - dist/main/better-sqlite3/**
   - dist/renderer/**
   - assets/scenarios/**
   - assets/algorithms/**
+  - assets/deploy/**
   - assets/programs/**
+  - assets/sketches/**
   - assets/systems/**
   # Commands print the paths of pages, which link to the others.
   - "{README,ARCHITECTURE,CONTRIBUTING}.md"

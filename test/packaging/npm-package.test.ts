@@ -30,6 +30,8 @@ import { oldNode } from "../old-node.ts";
 import { entries } from "../project/library/entries.ts";
 import { stock } from "../shared/kinds/store/tables/user/modules.ts";
 import { skipped } from "../skipped.ts";
+import { newWorkload } from "./first-steps.ts";
+import { InstalledCommand } from "./installed-command.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 const isWindows = process.platform === "win32";
@@ -37,7 +39,7 @@ const notInClone = ["node_modules", "dist", "out", ".git"];
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-npm-"));
 const clone = join(dir, "clone");
-const project = join(dir, "project");
+const project = join(dir, "projet privé");
 const installed = join(project, "node_modules", "lightcone");
 
 /** The installed command, on the Node that runs the tests. */
@@ -106,6 +108,11 @@ describe("the package of npm", () => {
     const words = [...command, "simulate", "raft-figure-8", "--seed", "1"];
     const { stdout } = spawnSync(process.execPath, words, { cwd: temporaryDir(), encoding: "utf8" });
     expect(stdout).toMatch(/verdict: [^]* on A, B, C/);
+  });
+
+  it("runs what `new workload` suggests", async () => {
+    using lightcone = new InstalledCommand([process.execPath, ...command]);
+    await expect(newWorkload.run(lightcone)).resolves.toBeUndefined();
   });
 
   it("holds the schema that its scenarios point to", () => {
@@ -268,6 +275,15 @@ describe.skipIf(skipped(oldNode === undefined, "this machine has no Node older t
       expect(first).toMatchObject({ status: 0, stdout: `${version}\n` });
       expect(started(cache, "exit 1")).toEqual({ status: 0, stdout: `${version}\n`, stderr: "" });
       expect(readdirSync(join(cache, "lightcone"))).toHaveLength(1);
+    });
+
+    it("fetches it with npm's global configuration", () => {
+      const prefix = temporaryDir();
+      mkdirSync(join(prefix, "etc"));
+      writeFileSync(join(prefix, "etc", "npmrc"), "cafile=/company/ca.pem");
+      const realNpm = `PATH="${process.env["PATH"]}" PREFIX="${prefix}" npm`;
+      const { stderr } = started(temporaryDir(), `shift 2; ${realNpm} config get cafile "$@" >&2; exit 1`);
+      expect(stderr).toContain("(/company/ca.pem)");
     });
 
     it.each(library)("says that $name needs a newer one", ({ name }) => {

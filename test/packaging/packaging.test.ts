@@ -9,12 +9,17 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Configuration } from "electron-builder";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { appId } from "../../main/electron/app-id.ts";
+import packageJson from "../../package.json" with { type: "json" };
+import { eventually } from "../eventually.ts";
+import { firstSteps, newWorkload } from "./first-steps.ts";
+import { InstalledCommand } from "./installed-command.ts";
 import { type ArchiveFolder, archiveHeader, pack, readConfig, root } from "./pack.ts";
 
 let scratch: string;
@@ -28,7 +33,7 @@ let appImage: { readonly desktop: string; readonly desktopFileName: string };
 let deb: readonly string[];
 
 beforeAll(async () => {
-  scratch = mkdtempSync(join(tmpdir(), "lightcone-package-"));
+  scratch = mkdtempSync(join(tmpdir(), "lightcone café "));
   chmodSync(scratch, 0o755);
   open = join(scratch, "open");
   mkdirSync(open);
@@ -152,12 +157,15 @@ describe("a packed application", () => {
     expect([...folders].sort()).toEqual([
       "LICENSE",
       "assets/algorithms",
+      "assets/deploy",
       "assets/icons",
       "assets/programs",
       "assets/scenario.schema.json",
       "assets/scenarios",
+      "assets/sketches",
       "assets/system.schema.json",
       "assets/systems",
+      "dist/client",
       "dist/main",
       "dist/preload",
       "dist/renderer",
@@ -195,6 +203,17 @@ describe("a packed application", () => {
     ).toBe(false);
   });
 
+  it("lays there every built file and asset that the npm package has", () => {
+    const patterns = packageJson.files.filter((pattern) => /^(assets|dist)\//.test(pattern));
+    const missing = globSync(
+      patterns.flatMap((pattern) => [pattern, `${pattern}/**`]),
+      { cwd: root },
+    )
+      .filter((file) => !/\.(map|node)$|\belectron\.js$/.test(file))
+      .filter((file) => !existsSync(join(unpacked, file)));
+    expect(missing).toEqual([]);
+  });
+
   it("lays the whole manual there too, so that the paths which commands print can be opened", () => {
     const manual = [
       ...globSync("*.md", { cwd: root }),
@@ -223,9 +242,45 @@ describe("a packed application", () => {
       expect(JSON.parse(stdout)).toMatchObject({ verdict: { verdict: "holds" } });
     });
 
-    it("opens the application's own window for a lab", () => {
-      const { status, stderr } = runPacked("lab", "--data-dir", join(open, "data"));
-      expect({ status, stderr }).toEqual({ status: 99, stderr: "Error: this would open another window\n" });
+    it("runs what `new workload` suggests", async () => {
+      using lightcone = new InstalledCommand([join(resources, "..", "bin", "lightcone")]);
+      await expect(newWorkload.run(lightcone)).resolves.toBeUndefined();
+    });
+
+    it("writes nothing with `new` that the scripts of the release do not try", () => {
+      const offered = runPacked("new", "--help").stdout.match(/(?<=^ {2})\w+(?= .*<name>)/gm);
+      const tried = firstSteps().flatMap(({ line }) => /new (\w+)/.exec(line)?.[1] ?? []);
+      expect(new Set(tried)).toEqual(new Set(offered));
+    });
+
+    const failure = "The desktop window ended before it had drawn the lab (exit code 99).";
+
+    it("opens only the application's own window with --host desktop", () => {
+      const { status, stderr } = runPacked("lab", "--host=desktop", "--data-dir", join(open, "data"));
+      expect({ status, stderr }).toEqual({
+        status: 99,
+        stderr: `Error: this would open another window\n${failure}\n`,
+      });
+    });
+
+    it("otherwise opens the browser when that window fails", async () => {
+      using lightcone = new InstalledCommand([
+        ...(process.getuid?.() === 0 ? ["setpriv", "--reuid=65534"] : []),
+        "env",
+        "-i",
+        "PATH=/usr/bin:/bin",
+        "HOME=/nowhere",
+        "DISPLAY=:99",
+        "BROWSER=./browser",
+        "XDG_CURRENT_DESKTOP=X-Generic",
+        join(resources, "..", "bin", "lightcone"),
+      ]);
+      chmodSync(lightcone.folder, 0o777);
+      writeFileSync(join(lightcone.folder, "browser"), '#!/bin/sh\necho "$1" > opened', { mode: 0o755 });
+      const printed = await lightcone.serve("lightcone lab --nodes 1", () =>
+        eventually(() => expect(readFileSync(join(lightcone.folder, "opened"), "utf8")).toContain("#token=")),
+      );
+      expect(printed).toContain(`${failure} The same lab opens in the browser.`);
     });
   });
 });
