@@ -271,7 +271,9 @@ describe("a packed application", () => {
         "PATH=/usr/bin:/bin",
         "HOME=/nowhere",
         "DISPLAY=:99",
+        // With these three, xdg-open knows no other browser.
         "BROWSER=./browser",
+        "XDG_DATA_DIRS=/nowhere",
         "XDG_CURRENT_DESKTOP=X-Generic",
         join(resources, "..", "bin", "lightcone"),
       ]);

@@ -331,7 +331,8 @@ describe("a failure while it runs", () => {
 
   it("a page that cannot be loaded ends a start from a terminal, which then opens the browser", async () => {
     vi.spyOn(electron.BrowserWindow.prototype, "loadURL").mockRejectedValueOnce(new Error("ERR_FAILED (-2)"));
-    await start({ args: ["--from-terminal"], begin: () => vi.waitUntil(() => app.exitCode, 60_000).then() });
+    const begin = () => eventually(() => expect(app.exitCode).not.toBeNull());
+    await start({ args: ["--from-terminal"], begin });
     expect([app.exitCode, messages()]).toEqual([1, []]);
     expect(logged()).toMatch(/The window cannot show the lab.*ERR_FAILED/);
   });
