@@ -10,12 +10,15 @@ import type { TimeMs } from "../../ids.ts";
 import { createRandom, type Random } from "../../random.ts";
 import type { Generator } from "../../workloads/types.ts";
 import type { Acts } from "../run/acts.ts";
+import type { CallRecord } from "../run.types.ts";
 import type { Scenario } from "../schema.ts";
 import type { Client } from "./client.ts";
 import { generatorOf } from "./generator.ts";
 
 /** A turn may be taken this late. Timers and answers are never punctual, and a high rate would not be reached. */
 const lateMs = 50;
+
+const hasTimedOut = ({ answer }: CallRecord): boolean => answer?.ok === false && answer.code === "timeout";
 
 export class FreeLoad {
   readonly #scenario: Scenario;
@@ -94,7 +97,7 @@ export class FreeLoad {
     this.#required -= 1;
     const returned = () => {
       // A silent node would cost a time-out for each operation that is still required.
-      if (this.#required > 0 && this.#acts.calls.lastOf(name).outcome === "unknown") this.#required = 0;
+      if (this.#required > 0 && hasTimedOut(this.#acts.calls.lastOf(name))) this.#required = 0;
       const meaning =
         this.#generator.completed && this.#client.decode(this.#acts.calls.lastOf(name), invocation.type);
       if (meaning) this.#generator.completed!(meaning);
