@@ -107,7 +107,7 @@ const loadSchema = z.strictObject({
     .max(100_000)
     .optional()
     .describe(
-      "For programs and real servers: the load goes on past its time until it has made this many operations, so a busy machine tests as much. An operation that times out cancels that.",
+      "The load goes on past its time until it has made this many operations, so a busy machine tests as much. For programs and real servers, a time-out cancels that.",
     ),
   workload: z
     .union([z.enum(workloadNames), z.string().regex(codeFileEnding, workloadChoice)], workloadChoice)

@@ -64,10 +64,10 @@ function* loadProblems({ load, cluster }: Scenario): Generator<Problem> {
       path: ["load", "rate"],
       message: `"rate" of the load must be at least ${rateMin}, not ${load.rate}`,
     };
-  if (load.minOperations !== undefined && (load.rate === 0 || formatOf(cluster).onlyReal === undefined))
+  if (load.minOperations !== undefined && load.rate === 0)
     yield {
       path: ["load", "minOperations"],
-      message: `a least number of operations needs programs or real servers, and a rate above 0: leave it out`,
+      message: "a load with the rate 0 never reaches a count of operations: raise the rate",
     };
   const total = Math.round((load.rate * load.for) / 1_000);
   if (total > operationsMax) {

@@ -32,7 +32,7 @@ export function plannedLoad(
   kind: Client,
   write: LoadWriter = ({ invocation, node, perform }) => perform(kind.encode(invocation, node)),
 ): Plan["operations"] {
-  const { clients, rate, stick, workload, for: length } = scenario.load!;
+  const { clients, rate, stick, workload, minOperations = 0, for: length } = scenario.load!;
   const { nodes } = scenario.cluster;
   const names = Array.from({ length: clients }, (_, number) => `c${number + 1}`);
   const written = names.map(() => 0);
@@ -41,7 +41,11 @@ export function plannedLoad(
   const sticks = stick || workload !== undefined;
   const operations: Plan["operations"] = [];
   const meanMs = 1_000 / rate;
-  for (let at = draw.exponential(meanMs); at < length; at += draw.exponential(meanMs)) {
+  for (
+    let at = draw.exponential(meanMs);
+    at < length || operations.length < minOperations;
+    at += draw.exponential(meanMs)
+  ) {
     const number = draw.below(clients);
     const client = names[number]!;
     const anyNode = () => (sticks ? nodes[number % nodes.length]! : draw.one(nodes));

@@ -16,7 +16,7 @@ const possible: Record<keyof typeof parts, string> = {
     rule end-rule clock snapshot note pace wipe old-disk disk`,
   requestOptions: "",
   conditions: "event idle calm",
-  loadOptions: "for clients rate keys prefixes mix stick",
+  loadOptions: "for clients rate minOperations keys prefixes mix stick",
   mix: "put get delete",
   faults: `kill pause partition isolate one-way flap loss duplicate reorder delay clog clock stop stop-all stop-several
     lose-clock slow-disk tear disk-error`,
@@ -82,6 +82,13 @@ it("every field of a request that needs a feature is among the parts", () => {
 });
 
 const register = "name: x\ncluster: { kind: register, nodes: [A, B, C] }\n";
+
+it("a planned load goes on until it has its count of operations", () => {
+  const scenario = parseScenario(`${register}load: { for: 10ms, minOperations: 30 }`, "x.yaml");
+  expect(expand(scenario, 1).planned?.operations).toHaveLength(30);
+  expect(play(scenario).record.calls.length).toBeGreaterThanOrEqual(30);
+});
+
 const lacks = (what: string, feature: string) =>
   `${what} is not possible, because the kind "register" has no ${feature}.`;
 

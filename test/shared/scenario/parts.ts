@@ -184,6 +184,7 @@ const loadOptions = partsOf(
     actions: "{ propose: { times: 3, values: [milk, eggs] } }",
     clients: "5",
     rate: "40",
+    minOperations: "100",
     workload: "unique-ids",
     keys: "10",
     prefixes: "[cart-, visits-]",

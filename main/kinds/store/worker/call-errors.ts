@@ -1,7 +1,7 @@
 /**
  * Turns a refused call or query into an HTTP error: the status says who has to act, and the code is the module's own.
  */
-import type { CallError } from "../../../../shared/callErrorKinds/store/tables/runtime.ts";
+import type { CallError } from "../../../../shared/kinds/store/tables/runtime.ts";
 import { type ErrorCode, HttpError } from "../../../worker/http/http.ts";
 import { notDurable } from "../../../worker/host.ts";
 

@@ -17,7 +17,7 @@ function entryBefore(eventLog: EventLog, event: RecordedEvent, index: number): s
     .map((each) => detailOf(each, "raft-append"))
     .findLast((each) => each.group === fieldOf(event, "group") && each.index! <= index);
   const entry = append?.entries![index - append.index!];
-  if (entry === undefined) return null;
+  if (entry?.text === undefined) return null;
   return entry.text === "no-op"
     ? `term ${entry.term}`
     : shortened(entry.text.replace(/^put /, ""), lettersMax);
