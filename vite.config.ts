@@ -28,7 +28,7 @@ const sqlite: Plugin = {
   },
 };
 
-const sqlitePaths = { "better-sqlite3": "./better-sqlite3/lib/index.js" };
+const sqlitePaths: Record<string, string> = { "better-sqlite3": "./better-sqlite3/lib/index.js" };
 const handouts = at("main", "transfer", "handouts.ts");
 
 /** Leaves out unused schemas, and unused modules of `shared`. Making schemas is the largest part of loading our code. */
@@ -57,6 +57,9 @@ const externalsOnDemand: Plugin = {
   },
 };
 
+/** On Windows, the id of a module has forward slashes. */
+const isHandouts = (id: string): boolean => normalize(id) === handouts;
+
 /**
  * A program as one CommonJS file, which its `main.ts` loads: only the bytecode of such a file can be cached whole
  * (main/worker/code-cache.ts). It is compressed, because most of its code is in the package a second time.
@@ -78,7 +81,7 @@ const bundleOf = (program: "worker" | "cli"): Plugin => ({
           target: "node24",
           rolldownOptions: {
             // Megabytes that few commands need. They are an entry of the build `main`, with error classes of its own.
-            external: [handouts],
+            external: isHandouts,
             treeshake: onlyWhatIsUsed,
             // Most of the modules that the command loads on demand are rarely used, so they stay out of its cache.
             optimization: { pifeForModuleWrappers: program === "worker" },
@@ -94,7 +97,7 @@ const bundleOf = (program: "worker" | "cli"): Plugin => ({
               codeSplitting: false,
               dynamicImportInCjs: false,
               comments: false,
-              paths: { ...sqlitePaths, [handouts]: "./handouts.js" },
+              paths: (id) => (isHandouts(id) ? "./handouts.js" : (sqlitePaths[id] ?? id)),
             },
           },
         },
