@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { connect } from "../../main/client/main.ts";
 import { textOfFile } from "../docs/guides/guide.ts";
 import { marksOf, shellBlocks } from "../docs/shell-blocks.ts";
@@ -39,13 +40,17 @@ function thingsToTry(): FirstStep[] {
   });
 }
 
-/** Does by commands what the README does in the window: makes a conflict, asks why, and exports it. */
+/** Does by commands what the README does in the window: makes a conflict, and exports it with its explanation. */
 async function tryLiveLab(command: InstalledCommand, line: string): Promise<void> {
   await command.serve(`${line} ${withoutWindow}`, async () => {
     const lab = await connect({ dataDir: command.dataDir });
     await lab.call("partition.make", { kind: "halves" });
     await lab.call("data.put", { node: "node-1", key: "cart", value: "milk", w: 1 });
     await lab.call("data.put", { node: "node-5", key: "cart", value: "eggs", w: 1 });
+    await lab.call("partition.heal", {});
+    // A read may fail while the sides still take each other for dead.
+    const read = () => lab.call("data.get", { node: "node-5", key: "cart", r: 3 }).catch(() => null);
+    for (let tries = 0; tries < 120 && (await read())?.values.length !== 2; tries++) await sleep(500);
     lab.close();
   });
   const [session] = globSync("data/sessions/*.lightcone", { cwd: command.folder });
