@@ -164,7 +164,9 @@ export class Exploration {
   taskFor(thread: number): Task | null {
     const found = this.#found;
     if (this.end !== null || (thread !== 0 && found.now[0]?.of === "facts")) return null;
-    const chunk = found.now.pop();
+    // A thread's own states lie close together, so it knows more of their successors, and builds and sends fewer.
+    const own = found.now.findLastIndex((each) => each?.of !== "states" || each.author === thread);
+    const [chunk] = found.now.splice(Math.max(own, 0), 1);
     if (chunk === undefined) return null;
     found.tasksOut += 1;
     found.frontier -= chunk?.states ?? 0;
