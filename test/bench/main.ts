@@ -4,10 +4,12 @@
  */
 import setup from "../setup.ts";
 import { checkKvSound, checkKvUnsound, checkRegister } from "./check.ts";
+import { checkMillion } from "./check-million.ts";
 import { checkPorcupine } from "./check-porcupine.ts";
 import { checkPublic } from "./check-public.ts";
 import { clockSave, clockSaveBatch, clockSize } from "./clocks.ts";
 import { explore } from "./explore.ts";
+import { exploreBesideSpin } from "./explore-spin.ts";
 import { faults } from "./faults.ts";
 import { huntAlgorithm, huntBesideRelease, huntPublished } from "./hunt.ts";
 import { fourHours, liveMinute, liveTenMinutes } from "./feeding.ts";
@@ -100,6 +102,8 @@ const longBenches: Record<string, () => Promise<void>> = {
   "put-1-release": put1BesideRelease,
   "put-64-tls": put64WithTls,
   "hunt-published": huntPublished,
+  "check-million": checkMillion,
+  "explore-spin": exploreBesideSpin,
   "size-keys": sizeOfStore,
   "size-nodes": sizeOfCluster,
   "calm-10min": calm,
