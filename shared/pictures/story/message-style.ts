@@ -17,6 +17,8 @@ export interface MessageStyle {
   readonly words?: (send: RecordedEvent) => string;
   /** True for a question of which a what-if draws all copies and all answers, because the answers are counted. */
   readonly beginsRound?: true;
+  /** What an answer is about, for a slide that does not draw its question. */
+  readonly subject?: string;
   /** A word that is shown only for the request that somebody looks at. */
   readonly errand?: string;
   /** On paper, the label of the step that sends it. */

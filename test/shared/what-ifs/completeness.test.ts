@@ -3,17 +3,16 @@ import { expect, it } from "vitest";
 import type { RunDiagram } from "../../../shared/pictures/slides/what-if/run-diagram.ts";
 import { wordsOn } from "../pictures/slides/decks.ts";
 import { checkCompleteness } from "./completeness.ts";
-import { lessonFiles, offersOf, play, type Tried } from "./offers.ts";
-
-function tried(lesson: number, change: string): Tried {
-  const file = lessonFiles().find((each) => Number.parseInt(each) === lesson)!;
-  return play(offersOf(file).find(({ link }) => link.includes(change))!);
-}
+import { tried } from "./offers.ts";
 
 it.each([
   { lesson: 6, change: "delay:REPAIR:B:A:1:6000", words: "gives up" },
   { lesson: 17, change: "delay:PING:A:B:7:6000", words: "“B is alive”" },
   { lesson: 24, change: "delay:APPEND_REJECT:C:B:1:100", words: "log differs" },
+  { lesson: 25, change: "delay:PRE_VOTE:A:B:2:100", words: "elected" },
+  { lesson: 30, change: "drop:VOTE:B:A:1", words: "pre-vote: yes" },
+  { lesson: 33, change: "drop:PROPOSE:B:A:1", words: "saves" },
+  { lesson: 36, change: "drop:ACCEPT:A:B:1", words: "reports eggs" },
   { lesson: 29, change: "crash:S4:2799.831", words: "index 6" },
 ])("lesson $lesson with $change has the label $words", ({ lesson, change, words }) => {
   const whatIf = tried(lesson, change);

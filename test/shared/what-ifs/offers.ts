@@ -81,3 +81,9 @@ export function play(offer: Offer): Tried {
   const { source, eventLog } = lessonIn(offer.file);
   return { ...offer, ...finish(whatIfDeck(source, eventLog, [offer.whatIf])) };
 }
+
+/** Plays the first offer of a lesson whose link has this text. */
+export function tried(lesson: number, change: string): Tried {
+  const file = lessonFiles().find((each) => Number.parseInt(each) === lesson)!;
+  return play(offersOf(file).find(({ link }) => link.includes(change))!);
+}

@@ -49,7 +49,7 @@ it.each([
   [
     49,
     "drop: { message: APPEND, from: B, to: C, nth: 2 }",
-    /B commits without C's answer: A and B make a majority/,
+    /B commits the entry without C's confirmation: A and B make a majority/,
   ],
   [35, "crash: { node: A, at: 3033.804 }", /^The same answer.*needs nothing more from A/],
   [36, "drop: { message: PROMISE, from: C, to: C, nth: 1 }", /tries again with ballot 6/],
@@ -64,8 +64,12 @@ it.each([
   [28, "crash: { node: C, at: 839.493 }", /^(?!.*elected).*because C is down/],
   [29, "drop: { message: VOTE_REPLY, from: S4, to: S5, nth: 1 }", /forces 2 more elections\. S3 wins term 5/],
   [29, "crash: { node: S4, at: 2799.831 }", /only 2 of 5 votes in term 4: S1 and S2 hold a newer log/],
-  [29, "drop: { message: READ_INDEX, from: S1, to: S5, nth: 1 }", /^The same.*S1 sends the message again/],
-  [30, "drop: { message: PRE_VOTE, from: C, to: B, nth: 1 }", /fails in the lesson too: B still follows/],
+  [29, "drop: { message: READ_INDEX, from: S1, to: S5, nth: 1 }", /^The same.*S1 sends “read index\?” again/],
+  [
+    30,
+    "drop: { message: PRE_VOTE, from: C, to: B, nth: 1 }",
+    /with or without the change.*B has just heard from leader A/,
+  ],
   [31, "crash: { node: A, at: 1150.639 }", /^(?!.*No majority).*B wins term 2 once it has 3 of 5/],
   [33, "crash: { node: B, at: 889.466 }", /^The snapshot is never complete.*before it sends “payment”/],
   [34, "delay: { message: READ, from: C, to: B, nth: 1, by: 100 }", /A and C make up that quorum/],

@@ -29,8 +29,11 @@ export const answersBefore = (
         event.type === "receive" && event.name === name && event.id < id && ballotOf(event) === ballot,
     );
 
+const learnedIn = (run: SettledRun): string | undefined =>
+  detailOf(localsOf(run, "output")[0], "output").text;
+
 /** What becomes of the message's ballot while the message is missing. */
-function inPaxos(run: SettledRun, send: RecordedEvent): Statement[] {
+function inPaxos(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
   if (send.name === "CHOSEN") return stating(`This message only tells ${send.peer} what is chosen already.`);
   const proposer = ["PREPARE", "ACCEPT"].includes(send.name) ? send.node : send.peer!;
   const ballot = ballotOf(send);
@@ -40,7 +43,7 @@ function inPaxos(run: SettledRun, send: RecordedEvent): Statement[] {
     if (sent === "PREPARE" && event.id > send.id && ballotOf(event) > ballot)
       return stating(
         `${proposer} gets no majority for ballot ${ballot}, and tries again with ballot ${ballotOf(event)}.`,
-        event,
+        stepOf(run.eventLog, event)[0],
       );
     const endsPhase = isFirstPhase
       ? sent === "ACCEPT" && ballotOf(event) === ballot
@@ -52,6 +55,8 @@ function inPaxos(run: SettledRun, send: RecordedEvent): Statement[] {
         ...answers,
       );
   }
+  if (arrivalOf(run, send) < Infinity && learnedIn(run) === learnedIn(lesson))
+    return stating(`The late message still arrives before ${proposer} starts another ballot.`);
   return stating(
     `${proposer} waits for the answer to ballot ${ballot}, and starts no higher ballot meanwhile.`,
   );
@@ -71,7 +76,7 @@ function inTime(run: SettledRun, send: RecordedEvent): Statement[] {
     return stating(`${send.peer} goes on leading until the late message arrives.`, send);
   const overtaker = overtakersOf(run, send).find(({ name }) => [name, send.name].includes("MARKER"));
   return overtaker === undefined
-    ? stating(`${send.peer} still gets the message, only later.`, send)
+    ? []
     : stating(
         `${describeSend(run.scenario, run.eventLog, overtaker)} overtakes the late message.`,
         overtaker,
@@ -97,9 +102,22 @@ function timeoutFor(run: SettledRun, send: RecordedEvent, lesson: SettledRun): S
     : stating(`Without the message, ${label.node} times out, and its state becomes “${text}”.`, label);
 }
 
+/** A payment that follows its sender's marker is outside the snapshot (Chandy and Lamport 1985). */
+function afterMarker({ eventLog }: SettledRun, send: RecordedEvent): Statement[] {
+  const isSaved = eventLog
+    .lane(send.node)
+    .some(({ type, name, id }) => type === "send" && name === "MARKER" && id < send.id);
+  return send.name === "PAY" && isSaved
+    ? stating(
+        `${send.node} pays after saving its state, so the snapshot counts this money at ${send.node}, and not as in transit.`,
+        send,
+      )
+    : [];
+}
+
 export function copingWith(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
-  if (run.record.kind === "paxos") return inPaxos(run, send);
+  if (run.record.kind === "paxos") return inPaxos(run, send, lesson);
   // The result of a commit has its own words for a timeout.
   const timeout = run.record.kind === "two-phase-commit" ? [] : timeoutFor(run, send, lesson);
-  return firstOf(timeout, sentAgain(run, send), inTime(run, send));
+  return firstOf(timeout, sentAgain(run, send), inTime(run, send), afterMarker(run, send));
 }

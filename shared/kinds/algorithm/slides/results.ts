@@ -119,12 +119,14 @@ function proposalIn(run: SettledRun, chosen: number): Statement[] {
   const report = promises.find(
     ({ detail }) => isRecord(detail?.["accepted"]) && detail["accepted"]["value"] === value,
   );
+  // A proposer that keeps its own value needs no reason.
+  if (report?.peer === proposal.node) return [];
   const promisers = listed(promises.map(({ peer }) => peer!).sort());
   return stating(
     report === undefined
       ? `For ballot ${ballot}, ${promisers} report no accepted value, so ${proposal.node} proposes its own.`
-      : `In ballot ${ballot}, ${proposal.node} must propose “${value}”, the latest value that ${promisers} report.`,
-    ...promises,
+      : `In ballot ${ballot}, ${proposal.node} must propose “${value}”, which ${report.peer} reports as accepted.`,
+    ...promises.filter(({ node, peer }) => node !== peer),
   );
 }
 

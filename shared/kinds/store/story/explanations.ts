@@ -32,7 +32,8 @@ const leads = (eventLog: EventLog, { node, at }: RecordedEvent): boolean =>
 function roleChangeOf(eventLog: EventLog, event: RecordedEvent): string | null {
   if (stepsDown(eventLog, event, ["leader", "candidate"])) return "steps down";
   const [cause, ...results] = stepOf(eventLog, event);
-  if (cause!.name === "VOTE_REPLY" && fieldOf(event, "role") === "leader") return "elected";
+  if (cause!.name === "VOTE_REPLY" && fieldOf(event, "role") === "leader")
+    return results.some(({ name }) => name === "raft-append") ? "elected" : null;
   return cause!.type === "local" && results.some(({ name }) => name.endsWith("VOTE")) ? "timeout" : null;
 }
 
@@ -52,7 +53,7 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
       return event.op === "get" ? "read" : null;
     case "raft-commit":
       if (leads(eventLog, event)) return detail.requests?.length === 0 ? "commits no-op" : "commits";
-      return stepOf(eventLog, event)[0]!.name === "HEARTBEAT" ? "applies" : null;
+      return stepOf(eventLog, event)[0]!.name === "HEARTBEAT" ? "applies entry" : null;
     case "raft-role":
       return roleChangeOf(eventLog, event);
     case "member":

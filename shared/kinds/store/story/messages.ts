@@ -40,8 +40,8 @@ export const storeMessageStyles: Readonly<Record<string, MessageStyle>> = {
   READ_INDEX_REPLY: { words: () => "index" },
   COMMIT: { words: () => "committed" },
   PRE_VOTE: { words: () => "pre-vote?", beginsRound: true },
-  PRE_VOTE_REPLY: { words: verdict },
-  VOTE_REPLY: { words: verdict },
+  PRE_VOTE_REPLY: { words: verdict, subject: "pre-vote" },
+  VOTE_REPLY: { words: verdict, subject: "vote" },
   SNAPSHOT: { label: () => "snapshot" },
   VOTE: {
     senderLabel: ({ op }) => (op === "consensus" ? "asks for votes" : null),

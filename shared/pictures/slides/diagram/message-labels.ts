@@ -72,21 +72,26 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label 
   // The loop of a message to its own sender is too small for words, unless the slide is only about it.
   const isLoop = sends.every(({ node, peer }) => node === peer);
   if (isLoop && !(look.length === 1 && look[0]!.message === send.message)) return { label: null };
-  const [written] = writtenFor(words, eventLog, send);
+  const [written, ofText] = writtenFor(words, eventLog, send);
+  const name = written || ofText;
   // No caption tells of the messages of a what-if. Each needs words, unless the step that sends it has them.
   const needsName = isWhatIf && (part.from.label === null || part.from.request !== null || "fate" in part);
   const isOnItsWay = "to" in part || part.fate === "under way";
   // The picture adds the receivers and the fate.
-  if (isWhatIf && !isOnItsWay && written) return { label: written, shortLabel: written };
+  if (isWhatIf && !isOnItsWay && name) return { label: name, shortLabel: name };
   if (written !== undefined && !(written === "" && needsName))
     return { label: written || null, isNamed: true };
   const { isDrawn, ...usual } = styleOf(eventLog).lessonWords(send);
-  if (isWhatIf) usual.label = messageStyleOf(send).text?.(send) ?? usual.label;
+  if (isWhatIf) usual.label = name || (messageStyleOf(send).text?.(send) ?? usual.label);
   const isSlow = isOnItsWay && sends.every((each) => isDelayedByRule(eventLog, each));
   if (isSlow && written === undefined && !(isWhatIf && isPaced(eventLog, send))) {
     const receivers = "to" in part ? [part.to.node] : part.receivers;
     return { label: `slow ${usual.shortLabel ?? usual.label} to ${nodesLabel(receivers)}`, isNamed: true };
   }
+  // Without its question, one "yes" looks like any other.
+  const { subject } = messageStyleOf(send);
+  if (isWhatIf && subject !== undefined && script.exactly?.includes(part.from.events[0]!) === false)
+    return { label: `${subject}: ${usual.label}`, shortLabel: `${subject}: ${usual.label}`, isNamed: true };
   const value = fieldOf(send, "value");
   if (isWhatIf && "to" in part && messageStyleOf(send).role === "copies" && !script.accented?.includes(send))
     return {

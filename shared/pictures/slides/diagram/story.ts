@@ -59,13 +59,17 @@ export function chosenBy(eventLog: EventLog, script: Script): Chosen {
         isEarlier(event);
   const shown = [...usual.events, ...asked].filter((event) => event.node !== labLane && !hides(event));
   const begin = from?.at ?? usual.from;
-  // Before its restart, a node must not seem to run.
-  const isRestart = script.settled !== undefined && from?.name === "start";
+  // A fault that ends at the first step, or right behind it, is still drawn: a node must not seem to run before its restart.
+  const endsFault =
+    script.settled !== undefined &&
+    from !== undefined &&
+    (from.name === "start" ||
+      eventLog.lab.some(({ name, at, id }) => name === "heal" && at === begin && id > from.id));
   let chosen: Chosen = {
     ...usual,
     events: [...new Set(shown)].sort(timeOrder),
     asked: idsOf(asked),
-    bands: usual.bands.filter(({ to }) => (to ?? Infinity) > begin || (to === begin && isRestart)),
+    bands: usual.bands.filter(({ to }) => (to ?? Infinity) > begin || (to === begin && endsFault)),
     // A slide has its own words for a broken property.
     violations: [],
     countsHeld: false,

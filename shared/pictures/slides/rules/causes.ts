@@ -11,9 +11,9 @@ import type { Shot } from "../shot.ts";
 import { onEachSlide } from "./rule.ts";
 
 export const causesAreDrawn = onEachSlide((slide) =>
-  slide.panels().flatMap(({ figure, origin, isChanged }) => {
+  slide.panels().flatMap(({ figure, origin }) => {
     if (!(figure instanceof Diagram) || origin === undefined) return [];
-    return [...changesWithoutMark(figure), ...marksWithoutArrow(figure, origin.shot, isChanged)];
+    return [...changesWithoutMark(figure), ...marksWithoutArrow(figure, origin.shot)];
   }),
 );
 
@@ -38,18 +38,12 @@ function changesWithoutMark({ story, nodes }: Diagram): string[] {
     });
 }
 
-function marksWithoutArrow(
-  { story, nodes, from }: Diagram,
-  { eventLog }: Shot,
-  isChanged: boolean,
-): string[] {
+function marksWithoutArrow({ story, nodes, from }: Diagram, { eventLog }: Shot): string[] {
   const { seesInside } = readerOf(eventLog);
   return story.marks.flatMap((mark) => {
     // What a real server sends after a message need not be an answer to it.
     const first = seesInside ? mark.events[0]! : mark.lead;
     const isEarlier = from !== undefined && timeOrder(first, from) < 0;
-    // A slide of a changed run may open with the step at which the part before it ends.
-    if (isChanged && first === from) return [];
     if (first.type !== "receive" || isEarlier || story.arrows.some(({ to }) => to === mark)) return [];
     const { node, name, peer } = first;
     return nodes.includes(peer!)

@@ -1,4 +1,4 @@
-/** The words above the later slides of a what-if. The first slide has all sentences, and each other one those that it draws. */
+/** The words above the slides of a what-if. A sentence about one moment stands over the diagram that draws it. */
 import { timeOrder } from "../../../trace/event-log.ts";
 import type { Slide } from "../types.ts";
 import type { Outcome } from "./outcome.ts";
@@ -6,13 +6,16 @@ import { draws, type Part } from "./pages.ts";
 
 export type Caption = Pick<Slide, "caption" | "text">;
 
+/** For a lesson's own figure, which shows the final state. */
+export function finalCaptionOf({ told, headline }: Outcome): Caption {
+  const sentences = told
+    .filter(({ sentence, isOfWhole }) => isOfWhole && !headline.includes(sentence))
+    .map(({ sentence }) => sentence);
+  return { caption: headline, text: sentences.join(" ") || null };
+}
+
 /** One for each part of the changed run. `change`: the words for a first part that ends no sentence. */
-export function captionsOf(
-  parts: readonly Part[],
-  { told, headline }: Outcome,
-  change: string,
-  isCrash: boolean,
-): Caption[] {
+export function captionsOf(parts: readonly Part[], { told, headline }: Outcome, change: string): Caption[] {
   const places = told.map(({ sentence, events, isNew }) => {
     const last = events.toSorted(timeOrder).at(-1);
     if (last !== undefined && !isNew)
@@ -28,8 +31,7 @@ export function captionsOf(
       ending.length > 0 ? ending : told.filter(({ events }) => events.some((event) => draws(figure, event)));
     const sentences = own.map(({ sentence }) => sentence);
     // Such a reason may refer to the headline: "B crashes only after that."
-    if (own.every(({ events }) => events.length === 0) || (isCrash && own[0]!.events.length === 0))
-      sentences.unshift(headline);
+    if (own[0] === undefined || (own[0].isOfWhole && own[0].events.length === 0)) sentences.unshift(headline);
     return { caption: sentences[0]!, text: sentences.slice(1).join(" ") || null };
   });
 }

@@ -36,7 +36,8 @@ function resultOf({ call, answer }: CallRecord): string {
 
 function resultsText(results: readonly string[]): string {
   if (results.length === 1) return results[0]!;
-  if (new Set(results).size === 1) return `${results[0]}${results[0]!.includes(",") ? "" : " each time"}`;
+  if (new Set(results).size === 1)
+    return `${results[0]}${results[0]!.includes(",") ? "" : results.length === 2 ? " both times" : " each time"}`;
   if (results.length === 2) return `${results[0]}; the next one ${results[1]}`;
   const counted = Map.groupBy(results, (result) => result);
   return listed(
@@ -52,6 +53,8 @@ export function clientFacts(run: SettledRun, sizeOf: QuorumSize): Fact[] {
   const ends = [...localsOf(run, "request"), ...localsOf(run, "reply")];
   const isTold = ({ call, returnedAt, outcome }: CallRecord) =>
     call.request.kind === "data" && (outcome !== "ok" || span!.from + returnedAt! > run.start.at + 0.001);
+  const isOpen = ({ returnedAt }: CallRecord) =>
+    span!.from + (returnedAt ?? Infinity) > run.eventLog.event(run.lastShared)!.at;
   return [...Map.groupBy(calls.filter(isTold), subjectOf)].toReversed().map(([subject, own]) => {
     const isOwn = ({ node, at }: RecordedEvent) =>
       own.some(
@@ -63,7 +66,9 @@ export function clientFacts(run: SettledRun, sizeOf: QuorumSize): Fact[] {
       sentence: `${subject} ${resultsText(own.map(resultOf))}.`,
       otherwise: `${subject} is never made.`,
       ...(isFilling(own[0]!) ? { role: "untold" as const } : { askedAt: span!.from + own[0]!.invokedAt }),
-      reasons: () => quorumOf(run, own.findLast(({ outcome }) => outcome !== "ok") ?? own[0]!, sizeOf),
+      reasons: () =>
+        quorumOf(run, own.findLast(({ outcome }) => outcome !== "ok") ?? own.find(isOpen) ?? own[0]!, sizeOf),
+      isOfWhole: true,
       events: ends.filter(isOwn),
     };
   });

@@ -1,7 +1,7 @@
 /** The common axis of two runs: what happens in both at the same time stands at the same place. */
 import type { Both } from "../../../trace/compare/comparison.ts";
 import type { Column, Story } from "../../story/types.ts";
-import { onBoth } from "./scripts.ts";
+import { onBoth } from "./runs.ts";
 
 /** From a place of a story to one of the common axis. */
 export type Placing = (x: number) => number;

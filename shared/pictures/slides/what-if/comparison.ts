@@ -7,7 +7,7 @@ import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
 import { Run } from "../shot.ts";
 import { isUpAt } from "./aims.ts";
 import { type Fact, isOver, type SettledRun, withRole } from "./facts.ts";
-import type { Played, WhatIfRuns } from "./runs.ts";
+import { lastSharedIn, type Played, type WhatIfRuns } from "./runs.ts";
 
 export interface Comparison {
   readonly original: SettledRun;
@@ -68,7 +68,7 @@ function withAlarm(answers: readonly Fact[], alarm: Fact | undefined): readonly 
 export function compare(runs: WhatIfRuns): Comparison {
   const { scenario } = runs;
   const lesson = new Run(scenario, runs.left.eventLog);
-  const lastShared = runs.left.eventLog.all[runs.shared - 1]!.id;
+  const lastShared = lastSharedIn(runs);
   const settled = (played: Played): SettledRun => {
     const up = played.record.nodes.filter((node) => isUpAt(played.eventLog, node, Infinity));
     return { ...played, scenario, start: lesson.start, lastShared, up };

@@ -1,6 +1,7 @@
 /** Coping: what follows from a lost or late message, for any kind of node. Each sentence is read from the changed run. */
-import type { RecordedEvent } from "../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { stepOf } from "../../story/steps.ts";
+import { messageName } from "../diagram/words.ts";
 import { type SettledRun, type Statement, stating } from "./facts.ts";
 
 /** The id of the event in which a message arrives, or infinity. */
@@ -11,6 +12,15 @@ export const arrivalOf = ({ eventLog }: SettledRun, send: RecordedEvent): number
 export function triggerOf({ eventLog }: SettledRun, event: RecordedEvent): RecordedEvent | undefined {
   const [first] = stepOf(eventLog, event);
   return first?.type === "receive" ? eventLog.send(first.message!) : undefined;
+}
+
+/** True if the message sets off a chain of messages that ends in an event of these statements. */
+export function leadsTo(run: SettledRun, send: RecordedEvent, statements: readonly Statement[]): boolean {
+  const follows = (event: RecordedEvent): boolean => {
+    const trigger = event.node === labLane ? undefined : triggerOf(run, event);
+    return trigger !== undefined && (trigger === send || follows(trigger));
+  };
+  return statements.some(({ events = [] }) => events.some(follows));
 }
 
 /** The later sends on the same link that arrive before this one does. */
@@ -30,7 +40,10 @@ export function sentAgain(run: SettledRun, send: RecordedEvent): Statement[] {
   const question = triggerOf(run, again);
   return question !== undefined && question.node === send.peer && question.name === triggerOf(run, send)?.name
     ? stating(`${send.peer} tries again, and this time the answer of ${send.node} arrives.`, question, again)
-    : stating(`${send.node} sends the message again, and ${send.peer} gets that one.`, again);
+    : stating(
+        `${send.node} sends “${messageName(run.scenario, run.eventLog, send)}” again, and ${send.peer} gets that one.`,
+        again,
+      );
 }
 
 /** `answers`: the arrivals that a node has counted. True if the message is one of them, or has asked for one. */

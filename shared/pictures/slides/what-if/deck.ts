@@ -10,7 +10,7 @@ import type { EventLog } from "../../../trace/event-log.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import type { Deck, Panel, Slide } from "../types.ts";
 import { describeWhatIf, hitBy } from "./aims.ts";
-import { type Caption, captionsOf } from "./captions.ts";
+import { type Caption, captionsOf, finalCaptionOf } from "./captions.ts";
 import { type Outcome, outcomeOf } from "./outcome.ts";
 import { ownFiguresOf } from "./own-figures.ts";
 import { playingWhatIfs, whatIfFile, type WhatIfRuns } from "./runs.ts";
@@ -45,7 +45,9 @@ function panelOf(runs: WhatIfRuns, scripts: Scripts, part: Part, before: Part | 
 const reasonsIn = ({ told, headline }: Outcome): RecordedEvent[] =>
   told
     .filter(({ sentence }) => !headline.includes(sentence))
-    .flatMap(({ events }) => (events.every((event) => isRequest(event) || isReply(event)) ? [] : events));
+    .flatMap(({ events, isOfWhole }) =>
+      isOfWhole && events.every((event) => isRequest(event) || isReply(event)) ? [] : events,
+    );
 
 const slideOf = (words: Caption, panels: readonly Panel[]): Slide => ({
   kind: "what-if",
@@ -82,7 +84,6 @@ export function* whatIfDeck(
     pages.map((parts) => parts.at(-1)!),
     outcome,
     changesOf(runs),
-    isCrash,
   );
   const diagrams = pages.map((parts, index) => {
     const changed = parts.at(-1)!;
@@ -98,7 +99,7 @@ export function* whatIfDeck(
       figure: both[side],
       isChanged: side === "right",
     }));
-    return slideOf(answer, both.right.needsWholeSlide === true ? panels.slice(1) : panels);
+    return slideOf(finalCaptionOf(outcome), both.right.needsWholeSlide === true ? panels.slice(1) : panels);
   });
   const slides = opensWithFigure ? [...figures, ...diagrams] : [...diagrams, ...figures];
   // The name of a lesson waits for its answer. Its summary need not be true of the changed run.

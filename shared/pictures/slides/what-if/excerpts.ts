@@ -2,6 +2,8 @@
  * Excerpts: the parts of one run's diagram that a slide may show. An excerpt has the rounds that begin in its columns,
  * with their last answers. So the step that ends one round and begins the next may be on two slides.
  */
+import { messageStyleOf } from "../../../kinds/messages.ts";
+import { styleOf } from "../../../kinds/stories.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { isRequest } from "../../../trace/requests.ts";
@@ -21,6 +23,8 @@ interface Message {
   /** Null when it is lost. */
   readonly to: number | null;
 }
+
+const wordsOf = (send: RecordedEvent): string => messageStyleOf(send).words?.(send) ?? send.name;
 
 export class Excerpts {
   readonly #script: Script;
@@ -125,12 +129,16 @@ export class Excerpts {
     return last;
   }
 
-  figureOf(begin: number, end: number): RunDiagram {
+  figureOf(first: number, end: number): RunDiagram {
+    // One answer alone must not seem to make a majority.
+    const opening =
+      first === 0 || this.#isPlain(first) ? undefined : this.#messages.find(({ to }) => to === first);
+    const begin = Math.min(first, ...(opening === undefined ? [] : this.#arrivalsLike(opening)));
     const last = this.lastOf(end);
     const eventLog = this.#runUntil(last);
     const ends = this.#messages
       .filter(({ round, from }) => round < end && from <= last)
-      .filter((message) => message.round >= begin || this.#reachesInto(message, begin))
+      .filter((message) => message.round >= begin || this.#reachesInto(message, begin, first))
       // A message that only passes over this slide has no end to be drawn at.
       .filter(({ from, to }) => from >= begin || to! <= last)
       .flatMap(({ send }) => [send, ...eventLog.receives(send.message!)]);
@@ -150,17 +158,46 @@ export class Excerpts {
     return new RunDiagram(eventLog, {
       ...this.#script,
       from: begin === 0 ? this.#script.from! : this.#columns[begin]!,
-      exactly: [...ends, ...locals, ...requests].filter(({ id }) => eventLog.event(id) !== undefined),
+      exactly: [...ends, ...this.#countedFor(ends, begin), ...locals, ...requests].filter(
+        ({ id }) => eventLog.event(id) !== undefined,
+      ),
     });
   }
 
-  /** Whether a message of an earlier round is drawn in the excerpt that begins with this column. */
-  #reachesInto({ send, round, from, to }: Message, begin: number): boolean {
+  /** Both ends of the answers that a labelled step among these has counted, also if they came before the excerpt. */
+  #countedFor(events: readonly RecordedEvent[], begin: number): RecordedEvent[] {
+    const { eventLog } = this.#moments;
+    return events
+      .filter(
+        (event) =>
+          event.type === "receive" &&
+          this.indexOf(event) >= begin &&
+          this.#story.markOf.get(event.id)?.label != null,
+      )
+      .flatMap((arrival) => styleOf(eventLog).countedAnswers?.(eventLog, arrival) ?? [])
+      .flatMap((answer) => [sendOf(eventLog, answer)!, answer]);
+  }
+
+  /** The columns in which the like answers of a message's round arrive. */
+  #arrivalsLike({ send, round }: Message): number[] {
+    return this.#messages
+      .filter(
+        (other) =>
+          other.round === round && other.send.peer === send.peer && wordsOf(other.send) === wordsOf(send),
+      )
+      .flatMap(({ to }) => to ?? []);
+  }
+
+  /** Whether a message of an earlier round is drawn in the excerpt that begins at `begin`, and is about `first`. */
+  #reachesInto(message: Message, begin: number, first: number): boolean {
+    const { send, round, from, to } = message;
     if (to === null || to < begin) return from >= begin;
     if (this.#script.accented!.includes(send)) return true;
-    if (!this.#isPlain(to)) return to > begin;
+    if (this.#arrivalsLike(message).some((index) => index >= to && !this.#isPlain(index))) return true;
     const answer = this.#messages.find((other) => other.from === to);
-    return answer === undefined ? round < from && to > this.lastOf(begin) : this.#reachesInto(answer, begin);
+    return answer === undefined
+      ? round < from && to > this.lastOf(first)
+      : this.#reachesInto(answer, begin, first);
   }
 
   /** Whether a message arrives in this column, and nothing comes of it but an answer. */

@@ -11,6 +11,8 @@ export interface Statement {
   readonly sentence: string;
   /** What the sentence names, and a diagram should show. Either end stands for a message. */
   readonly events?: readonly RecordedEvent[];
+  /** It speaks of the answer or of the whole run, and not of one moment. So it may stand over the final state. */
+  readonly isOfWhole?: boolean;
 }
 
 export interface Fact extends Statement {
@@ -71,6 +73,8 @@ export interface KindOutcome {
 export const stating = (sentence: string, ...events: (RecordedEvent | undefined)[]): Statement[] => [
   { sentence, events: events.filter((event) => event !== undefined) },
 ];
+
+export const statingOfWhole = (sentence: string): Statement[] => [{ sentence, isOfWhole: true }];
 
 /** The first that says anything. */
 export const firstOf = (...choices: Statement[][]): Statement[] =>

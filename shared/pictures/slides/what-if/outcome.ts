@@ -81,10 +81,11 @@ export function outcomeOf(runs: WhatIfRuns): Outcome {
     chosen.includes(each),
   );
 
-  const told = [...headline, ...text].map(({ sentence, events = [] }) => ({
-    sentence,
-    events,
-    isNew: !before.some((fact) => fact.sentence === sentence),
+  const told = [...headline, ...text].map((statement) => ({
+    sentence: statement.sentence,
+    events: statement.events ?? [],
+    isOfWhole: statement.isOfWhole ?? !reasons.includes(statement),
+    isNew: !before.some((fact) => fact.sentence === statement.sentence),
   }));
   return {
     kind: isSame ? "same" : waits.length > 0 ? "stuck" : "other",

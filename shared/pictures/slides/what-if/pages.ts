@@ -12,8 +12,8 @@ import { type Canvas, sizeMin } from "../types.ts";
 import { Excerpts } from "./excerpts.ts";
 import type { Outcome } from "./outcome.ts";
 import { RunDiagram } from "./run-diagram.ts";
-import type { WhatIfRuns } from "./runs.ts";
-import { onBoth, type Scripts } from "./scripts.ts";
+import { onBoth, type WhatIfRuns } from "./runs.ts";
+import type { Scripts } from "./scripts.ts";
 
 /** The columns of one run that a slide shows: from an index up to the one before `end`. */
 export interface Part {
@@ -28,6 +28,8 @@ export interface Part {
 const sizes = [20, 16, 13, 10, 7];
 /** The most columns of a run that is drawn whole. The class can follow more of a diagram that it knows from the lesson. */
 const wholeMax = { known: 26, unknown: 21 };
+/** A class cannot follow more arrows in a part of a run. */
+const arrowsMax = 16;
 /** So few columns are drawn rather than skipped. */
 const gapMax = 3;
 /** A slide gives up or adds so many columns to leave one message less under way. */
@@ -73,7 +75,9 @@ function beginFor(run: Excerpts, event: RecordedEvent, shown: number, size: numb
       (origin, step) => index - origin < (run.isInFan(event) ? size / 5 : step === 0 ? size : size / 3),
     );
   const begin = origins.at(-1) ?? anchor;
-  return shown > 0 && begin - shown <= gapMax && index - shown < size ? shown : Math.max(begin, shown);
+  // The slide before has drawn the ends of its rounds.
+  const next = Math.max(shown, Math.min(begin, run.lastOf(shown) + 1));
+  return shown > 0 && begin - shown <= gapMax && index - shown < size ? next : Math.max(begin, shown);
 }
 
 /** Where it ends: behind as many needed events as possible, and where little is under way. */
@@ -124,7 +128,7 @@ function* excerptsOf(
       if (part?.begin === begin && part.end === end) continue;
       part = partOf("right", run, begin, end);
       if (parts.length === 0) part.figure.divideAt(scripts.first);
-      if (fits(part, height)) break;
+      if (part.figure.story.arrows.length <= arrowsMax && fits(part, height)) break;
     }
     parts.push(part!);
     needed = needed.filter((event) => !isIn(part!, run, event));

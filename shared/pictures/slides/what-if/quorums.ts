@@ -3,13 +3,21 @@ import type { CallRecord, DataRequest } from "../../../scenario/run.types.ts";
 import { plural } from "../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { isRequest } from "../../../trace/requests.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import { isUpAt } from "./aims.ts";
 import { isCounted, triggerOf } from "./coping.ts";
 import { localsOf, type SettledRun, type Statement, stating, withVerb } from "./facts.ts";
 
 /** The number of replicas that a request waits for. Null if it does not go by a quorum. */
 export type QuorumSize = (run: SettledRun, request: DataRequest) => number | null;
+
+/** "R = 3 instead of 1", if the request does not go by the cluster's setting. */
+function ownQuorumOf(run: SettledRun, { call }: CallRecord, sizeOf: QuorumSize): string | null {
+  if (call.request.kind !== "data") return null;
+  const own = sizeOf(run, call.request);
+  const usual = sizeOf(run, { ...call.request, quorum: {} });
+  return own === usual ? null : `${call.request.op === "get" ? "R" : "W"} = ${own} instead of ${usual}`;
+}
 
 /** An error does not name its request, so the reply is found by its time. */
 function replyTo(
@@ -23,6 +31,22 @@ function replyTo(
       ? node === call.node && at >= from + invokedAt - 0.001 && at <= from + returnedAt! + 0.001
       : request === answer.request,
   );
+}
+
+/** For a read that does not return the value which its node has stored in the meantime. */
+function staleCopyText(
+  run: SettledRun,
+  begin: RecordedEvent,
+  reply: RecordedEvent,
+  { answer }: CallRecord,
+): string {
+  const stored = localsOf(run, "stored").findLast(
+    ({ node, key, id }) => node === reply.node && key === reply.key && id > begin.id && id < reply.id,
+  );
+  const value = stored && fieldOf(stored, "value");
+  const isMissed =
+    reply.op === "get" && answer?.ok === true && typeof value === "string" && !answer.values.includes(value);
+  return isMissed ? ` (${reply.node} with the copy that it had when the read began)` : "";
 }
 
 /** If a request has several rounds, it speaks of that of the message `hit`, or else of the deciding one. */
@@ -54,7 +78,9 @@ export function quorumOf(
     [node, ...arrivals.map(({ peer }) => peer!)].filter((each) => replicas.includes(each));
   const counted = [...new Set<string>(all)].slice(0, needed).sort();
   const answers = arrivals.filter(({ peer }) => counted.includes(peer!));
-  const needs = `The ${op === "get" ? "read" : op === "put" ? "write" : op} at ${node} needs`;
+  const subject = `${op === "get" ? "read" : op === "put" ? "write" : op} at ${node}`;
+  const quorum = ownQuorumOf(run, record, sizeOf);
+  const needs = quorum === null ? `The ${subject} needs` : `This one ${subject} asks for ${quorum}: it needs`;
   const count = `${needs} ${plural(needed, "replica")}`;
   if (ok !== true) {
     if (counted.length === 0 || counted.length === needed) return [];
@@ -74,7 +100,11 @@ export function quorumOf(
         ...answers,
         reply,
       )
-    : stating(`${count}, and ${withVerb(counted, "makes")} up that quorum.`, ...answers, reply);
+    : stating(
+        `${count}, and ${withVerb(counted, "makes")} up that quorum${staleCopyText(run, own[0]!, reply, record)}.`,
+        ...answers,
+        reply,
+      );
 }
 
 /** For a lost or late message of a request. */

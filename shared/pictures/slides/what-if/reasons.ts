@@ -2,35 +2,54 @@
 import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
 import { carriesDataIn } from "../../../trace/data-messages.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { fieldOf } from "../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import type { NodeId } from "../../../ids.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { messageName } from "../diagram/words.ts";
-import { hitBy } from "./aims.ts";
+import { hitBy, nameOfSend, sendNamed } from "./aims.ts";
 import type { Comparison } from "./comparison.ts";
-import { arrivalOf } from "./coping.ts";
-import { type Fact, firstOf, isOver, type SettledRun, type Statement, stating, withRole } from "./facts.ts";
+import { arrivalOf, leadsTo } from "./coping.ts";
+import {
+  type Fact,
+  firstOf,
+  isOver,
+  type SettledRun,
+  type Statement,
+  stating,
+  statingOfWhole,
+  withRole,
+} from "./facts.ts";
 
 /** True if all that the headline tells has happened before the change. */
 const isSettled = ({ changed, leading, news }: Comparison): boolean =>
   leading.every((fact) => isOver(changed, fact) && !news.includes(fact) && fact.isOfEnd !== true);
 
 /** Between which of its messages in the lesson a node crashes. */
-function momentOfCrash({ scenario, eventLog, start, lastShared }: SettledRun, node: NodeId): Statement[] {
+function momentOfCrash({ original, changed }: Comparison, node: NodeId): Statement[] {
+  const { scenario, eventLog, start, lastShared } = original;
   const messages = eventLog
     .lane(node)
     .filter(({ type, peer, op }) => ["send", "receive"].includes(type) && peer !== node && op !== "consensus")
     .filter(carriesDataIn(eventLog));
   const nameOf = ({ message }: RecordedEvent) =>
     `“${messageName(scenario, eventLog, eventLog.send(message!)!)}”`;
-  const last = messages.findLast(({ id, type }) => type === "send" && id > start.id && id <= lastShared);
+  const current = eventLog.lane(node).findLast(({ id }) => id <= lastShared)?.life;
+  const last = messages.findLast(
+    ({ id, type, life }) => type === "send" && life === current && id > start.id && id <= lastShared,
+  );
   const next = messages.find(({ id }) => id > lastShared);
   if (next === undefined) return [];
   const clauses = last === undefined ? [] : [`after it has sent ${nameOf(last)}`];
-  if (next.type === "receive") clauses.push(`before it gets ${nameOf(next)} from ${next.peer}`);
+  // The others may send nothing to a node that they know to be down.
+  const same =
+    next.type === "receive"
+      ? sendNamed(changed.eventLog, nameOfSend(eventLog, eventLog.send(next.message!)!))
+      : undefined;
+  const missed = same !== undefined && same.op === next.op && same.key === next.key ? same : undefined;
+  if (missed !== undefined) clauses.push(`before it gets ${nameOf(next)} from ${next.peer}`);
   if (next.type === "send" && (last === undefined || nameOf(last) !== nameOf(next)))
     clauses.push(`before it sends ${nameOf(next)}`);
-  return clauses.length === 0 ? [] : stating(`${node} crashes ${clauses.join(", and ")}.`, last);
+  return clauses.length === 0 ? [] : stating(`${node} crashes ${clauses.join(", and ")}.`, last, missed);
 }
 
 const reasonsFor = (run: SettledRun, facts: readonly Fact[]): Statement[] =>
@@ -51,20 +70,35 @@ function followedBy(first: readonly Statement[], others: readonly Statement[]): 
   return [...first, ...later.filter((other) => lastIdIn(other) > Math.max(...ends)).slice(-1)];
 }
 
-/** The messages of a node that are under way when it crashes. */
-function inFlightFrom(run: SettledRun, node: NodeId, kill: RecordedEvent): Statement[] {
+/** The messages of a node that are under way when it crashes, and that lead to what is `told`. */
+function inFlightFrom(
+  run: SettledRun,
+  node: NodeId,
+  kill: RecordedEvent,
+  told: readonly Statement[],
+): Statement[] {
   const sends = run.eventLog
     .lane(node)
     .filter(
       (event) => event.type === "send" && arrivalOf(run, event) > kill.id && arrivalOf(run, event) < Infinity,
     )
-    .filter(carriesDataIn(run.eventLog));
+    .filter(carriesDataIn(run.eventLog))
+    .filter((send) => leadsTo(run, send, told));
   return sends.length === 0 ? [] : stating(`What ${node} has sent before its crash still arrives.`, ...sends);
+}
+
+/** True if, in the lesson, a cut stops all messages from and to the node after this moment. */
+function isCutOff({ eventLog }: SettledRun, node: NodeId, { at }: RecordedEvent): boolean {
+  const later = eventLog.all.filter((event) => event.at > at && (event.node === node || event.peer === node));
+  return (
+    later.some((event) => detailOf(event, "lost").reason === "blocked") &&
+    later.every(({ type }) => type !== "receive")
+  );
 }
 
 function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedEvent): Statement[] {
   const { original, changed, leading, news, differing, cause } = comparison;
-  if (isSettled(comparison)) return stating(`${node} crashes only after that.`);
+  if (isSettled(comparison)) return statingOfWhole(`${node} crashes only after that.`);
   const reasons = newReasons(comparison);
   const restart = changed.eventLog.lab.find(
     (act) => act.id > kill.id && act.name === "restart" && fieldOf(act, "node") === node,
@@ -75,7 +109,7 @@ function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedE
       ...firstOf(reasons, reasonsFor(changed, leading)),
     ];
   // The lesson's run tells only what the first change prevents.
-  const moment = kill.id === changed.lastShared + 1 ? momentOfCrash(original, node) : [];
+  const moment = kill.id === changed.lastShared + 1 ? momentOfCrash(comparison, node) : [];
   const remark = kindOutcomeOf(changed.scenario.cluster).remarkOnCrash?.(changed, node, kill) ?? [];
   if (differing.length > 0) {
     const requests = [...cause, ...differing].filter(({ askedAt }) => askedAt !== undefined);
@@ -85,11 +119,15 @@ function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedE
     const isElection = reasons.some(({ events }) => events?.[0]?.op === "consensus");
     return isElection || reasons.length > 1 ? reasons : firstOf([...moment, ...reasons], remark);
   }
+  if (isCutOff(original, node, kill))
+    return statingOfWhole(`${node} is cut off from all others anyway, so they do not notice its crash.`);
+  const usual = reasonsFor(changed, leading);
   return firstOf(
     remark,
-    [...inFlightFrom(changed, node, kill), ...reasonsFor(changed, leading)],
-    moment,
-    leading.some((fact) => news.includes(fact)) ? [] : stating(`That needs nothing more from ${node}.`),
+    [...inFlightFrom(changed, node, kill, [...leading, ...usual]), ...usual],
+    leading.some((fact) => news.includes(fact))
+      ? moment
+      : statingOfWhole(`That needs nothing more from ${node}.`),
   );
 }
 
@@ -100,12 +138,16 @@ function reasonsAfterMessage(comparison: Comparison, send: RecordedEvent): State
     .filter((fact) => fact.askedAt === undefined && !leading.includes(fact))
     .slice(0, 1);
   if (differing.length > 0) return firstOf(followedBy(effect, newReasons(comparison)), consequence);
+  if (isSettled(comparison))
+    return [
+      ...statingOfWhole("Even on time, this message comes only after that."),
+      ...effect,
+      ...consequence,
+    ];
   if (effect.length > 0) return [...effect, ...consequence];
-  if (isSettled(comparison)) return [...stating("That happens before this message is due."), ...consequence];
-  const delay =
-    arrivalOf(changed, send) < Infinity
-      ? stating(`${send.peer} still gets the message, only later.`, send)
-      : [];
+  const delay = leadsTo(changed, send, leading)
+    ? stating(`${send.peer} still gets the message, only later.`, send)
+    : [];
   const others = [...consequence, ...reasonsFor(changed, leading)];
   return differences.length === 0 ? firstOf(delay, others) : firstOf(others, delay);
 }

@@ -8,6 +8,10 @@ import { stepOf } from "../../story/steps.ts";
 const sendsWith = (eventLog: EventLog, event: RecordedEvent): RecordedEvent[] =>
   stepOf(eventLog, event).filter(({ type }) => type === "send");
 
+/** The like messages of the same step, with this one. */
+export const broadcastOf = (eventLog: EventLog, send: RecordedEvent): RecordedEvent[] =>
+  sendsWith(eventLog, send).filter(({ name }) => name === send.name);
+
 /** The send that this one answers. An answer goes only to the node that asked, and is not answered itself. */
 export function questionOf(eventLog: EventLog, send: RecordedEvent): RecordedEvent | undefined {
   const cause = sendOf(eventLog, stepOf(eventLog, send)[0]!);

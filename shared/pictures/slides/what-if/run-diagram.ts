@@ -7,7 +7,7 @@ import { Diagram, type DrawnDiagram, type Fitting } from "../diagram/diagram.ts"
 import type { Script } from "../diagram/script.ts";
 import type { Canvas } from "../types.ts";
 import { commonAxis } from "./common-axis.ts";
-import { onBoth } from "./scripts.ts";
+import { onBoth } from "./runs.ts";
 
 /** On the axis: the distance of the line from the last column before a crash, and from the first of all. */
 const behind = 0.3;

@@ -12,7 +12,7 @@ import { Simulation } from "../../../simulation/simulation.ts";
 import type { SimulationResult } from "../../../simulation/types.ts";
 import { listed } from "../../../text/listed.ts";
 import type { Work } from "../../../work.ts";
-import type { Both } from "../../../trace/compare/comparison.ts";
+import type { Both, Side } from "../../../trace/compare/comparison.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { EventLog } from "../../../trace/event-log.ts";
 import { describeWhatIf, hitBy } from "./aims.ts";
@@ -32,6 +32,14 @@ export interface WhatIfRuns extends Both<Played> {
   /** The number of events with which both runs begin. They are the same objects in both. */
   readonly shared: number;
 }
+
+export const onBoth = <Value>(make: (side: Side) => Value): Both<Value> => ({
+  left: make("left"),
+  right: make("right"),
+});
+
+/** The id of the last event before the change. */
+export const lastSharedIn = ({ left, shared }: WhatIfRuns): number => left.eventLog.all[shared - 1]!.id;
 
 /** A few milliseconds of work. */
 const happeningsAtOnce = 20;

@@ -11,9 +11,10 @@ import { isReply, isRequest, requestOf } from "../../../trace/requests.ts";
 import { fieldOf } from "../../../trace/typed.ts";
 import { withOtherEnds } from "../../story/chosen.ts";
 import { stepOf } from "../../story/steps.ts";
+import { filledInWords } from "../diagram/fill-in.ts";
 import type { Script } from "../diagram/script.ts";
 import { Run } from "../shot.ts";
-import type { WhatIfRuns } from "./runs.ts";
+import { lastSharedIn, type WhatIfRuns } from "./runs.ts";
 
 /** What happens in the event's step, and what becomes of its message or request. Only a message's time counts. */
 function courseOf(eventLog: EventLog, event: RecordedEvent): string {
@@ -26,6 +27,31 @@ function courseOf(eventLog: EventLog, event: RecordedEvent): string {
     replies.map((reply) => [fieldOf(reply, "ok"), fieldOf(reply, "values")]),
     event.message && withOtherEnds(eventLog, event).map(({ at }) => at),
   ]);
+}
+
+/** The types of the messages that the event's step receives and sends. */
+const messagesIn = (eventLog: EventLog, event: RecordedEvent): string =>
+  stepOf(eventLog, event)
+    .flatMap(({ message, name }) => (message === undefined ? [] : name))
+    .join();
+
+/** Words that quote the run, as "reports {value}" does, also hold when the node answers such a message again. */
+function quotesLike(runs: WhatIfRuns, event: RecordedEvent, { text, note, on }: Said): [number, Said][] {
+  const { eventLog } = runs.right;
+  if (event.node === labLane || text?.includes("{") !== true) return [];
+  const quoteOf = (later: RecordedEvent): Said => ({
+    text: filledInWords(text, later, eventLog),
+    on,
+    ...(note?.includes("{") === true && { note: filledInWords(note, later, eventLog) }),
+  });
+  return eventLog
+    .lane(event.node)
+    .filter(({ type, name, id }) => type === event.type && name === event.name && id > lastSharedIn(runs))
+    .filter((later) => later.type !== "send" || later.peer === event.peer)
+    .filter((later) => (stepOf(eventLog, later)[0]!.peer ?? later.node) !== later.node)
+    .filter((later) => messagesIn(eventLog, later) === messagesIn(runs.left.eventLog, event))
+    .map((later): [number, Said] => [later.id, quoteOf(later)])
+    .filter(([, said]) => !`${said.text}${said.note}`.includes("{"));
 }
 
 /** `authors`: the lesson's script for each run. */
@@ -42,6 +68,8 @@ export function sayingsOf(runs: WhatIfRuns, authors: Both<Script>): Both<Map<num
       if (text !== undefined) kept[side].set(id, { text, on, ...(note !== written.note && { note }) });
     };
     if (left === undefined) continue;
+    for (const [id, said] of quotesLike(runs, left, written))
+      if (!kept.right.has(id)) kept.right.set(id, said);
     if (right !== undefined && courseOf(original.eventLog, left) !== courseOf(changed.eventLog, right))
       continue;
     keep("left", left);

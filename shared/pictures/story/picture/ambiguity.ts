@@ -17,6 +17,7 @@ import {
 import type { Arrow, Stub, Way } from "../types.ts";
 import type { Label, PlacedLabel } from "./labels.ts";
 import type { Sheet } from "./sheet.ts";
+import { isAtOtherDot } from "./ties.ts";
 
 const gapToPoint = ({ left, top, right, bottom }: Box, [x, y]: Point): number =>
   Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom));
@@ -58,12 +59,13 @@ function ofMessage({ ways, em, rows, plot, isWhatIf }: Sheet, own: Way, box: Box
   return doubt + (isOverName ? 1.5 : 0) + (leansAway ? 0.6 : 0) + (isBeyondLane || isOnBand ? 1 : 0);
 }
 
-function ofMark({ ways, plot, em }: Sheet, centre: Point, box: Box): number {
+function ofMark(sheet: Sheet, centre: Point, box: Box): number {
+  const { ways, plot, em, isWhatIf } = sheet;
   const reach = Math.min(gapToPoint(box, centre), em * 1.2);
   const isAtEnd = ways.some(({ part, points }) => !("to" in part) && gapToPoint(box, points.at(-1)!) < reach);
   if (isAtEnd) return Infinity;
   const isOverName = box.left < plot.left - em / 2;
-  return isOverName ? 1.5 : 0;
+  return (isOverName ? 1.5 : 0) + (isWhatIf && isAtOtherDot(sheet, centre, box) ? 0.5 : 0);
 }
 
 /** Words in this room above or below a label read as another line of it. */

@@ -224,11 +224,11 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
         font: sheet.font(isOnSlide ? 1.05 : 0.95, role.isLeader ? 650 : 450),
       },
     ],
-    anchor: anchorOf(sheet, role, span, y),
+    anchor: sheet.isWhatIf ? [(span[0] + span[1]) / 2, y] : anchorOf(sheet, role, span, y),
     fences: sheet.fencesOf(role.node),
     priority: isLong ? priorities.longRole : role.isLeader ? priorities.leader : priorities.role,
     places: isInBand ? either(within, below) : below,
-    ...(isInBand && { halo: null }),
+    ...(isInBand && (!sheet.isWhatIf || sheet.story.bands.length > 0) && { halo: null }),
     ...(sheet.isWhatIf && { onBar: row.y }),
   });
 }

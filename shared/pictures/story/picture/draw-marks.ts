@@ -43,11 +43,14 @@ function colourOf(sheet: Sheet, mark: Mark): string {
   const stressed = sheet.focus.slide?.stress?.get(mark);
   if (stressed !== undefined) return stressed;
   if (mark.kind === "discard" || mark.kind === "failure") return "danger";
+  if (sheet.isWhatIf && detailOf(mark.lead, "reply").ok === false) return "danger";
   if (mark.kind === "start") return detailOf(mark.lead, "start").clock === "lost" ? "danger" : "text-2";
   const read = sheet.focus.selected.includes(mark)
     ? sheet.story.bars.find(({ answered }) => answered === mark)?.value
     : null;
   if (read != null && read.tone !== "value-old") return read.tone;
+  // A black label then belongs to a black dot.
+  if (sheet.isWhatIf && mark.kind === "step" && mark.label === null && !hasNewValue(mark)) return "faint";
   return hasNewValue(mark) ? mark.value!.tone : isHighlighted(sheet, mark) ? "text" : "text-3";
 }
 
@@ -101,7 +104,8 @@ export function drawMarks(sheet: Sheet): void {
       target,
     });
     if (isSaidBeside(sheet, mark)) continue;
-    sheet.taken.push(around(centre, radius + 1));
+    // The points of a star reach beyond its radius.
+    sheet.taken.push(around(centre, radius * (sheet.isWhatIf && mark.kind === "output" ? 1.25 : 1) + 1));
     if (focus.slide !== undefined) {
       labelOnSlide(sheet, mark, centre, radius, { colour, hasBar: withBar.has(mark) });
       continue;
@@ -157,7 +161,7 @@ function labelOnSlide(
   const isStressed = stress?.has(mark) === true;
   const isFaint = stress !== null && !isStressed;
   const label = labelOf(mark);
-  const fill = colour === "text-3" ? "text-2" : colour;
+  const fill = colour === "text-3" || colour === "faint" ? "text-2" : colour;
   const lines = [
     ...(label === null || hasBar || (isFaint && isOnBand(sheet, mark, centre))
       ? []

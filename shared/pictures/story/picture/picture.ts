@@ -24,6 +24,7 @@ import { isAnchoredIn, type Label, type PlacedLabel, placeLabels } from "./label
 import type { Row } from "./rows.ts";
 import { around, type Box, overlaps, type Point, type Shape, verticalLine } from "../../drawing/shapes.ts";
 import { type Focus, type Frame, Sheet } from "./sheet.ts";
+import { tiesOf } from "./ties.ts";
 
 export interface Picture {
   /** From the back to the front. Within a layer, shapes with the same look may be drawn together. */
@@ -128,7 +129,10 @@ function drawn(sheet: Sheet): Picture {
     frame.measure,
   );
   layers.lanes.push(...dividerOf(sheet, placed));
-  if (sheet.isWhatIf) interruptLines(sheet, placed);
+  if (sheet.isWhatIf) {
+    interruptLines(sheet, placed);
+    labels.push(...tiesOf(sheet, placed));
+  }
   return {
     layers: [...sheet.inOrder, labels, names],
     rows: sheet.rows.rows,

@@ -2,6 +2,7 @@
 import type { Key, NodeId } from "../../../../ids.ts";
 import { Ring } from "../../ring/ring.ts";
 import { valueLabel } from "../../../../pictures/story/labels.ts";
+import { stepOf } from "../../../../pictures/story/steps.ts";
 import { dottedCopiesAt } from "../../trace/copies.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import {
@@ -58,8 +59,14 @@ const digitsOf = (key: string): string =>
     .toString(16)
     .padStart(8, "0");
 
+const repairedIn = (eventLog: EventLog): string[] =>
+  eventLog.all
+    .filter(({ type, name }) => type === "receive" && name.startsWith("REPAIR"))
+    .flatMap((arrival) => stepOf(eventLog, arrival))
+    .flatMap(({ name, key }) => (name === "stored" ? (key ?? []) : []));
+
 /** Null when the run has no such comparison. */
-export function comparisonOf({ eventLog, whole }: Shot, nth: number): Comparison | null {
+export function comparisonOf({ eventLog, whole, other }: Shot, nth: number): Comparison | null {
   const longer = whole.size > eventLog.size ? whole : eventLog;
   const began = longer.all.filter(({ name, type }) => name === "exchange" && type === "local")[nth - 1];
   const id = detailOf(began, "exchange").exchange ?? "";
@@ -70,12 +77,14 @@ export function comparisonOf({ eventLog, whole }: Shot, nth: number): Comparison
   const differing = lastLevels
     .flat()
     .flatMap(({ key, verdict }) => (verdict === "differs" ? (key ?? []) : []));
+  // In a what-if, a repair may arrive although its exchange never ends well.
+  const repaired = other === undefined ? (now?.ended?.keys ?? []) : repairedIn(eventLog);
   return {
     pair: [last.asker, last.peer],
     keys: new Set(stored.map(({ key }) => key)).size,
     levels,
     depth: lastLevels.length,
-    differences: differing.flatMap((key) => differenceOf(eventLog, key as Key, last, now?.ended ?? null)),
+    differences: differing.flatMap((key) => differenceOf(eventLog, key as Key, last, repaired)),
     repeats: now === null ? 0 : repeatsOf(now),
     ended: now?.ended ?? null,
   };
@@ -119,7 +128,7 @@ function differenceOf(
   eventLog: EventLog,
   key: Key,
   { asker, peer, began }: MerkleExchange,
-  ended: MerkleExchange["ended"],
+  repaired: readonly string[],
 ): Difference[] {
   const { copies, writes, newest } = dottedCopiesAt(eventLog, key, began.at, [asker, peer]);
   const sides = [asker, peer].map((node) => copies.find((copy) => copy.node === node)!);
@@ -138,7 +147,7 @@ function differenceOf(
       key,
       values: [first, second],
       newer: isFirstNew === isSecondNew ? null : isFirstNew ? 0 : 1,
-      isRepaired: ended?.keys.includes(key) ?? false,
+      isRepaired: repaired.includes(key),
       event: eventLog.event(writes.get(newest[0] ?? "")?.stored ?? -1),
     },
   ];

@@ -1,4 +1,5 @@
 /** Campaigns: each round in which a node of Raft asks for votes or pre-votes, who grants them, and why others refuse. */
+import { isUpAt } from "../../../../pictures/slides/what-if/aims.ts";
 import { isCounted, triggerOf } from "../../../../pictures/slides/what-if/coping.ts";
 import {
   localsOf,
@@ -11,6 +12,7 @@ import { stepOf } from "../../../../pictures/story/steps.ts";
 import { listed } from "../../../../text/listed.ts";
 import { plural } from "../../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { EventLog } from "../../../../trace/event-log.ts";
 import { fieldOf } from "../../../../trace/typed.ts";
 import { foldRaft, noRaft, numberIn, roleIn, termAt } from "../../trace/raft/state.ts";
 
@@ -19,12 +21,16 @@ interface Campaign {
   readonly asks: readonly RecordedEvent[];
   /** The arrivals of answers, up to the end of the round. */
   readonly answers: readonly RecordedEvent[];
+  /** The arrivals of answers after that. */
+  readonly late: readonly RecordedEvent[];
   /** The change of role by which it succeeds. */
   readonly win: RecordedEvent | undefined;
 }
 
 /** A follower whose timer was reset this recently still hears its leader. */
 const hearsMs = 500;
+
+const fromLeader = ["HEARTBEAT", "APPEND", "COMMIT", "SNAPSHOT"];
 
 const afterTimeout = "After a timeout, ";
 
@@ -44,15 +50,13 @@ function campaignsIn(run: SettledRun, name: string): Campaign[] {
     const isRestated = (role: RecordedEvent) =>
       roleIn(role) === "candidate" && numberIn(role, "term") === numberIn(first, "term");
     const end = roles.find((role) => role.node === first.node && role.id > first.id && !isRestated(role));
-    const answers = eventLog
+    const all = eventLog
       .lane(first.node)
-      .filter(
-        (event) =>
-          event.type === "receive" && event.name === `${name}_REPLY` && event.id < (end?.id ?? Infinity),
-      )
+      .filter((event) => event.type === "receive" && event.name === `${name}_REPLY`)
       .filter(({ message }) => asks.includes(triggerOf(run, eventLog.send(message!)!)!));
     const isWon = end !== undefined && roleIn(end) === (name === "VOTE" ? "leader" : "candidate");
-    return { asks, answers, win: isWon ? end : undefined };
+    const answers = all.filter(({ id }) => id < (end?.id ?? Infinity));
+    return { asks, answers, late: all.slice(answers.length), win: isWon ? end : undefined };
   });
 }
 
@@ -61,6 +65,18 @@ export const electionsIn = (run: SettledRun): Campaign[] =>
   campaignsIn(run, "VOTE").filter(
     ({ asks, answers, win }) => (win ?? answers.at(-1) ?? asks[0]!).id > run.lastShared,
   );
+
+/** Why a follower refuses a pre-vote although the candidate's log is good enough, as a predicate. */
+function loyaltyOf(eventLog: EventLog, { node, id, at }: RecordedEvent): string {
+  const leader = eventLog
+    .lane(node)
+    .findLast((event) => event.id < id && event.type === "receive" && fromLeader.includes(event.name))?.peer;
+  if (leader === undefined) return "still waits for a leader";
+  const role = eventLog.lane(leader).findLast((event) => event.id < id && event.name === "raft-role")!;
+  return roleIn(role) === "leader" && isUpAt(eventLog, leader, at)
+    ? `has just heard from leader ${leader}`
+    : `has not yet noticed that ${leader} no longer leads,`;
+}
 
 /** Why a node refuses, as a predicate. */
 function objectionOf({ eventLog }: SettledRun, ask: RecordedEvent, refusal: RecordedEvent): string {
@@ -75,7 +91,8 @@ function objectionOf({ eventLog }: SettledRun, ask: RecordedEvent, refusal: Reco
   if (voter.term > numberIn(ask, "term")) return "knows a later term";
   if (voter.role === "leader") return "still leads";
   const isHearing = voter.leader !== null && at - (voter.dueAt - voter.timeout) < hearsMs;
-  if (ask.name === "PRE_VOTE" && (isHearing || lead <= 0)) return "still follows the leader";
+  if (ask.name === "PRE_VOTE" && (isHearing || lead <= 0))
+    return loyaltyOf(eventLog, eventLog.send(refusal.message!)!);
   return lead > 0 ? "holds a newer log" : "backs a rival";
 }
 
@@ -85,7 +102,8 @@ function refusalsText(run: SettledRun, ask: RecordedEvent, answers: readonly Rec
   const clauses = [...Map.groupBy(refusals, (refusal) => objectionOf(run, ask, refusal))].map(
     ([objection, alike]) => {
       const nodes = [...new Set(alike.map(({ peer }) => peer!))].sort();
-      return `${withVerb(nodes, objection)} and ${nodes.length === 1 ? "refuses" : "refuse"}`;
+      const many = objection.startsWith("has ") ? objection.replace("has", "have") : undefined;
+      return `${withVerb(nodes, objection, many)} and ${nodes.length === 1 ? "refuses" : "refuse"}`;
     },
   );
   return clauses.length === 0 ? "" : `: ${clauses.join("; ")}`;
@@ -98,33 +116,52 @@ function deposedBy(run: SettledRun, asks: readonly RecordedEvent[]): RecordedEve
     .find((role) => asks.includes(triggerOf(run, role)!));
 }
 
-/** `opening`: words before the name of a winner. */
-function describeCampaign(run: SettledRun, { asks, answers, win }: Campaign, opening = ""): Statement[] {
+const votersIn = (answers: readonly RecordedEvent[]): string[] =>
+  [...new Set(answers.filter(isGranted).map(({ peer }) => peer!))].sort();
+
+const sizeOf = ({ asks }: Campaign): number => new Set(asks.map(({ peer }) => peer)).size + 1;
+
+/** A reader counts each "yes" that is drawn, so a late one is either counted or said to be too late. */
+function describeDefeat(run: SettledRun, campaign: Campaign): Statement[] {
+  const { asks, answers, late } = campaign;
   const ask = asks[0]!;
-  const votes = answers.filter(isGranted);
-  const voters = [...new Set(votes.map(({ peer }) => peer!))].sort();
-  const count = `${voters.length + 1} of ${new Set(asks.map(({ peer }) => peer)).size + 1}`;
-  const term = `term ${numberIn(ask, "term")}`;
-  if (win !== undefined) {
-    const result =
-      ask.name === "VOTE" ? `wins ${term} once it has ${count} votes` : `gets ${count} pre-votes`;
-    return stating(
-      `${opening}${ask.node} ${result}: ${listed(["its own", ...voters.map((voter) => `${voter}'s`)])}.`,
-      ...votes,
-      win,
-    );
-  }
+  const all = votersIn([...answers, ...late]);
+  const isTooLate = all.length + 1 > sizeOf(campaign) / 2;
+  const voters = isTooLate ? votersIn(answers) : all;
   const noun = ask.name === "VOTE" ? "vote" : "pre-vote";
-  const share = voters.length === 0 ? `its own ${noun}` : `${count} ${noun}s`;
-  const result = ask.name === "VOTE" ? `${share} in ${term}` : share;
+  const share =
+    voters.length === 0 ? `its own ${noun}` : `${voters.length + 1} of ${sizeOf(campaign)} ${noun}s`;
+  const result = ask.name === "VOTE" ? `${share} in term ${numberIn(ask, "term")}` : share;
+  const slow = listed(all.filter((voter) => !votersIn(answers).includes(voter)));
+  const lateness = isTooLate
+    ? ` (the “yes” of ${slow} comes after the round)`
+    : `, even with the late “yes” of ${slow}`;
   const deposed = deposedBy(run, asks);
   const subject = deposed === undefined ? ask.node : `${ask.node} deposes ${deposed.node}, but`;
   const candidacy = stepOf(run.eventLog, ask).find(({ name }) => name === "raft-role") ?? ask;
   return stating(
-    `${subject} gets only ${result}${refusalsText(run, ask, answers)}.`,
+    `${subject} gets only ${result}${all.length > votersIn(answers).length ? lateness : ""}${refusalsText(run, ask, answers)}.`,
     candidacy,
     ...answers,
     deposed,
+  );
+}
+
+/** `opening`: words before the name of a winner. */
+function describeCampaign(run: SettledRun, campaign: Campaign, opening = ""): Statement[] {
+  const { asks, answers, win } = campaign;
+  if (win === undefined) return describeDefeat(run, campaign);
+  const ask = asks[0]!;
+  const voters = votersIn(answers);
+  const count = `${voters.length + 1} of ${sizeOf(campaign)}`;
+  const result =
+    ask.name === "VOTE"
+      ? `wins term ${numberIn(ask, "term")} once it has ${count} votes`
+      : `stands for election once it has ${count} pre-votes`;
+  return stating(
+    `${opening}${ask.node} ${result}: ${listed(["its own", ...voters.map((voter) => `${voter}'s`)])}.`,
+    ...answers.filter(isGranted),
+    win,
   );
 }
 
@@ -154,6 +191,16 @@ function forcedAfter({ eventLog, scenario }: SettledRun, send: RecordedEvent): S
   return forced.length === 0 ? [] : stating(`The lesson forces ${plural(forced.length, "more election")}.`);
 }
 
+/** The election that is won after this question, and before its sender begins another round. */
+function winnerDuring(run: SettledRun, ask: RecordedEvent): Statement[] {
+  const next = campaignsIn(run, ask.name).find(
+    ({ asks }) => asks[0]!.node === ask.node && asks[0]!.id > ask.id,
+  );
+  const end = next?.asks[0]!.id ?? Infinity;
+  const won = electionsIn(run).find(({ win }) => win !== undefined && win.id > ask.id && win.id < end);
+  return won === undefined ? [] : describeCampaign(run, won);
+}
+
 /** What becomes of the round of a lost or late message. */
 export function campaignAround(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
   const ask = send.name.endsWith("REPLY") ? triggerOf(run, send) : send;
@@ -161,15 +208,26 @@ export function campaignAround(run: SettledRun, send: RecordedEvent, lesson: Set
   const roundIn = (each: SettledRun) => campaignsIn(each, ask.name).find(({ asks }) => asks.includes(ask));
   const campaign = roundIn(run);
   if (campaign === undefined) return [];
+  const former = roundIn(lesson);
   if (campaign.win !== undefined) {
+    // A missing "no" must not seem to be a missing veto.
+    if (
+      former?.win !== undefined &&
+      ![former, campaign].some(({ answers }) => votersIn(answers).includes(ask.peer!))
+    )
+      return describeCampaign(run, campaign, `With or without ${ask.peer}'s answer, `);
     const waits = isCounted(run, send, campaign.answers.filter(isGranted));
     return describeCampaign(run, campaign, waits ? "After the delay, " : `Without ${ask.peer}'s answer, `);
   }
   const result = describeCampaign(run, campaign);
-  const former = roundIn(lesson);
   if (former !== undefined && former.win === undefined) {
     const why = campaign.answers.every(isGranted) ? refusalsText(lesson, ask, former.answers) : "";
-    return [...result, ...stating(`That round fails in the lesson too${why}.`)];
+    const rival = campaign.answers.length === 0 ? winnerDuring(run, ask) : [];
+    return [
+      ...result,
+      ...stating(`That round fails with or without the change${why.replace(":", ": in the lesson,")}.`),
+      ...rival,
+    ];
   }
   // The next winner is worth naming only if no later round fails.
   const later = electionsIn(run).filter(({ asks }) => asks[0]!.id > send.id && !asks.includes(ask));

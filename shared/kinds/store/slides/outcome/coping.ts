@@ -13,12 +13,15 @@ import {
   type SettledRun,
   type Statement,
   stating,
+  statingOfWhole,
 } from "../../../../pictures/slides/what-if/facts.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { quorumAround } from "../../../../pictures/slides/what-if/quorums.ts";
+import { stepOf } from "../../../../pictures/story/steps.ts";
 import { listed } from "../../../../text/listed.ts";
 import { requestOf } from "../../../../trace/requests.ts";
-import { numberIn } from "../../trace/raft/state.ts";
+import { detailOf } from "../../../../trace/typed.ts";
+import { foldRaft, noRaft, numberIn, termAt } from "../../trace/raft/state.ts";
 import { campaignAround, electionsBefore, electionsIn } from "./campaigns.ts";
 import { gossipInstead, gossipWithout } from "./membership.ts";
 import { confirmationsOf } from "./raft.ts";
@@ -62,6 +65,52 @@ function commitOf(run: SettledRun, send: RecordedEvent, leader: NodeId): Recorde
   return isOwn ? commit : undefined;
 }
 
+/** ": 2 of 5 copies are no majority", if no majority stores the message's entry in its term. */
+function shortfallText(runs: readonly SettledRun[], send: RecordedEvent): string {
+  const confirmations = runs
+    .flatMap(({ eventLog }) => eventLog.all)
+    .filter(({ type, name }) => type === "send" && name === "APPEND_ACK")
+    .filter(
+      (each) => numberIn(each, "term") === numberIn(send, "term") && lastIndexIn(each) >= lastIndexIn(send),
+    );
+  const copies = new Set(confirmations.map(({ node }) => node)).size + 1;
+  const { length } = runs[0]!.record.nodes;
+  return copies === 1 || copies > length / 2 ? "" : `: ${copies} of ${length} copies are no majority`;
+}
+
+/** Why the message does not help in the lesson, if that is not a matter of numbers. */
+function obstacleText(lesson: SettledRun, send: RecordedEvent, leader: NodeId): string | null {
+  const { eventLog } = lesson;
+  const results = eventLog.receives(send.message!).flatMap((arrival) => stepOf(eventLog, arrival));
+  if (results.some(({ name }) => name === "APPEND_REJECT"))
+    return `: ${send.peer} would reject it, as its log differs`;
+  const { members } = eventLog
+    .lane(leader)
+    .filter(({ id }) => id < send.id)
+    .reduce(foldRaft, noRaft);
+  const member = members.find(({ group }) => group === numberIn(send, "group"));
+  const term = (member && termAt(member, lastIndexIn(send))) ?? Infinity;
+  return term < numberIn(send, "term") ? `: copies alone never commit an entry of an earlier term` : null;
+}
+
+/** If the leader commits the message's entry with a majority of other followers. */
+function commitWithout(run: SettledRun, send: RecordedEvent, leader: NodeId, follower: NodeId): Statement[] {
+  const commit = commitOf(run, send, leader);
+  if (commit === undefined) return [];
+  const confirmations = confirmationsOf(run, commit);
+  if (confirmations.some(({ peer }) => peer === follower)) return [];
+  const own = detailOf(commit, "raft-commit").requests?.length === 0 ? "its no-op entry" : "the entry";
+  const entry =
+    numberIn(commit, "index") > lastIndexIn(send)
+      ? `this entry, together with one of term ${numberIn(send, "term")},`
+      : own;
+  return stating(
+    `${leader} commits ${entry} without ${follower}'s confirmation: ${majorityText(leader, confirmations)}.`,
+    ...confirmations,
+    commit,
+  );
+}
+
 function withoutEntry(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
   const isEntry = send.name === "APPEND";
   if (isEntry && numberIn(send, "entries") === 0) return sentAgain(run, send);
@@ -71,24 +120,20 @@ function withoutEntry(run: SettledRun, send: RecordedEvent, lesson: SettledRun):
   const commit = commitOf(run, send, leader);
   if (commit === undefined) {
     const failure = `${leader} does not commit this entry in term ${numberIn(send, "term")}`;
-    const isUsual = commitOf(lesson, send, leader) === undefined;
-    return firstOf(
-      again,
-      stating(
-        isUsual
-          ? `With this message or without it, ${failure}.`
-          : `Without ${follower}'s answer, ${failure}.`,
-      ),
-    );
+    if (commitOf(lesson, send, leader) !== undefined)
+      return firstOf(again, stating(`Without ${follower}'s answer, ${failure}.`));
+    const why = obstacleText(lesson, send, leader) ?? shortfallText([run, lesson], send);
+    // The follower's copy may matter in a later term. Its confirmation does not.
+    return [...(isEntry ? again : []), ...stating(`With this message or without it, ${failure}${why}.`)];
   }
   const confirmations = confirmationsOf(run, commit);
   const majority = majorityText(leader, confirmations);
   const shown = [...confirmations, commit];
-  if (!confirmations.some(({ peer }) => peer === follower))
-    return [
-      ...stating(`${leader} commits without ${follower}'s answer: ${majority}.`, ...shown),
-      ...(isEntry ? again : []),
-    ];
+  const without = commitWithout(run, send, leader, follower);
+  // The retry is then no reason. It is told only if nothing else brings the entry, or if the lesson draws the follower's log.
+  const tellsRetry =
+    isEntry && (arrivalOf(run, send) === Infinity || run.scenario.picture?.diagram !== undefined);
+  if (without.length > 0) return [...without, ...(tellsRetry ? again : [])];
   const wait =
     isCounted(run, send, confirmations) || again.length === 0
       ? stating(`${leader} has to wait for ${follower}'s answer.`)
@@ -125,9 +170,19 @@ function withoutProposal(run: SettledRun, send: RecordedEvent): Statement[] {
       (later) => later.type === "send" && later.name === send.name && requestOf(later) === requestOf(send),
     )
     .find((later) => later.id > send.id && arrivalOf(run, later) < arrivalOf(run, send));
-  return again === undefined
-    ? []
-    : stating(`${send.node} gets no result, and forwards the request again, to ${again.peer}.`, again);
+  if (again === undefined) return [];
+  const applied = run.record.events.filter((event) => detailOf(event, "raft-apply").request === send.request);
+  const isWrite = send.key !== undefined;
+  const isOnce = isWrite && new Set(applied.map((event) => numberIn(event, "index"))).size === 1;
+  return [
+    ...stating(
+      `${send.node} gets no result, and forwards the ${isWrite ? "write" : "request"} again, to the leader ${again.peer}.`,
+      again,
+    ),
+    ...(isOnce
+      ? stating("Both messages carry the same request id, and the write takes effect only once.", again)
+      : []),
+  ];
 }
 
 export function copingWith(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
@@ -138,6 +193,7 @@ export function copingWith(run: SettledRun, send: RecordedEvent, lesson: Settled
   if (name === "APPEND" || name === "APPEND_ACK") return withoutEntry(run, send, lesson);
   if (name === "APPEND_REJECT")
     return firstOf(
+      commitWithout(run, triggerOf(run, send)!, send.peer!, send.node),
       sentAgain(run, send),
       stating(
         `As long as this answer is missing, ${send.peer} does not send the entries that ${send.node} lacks.`,
@@ -145,6 +201,10 @@ export function copingWith(run: SettledRun, send: RecordedEvent, lesson: Settled
     );
   if (name === "COMMIT") return withoutCommit(run, send);
   if (name === "PROPOSE") return withoutProposal(run, send);
+  if (name === "REPAIRED" && stepOf(run.eventLog, send).some((event) => event.name === "stored"))
+    return statingOfWhole(
+      `${send.node} has stored the repair from ${send.peer} already: the change hits only its answer.`,
+    );
   if (name === "RAFT_HELLO")
     return stating("This greeting is not part of Raft, and carries no vote and no entry.");
   if (op === "get" && name.startsWith("REPLICATE"))
@@ -159,11 +219,11 @@ export function remarkOnCrash(run: SettledRun, node: NodeId, kill: RecordedEvent
   const isWithout = (answers: readonly RecordedEvent[]) =>
     answers.length > 0 && answers.every(({ peer }) => peer !== node);
   const win = electionsIn(run).findLast(
-    (election) => (election.win?.id ?? 0) > kill.id && isWithout(election.answers),
+    (election) => (election.win?.at ?? 0) > kill.at && isWithout(election.answers),
   )?.win;
   if (win !== undefined) return electionsBefore(run, win);
   const commit = localsOf(run, "raft-commit").find(
-    (event) => event.id > kill.id && isWithout(confirmationsOf(run, event)),
+    (event) => event.at > kill.at && isWithout(confirmationsOf(run, event)),
   );
   if (commit === undefined) return gossipWithout(run, node);
   const confirmations = confirmationsOf(run, commit);

@@ -7,6 +7,7 @@ import {
   type SettledRun,
   type Statement,
   stating,
+  statingOfWhole,
   withoutRepeats,
 } from "../../../../pictures/slides/what-if/facts.ts";
 import { listed } from "../../../../text/listed.ts";
@@ -38,7 +39,7 @@ function beliefFact(run: SettledRun, node: NodeId, about: NodeId): Fact {
     isOfEnd: true,
     reasons: () =>
       run.up.includes(node) && !run.up.includes(about)
-        ? stating(`To ${node}, this crash looks like any other silence of ${about}.`)
+        ? statingOfWhole(`To ${node}, this crash looks like any other silence of ${about}.`)
         : [],
   };
 }
@@ -63,7 +64,7 @@ function spreadFacts(run: SettledRun, about: NodeId): Fact[] {
       ? `No node hears of “${about}”.`
       : `${who} know of “${about}” after ${plural(rounds, "round")}.`;
   // Without this, a fault would seem to speed up gossip.
-  const chance = "Peers are picked at random, so any change can add or save a round.";
+  const chance = "Peers are picked at random, so any change can add or save rounds.";
   return [
     {
       topic: `news of ${about}`,
@@ -71,7 +72,7 @@ function spreadFacts(run: SettledRun, about: NodeId): Fact[] {
       role: "answer",
       reasons: () => [
         ...down.flatMap((node) => gossipWithout(run, node)),
-        ...(knowing === running ? stating(chance) : []),
+        ...(knowing === running ? statingOfWhole(chance) : []),
       ],
     },
   ];
@@ -84,9 +85,10 @@ const hearingOf = (run: SettledRun, about: NodeId, node: NodeId): RecordedEvent 
 export function gossipWithout(run: SettledRun, node: NodeId): Statement[] {
   const about = newcomerIn(run);
   if (about === undefined || rumourIn(run, about).hearers.length === 0) return [];
-  if (about === node) return stating(`The news is out when ${node} crashes, and the others pass it on.`);
+  if (about === node)
+    return statingOfWhole(`The news is out when ${node} crashes, and the others pass it on.`);
   const heard = hearingOf(run, about, node);
-  return stating(
+  return statingOfWhole(
     `${node} crashes ${heard === undefined ? "before" : "after"} it has heard the news, and gossip goes on among the others.`,
   );
 }

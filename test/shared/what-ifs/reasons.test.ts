@@ -1,0 +1,67 @@
+/** The words of a what-if agree with the picture under them, and a sentence that stands as a reason is one. */
+import { expect, it } from "vitest";
+import { sizeFor } from "../../../shared/pictures/slides/draw-slide.ts";
+import { wordsOn } from "../pictures/slides/decks.ts";
+import { diagramsIn } from "../pictures/slides/label-owners.ts";
+import { checkPictures } from "./picture-checks.ts";
+import { tried } from "./offers.ts";
+
+it.each([
+  [7, "delay:REPLICATE:A:B:3:1500", /asks for W = 2 instead of 1/],
+  [26, "delay:READ:C:B:2:6000", /asks for R = 3 instead of 1/],
+  [13, "crash:D:46.001", /^(?!.*before it gets)/],
+  [30, "delay:PRE_VOTE:D:C:1:100", /only 2 of 5 pre-votes, even with the late “yes” of C/],
+  [30, "delay:PRE_VOTE:D:B:2:100", /B has not yet noticed that A no longer leads/],
+  [30, "crash:E:1726.384", /^E is cut off/],
+  [10, "crash:B:48.52", /^The read at C needs only C's own copy/],
+  [32, "delay:APPEND_ACK:hub:A:2:6000", /^With this message or without it.*2 of 5/],
+  [32, "drop:APPEND_REJECT:B:hub:1", /^hub commits .* without B's confirmation/],
+  [29, "delay:APPEND:S1:S3:4:6000", /S3 would reject it/],
+  [29, "delay:VOTE_REPLY:S2:S5:1:100", /^With or without S2's answer/],
+  [34, "delay:READ_REPLY:A:B:1:1500", /B with the copy that it had when the read began/],
+  [38, "delay:PAY:A:B:1:1500", /^A pays after saving its state/],
+])("lesson %i with %s gives its reason", (lesson, change, reason) => {
+  expect(tried(lesson, change).outcome.text).toMatch(reason);
+});
+
+it("tells of an earlier moment over its diagram, and not over the final state", () => {
+  const [final, diagram] = tried(25, "delay:PROPOSE:B:C:4:1500").deck.slides;
+  expect(final!.text).toBeNull();
+  expect(`${diagram!.caption} ${diagram!.text}`).toMatch(/forwards the write again.*only once/);
+});
+
+it("shows a repair whose confirmation comes too late", () => {
+  const [final] = tried(15, "delay:REPAIRED:B:A:1:1500").deck.slides;
+  expect(final!.panels().at(-1)!.figure.description).toContain("now repaired");
+});
+
+it("draws all confirmations of a commit on its slide", () => {
+  const { figure } = diagramsIn(tried(32, "delay:APPEND_ACK:C:hub:1:100").deck, sizeFor(16, 9)).at(-1)!;
+  const confirmations = figure.story.arrows.filter(({ to }) => to.events[0]!.name === "APPEND_ACK");
+  expect(confirmations.map(({ from }) => from.node)).toEqual(expect.arrayContaining(["A", "D"]));
+});
+
+it("points from a label to its own dot, if it stands under another one", () => {
+  const { picture } = diagramsIn(tried(48, "delay:APPEND_ACK:A:B:1:100").deck, sizeFor(16, 9)).at(-1)!;
+  const { label } = picture.labels.find((each) => each.label.lines[0]!.text === "commits no-op")!;
+  const pointers = picture.layers
+    .flat()
+    .filter((shape) => shape.kind === "path" && shape.points[1] === label.about);
+  expect(pointers).toHaveLength(1);
+});
+
+it.each([
+  [48, "drop:APPEND_ACK:A:B:1", "ack"],
+  [10, "crash:B:48.52", "read to B: lost"],
+  [9, "crash:B:46.979", "nack to A: lost"],
+])("lesson %i with %s draws no unexplained %s", (lesson, change, words) => {
+  expect(wordsOn(tried(lesson, change).deck, 0)).not.toContain(words);
+});
+
+it.each([
+  [17, "delay:PING:A:B:6:100"],
+  [33, "crash:A:787.216"],
+  [50, "delay:ACCEPT:A:B:1:1500"],
+])("lesson %i with %s has room for all its faults and labels", (lesson, change) => {
+  expect(checkPictures(tried(lesson, change))).toEqual([]);
+});
