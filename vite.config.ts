@@ -1,9 +1,17 @@
 import react from "@vitejs/plugin-react";
 import { isAscii } from "node:buffer";
 import { globSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join, normalize } from "node:path";
+import { basename, join, normalize } from "node:path";
 import { constants, zstdCompressSync } from "node:zlib";
-import { build, minifySync, defineConfig, type Plugin, type Rolldown, type UserConfig } from "vite";
+import {
+  build,
+  minifySync,
+  defineConfig,
+  normalizePath,
+  type Plugin,
+  type Rolldown,
+  type UserConfig,
+} from "vite";
 import manifest from "./package.json" with { type: "json" };
 import { packedEnding } from "./main/files/packed.ts";
 import { packedFiles } from "./main/transfer/packed-plugin.ts";
@@ -31,10 +39,14 @@ const sqlite: Plugin = {
 const sqlitePaths: Record<string, string> = { "better-sqlite3": "./better-sqlite3/lib/index.js" };
 const handouts = at("main", "transfer", "handouts.ts");
 
-/** Leaves out unused schemas, and unused modules of `shared`. Making schemas is the largest part of loading our code. */
+/** No module in these folders is imported for an effect. */
+const quietFolders = [at("shared"), at("main", "files")];
+
+/** Leaves out unused schemas and modules. Making schemas is the largest part of loading our code. */
 const onlyWhatIsUsed = {
   manualPureFunctions: ["z"],
-  moduleSideEffects: (id: string) => (normalize(id).startsWith(at("shared")) ? false : undefined),
+  moduleSideEffects: (id: string) =>
+    quietFolders.some((folder) => normalize(id).startsWith(folder)) ? false : undefined,
 };
 
 /**
@@ -219,6 +231,20 @@ export const { ${exports.join(", ")} } = requirePacked("${name}.js");
   },
 };
 
+const pages = ["index.html", "desktop.html", "page.html", "report.html"].map((name) => at("renderer", name));
+
+/**
+ * The modules that the same pages need at their start are one file. Otherwise each part that is loaded on demand would
+ * cut them further, into fifty files, and each request costs the browser milliseconds.
+ */
+function chunkAtStart(id: string, graph: Rolldown.ChunkingContext): string | null {
+  const importers = new Set([id]);
+  for (const each of importers)
+    for (const next of graph.getModuleInfo(each)?.importers ?? []) importers.add(next);
+  const needing = pages.filter((page) => importers.has(normalizePath(page)));
+  return needing.length < 2 ? null : needing.map((page) => basename(page, ".html")).join("-");
+}
+
 /** PDFKit imports all of fontkit. In a browser it gets only our own fonts, which need half of that code. */
 const slimFontkit = { alias: [{ find: /^fontkit$/, replacement: "fontkit/core" }] };
 
@@ -288,7 +314,10 @@ const builds: Record<string, UserConfig> = {
         resolveDependencies: (_file, files, { hostType }) => (hostType === "html" ? files : []),
       },
       rolldownOptions: {
-        input: ["index.html", "desktop.html", "page.html", "report.html"].map((name) => at("renderer", name)),
+        input: pages,
+        output: {
+          codeSplitting: { includeDependenciesRecursively: false, groups: [{ name: chunkAtStart }] },
+        },
         treeshake: onlyWhatIsUsed,
       },
     },

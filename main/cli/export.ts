@@ -12,7 +12,7 @@ import {
 import { assertTakesEpisodes } from "../../shared/formats/export/episodes.ts";
 import { isWholePart } from "../../shared/formats/export/part.ts";
 import { allFormats, type FormatName, isPictureFormat } from "../../shared/formats/export/formats.ts";
-import { parseDuration } from "../../shared/text/duration.ts";
+import { parseDuration } from "../../shared/text/parse-duration.ts";
 import type { SessionFile } from "../sessions/file.ts";
 import { Output } from "../terminal/output.ts";
 import { tell } from "../terminal/print.ts";

@@ -10,7 +10,7 @@ import { Command } from "commander";
 import { badInput } from "../../shared/contract/errors.ts";
 import type { ClusterInfo, SessionInfo } from "../../shared/contract/state.ts";
 import { bytesOf, planTidying, type TidyPlan } from "../../shared/contract/tidy.ts";
-import { parseDuration } from "../../shared/text/duration.ts";
+import { parseDuration } from "../../shared/text/parse-duration.ts";
 import { plural } from "../../shared/text/phrases.ts";
 import { bytesText, parseBytes } from "../../shared/text/size.ts";
 import { connect } from "../client/main.ts";

@@ -1,6 +1,6 @@
 /** Parsers for the values of options, with the message for a wrong value. */
 import { InvalidArgumentError } from "commander";
-import { parseDuration } from "../../shared/text/duration.ts";
+import { parseDuration } from "../../shared/text/parse-duration.ts";
 import { parseBytes } from "../../shared/text/size.ts";
 
 /** Makes a parser for an option. `parse` returns null for a wrong value, and `wanted` describes a right one. */

@@ -23,7 +23,6 @@ import { type LikelyInitial, likelyInitial } from "../../shared/checks/initial.t
 import type { LineOrder } from "../../shared/checks/line-order.ts";
 import type { OwnModel } from "../../shared/checks/own/judge.ts";
 import { HistoryReader } from "../../shared/checks/read-history.ts";
-import { SessionHistory } from "../../shared/checks/session-history.ts";
 import { isTransaction } from "../../shared/checks/transactions/steps.ts";
 import type { History, Limits, Verdict } from "../../shared/checks/types.ts";
 import { canonical, inShort, type Value } from "../../shared/checks/value.ts";
@@ -237,6 +236,7 @@ async function readSession(
 ): Promise<Read> {
   if (model === undefined) throw new Error("The model of a session is not guessed: name one.");
   const { SessionFile } = await import("../sessions/file.ts");
+  const { SessionHistory } = await import("../../shared/checks/session-history.ts");
   const session = SessionFile.open(resolve(path), true);
   try {
     const reader = new SessionHistory(basename(path));

@@ -2,7 +2,7 @@
  * Loads a CommonJS bundle with the bytecode that an earlier process compiled for it.
  *
  * V8 compiles a function at its first call. Node's own compile cache is made before a module runs, so it lacks nearly
- * all functions. This one is saved later, and holds everything that ran until then.
+ * all functions. This one is saved later, and holds everything that ran until then. The unpacked source is kept too.
  *
  * V8 runs cached bytecode unchecked, and compares only the length of the source. So the file begins with a checksum of
  * both, and is used only if no other user can have written it.
@@ -33,7 +33,7 @@ const cachesMax = 48;
 
 export interface LoadedBundle {
   readonly exports: unknown;
-  /** Whether the bytecode came from the cache. */
+  /** Whether source and bytecode came from the cache. */
   readonly isCached: boolean;
   /** Saves what has been compiled so far, unless another process has done it meanwhile. Never throws. */
   save(): void;
@@ -45,35 +45,40 @@ export interface LoadedBundle {
  */
 export function loadBundle(path: string, cacheFolder: string | undefined, use = ""): LoadedBundle {
   const compressed = readFileSync(path);
-  const seed = crc32(compressed, crc32(use));
-  const file = cacheFolder === undefined ? null : join(cacheFolder, `lightcone-${seed}`);
-  const cachedData = file === null ? undefined : readCache(file, seed);
-  const source = zstdDecompressSync(compressed, { chunkSize: sourceBytesUsual });
+  const sourceSeed = crc32(compressed);
+  const seed = crc32(`bytecode of ${use}`, sourceSeed);
+  const cachedData = readCache(cacheFolder, seed);
+  const cachedSource = readCache(cacheFolder, sourceSeed);
+  const unpack = () => zstdDecompressSync(compressed, { chunkSize: sourceBytesUsual });
   // In this encoding, a long text stays outside the heap.
-  const script = new Script(source.toString("latin1"), { filename: path, cachedData });
+  const script = new Script((cachedSource ?? unpack()).toString("latin1"), { filename: path, cachedData });
   const run = script.runInThisContext() as (...parameters: unknown[]) => void;
   const exports = {};
   run(exports, createRequire(path), path, dirname(path));
   return {
     exports,
-    isCached: script.cachedDataRejected === false,
+    isCached: script.cachedDataRejected === false && cachedSource !== undefined,
     save() {
-      if (file === null) return;
-      const isMissing = script.cachedDataRejected === true || readCache(file, seed) === undefined;
-      if (isMissing) writeCache(file, seed, script.createCachedData());
+      if (cacheFolder === undefined) return;
+      if (readCache(cacheFolder, sourceSeed) === undefined) writeCache(cacheFolder, sourceSeed, unpack());
+      const isMissing = script.cachedDataRejected === true || readCache(cacheFolder, seed) === undefined;
+      if (isMissing) writeCache(cacheFolder, seed, script.createCachedData());
     },
   };
 }
 
-function readCache(file: string, seed: number): Buffer | undefined {
+const fileOf = (folder: string, seed: number): string => join(folder, `lightcone-${seed}`);
+
+function readCache(folder: string | undefined, seed: number): Buffer | undefined {
+  if (folder === undefined) return undefined;
   let handle: number | undefined;
   try {
-    handle = openSync(file, "r");
+    handle = openSync(fileOf(folder, seed), "r");
     const { uid, mode } = fstatSync(handle);
     if (process.getuid !== undefined && (uid !== process.getuid() || (mode & 0o022) !== 0)) return undefined;
     const bytes = readFileSync(handle);
-    const bytecode = bytes.subarray(checksumBytes);
-    return bytes.readUInt32LE() === crc32(bytecode, seed) ? bytecode : undefined;
+    const content = bytes.subarray(checksumBytes);
+    return bytes.readUInt32LE() === crc32(content, seed) ? content : undefined;
   } catch {
     return undefined;
   } finally {
@@ -81,14 +86,15 @@ function readCache(file: string, seed: number): Buffer | undefined {
   }
 }
 
-function writeCache(file: string, seed: number, bytecode: Buffer): void {
-  const bytes = Buffer.concat([Buffer.alloc(checksumBytes), bytecode]);
-  bytes.writeUInt32LE(crc32(bytecode, seed));
+function writeCache(folder: string, seed: number, content: Buffer): void {
+  const file = fileOf(folder, seed);
+  const bytes = Buffer.concat([Buffer.alloc(checksumBytes), content]);
+  bytes.writeUInt32LE(crc32(content, seed));
   try {
     // A new file, so that it has our owner and mode. A reader of half of it finds a wrong checksum.
     rmSync(file, { force: true });
     writeFileSync(file, bytes, { mode: 0o600, flag: "wx" });
-    removeOldCaches(dirname(file));
+    removeOldCaches(folder);
   } catch {
     // The disk is full or read-only: the next start compiles again.
   }

@@ -22,7 +22,7 @@ import { isNodeId } from "../../shared/ids.ts";
 import { sentence } from "../../shared/text/settings/problem.ts";
 import { parseBySchema, shown } from "../../shared/text/settings/shape.ts";
 import { isCodeFile } from "../../shared/text/code-file.ts";
-import { parseDuration } from "../../shared/text/duration.ts";
+import { parseDuration } from "../../shared/text/parse-duration.ts";
 import { matchName, suggestion } from "../../shared/text/names.ts";
 import { typedJson } from "../files/json.ts";
 import { userPath } from "../files/path.ts";

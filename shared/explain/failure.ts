@@ -5,21 +5,18 @@
  * only a part of a long recording shows the same steps. A live or older session is explained from its events.
  */
 import { explainerOf } from "../kinds/questions.ts";
-import { oneSentenceALine } from "../text/layout.ts";
-import { messageOf } from "../text/phrases.ts";
 import { labLane, type RecordedEvent } from "../trace/event.ts";
 import { type EventLog, timeOrder } from "../trace/event-log.ts";
 import { isProof, proofOf, reportsFailure } from "../trace/proof.ts";
 import { sentenceOf } from "../trace/sentences.ts";
 import { detailOf } from "../trace/typed.ts";
-import { questionTitles } from "./causes/question.ts";
-import type { Explanation, ShownSentence } from "./explanation.ts";
+import type { Explanation } from "./explanation.ts";
 import type { Failure } from "./failure.types.ts";
-import { proofFigure } from "./figure/figure.ts";
 import { focusOn } from "./steps/focus.ts";
 import { listSteps } from "./steps/list.ts";
 import type { Step, StepList } from "./steps/types.ts";
-import { bounded, fitsEvent, storedExplanation } from "./stored.ts";
+import { storedExplanation } from "./stored.ts";
+import { explainWithList } from "./with-list.ts";
 
 /** The failures of a session, each with the lab's event that reports it. The first is the one to show. */
 export function failuresIn(eventLog: EventLog): { event: RecordedEvent; explanation: Explanation }[] {
@@ -45,39 +42,6 @@ function failureReportedBy(event: RecordedEvent): Failure {
 
 export const explainFailedRun = (eventLog: EventLog, failure: Failure): Explanation =>
   explainWithList(failure, () => listFor(eventLog, failure));
-
-/** Never throws: a mistake in the reading of a user's messages must not cost the run its verdict and its folder. */
-export function explainWithList(failure: Failure, makeList: () => StepList): Explanation {
-  const [headline, ...sentences] = sentencesOf(failure);
-  const explanation = {
-    question: questionTitles["failed run"],
-    answer: headline?.words ?? failure.found,
-    sentences,
-  };
-  try {
-    const figure = failure.refuted && proofFigure(failure.refuted.checker, failure.refuted.counterExample);
-    return { ...explanation, list: bounded(makeList()), ...(figure && fitsEvent(figure) && { figure }) };
-  } catch (error) {
-    const words = `Lightcone could not list the steps, because of a bug of its own: ${messageOf(error)}`;
-    return { ...explanation, sentences: [...explanation.sentences, { words, events: [] }] };
-  }
-}
-
-function sentencesOf({ found, stored, refuted }: Failure): ShownSentence[] {
-  if (stored?.sentences !== undefined && found.startsWith(stored.text)) {
-    const own = stored.sentences.map(({ text, events }) => ({ words: text, events }));
-    return [...own, ...splitSentences(found.slice(stored.text.length))];
-  }
-  const checked = refuted === undefined ? [] : [refuted.summary, ...(refuted.counterExample?.why ?? [])];
-  const opening = checked.join(" ");
-  if (!found.startsWith(opening)) return splitSentences(found);
-  return [...checked.map((words) => ({ words, events: [] })), ...splitSentences(found.slice(opening.length))];
-}
-
-const splitSentences = (text: string): ShownSentence[] =>
-  oneSentenceALine(text.trim())
-    .split("\n")
-    .flatMap((words) => (words === "" ? [] : { words, events: [] }));
 
 function listFor(eventLog: EventLog, failure: Failure): StepList {
   const { listFailure, steps } = explainerOf(eventLog);

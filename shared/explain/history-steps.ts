@@ -1,9 +1,8 @@
 /** The steps of a history without a recording: the operations on the violated key, and the faults. Each process is a lane. */
 import { isWrite } from "../checks/touches.ts";
 import type { CounterExample, FaultInterval, History, Operation } from "../checks/types.ts";
-import { type Focus, focusOn } from "./steps/focus.ts";
+import { type Focus, focusOn, describeRule } from "./steps/focus.ts";
 import { foldSteps } from "./steps/fold.ts";
-import { describeRule } from "./steps/list.ts";
 import { describeOperationStep, describeReturn } from "./steps/operations.ts";
 import type { Candidate } from "./steps/source.ts";
 import type { Step, StepList } from "./steps/types.ts";

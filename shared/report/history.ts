@@ -2,7 +2,7 @@
 import { evidenceRows } from "../checks/evidence/lines.ts";
 import type { CounterExample, FaultInterval, History, Verdict } from "../checks/types.ts";
 import type { Explanation } from "../explain/explanation.ts";
-import { explainWithList } from "../explain/failure.ts";
+import { explainWithList } from "../explain/with-list.ts";
 import { listHistory } from "../explain/history-steps.ts";
 import { lowerBound } from "../trace/event-log.ts";
 import { later } from "./clock.ts";

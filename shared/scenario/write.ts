@@ -1,6 +1,6 @@
 /** Writes a scenario as YAML in the way people write it: short forms, durations with units, and no default values. */
 import type { Latency } from "./schema/terms.ts";
-import { parseDuration } from "../text/duration.ts";
+import { parseDuration } from "../text/parse-duration.ts";
 import {
   type Action,
   clusterDefaults,

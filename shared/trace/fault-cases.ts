@@ -12,18 +12,9 @@ import { detailOf, fieldOf } from "./typed.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
 import { EventLog } from "./event-log.ts";
 import { type Hits, Traffic } from "./fault-hits.ts";
+import type { FaultImpact } from "./fault-impact.ts";
 import { describeRule } from "./faults.ts";
 import { blindnessOf, isBlindSpot } from "./outside.ts";
-
-/**
- * What a recording knows of a fault, and a history cannot show.
- *
- * - hit: it lost an answer, or it began during an operation that then got none.
- * - idle: it met no traffic, or its node was never used.
- * - moot: it is a fault of links, and the nodes never talk to each other. No other run could make it hit.
- */
-export const faultImpacts = ["hit", "idle", "moot"] as const;
-export type FaultImpact = (typeof faultImpacts)[number];
 
 /** One fault, from its beginning to its end. Times are those of the run's calls. */
 export interface FaultCase {

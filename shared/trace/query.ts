@@ -4,7 +4,7 @@
  * A word with a colon is a plain word unless it begins with the name of a field, because keys have colons too. Patterns
  * are not regular expressions, so no search can take for ever.
  */
-import { parseDuration } from "../text/duration.ts";
+import { parseDuration } from "../text/parse-duration.ts";
 import type { Causality, Relation } from "./causality.ts";
 import { text, texts } from "./detail.ts";
 import { labLane, type RecordedEvent } from "./event.ts";

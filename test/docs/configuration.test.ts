@@ -8,7 +8,7 @@ import { parseStoreOptions } from "../../main/kinds/store/worker/options.ts";
 import { conflictStrategies } from "../../shared/clock/strategies.ts";
 import { membershipSchema } from "../../shared/kinds/store/membership/settings.ts";
 import { replicationDefaults, settingsSchema } from "../../shared/kinds/store/replication/settings.ts";
-import { parseDuration } from "../../shared/text/duration.ts";
+import { parseDuration } from "../../shared/text/parse-duration.ts";
 import { codeBlocks, shellLines, textOfFile } from "./guides/guide.ts";
 
 const page = textOfFile("docs/configuration.md") + textOfFile("docs/http-api.md");

@@ -6,6 +6,7 @@ import { isWrite, keysReadBy } from "../../checks/touches.ts";
 import type { CounterExample, History, Operation } from "../../checks/types.ts";
 import { isList, isMap, isSame, type Value } from "../../checks/value.ts";
 import { isEverything, type Topic } from "./source.ts";
+import { describeTopic } from "./words.ts";
 
 export interface Focus {
   readonly topic: Topic;
@@ -167,4 +168,10 @@ export function focusOn(example: CounterExample, history: History): Focus {
     (each) => each.invoked >= first.invoked || needed.includes(each) || unknown.includes(each),
   );
   return { topic, cited: needed, wrong, lastRight, first, operations };
+}
+
+export function describeRule({ topic, lastRight }: Focus, hasContext = false): string {
+  const steps = isEverything(topic) ? "all steps" : `all steps that touch ${describeTopic(topic)}`;
+  const span = lastRight === undefined ? "in the time of the violation" : "since the last right answer";
+  return `These are ${steps} ${span}${hasContext ? ", and those around them that may matter" : ""}.`;
 }

@@ -5,7 +5,7 @@
 import { isWrite } from "../../checks/touches.ts";
 import { type EventLog, lowerBound, timeOrder } from "../../trace/event-log.ts";
 import { blindnessOf } from "../../trace/outside.ts";
-import type { Focus } from "./focus.ts";
+import { describeRule, type Focus } from "./focus.ts";
 import { foldSteps, touching } from "./fold.ts";
 import { operationSteps, traceOperations } from "./operations.ts";
 import {
@@ -18,13 +18,6 @@ import {
 } from "./source.ts";
 import { faultSteps, logDelayMs, logSteps } from "./surroundings.ts";
 import type { StepList } from "./types.ts";
-import { describeTopic } from "./words.ts";
-
-export function describeRule({ topic, lastRight }: Focus, hasContext = false): string {
-  const steps = isEverything(topic) ? "all steps" : `all steps that touch ${describeTopic(topic)}`;
-  const span = lastRight === undefined ? "in the time of the violation" : "since the last right answer";
-  return `These are ${steps} ${span}${hasContext ? ", and those around them that may matter" : ""}.`;
-}
 
 /** The kind's steps in a scope, with the faults and the log lines. */
 export function gatherSteps(

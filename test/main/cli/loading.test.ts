@@ -54,7 +54,9 @@ it("a check of a history loads no lab, node, simulator, scenario parser or sessi
   const loaded = loadedBy(check);
   expect(loaded).toContain("main/cli/check.ts");
   expect(matching(loaded, /^main\/(lab|worker|sessions|storage|kinds\/\w+)\//)).toEqual([]);
-  expect(matching(loaded, /^shared\/(simulation\/|scenario\/parse)|node_modules\/(yaml|ws)\//)).toEqual([]);
+  expect(matching(loaded, /^shared\/(simulation\/|scenario\/parse)|node_modules\/(yaml|ws|zod)\//)).toEqual(
+    [],
+  );
 });
 
 it.each(["--version", "--help", check])("the built %s loads neither SQLite nor HTTP", (words) => {

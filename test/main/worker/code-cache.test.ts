@@ -24,7 +24,8 @@ const program = `
 let dir: string;
 const build = (word: string) =>
   writeFileSync(join(dir, "bundle.cjs"), zstdCompressSync(`(exports) => (exports.word = () => "${word}");`));
-const cacheFile = () => join(dir, globSync("lightcone-*", { cwd: dir })[0]!);
+/** The source and the bytecode. */
+const cacheFiles = () => globSync("lightcone-*", { cwd: dir }).map((name) => join(dir, name));
 
 /** In a new process, because V8 remembers what it has compiled. */
 function start(cacheFolder = dir, bundle = "bundle.cjs"): string {
@@ -48,7 +49,7 @@ it("uses the bytecode of the last start, but not for another source of the same 
 it("uses the same cache for a program that has another path at each start", () => {
   renameSync(join(dir, "bundle.cjs"), join(dir, "mounted-elsewhere.cjs"));
   expect(start(dir, "mounted-elsewhere.cjs")).toBe("one cached");
-  expect(globSync("lightcone-*", { cwd: dir })).toHaveLength(1);
+  expect(globSync("lightcone-*", { cwd: dir })).toHaveLength(2);
 });
 
 it("keeps only the newest caches", () => {
@@ -62,9 +63,10 @@ it("keeps only the newest caches", () => {
 });
 
 it("ignores a cache that is damaged or empty, or cannot be written", () => {
-  writeFileSync(cacheFile(), readFileSync(cacheFile(), "latin1").replaceAll("one", "won"), "latin1");
+  for (const file of cacheFiles())
+    writeFileSync(file, readFileSync(file, "latin1").replaceAll("one", "won"), "latin1");
   expect(start()).toBe("one compiled");
-  writeFileSync(cacheFile(), "");
+  for (const file of cacheFiles()) writeFileSync(file, "");
   expect(start()).toBe("one compiled");
   expect(start(join(dir, "missing"))).toBe("one compiled");
 });
@@ -72,7 +74,7 @@ it("ignores a cache that is damaged or empty, or cannot be written", () => {
 it.skipIf(skipped(process.platform === "win32", "files have no mode there"))(
   "replaces a cache that other users may write to",
   () => {
-    chmodSync(cacheFile(), 0o666);
+    for (const file of cacheFiles()) chmodSync(file, 0o666);
     expect([start(), start()]).toEqual(["one compiled", "one cached"]);
   },
 );

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { duration, offset, parseDuration, settingDuration } from "../../../shared/text/duration.ts";
+import { duration, offset, settingDuration } from "../../../shared/text/duration.ts";
+import { parseDuration } from "../../../shared/text/parse-duration.ts";
 
 describe("a length of time", () => {
   it.each([

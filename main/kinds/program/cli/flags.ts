@@ -2,7 +2,7 @@
 import { Command, Option, type ParseOptionsResult } from "commander";
 import type { ProgramSettings } from "../../../../shared/kinds/program/settings.ts";
 import { type NemesisFault, nemesisFaults } from "../../../../shared/kinds/program/scenario/format.ts";
-import { parseDuration } from "../../../../shared/text/duration.ts";
+import { parseDuration } from "../../../../shared/text/parse-duration.ts";
 import { consistencyModelsOption, maelstromRulesOption } from "../../../cli/model-options.ts";
 import { tell } from "../../../terminal/print.ts";
 import { choiceOf } from "../../../cli/arguments.ts";
