@@ -74,8 +74,9 @@ it("the help lists each subcommand with the arguments that it has", async () => 
     expect(starters.description()).toContain(`new ${starter.name()} NAME`);
 });
 
+const read = (file: string) => readFileSync(new URL(`dist/renderer/${file}`, root), "utf8");
+
 it("the window starts without the scenario parser, the checkers and the store's core", () => {
-  const read = (file: string) => readFileSync(new URL(`dist/renderer/${file}`, root), "utf8");
   const sources = read("index.html")
     .match(/assets\/(?!rolldown-runtime)[\w.-]+\.js/g)!
     .flatMap((script) => (JSON.parse(read(`${script}.map`)) as { sources: string[] }).sources);
