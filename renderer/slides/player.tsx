@@ -130,7 +130,7 @@ export function Player({ tools }: { readonly tools: ReactNode }) {
         {!isPresenting && isExplained && <Explanation />}
       </div>
       {jump !== null && <output className={styles["jump"]}>{jump}</output>}
-      {isPresenting ? <Remote /> : <Foot />}
+      {isPresenting ? <Remote player={element} /> : <Foot />}
       <div className={styles["spoken"]} aria-live="polite" data-part="spoken">
         <Aloud>{text}</Aloud>
       </div>

@@ -1,6 +1,6 @@
 /** The buttons over a presented slide. They appear when the pointer moves, and when they have the focus. */
 import { ChevronLeft, ChevronRight, EyeOff, Maximize, NotebookText, Split, X } from "lucide-react";
-import { useEffect, useState } from "react";
+import { type RefObject, useEffect } from "react";
 import { runCommand } from "../base/commands.ts";
 import { IconButton } from "../base/ui/button.tsx";
 import styles from "./player.module.css";
@@ -10,9 +10,12 @@ import { isOfScenario } from "./what-if/trying.ts";
 
 const restMs = 2_500;
 
-function usePointerMoves(): boolean {
-  const [isMoving, setMoving] = useState(false);
+/** Says on the player whether the pointer has moved lately. Its styles hide the buttons and the pointer otherwise. */
+function useAwake(player: RefObject<HTMLElement | null>): void {
   useEffect(() => {
+    const element = player.current!;
+    const setMoving = (isMoving: boolean) => element.setAttribute("data-awake", String(isMoving));
+    setMoving(false);
     let timer: ReturnType<typeof setTimeout> | undefined;
     const ending = new AbortController();
     const wake = () => {
@@ -25,18 +28,19 @@ function usePointerMoves(): boolean {
     return () => {
       ending.abort();
       clearTimeout(timer);
+      element.removeAttribute("data-awake");
     };
-  }, []);
-  return isMoving;
+  }, [player]);
 }
 
 const runs = (id: string) => () => void runCommand(id);
 
-export function Remote() {
+export function Remote({ player }: { readonly player: RefObject<HTMLElement | null> }) {
+  useAwake(player);
   const { isFullScreen, notes } = usePresenting();
   const hasWhatIf = useSlides((state) => isOfScenario(state) && !state.isAtEnd);
   return (
-    <nav className={styles["remote"]} aria-label="Clicker" data-awake={usePointerMoves()}>
+    <nav className={styles["remote"]} aria-label="Clicker">
       <IconButton
         icon={ChevronLeft}
         label="Previous slide"

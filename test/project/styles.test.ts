@@ -17,3 +17,10 @@ it.each(parts)("%s names classes that its style sheets have", (part) => {
   }
   expect(missing).toEqual([]);
 });
+
+// Chromium keeps one list of what all `:has()` rules may affect. With `*` in it, each new element restyles the page.
+it("has no rule for all elements below a :has()", () => {
+  const sheets = globSync("renderer/**/*.css", { cwd: root });
+  const isSlow = (sheet: string) => /:has\(.*\)[^,{]* \*/.test(readFileSync(join(root, sheet), "utf8"));
+  expect(sheets.filter(isSlow)).toEqual([]);
+});

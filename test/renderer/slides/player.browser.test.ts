@@ -174,6 +174,8 @@ it("presents on the full screen with the display awake, and blanks", async () =>
   expect(await real.panel("slides-bar").count()).toBe(0);
   await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
   await expect.poll(locks).toBe("++");
+  const cursor = () => slideIn(page).evaluate((slide) => getComputedStyle(slide).cursor);
+  await expect.poll(cursor, { timeout: 30_000 }).toBe("none");
   await press("b");
   await button("Show the slide again").waitFor();
   await press("PageDown");
@@ -183,6 +185,7 @@ it("presents on the full screen with the display awake, and blanks", async () =>
   await page.evaluate(() => document.exitFullscreen());
   await real.panel("slides-bar").waitFor();
   await expect.poll(locks).toBe("++--");
+  await expect.poll(cursor).not.toBe("none");
 });
 
 it("presents with F5, and keeps slide, prediction and presenting over a reload", async () => {
