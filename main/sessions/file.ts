@@ -103,7 +103,7 @@ export class SessionFile {
   readonly #insert: Database.Statement;
   readonly #insertMany: Database.Statement;
   readonly #page: Database.Statement<[number, number], Row>;
-  readonly #event: Database.Statement<[number], Row>;
+  readonly #events: Database.Statement<[string], Row>;
   /** Null unless the session is being recorded here. */
   #watch: FileWatch | null = null;
   #end: SessionEnd = "closed";
@@ -124,7 +124,9 @@ export class SessionFile {
       `INSERT OR FAIL INTO events VALUES ${Array(rowsAtOnce).fill(row).join(", ")}`,
     );
     this.#page = db.prepare("SELECT * FROM events WHERE id > ? ORDER BY id LIMIT ?");
-    this.#event = db.prepare("SELECT * FROM events WHERE id = ?");
+    this.#events = db.prepare(
+      "SELECT events.* FROM json_each(?) AS ids CROSS JOIN events ON events.id = ids.value",
+    );
     this.#last = db.prepare("SELECT coalesce(max(id), 0) FROM events").pluck().get() as number;
   }
 
@@ -349,10 +351,10 @@ export class SessionFile {
     for (const row of rows) yield eventOf(row);
   }
 
-  /** The events with these ids. */
+  /** The events with these ids, in that order. One statement reads them all, because each one locks the file anew. */
   events(ids: readonly number[]): RecordedEvent[] {
     try {
-      return ids.flatMap((id) => this.#event.all(id)).map(eventOf);
+      return this.#events.all(JSON.stringify(ids)).map(eventOf);
     } catch {
       throw badSession(this.path, "some of its events are damaged");
     }

@@ -1,8 +1,10 @@
 import { useEffect, useState } from "react";
 import { asKey } from "../../shared/ids.ts";
+import { oncePer } from "../../shared/memoise.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { isKeyComplete, addEarlierEvents } from "../../shared/trace/subjects.ts";
+import { noPartComing } from "./session/session-pager.ts";
 import { labStore, useLab } from "./store.ts";
 
 interface KeyPast {
@@ -25,10 +27,12 @@ export function useKeyPast(keys: readonly string[]): KeyPast {
     let isOver = false;
     const unknown = names.split("\n").filter((key) => key !== "" && !isKeyComplete(eventLog, asKey(key)));
     const read = async () => {
-      const problem = await Promise.all(unknown.map((key) => readPast(eventLog, key))).then(
+      const problem = await Promise.all(unknown.map((key) => readPastOnce(eventLog, key))).then(
         () => null,
         messageOf,
       );
+      // Drawing a part that is about to be replaced would only delay the next one.
+      await noPartComing();
       if (!isOver) setOutcome({ problem });
     };
     if (unknown.length > 0) void read();
@@ -44,6 +48,16 @@ export function useKeyPast(keys: readonly string[]): KeyPast {
     problem: isOpen ? (outcome?.problem ?? null) : "There is no connection to the lab.",
     retry: () => setAttempt(attempt + 1),
   };
+}
+
+const pendingOf = oncePer((_eventLog: EventLog) => new Map<string, Promise<void>>());
+
+/** Several views show the same key, and share one request. */
+function readPastOnce(eventLog: EventLog, key: string): Promise<void> {
+  const pending = pendingOf(eventLog);
+  const reading = pending.get(key) ?? readPast(eventLog, key).finally(() => pending.delete(key));
+  pending.set(key, reading);
+  return reading;
 }
 
 async function readPast(eventLog: EventLog, key: string): Promise<void> {

@@ -87,7 +87,13 @@ export class OpenSessions implements Readings {
 
   begin<Some extends SessionFeed>(session: string, makeFeed: (source: FeedSource, sink: FeedSink) => Some) {
     const listener = {
-      onNews: () => this.#scheduleFlush(),
+      onNews: (): void => {
+        this.#scheduleFlush();
+        // The cursor stands still until its part is shown, so that work does not wait for a frame.
+        queueMicrotask(() => {
+          if (this.pager.waitsFor(reading)) this.#flush();
+        });
+      },
       onProbes: () => {
         if (showsMembership(labStore.getState())) this.#scheduleFlush();
         else this.#lateFlush ??= setTimeout(() => this.#scheduleFlush(), probesWaitMs);

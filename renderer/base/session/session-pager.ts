@@ -35,6 +35,17 @@ const middleOf = ({ from, to }: TimeRange): TimeMs => (from + to) / 2;
 /** While another part of the session is being read: the function that cancels it. */
 export const useComingPart = create<{ readonly cancel: (() => void) | null }>()(() => ({ cancel: null }));
 
+/** Resolves when no other part is being read: it has arrived, or was given up. */
+export async function noPartComing(): Promise<void> {
+  if (useComingPart.getState().cancel === null) return;
+  await new Promise<void>((resolve) => {
+    const unsubscribe = useComingPart.subscribe(() => {
+      unsubscribe();
+      resolve();
+    });
+  });
+}
+
 export class SessionPager {
   readonly #readings: Readings;
   /** The number of events that are read before and after a moment. */
@@ -61,6 +72,10 @@ export class SessionPager {
     return this.#coming !== null;
   }
 
+  waitsFor(reading: Reading): boolean {
+    return this.#coming?.reading === reading;
+  }
+
   lookAt(from: TimeMs, to: TimeMs): void {
     // Ignore view changes that the loading itself caused: the view follows a cursor that waits for its part.
     if (from < to && this.#coming !== null && this.#viewed?.from === this.#viewed?.to) return;
@@ -84,7 +99,7 @@ export class SessionPager {
 
   /** If this reading was to show another part, gives it up and returns the function that tries again. */
   failed(reading: Reading): (() => void) | null {
-    if (this.#coming?.reading !== reading) return null;
+    if (!this.waitsFor(reading)) return null;
     const { from, to } = this.#viewed!;
     this.#cancel();
     return () => {
