@@ -7,6 +7,7 @@ import { useOutline } from "../base/session/use-outline.ts";
 import { labStore, type LabStore, select, useLab } from "../base/store.ts";
 import { IconButton } from "../base/ui/button.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
+import { useLateSelection } from "../base/use-late-selection.ts";
 import { WhyPanel } from "../causes/why-panel.tsx";
 import { useData } from "../data/operations.ts";
 import { Inspector } from "../inspector/inspector.tsx";
@@ -28,7 +29,7 @@ function shownRun({ lab, mode }: LabStore) {
 function useParts() {
   const isLive = useLab((state) => state.mode.kind === "live");
   const isAsking = useLab((state) => state.isAsking);
-  const hasSelection = useLab((state) => state.selection !== null);
+  const hasSelection = useLateSelection() !== null;
   const hasChosenRow = useLab(({ subject }) => subject?.row != null);
   const isJoined = useLab(({ lab }) => lab?.joined !== undefined);
   const [isImport, isUnfolding, run] = [

@@ -1,6 +1,7 @@
 /** The story level of the timeline. */
 import { useCallback, useEffect, useMemo, useState } from "react";
 import { growing, latest, momentOf, type View } from "../../../shared/pictures/story/picture/view.ts";
+import { isSameJson } from "../../../shared/text/canonical.ts";
 import { firstSight } from "../../../shared/trace/highlights.ts";
 import { useByHand } from "../../base/pointed.ts";
 import { useAnnotations } from "../../base/session/annotations.ts";
@@ -45,10 +46,13 @@ function useView(): readonly [View, (view: View) => void] {
   const [moved, setMoved] = useState<{ readonly view: View; readonly trace: string | undefined } | null>(
     null,
   );
-  const setView = useCallback(
-    (view: View) => setMoved({ view, trace: followedTrace(labStore.getState())?.id }),
-    [],
-  );
+  const setView = useCallback((view: View) => {
+    const next = { view, trace: followedTrace(labStore.getState())?.id };
+    // A click, or a move against the end of the story, asks for the view that is drawn already.
+    setMoved((before) =>
+      before !== null && before.trace === next.trace && isSameJson(before.view, view) ? before : next,
+    );
+  }, []);
   useEffect(
     () =>
       labStore.subscribe((now, before) => {

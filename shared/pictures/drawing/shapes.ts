@@ -93,7 +93,10 @@ export const contains = (outer: Box, { left, top, right, bottom }: Box): boolean
   left >= outer.left && right <= outer.right && top >= outer.top && bottom <= outer.bottom;
 
 /** Whether a line passes through a box (Liang and Barsky's clipping). */
-export function crosses([[x1, y1], [x2, y2]]: Segment, { left, top, right, bottom }: Box): boolean {
+export function crosses(line: Segment, { left, top, right, bottom }: Box): boolean {
+  // Each place of each label is tried against all lines, and most of them are far to one side.
+  if (Math.max(line[0][0], line[1][0]) < left || Math.min(line[0][0], line[1][0]) > right) return false;
+  const [[x1, y1], [x2, y2]] = line;
   let [enter, leave] = [0, 1];
   const clip = (start: number, way: number, low: number, high: number): boolean => {
     if (way === 0) return start >= low && start <= high;
