@@ -60,6 +60,7 @@ it.each([
 
 it.each([
   [17, "delay:PING:A:B:6:100"],
+  [32, "crash:B:1226.271"],
   [33, "crash:A:787.216"],
   [50, "delay:ACCEPT:A:B:1:1500"],
 ])("lesson %i with %s has room for all its faults and labels", (lesson, change) => {

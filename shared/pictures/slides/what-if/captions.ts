@@ -1,4 +1,5 @@
 /** The words above the slides of a what-if. A sentence about one moment stands over the diagram that draws it. */
+import { labLane } from "../../../trace/event.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
 import type { Slide } from "../types.ts";
 import type { Outcome } from "./outcome.ts";
@@ -20,8 +21,9 @@ export function captionsOf(parts: readonly Part[], { told, headline }: Outcome, 
     const last = events.toSorted(timeOrder).at(-1);
     if (last !== undefined && !isNew)
       return parts.findIndex(({ figure }) => events.every((event) => draws(figure, event)));
-    if (last !== undefined) return parts.findIndex(({ figure }) => draws(figure, last));
-    // A reason without events speaks of the change itself.
+    if (last !== undefined && last.node !== labLane)
+      return parts.findIndex(({ figure }) => draws(figure, last));
+    // A reason without a step speaks of the change itself.
     return isNew && !headline.includes(sentence) && !sentence.startsWith("(") ? 0 : -1;
   });
   return parts.map(({ figure }, index) => {

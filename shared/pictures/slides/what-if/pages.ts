@@ -29,7 +29,7 @@ const sizes = [20, 16, 13, 10, 7];
 /** The most columns of a run that is drawn whole. The class can follow more of a diagram that it knows from the lesson. */
 const wholeMax = { known: 26, unknown: 21 };
 /** A class cannot follow more arrows in a part of a run. */
-const arrowsMax = 16;
+const arrowsMax = 17;
 /** So few columns are drawn rather than skipped. */
 const gapMax = 3;
 /** A slide gives up or adds so many columns to leave one message less under way. */
@@ -128,7 +128,8 @@ function* excerptsOf(
       if (part?.begin === begin && part.end === end) continue;
       part = partOf("right", run, begin, end);
       if (parts.length === 0) part.figure.divideAt(scripts.first);
-      if (part.figure.story.arrows.length <= arrowsMax && fits(part, height)) break;
+      const { arrows, stubs } = part.figure.story;
+      if (arrows.length + stubs.length <= arrowsMax && fits(part, height)) break;
     }
     parts.push(part!);
     needed = needed.filter((event) => !isIn(part!, run, event));
