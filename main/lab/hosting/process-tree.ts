@@ -49,10 +49,13 @@ export class ProcessTree {
 
   /** Returns whether any process got the signal. A kill stops all first, so that none sees the end of another. */
   signal(signal: "SIGKILL" | "SIGSTOP" | "SIGCONT"): boolean {
-    if (process.platform === "win32")
-      return (
-        spawnSync("taskkill", ["/pid", String(this.#pid), "/t", "/f"], { windowsHide: true }).status === 0
-      );
+    if (process.platform === "win32") {
+      const { status } = spawnSync("taskkill", ["/pid", String(this.#pid), "/t", "/f"], {
+        windowsHide: true,
+      });
+      // `taskkill` may be missing from the PATH or forbidden. Then at least the program itself ends.
+      return status === 0 || tryToSignal(this.#pid, "SIGKILL");
+    }
     const members = signal === "SIGCONT" ? this.membersIn(processTable("all")) : this.#stopAll();
     for (const pid of [...members, -this.#pid]) tryToSignal(pid, signal);
     return members.length > 0;
