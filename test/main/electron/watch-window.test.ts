@@ -35,7 +35,7 @@ describe("a window has failed", () => {
   });
 
   it("when its program cannot be started", async () => {
-    expect((await watchWindow(spawn("./no-such-program"), null)).failure).toContain("ENOENT");
+    expect((await watchWindow(spawn(`${process.execPath}-missing`), null)).failure).toContain("ENOENT");
   });
 
   it("when it draws nothing in time, even if it refuses to quit", async () => {
