@@ -1,5 +1,6 @@
 /** The words of a what-if agree with the picture under them, and a sentence that stands as a reason is one. */
 import { expect, it } from "vitest";
+import { distanceToLine } from "../../../shared/pictures/drawing/shapes.ts";
 import { sizeFor } from "../../../shared/pictures/slides/draw-slide.ts";
 import { wordsOn } from "../pictures/slides/decks.ts";
 import { diagramsIn } from "../pictures/slides/label-owners.ts";
@@ -20,6 +21,20 @@ it.each([
   [29, "delay:VOTE_REPLY:S2:S5:1:100", /^With or without S2's answer/],
   [34, "delay:READ_REPLY:A:B:1:1500", /B with the copy that it had when the read began/],
   [38, "delay:PAY:A:B:1:1500", /^A pays after saving its state/],
+  [38, "delay:MARKER:B:A:1:100", /^A records the link from B until the marker arrives/],
+  [34, "delay:READ:A:C:2:100", /^The write at A first reads the latest timestamp/],
+  [35, "crash:Coordinator:3032.684", /^Coordinator crashes again after it has sent “commit” to A/],
+  [41, "drop:BEAT:A:B:2", /A never reaches the send at which the lesson crashes it/],
+  [48, "drop:APPEND:B:A:1", /^B leads already. A learns that from the next heartbeat.$/],
+  [24, "drop:APPEND:B:C:1", /B commits its no-op entry of term 4/],
+  [26, "crash:C:245.636", /^(?!Ann's read)/],
+  [29, "drop:VOTE:S1:S5:2", /S5 steps down too late/],
+  [29, "delay:READ_INDEX_REPLY:S5:S1:1:100", /^The read at S1 has to wait/],
+  [29, "delay:HEARTBEAT_ACK:S3:S5:1:1500", /^For the read, S5 checks that it still leads/],
+  [37, "delay:ACCEPT:A:B:1:100", /^B refuses the late message/],
+  [41, "crash:B:", /A times out, and goes on alone/],
+  [39, "crash:A:383.639", /^A crashes only after that/],
+  [40, "crash:N3:2272.578", /No new election begins until/],
 ])("lesson %i with %s gives its reason", (lesson, change, reason) => {
   expect(tried(lesson, change).outcome.text).toMatch(reason);
 });
@@ -28,6 +43,38 @@ it("tells of an earlier moment over its diagram, and not over the final state", 
   const [final, diagram] = tried(25, "delay:PROPOSE:B:C:4:1500").deck.slides;
   expect(final!.text).toBeNull();
   expect(`${diagram!.caption} ${diagram!.text}`).toMatch(/forwards the write again.*only once/);
+});
+
+it.each([
+  [35, "drop:DECISION:Coordinator:B:1", "is back. Then A and B commit."],
+  [20, "crash:node-15:27858.245", "All 24 nodes know"],
+])("lesson %i with %s has a headline that agrees with its picture", (lesson, change, words) => {
+  expect(tried(lesson, change).outcome.headline).toContain(words);
+});
+
+it("says over the final state why a crashed node runs", () => {
+  expect(tried(25, "crash:B:792.736").deck.slides[0]!.text).toContain("until the lesson restarts it");
+});
+
+it("marks the election, and draws only one run beside wide cards", () => {
+  const { deck } = tried(48, "delay:APPEND_ACK:C:B:1:6000");
+  expect(wordsOn(deck, 0)).toContain("elected");
+  expect(deck.slides[0]!.panels()).toHaveLength(1);
+});
+
+it.each([
+  [29, "delay:VOTE:S1:S4:2:1500"],
+  [29, "delay:VOTE:S5:S2:2:100"],
+  [34, "delay:READ:A:C:2:100"],
+])("lesson %i with %s keeps its arrows away from the steps of third nodes", (lesson, change) => {
+  const { figure, picture } = diagramsIn(tried(lesson, change).deck, sizeFor(16, 9)).at(-1)!;
+  for (const { node, x } of figure.story.marks) {
+    const { y } = picture.rows.find(({ nodes }) => nodes.includes(node))!;
+    const passing = picture.ways.filter(
+      ({ part }) => part.from.node !== node && !("to" in part && part.to.node === node),
+    );
+    for (const { points } of passing) expect(distanceToLine([picture.px(x), y], points)).toBeGreaterThan(13);
+  }
 });
 
 it("shows a repair whose confirmation comes too late", () => {

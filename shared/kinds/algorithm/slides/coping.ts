@@ -55,6 +55,15 @@ function inPaxos(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Stat
         ...answers,
       );
   }
+  const refusal = run.eventLog
+    .receives(send.message!)
+    .flatMap((arrival) => stepOf(run.eventLog, arrival))
+    .find(({ type, name }) => type === "send" && name === "REJECT");
+  if (refusal !== undefined)
+    return stating(
+      `${send.peer} refuses the late message, because it has promised a higher ballot.`,
+      refusal,
+    );
   if (arrivalOf(run, send) < Infinity && learnedIn(run) === learnedIn(lesson))
     return stating(`The late message still arrives before ${proposer} starts another ballot.`);
   return stating(
@@ -99,7 +108,7 @@ function timeoutFor(run: SettledRun, send: RecordedEvent, lesson: SettledRun): S
   );
   return isUsual
     ? []
-    : stating(`Without the message, ${label.node} times out, and its state becomes “${text}”.`, label);
+    : stating(`Without the message, ${label.node} times out, and is then “${text}”.`, label);
 }
 
 /** A payment that follows its sender's marker is outside the snapshot (Chandy and Lamport 1985). */
@@ -115,9 +124,27 @@ function afterMarker({ eventLog }: SettledRun, send: RecordedEvent): Statement[]
     : [];
 }
 
+/** For a late marker that nothing overtakes. */
+function untilMarker(run: SettledRun, send: RecordedEvent): Statement[] {
+  const arrival = arrivalOf(run, send);
+  if (send.name !== "MARKER" || arrival === Infinity) return [];
+  const hasSaved = localsOf(run, "output").some(({ node, id }) => node === send.peer && id < arrival);
+  const wait = hasSaved ? `records the link from ${send.node} until` : "saves its state only when";
+  return stating(
+    `${send.peer} ${wait} the marker arrives, so the snapshot is complete later. No payment overtakes the marker.`,
+    send,
+  );
+}
+
 export function copingWith(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
   if (run.record.kind === "paxos") return inPaxos(run, send, lesson);
   // The result of a commit has its own words for a timeout.
   const timeout = run.record.kind === "two-phase-commit" ? [] : timeoutFor(run, send, lesson);
-  return firstOf(timeout, sentAgain(run, send), inTime(run, send), afterMarker(run, send));
+  return firstOf(
+    timeout,
+    sentAgain(run, send),
+    inTime(run, send),
+    afterMarker(run, send),
+    untilMarker(run, send),
+  );
 }

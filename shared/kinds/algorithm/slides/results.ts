@@ -83,10 +83,6 @@ function twoPhaseCommit(run: SettledRun): Fact[] {
   const { nodes } = run.record;
   const coordinator = nodes[0]!;
   const decided = nodes.filter((node) => textsOf(run, node, "output").length > 0);
-  const decisions =
-    decided.length === 0
-      ? "Nothing is decided"
-      : byPredicate(decided, (node) => `${textsOf(run, node, "output")[0]}s`);
   const blocked = upWith(run, "prepared");
   const restart = localsOf(run, "start").find(({ node, id }) => node === coordinator && id > run.start.id);
   const freed = decided.filter(
@@ -95,8 +91,16 @@ function twoPhaseCommit(run: SettledRun): Fact[] {
       turnsAs(run, "prepared").some((turn) => turn.node === node && turn.id < restart.id) &&
       localsOf(run, "output").some((output) => output.node === node && output.id > restart.id),
   );
-  const before =
-    freed.length === 0 ? "" : `${withVerb(freed, "is", "are")} blocked until ${coordinator} is back. Then `;
+  // What follows "Then" must not have happened before the restart.
+  const isFreed = freed.length > 0 && blocked.length === 0;
+  const told = decided.filter((node) => !isFreed || node !== coordinator);
+  const decisions =
+    told.length === 0
+      ? "Nothing is decided"
+      : byPredicate(told, (node) => `${textsOf(run, node, "output")[0]}s`);
+  const before = !isFreed
+    ? ""
+    : `${withVerb(freed, "is", "are")} blocked until ${coordinator} is back. Then `;
   const after =
     blocked.length === 0
       ? ""
@@ -186,7 +190,7 @@ function paxos(run: SettledRun): Fact[] {
     nodes.filter(
       (other) => other !== node && !lateArrivals.some((event) => event.node === node && event.peer === other),
     );
-  const waiting = waits(proposers, (node) => `a promise from ${unheard(node).join(" or ")}`);
+  const waiting = waits(proposers, (node) => `a majority, as it cannot reach ${unheard(node).join(" or ")}`);
   if (choice === null)
     return [
       answer(
@@ -223,7 +227,10 @@ function chandyLamport(run: SettledRun): Fact[] {
   }
   const inTransit = states.reduce((sum, state) => sum + Number(state["inTransit"]), 0);
   const parts = [...states.map(({ saved }) => Number(saved)), inTransit];
-  return [answer(`The snapshot has $${parts.join(" + $")} in transit = $${parts.reduce((a, b) => a + b)}.`)];
+  const sentence = `The snapshot has $${parts.join(" + $")} in transit = $${parts.reduce((a, b) => a + b)}.`;
+  // It is complete only with the last marker.
+  const markers = run.eventLog.all.filter(({ type, name }) => type === "receive" && name === "MARKER");
+  return [{ ...answer(sentence), events: [...localsOf(run, "output"), ...markers] }];
 }
 
 function ricartAgrawala(run: SettledRun): Fact[] {
@@ -273,12 +280,22 @@ function bullyElection(run: SettledRun): Fact[] {
   const beliefs = byPredicate(run.up, (node) =>
     labelOf(run, node)!.replace("leader", "leads").replace("electing", "knows no leader"),
   );
+  const isUnnoticed = run.up.length > 0 && run.up.every((node) => labelOf(run, node)!.startsWith("follows"));
   const isRestarted = localsOf(run, "start").some(
     ({ node, id }) => id > run.start.id && node === (later.at(-1) ?? first),
   );
   return [
     { ...answer(`${order}${isRestarted ? " after its restart" : ""}.`), events: turnsAs(run, "leader") },
     ...rivalsIn(run),
+    ...(isUnnoticed
+      ? [
+          {
+            topic: "waits",
+            sentence: "No new election begins until a node suspects the crashed leader.",
+            role: "wait" as const,
+          },
+        ]
+      : []),
     { topic: "beliefs", sentence: `In the end, ${beliefs}.` },
   ];
 }
@@ -308,7 +325,11 @@ function primaryBackup(run: SettledRun): Fact[] {
     {
       ...answer(`${ends}.`, "roles"),
       reasons: () =>
-        silences.length > 1 ? stating("Each takes the other's silence for a crash.", ...silences) : [],
+        silences.length > 1
+          ? stating("Each takes the other's silence for a crash.", ...silences)
+          : silences
+              .filter(({ node }) => node === run.record.nodes[0])
+              .flatMap((silence) => stating(`${silence.node} times out, and goes on alone.`, silence)),
     },
     ...waits(orphans, () => "a first heartbeat, which would start its timer"),
   ];

@@ -8,6 +8,7 @@ import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { fieldOf, isLocal } from "../../../trace/typed.ts";
 import { messageName } from "../diagram/words.ts";
+import { Run } from "../shot.ts";
 
 /** Longer than a round trip, than most timeouts of algorithms, and than that of a request. */
 export const delaysMs = [100, 1_500, 6_000];
@@ -75,9 +76,19 @@ export function sendsAround(eventLog: EventLog, from: TimeMs, moment: TimeMs): R
 export const describeSend = (scenario: Scenario, eventLog: EventLog, send: RecordedEvent): string =>
   `“${messageName(scenario, eventLog, send)}” from ${send.node} to ${send.peer}`;
 
+/** "A crashes", with "again" if the class has seen it go down before this moment. */
+export function describeCrash(scenario: Scenario, eventLog: EventLog, node: NodeId, moment: TimeMs): string {
+  const { start } = new Run(scenario, eventLog);
+  const wasDown = eventLog.lab.some(
+    (act) => act.name === "exited" && fieldOf(act, "node") === node && act.id > start.id && act.at < moment,
+  );
+  return `${node} crashes${wasDown ? " again" : ""}`;
+}
+
 /** “yes” from A to B is lost. A message that the run does not have goes by its type. */
 export function describeWhatIf(whatIf: WhatIf, scenario: Scenario, eventLog: EventLog): string {
-  if ("crash" in whatIf) return `${whatIf.crash.node} crashes`;
+  if ("crash" in whatIf)
+    return describeCrash(scenario, eventLog, whatIf.crash.node, eventLog.first + whatIf.crash.at - 0.0005);
   const named = messageIn(whatIf)!;
   const send = sendNamed(eventLog, named);
   const message =

@@ -165,13 +165,15 @@ export function* authoredScripts(
     const differing = differences
       .flatMap((row) => row[side] ?? [])
       .filter(({ id }) => id > lastSharedIn(runs));
+    // A change of role needs its words, because no caption tells of it.
+    const isTurn = (id: number) => runs[side].eventLog.event(id)?.name === "raft-role";
     return {
       ...choiceOf(runs, side, { ...authors[side], ...scope }, new Set(differing)),
       settled: runs[side].eventLog,
       lanes: undefined,
       said: new Map([
         ...figures.flatMap((both) => milestonesOf(both[side], hitsIn(runs))),
-        ...[...words[side]].filter(([, { text, on }]) => text !== "" || on !== "message"),
+        ...[...words[side]].filter(([id, { text, on }]) => text !== "" || (on !== "message" && !isTurn(id))),
         ...(side === "right" ? changes : []),
       ]),
     };

@@ -38,7 +38,9 @@ function resultsText(results: readonly string[]): string {
   if (results.length === 1) return results[0]!;
   if (new Set(results).size === 1)
     return `${results[0]}${results[0]!.includes(",") ? "" : results.length === 2 ? " both times" : " each time"}`;
-  if (results.length === 2) return `${results[0]}; the next one ${results[1]}`;
+  // A reason that both have is given once.
+  if (results.length === 2)
+    return `${results[0]}; the next one ${results[1]}`.replace(/(, because [^;]+)(;.*\1)$/, "$2");
   const counted = Map.groupBy(results, (result) => result);
   return listed(
     [...counted].map(([result, { length }]) =>

@@ -97,7 +97,10 @@ export function compare(runs: WhatIfRuns): Comparison {
   const isCause =
     request !== undefined &&
     !answer.includes(request) &&
-    differing.some((fact) => endOf(request) < endOf(fact));
+    // A request to a node that is down has no events, and needs no other cause.
+    differing.some(
+      (fact) => !(fact.askedAt !== undefined && fact.events?.length === 0) && endOf(request) < endOf(fact),
+    );
   return {
     original,
     changed,

@@ -3,7 +3,7 @@ import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { compare, type Comparison } from "./comparison.ts";
 import { type Statement, stating, withRole } from "./facts.ts";
-import { reasonsOf } from "./reasons.ts";
+import { missingCrashes, reasonsOf } from "./reasons.ts";
 import type { WhatIfRuns } from "./runs.ts";
 
 interface Told extends Required<Statement> {
@@ -72,14 +72,15 @@ export function outcomeOf(runs: WhatIfRuns): Outcome {
   // An earlier change has had its own slides.
   const reasons = reasonsOf(comparison, runs.whatIfs.at(-1)!);
   const contrast = reasons.length + waits.length > 0 ? [] : contrastIn(comparison);
-  const byWeight = [...answer, ...assumptions, ...waits, ...reasons, ...contrast];
+  const spared = missingCrashes(comparison);
+  const byWeight = [...answer, ...assumptions, ...spared, ...waits, ...reasons, ...contrast];
   const chosen = fitting(
     byWeight.filter(({ sentence }) => !joined(headline).includes(sentence)),
     textMax,
   );
-  const text = [...answer, ...assumptions, ...reasons, ...waits, ...contrast].filter((each) =>
-    chosen.includes(each),
-  );
+  // The reason for an answer that stays may refer to the headline: "A crashes only after that."
+  const why = verdict.length > 0 ? [...reasons, ...assumptions] : [...assumptions, ...reasons];
+  const text = [...answer, ...why, ...spared, ...waits, ...contrast].filter((each) => chosen.includes(each));
 
   const told = [...headline, ...text].map((statement) => ({
     sentence: statement.sentence,

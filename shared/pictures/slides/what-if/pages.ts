@@ -28,8 +28,8 @@ export interface Part {
 const sizes = [20, 16, 13, 10, 7];
 /** The most columns of a run that is drawn whole. The class can follow more of a diagram that it knows from the lesson. */
 const wholeMax = { known: 26, unknown: 21 };
-/** A class cannot follow more arrows in a part of a run. */
-const arrowsMax = 17;
+/** A class cannot follow more arrows in a part of a run. Around a crash, no arrow stands out to guide it. */
+const arrowsMax = { usual: 17, aroundCrash: 14 };
 /** So few columns are drawn rather than skipped. */
 const gapMax = 3;
 /** A slide gives up or adds so many columns to leave one message less under way. */
@@ -48,7 +48,7 @@ function fits({ figure }: Part, height: number, panels = 1): boolean {
   const { missing, strays, omissions, crossings, rows, unit, plot, labels } = figure.draw(canvas, null);
   const pitch = (rows[1]?.y ?? Infinity) - rows[0]!.y;
   // Low cards become wide, and take the room of the lanes.
-  const suitsHalf = pitch >= least.pitch * sizeMin && plot.right >= canvas.width * 0.6;
+  const suitsHalf = pitch >= least.pitch * sizeMin && plot.right >= canvas.width * 0.7;
   // A picture leaves out the usual name of a message that has no room.
   const named = figure.story.arrows.filter(({ isOptional, label }) => isOptional === true && label !== null);
   const unnamed = named.filter(
@@ -129,7 +129,9 @@ function* excerptsOf(
       part = partOf("right", run, begin, end);
       if (parts.length === 0) part.figure.divideAt(scripts.first);
       const { arrows, stubs } = part.figure.story;
-      if (arrows.length + stubs.length <= arrowsMax && fits(part, height)) break;
+      const most =
+        parts.length === 0 && scripts.first.node === labLane ? arrowsMax.aroundCrash : arrowsMax.usual;
+      if (arrows.length + stubs.length <= most && fits(part, height)) break;
     }
     parts.push(part!);
     needed = needed.filter((event) => !isIn(part!, run, event));

@@ -1,4 +1,5 @@
 /** Quorums: how many replicas a request needs, and which of them answer. */
+import { messageStyleOf } from "../../../kinds/messages.ts";
 import type { CallRecord, DataRequest } from "../../../scenario/run.types.ts";
 import { plural } from "../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -80,7 +81,11 @@ export function quorumOf(
   const answers = arrivals.filter(({ peer }) => counted.includes(peer!));
   const subject = `${op === "get" ? "read" : op === "put" ? "write" : op} at ${node}`;
   const quorum = ownQuorumOf(run, record, sizeOf);
-  const needs = quorum === null ? `The ${subject} needs` : `This one ${subject} asks for ${quorum}: it needs`;
+  const isQuery =
+    op === "put" && hit !== undefined && ["read", "copies"].includes(messageStyleOf(hit).role ?? "");
+  const query = isQuery ? " first reads the latest timestamp. That" : "";
+  const needs =
+    quorum === null ? `The ${subject}${query} needs` : `This one ${subject} asks for ${quorum}: it needs`;
   const count = `${needs} ${plural(needed, "replica")}`;
   if (ok !== true) {
     if (counted.length === 0 || counted.length === needed) return [];

@@ -6,19 +6,21 @@ import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import type { NodeId } from "../../../ids.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { messageName } from "../diagram/words.ts";
-import { hitBy, nameOfSend, sendNamed } from "./aims.ts";
+import { describeCrash, hitBy, nameOfSend, sendNamed } from "./aims.ts";
 import type { Comparison } from "./comparison.ts";
 import { arrivalOf, leadsTo } from "./coping.ts";
 import {
   type Fact,
   firstOf,
   isOver,
+  localsOf,
   type SettledRun,
   type Statement,
   stating,
   statingOfWhole,
   withRole,
 } from "./facts.ts";
+import { broadcastOf } from "./rounds.ts";
 
 /** True if all that the headline tells has happened before the change. */
 const isSettled = ({ changed, leading, news }: Comparison): boolean =>
@@ -39,7 +41,9 @@ function momentOfCrash({ original, changed }: Comparison, node: NodeId): Stateme
   );
   const next = messages.find(({ id }) => id > lastShared);
   if (next === undefined) return [];
-  const clauses = last === undefined ? [] : [`after it has sent ${nameOf(last)}`];
+  const receivers = last === undefined ? [] : broadcastOf(eventLog, last).filter(({ peer }) => peer !== node);
+  const goal = receivers.length === 1 ? ` to ${receivers[0]!.peer}` : "";
+  const clauses = last === undefined ? [] : [`after it has sent ${nameOf(last)}${goal}`];
   // The others may send nothing to a node that they know to be down.
   const same =
     next.type === "receive"
@@ -49,7 +53,8 @@ function momentOfCrash({ original, changed }: Comparison, node: NodeId): Stateme
   if (missed !== undefined) clauses.push(`before it gets ${nameOf(next)} from ${next.peer}`);
   if (next.type === "send" && (last === undefined || nameOf(last) !== nameOf(next)))
     clauses.push(`before it sends ${nameOf(next)}`);
-  return clauses.length === 0 ? [] : stating(`${node} crashes ${clauses.join(", and ")}.`, last, missed);
+  const crash = describeCrash(scenario, eventLog, node, eventLog.event(lastShared)!.at);
+  return clauses.length === 0 ? [] : stating(`${crash} ${clauses.join(", and ")}.`, last, missed);
 }
 
 const reasonsFor = (run: SettledRun, facts: readonly Fact[]): Statement[] =>
@@ -98,14 +103,18 @@ function isCutOff({ eventLog }: SettledRun, node: NodeId, { at }: RecordedEvent)
 
 function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedEvent): Statement[] {
   const { original, changed, leading, news, differing, cause } = comparison;
-  if (isSettled(comparison)) return statingOfWhole(`${node} crashes only after that.`);
+  if (isSettled(comparison))
+    return statingOfWhole(
+      `${describeCrash(changed.scenario, changed.eventLog, node, kill.at)} only after that.`,
+    );
   const reasons = newReasons(comparison);
   const restart = changed.eventLog.lab.find(
     (act) => act.id > kill.id && act.name === "restart" && fieldOf(act, "node") === node,
   );
   if (restart !== undefined)
     return [
-      ...stating(`${node} is down until the lesson restarts it.`, restart),
+      // The final state has the node running, and needs these words too.
+      { sentence: `${node} is down until the lesson restarts it.`, events: [restart], isOfWhole: true },
       ...firstOf(reasons, reasonsFor(changed, leading)),
     ];
   // The lesson's run tells only what the first change prevents.
@@ -138,19 +147,21 @@ function reasonsAfterMessage(comparison: Comparison, send: RecordedEvent): State
     .filter((fact) => fact.askedAt === undefined && !leading.includes(fact))
     .slice(0, 1);
   if (differing.length > 0) return firstOf(followedBy(effect, newReasons(comparison)), consequence);
-  if (isSettled(comparison))
-    return [
-      ...statingOfWhole("Even on time, this message comes only after that."),
-      ...effect,
-      ...consequence,
-    ];
   if (effect.length > 0) return [...effect, ...consequence];
+  if (isSettled(comparison))
+    return [...statingOfWhole(`That does not depend on this message to ${send.peer}.`), ...consequence];
   const delay = leadsTo(changed, send, leading)
     ? stating(`${send.peer} still gets the message, only later.`, send)
     : [];
   const others = [...consequence, ...reasonsFor(changed, leading)];
   return differences.length === 0 ? firstOf(delay, others) : firstOf(others, delay);
 }
+
+/** A lesson may crash a node at one of its sends, which the changed run need not have. */
+export const missingCrashes = ({ original, changed }: Comparison): Statement[] =>
+  localsOf(original, "crash")
+    .filter(({ node }) => !changed.eventLog.lab.some((act) => detailOf(act, "exited").node === node))
+    .flatMap(({ node }) => statingOfWhole(`${node} never reaches the send at which the lesson crashes it.`));
 
 /** In the order in which they are told. */
 export function reasonsOf(comparison: Comparison, whatIf: WhatIf): Statement[] {

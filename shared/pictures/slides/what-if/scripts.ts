@@ -8,7 +8,7 @@ import type { Both } from "../../../trace/compare/comparison.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isReply, isRequest, requestOf } from "../../../trace/requests.ts";
-import { fieldOf } from "../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import { withOtherEnds } from "../../story/chosen.ts";
 import { paletteOf } from "../../story/palette.ts";
 import { stepOf } from "../../story/steps.ts";
@@ -29,6 +29,7 @@ const lanesMax = 7;
 function firstLossAfter(hit: RecordedEvent, eventLog: EventLog): RecordedEvent[] {
   const sends = eventLog.all
     .filter(({ type, id, op }) => type === "lost" && id > hit.id && op !== "membership")
+    .filter((loss) => detailOf(loss, "lost").reason !== "blocked")
     .flatMap(({ message }) => eventLog.send(message!) ?? []);
   return sends.filter(({ peer }) => hit.node === labLane && peer === fieldOf(hit, "node")).slice(0, 1);
 }

@@ -10,7 +10,7 @@ import { keepsHint, radiusOf } from "./draw-marks.ts";
 import { alongside, astride, beside, either, type Label, level, type Line } from "./labels.ts";
 import { around, between, cross, type Point, segmentsOf, type Shape } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
-import { type Obstacle, wayOf } from "./way.ts";
+import { type Obstacle, wayOf, wideWayOf } from "./way.ts";
 import { detourOf, drawHeld } from "./draw-detours.ts";
 import { messageStyleOf } from "../../../kinds/messages.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -220,7 +220,7 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
   if (end[0] < sheet.plot.left || start[0] > sheet.plot.right) return;
   // In the window, a click on a mark tells which arrows are its own.
   const detour = detourOf(sheet, arrow, start, end);
-  const corners = detour?.corners ?? wayOf(start, end, obstaclesFor(sheet)).slice(0, -1);
+  const corners = detour?.corners ?? wayFor(sheet, arrow, start, end).slice(0, -1);
   const last = corners.at(-1)!;
   const tip = between(
     last,
@@ -323,11 +323,19 @@ function drawHalfHidden(sheet: Sheet, { from, to }: Arrow, pen: Pen): void {
 const isOnLane = ({ rows, half }: Sheet, top: number, bottom: number): boolean =>
   rows.rows.some(({ y }) => top < y + half * 0.8 && y - half * 0.8 < bottom);
 
-/** In a what-if, an arrow bends only for a mark that it would run through. */
-function obstaclesFor(sheet: Sheet): Obstacle[] {
-  if (sheet.frame.paper !== undefined) return obstaclesOf(sheet);
-  if (!sheet.isWhatIf) return [];
-  return obstaclesOf(sheet).map(({ centre, radius }) => ({ centre, radius: radius - sheet.em * 0.1 }));
+/** An arrow avoids marks only on paper and in a what-if. */
+function wayFor(sheet: Sheet, part: Arrow | Stub, start: Point, end: Point): Point[] {
+  if (sheet.frame.paper !== undefined) return wayOf(start, end, obstaclesOf(sheet));
+  if (!sheet.isWhatIf) return [start, end];
+  const obstacles = obstaclesOf(sheet).map(({ centre, radius }) => ({
+    centre,
+    radius: radius - sheet.em * 0.1,
+  }));
+  const fan = sheet.story.arrows
+    .filter((other) => other !== part && other.from === part.from)
+    .map(({ to }) => sheet.pointOf(to))
+    .filter((point) => point !== null);
+  return wideWayOf(start, end, obstacles, fan);
 }
 
 /** The marks, and the crosses at which nodes go down. */
@@ -391,7 +399,7 @@ function fateOf({ frame, isWhatIf }: Sheet, { fate, events }: Stub): string {
 function drawLastArrival(sheet: Sheet, stub: Stub, start: Point, pen: Pen): void {
   const end = sheet.pointOf({ node: stub.receivers[0]!, x: stub.cause!.from });
   if (end === null) return;
-  const corners = wayOf(start, end, obstaclesFor(sheet)).slice(0, -1);
+  const corners = wayFor(sheet, stub, start, end).slice(0, -1);
   const last = corners.at(-1)!;
   const tip = between(last, end, 1 - (sheet.em * 0.6) / Math.hypot(end[0] - last[0], end[1] - last[1]));
   drawLine(sheet, [...corners, tip], pen);
@@ -457,7 +465,7 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
         ? aim
         : clearOfArrows(sheet, stub, aim);
     const target = { kind: "event", id: stub.events[0]!.id } as const;
-    const points = sheet.isWhatIf ? wayOf(start, end, obstaclesFor(sheet)) : [start, end];
+    const points = sheet.isWhatIf ? wayFor(sheet, stub, start, end) : [start, end];
     drawLine(sheet, points, pen, isOpen ? [em * 0.3, em * 0.3] : undefined);
     const way = { part: stub, points };
     sheet.ways.push(way);

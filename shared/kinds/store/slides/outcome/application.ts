@@ -12,7 +12,7 @@ import {
 import { labelled } from "../../../../scenario/match.ts";
 import { listed } from "../../../../text/listed.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import { fieldOf, isLocal } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf, isLocal } from "../../../../trace/typed.ts";
 
 /** An event's text, as the lesson's diagram has it. */
 const textIn =
@@ -120,6 +120,15 @@ const idFacts = (run: SettledRun): Fact[] =>
     };
   });
 
+/** A node saves its state just before it handles the first message that tells of the snapshot. */
+const messageBehind = ({ eventLog }: SettledRun, cut: RecordedEvent): RecordedEvent | undefined =>
+  eventLog
+    .lane(cut.node)
+    .find(
+      ({ type, seq, peer }) =>
+        type === "receive" && seq === cut.seq + 1 && peer === detailOf(cut, "snapshot-cut").from,
+    );
+
 /** On which side of the snapshot each message is sent and received. */
 function snapshotFacts(run: SettledRun): Fact[] {
   const textOf = textIn(run);
@@ -142,7 +151,11 @@ function snapshotFacts(run: SettledRun): Fact[] {
           : (crossings[0] ?? "All nodes save their state, and no message crosses the snapshot."),
       otherwise: "No snapshot is taken.",
       role: "answer",
-      events: [...cuts.flatMap((cut) => triggerOf(run, cut) ?? []), ...cuts, ...arrivalsOf(run, "TELL")],
+      events: [
+        ...cuts.flatMap((cut) => triggerOf(run, cut) ?? messageBehind(run, cut) ?? []),
+        ...cuts,
+        ...arrivalsOf(run, "TELL"),
+      ],
       reasons: () =>
         missing
           .filter((node) => run.up.includes(node))

@@ -6,6 +6,7 @@ import {
   type SettledRun,
   type Statement,
   stating,
+  statingOfWhole,
   withVerb,
 } from "../../../../pictures/slides/what-if/facts.ts";
 import { stepOf } from "../../../../pictures/story/steps.ts";
@@ -30,7 +31,7 @@ interface Campaign {
 /** A follower whose timer was reset this recently still hears its leader. */
 const hearsMs = 500;
 
-const fromLeader = ["HEARTBEAT", "APPEND", "COMMIT", "SNAPSHOT"];
+export const fromLeader = ["HEARTBEAT", "APPEND", "COMMIT", "SNAPSHOT"];
 
 const afterTimeout = "After a timeout, ";
 
@@ -201,6 +202,16 @@ function winnerDuring(run: SettledRun, ask: RecordedEvent): Statement[] {
   return won === undefined ? [] : describeCampaign(run, won);
 }
 
+/** For a request that deposes a leader in the lesson, which then stands again. A leader has no election timer. */
+function staleLeader(run: SettledRun, ask: RecordedEvent, lesson: SettledRun): Statement[] {
+  const stands = (each: SettledRun) => electionsIn(each).some(({ asks }) => asks[0]!.node === ask.peer);
+  return deposedBy(lesson, [ask]) !== undefined && stands(lesson) && !stands(run)
+    ? statingOfWhole(
+        `Without this request, ${ask.peer} steps down too late, and never starts its next election of the lesson.`,
+      )
+    : [];
+}
+
 /** What becomes of the round of a lost or late message. */
 export function campaignAround(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
   const ask = send.name.endsWith("REPLY") ? triggerOf(run, send) : send;
@@ -210,6 +221,8 @@ export function campaignAround(run: SettledRun, send: RecordedEvent, lesson: Set
   if (campaign === undefined) return [];
   const former = roundIn(lesson);
   if (campaign.win !== undefined) {
+    const stale = staleLeader(run, send, lesson);
+    if (stale.length > 0) return [...describeCampaign(run, campaign), ...stale];
     // A missing "no" must not seem to be a missing veto.
     if (
       former?.win !== undefined &&

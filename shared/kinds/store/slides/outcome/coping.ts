@@ -17,12 +17,13 @@ import {
 } from "../../../../pictures/slides/what-if/facts.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { quorumAround } from "../../../../pictures/slides/what-if/quorums.ts";
+import { messageName } from "../../../../pictures/slides/diagram/words.ts";
 import { stepOf } from "../../../../pictures/story/steps.ts";
 import { listed } from "../../../../text/listed.ts";
 import { requestOf } from "../../../../trace/requests.ts";
 import { detailOf } from "../../../../trace/typed.ts";
 import { foldRaft, noRaft, numberIn, termAt } from "../../trace/raft/state.ts";
-import { campaignAround, electionsBefore, electionsIn } from "./campaigns.ts";
+import { campaignAround, electionsBefore, electionsIn, fromLeader } from "./campaigns.ts";
 import { gossipInstead, gossipWithout } from "./membership.ts";
 import { confirmationsOf } from "./raft.ts";
 import { quorumSize } from "./replicas.ts";
@@ -36,6 +37,18 @@ const lastIndexIn = (send: RecordedEvent): number =>
 const majorityText = (leader: NodeId, confirmations: readonly RecordedEvent[]): string =>
   `${listed([leader, ...confirmations.map(({ peer }) => peer!)].sort())} make a majority`;
 
+/** Names the last entry of a commit. */
+function entryText(run: SettledRun, commit: RecordedEvent): string {
+  const entry = localsOf(run, "raft-append")
+    .filter(({ node, id }) => node === commit.node && id < commit.id)
+    .flatMap(
+      (event) =>
+        detailOf(event, "raft-append").entries?.[numberIn(commit, "index") - numberIn(event, "index")] ?? [],
+    )
+    .at(-1);
+  return entry !== undefined && entry.request == null ? `its no-op entry of term ${entry.term}` : "the entry";
+}
+
 /** How the follower gets the entry after all, or the leader its confirmation. */
 function entryAgain(run: SettledRun, send: RecordedEvent): Statement[] {
   const index = lastIndexIn(send);
@@ -47,7 +60,9 @@ function entryAgain(run: SettledRun, send: RecordedEvent): Statement[] {
       numberIn(later, "previousIndex") < index,
   );
   if (again === undefined) return [];
-  if (send.name === "APPEND") return stating(`${send.node} sends the entry to ${send.peer} again.`, again);
+  const entries = numberIn(send, "entries") > 1 ? "entries" : "entry";
+  if (send.name === "APPEND")
+    return stating(`${send.node} sends the ${entries} to ${send.peer} again.`, again);
   const entry = triggerOf(run, again);
   return entry !== undefined && lastIndexIn(entry) > index
     ? stating(`${send.node} confirms a later entry, and with it this one.`, entry, again)
@@ -65,7 +80,7 @@ function commitOf(run: SettledRun, send: RecordedEvent, leader: NodeId): Recorde
   return isOwn ? commit : undefined;
 }
 
-/** ": 2 of 5 copies are no majority", if no majority stores the message's entry in its term. */
+/** ": at most 2 of 5 nodes store it", if no majority stores the message's entry in its term. */
 function shortfallText(runs: readonly SettledRun[], send: RecordedEvent): string {
   const confirmations = runs
     .flatMap(({ eventLog }) => eventLog.all)
@@ -75,7 +90,9 @@ function shortfallText(runs: readonly SettledRun[], send: RecordedEvent): string
     );
   const copies = new Set(confirmations.map(({ node }) => node)).size + 1;
   const { length } = runs[0]!.record.nodes;
-  return copies === 1 || copies > length / 2 ? "" : `: ${copies} of ${length} copies are no majority`;
+  return copies === 1 || copies > length / 2
+    ? ""
+    : `: at most ${copies} of ${length} nodes store it in that term`;
 }
 
 /** Why the message does not help in the lesson, if that is not a matter of numbers. */
@@ -99,11 +116,10 @@ function commitWithout(run: SettledRun, send: RecordedEvent, leader: NodeId, fol
   if (commit === undefined) return [];
   const confirmations = confirmationsOf(run, commit);
   if (confirmations.some(({ peer }) => peer === follower)) return [];
-  const own = detailOf(commit, "raft-commit").requests?.length === 0 ? "its no-op entry" : "the entry";
   const entry =
     numberIn(commit, "index") > lastIndexIn(send)
       ? `this entry, together with one of term ${numberIn(send, "term")},`
-      : own;
+      : entryText(run, commit);
   return stating(
     `${leader} commits ${entry} without ${follower}'s confirmation: ${majorityText(leader, confirmations)}.`,
     ...confirmations,
@@ -138,7 +154,28 @@ function withoutEntry(run: SettledRun, send: RecordedEvent, lesson: SettledRun):
     isCounted(run, send, confirmations) || again.length === 0
       ? stating(`${leader} has to wait for ${follower}'s answer.`)
       : again;
-  return [...wait, ...stating(`Then ${majority}, and ${leader} commits.`, ...shown)];
+  return [
+    ...wait,
+    ...stating(`Then ${majority}, and ${leader} commits ${entryText(run, commit)}.`, ...shown),
+  ];
+}
+
+/** A lesson that starts an election and writes nothing is about who leads. Its one entry only announces the winner. */
+function withoutAnnouncement(run: SettledRun, send: RecordedEvent): Statement[] {
+  const actions = run.scenario.steps.flatMap((step) => step.do).map(({ name }) => name);
+  if (!actions.includes("campaign") || run.record.calls.some(({ call }) => call.request.kind === "data"))
+    return [];
+  if (send.name === "APPEND_ACK")
+    return stating(
+      `The votes alone make ${send.peer} the leader. This answer only confirms that ${send.node} has its first message.`,
+    );
+  const next = overtakersOf(run, send).find(({ name }) => fromLeader.includes(name));
+  if (next === undefined && arrivalOf(run, send) === Infinity) return [];
+  const source =
+    next === undefined
+      ? "the late message"
+      : `the next ${next.name === "HEARTBEAT" ? "heartbeat" : "message"}`;
+  return stating(`${send.node} leads already. ${send.peer} learns that from ${source}.`, next ?? send);
 }
 
 function withoutCommit(run: SettledRun, send: RecordedEvent): Statement[] {
@@ -148,10 +185,29 @@ function withoutCommit(run: SettledRun, send: RecordedEvent): Statement[] {
     ...(later === undefined
       ? []
       : stating(
-          `${send.peer} learns that from a later ${later.name === "HEARTBEAT" ? "heartbeat" : "message"}.`,
+          `${send.peer} learns that from a later “${messageName(run.scenario, run.eventLog, later)}”.`,
           later,
         )),
   ];
+}
+
+/** If the message belongs to a round of heartbeats for a read, which the other followers complete. */
+function readWithout(run: SettledRun, send: RecordedEvent): Statement[] {
+  const beat = send.name === "HEARTBEAT" ? send : triggerOf(run, send);
+  if (beat === undefined || triggerOf(run, beat)?.name !== "READ_INDEX") return [];
+  const later = run.eventLog.lane(beat.node).filter(({ id }) => id > beat.id);
+  const reply = later.find(({ type, name }) => type === "send" && name === "READ_INDEX_REPLY");
+  if (reply === undefined) return [];
+  const answers = later
+    .filter(({ type, name, id }) => type === "receive" && name === "HEARTBEAT_ACK" && id < reply.id)
+    .filter((answer) => numberIn(answer, "round") === numberIn(beat, "round"));
+  if (answers.length + 1 <= run.record.nodes.length / 2 || answers.some(({ peer }) => peer === beat.peer))
+    return [];
+  return stating(
+    `For the read, ${beat.node} checks that it still leads. Without ${beat.peer}'s answer, ${majorityText(beat.node, answers)}.`,
+    ...answers,
+    reply,
+  );
 }
 
 function withoutHeartbeat(run: SettledRun, send: RecordedEvent): Statement[] {
@@ -160,6 +216,14 @@ function withoutHeartbeat(run: SettledRun, send: RecordedEvent): Statement[] {
   return later === undefined
     ? []
     : stating(`Heartbeats repeat, and a later ${noun} reaches ${send.peer}.`, later);
+}
+
+function withoutReadIndex(run: SettledRun, send: RecordedEvent): Statement[] {
+  const reader = send.name === "READ_INDEX" ? send.node : send.peer;
+  return [
+    ...sentAgain(run, send),
+    ...stating(`The read at ${reader} has to wait until the leader tells how far the log is committed.`),
+  ];
 }
 
 /** A follower passes a write on to the leader. */
@@ -187,19 +251,18 @@ function withoutProposal(run: SettledRun, send: RecordedEvent): Statement[] {
 
 export function copingWith(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
   const { op, name } = send;
-  if (name.startsWith("HEARTBEAT")) return withoutHeartbeat(run, send);
+  if (name.startsWith("HEARTBEAT")) return firstOf(readWithout(run, send), withoutHeartbeat(run, send));
   if (op === "membership") return gossipInstead(run, send);
   if (name.includes("VOTE")) return campaignAround(run, send, lesson);
-  if (name === "APPEND" || name === "APPEND_ACK") return withoutEntry(run, send, lesson);
+  if (name === "APPEND" || name === "APPEND_ACK")
+    return firstOf(withoutAnnouncement(run, send), withoutEntry(run, send, lesson));
   if (name === "APPEND_REJECT")
-    return firstOf(
-      commitWithout(run, triggerOf(run, send)!, send.peer!, send.node),
-      sentAgain(run, send),
-      stating(
-        `As long as this answer is missing, ${send.peer} does not send the entries that ${send.node} lacks.`,
-      ),
-    );
+    return [
+      ...firstOf(commitWithout(run, triggerOf(run, send)!, send.peer!, send.node), sentAgain(run, send)),
+      ...stating(`${send.peer} can repair the log of ${send.node} only when it hears that this log differs.`),
+    ];
   if (name === "COMMIT") return withoutCommit(run, send);
+  if (name.startsWith("READ_INDEX")) return withoutReadIndex(run, send);
   if (name === "PROPOSE") return withoutProposal(run, send);
   if (name === "REPAIRED" && stepOf(run.eventLog, send).some((event) => event.name === "stored"))
     return statingOfWhole(
@@ -228,7 +291,7 @@ export function remarkOnCrash(run: SettledRun, node: NodeId, kill: RecordedEvent
   if (commit === undefined) return gossipWithout(run, node);
   const confirmations = confirmationsOf(run, commit);
   return stating(
-    `${commit.node} commits without ${node}: ${majorityText(commit.node, confirmations)}.`,
+    `${commit.node} commits ${entryText(run, commit)} without ${node}: ${majorityText(commit.node, confirmations)}.`,
     ...confirmations,
     commit,
   );

@@ -17,6 +17,9 @@ import { detailOf } from "../../../../trace/typed.ts";
 import { tellerOf } from "../../trace/beliefs.ts";
 import { type Rumour, rumourOf } from "../spread/rounds.ts";
 
+/** Without this, a fault would seem to speed up gossip. */
+const chance = "Peers are picked at random, so any change can speed the news up or slow it down.";
+
 const statusIn = (event: RecordedEvent) => detailOf(event, "member").status!;
 
 function beliefFact(run: SettledRun, node: NodeId, about: NodeId): Fact {
@@ -55,16 +58,16 @@ function spreadFacts(run: SettledRun, about: NodeId): Fact[] {
   const { hearers, listeners } = rumourIn(run, about);
   const hasHeard = (node: NodeId) => hearers.some(({ event }) => event.node === node);
   const down = run.scenario.cluster.nodes.filter((node) => node !== about && !run.up.includes(node));
-  const running = listeners - down.length;
-  const knowing = run.up.filter(hasHeard).length;
-  const who = `${knowing === running ? "All" : `${knowing} of`} ${running} ${down.length > 0 ? "running " : ""}nodes`;
+  // The figure also counts a node that has heard the news before its crash.
+  const gone = down.every(hasHeard) ? [] : down;
+  const running = listeners - gone.length;
+  const knowing = hearers.length - gone.filter(hasHeard).length;
+  const who = `${knowing === running ? "All" : `${knowing} of`} ${running} ${gone.length > 0 ? "running " : ""}nodes`;
   const rounds = Math.max(...hearers.map(({ round }) => round));
   const sentence =
     hearers.length === 0
       ? `No node hears of “${about}”.`
       : `${who} know of “${about}” after ${plural(rounds, "round")}.`;
-  // Without this, a fault would seem to speed up gossip.
-  const chance = "Peers are picked at random, so any change can add or save rounds.";
   return [
     {
       topic: `news of ${about}`,
@@ -88,9 +91,14 @@ export function gossipWithout(run: SettledRun, node: NodeId): Statement[] {
   if (about === node)
     return statingOfWhole(`The news is out when ${node} crashes, and the others pass it on.`);
   const heard = hearingOf(run, about, node);
-  return statingOfWhole(
-    `${node} crashes ${heard === undefined ? "before" : "after"} it has heard the news, and gossip goes on among the others.`,
-  );
+  if (heard !== undefined && rumourIn(run, about).hearers.every(({ event }) => event.id <= run.lastShared))
+    return statingOfWhole(`The news has spread already when ${node} crashes.`);
+  return [
+    ...statingOfWhole(
+      `${node} crashes ${heard === undefined ? "before" : "after"} it has heard the news, and gossip goes on among the others.`,
+    ),
+    ...(heard === undefined ? statingOfWhole(chance) : []),
+  ];
 }
 
 /** How the receiver of a lost or late message gets the rumour. */
@@ -99,7 +107,7 @@ function rumourInstead(run: SettledRun, send: RecordedEvent, about: NodeId): Sta
     return stating(`This message goes to ${about} itself, so it spreads no news of it.`);
   const heard = hearingOf(run, about, send.peer!);
   if (heard === undefined) return [];
-  if (heard.id <= run.lastShared)
+  if (heard.id < send.id)
     return stating(`${send.peer} has heard the news already, and does not need this message.`, heard);
   if (triggerOf(run, heard) === send)
     return stating(`The late message is still the first to tell ${send.peer}.`, heard);
