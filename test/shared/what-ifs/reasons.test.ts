@@ -47,6 +47,7 @@ it("tells of an earlier moment over its diagram, and not over the final state", 
 
 it.each([
   [35, "drop:DECISION:Coordinator:B:1", "is back. Then A and B commit."],
+  [33, "drop:TELL:B:C:1", "All nodes save their state"],
   [20, "crash:node-15:27858.245", "All 24 nodes know"],
 ])("lesson %i with %s has a headline that agrees with its picture", (lesson, change, words) => {
   expect(tried(lesson, change).outcome.headline).toContain(words);

@@ -141,6 +141,8 @@ function snapshotFacts(run: SettledRun): Fact[] {
     return `${send.node} sends ${textOf(send)} ${sideOf(send)} saving its state, and ${arrival.node} receives it ${sideOf(arrival)} saving its own.`;
   });
   const missing = run.record.nodes.filter((node) => !cuts.some((cut) => cut.node === node));
+  const isToldOtherwise = cuts.some((cut) => messageBehind(run, cut)?.op === "membership");
+  const carrier = "Any message from a node that has saved makes its receiver save first.";
   const gap = `The snapshot is never complete: ${withVerb(missing, "never saves its", "never save their")} state.`;
   return [
     {
@@ -161,6 +163,7 @@ function snapshotFacts(run: SettledRun): Fact[] {
           .filter((node) => run.up.includes(node))
           .flatMap((node) => stating(`No message that tells of the snapshot reaches ${node}.`)),
     },
+    ...(isToldOtherwise ? [{ topic: "carrier", sentence: carrier }] : []),
   ];
 }
 

@@ -12,7 +12,7 @@ import { raftFacts, raftSettledAt } from "./raft.ts";
 import { copyFacts, isAskedFor, quorumSize, repairFacts } from "./replicas.ts";
 
 const isNews = (event: RecordedEvent): boolean =>
-  isLocal(event, "stored", "delivered", "handover", "hints-delivered");
+  isLocal(event, "stored", "delivered", "handover", "hints-delivered", "snapshot-cut");
 
 function settledAt(events: readonly RecordedEvent[], from: TimeMs): TimeMs {
   const compared = events.findLast(
