@@ -47,9 +47,12 @@ export const shellBlocks = (text: string): CodeBlock[] =>
 
 export const isScriptOfCi = (path: string): boolean => path.startsWith(".ci/");
 
+/** These run the command that follows them. */
+const wrappers = String.raw`(?:stage |\.ci/as-user )*`;
+
 /** A script has arguments of its own, so only the program and its subcommand are compared. */
 const isInScript = (command: string, path: string): boolean =>
-  new RegExp(`^\\s*${RegExp.escape(command.split(" ").slice(0, 2).join(" "))}(?: |$)`, "m").test(
+  new RegExp(`^\\s*${wrappers}${RegExp.escape(command.split(" ").slice(0, 2).join(" "))}(?: |$)`, "m").test(
     textOfFile(path),
   );
 
