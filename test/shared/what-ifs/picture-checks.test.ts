@@ -75,7 +75,7 @@ it("finds a false order, a second colour, stacked labels and an arrow through a 
   const seen = changedIn(tried(49, "delay:HEARTBEAT:B:C:1:1500"));
   expect(checkGeometry([seen])).toEqual([]);
   const { bands, marks } = seen.figure.story;
-  const { labels, ways, rows, px } = seen.picture;
+  const { labels, ways, rows } = seen.picture;
   Object.assign(bands[0]!, { from: -Infinity, values: [{ ...bands[0]!.values[0], tone: "value-6" }] });
   const [upper, lower] = labels.filter(({ label }) => label.way !== undefined);
   Object.assign(lower!, { box: { ...upper!.box, top: upper!.box.bottom } });
