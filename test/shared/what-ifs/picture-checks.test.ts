@@ -79,7 +79,7 @@ it("finds a false order, a second colour, stacked labels and an arrow through a 
   Object.assign(bands[0]!, { from: -Infinity, values: [{ ...bands[0]!.values[0], tone: "value-6" }] });
   const [upper, lower] = labels.filter(({ label }) => label.way !== undefined);
   Object.assign(lower!, { box: { ...upper!.box, top: upper!.box.bottom } });
-  const dot = [px(marks.find(({ node }) => node === "A")!.x), rows[0]!.y];
+  const dot = [seen.picture.px(marks.find(({ node }) => node === "A")!.x), rows[0]!.y];
   for (const way of ways) Object.assign(way, { points: [...way.points, dot] });
   expect(checkGeometry([seen]).join()).toMatch(/false order.*through a dot.*labels as one.*two colours/);
 });
