@@ -23,15 +23,15 @@ expect: [{ check: { model: register, is: invalid } }]`);
   expect((await cli("run run-a-1/scenario.yaml --allow-code --out again")).code).toBe(0);
 });
 
-it.concurrent("a server that ends by itself never holds", async ({ expect }) => {
+it.concurrent("a server that ends by itself is a finding, with its last output", async ({ expect }) => {
   const step = '{ call: { node: A, request: { kind: do, value: "process.exit(3)" } } }';
   const { cli } = folderWith(
     `steps: [{ do: ${step} }]\nend: 1h\nexpect: [{ event: { name: start } }]`,
     "[A]",
   );
   const { code, stdout } = await cli("run a.yaml --allow-code");
-  expect(code).toBe(2);
-  expect(stdout).toMatch(/^verdict: unknown\n {2}The run ended early\.\n[^]*hello/m);
+  expect(code).toBe(1);
+  expect(stdout).toMatch(/exit code 3[^]*hello[^]*^verdict: violated$/m);
 });
 
 it.concurrent("a start that fails has no faults", async ({ expect }) => {
