@@ -1,5 +1,6 @@
 /** The arrows between the marks of a story, and the messages that did not arrive. */
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
+import { messageStyleOf } from "../../kinds/messages.ts";
 import { styleOf } from "../../kinds/stories.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { hiddenEnd } from "../../trace/gaps.ts";
@@ -12,7 +13,7 @@ import { cutBy } from "./network-faults.ts";
 import type { Ends } from "./style.ts";
 import type { TimedFault } from "./timed.ts";
 import type { Arrow, DrawnFault, Mark, Stub } from "./types.ts";
-import { carriedBy, type Values } from "./values.ts";
+import { carriedBy, heldAt, type Values } from "./values.ts";
 import { writtenArrow } from "./written.ts";
 import { isHeld } from "../../trace/outside.ts";
 
@@ -105,7 +106,7 @@ export function stubsOf(
   from: Mark,
   sends: readonly RecordedEvent[],
   values: Values,
-  chosen: Pick<Chosen, "until" | "hides" | "settled" | "changed">,
+  chosen: Pick<Chosen, "until" | "hides" | "settled" | "changed" | "keys">,
   faults: readonly Obstacle[],
 ): Stub[] {
   const style = styleOf(eventLog);
@@ -125,6 +126,10 @@ export function stubsOf(
   );
   return [...groups.values()].map((same) => {
     const { fate, cause, send, hasArrived } = same[0]!;
+    // In a what-if, a lost answer has the colour with which it arrives in the other run.
+    const isAnswer =
+      chosen.settled !== undefined && messageStyleOf(send).role === "copies" && send.key === chosen.keys[0];
+    const held = isAnswer ? heldAt(values, send) : [];
     return {
       from,
       fate,
@@ -132,7 +137,7 @@ export function stubsOf(
       ...(hasArrived === true && { hasArrived }),
       receivers: [...new Set(same.map((each) => each.send.peer as NodeId))].sort(naturalOrder),
       events: same.map(({ event }) => event),
-      value: carriedBy(send, values),
+      value: held.length === 1 ? held[0]! : carriedBy(send, values),
       ...style.messageWords(send, eventLog),
     };
   });

@@ -2,7 +2,7 @@
  * The requests whose clients got no answer, as the lab has recorded them. A paused node takes a request late or never,
  * and a node may die between deciding on its answer and sending it. So the node's own events cannot tell.
  */
-import type { NodeId, RequestId } from "../../ids.ts";
+import type { Key, NodeId, RequestId } from "../../ids.ts";
 import { bands } from "../../trace/bands.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
@@ -24,11 +24,16 @@ interface Unanswered {
 /** The lab records a failure a moment after it, and its clock may differ from that of a node. */
 const skewMs = 20;
 
-export function unansweredOf(eventLog: EventLog, { keys, isStrong, events, from, to }: Chosen): Unanswered {
+export function unansweredOf(
+  eventLog: EventLog,
+  { keys, isStrong, events, from, to, settled }: Chosen,
+): Unanswered {
   const [signs, byRequest] = [[] as TimedFault[], new Map<RequestId, RecordedEvent>()];
   for (const act of actsDuring(eventLog, from, to)) {
     const { node, op, key: name, value, consistency, error, ms = 0 } = detailOf(act, "request-failed");
-    const key = keys.find((each) => each === name);
+    // A what-if has this event only for a request that has reached no node, and its script chooses among them.
+    const isWhatIf = settled !== undefined;
+    const key = isWhatIf ? (name as Key | undefined) : keys.find((each) => each === name);
     if (key === undefined || isStrong === (consistency !== "strong")) continue;
     const pause = bands(eventLog).findLast(
       (band) => band.kind === "paused" && band.node === node && band.from <= act.at,
@@ -37,7 +42,7 @@ export function unansweredOf(eventLog: EventLog, { keys, isStrong, events, from,
       act.at,
       error === "timed_out" ? (pause?.to ?? -Infinity) + togetherMs : -Infinity,
     );
-    const alike = events
+    const alike = (isWhatIf ? [] : events)
       .filter((event) => isRequest(event) && event.at >= act.at - ms - skewMs && event.at <= latest)
       .filter((event) => event.node === node && event.key === key && event.op === op)
       .filter((event) => fieldOf(event, "value") === value && !byRequest.has(event.request!));

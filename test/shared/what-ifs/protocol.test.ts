@@ -45,11 +45,15 @@ it.each([
   ],
   [28, "crash: { node: A, at: 837.165 }", /^Term 3 has two leaders, A and then C, because B forgets/],
   [28, "delay: { message: APPEND, from: A, to: B, nth: 2, by: 6000 }", /two leaders.*not part of Raft/],
-  [33, "drop: { message: APPEND, from: A, to: B, nth: 2 }", /its own\. A sends the entry to B again/],
+  [
+    33,
+    "drop: { message: APPEND, from: A, to: B, nth: 2 }",
+    /its own\. A sends “begin a cluster snapshot” to B again/,
+  ],
   [
     49,
     "drop: { message: APPEND, from: B, to: C, nth: 2 }",
-    /B commits the entry without C's confirmation: A and B make a majority/,
+    /B commits x = tea without C's confirmation: A and B make a majority/,
   ],
   [35, "crash: { node: A, at: 3033.804 }", /^The same answer.*needs nothing more from A/],
   [36, "drop: { message: PROMISE, from: C, to: C, nth: 1 }", /tries again with ballot 6/],

@@ -26,13 +26,22 @@ it.each([
   [35, "crash:Coordinator:3032.684", /^Coordinator crashes again after it has sent “commit” to A/],
   [41, "drop:BEAT:A:B:2", /A never reaches the send at which the lesson crashes it/],
   [48, "drop:APPEND:B:A:1", /^B leads already. A learns that from the next heartbeat.$/],
-  [24, "drop:APPEND:B:C:1", /B commits its no-op entry of term 4/],
+  [24, "drop:APPEND:B:C:1", /B commits the no-op of term 4/],
   [26, "crash:C:245.636", /^(?!Ann's read)/],
   [29, "drop:VOTE:S1:S5:2", /S5 steps down too late/],
   [29, "delay:READ_INDEX_REPLY:S5:S1:1:100", /^The read at S1 has to wait/],
   [29, "delay:HEARTBEAT_ACK:S3:S5:1:1500", /^For the read, S5 checks that it still leads/],
   [37, "delay:ACCEPT:A:B:1:100", /^B refuses the late message/],
   [41, "crash:B:", /A times out, and goes on alone/],
+  [11, "crash:B:50.573", /^(?!.*still arrives)/],
+  [44, "crash:General:30.577", /still arrives/],
+  [13, "crash:B:872.222", /2 of the key's owners/],
+  [19, "delay:REPLICATE:B:A:1:6000", /Neither write has seen the other/],
+  [20, "drop:TOPOLOGY_ACK:newcomer:node-17:1", /who owns which keys/],
+  [29, "crash:S5:2790.039", /commits x = new .*majority.*of S1's own term/],
+  [29, "delay:APPEND:S5:S2:2:6000", /of S5's own term\./],
+  [32, "delay:APPEND_ACK:C:hub:1:6000", /own term, which commits \w+ = new too/],
+  [29, "delay:APPEND:S1:S2:4:6000", /its no-op in term 3.*the older x = new/],
   [39, "crash:A:383.639", /^A crashes only after that/],
   [40, "crash:N3:2272.578", /No new election begins until/],
 ])("lesson %i with %s gives its reason", (lesson, change, reason) => {
@@ -47,8 +56,9 @@ it("tells of an earlier moment over its diagram, and not over the final state", 
 
 it.each([
   [35, "drop:DECISION:Coordinator:B:1", "is back. Then A and B commit."],
+  [28, "delay:VOTE_REPLY:B:A:2:6000", "committed without effect"],
   [33, "drop:TELL:B:C:1", "All nodes save their state"],
-  [20, "crash:node-15:27858.245", "All 24 nodes know"],
+  [20, "crash:node-15:27858.245", "All 24 nodes have heard"],
 ])("lesson %i with %s has a headline that agrees with its picture", (lesson, change, words) => {
   expect(tried(lesson, change).outcome.headline).toContain(words);
 });

@@ -193,9 +193,12 @@ function paxos(run: SettledRun): Fact[] {
   const waiting = waits(proposers, (node) => `a majority, as it cannot reach ${unheard(node).join(" or ")}`);
   if (choice === null)
     return [
-      answer(
-        `Nothing is chosen: ${proposers.length === 0 ? "no running node proposes a value" : "no proposer reaches a majority"}.`,
-      ),
+      {
+        ...answer(
+          `Nothing is chosen: ${proposers.length === 0 ? "no running node proposes a value" : "no proposer reaches a majority"}.`,
+        ),
+        events: [],
+      },
       ...waiting,
     ];
   const learning = learners.length === 0 ? "No node learns" : withVerb(learners, "learns");
@@ -266,7 +269,7 @@ function rivalsIn(run: SettledRun): Fact[] {
         const ms = Math.round((Math.min(until, later.until) - later.at) / 100) * 100;
         const length = ms === Infinity ? "ever" : ms === 0 ? "a moment" : formatDuration(ms);
         return {
-          topic: `${pair} for ${length}`,
+          topic: `${later.node} has a rival for ${length}`,
           sentence: `${pair} both lead, for ${length}.`,
           role: "alarm",
         };

@@ -3,6 +3,8 @@
  * leads to each new dot from the node that told it, so one sees that the tellers multiply.
  */
 import { sideFigure } from "../../../pictures/slides/side-figure.ts";
+import { sendOf } from "../../../pictures/story/marks.ts";
+import { stepOf } from "../../../pictures/story/steps.ts";
 import { plural } from "../../../text/phrases.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
 import { detailOf } from "../../../trace/typed.ts";
@@ -41,6 +43,10 @@ export function spreadOf({ about, rounds = 4, repeats = false }: SpreadOptions, 
   // The messages of the last round.
   const messages = counts.length > 1 ? counts.at(-2)! * rumour.fanout : (counts[0] ?? 0);
   const milestones = new Map(hearers.map(({ event }) => [event, `hears of ${rumour.about}`]));
+  for (const { event, from } of hearers) {
+    const send = sendOf(shot.eventLog, stepOf(shot.eventLog, event)[0]!);
+    if (send !== undefined && from >= 0) milestones.set(send, `heard in round ${hearers[from]!.round}`);
+  }
   return { ...figure, milestones, counts: { rounds: counts.length, messages } };
 }
 
@@ -83,15 +89,17 @@ function remarkOn({ lost, sent, fanout, repeats, hearers, counts }: Rumour, hasR
 /** Returns where the words end. */
 function drawExplanation(
   builder: ShapeBuilder,
-  { hearers, listeners, counts }: Rumour,
+  { hearers, listeners, counts, downFrom }: Rumour,
   remark: Remark,
 ): number {
   const { width, margin, isNarrow } = builder;
   const isOver = hearers.length === listeners;
+  // A node that has crashed knows nothing any more.
+  const know = downFrom === null ? "know" : "have heard";
   const result = {
     text: isOver
-      ? `all ${listeners} know after ${plural(counts.length, "round")}`
-      : `${hearers.length} of ${listeners} nodes know`,
+      ? `all ${listeners} ${know} after ${plural(counts.length, "round")}`
+      : `${hearers.length} of ${listeners} nodes ${know}`,
     font: isNarrow ? fonts.loud : fonts.loudest,
     fill: isOver ? tones.hearer : "text-3",
   };

@@ -9,18 +9,30 @@ import { stepsDown } from "./campaigns.ts";
 
 const lettersMax = 16;
 
-/** The last entry that the event's node has put at this index before: "x = new", or "term 2" for a no-op. */
-function entryBefore(eventLog: EventLog, event: RecordedEvent, index: number): string | null {
+/** The last entry that the event's node has put at this index before. */
+export function loggedBefore(eventLog: EventLog, event: RecordedEvent, index: number) {
   const append = eventLog
     .lane(event.node)
     .filter(({ id }) => id < event.id)
     .map((each) => detailOf(each, "raft-append"))
     .findLast((each) => each.group === fieldOf(event, "group") && each.index! <= index);
-  const entry = append?.entries![index - append.index!];
+  return append?.entries![index - append.index!];
+}
+
+/** Its words: "x = new", or "term 2" for a no-op. */
+function entryBefore(eventLog: EventLog, event: RecordedEvent, index: number): string | null {
+  const entry = loggedBefore(eventLog, event, index);
   if (entry?.text === undefined) return null;
   return entry.text === "no-op"
     ? `term ${entry.term}`
     : shortened(entry.text.replace(/^put /, ""), lettersMax);
+}
+
+function appliedText(eventLog: EventLog, commit: RecordedEvent, index: number): string {
+  const entry = entryBefore(eventLog, commit, index);
+  if (entry === null || entry.endsWith("…")) return "applies entry";
+  if (!entry.startsWith("term ")) return `applies ${entry}`;
+  return fieldOf(commit, "requests")?.length === 0 ? "applies no-op" : "applies entries";
 }
 
 const leads = (eventLog: EventLog, { node, at }: RecordedEvent): boolean =>
@@ -44,6 +56,13 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
       const entry = detail.entries === 1 ? entryBefore(eventLog, event, detail.previousIndex! + 1) : null;
       return entry && `entry (${entry})`;
     }
+    case "APPEND_ACK": {
+      // The confirmation of an older entry must not seem to count for a commit.
+      const term = loggedBefore(eventLog, event, detail.match!)?.term ?? Infinity;
+      return term < detail.term! ? `stored (${entryBefore(eventLog, event, detail.match!)})` : null;
+    }
+    case "reply":
+      return detail.ok === false && stepOf(eventLog, event)[0] === event ? "gives up" : null;
     case "raft-append": {
       const former = entryBefore(eventLog, event, detail.index!);
       const now = entryBefore(eventLog, { ...event, id: event.id + 1 }, detail.index!);
@@ -53,7 +72,9 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
       return event.op === "get" ? "read" : null;
     case "raft-commit":
       if (leads(eventLog, event)) return detail.requests?.length === 0 ? "commits no-op" : "commits";
-      return stepOf(eventLog, event)[0]!.name === "HEARTBEAT" ? "applies entry" : null;
+      return stepOf(eventLog, event)[0]!.name === "HEARTBEAT"
+        ? appliedText(eventLog, event, detail.index!)
+        : null;
     case "raft-role":
       return roleChangeOf(eventLog, event);
     case "member":

@@ -163,7 +163,10 @@ function reworded(eventLog: EventLog, meaning: Meaning, step: NodeStep, script: 
   // The author's words replace both usual lines.
   const { note: usualNote, ...rest } = meaning;
   const hints = script.settled !== undefined && isRequest(meaning.lead) ? hintsLabel(step.chosen) : null;
-  const note = own.note ?? hints ?? (own.text === undefined ? usualNote : undefined);
+  const isTimed =
+    script.settled !== undefined && meaning.kind === "output" && step.events[0]!.name === "timer";
+  const timeout = isTimed && label?.includes("time") === false ? "after a timeout" : null;
+  const note = own.note ?? hints ?? timeout ?? (own.text === undefined ? usualNote : undefined);
   // A red cross under the result of a read would say that the read has failed.
   if (script.settled !== undefined && meaning.kind === "discard" && isReply(meaning.lead))
     return { ...rest, kind: "step", label, note: "discards the other value" };

@@ -18,6 +18,7 @@ import type { Script } from "../diagram/script.ts";
 import { Run } from "../shot.ts";
 import type { Figure } from "../types.ts";
 import { hitBy, nameOfSend, sendNamed } from "./aims.ts";
+import { failureLabel, isFailedRequest } from "./failed-requests.ts";
 import { questionOf } from "./rounds.ts";
 import { lastSharedIn, onBoth, type WhatIfRuns } from "./runs.ts";
 import { sayingsOf } from "./sayings.ts";
@@ -49,10 +50,15 @@ const setsPace = (act: RecordedEvent): boolean =>
 const isResult = (event: RecordedEvent): boolean =>
   isRequest(event) || isReply(event) || isLocal(event, "output");
 
-/** What a figure tells of the nodes that crash or miss a message. */
-function milestonesOf({ milestones }: Figure, hits: readonly RecordedEvent[]): [number, Said][] {
-  return [...(milestones ?? [])]
-    .filter(([{ node }]) => hits.some((hit) => (hit.peer ?? fieldOf(hit, "node")) === node))
+/** What a figure tells of the nodes that crash or miss a message, and of the messages to them. */
+function milestonesOf(figures: Both<Figure>, side: Side, hits: readonly RecordedEvent[]): [number, Said][] {
+  const isInBoth = (event: RecordedEvent) =>
+    [figures.left, figures.right].every(({ milestones }) => milestones?.has(event) === true);
+  return [...(figures[side].milestones ?? [])]
+    .filter(([event]) => event.type !== "send" || (isInBoth(event) && !hits.includes(event)))
+    .filter(([{ type, node, peer }]) =>
+      hits.some((hit) => (hit.peer ?? fieldOf(hit, "node")) === (type === "send" ? peer : node)),
+    )
     .map(([{ id }, text]) => [id, { text }]);
 }
 
@@ -160,6 +166,9 @@ export function* authoredScripts(
     const hit = hitBy(runs.right.eventLog, whatIf);
     return hit === undefined ? [] : [[hit.id, wordsFor(whatIf)]];
   });
+  const failures = runs.right.eventLog.lab
+    .filter(isFailedRequest)
+    .map((act): [number, Said] => [act.id, { text: failureLabel(act) }]);
   yield 0;
   return onBoth((side): Script => {
     const differing = differences
@@ -172,9 +181,9 @@ export function* authoredScripts(
       settled: runs[side].eventLog,
       lanes: undefined,
       said: new Map([
-        ...figures.flatMap((both) => milestonesOf(both[side], hitsIn(runs))),
+        ...figures.flatMap((both) => milestonesOf(both, side, hitsIn(runs))),
         ...[...words[side]].filter(([id, { text, on }]) => text !== "" || (on !== "message" && !isTurn(id))),
-        ...(side === "right" ? changes : []),
+        ...(side === "right" ? [...changes, ...failures] : []),
       ]),
     };
   });

@@ -2,6 +2,7 @@
 import { labLane } from "../../../trace/event.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
 import type { Slide } from "../types.ts";
+import { isFailedRequest } from "./failed-requests.ts";
 import type { Outcome } from "./outcome.ts";
 import { draws, type Part } from "./pages.ts";
 
@@ -15,13 +16,22 @@ export function finalCaptionOf({ told, headline }: Outcome): Caption {
   return { caption: headline, text: sentences.join(" ") || null };
 }
 
+/** For a diagram that has the whole answer. */
+export function answerCaptionOf({ told, headline }: Outcome): Caption {
+  const sentences = told
+    .filter(({ sentence, isOfFigure }) => !isOfFigure && !headline.includes(sentence))
+    .map(({ sentence }) => sentence);
+  return { caption: headline, text: sentences.join(" ") || null };
+}
+
 /** One for each part of the changed run. `change`: the words for a first part that ends no sentence. */
 export function captionsOf(parts: readonly Part[], { told, headline }: Outcome, change: string): Caption[] {
-  const places = told.map(({ sentence, events, isNew }) => {
+  const places = told.map(({ sentence, events, isNew, isOfFigure }) => {
+    if (isOfFigure) return -1;
     const last = events.toSorted(timeOrder).at(-1);
     if (last !== undefined && !isNew)
       return parts.findIndex(({ figure }) => events.every((event) => draws(figure, event)));
-    if (last !== undefined && last.node !== labLane)
+    if (last !== undefined && (last.node !== labLane || isFailedRequest(last)))
       return parts.findIndex(({ figure }) => draws(figure, last));
     // A reason without a step speaks of the change itself.
     return isNew && !headline.includes(sentence) && !sentence.startsWith("(") ? 0 : -1;

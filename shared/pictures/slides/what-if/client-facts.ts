@@ -4,7 +4,8 @@ import { listed } from "../../../text/listed.ts";
 import { capitalised } from "../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { shortened } from "../../story/labels.ts";
-import { type Fact, localsOf, type SettledRun } from "./facts.ts";
+import { type Fact, localsOf, type SettledRun, type Statement, stating } from "./facts.ts";
+import { isFailedRequest, isFilling, isNamedClient } from "./failed-requests.ts";
 import { quorumOf, type QuorumSize } from "./quorums.ts";
 
 const valueMax = 24;
@@ -13,15 +14,12 @@ export const quoted = (value: string): string => `“${shortened(value, valueMax
 export const valuesText = (values: readonly string[]): string =>
   values.length === 0 ? "nothing" : listed(values.toSorted().map(quoted));
 
-const isFilling = ({ call }: CallRecord): boolean => call.client.startsWith("fill-");
-
 function subjectOf(record: CallRecord): string {
   const { request, node, client } = record.call;
   const { op, value = "" } = request as DataRequest;
   if (isFilling(record)) return `The write of other keys at ${node}`;
   if (op === "put") return `The write of ${quoted(value)} at ${node}`;
-  const isNamed = /^([A-Z]|client \d)/.test(client);
-  return `${isNamed ? `${capitalised(client)}'s` : "The"} ${op === "get" ? "read" : op} at ${node}`;
+  return `${isNamedClient(client) ? `${capitalised(client)}'s` : "The"} ${op === "get" ? "read" : op} at ${node}`;
 }
 
 function resultOf({ call, answer }: CallRecord): string {
@@ -30,7 +28,7 @@ function resultOf({ call, answer }: CallRecord): string {
   if (answer.ok) return isRead ? `returns ${valuesText(answer.values)}` : "is acknowledged";
   if (answer.code === "unreachable")
     return `${answer.definite ? "fails" : "gets no answer"}, because ${call.node} is down`;
-  if (answer.code === "compare_failed") return "is refused, because its condition is false";
+  if (answer.code === "compare_failed") return "is committed without effect, because its condition is false";
   return `${answer.definite || isRead ? "fails" : "is not acknowledged"} (${answer.code.replaceAll("_", " ")})`;
 }
 
@@ -49,6 +47,12 @@ function resultsText(results: readonly string[]): string {
   );
 }
 
+/** Why a read returns two values. */
+const siblingsIn = ({ call, answer }: CallRecord): Statement[] =>
+  (call.request as DataRequest).op === "get" && answer?.ok === true && answer.values.length === 2
+    ? stating("Neither write has seen the other, so both values stay.")
+    : [];
+
 /** The latest first, because a lesson leads up to its last request. */
 export function clientFacts(run: SettledRun, sizeOf: QuorumSize): Fact[] {
   const { calls, span } = run.record;
@@ -63,15 +67,24 @@ export function clientFacts(run: SettledRun, sizeOf: QuorumSize): Fact[] {
         ({ call, invokedAt, returnedAt }) =>
           call.node === node && at >= span!.from + invokedAt && at <= span!.from + (returnedAt ?? Infinity),
       );
+    const failures = run.eventLog.lab.filter(
+      (act) => isFailedRequest(act) && own.some(({ call }) => call.id === act.detail!["call"]),
+    );
     return {
       topic: subject,
       sentence: `${subject} ${resultsText(own.map(resultOf))}.`,
       otherwise: `${subject} is never made.`,
       ...(isFilling(own[0]!) ? { role: "untold" as const } : { askedAt: span!.from + own[0]!.invokedAt }),
-      reasons: () =>
-        quorumOf(run, own.findLast(({ outcome }) => outcome !== "ok") ?? own.find(isOpen) ?? own[0]!, sizeOf),
+      reasons: () => [
+        ...quorumOf(
+          run,
+          own.findLast(({ outcome }) => outcome !== "ok") ?? own.find(isOpen) ?? own[0]!,
+          sizeOf,
+        ),
+        ...siblingsIn(own.at(-1)!),
+      ],
       isOfWhole: true,
-      events: ends.filter(isOwn),
+      events: [...ends.filter(isOwn), ...failures],
     };
   });
 }

@@ -7,6 +7,7 @@ import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
 import { Run } from "../shot.ts";
 import { isUpAt } from "./aims.ts";
 import { type Fact, isOver, type SettledRun, withRole } from "./facts.ts";
+import { isFailedRequest } from "./failed-requests.ts";
 import { lastSharedIn, type Played, type WhatIfRuns } from "./runs.ts";
 
 export interface Comparison {
@@ -97,9 +98,11 @@ export function compare(runs: WhatIfRuns): Comparison {
   const isCause =
     request !== undefined &&
     !answer.includes(request) &&
-    // A request to a node that is down has no events, and needs no other cause.
+    // A request to a node that is down needs no other cause.
     differing.some(
-      (fact) => !(fact.askedAt !== undefined && fact.events?.length === 0) && endOf(request) < endOf(fact),
+      (fact) =>
+        !(fact.askedAt !== undefined && fact.events?.every(isFailedRequest) === true) &&
+        endOf(request) < endOf(fact),
     );
   return {
     original,

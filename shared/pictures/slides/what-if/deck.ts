@@ -10,10 +10,11 @@ import type { EventLog } from "../../../trace/event-log.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import type { Deck, Panel, Slide } from "../types.ts";
 import { describeWhatIf, hitBy } from "./aims.ts";
-import { type Caption, captionsOf, finalCaptionOf } from "./captions.ts";
+import { answerCaptionOf, type Caption, captionsOf, finalCaptionOf } from "./captions.ts";
+import { isFailedRequest } from "./failed-requests.ts";
 import { type Outcome, outcomeOf } from "./outcome.ts";
 import { ownFiguresOf } from "./own-figures.ts";
-import { playingWhatIfs, whatIfFile, type WhatIfRuns } from "./runs.ts";
+import { playingWhatIfs, whatIfFile, type WhatIfRuns, withFailedRequests } from "./runs.ts";
 import { pagesOf, type Part } from "./pages.ts";
 import { type Scripts, scriptsOf } from "./scripts.ts";
 
@@ -41,13 +42,15 @@ function panelOf(runs: WhatIfRuns, scripts: Scripts, part: Part, before: Part | 
   return { heading, figure, isChanged };
 }
 
-/** A lesson's own figure shows the headline, and what clients are told. These events are left for the diagrams. */
-const reasonsIn = ({ told, headline }: Outcome): RecordedEvent[] =>
-  told
+/** A lesson's own figure shows the headline, and what nodes tell their clients. These events are left for the diagrams. */
+const reasonsIn = ({ told, headline, events: named }: Outcome): RecordedEvent[] => [
+  ...named.filter(isFailedRequest).slice(0, 1),
+  ...told
     .filter(({ sentence }) => !headline.includes(sentence))
     .flatMap(({ events, isOfWhole }) =>
       isOfWhole && events.every((event) => isRequest(event) || isReply(event)) ? [] : events,
-    );
+    ),
+];
 
 const slideOf = (words: Caption, panels: readonly Panel[]): Slide => ({
   kind: "what-if",
@@ -68,7 +71,8 @@ export function* whatIfDeck(
   recorded: EventLog,
   whatIfs: readonly WhatIf[],
 ): Work<WhatIfDeck> {
-  const runs = yield* playingWhatIfs(source, recorded, whatIfs);
+  const played = yield* playingWhatIfs(source, recorded, whatIfs);
+  const runs = withFailedRequests(played);
   const outcome = outcomeOf(runs);
   yield 1;
   const isCrash = whatIfs.every((whatIf) => "crash" in whatIf);
@@ -79,7 +83,7 @@ export function* whatIfDeck(
   const opensWithFigure = ownFigures.length > 0 && runs.scenario.picture?.diagram === undefined;
   const scripts = yield* scriptsOf(runs, ownFigures, outcome.events);
   const pages = yield* pagesOf(runs, scripts, outcome, opensWithFigure ? reasonsIn(outcome) : outcome.events);
-  const answer = { caption: outcome.headline, text: outcome.text };
+  const answer = answerCaptionOf(outcome);
   const captions = captionsOf(
     pages.map((parts) => parts.at(-1)!),
     outcome,
@@ -95,7 +99,8 @@ export function* whatIfDeck(
   });
   const figures = ownFigures.map((both) => {
     const panels = sides.map((side): Panel => ({
-      heading: `${nameOf(runs, side)}: (final state)`,
+      // Half a slide may need two lines. A number stays with its unit.
+      heading: `${nameOf(runs, side).replaceAll(/ (m?s) late/g, "\u00a0$1\u00a0late")}: (final state)`,
       figure: both[side],
       isChanged: side === "right",
     }));
@@ -105,5 +110,5 @@ export function* whatIfDeck(
   // The name of a lesson waits for its answer. Its summary need not be true of the changed run.
   const title = `In the lesson: ${runs.scenario.summary ?? runs.scenario.name}`;
   const deck = { title, notes: null, choices: [], right: null, slides, problems: [] };
-  return { runs, outcome, deck, file: () => whatIfFile(runs) };
+  return { runs: played, outcome, deck, file: () => whatIfFile(played) };
 }

@@ -13,6 +13,8 @@ export interface Statement {
   readonly events?: readonly RecordedEvent[];
   /** It speaks of the answer or of the whole run, and not of one moment. So it may stand over the final state. */
   readonly isOfWhole?: boolean;
+  /** It points at the lesson's own figure, so it stands over no diagram. */
+  readonly isOfFigure?: boolean;
 }
 
 export interface Fact extends Statement {

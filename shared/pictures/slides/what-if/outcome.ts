@@ -86,6 +86,7 @@ export function outcomeOf(runs: WhatIfRuns): Outcome {
     sentence: statement.sentence,
     events: statement.events ?? [],
     isOfWhole: statement.isOfWhole ?? !reasons.includes(statement),
+    isOfFigure: statement.isOfFigure === true,
     isNew: !before.some((fact) => fact.sentence === statement.sentence),
   }));
   return {

@@ -5,11 +5,13 @@
  */
 import type { Side } from "../../../trace/compare/comparison.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { fieldOf } from "../../../trace/typed.ts";
 import type { Work } from "../../../work.ts";
 import { withOtherEnds } from "../../story/chosen.ts";
 import { sizeFor, slideWords } from "../draw-slide.ts";
 import { type Canvas, sizeMin } from "../types.ts";
 import { Excerpts } from "./excerpts.ts";
+import { isFailedRequest } from "./failed-requests.ts";
 import type { Outcome } from "./outcome.ts";
 import { RunDiagram } from "./run-diagram.ts";
 import { onBoth, type WhatIfRuns } from "./runs.ts";
@@ -142,10 +144,24 @@ function* excerptsOf(
 const isIn = ({ end, figure }: Part, run: Excerpts, event: RecordedEvent): boolean =>
   run.endFor(event) <= end || draws(figure, event);
 
-export function draws({ story: { markOf, arrows, stubs } }: RunDiagram, event: RecordedEvent): boolean {
+export function draws(
+  { story: { markOf, arrows, stubs, faults } }: RunDiagram,
+  event: RecordedEvent,
+): boolean {
+  if (isFailedRequest(event)) return faults.some((fault) => fault.event === event.id);
   if (event.type !== "send") return markOf.has(event.id);
   const ends = [...arrows.map(({ to }) => to.events[0]!), ...stubs.flatMap(({ events }) => events)];
   return ends.some(({ message }) => message === event.message);
+}
+
+/** Whether a lesson that leaves out the leader has an election after all that the sentences name. */
+function endsInElection({ scenario, right }: WhatIfRuns, named: readonly RecordedEvent[]): boolean {
+  const campaign = right.eventLog.all.findLast((event) => fieldOf(event, "role") === "candidate");
+  return (
+    scenario.picture?.diagram?.roles === false &&
+    campaign !== undefined &&
+    named.every(({ id }) => id < campaign.id)
+  );
 }
 
 /** The parts on each slide. `required`: the events that they must show besides the change. */
@@ -157,15 +173,16 @@ export function* pagesOf(
 ): Work<Part[][]> {
   const height = screen.height - slideWords({ kind: "what-if", caption: headline, text }, screen).below;
   const most = runs.scenario.picture?.diagram === undefined ? wholeMax.unknown : wholeMax.known;
+  const mayBeWhole = !endsInElection(runs, [...scripts.hits, ...events]);
   const both = onBoth((side) => new Excerpts(runs[side].eventLog, scripts[side]));
   yield 1;
-  if (Math.max(both.left.count, both.right.count) <= most) {
+  if (mayBeWhole && Math.max(both.left.count, both.right.count) <= most) {
     const { left, right } = onBoth((side) => partOf(side, both[side]));
     RunDiagram.align({ left: left.figure, right: right.figure }, scripts.first);
     if (fits(right, height, 2) && fits(left, height, 2)) return [[left, right]];
   }
   yield 1;
-  if (both.right.count <= most) {
+  if (mayBeWhole && both.right.count <= most) {
     const whole = partOf("right", both.right);
     whole.figure.divideAt(scripts.first);
     if (fits(whole, height)) return [[whole]];
@@ -174,6 +191,9 @@ export function* pagesOf(
   const ends = required.flatMap((event) =>
     scripts.hits.includes(event) ? [] : withOtherEnds(runs.right.eventLog, event),
   );
-  const wishes = { must: [...scripts.hits, ...ends], may: [...events, ...scripts.losses] };
+  const wishes = {
+    must: [...scripts.hits, ...ends, ...required.filter(isFailedRequest)],
+    may: [...events, ...scripts.losses],
+  };
   return (yield* excerptsOf(both.right, scripts, wishes, height)).map((part) => [part]);
 }

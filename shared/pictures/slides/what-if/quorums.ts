@@ -86,7 +86,9 @@ export function quorumOf(
   const query = isQuery ? " first reads the latest timestamp. That" : "";
   const needs =
     quorum === null ? `The ${subject}${query} needs` : `This one ${subject} asks for ${quorum}: it needs`;
-  const count = `${needs} ${plural(needed, "replica")}`;
+  const isOfOwners =
+    replicas.length < run.record.nodes.length && counted.every((each) => replicas.includes(each));
+  const count = `${needs} ${isOfOwners ? `${needed} of the key's owners` : plural(needed, "replica")}`;
   if (ok !== true) {
     if (counted.length === 0 || counted.length === needed) return [];
     const down = run.record.nodes.filter((other) => !isUpAt(run.eventLog, other, reply.at));

@@ -2,13 +2,14 @@
 import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
 import { carriesDataIn } from "../../../trace/data-messages.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
+import { timeOrder } from "../../../trace/event-log.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import type { NodeId } from "../../../ids.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { messageName } from "../diagram/words.ts";
 import { describeCrash, hitBy, nameOfSend, sendNamed } from "./aims.ts";
 import type { Comparison } from "./comparison.ts";
-import { arrivalOf, leadsTo } from "./coping.ts";
+import { leadsTo } from "./coping.ts";
 import {
   type Fact,
   firstOf,
@@ -20,6 +21,7 @@ import {
   statingOfWhole,
   withRole,
 } from "./facts.ts";
+import { isFailedRequest } from "./failed-requests.ts";
 import { broadcastOf } from "./rounds.ts";
 
 /** True if all that the headline tells has happened before the change. */
@@ -85,7 +87,8 @@ function inFlightFrom(
   const sends = run.eventLog
     .lane(node)
     .filter(
-      (event) => event.type === "send" && arrivalOf(run, event) > kill.id && arrivalOf(run, event) < Infinity,
+      ({ type, message }) =>
+        type === "send" && run.eventLog.receives(message!).some((arrival) => timeOrder(kill, arrival) < 0),
     )
     .filter(carriesDataIn(run.eventLog))
     .filter((send) => leadsTo(run, send, told));
@@ -124,7 +127,10 @@ function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedE
     const requests = [...cause, ...differing].filter(({ askedAt }) => askedAt !== undefined);
     // The moment matters only for a request that the crash cuts short.
     if (requests.length > 0)
-      return firstOf(reasons, requests[0]!.events!.at(-1)?.name === "request" ? moment : []);
+      return firstOf(
+        reasons,
+        requests[0]!.events!.findLast((event) => !isFailedRequest(event))?.name === "request" ? moment : [],
+      );
     const isElection = reasons.some(({ events }) => events?.[0]?.op === "consensus");
     return isElection || reasons.length > 1 ? reasons : firstOf([...moment, ...reasons], remark);
   }

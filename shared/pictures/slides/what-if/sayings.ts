@@ -8,12 +8,13 @@ import type { Both, Side } from "../../../trace/compare/comparison.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isReply, isRequest, requestOf } from "../../../trace/requests.ts";
-import { fieldOf } from "../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import { withOtherEnds } from "../../story/chosen.ts";
 import { stepOf } from "../../story/steps.ts";
 import { filledInWords } from "../diagram/fill-in.ts";
 import type { Script } from "../diagram/script.ts";
 import { Run } from "../shot.ts";
+import { broadcastOf } from "./rounds.ts";
 import { lastSharedIn, type WhatIfRuns } from "./runs.ts";
 
 /** What happens in the event's step, and what becomes of its message or request. Only a message's time counts. */
@@ -54,6 +55,20 @@ function quotesLike(runs: WhatIfRuns, event: RecordedEvent, { text, note, on }: 
     .filter(([, said]) => !`${said.text}${said.note}`.includes("{"));
 }
 
+/** Words for one arrow of a broadcast rely on the labels beside it, which a what-if may draw otherwise. */
+function isOneOfSeveral(
+  { scenario, eventLog }: Run,
+  { message }: RecordedEvent,
+  { text, on }: Said,
+): boolean {
+  const send = message === undefined ? undefined : eventLog.send(message);
+  if (send === undefined || on !== "message" || !text) return false;
+  if (scenario.picture?.diagram?.words?.[send.name] === "") return false;
+  return broadcastOf(eventLog, send).some(
+    (other) => other !== send && detailOf(eventLog.lost(other.message!), "lost").reason !== "blocked",
+  );
+}
+
 /** `authors`: the lesson's script for each run. */
 export function sayingsOf(runs: WhatIfRuns, authors: Both<Script>): Both<Map<number, Said>> {
   const { scenario } = runs;
@@ -67,7 +82,7 @@ export function sayingsOf(runs: WhatIfRuns, authors: Both<Script>): Both<Map<num
       const { text, note, on } = authors[side].said!.get(id)!;
       if (text !== undefined) kept[side].set(id, { text, on, ...(note !== written.note && { note }) });
     };
-    if (left === undefined) continue;
+    if (left === undefined || isOneOfSeveral(original, left, written)) continue;
     for (const [id, said] of quotesLike(runs, left, written))
       if (!kept.right.has(id)) kept.right.set(id, said);
     if (right !== undefined && courseOf(original.eventLog, left) !== courseOf(changed.eventLog, right))

@@ -18,6 +18,7 @@ import { tell } from "../diagram/story.ts";
 import type { Figure } from "../types.ts";
 import { nameOfSend, sendNamed } from "./aims.ts";
 import { authoredScripts, authorsScript, hitsIn } from "./authored.ts";
+import { isFailedRequest } from "./failed-requests.ts";
 import { repeatsIn } from "./repeats.ts";
 import { broadcastOf, roundsFrom } from "./rounds.ts";
 import { lastSharedIn, onBoth, type WhatIfRuns } from "./runs.ts";
@@ -77,12 +78,18 @@ export function* scriptsOf(
   const { lanes, undrawn } = lanesOf(stories, authors.left, aimed as NodeId[]);
   const { left, right } = matched(runs, scripts, stories);
   const repeats = repeatsIn(stories.right, hits.at(-1)!, named);
-  const idle = [...idleIn(stories.right), ...loneLossesIn(stories.right, histories.right)].filter(
+  const reads = picture.diagram === undefined ? waitingReadsIn(stories.right) : [];
+  const idle = [...idleIn(stories.right), ...reads, ...loneLossesIn(stories.right, histories.right)].filter(
     (event) => event.id > lastSharedIn(runs) && !wanted.includes(event) && !hits.includes(event),
   );
+  const unrelated = histories.right.lab
+    .filter((act) => isFailedRequest(act) && !named.includes(act))
+    .filter(
+      (act) => picture.diagram === undefined || !right.keys!.some((key) => key === fieldOf(act, "key")),
+    );
   return {
     left: { ...left, lanes },
-    right: { ...right, lanes, hidden: [...right.hidden!, ...repeats, ...idle] },
+    right: { ...right, lanes, hidden: [...right.hidden!, ...repeats, ...idle, ...unrelated] },
     repeats,
     hits,
     losses,
@@ -94,8 +101,11 @@ export function* scriptsOf(
 /** Gives both diagrams the same beginning, roles and colours. */
 function matched(runs: WhatIfRuns, scripts: Both<Script>, stories: Both<Story>): Both<Script> {
   // An early event may be drawn as the cause of a later one. The other run must have it too, or the two would not line up.
-  const common = Object.values(stories).flatMap((story) =>
-    drawnIn(story).filter(({ id }) => id <= lastSharedIn(runs)),
+  const labels = scripts.right.also!.filter(
+    (event) => event.name === "label" && !scripts.right.hidden!.includes(event),
+  );
+  const common = [...Object.values(stories).flatMap(drawnIn), ...labels].filter(
+    ({ id }) => id <= lastSharedIn(runs),
   );
   // A lesson that leaves out the leader needs it only when another one takes over.
   const hasRoles =
@@ -177,6 +187,15 @@ function idleIn({ marks, arrows, stubs, bars }: Story): RecordedEvent[] {
     .filter((mark) => mark.kind === "step" && mark.label === null && mark.value === null && !busy.has(mark))
     .flatMap(({ events }) => events);
 }
+
+/** The reads that send nothing at first, as during an election. They have no part in what is drawn around them. */
+const waitingReadsIn = ({ marks }: Story): RecordedEvent[] =>
+  marks
+    .filter(
+      ({ kind, events }) =>
+        kind === "read" && !events.some((event) => event.type === "send" || isReply(event)),
+    )
+    .flatMap(({ events }) => events);
 
 /** An event for each mark, and the sends of the messages. */
 const drawnIn = ({ marks, arrows, stubs }: Story): RecordedEvent[] => [

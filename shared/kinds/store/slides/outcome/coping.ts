@@ -22,6 +22,7 @@ import { stepOf } from "../../../../pictures/story/steps.ts";
 import { listed } from "../../../../text/listed.ts";
 import { requestOf } from "../../../../trace/requests.ts";
 import { detailOf } from "../../../../trace/typed.ts";
+import { loggedBefore } from "../../story/explanations.ts";
 import { foldRaft, noRaft, numberIn, termAt } from "../../trace/raft/state.ts";
 import { campaignAround, electionsBefore, electionsIn, fromLeader } from "./campaigns.ts";
 import { gossipInstead, gossipWithout } from "./membership.ts";
@@ -37,16 +38,36 @@ const lastIndexIn = (send: RecordedEvent): number =>
 const majorityText = (leader: NodeId, confirmations: readonly RecordedEvent[]): string =>
   `${listed([leader, ...confirmations.map(({ peer }) => peer!)].sort())} make a majority`;
 
-/** Names the last entry of a commit. */
-function entryText(run: SettledRun, commit: RecordedEvent): string {
-  const entry = localsOf(run, "raft-append")
-    .filter(({ node, id }) => node === commit.node && id < commit.id)
-    .flatMap(
-      (event) =>
-        detailOf(event, "raft-append").entries?.[numberIn(commit, "index") - numberIn(event, "index")] ?? [],
-    )
-    .at(-1);
-  return entry !== undefined && entry.request == null ? `its no-op entry of term ${entry.term}` : "the entry";
+/** A majority alone commits nothing (Ongaro and Ousterhout 2014, §5.4.2). */
+function commitRule(run: SettledRun, commit: RecordedEvent): Statement[] {
+  const index = numberIn(commit, "index") - 1;
+  const isFirst = localsOf(run, "raft-commit").find((each) => numberIn(each, "index") >= index) === commit;
+  const hasWrite = isFirst && loggedBefore(run.eventLog, commit, index)?.request != null;
+  const older = hasWrite ? `, which commits ${entryText(run, commit, index)} too` : "";
+  return stating(`A majority is enough for an entry of ${commit.node}'s own term${older}.`, commit);
+}
+
+/** Names an entry that the event's node has by then. By default, it is the last one of a commit. */
+function entryText({ eventLog }: SettledRun, event: RecordedEvent, index = numberIn(event, "index")): string {
+  const { text, term } = loggedBefore(eventLog, event, index) ?? {};
+  if (text === undefined) return "the entry";
+  if (text === "no-op") return `the no-op of term ${term}`;
+  return text.startsWith("put ") ? text.replace("put ", "") : `“${text}”`;
+}
+
+/** The write of an earlier term that the message's entry would have committed with it. */
+function olderWrite(run: SettledRun, send: RecordedEvent, leader: NodeId): Statement[] {
+  const index = lastIndexIn(send) - 1;
+  const older = loggedBefore(run.eventLog, send, index);
+  const term = numberIn(send, "term");
+  const isCommitted = localsOf(run, "raft-commit").some(
+    (commit) => commit.id < send.id && numberIn(commit, "index") >= index,
+  );
+  if (isCommitted || older?.request == null || older.term === term) return [];
+  if (loggedBefore(run.eventLog, send, index + 1)?.term !== term) return [];
+  return stating(
+    `${leader} could commit the older ${entryText(run, send, index)} only together with that entry.`,
+  );
 }
 
 /** How the follower gets the entry after all, or the leader its confirmation. */
@@ -60,9 +81,8 @@ function entryAgain(run: SettledRun, send: RecordedEvent): Statement[] {
       numberIn(later, "previousIndex") < index,
   );
   if (again === undefined) return [];
-  const entries = numberIn(send, "entries") > 1 ? "entries" : "entry";
-  if (send.name === "APPEND")
-    return stating(`${send.node} sends the ${entries} to ${send.peer} again.`, again);
+  const entries = numberIn(send, "entries") > 1 ? "the entries" : entryText(run, send, index);
+  if (send.name === "APPEND") return stating(`${send.node} sends ${entries} to ${send.peer} again.`, again);
   const entry = triggerOf(run, again);
   return entry !== undefined && lastIndexIn(entry) > index
     ? stating(`${send.node} confirms a later entry, and with it this one.`, entry, again)
@@ -118,13 +138,16 @@ function commitWithout(run: SettledRun, send: RecordedEvent, leader: NodeId, fol
   if (confirmations.some(({ peer }) => peer === follower)) return [];
   const entry =
     numberIn(commit, "index") > lastIndexIn(send)
-      ? `this entry, together with one of term ${numberIn(send, "term")},`
+      ? `${entryText(run, commit, lastIndexIn(send))} with ${entryText(run, commit)},`
       : entryText(run, commit);
-  return stating(
-    `${leader} commits ${entry} without ${follower}'s confirmation: ${majorityText(leader, confirmations)}.`,
-    ...confirmations,
-    commit,
-  );
+  return [
+    ...stating(
+      `${leader} commits ${entry} without ${follower}'s confirmation: ${majorityText(leader, confirmations)}.`,
+      ...confirmations,
+      commit,
+    ),
+    ...commitRule(run, commit),
+  ];
 }
 
 function withoutEntry(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
@@ -135,12 +158,18 @@ function withoutEntry(run: SettledRun, send: RecordedEvent, lesson: SettledRun):
   const again = entryAgain(run, send);
   const commit = commitOf(run, send, leader);
   if (commit === undefined) {
-    const failure = `${leader} does not commit this entry in term ${numberIn(send, "term")}`;
+    const term = `term ${numberIn(send, "term")}`;
+    const entry = entryText(run, send, lastIndexIn(send)).replace(`the no-op of ${term}`, "its no-op");
+    const failure = `${leader} does not commit ${entry} in ${term}`;
     if (commitOf(lesson, send, leader) !== undefined)
       return firstOf(again, stating(`Without ${follower}'s answer, ${failure}.`));
     const why = obstacleText(lesson, send, leader) ?? shortfallText([run, lesson], send);
     // The follower's copy may matter in a later term. Its confirmation does not.
-    return [...(isEntry ? again : []), ...stating(`With this message or without it, ${failure}${why}.`)];
+    return [
+      ...stating(`With this message or without it, ${failure}${why}.`),
+      ...olderWrite(run, send, leader),
+      ...(isEntry ? again : []),
+    ];
   }
   const confirmations = confirmationsOf(run, commit);
   const majority = majorityText(leader, confirmations);
@@ -156,7 +185,10 @@ function withoutEntry(run: SettledRun, send: RecordedEvent, lesson: SettledRun):
       : again;
   return [
     ...wait,
-    ...stating(`Then ${majority}, and ${leader} commits ${entryText(run, commit)}.`, ...shown),
+    ...stating(
+      `Then ${majority}, and ${leader} commits ${entryText(run, commit)}, an entry of its own term.`,
+      ...shown,
+    ),
   ];
 }
 
@@ -259,7 +291,7 @@ export function copingWith(run: SettledRun, send: RecordedEvent, lesson: Settled
   if (name === "APPEND_REJECT")
     return [
       ...firstOf(commitWithout(run, triggerOf(run, send)!, send.peer!, send.node), sentAgain(run, send)),
-      ...stating(`${send.peer} can repair the log of ${send.node} only when it hears that this log differs.`),
+      ...stating(`${send.peer} repairs ${send.node}'s log once it hears that it differs.`),
     ];
   if (name === "COMMIT") return withoutCommit(run, send);
   if (name.startsWith("READ_INDEX")) return withoutReadIndex(run, send);
@@ -269,7 +301,7 @@ export function copingWith(run: SettledRun, send: RecordedEvent, lesson: Settled
       `${send.node} has stored the repair from ${send.peer} already: the change hits only its answer.`,
     );
   if (name === "RAFT_HELLO")
-    return stating("This greeting is not part of Raft, and carries no vote and no entry.");
+    return stating("This greeting is the lab's own addition to Raft, and carries no vote and no entry.");
   if (op === "get" && name.startsWith("REPLICATE"))
     return name === "REPLICATE"
       ? []
@@ -290,9 +322,12 @@ export function remarkOnCrash(run: SettledRun, node: NodeId, kill: RecordedEvent
   );
   if (commit === undefined) return gossipWithout(run, node);
   const confirmations = confirmationsOf(run, commit);
-  return stating(
-    `${commit.node} commits ${entryText(run, commit)} without ${node}: ${majorityText(commit.node, confirmations)}.`,
-    ...confirmations,
-    commit,
-  );
+  return [
+    ...stating(
+      `${commit.node} commits ${entryText(run, commit)} without ${node}: ${majorityText(commit.node, confirmations)}.`,
+      ...confirmations,
+      commit,
+    ),
+    ...commitRule(run, commit),
+  ];
 }

@@ -54,6 +54,18 @@ const rumourIn = ({ scenario, eventLog, start }: SettledRun, about: NodeId): Rum
 const newcomerIn = ({ scenario }: SettledRun): NodeId | undefined =>
   scenario.expect.flatMap((each) => ("spread" in each ? each.spread.about : []))[0];
 
+/** Why the rounds differ from those of the lesson. With probes, more nodes hear the news than gossip alone can tell. */
+function paceOf(run: SettledRun, about: NodeId): Statement[] {
+  const { length } = rumourIn(run, about).hearers.filter(({ isByProbe }) => isByProbe);
+  if (length === 0) return statingOfWhole(chance);
+  const probes =
+    run.up.length < run.record.nodes.length
+      ? "A crash sets off extra messages, the failure detector's probes. They"
+      : "The failure detector's probes";
+  const sentence = `${probes} carry the news too, here to ${plural(length, "node")} (dashed).`;
+  return [{ sentence, isOfWhole: true, isOfFigure: true }];
+}
+
 function spreadFacts(run: SettledRun, about: NodeId): Fact[] {
   const { hearers, listeners } = rumourIn(run, about);
   const hasHeard = (node: NodeId) => hearers.some(({ event }) => event.node === node);
@@ -67,7 +79,7 @@ function spreadFacts(run: SettledRun, about: NodeId): Fact[] {
   const sentence =
     hearers.length === 0
       ? `No node hears of “${about}”.`
-      : `${who} know of “${about}” after ${plural(rounds, "round")}.`;
+      : `${who} have heard of “${about}” after ${plural(rounds, "round")}.`;
   return [
     {
       topic: `news of ${about}`,
@@ -75,7 +87,7 @@ function spreadFacts(run: SettledRun, about: NodeId): Fact[] {
       role: "answer",
       reasons: () => [
         ...down.flatMap((node) => gossipWithout(run, node)),
-        ...(knowing === running ? statingOfWhole(chance) : []),
+        ...(knowing === running ? paceOf(run, about) : []),
       ],
     },
   ];
@@ -89,15 +101,18 @@ export function gossipWithout(run: SettledRun, node: NodeId): Statement[] {
   const about = newcomerIn(run);
   if (about === undefined || rumourIn(run, about).hearers.length === 0) return [];
   if (about === node)
-    return statingOfWhole(`The news is out when ${node} crashes, and the others pass it on.`);
+    return [
+      ...statingOfWhole(`The news is out when ${node} crashes, and the others pass it on.`),
+      ...paceOf(run, about),
+    ];
   const heard = hearingOf(run, about, node);
   if (heard !== undefined && rumourIn(run, about).hearers.every(({ event }) => event.id <= run.lastShared))
     return statingOfWhole(`The news has spread already when ${node} crashes.`);
   return [
     ...statingOfWhole(
-      `${node} crashes ${heard === undefined ? "before" : "after"} it has heard the news, and gossip goes on among the others.`,
+      `${node} crashes ${heard === undefined ? "before" : "after"} it has heard the news, and gossip goes on.`,
     ),
-    ...(heard === undefined ? statingOfWhole(chance) : []),
+    ...paceOf(run, about),
   ];
 }
 
@@ -118,7 +133,10 @@ function rumourInstead(run: SettledRun, send: RecordedEvent, about: NodeId): Sta
 /** For a lost or late message about membership. */
 export function gossipInstead(run: SettledRun, send: RecordedEvent): Statement[] {
   const about = newcomerIn(run);
-  if (about !== undefined) return rumourInstead(run, send, about);
+  const aside = send.name.startsWith("TOPOLOGY")
+    ? stating("Messages about the topology settle who owns which keys. They are not gossip.")
+    : [];
+  if (about !== undefined) return [...rumourInstead(run, send, about), ...aside];
   if (!run.scenario.expect.some((each) => "same-view" in each))
     return stating("This message is only about which nodes are in the cluster and alive.");
   const later = overtakersOf(run, send).find(({ op }) => op === send.op);

@@ -92,7 +92,7 @@ function withdrawalIn({ record, eventLog, up }: SettledRun): Fact | null {
   );
   if (withdrawal === undefined) return null;
   const damage = withdrawal.name === "raft-amnesia" ? "its loss of data" : "the conflict";
-  const sentence = `Later, ${withdrawal.node} notices ${damage} and withdraws (a safeguard, not part of Raft), so no majority is left.`;
+  const sentence = `${withdrawal.node} notices ${damage} and withdraws (a safeguard, not part of Raft), so no majority is left.`;
   return {
     topic: "votes",
     sentence,
@@ -171,7 +171,7 @@ function howCommitted(run: SettledRun, applied: RecordedEvent): string {
     .findLast(({ request }) => request === detailOf(applied, "raft-apply").request);
   if (entry !== undefined && entry.term !== term) return `, together with an entry of its own term ${term}`;
   const follower = deciderOf(run, applied);
-  return follower === undefined ? "" : ` when ${follower} has confirmed it`;
+  return follower === undefined ? ", an entry of its own term" : ` when ${follower} has confirmed it`;
 }
 
 /** What becomes of the entry of a write. Null for one that was committed before the lesson begins. */

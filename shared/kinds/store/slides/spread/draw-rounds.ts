@@ -1,9 +1,10 @@
 /** Draws a column of dots for each round, and a line to each dot from the node that told it. */
-import type { Point } from "../../../../pictures/drawing/shapes.ts";
+import { cross, type Point } from "../../../../pictures/drawing/shapes.ts";
 import { aimedAt, type ShapeBuilder, fonts } from "../../../../pictures/drawing/shape-builder.ts";
 import type { Rumour, Telling } from "./rounds.ts";
 
 export const tones = { source: "node-5", hearer: "node-1" } as const;
+const probeLook = { stroke: "warning", width: 2, opacity: 1, dash: [6, 4] } as const;
 
 interface Grid {
   /** The distance between two columns, and the size of a dot. */
@@ -45,6 +46,7 @@ export function drawRounds(
       opacity: 0.55,
       ...aimedAt(repeat.event),
     });
+  const isWhatIf = rumour.downFrom !== null;
   for (const hearer of rumour.hearers) {
     const stroke = hearer.from < 0 ? tones.source : tones.hearer;
     builder.lines.push({
@@ -53,6 +55,7 @@ export function drawRounds(
       stroke,
       width: isNarrow ? 1.3 : 2.5,
       opacity: 0.75,
+      ...(isWhatIf && hearer.isByProbe && probeLook),
     });
   }
   drawSource(builder, grid, rumour);
@@ -61,13 +64,23 @@ export function drawRounds(
 function drawColumn(
   builder: ShapeBuilder,
   { pitch, radius, at }: Grid,
-  { hearers, counts, listeners }: Rumour,
+  { hearers, counts, listeners, downFrom }: Rumour,
   round: number,
 ): void {
   const count = counts[round - 1] ?? 0;
   for (const [index, hearer] of hearers.slice(0, count).entries()) {
     const fill = `${tones.hearer}${hearer.round === round ? "" : "-soft"}`;
-    builder.marks.push({ kind: "circle", centre: at(round, index), radius, fill, ...aimedAt(hearer.event) });
+    const isDown = round > hearer.round && round >= (downFrom?.get(hearer.event.node) ?? Infinity);
+    if (isDown)
+      builder.marks.push(...cross(at(round, index), radius * 0.8, { stroke: "danger", width: 2.5 }));
+    else
+      builder.marks.push({
+        kind: "circle",
+        centre: at(round, index),
+        radius,
+        fill,
+        ...aimedAt(hearer.event),
+      });
   }
   const [x, top] = at(round, count - 1);
   const label = {

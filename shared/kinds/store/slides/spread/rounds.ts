@@ -6,7 +6,10 @@ import type { RecordedEvent } from "../../../../trace/event.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
 import { carries, tellerOf } from "../../trace/beliefs.ts";
+import { stepOf } from "../../../../pictures/story/steps.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
+
+const probes = new Set(["PING", "PING_REQ", "ACK", "NACK"]);
 
 /** The news arrives at a node. */
 export interface Telling {
@@ -15,6 +18,8 @@ export interface Telling {
   /** The indexes of the two nodes among the hearers. -1 is any other node, such as the one that the news is about. */
   readonly from: number;
   readonly to: number;
+  /** True if it comes with a message of the failure detector, besides those of its round. */
+  readonly isByProbe: boolean;
 }
 
 export interface Rumour {
@@ -34,10 +39,15 @@ export interface Rumour {
   /** The number of messages with the news so far, and of those that were lost. */
   readonly sent: number;
   readonly lost: number;
+  /** Only in a what-if: for each crashed node, the first round at whose end it is down. */
+  readonly downFrom: ReadonlyMap<string, number> | null;
 }
 
 /** The news that `named` is alive, or else the node that was added last. */
-export function rumourOf({ scenario, eventLog, whole, start }: Shot, named: NodeId | undefined): Rumour {
+export function rumourOf(
+  { scenario, eventLog, whole, start, other }: Shot,
+  named: NodeId | undefined,
+): Rumour {
   const { nodes, preset, membership } = scenario.cluster;
   const { gossipInterval, gossipNodes } = membershipWith(preset, membership);
   const added = whole.lab.findLast(({ name }) => name === "node-added");
@@ -52,6 +62,7 @@ export function rumourOf({ scenario, eventLog, whole, start }: Shot, named: Node
     round: Math.max(1, Math.round((event.at - firsts[0]!.at) / gossipInterval)),
     from: indexOf(from),
     to: indexOf(event.node),
+    isByProbe: probes.has(stepOf(eventLog, event)[0]!.name),
   });
   const hearers = heard.map((event) => telling(event, tellerOf(eventLog, event)));
   const rounds = hearers.at(-1)?.round ?? 0;
@@ -59,8 +70,15 @@ export function rumourOf({ scenario, eventLog, whole, start }: Shot, named: Node
   const sends = messages.filter(({ type }) => type === "send");
   const isRepeat = (event: RecordedEvent) =>
     event.type === "receive" && timeOrder(heard[indexOf(event.node)] ?? event, event) < 0;
+  const crashes = shown
+    .filter(({ name }) => name === "kill")
+    .map((kill): [string, number] => [
+      holderOf(kill),
+      Math.ceil((kill.at - (firsts[0] ?? kill).at) / gossipInterval),
+    ]);
   return {
     about,
+    downFrom: other === undefined ? null : new Map(crashes),
     source: firsts.find(({ node }) => node === about),
     listeners: nodes.filter((node) => node !== about).length,
     fanout: gossipNodes,
