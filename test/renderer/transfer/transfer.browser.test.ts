@@ -185,6 +185,10 @@ it("offers to save a scenario with the background load", async () => {
   await chooseInMenu(real.page, "Save what I did as a scenario");
   const offer = real.page.getByRole("button", { name: "Save with the load" });
   expect(readFileSync(await downloaded(real.page, () => offer.click()), "utf8")).toContain("client: load-1");
+  await chooseInMenu(real.page, "Export…");
+  await real.page.getByRole("dialog").getByLabel("Format").selectOption("scenario");
+  await real.page.getByLabel("Include the background load").click();
+  expect(readFileSync(await downloaded(real.page, confirmExport), "utf8")).toContain("client: load-1");
 });
 
 it("saves what was done by hand as a scenario, plays it when it is dropped, and names the line of a mistake", async () => {
