@@ -69,6 +69,11 @@ function* loadProblems({ load, cluster }: Scenario): Generator<Problem> {
       path: ["load", "minOperations"],
       message: "a load with the rate 0 never reaches a count of operations: raise the rate",
     };
+  if (load.minOperations !== undefined && load.actions !== undefined)
+    yield {
+      path: ["load", "minOperations"],
+      message: `"minOperations" does not count actions: set "times" of each action instead`,
+    };
   const total = Math.round((load.rate * load.for) / 1_000);
   if (total > operationsMax) {
     yield {

@@ -150,3 +150,8 @@ expect: ${JSON.stringify(results.map((result) => ({ operations: { f: "call", res
   const { verdict } = play(parseScenario(text, "x.yaml"));
   expect(verdict.results.map((one) => one.verdict)).toEqual(["holds", "holds", "violated", "violated"]);
 });
+
+it("refuses a count of operations beside actions, which have their own", () => {
+  const load = "load: { for: 1s, minOperations: 50, actions: { propose: { times: 2, values: unique } } }";
+  expect(refusalOf(`name: x\ncluster: { kind: paxos, nodes: [A, B, C] }\n${load}`)).toContain('set "times"');
+});
