@@ -55,7 +55,7 @@ interface Remark {
   readonly fill: string;
 }
 
-/** The messages that a dead node misses are no fault of the network, so the crash is told instead of their share. */
+/** The messages that a dead node misses are not lost by the network, so the crash is told instead of their share. */
 function crashIn({ eventLog, start }: Shot, { about, hearers }: Rumour): Remark | undefined {
   const kill = eventLog.lab.findLast((act) => act.name === "kill" && timeOrder(start, act) <= 0);
   if (kill === undefined) return undefined;

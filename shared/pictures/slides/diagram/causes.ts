@@ -44,7 +44,7 @@ export function withCauses(eventLog: EventLog, chosen: Chosen, bounds: Bounds): 
     if (bounds.isEarlier(effect)) continue;
     const first = seesInside ? stepOf(eventLog, effect)[0]! : effect;
     const send = sendOf(eventLog, first);
-    // A message that only leaves in the same step is no cause.
+    // A message that only leaves in the same step is not a cause.
     if (send === undefined) causes.add(isWhatIf && first.type === "send" && isReply(effect) ? effect : first);
     else if (bounds.hasLane(send)) {
       causes.add(first).add(send);

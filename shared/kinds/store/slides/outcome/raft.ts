@@ -229,7 +229,7 @@ function unappliedFact(run: SettledRun, topic: string, requests: readonly string
   return places.size > 0 && places.size <= run.record.nodes.length / 2
     ? {
         topic,
-        sentence: `${topic} is not committed: it reaches only ${listed([...places.keys()].sort())}, which is no majority.`,
+        sentence: `${topic} is not committed: it reaches only ${listed([...places.keys()].sort())}, which is not a majority.`,
         role: "wait",
         events: localsOf(run, "raft-append").filter(isOwn),
       }
