@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { defineConfig } from "vitest/config";
 import { packedFiles } from "./main/transfer/packed-plugin.ts";
+import { loadedByNode } from "./test/loaded-by-node.ts";
 import { filesOf, type Suite } from "./test/suites.ts";
 
 /** Mocks, fake timers, the environment, trusted certificates and electron-builder's signals belong to the whole process. */
@@ -31,17 +32,6 @@ function projectsOf(suite: Suite) {
     { extends: true as const, test: { name: suite, include: sharing, isolate: false } },
   ];
 }
-
-/**
- * Node loads `shared/` itself, with its compile cache. Vitest would transform each module, send it to each process, and
- * put a getter before each use of an import, which costs a simulation a quarter of its time.
- *
- * Only Vite can load the fonts of the handouts, and the test of `sha256.ts` loads that file twice.
- */
-const sharedFolder = join(import.meta.dirname, "shared").replaceAll("\\", "/");
-const loadedByNode = new RegExp(
-  `^${RegExp.escape(sharedFolder)}/(?!pictures/handouts/|text/sha256\\.ts).*\\.ts$`,
-);
 
 export default defineConfig({
   plugins: [packedFiles],
