@@ -4,7 +4,7 @@
  */
 import { handlersOf } from "../handlers.ts";
 import { Model, type Step } from "../search/model.ts";
-import { type Detail, type Input, NeedsDetail, type Reaction } from "../search/reactions.ts";
+import { type Detail, NeedsDetail, type Reaction } from "../search/reactions.ts";
 import type { Rules } from "../search/rules.ts";
 import type { BoundName, Bounds } from "./bounds.ts";
 import type { Observations } from "./evidence.ts";
@@ -15,7 +15,7 @@ import type { Point } from "./point.ts";
 import { Refuted } from "./refuted.ts";
 import { Stale, StaleCheck } from "./stale.ts";
 import { brokenWhileStarting } from "./starts.ts";
-import { crashesBetweenSends, Successors, type Visitor } from "./successors.ts";
+import { crashesBetweenSends, Successors } from "./successors.ts";
 import { Symmetry } from "./symmetry.ts";
 import { Recent } from "./visited.ts";
 
@@ -95,7 +95,6 @@ class Expansion {
   /** The handlers that have not run yet. */
   readonly #unreached: Set<string>;
   readonly #sent = new Recent();
-  readonly #waiting: number;
   readonly #isForStory: boolean;
   readonly #packed = new ByteList();
 
@@ -110,7 +109,6 @@ class Expansion {
     const onRun = ({ handler }: Reaction) => void (unreached.size > 0 && unreached.delete(handler));
     model.starts.forEach(onRun);
     this.#isForStory = isForStory;
-    this.#waiting = bounds.waiting;
     const symmetry = (this.#symmetry = new Symmetry(model, refuted, crashesBetweenSends(model, bounds)));
     const fingerprints = (this.#fingerprints = new Fingerprints(model, symmetry));
     const stale = (this.#stale = new Stale(model, symmetry, refuted, onRun));
@@ -136,7 +134,6 @@ class Expansion {
       this.#packing.pack(next, this.#packed);
       ends.push(this.#packed.length);
     };
-    const visitor: Visitor = { visit, knows: this.#wasSent };
     if (chunk !== null) this.#packing.learn(chunk.author, parts);
     if (chunk === null) {
       visit(null, this.#first());
@@ -146,9 +143,9 @@ class Expansion {
       for (const fact of this.#packing.unpackFacts(chunk.author, chunk.bytes)) this.#staleCheck.add(fact);
     else
       this.#packing.unpack(chunk.author, chunk.bytes, (point) => {
-        prints.takeParent(point);
+        prints.take(point);
         ({ low, high } = prints);
-        this.#successors.each(point, visitor);
+        this.#successors.each(point, visit);
         return (isWhole = this.#bytes + this.#packed.length <= bytesMax);
       });
     return {
@@ -180,9 +177,7 @@ class Expansion {
     let point = this.#first();
     const follow = (isWanted: (next: Point) => boolean) => {
       const found: [Step, Point][] = [];
-      this.#successors.each(point, {
-        visit: (step, next) => void (isWanted(next) && found.push([step, next])),
-      });
+      this.#successors.each(point, (step, next) => void (isWanted(next) && found.push([step, next])));
       if (found.length === 0) throw new Error("Two states had the same fingerprint, so the path is lost.");
       steps.push(found[0]![0]);
       point = { ...found[0]![1], asleep: 0 };
@@ -196,11 +191,6 @@ class Expansion {
       isAtEnd: this.#judge.brokenAlways(state) === null && this.#judge.brokenIn(state) === broken,
     };
   }
-
-  readonly #wasSent = (point: Point, input: Input, reaction: Reaction, timeouts: number): boolean =>
-    !reaction.isMistake &&
-    this.#fingerprints.predict(point, input, reaction, timeouts, this.#waiting) &&
-    this.#sent.has(this.#fingerprints);
 
   #first(): Point {
     return {

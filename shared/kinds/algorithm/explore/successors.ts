@@ -21,11 +21,7 @@ import type { Symmetry } from "./symmetry.ts";
 export const crashesBetweenSends = ({ rules }: Model, { crashes }: Bounds): boolean =>
   rules.links !== "lossy" && rules.crashes > 0 && crashes > 0;
 
-export interface Visitor {
-  /** Asked before the state after a message, timer or action is built. True leaves it out. */
-  knows?(point: Point, input: Input, reaction: Reaction, timeouts: number): boolean;
-  visit(step: Step, next: Point): void;
-}
+type Visit = (step: Step, next: Point) => void;
 
 interface Reductions {
   readonly symmetry: Symmetry;
@@ -66,36 +62,36 @@ export class Successors {
   }
 
   /** Throws NeedsDetail and Refuted. */
-  each(point: Point, visitor: Visitor): void {
+  each(point: Point, visit: Visit): void {
     const model = this.#model;
     const { state } = point;
     const { actions, timeouts, crashes } = this.#bounds;
     const mayCrash = model.rules.crashes > 0 && model.mayCrash(state);
     const splits = mayCrash && point.crashes < crashes && model.rules.links !== "lossy";
-    for (const message of model.deliveries(state)) this.#handle(point, message, 0, splits, visitor);
+    for (const message of model.deliveries(state)) this.#handle(point, message, 0, splits, visit);
     for (const timer of model.timers(state)) {
       const { longestMs } = state.locals[timer.node]!.timers.find(({ name }) => name === timer.name)!;
       const isCounted = timeouts !== Infinity && (longestMs >= 1 || state.clock !== null);
       if (isCounted && point.timeouts >= timeouts) this.cut.add("timeouts");
-      else this.#handle(point, timer, Number(isCounted), splits, visitor);
+      else this.#handle(point, timer, Number(isCounted), splits, visit);
     }
     if (state.acts.reduce((sum, count) => sum + count, 0) < actions)
-      for (const action of model.actions(state)) this.#handle(point, action, 0, splits, visitor);
+      for (const action of model.actions(state)) this.#handle(point, action, 0, splits, visit);
     else if (!this.cut.has("actions") && model.actions(state).length > 0) this.cut.add("actions");
     if (mayCrash && point.crashes >= crashes) this.cut.add("crashes");
-    else if (mayCrash) for (const kill of model.kills(state)) this.#fault(point, kill, visitor);
-    if (!state.hasBegun) for (const betrayal of model.betrayals(state)) this.#fault(point, betrayal, visitor);
+    else if (mayCrash) for (const kill of model.kills(state)) this.#fault(point, kill, visit);
+    if (!state.hasBegun) for (const betrayal of model.betrayals(state)) this.#fault(point, betrayal, visit);
     if (state.locals.some(({ seen }) => !seen.observed.up)) {
-      for (const start of model.restarts(state)) this.#fault(point, start, visitor);
-      for (const drop of model.drops(state)) this.#take(point, drop, 0, 0, visitor);
+      for (const start of model.restarts(state)) this.#fault(point, start, visit);
+      for (const drop of model.drops(state)) this.#take(point, drop, 0, 0, visit);
     }
     const us = model.waitUs(state);
-    if (us > 0) this.#take(point, { kind: "wait", us }, 0, 0, visitor);
+    if (us > 0) this.#take(point, { kind: "wait", us }, 0, 0, visit);
   }
 
-  #fault(point: Point, input: Input, visitor: Visitor): void {
+  #fault(point: Point, input: Input, visit: Visit): void {
     this.#reaction(point.state, input);
-    this.#take(point, input, 0, 0, visitor);
+    this.#take(point, input, 0, 0, visit);
   }
 
   #reaction(state: State, input: Input): Reaction {
@@ -113,24 +109,23 @@ export class Successors {
   }
 
   /** A message, timer or action. With `splits`, also each crash between two of its sends. */
-  #handle(point: Point, input: Input, timeouts: number, splits: boolean, visitor: Visitor): void {
+  #handle(point: Point, input: Input, timeouts: number, splits: boolean, visit: Visit): void {
     const model = this.#model;
     const { state, asleep, mover } = point;
     const { kind, node, from } = input;
-    if (splits) this.#split(point, input, timeouts, visitor);
+    if (splits) this.#split(point, input, timeouts, visit);
     const isNew = kind === "action" ? this.#hasUniqueValues : from === mover;
     if (node < sleepersMax && (asleep & (1 << node)) !== 0 && !isNew) return;
     const reaction = this.#reaction(state, input);
     if (this.#isIdle(state, input, reaction)) return this.#onRun(reaction);
-    if (visitor.knows?.(point, input, reaction, timeouts) === true) return this.#onRun(reaction);
     const isCopied = kind === "message" && model.isLossy(input);
     const sleepers = state.clock === null ? this.#sleepers(state, input, isCopied) : 0;
-    if (isCopied) this.#take(point, { kind: "copy", of: input }, timeouts, sleepers, visitor);
+    if (isCopied) this.#take(point, { kind: "copy", of: input }, timeouts, sleepers, visit);
     // With time, a link is not a set, and copies alone would fill it.
-    if (!isCopied || state.clock !== null) this.#take(point, input, timeouts, sleepers, visitor);
+    if (!isCopied || state.clock !== null) this.#take(point, input, timeouts, sleepers, visit);
   }
 
-  #split(point: Point, input: Input, timeouts: number, visitor: Visitor): void {
+  #split(point: Point, input: Input, timeouts: number, visit: Visit): void {
     const { next, sends } = this.#reaction(point.state, input);
     if (sends.length === 0) return;
     if (this.#symmetry.size > 1) {
@@ -138,7 +133,7 @@ export class Successors {
       if (this.#known[next.id]?.has(kill.id) !== true) this.#meet(next, kill);
     }
     for (let count = 0; count < sends.length; count++)
-      this.#take(point, { kind: "crash", of: input, sends: count }, timeouts, 0, visitor);
+      this.#take(point, { kind: "crash", of: input, sends: count }, timeouts, 0, visit);
   }
 
   /** True when the step changes nothing, or only uses up an action. */
@@ -162,7 +157,7 @@ export class Successors {
     return sleepers;
   }
 
-  #take(point: Point, step: Step, timeouts: number, asleep: number, visitor: Visitor): void {
+  #take(point: Point, step: Step, timeouts: number, asleep: number, visit: Visit): void {
     const whole = this.#model.next(point.state, step);
     if (this.#overflows(whole)) return void this.cut.add("waiting");
     if (whole.last !== null && step.kind !== "crash") this.#onRun(whole.last);
@@ -170,7 +165,7 @@ export class Successors {
     // The new messages stand last, and the step may have taken one before them.
     const state = this.#stale.without(whole, mover, point.state.messages.length - 1);
     const isCrash = (step.kind === "kill" || step.kind === "crash") && this.#bounds.crashes !== Infinity;
-    visitor.visit(step, {
+    visit(step, {
       state,
       timeouts: point.timeouts + timeouts,
       crashes: point.crashes + Number(isCrash),
