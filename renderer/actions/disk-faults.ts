@@ -1,7 +1,7 @@
 /** Faults of a running node's disk: the ones that one click causes, their descriptions, and which are active. */
 import type { LiveDiskFault } from "../../shared/contract/storage.ts";
-import { detailOf, fieldOf } from "../../shared/trace/typed.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
+import { standingFaults } from "../../shared/trace/faults.ts";
 import {
   describeDiskFailure,
   describeDiskFaults,
@@ -80,30 +80,12 @@ export function describeFault(fault: LiveDiskFault): string {
   }
 }
 
-const endings = new Set(["exited", "node-removed", "node-started"]);
-
-/** The active faults of each node's disk at a moment. They end with "heal" and when the process ends. */
-export function faultsInForce(
-  events: readonly RecordedEvent[],
-  at: number | null,
-): ReadonlyMap<string, readonly string[]> {
+/** The active faults of each node's disk at a moment. One that was caused twice is named once. */
+export function faultsInForce(eventLog: EventLog, at: number | null): ReadonlyMap<string, readonly string[]> {
   const inForce = new Map<string, readonly string[]>();
-  for (const event of events) {
-    if (at !== null && event.at > at) break;
-    const node = fieldOf(event, "node");
-    if (node === undefined) continue;
-    const detail = detailOf(event, "disk");
-    if (detail.only !== undefined) {
-      const healed = describeDiskFaults(detail.only);
-      const left = (inForce.get(node) ?? []).filter((fault) => !healed.includes(fault));
-      if (left.length > 0) inForce.set(node, left);
-      else inForce.delete(node);
-    } else if (endings.has(event.name) || detail.heal === true) inForce.delete(node);
-    else {
-      const added = describeDiskFaults(detail);
-      const before = (inForce.get(node) ?? []).filter((fault) => !added.includes(fault));
-      if (added.length > 0) inForce.set(node, [...before, ...added]);
-    }
+  for (const { node, setting } of standingFaults(eventLog, at).filter((fault) => fault.kind === "disk")) {
+    const added = describeDiskFaults(setting);
+    inForce.set(node, [...(inForce.get(node) ?? []).filter((fault) => !added.includes(fault)), ...added]);
   }
   return inForce;
 }

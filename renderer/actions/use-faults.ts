@@ -22,4 +22,4 @@ export function useFaults(): readonly Fault[] {
 
 /** The active faults of each node's disk at the moment of the cursor. */
 export const useDiskFaults = (model: SessionModel): ReadonlyMap<string, readonly string[]> =>
-  useAtCursor(({ eventLog, cursor }) => faultsInForce(eventLog.lab, cursor), [model]);
+  useAtCursor(({ eventLog, cursor }) => faultsInForce(eventLog, cursor), [model]);

@@ -32,7 +32,7 @@ export function RecordedStorage() {
       </EmptyState>
     );
   const events = storageEvents(eventLog, node, cursor);
-  const faults = faultsInForce(eventLog.lab, cursor).get(node) ?? [];
+  const faults = faultsInForce(eventLog, cursor).get(node) ?? [];
   return (
     <div className={styles["panel"]}>
       <div className={styles["bar"]}>

@@ -1,4 +1,5 @@
 /** Describes the lab's acts on a node's disk, for the timeline, the inspector and recordings. */
+import { ordinal } from "../text/phrases.ts";
 import type { DetailOf } from "../trace/typed.ts";
 
 export type DiskDetail = DetailOf<"disk">;
@@ -41,11 +42,6 @@ export const operationLabels: Readonly<Record<string, readonly [one: string, sev
   write: ["write", "writes"],
   sync: ["flush", "flushes"],
   rename: ["rename", "renames"],
-};
-
-const ordinal = (nth: number) => {
-  const ending = nth % 100 > 10 && nth % 100 < 14 ? "th" : (["th", "st", "nd", "rd"][nth % 10] ?? "th");
-  return `${nth}${ending}`;
 };
 
 export function describeDiskFailure({

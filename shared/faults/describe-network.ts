@@ -1,4 +1,6 @@
 /** Describes the lab's acts on the network, for the timeline, the inspector and recordings. */
+import { ordinal } from "../text/phrases.ts";
+import { formatDuration } from "../scenario/phrases.ts";
 import { bytesText } from "../text/size.ts";
 import { duration } from "../text/time.ts";
 import { isRecord, number } from "../trace/detail.ts";
@@ -37,6 +39,20 @@ export function describeLink(settings: Detail): string {
 export const termsOf = (terms: Record<string, string | undefined>): string[] =>
   Object.entries(terms).flatMap(([word, value]) => (value === undefined ? [] : ` ${word} ${value}`));
 
+/** A message rule, from a scenario or from its event. */
+type Rule = { readonly [Name in keyof DetailOf<"rule">]?: DetailOf<"rule">[Name] | undefined };
+
+/** "drop every REPLICATE to B". */
+export function describeRule(rule: Rule): string {
+  const { do: what = "change", message, from, to, key, nth, times, by = 0 } = rule;
+  const which =
+    nth === undefined ? (times === undefined ? "every" : `the first ${times}`) : `message ${nth} of`;
+  const words = [what, which, message ?? "message"];
+  if (nth !== undefined && times !== undefined) words.push(`(${times} of them)`);
+  const terms = termsOf({ for: key, from, to, by: what === "delay" ? formatDuration(by) : undefined });
+  return words.join(" ") + terms.join("");
+}
+
 export function ruleSentence({
   do: what = "change",
   message,
@@ -57,9 +73,4 @@ function whichOf(message: string | undefined, nth: number | undefined, times: nu
   const first = nth ?? 1;
   const numbers = [...new Set([first, first + (times ?? 1) - 1])].map(ordinal);
   return `the ${numbers.join(" to ")} ${message ?? "message"}`;
-}
-
-function ordinal(place: number): string {
-  const isTeen = Math.floor(place / 10) % 10 === 1;
-  return `${place}${(isTeen ? undefined : ["th", "st", "nd", "rd"][place % 10]) ?? "th"}`;
 }

@@ -6,7 +6,7 @@ import { duration } from "../text/duration.ts";
 import { listed } from "../text/listed.ts";
 import { describeValue, type Path, type Problem } from "../text/settings/problem.ts";
 import { bytesText } from "../text/size.ts";
-import { linkSentence, partitionSentence, ruleSentence } from "./describe-network.ts";
+import { describeRule, linkSentence, partitionSentence, ruleSentence } from "./describe-network.ts";
 import { action, type NodeNames, nothingToDo, row } from "./row.ts";
 import { drawLinks, onLinks, type StormContext } from "./storm.ts";
 
@@ -251,18 +251,6 @@ function describeLinkChange(change: LinkChange): string {
 }
 
 const percent = (share: number) => `${Number((100 * share).toFixed(2))} %`;
-
-function describeRule({ do: what, message, from, to, key: about, nth, times, by }: MessageRule): string {
-  const which =
-    nth === undefined ? (times === undefined ? "every" : `the first ${times}`) : `message ${nth} of`;
-  const words = [what, which, message ?? "message"];
-  if (nth !== undefined && times !== undefined) words.push(`(${times} of them)`);
-  if (about !== undefined) words.push(`for ${about}`);
-  if (from !== undefined) words.push(`from ${from}`);
-  if (to !== undefined) words.push(`to ${to}`);
-  if (what === "delay") words.push(`by ${formatDuration(by ?? 0)}`);
-  return words.join(" ");
-}
 
 export function pairProblems({ from, to }: Links, path: Path): Problem[] {
   if (from === undefined || from !== to) return [];

@@ -17,3 +17,9 @@ export const messageOf = (error: unknown): string => (error instanceof Error ? e
 /** The first `lengthMax` characters, and an ellipsis if there were more. */
 export const truncated = (text: string, lengthMax: number): string =>
   text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text;
+
+/** "1st", "12th". */
+export function ordinal(place: number): string {
+  const isTeen = Math.floor(place / 10) % 10 === 1;
+  return `${place}${(isTeen ? undefined : ["th", "st", "nd", "rd"][place % 10]) ?? "th"}`;
+}

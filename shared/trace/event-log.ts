@@ -48,7 +48,7 @@ export function programOrder(a: RecordedEvent, b: RecordedEvent): number {
  * are ordered as they were recorded: an effect is never recorded before its cause.
  */
 export const timeOrder = (a: Moment, b: Moment): number => a.at - b.at || a.id - b.id;
-type Moment = Pick<RecordedEvent, "at" | "id">;
+export type Moment = Pick<RecordedEvent, "at" | "id">;
 
 /**
  * Index of the first item for which `isBefore` is false. `isBefore` must be true up to some item, and false from there

@@ -3,6 +3,7 @@
  * history file, the report and the test runner all read this record, so they cannot disagree.
  */
 import { describeAnswerLoss } from "../faults/connections.ts";
+import { describeRule } from "../faults/describe-network.ts";
 import { faultEvent } from "../faults/table.ts";
 import type { TimeMs } from "../ids.ts";
 import { isSameJson } from "../text/canonical.ts";
@@ -13,7 +14,6 @@ import { labLane, type RecordedEvent } from "./event.ts";
 import { EventLog } from "./event-log.ts";
 import { type Hits, Traffic } from "./fault-hits.ts";
 import type { FaultImpact } from "./fault-impact.ts";
-import { describeRule } from "./faults.ts";
 import { blindnessOf, isBlindSpot } from "./outside.ts";
 
 /** One fault, from its beginning to its end. Times are those of the run's calls. */
@@ -50,7 +50,7 @@ export interface FaultCase {
 }
 
 /** A fault before its hits are counted. `end` is a time of the events. */
-interface Interval extends Pick<FaultCase, "name" | "kind" | "event" | "links"> {
+interface Uncounted extends Pick<FaultCase, "name" | "kind" | "event" | "links"> {
   readonly end: TimeMs;
   /** Its bands, or the hits of a fault that has none. */
   readonly source: Band[] | Hits;
@@ -97,7 +97,7 @@ export function faultsIn(record: RecordedRun): FaultCase[] {
   );
   const eventLog = EventLog.of(withoutUsualLinks(ofLab, start));
   const traffic = new Traffic(record.events, start);
-  const lasting = together(bands(eventLog)).flatMap((source): Interval[] => {
+  const lasting = together(bands(eventLog)).flatMap((source): Uncounted[] => {
     const event = eventLog.event(source[0]!.event)!;
     const named = describe(source, event);
     const end = Math.max(...source.map(({ to }) => to ?? Infinity));
@@ -105,17 +105,13 @@ export function faultsIn(record: RecordedRun): FaultCase[] {
   });
   // The nodes of the cluster are added before the run begins.
   const acts = eventLog.lab.filter(({ name, at }) => name !== "node-added" || at > first);
-  return [...lasting, ...acts.flatMap((act) => intervalOfAct(act, acts, traffic) ?? [])]
-    .map((interval) => withHits(interval, record, eventLog, traffic))
+  return [...lasting, ...acts.flatMap((act) => caseOfAct(act, acts, traffic) ?? [])]
+    .map((fault) => withHits(fault, record, eventLog, traffic))
     .sort((a, b) => a.from - b.from);
 }
 
 /** For the faults without a band. Null for any other event. */
-function intervalOfAct(
-  event: RecordedEvent,
-  acts: readonly RecordedEvent[],
-  traffic: Traffic,
-): Interval | null {
+function caseOfAct(event: RecordedEvent, acts: readonly RecordedEvent[], traffic: Traffic): Uncounted | null {
   const links = new Set<string>();
   if (faultEvent(event.name)?.isMomentary === true) {
     const { connections } = detailOf(event, "reset");
@@ -132,8 +128,8 @@ function intervalOfAct(
   return { name: describeAnswerLoss(loss), kind: "answers", event, end, links, source };
 }
 
-function withHits(interval: Interval, record: RecordedRun, eventLog: EventLog, traffic: Traffic): FaultCase {
-  const { source, end, ...named } = interval;
+function withHits(fault: Uncounted, record: RecordedRun, eventLog: EventLog, traffic: Traffic): FaultCase {
+  const { source, end, ...named } = fault;
   const { event, links } = named;
   const from = event.at - startOf(record);
   const to = end - startOf(record);

@@ -2,22 +2,19 @@
  * The faults that were in force at a moment, as values and in words: the partition, faulty links, nodes that are down
  * or paused, message rules, wrong wall clocks and faulty disks.
  *
- * Few events change them. These are folded once into periods, and an event finds its period by binary search. Single
+ * The intervals (./fault-intervals.ts) are indexed by periods, and an event finds its period by binary search. Single
  * acts, such as a flipped bit or a wiped disk, do not last and are not listed.
  */
 import { describeDiskFailure, type DiskDetail } from "../faults/describe-disk.ts";
-import { describeLink } from "../faults/describe-network.ts";
-import type { Chip } from "../faults/table.ts";
-import type { NodeId, TimeMs } from "../ids.ts";
+import { describeLink, describeRule } from "../faults/describe-network.ts";
+import type { TimeMs } from "../ids.ts";
 import { none } from "../lists.ts";
-import { memoise } from "../memoise.ts";
+import { oncePer } from "../memoise.ts";
 import { duration } from "../text/time.ts";
-import type { Detail, RecordedEvent } from "./event.ts";
-import { type EventLog, lowerBound, timeOrder } from "./event-log.ts";
-import { isReplacement, type ModelPartition } from "./network.ts";
+import { type EventLog, lowerBound, type Moment, naturalOrder, timeOrder } from "./event-log.ts";
+import type { ModelPartition } from "./network.ts";
 import type { ModelNodeStatus } from "./processes.ts";
-import type { DetailOf } from "./typed.ts";
-import { faultChanges, FaultState } from "./fault-state.ts";
+import { faultIntervals, type Interval, type Setting } from "./fault-intervals.ts";
 
 /** One fault that can be ended apart from the others. Links are ordered pairs, "a>b". */
 export type Fault =
@@ -27,61 +24,79 @@ export type Fault =
   /** Links that delay, lose, repeat, reorder or hold messages in the same way. */
   | { readonly kind: "impaired"; readonly links: readonly string[]; readonly how: string }
   | { readonly kind: "process"; readonly node: string; readonly status: ModelNodeStatus }
-  /** `setting` has one of the fields slow, full and fail. */
-  | { readonly kind: "disk"; readonly node: string; readonly setting: DiskDetail }
-  | Chip
+  | Exclude<Setting, { kind: "rule" }>
   /** Rules with the same name end together, so they are one fault. */
   | { readonly kind: "rule"; readonly how: string; readonly name: string | null };
 
-type RuleDetail = DetailOf<"rule">;
-type Moment = Pick<RecordedEvent, "at" | "id">;
+/** A stretch of time in which no interval begins, changes or ends. */
 interface Period {
   readonly from: Moment;
-  readonly faults: readonly string[];
-  readonly standing: readonly Fault[];
-  /** Those among them that one running node has. */
-  readonly ofNodes: readonly NodeFault[];
+  readonly intervals: readonly Interval[];
 }
 
-interface NodeFault {
-  readonly node: string;
-  /** "disk", "clock", or an outgoing link: "link to node-4". */
-  readonly part: string;
-  readonly label: string;
-}
+type Of<Kind extends Interval["kind"]> = Extract<Interval, { kind: Kind }>;
 
 /** More links than this with the same fault are counted instead of named. */
 const linksNamedMax = 4;
 
-/** One phrase for each fault, including one that the event itself begins. The same array until the faults change. */
-export function faultsAt(eventLog: EventLog, moment: Moment): readonly string[] {
-  return periodAt(eventLog, moment)?.faults ?? none;
+/** In the order of time. The first has no fault, and begins before the session. */
+export const periodsOf = oncePer((all: readonly Interval[]): readonly Period[] => {
+  const changes = all.flatMap((interval) => {
+    if (interval.kind === "gap" || interval.kind === "restart") return [];
+    const { from, to, event, endEvent } = interval;
+    const stages =
+      interval.kind === "partition" ? interval.stages : interval.kind === "down" ? interval.signs : [];
+    return [
+      { at: from, id: event, interval, is: "begin" },
+      ...stages.map(({ at, id }) => ({ at, id, interval, is: "stage" })),
+      ...(to === null ? [] : [{ at: to, id: endEvent!, interval, is: "end" }]),
+    ];
+  });
+  const periods: Period[] = [{ from: { at: -Infinity, id: 0 }, intervals: [] }];
+  const open = new Set<Interval>();
+  for (const { at, id, interval, is } of changes.sort(timeOrder)) {
+    if (is === "begin") open.add(interval);
+    if (is === "end") open.delete(interval);
+    if (periods.at(-1)!.from.id === id) periods.pop();
+    periods.push({ from: { at, id }, intervals: [...open] });
+  }
+  return periods;
+});
+
+function periodAt(eventLog: EventLog, moment: Moment): Period {
+  const periods = periodsOf(faultIntervals(eventLog));
+  return periods[lowerBound(periods, ({ from }) => timeOrder(from, moment) <= 0) - 1] ?? periods[0]!;
 }
 
-/** The faults in force at a time; null means the end of the event log. The same array until the faults change. */
-export function standingFaults(eventLog: EventLog, at: TimeMs | null): readonly Fault[] {
-  const period = at === null ? periodsIn(eventLog).at(-1) : periodAt(eventLog, { at, id: Infinity });
-  return period?.standing ?? none;
-}
+/** The intervals in force at an event, including one that it begins. Oldest first. */
+export const intervalsAt = (eventLog: EventLog, moment: Moment): readonly Interval[] =>
+  periodAt(eventLog, moment).intervals;
 
-/** The faults in force at an event, including one that it begins. */
+/** The faults in force at an event. The same array until the intervals change. */
 export const standingAt = (eventLog: EventLog, moment: Moment): readonly Fault[] =>
-  periodAt(eventLog, moment)?.standing ?? none;
+  listFaults(periodAt(eventLog, moment));
 
-function periodAt(eventLog: EventLog, moment: Moment): Period | undefined {
-  const periods = periodsIn(eventLog);
-  return periods[lowerBound(periods, ({ from }) => timeOrder(from, moment) <= 0) - 1];
-}
+/** The faults in force at a time; null means the end of the event log. */
+export const standingFaults = (eventLog: EventLog, at: TimeMs | null): readonly Fault[] =>
+  standingAt(eventLog, { at: at ?? Infinity, id: Infinity });
+
+/** One phrase for each fault, including one that the event itself begins. */
+export const faultsAt = (eventLog: EventLog, moment: Moment): readonly string[] =>
+  describeFaults(periodAt(eventLog, moment));
 
 /** The faults at the moment `from`, if there are any, and each change of them until `to`. */
-export function faultsDuring(eventLog: EventLog, from: TimeMs, to: TimeMs): Period[] {
-  const worded = periodsIn(eventLog).filter(
-    ({ faults }, index, all) => faults.join() !== (all[index - 1]?.faults ?? none).join(),
-  );
-  return worded.filter((period, index, all) => {
-    const [start, end] = [period.from.at, all[index + 1]?.from.at ?? Number.POSITIVE_INFINITY];
-    return start <= to && end > Math.max(start, from) && (start > from || period.faults.length > 0);
-  });
+export function faultsDuring(
+  eventLog: EventLog,
+  from: TimeMs,
+  to: TimeMs,
+): { from: Moment; faults: readonly string[] }[] {
+  return periodsOf(faultIntervals(eventLog))
+    .map((period) => ({ from: period.from, faults: describeFaults(period) }))
+    .filter(({ faults }, index, all) => faults.join() !== (all[index - 1]?.faults ?? none).join())
+    .filter(({ from: { at }, faults }, index, all) => {
+      const end = all[index + 1]?.from.at ?? Infinity;
+      return at <= to && end > Math.max(at, from) && (at > from || faults.length > 0);
+    });
 }
 
 interface FaultSpan<Item> {
@@ -92,9 +107,9 @@ interface FaultSpan<Item> {
 }
 
 /** Joins consecutive periods that have an item of the same name. In the order of their beginnings. */
-export function spansOf<Item>(
-  periods: readonly Period[],
-  itemsOf: (period: Period) => (readonly [name: string, item: Item])[],
+export function spansOf<Each extends Pick<Period, "from">, Item>(
+  periods: readonly Each[],
+  itemsOf: (period: Each) => (readonly [name: string, item: Item])[],
 ): FaultSpan<Item>[] {
   const spans: FaultSpan<Item>[] = [];
   const latest = new Map<string, FaultSpan<Item>>();
@@ -109,101 +124,81 @@ export function spansOf<Item>(
   return spans;
 }
 
-const periodsOf = memoise((_changes: readonly RecordedEvent[]) => new Periods());
+/** For each node: what was wrong with its outgoing links, its disk and its clock, as one text at a time. */
+export const nodeFaultSpans = oncePer((all: readonly Interval[]) => {
+  const own = all.filter((each) => each.kind === "link" || each.kind === "disk" || "part" in each);
+  const byNode = Map.groupBy(own, (each) => (each.kind === "link" ? each.link.split(">")[0]! : each.node));
+  return [...byNode].flatMap(([node, intervals]) =>
+    spansOf(periodsOf(intervals), (period) => {
+      const text = describeNode(period);
+      return text === "" ? [] : [[text, { node, text }]];
+    }),
+  );
+});
 
-/** Each change of the faults, in the order of time. */
-export function periodsIn(eventLog: EventLog): readonly Period[] {
-  const changes = faultChanges(eventLog);
-  const periods = periodsOf(changes);
-  while (periods.taken < changes.length) periods.take(changes[periods.taken]!);
-  return periods.all;
-}
+const ofKind = <Kind extends Interval["kind"]>({ intervals }: Period, kind: Kind): Of<Kind>[] =>
+  intervals.filter((each): each is Of<Kind> => each.kind === kind);
 
-class Periods {
-  readonly all: Period[] = [];
-  taken = 0;
-  readonly #state = new FaultState();
-  #last: RecordedEvent | null = null;
+const nodeOrder = (a: { node: string }, b: { node: string }) => naturalOrder(a.node, b.node);
 
-  take(event: RecordedEvent): void {
-    const state = this.#state;
-    if (this.all.at(-1)?.from === this.#last && isReplacement(this.#last, event)) this.all.pop();
-    this.#last = event;
-    this.taken += 1;
-    state.take(event);
-    const faults = describeFaults(state);
-    // The words leave out what a partition still cuts, and a second fault of the same kind on a disk.
-    const isOfPart =
-      event.name === "disk" ||
-      event.name === "partition" ||
-      (event.name === "link" && state.network.partition !== null);
-    if (isOfPart || faults.join() !== (this.all.at(-1)?.faults ?? none).join())
-      this.all.push({ from: event, faults, standing: listFaults(state), ofNodes: nodeFaults(state) });
-  }
-}
+const chipsIn = ({ intervals }: Period) => intervals.filter((each) => "part" in each).sort(nodeOrder);
 
-function nodeFaults(state: FaultState): NodeFault[] {
-  const links = [...state.network.links].map(([link, settings]) => {
-    const [node = "", to] = link.split(">");
-    return { node, to, label: linkText(settings) };
+const stageIn = <Stage extends Moment>({ from }: Period, stages: readonly Stage[]): Stage =>
+  stages.findLast((stage) => timeOrder(stage, from) <= 0)!;
+
+const partitionsIn = (period: Period): ModelPartition[] =>
+  ofKind(period, "partition").map(({ stages }) => stageIn(period, stages).partition);
+
+const linkText = oncePer(({ settings, isBlocked }: Of<"link">) =>
+  describeLink({ ...settings, blocked: isBlocked }),
+);
+
+function describeNode(period: Period): string {
+  const links = [...Map.groupBy(ofKind(period, "link"), linkText)].flatMap(([label, same]) => {
+    const peers = same.map(({ link }) => link.split(">")[1]);
+    return about(peers.length > 2 ? `${peers.length} links` : `link to ${peers.join(", ")}`, label);
   });
-  return [
-    ...[...Map.groupBy(links, ({ node, label }) => `${node} ${label}`).values()].map((same) => ({
-      node: same[0]!.node,
-      part: same.length > 2 ? `${same.length} links` : `link to ${same.map(({ to }) => to).join(", ")}`,
-      label: same[0]!.label,
-    })),
-    ...[...state.disks].map(([node, disk]) => ({ node, part: "disk", label: describeDisk(disk) })),
-    ...faultyParts(state).map(({ node, part, how }) => ({ node, part, label: how })),
-  ].filter(({ label }) => label !== "");
+  const chips = chipsIn(period).map(({ part, how }) => `${part}: ${how}`);
+  return [...links, ...about("disk", describeDisk(ofKind(period, "disk"))), ...chips].join(" · ");
 }
 
-const linkText = memoise((settings: object): string => describeLink(settings as Detail));
-
-function describeFaults(state: FaultState): string[] {
-  const { partition, links } = state.network;
-  const sides = partition?.groups.map((group) => group.join(", ")).join(" | ");
-  const alike = Map.groupBy(links, ([, settings]) => linkText(settings));
+const describeFaults = oncePer((period: Period): readonly string[] => {
+  const alike = Map.groupBy(ofKind(period, "link"), linkText);
+  const disks = Map.groupBy(ofKind(period, "disk").sort(nodeOrder), ({ node }) => node);
   return [
-    ...(partition === null ? [] : [`partition ${sides || `of ${partition.cut.length} links`}`]),
-    ...[...alike].map(([label, same]) => `${linkNames(same.map(([link]) => link))}: ${label}`),
-    ...notRunning(state).map(([node, status]) => `${node} ${status}`),
-    ...state.rules.map((rule) => `rule: ${describeRule(rule)}`),
-    ...faultyParts(state).map(({ node, part, how }) => `${part} of ${node}: ${how}`),
-    ...[...state.disks].flatMap(([node, disk]) => about(`disk of ${node}`, describeDisk(disk))),
-  ];
-}
-
-function listFaults(state: FaultState): Fault[] {
-  const { partition } = state.network;
-  return [
-    ...(partition === null ? [] : [{ kind: "partition", partition } as const]),
-    ...notRunning(state).map(([node, status]): Fault => ({ kind: "process", node, status })),
-    ...linkFaults(state),
-    ...[...state.disks].flatMap(([node, disk]) =>
-      disk.map((setting): Fault => ({ kind: "disk", node, setting })),
+    ...partitionsIn(period).map(
+      ({ groups, cut }) =>
+        `partition ${groups.map((group) => group.join(", ")).join(" | ") || `of ${cut.length} links`}`,
     ),
-    ...faultyParts(state),
-    ...[...Map.groupBy(state.rules, (rule) => rule.name ?? rule).values()].map(ruleFault),
+    ...[...alike].map(([label, same]) => `${linkNames(same.map(({ link }) => link))}: ${label}`),
+    ...processFaults(period).map(({ node, status }) => `${node} ${status}`),
+    ...ofKind(period, "rule").map(({ rule }) => `rule: ${describeRule(rule)}`),
+    ...chipsIn(period).map(({ node, part, how }) => `${part} of ${node}: ${how}`),
+    ...[...disks].map(([node, disk]) => `disk of ${node}: ${describeDisk(disk)}`),
   ];
+});
+
+export const listFaults = oncePer((period: Period): readonly Fault[] => [
+  ...partitionsIn(period).map((partition): Fault => ({ kind: "partition", partition })),
+  ...processFaults(period),
+  ...linkFaults(period),
+  ...ofKind(period, "disk").map(({ kind, node, setting }) => ({ kind, node, setting })),
+  ...chipsIn(period).map(({ kind, node, part, how }) => ({ kind, node, part, how })),
+  ...[...Map.groupBy(ofKind(period, "rule"), ({ rule }) => rule.name ?? rule).values()].map(ruleFault),
+]);
+
+function processFaults(period: Period): Extract<Fault, { kind: "process" }>[] {
+  return [...ofKind(period, "down"), ...ofKind(period, "paused")].sort(nodeOrder).flatMap((each) => {
+    const status = each.kind === "down" ? stageIn(period, each.signs).how : each.kind;
+    return status === "removed" ? [] : ({ kind: "process", node: each.node, status } as const);
+  });
 }
 
-function faultyParts(state: FaultState): Chip[] {
-  return [...state.chips.values()].filter(({ how }) => how !== "");
-}
-
-function notRunning(state: FaultState): [NodeId, ModelNodeStatus][] {
-  // That the lab cannot reach a node says nothing about the cluster.
-  const sound: readonly ModelNodeStatus[] = ["running", "removed", "unreachable"];
-  return [...state.statuses].filter(([, status]) => !sound.includes(status));
-}
-
-function linkFaults(state: FaultState): Fault[] {
-  const { partition, links } = state.network;
-  const cut = new Set(partition?.cut);
-  const all = [...links.keys()];
-  const blocked = all.filter((link) => links.get(link)!["blocked"] === true && !cut.has(link));
-  const alike = Map.groupBy(all, (link) => describeLink({ ...(links.get(link) as Detail), blocked: false }));
+function linkFaults(period: Period): Fault[] {
+  const cut = new Set(partitionsIn(period)[0]?.cut);
+  const all = ofKind(period, "link");
+  const blocked = all.filter(({ link, isBlocked }) => isBlocked && !cut.has(link));
+  const alike = Map.groupBy(all, ({ settings }) => describeLink(settings));
   alike.delete("");
   return [
     ...byPair(blocked).map((some): Fault => ({ kind: "blocked", links: some })),
@@ -214,7 +209,8 @@ function linkFaults(state: FaultState): Fault[] {
 }
 
 /** Both directions between two nodes are one fault. So are many links, which were hardly made one by one. */
-function byPair(links: readonly string[]): (readonly string[])[] {
+function byPair(intervals: readonly Of<"link">[]): (readonly string[])[] {
+  const links = intervals.map(({ link }) => link);
   const pairs = [...Map.groupBy(links, (link) => link.split(">").sort().join()).values()];
   return pairs.length > linksNamedMax ? [links] : pairs;
 }
@@ -227,20 +223,14 @@ function linkNames(links: readonly string[]): string {
   return `${links.length === 1 ? "link" : "links"} ${links.join(", ").replaceAll(">", " to ")}`;
 }
 
-function ruleFault([rule = {}, ...more]: readonly RuleDetail[]): Fault {
+function ruleFault(same: readonly Of<"rule">[]): Fault {
+  const { rule } = same[0]!;
   const name = rule.name ?? null;
-  return { kind: "rule", how: more.length > 0 && name !== null ? name : describeRule(rule), name };
+  return { kind: "rule", how: same.length > 1 && name !== null ? name : describeRule(rule), name };
 }
 
-export function describeRule(rule: RuleDetail): string {
-  const terms = (["from", "to", "key", "nth", "times"] as const).flatMap((name) =>
-    rule[name] === undefined ? [] : [` ${name} ${rule[name]}`],
-  );
-  return `${rule.do ?? "change"} ${rule.message ?? "messages"}${terms.join("")}`;
-}
-
-function describeDisk(disk: readonly DiskDetail[]): string {
-  const { slow = 0, full, fail }: DiskDetail = Object.assign({}, ...disk);
+function describeDisk(disk: readonly Of<"disk">[]): string {
+  const { slow = 0, full, fail }: DiskDetail = Object.assign({}, ...disk.map(({ setting }) => setting));
   return joined([
     slow > 0 && `slow by ${duration(slow)}`,
     full === true && "full",

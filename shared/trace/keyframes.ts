@@ -16,7 +16,7 @@ import { isBlindSpot } from "./outside.ts";
 import { isDown, turnOf } from "./processes.ts";
 import { isProof } from "./proof.ts";
 import { isLab } from "./typed.ts";
-import { changesFaults } from "./fault-state.ts";
+import { changesFaults } from "./fault-intervals.ts";
 
 /** The state that comes with a piece of a session. */
 export interface PieceStart {

@@ -53,7 +53,7 @@ export function smallerSide(groups: readonly (readonly string[])[]): readonly st
   return one.length === 0 || one.some((node) => other.includes(node)) ? null : one;
 }
 
-function partitionOf({
+export function partitionOf({
   id = 0,
   kind = "custom",
   groups = [],

@@ -6,6 +6,7 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import type { LastingDiskFault, LiveDiskFault } from "../../../shared/contract/storage.ts";
+import { ordinal } from "../../../shared/text/phrases.ts";
 import { diskError } from "./disk-error.ts";
 
 export type DiskOperation = "write" | "sync" | "rename";
@@ -94,11 +95,8 @@ export class FaultPlan {
 function sentence({ operation, lasts }: Failure, left: number): string {
   const what = operationLabels[operation];
   if (lasts === "once")
-    return left === 1 ? `The next ${what} fails.` : `The ${nth(left)} ${what} from now fails.`;
-  return left === 1 ? `Every ${what} fails.` : `The ${nth(left)} ${what} from now fails, and all after it.`;
-}
-
-function nth(number: number): string {
-  const isTeen = Math.floor(number / 10) % 10 === 1;
-  return `${number}${(isTeen ? undefined : ["th", "st", "nd", "rd"][number % 10]) ?? "th"}`;
+    return left === 1 ? `The next ${what} fails.` : `The ${ordinal(left)} ${what} from now fails.`;
+  return left === 1
+    ? `Every ${what} fails.`
+    : `The ${ordinal(left)} ${what} from now fails, and all after it.`;
 }

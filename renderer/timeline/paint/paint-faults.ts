@@ -1,5 +1,6 @@
 /** Paints the faults that one node has for a while, such as a slow disk or a blocked link, as a strip along its lane. */
-import { faultsDuring, spansOf } from "../../../shared/trace/faults.ts";
+import { faultIntervals } from "../../../shared/trace/fault-intervals.ts";
+import { nodeFaultSpans } from "../../../shared/trace/faults.ts";
 import type { Row } from "../lanes/layout.ts";
 import { fillRect } from "./canvas.ts";
 import { pxOfTime } from "./paint-lanes.ts";
@@ -15,17 +16,14 @@ export interface FaultStrip {
 /** The strips in view. One that began earlier begins at the left edge, so that its words stay in sight. */
 export function faultStripsOf(picture: Picture): readonly FaultStrip[] {
   const { eventLog, layout, now, tracks, view } = picture;
-  const periods = faultsDuring(eventLog, tracks.timeAt(view.from), Math.min(now, tracks.timeAt(view.to)));
-  const spans = spansOf(periods, ({ ofNodes }) =>
-    [...Map.groupBy(ofNodes, ({ node }) => node)].map(([node, faults]) => {
-      const text = faults.map(({ part, label }) => `${part}: ${label}`).join(" · ");
-      return [`${node} ${text}`, { row: layout.byNode.get(node), text }];
-    }),
-  );
-  return spans.flatMap(({ item: { row, text }, begin, end }) => {
-    if (row?.isInSight !== true) return [];
+  const from = tracks.timeAt(view.from);
+  const to = Math.min(now, tracks.timeAt(view.to));
+  return nodeFaultSpans(faultIntervals(eventLog)).flatMap(({ item: { node, text }, begin, end }) => {
+    const row = layout.byNode.get(node);
+    const endsAt = end?.at ?? Infinity;
+    if (row?.isInSight !== true || begin.at > to || endsAt <= from) return [];
     const left = Math.max(layout.gutter, pxOfTime(picture, row.node, begin.at));
-    const right = Math.min(layout.width, pxOfTime(picture, row.node, end?.at ?? null));
+    const right = Math.min(layout.width, pxOfTime(picture, row.node, endsAt > to ? null : endsAt));
     return right > left ? { row, text, left, right } : [];
   });
 }

@@ -1,6 +1,6 @@
 /** Finds the acts of the lab behind the state of a node: why its process ended, and what was wrong with its disk. */
 import type { RecordedEvent } from "../../trace/event.ts";
-import { standingAt } from "../../trace/faults.ts";
+import { intervalsAt } from "../../trace/faults.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { detailOf, fieldOf, isLab, isLocal } from "../../trace/typed.ts";
 
@@ -21,11 +21,12 @@ export function diskFaultAt(
   event: RecordedEvent,
   sorts: readonly ("slow" | "full" | "fail")[],
 ): RecordedEvent | undefined {
-  const faults = standingAt(eventLog, { at: event.at, id: event.id - 1 });
-  const sort = sorts.find((each) =>
-    faults.some((fault) => fault.kind === "disk" && fault.node === node && each in fault.setting),
+  const faults = intervalsAt(eventLog, { at: event.at, id: event.id - 1 });
+  const [fault] = sorts.flatMap(
+    (sort) =>
+      faults.findLast((each) => each.kind === "disk" && each.node === node && sort in each.setting) ?? [],
   );
-  return sort && actsOn(eventLog, node, event).findLast((act) => sort in detailOf(act, "disk"));
+  return fault && eventOf(eventLog, fault.event);
 }
 
 /** What made a process end, where `end` does not say it: the order to stop, or a fault of its disk. */

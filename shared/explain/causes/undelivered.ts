@@ -4,11 +4,12 @@ import { type Band, bands, stopsLink } from "../../trace/bands.ts";
 import type { Claim } from "../claims/claim.ts";
 import { claiming, remark, type Sentence } from "../claims/sentence.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
+import { intervalsAt } from "../../trace/faults.ts";
 import { blindSpot } from "../../trace/gaps.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { actBehind, diskFaultAt, eventOf } from "./acts.ts";
 import { inOrder, type Inquiry, is, say } from "../explanation.ts";
-import { detailOf, typed } from "../../trace/typed.ts";
+import { detailOf } from "../../trace/typed.ts";
 
 /** The way from one node to another, during a span of time. */
 interface Way {
@@ -162,17 +163,12 @@ function ruleFor(
   send: RecordedEvent,
   acts: readonly string[],
 ): RecordedEvent | undefined {
-  const ended = new Set<string | undefined>();
-  for (const event of eventLog.lab.toReversed()) {
-    if (event.at > send.at) continue;
-    const { name, detail } = typed(event);
-    if (name === "heal" && detail.rules === true) break;
-    if (name === "end-rule") ended.add(detail.name);
-    if (name !== "rule" || ended.has(detail.name) || !acts.includes(detail.do ?? "")) continue;
-    const { message = send.name, from = send.node, to = send.peer, key = send.key } = detail;
-    if (message === send.name && from === send.node && to === send.peer && key === send.key) return event;
-  }
-  return undefined;
+  const found = intervalsAt(eventLog, { at: send.at, id: Infinity }).findLast((each) => {
+    if (each.kind !== "rule" || !acts.includes(each.rule.do ?? "")) return false;
+    const { message = send.name, from = send.node, to = send.peer, key = send.key } = each.rule;
+    return message === send.name && from === send.node && to === send.peer && key === send.key;
+  });
+  return found && eventLog.event(found.event);
 }
 
 /** Whether a rule has delayed or held this message. */

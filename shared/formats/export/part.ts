@@ -8,7 +8,7 @@ import { EventLog } from "../../trace/event-log.ts";
 import { isInLane, isOfRequest } from "../../trace/matcher.ts";
 import { isCausal, queryOf, termsOf } from "../../trace/query.ts";
 import type { Source } from "./source.ts";
-import { changesFaults } from "../../trace/fault-state.ts";
+import { changesFaults } from "../../trace/fault-intervals.ts";
 
 const pageEvents = 10_000;
 

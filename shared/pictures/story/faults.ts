@@ -2,7 +2,8 @@
 import type { NodeId } from "../../ids.ts";
 import type { Band } from "../../trace/bands.ts";
 import { diskLabel, faultLabel } from "../../trace/fault-labels.ts";
-import { type Fault, periodsIn, spansOf } from "../../trace/faults.ts";
+import { faultIntervals, isSetting } from "../../trace/fault-intervals.ts";
+import { type Fault, listFaults, periodsOf, spansOf } from "../../trace/faults.ts";
 import { gapLabels } from "../../trace/gaps.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { fieldOf } from "../../trace/typed.ts";
@@ -69,8 +70,10 @@ const nameOf = (fault: Fault): string => (fault.kind === "rule" ? fault.name : n
 
 /** The faults of disks and wall clocks, and the rules for messages. */
 function settingsOf(eventLog: EventLog, { from, to, showsOrders = false }: Chosen): TimedFault[] {
-  const periods = periodsIn(eventLog).filter((period) => period.from.at <= to);
-  return spansOf(periods, ({ standing }) => standing.map((fault) => [nameOf(fault), fault]))
+  const periods = periodsOf(faultIntervals(eventLog).filter(isSetting)).filter(
+    (period) => period.from.at <= to,
+  );
+  return spansOf(periods, (period) => listFaults(period).map((fault) => [nameOf(fault), fault]))
     .filter(({ item, end }) => (item.kind !== "rule" || showsOrders) && (end === null || end.at >= from))
     .flatMap(({ item, begin, end }) => {
       const fault = settingOf(item, begin.id);

@@ -1,31 +1,19 @@
 /** Turns the lab's message rules into steps. The lab makes some when two replicas are made to differ. */
 import type { MessageRule } from "../../faults/network.ts";
-import type { Action } from "../schema.ts";
-import { typed } from "../../trace/typed.ts";
+import { EventLog } from "../../trace/event-log.ts";
+import { faultIntervals } from "../../trace/fault-intervals.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import type { TimedStep } from "./types.ts";
 
 /** Rules that follow each other with the same name are one step. */
 export function ruleSteps(events: readonly RecordedEvent[]): TimedStep[] {
-  const steps: TimedStep[] = [];
-  const inForce = new Map<string, Action[]>();
-  for (const event of events) {
-    if (event.node !== labLane) continue;
-    const { at } = event;
-    const { name, detail } = typed(event);
-    const ruleName = name === "rule" || name === "end-rule" ? (detail.name ?? "") : "";
-    if (name === "rule") {
-      const actions = inForce.get(ruleName) ?? [];
-      if (actions.length === 0) steps.push({ at, actions });
-      actions.push({ name, value: detail as MessageRule });
-      inForce.set(ruleName, actions);
-    }
-    const endsAll = name === "heal" && detail.rules === true;
-    for (const ended of inForce.keys()) {
-      if (!endsAll && (name !== "end-rule" || ended !== ruleName)) continue;
-      inForce.delete(ended);
-      steps.push({ at, actions: [{ name: "end-rule", value: ended }] });
-    }
-  }
-  return steps;
+  const acts = EventLog.of(events.filter(({ node }) => node === labLane));
+  const rules = faultIntervals(acts).filter((each) => each.kind === "rule");
+  const groups = Map.groupBy(rules, ({ rule, endEvent }) => `${endEvent} ${rule.name}`);
+  return [...groups.values()].flatMap((same): TimedStep[] => {
+    const { from, to, rule } = same[0]!;
+    const actions = same.map((each) => ({ name: "rule", value: each.rule as MessageRule }) as const);
+    const end = { name: "end-rule", value: rule.name ?? "" } as const;
+    return [{ at: from, actions }, ...(to === null ? [] : [{ at: to, actions: [end] }])];
+  });
 }

@@ -7,7 +7,7 @@ import { capitalised } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../event.ts";
 import { faultLabel } from "../fault-labels.ts";
 import { labSentence } from "../lab-sentences.ts";
-import { foldNetwork, linkOf, type NetworkState } from "../network.ts";
+import { linkOf, partitionOf } from "../network.ts";
 import { type DetailOf, detailOf, fieldOf, typed } from "../typed.ts";
 import type { RowKind } from "./types.ts";
 
@@ -93,9 +93,7 @@ function networkAct(event: RecordedEvent): Act | null {
   const { name, detail } = typed(event);
   switch (name) {
     case "partition": {
-      const network: NetworkState = { partition: null, links: new Map() };
-      foldNetwork(network, event);
-      const label = faultLabel({ kind: "partition", partition: network.partition! });
+      const label = faultLabel({ kind: "partition", partition: partitionOf(detail) });
       return fault(label.replace(/^(nodes|cut|each)\b/, capitalised), replacing("partition", true));
     }
     case "heal":

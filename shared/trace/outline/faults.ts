@@ -2,6 +2,9 @@
  * The rows of faults and of the lab's other acts. One act is one row, also when it is recorded as many events. The span
  * of a fault reaches to its last moment, so that the views show it in force. That of any other act, and of a fault that
  * still lasts, has the first seconds after it.
+ *
+ * A row lasts from act to act, such as from the order to stop to the order to restart. It cannot come from the fault
+ * intervals, which need an event log: the outline is also made in bounded memory, while a session is recorded.
  */
 import type { TimeMs } from "../../ids.ts";
 import { duration } from "../../text/time.ts";

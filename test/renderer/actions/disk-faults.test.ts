@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import {
   diskGestures,
   faultFrom,
@@ -66,7 +67,18 @@ describe("faults of a disk", () => {
       lab(1, "disk", { node: "node-1", slow: 20 }),
       lab(2, "disk", { node: "node-1", heal: true, only: { slow: 20 } }),
     ];
-    expect(faultsInForce(events, null).has("node-1")).toBe(false);
+    expect(faultsInForce(EventLog.of(events), null).has("node-1")).toBe(false);
+  });
+
+  it("outlast the process in a scenario, and end with a setting of zero", () => {
+    const eventLog = EventLog.of([
+      lab(1, "step", { number: 1 }),
+      lab(2, "disk", { node: "A", slow: 20 }),
+      lab(3, "disk", { node: "B", slow: 20 }),
+      lab(4, "exited", { node: "A", code: null, signal: "SIGKILL", expected: true }),
+      lab(5, "disk", { node: "B", slow: 0 }),
+    ]);
+    expect([...faultsInForce(eventLog, null).keys()]).toEqual(["A"]);
   });
 
   it("are in force until they are healed or the process ends", () => {
@@ -79,7 +91,7 @@ describe("faults of a disk", () => {
       lab(6, "exited", { node: "node-2", code: 1, signal: null, expected: true }),
     ];
     const at = (id: number | null) =>
-      Object.fromEntries(faultsInForce(events, id === null ? null : 1_000 + id));
+      Object.fromEntries(faultsInForce(EventLog.of(events), id === null ? null : 1_000 + id));
     expect(at(2)).toEqual({ "node-1": ["the disk is full", "each write and flush takes 20 ms longer"] });
     expect(at(4)).toEqual({
       "node-1": ["each write and flush takes 20 ms longer", "the disk is full"],

@@ -72,5 +72,5 @@ it("demands a hit of a step's fault, and not of a storm's beside it", () => {
 it("names a message rule by what it matches, so that a mistyped key shows", () => {
   const run = new SystemRun();
   run.lab("rule", { do: "drop", message: "REPLICATE", key: "typo" });
-  expect(faultsOf(run)).toMatchObject([{ name: "rule: drop REPLICATE key typo" }]);
+  expect(faultsOf(run)).toMatchObject([{ name: "rule: drop every REPLICATE for typo" }]);
 });

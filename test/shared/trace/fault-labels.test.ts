@@ -62,7 +62,7 @@ it("lists each fault apart, at any moment", () => {
     "node-1: disk slow by 200 ms",
     "node-1: every flush fails",
     "node-3: clock 2 s behind",
-    "rule: drop READ",
+    "rule: drop every READ",
   ]);
 });
 

@@ -27,7 +27,7 @@ it("names each fault from its beginning to its end", () => {
   lab.act({ name: "heal", value: "all" });
   mark();
   const { eventLog } = recorded(lab.events);
-  const [link, rule] = ["link B to C: loss 25 %", "rule: drop REPLICATE to B"];
+  const [link, rule] = ["link B to C: loss 25 %", "rule: drop every REPLICATE to B"];
   expect(marks.map((id) => faultsAt(eventLog, eventLog.event(id)!))).toEqual([
     [],
     ["partition A | B, C", link, "C killed", rule, "clock of A: 2 s behind"],

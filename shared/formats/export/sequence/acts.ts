@@ -10,7 +10,7 @@ import { sentenceOf, stepText } from "../../../trace/sentences.ts";
 import { isSketched, laneName } from "../../../trace/sketched.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import type { CaptionRow, FaultRow } from "./types.ts";
-import { changesFaults } from "../../../trace/fault-state.ts";
+import { changesFaults } from "../../../trace/fault-intervals.ts";
 
 /** The marks and the faults say all that these events do. */
 const silent: ReadonlySet<string> = new Set(["cluster", "sketch", "effect", "pace", ...requestNotes]);

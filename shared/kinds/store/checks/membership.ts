@@ -54,7 +54,10 @@ const at = (event: TraceEvent) => `at ${(event.at / 1000).toFixed(3)} s`;
 
 const membershipMessages = new Set(["PING", "ACK", "PING_REQ", "NACK", "GOSSIP", "JOIN", "JOIN_REPLY"]);
 
-/** The lab's faults on each node, as time spans. */
+/**
+ * The lab's faults on each node, as time spans. They are wider than the trace's fault intervals: a node is down from
+ * the order to stop, a partition counts until its heal, and a rule until its "end-rule".
+ */
 class Faults {
   readonly #slowMs: number;
   readonly #down = new Map<string, Span[]>();

@@ -80,7 +80,7 @@ describe.each(diagramFormats)("a diagram for %s", (format) => {
     const letters = lettersIn(lunch);
     for (const words of [
       `${format === "tikz" ? "(b)" : "Step 2:"} B replies to everybody.`,
-      "rule: hold BROADCAST from A to C",
+      "rule: hold every BROADCAST from A to C",
       "s start and upkeep (50 events)",
     ])
       expect(letters).toContain(unspaced(words));

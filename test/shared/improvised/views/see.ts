@@ -55,7 +55,7 @@ export function see(eventLog: EventLog, subject: Subject, at: number): Seen {
   const shown = key === null ? null : shownKey(eventLog, model, at, { key, isStrong });
   const moment = { eventLog, model, at, shown };
   const keys = shown === null ? [] : [shown];
-  const nodes = factsOf(model, keys, faultsInForce(eventLog.lab, at));
+  const nodes = factsOf(model, keys, faultsInForce(eventLog, at));
   const ring = seeRing(moment);
   const diff = shown?.isStrong === true ? null : seeDiff(moment);
   const [group] = groupsOf(model);

@@ -75,7 +75,7 @@ it("draws a slow message from where it was sent, in the window's words, and says
   for (const words of [
     "broadcast Lunch at noon?",
     "deliver Yes!",
-    "hold BROADCAST from A to C",
+    "hold every BROADCAST from A to C",
     "Left out: ",
     "(b) B replies to everybody.",
   ])

@@ -4,9 +4,8 @@
  * Nodes compare every few seconds by themselves, so a difference would be gone before a class has seen it.
  */
 import type { Key, NodeId } from "../../../../ids.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { faultIntervals } from "../../../../trace/fault-intervals.ts";
 
 export const keptApartName = "keep the difference";
 
@@ -18,12 +17,11 @@ export const keepingApart = (node: NodeId, key: string) =>
     { do: "drop", message: "REPLICATE", to: node, key, name: keptApartName },
   ] as const;
 
-const concerns = (event: RecordedEvent) =>
-  detailOf(event, "heal").rules === true || detailOf(event, "rule", "end-rule").name === keptApartName;
-
 /** The node and the key for which these rules are in force at the end of the history; null when they are not. */
 export function keptApartIn(eventLog: EventLog): { readonly node: NodeId; readonly key: Key } | null {
-  const last = eventLog.lab.findLast(concerns) ?? eventLog.lasting.findLast(concerns);
-  const { to: node, key } = detailOf(last, "rule");
+  const rules = faultIntervals(eventLog).flatMap((each) =>
+    each.kind === "rule" && each.to === null ? each.rule : [],
+  );
+  const { to: node, key } = rules.findLast(({ name }) => name === keptApartName) ?? {};
   return node === undefined || key === undefined ? null : { node: node as NodeId, key: key as Key };
 }
