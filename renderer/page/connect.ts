@@ -1,11 +1,6 @@
 /** The connection of an exported page. There is no lab, so the answers come from the blocks of the page itself. */
-import { parseAnnotations, withChange } from "../../shared/contract/annotations.ts";
-import type {
-  CommandName,
-  CommandParams,
-  CommandResults,
-  LabConnection,
-} from "../../shared/contract/contract.ts";
+import { parseAnnotations } from "../../shared/contract/annotations.ts";
+import type { LabConnection } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { parseSource, type Source } from "../../shared/contract/source.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
@@ -18,13 +13,8 @@ import {
 } from "../../shared/formats/html-page/blocks.ts";
 import { type Columns, fromColumns } from "../../shared/formats/html-page/columns.ts";
 import { pageStorage } from "../base/host/page-storage.ts";
+import { type MemorySession, sessionHandlers } from "../base/session/memory-session.ts";
 import { showToast } from "../base/toasts.ts";
-
-type Answers = {
-  readonly [Name in CommandName]?: (
-    params: CommandParams<Name>,
-  ) => CommandResults[Name] | Promise<CommandResults[Name]>;
-};
 
 /** The text of a block. The loader of the page defines this (main/transfer/viewer.ts). */
 declare function lightconeUnpack(block: HTMLScriptElement): Promise<string>;
@@ -63,37 +53,33 @@ export async function connectPage(): Promise<{
     note,
   };
   // A block ends with its checksum, which tells this export from others.
-  const [storage, key] = [
-    pageStorage("localStorage"),
-    `lightcone.page.${createdAt}.${head!.text.slice(-16)}`,
-  ];
-  let annotations = parseAnnotations(storage?.getItem(key) ?? about.annotations);
-
-  const answers: Answers = {
-    async "events.page"({ after }) {
+  const key = `lightcone.page.${createdAt}.${head!.text.slice(-16)}`;
+  const storage = pageStorage("localStorage");
+  const page: MemorySession = {
+    info: session,
+    source,
+    annotations: parseAnnotations(storage?.getItem(key) ?? about.annotations),
+    async read(after) {
       const first = Math.floor(after / blockEvents);
       const unpacked = await Promise.all(blocks.slice(first, first + blocksAtOnce).map(unpack<Columns>));
       const [events = [], ...more] = unpacked.map((columns, index) =>
         fromColumns(columns, (first + index) * blockEvents + 1),
       );
-      return { events: events.slice(after % blockEvents).concat(...more), last };
+      return events.slice(after % blockEvents).concat(...more);
     },
-    "session.source": () => ({ source }),
-    "annotations.get": () => annotations,
-    "annotations.change"(change) {
-      annotations = withChange(annotations, change);
-      storage?.setItem(key, JSON.stringify(annotations));
+    onAnnotated(change) {
+      storage?.setItem(key, JSON.stringify(page.annotations));
       if (change.note !== undefined)
         showToast({ level: "info", text: "Your notes stay in this browser. The file does not change." });
-      return annotations;
     },
   };
+  const answers = sessionHandlers(() => page);
   const connection: LabConnection = {
     async call(command, params) {
       const answer = answers[command];
       if (answer === undefined)
         throw new LabError("refused", "This needs a lab: start Lightcone, and drop this file on its window.");
-      return answer(params);
+      return answer(params) as never;
     },
     on: never,
     onConnected: never,

@@ -24,7 +24,6 @@ export interface SitePart {
   state?(): Partial<LabState>;
 }
 
-/** The state before a cluster has started and before a scenario was played. */
 /** `what` is the subject of the sentence. */
 export const needsInstall = (what = "This"): LabError =>
   new LabError("refused", `${what} does not work in a web page: install Lightcone on your computer for it.`);

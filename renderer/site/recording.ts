@@ -9,6 +9,7 @@ import { pieceAround, pieceBefore } from "../../shared/lab/pieces.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { plainTermsOf, queryOf, termsOf } from "../../shared/trace/query.ts";
 import { SessionIndex } from "../../shared/trace/session-index.ts";
+import type { MemorySession } from "../base/session/memory-session.ts";
 
 export interface RecordingFacts {
   readonly name: string;
@@ -24,7 +25,7 @@ type Piece = CommandResults["events.piece"];
 /** The index keeps at most one keyframe for each step. */
 const indexStep = 1_000;
 
-export class Recording {
+export class Recording implements MemorySession {
   readonly id: string;
   readonly source: Source | null;
   annotations: Annotations;
@@ -61,13 +62,12 @@ export class Recording {
 
   /** All events. Throws LabError when some have been forgotten. */
   get events(): readonly RecordedEvent[] {
-    this.mustHold(0);
-    return this.#events;
+    return this.read(0, Infinity);
   }
 
   /** Throws LabError unless all events after this id are in memory. */
-  mustHold(after: number): void {
-    if (after >= this.#forgotten) return;
+  read(after: number, limit: number): RecordedEvent[] {
+    if (after >= this.#forgotten) return this.page(after, limit);
     throw new LabError(
       "refused",
       "The beginning of this long recording is gone: the page keeps only its newest events. A new cluster begins a whole one.",

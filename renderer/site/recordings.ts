@@ -1,10 +1,10 @@
 /** The recordings of the site, and the commands that read them. They last until the page is closed or reloaded. */
-import { withChange } from "../../shared/contract/annotations.ts";
 import type { LabEvents } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { Handlers } from "../../shared/contract/handlers.ts";
 import { asKey } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
+import { sessionHandlers } from "../base/session/memory-session.ts";
 import { Recording, type RecordingFacts } from "./recording.ts";
 
 export class Recordings {
@@ -65,11 +65,10 @@ export class Recordings {
   }
 
   readonly handlers = {
+    ...sessionHandlers((id) => this.get(id)),
     "session.list": () => ({
       sessions: [...this.#kept.values()].flatMap(({ info }) => (info.events > 0 ? info : [])).toReversed(),
     }),
-    "session.open": ({ session }) => this.get(session).info,
-    "session.source": ({ session }) => ({ source: this.get(session).source }),
     "session.save": ({ name }) => {
       const { annotations, events } = this.#live;
       return this.add({ name, annotations }, events).info;
@@ -80,17 +79,6 @@ export class Recordings {
     },
     // The data of a simulated cluster ends with it.
     "cluster.list": () => ({ clusters: [] }),
-    "annotations.get": ({ session }) => this.get(session).annotations,
-    "annotations.change": ({ session, ...change }) => {
-      const recording = this.get(session);
-      recording.annotations = withChange(recording.annotations, change);
-      return recording.annotations;
-    },
-    "events.page": ({ session, after, limit }) => {
-      const recording = this.get(session);
-      recording.mustHold(after);
-      return { events: recording.page(after, limit), last: recording.last };
-    },
     "events.piece": ({ session, before, at }) =>
       at === undefined ? this.get(session).piece(before) : this.get(session).around(at),
     "events.ofKey": ({ session, key, before }) => {

@@ -4,11 +4,12 @@
  *
  * A command that needs a real recording, such as an export, has the lab make one first.
  */
-import { noAnnotations, withChange } from "../../../shared/contract/annotations.ts";
-import type { CommandName, CommandParams, LabConnection } from "../../../shared/contract/contract.ts";
+import { noAnnotations } from "../../../shared/contract/annotations.ts";
+import type { CommandName, LabConnection } from "../../../shared/contract/contract.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
 import type { SessionInfo } from "../../../shared/contract/state.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import { type MemorySession, sessionHandlers } from "./memory-session.ts";
 
 export interface PageRun {
   readonly name: string;
@@ -22,39 +23,32 @@ const prefix = "page-run-";
 export const isPageRun = (session: string | null): boolean => session?.startsWith(prefix) === true;
 
 let count = 0;
-let held: (PageRun & { readonly info: SessionInfo }) | null = null;
-let annotations = noAnnotations;
-let recorded: SessionInfo | null = null;
+let held: (PageRun & MemorySession & { recorded?: SessionInfo }) | null = null;
 
 /** Holds this run in place of the one before. */
 export function holdRun(run: PageRun): SessionInfo {
   const { name, events } = run;
   const place = { id: `${prefix}${++count}`, path: "this page", bytes: 0 };
-  held = { ...run, info: { ...place, name, createdAt: Date.now(), events: events.length, recording: false } };
-  annotations = noAnnotations;
-  recorded = null;
-  return held.info;
+  const info = { ...place, name, createdAt: Date.now(), events: events.length, recording: false };
+  held = { ...run, info, source: null, annotations: noAnnotations, read: (after) => events.slice(after) };
+  return info;
 }
 
 /** The lab's recording of the run that is held, with its notes. It is made once, unless somebody deletes it. */
 export async function recordingOfRun(lab: LabConnection): Promise<SessionInfo> {
-  const [run, known, { notes, lanes, folds }] = [held, recorded, annotations];
+  const run = held;
   if (run?.record === undefined) throw new LabError("refused", "This run cannot be kept as a recording yet.");
-  const kept = known && (await lab.call("session.open", { session: known.id }).catch(() => null));
+  const { notes, lanes, folds } = run.annotations;
+  const kept =
+    run.recorded && (await lab.call("session.open", { session: run.recorded.id }).catch(() => null));
   const info = kept ?? (await run.record());
-  if (held === run) recorded = info;
+  run.recorded = info;
   await lab.call("annotations.change", { session: info.id, lanes, folds });
   for (const note of notes) await lab.call("annotations.change", { session: info.id, note });
   return info;
 }
 
-const answers: { readonly [Name in CommandName]?: (params: CommandParams<Name>) => unknown } = {
-  "session.open": () => held!.info,
-  "session.source": () => ({ source: null }),
-  "events.page": ({ after }) => ({ events: held!.events.slice(after), last: held!.events.length }),
-  "annotations.get": () => annotations,
-  "annotations.change": (change) => (annotations = withChange(annotations, change)),
-};
+const answers = sessionHandlers(() => held!);
 
 /** The same connection, which also knows the run of this page. */
 export function withPageRuns(lab: LabConnection): LabConnection {
