@@ -131,12 +131,6 @@ export function textWidth(text: string, size: number): number {
   return ems * size;
 }
 
-/** The text, cut to this many characters with an ellipsis. */
-export function clipped(text: string, lengthMax: number): string {
-  const letters = Array.from(text.slice(0, 2 * lengthMax + 2));
-  return letters.length <= lengthMax ? text : `${letters.slice(0, lengthMax - 1).join("")}…`;
-}
-
 /** As much of the text as fits into a width. It keeps the places where it differs from `others`. */
 export function fitted(text: string, width: number, size: number, others: readonly string[] = []): string {
   for (let most = Math.min(text.length, Math.ceil(width / size / 0.4)); ; most--) {

@@ -1,14 +1,15 @@
 /** A link of the cluster picture: a thin line, or a loud one for each direction that has a fault. */
 import { useMemo } from "react";
 import { type LinkSettings, restingLink } from "../../shared/contract/state.ts";
+import { pathOf } from "../../shared/pictures/drawing/path.ts";
 import { pairName } from "../base/nodes.ts";
 import { cx } from "../base/ui/cx.ts";
-import styles from "./cluster-map.module.css";
-import type { Point } from "./geometry.ts";
 import { along, beside, curveOf, type Route, routeOf } from "./link-route.ts";
 import { describeLink, shortCount } from "./describe-link.ts";
 import type { MapLayout } from "./map-layout.ts";
 import type { ShownLink } from "./shown-links.ts";
+import { arrowhead, cross } from "../../shared/pictures/drawing/shapes.ts";
+import styles from "./cluster-map.module.css";
 
 const isAlike = ({ there, back }: ShownLink) => JSON.stringify(there) === JSON.stringify(back);
 
@@ -61,20 +62,20 @@ function FaultyLink(props: {
   readonly hasArrow: boolean;
 }) {
   const { line, settings, em } = props;
-  const angle = (Math.atan2(line.to.y - line.via.y, line.to.x - line.via.x) * 180) / Math.PI;
+  const head = arrowhead([line.via.x, line.via.y], [line.to.x, line.to.y], em * 0.85);
+  const { x, y } = along(line, 0.5);
   return (
     <g className={cx(styles["fault"], settings.blocked ? styles["cut"] : styles["impaired"])}>
       <path className={styles["line"]} d={curveOf(line)} />
-      {props.hasArrow && (
-        <polygon
-          points={`0,0 ${-em * 0.85},${em * 0.38} ${-em * 0.85},${-em * 0.38}`}
-          transform={`translate(${line.to.x},${line.to.y}) rotate(${angle})`}
+      {props.hasArrow && <polygon points={head.points.join(" ")} />}
+      {settings.blocked && (
+        <path
+          className={styles["cross"]}
+          d={cross([x, y], em * 0.36)
+            .map(pathOf)
+            .join("")}
         />
       )}
-      {settings.blocked && <path className={styles["cross"]} d={crossAt(along(line, 0.5), em * 0.36)} />}
     </g>
   );
 }
-
-const crossAt = ({ x, y }: Point, size: number) =>
-  `M${x - size},${y - size}L${x + size},${y + size}M${x - size},${y + size}L${x + size},${y - size}`;

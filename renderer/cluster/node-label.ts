@@ -4,7 +4,8 @@ import { isDown } from "../../shared/trace/processes.ts";
 import { shortName } from "../base/nodes.ts";
 import { doubtText } from "./beliefs.ts";
 import { byOwners, type ValueChip } from "./value-chips.ts";
-import { clipped, type Extent, textWidth } from "./labels.ts";
+import { ellipsise } from "../../shared/text/abbreviate.ts";
+import { type Extent, textWidth } from "./labels.ts";
 import type { NodeFacts } from "./node-facts.ts";
 
 type NoteTone = "plain" | "warning" | "down";
@@ -106,7 +107,7 @@ function notesOn(facts: NodeFacts, showsDoubt: boolean): Row[] {
   else if (status === "unreachable") note("lab not connected", "plain");
   else if (status !== "running") note(statusLabel(status), status === "starting" ? "plain" : "down");
   if (status === "leave failed") note("keep its folder", "down");
-  if (!/^node-\d+$/.test(node) && shortName(node) !== node) note(clipped(node, 16), "plain");
+  if (!/^node-\d+$/.test(node) && shortName(node) !== node) note(ellipsise(node, 16), "plain");
   note(leads, "plain");
   for (const warning of facts.warnings ?? []) note(warning, "warning");
   if (facts.isTraitor === true) note("traitor", "down");

@@ -4,6 +4,7 @@ import { msText } from "../../shared/report/timing.ts";
 import type { Bar, Course } from "../../shared/report/types.ts";
 import type { TimelineTokens } from "../timeline/paint/tokens.ts";
 import type { Rows, Span } from "./span.ts";
+import { ellipsise } from "../../shared/text/abbreviate.ts";
 
 /** The room around a plot, in pixels. */
 export const edge = { left: 72, right: 8, top: 20, bottom: 22 };
@@ -67,7 +68,7 @@ function framed(plot: Plot, marks: readonly (readonly [y: number, text: string])
     ctx.fillRect(left, edge.top - 4, Math.max(2, right - left), bottom - edge.top + 4);
     ctx.globalAlpha = 1;
     if (left < free) continue;
-    const text = name.length > 40 ? `${name.slice(0, 39)}…` : name;
+    const text = ellipsise(name, 40);
     write(plot, text, left, 8, tokens.cut);
     free = left + ctx.measureText(text).width + 10;
   }

@@ -7,6 +7,7 @@ import type { WindowCommand } from "../base/commands.ts";
 import { isGoingOn, type LabStore, labStore, selectedEvent } from "../base/store.ts";
 import { chosenMoment } from "../base/subject.ts";
 import { shownTimeline } from "./shown.ts";
+import { ellipsise } from "../../shared/text/abbreviate.ts";
 
 type NoteAnchor = Pick<Note, "at" | "event">;
 
@@ -59,7 +60,7 @@ export function goToNote({ at, event }: Note): void {
 
 /** The time and the first words of a note, for lists. */
 export function noteTitle({ at, text }: Note): string {
-  const start = text.length > 48 ? `${text.slice(0, 47).toWellFormed()}…` : text;
+  const start = ellipsise(text, 48);
   return `${elapsed(at - labStore.getState().eventLog.first, 1)} · ${start || "Bookmark"}`;
 }
 

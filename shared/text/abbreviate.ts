@@ -130,6 +130,13 @@ export function abbreviateAll(texts: Iterable<string>, most: number): Map<string
   return new Map(all.map((text) => [text, forms.of(text)]));
 }
 
+/** Cuts off the end of a text, so that it has at most `most` letters with its ellipsis. */
+export function ellipsise(text: string, most: number): string {
+  if (text.length <= most) return text;
+  const letters = Array.from(text.slice(0, 2 * most + 2));
+  return letters.length <= most ? text : `${letters.slice(0, most - 1).join("")}…`;
+}
+
 /** The width of a name in Latin letters. Those of East Asian scripts are twice as wide. */
 export const lettersWide = (name: string): number =>
   Array.from(name).length +

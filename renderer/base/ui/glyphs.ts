@@ -2,14 +2,17 @@
  * The shapes of the signs, as paths around a centre. Each operation has its own shape, so that colour is never the only
  * difference.
  */
+import { cross, onCircle, type Path, type Point } from "../../../shared/pictures/drawing/shapes.ts";
 import type { EventOperation } from "../../../shared/trace/event.ts";
 
 type Pen = Pick<Path2D, "moveTo" | "lineTo" | "closePath" | "arc" | "rect">;
 
-function polygon(pen: Pen, points: readonly (readonly [number, number])[]): void {
+export function tracePath(pen: Pen, { points, isClosed }: Pick<Path, "points" | "isClosed">): void {
   points.forEach(([x, y], index) => (index === 0 ? pen.moveTo(x, y) : pen.lineTo(x, y)));
-  pen.closePath();
+  if (isClosed === true) pen.closePath();
 }
+
+const polygon = (pen: Pen, points: readonly Point[]): void => tracePath(pen, { points, isClosed: true });
 
 /** All shapes have about the same area, so that none looks more important. */
 export function traceGlyph(pen: Pen, op: EventOperation, x: number, y: number, radius: number): void {
@@ -42,10 +45,7 @@ export function traceGlyph(pen: Pen, op: EventOperation, x: number, y: number, r
     case "consensus":
       return polygon(
         pen,
-        [0, 1, 2, 3, 4, 5].map((corner) => {
-          const angle = (corner * Math.PI) / 3;
-          return [x + r * 1.02 * Math.cos(angle), y + r * 1.02 * Math.sin(angle)];
-        }),
+        [0, 1, 2, 3, 4, 5].map((corner) => onCircle([x, y], r * 1.02, 1 / 4 + corner / 6)),
       );
     case "lab":
       return polygon(pen, [
@@ -58,20 +58,9 @@ export function traceGlyph(pen: Pen, op: EventOperation, x: number, y: number, r
   }
 }
 
-export function traceArrowHead(pen: Pen, x: number, y: number, angle: number, length: number): void {
-  const spread = 0.42;
-  pen.moveTo(x, y);
-  pen.lineTo(x - length * Math.cos(angle - spread), y - length * Math.sin(angle - spread));
-  pen.lineTo(x - length * Math.cos(angle + spread), y - length * Math.sin(angle + spread));
-  pen.closePath();
-}
-
 /** ✕ */
 export function traceCross(pen: Pen, x: number, y: number, r: number): void {
-  pen.moveTo(x - r, y - r);
-  pen.lineTo(x + r, y + r);
-  pen.moveTo(x + r, y - r);
-  pen.lineTo(x - r, y + r);
+  for (const line of cross([x, y], r)) tracePath(pen, line);
 }
 
 /** A skull: cranium and jaw in `ink`, the eyes in `eyes`. */

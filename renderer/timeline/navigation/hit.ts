@@ -4,6 +4,7 @@ import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { type Layout, rowAt, scrollBarPx } from "../lanes/layout.ts";
 import type { Flag } from "../flags.ts";
 import type { Arrow, Dot, Scene } from "../scene.ts";
+import { distanceToSegment } from "../../../shared/pictures/drawing/shapes.ts";
 
 export type Hit =
   | { readonly kind: "mark"; readonly mark: Dot }
@@ -33,7 +34,7 @@ export function hitAt(scene: Scene, layout: Layout, x: number, y: number, reach:
   if (mark !== null) return { kind: "mark", mark };
   const arrow = nearest(scene.arrows, reach * 0.6, (each) => {
     const toCross = each.kind === "lost" ? Math.hypot(each.x2 - x, each.y2 - y) * 0.5 : Infinity;
-    return Math.min(toCross, distanceToSegment(x, y, each));
+    return Math.min(toCross, distanceToSegment([x, y], [each.x1, each.y1], [each.x2, each.y2]));
   });
   return arrow === null ? columnAt(scene, x, y) : { kind: "arrow", arrow };
 }
@@ -68,18 +69,6 @@ function nearest<Item>(items: readonly Item[], reach: number, distanceOf: (item:
     if (distance < best) [found, best] = [item, distance];
   }
   return found;
-}
-
-export function distanceToSegment(
-  x: number,
-  y: number,
-  segment: Pick<Arrow, "x1" | "y1" | "x2" | "y2">,
-): number {
-  const { x1, y1, x2, y2 } = segment;
-  const [dx, dy] = [x2 - x1, y2 - y1];
-  const squared = dx * dx + dy * dy;
-  const share = squared === 0 ? 0 : Math.min(1, Math.max(0, ((x - x1) * dx + (y - y1) * dy) / squared));
-  return Math.hypot(x - (x1 + share * dx), y - (y1 + share * dy));
 }
 
 /**

@@ -5,8 +5,7 @@ import { traceCross } from "../../base/ui/glyphs.ts";
 import { setStroke, type Pen } from "./canvas.ts";
 import { pxAt } from "../navigation/view.ts";
 import type { Picture } from "./picture.ts";
-
-type Point = readonly [x: number, y: number];
+import type { Point } from "../../../shared/pictures/drawing/shapes.ts";
 
 /** Crosses that would cover each other are painted once. */
 export function paintCrosses({ ctx, tokens }: Pen, points: readonly Point[], radius: number): void {

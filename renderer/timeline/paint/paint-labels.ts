@@ -21,6 +21,7 @@ import { describeFailure, writtenText } from "../../../shared/trace/written.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
 import type { Picture } from "./picture.ts";
 import { readerFor, readerOf } from "../../../shared/kinds/readers.ts";
+import { ellipsise } from "../../../shared/text/abbreviate.ts";
 
 export interface ClockPart {
   readonly text: string;
@@ -82,8 +83,7 @@ export function shortName(event: RecordedEvent, eventLog?: EventLog): string {
   return name === "event" || isRequest(event) ? shortened(said) : `${name} ${shortened(said)}`;
 }
 
-const shortened = (phrase: string, most = textMax) =>
-  phrase.length > most ? `${phrase.slice(0, most - 1)}…` : phrase;
+const shortened = (phrase: string, most = textMax) => ellipsise(phrase, most);
 
 /**
  * The clock of an event. For events that the application stamped, it is the application's clock, which counts as in

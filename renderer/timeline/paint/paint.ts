@@ -5,7 +5,7 @@ import { paintCuts } from "./paint-cuts.ts";
 import { faultStripsOf, paintFaultStrips } from "./paint-faults.ts";
 import { paintReceivers } from "./paint-losses.ts";
 import { paintGutter } from "./paint-gutter.ts";
-import { traceArrowHead, traceCross, traceGlyph } from "../../base/ui/glyphs.ts";
+import { traceCross, traceGlyph, tracePath } from "../../base/ui/glyphs.ts";
 import { paintAxis, paintBreaks, paintClocksFrom, paintFlags, paintGrid, paintPoles } from "./paint-frame.ts";
 import { isOneStep, paintLabels } from "./paint-labels.ts";
 import { paintCone, paintConeLanes, paintConeLabels } from "./paint-cone.ts";
@@ -16,6 +16,7 @@ import { guessedMessage } from "../../../shared/trace/imported.ts";
 import { paintFailures } from "./paint-failures.ts";
 import { paintRoles } from "./paint-roles.ts";
 import type { Picture } from "./picture.ts";
+import { arrowhead, type Point, towards } from "../../../shared/pictures/drawing/shapes.ts";
 
 const dimmed = 0.28;
 
@@ -83,25 +84,24 @@ function paintArrows({ ctx, scene, tokens, radius, selection }: Picture): void {
 
 function paintArrow({ ctx, tokens }: Pen, arrow: Arrow, radius: number, headPx: number): void {
   const { x1, y1, x2, y2, kind } = arrow;
-  const angle = Math.atan2(y2 - y1, x2 - x1);
   const length = Math.hypot(x2 - x1, y2 - y1);
   const tip = kind === "lost" || kind === "open" ? 0 : radius * 1.05;
   if (length < 2 && y1 === y2) return;
   ctx.strokeStyle = ctx.fillStyle = arrow.isMarked ? tokens.accent : tokens[arrow.op];
   const isDashed = kind === "again" || guessedMessage(arrow.event) !== null;
   ctx.setLineDash(isDashed ? [radius, radius * 0.7] : kind === "open" ? [2, 3] : []);
+  // A message that a node sent to itself is an arc, which arrives from above.
+  const from: Point = y1 === y2 ? [x2, y2 - radius * 4] : [x1, y1];
+  const end = towards([x2, y2], from, tip);
   ctx.beginPath();
   ctx.moveTo(x1, y1);
-  // A message that a node sent to itself is an arc.
-  if (y1 === y2) ctx.bezierCurveTo(x1, y1 - radius * 4, x2, y2 - radius * 4, x2, y2 - tip);
-  else ctx.lineTo(x2 - Math.cos(angle) * tip, y2 - Math.sin(angle) * tip);
+  if (y1 === y2) ctx.bezierCurveTo(x1, from[1], ...from, ...end);
+  else ctx.lineTo(...end);
   ctx.stroke();
   if (kind === "arrived" || kind === "again") {
-    const heading = y1 === y2 ? Math.PI / 2 : angle;
-    const at = { x: x2 - Math.cos(heading) * tip, y: y2 - Math.sin(heading) * tip };
     ctx.setLineDash([]);
     ctx.beginPath();
-    traceArrowHead(ctx, at.x, at.y, heading, headPx);
+    tracePath(ctx, arrowhead(from, end, headPx * 0.91));
     if (kind === "arrived") ctx.fill();
     else ctx.stroke();
   } else if (kind === "lost") {

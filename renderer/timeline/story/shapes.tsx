@@ -8,6 +8,7 @@ import {
   type Measure,
   type Shape,
 } from "../../../shared/pictures/drawing/shapes.ts";
+import { pathOf } from "../../../shared/pictures/drawing/path.ts";
 import type { TimelineTokens } from "../paint/tokens.ts";
 
 const colourOf = (token: string | undefined) => (token === undefined ? "none" : `var(--lc-${token})`);
@@ -23,14 +24,6 @@ const lookOf = ({ fill, stroke, width, dash, opacity, target }: Shape) => ({
 });
 
 type Outline = Extract<Shape, { kind: "path" | "circle" }>;
-
-function dataOf(shape: Outline): string {
-  if (shape.kind === "path")
-    return `M${shape.points.map(([x, y]) => `${round(x)} ${round(y)}`).join("L")}${shape.isClosed === true ? "Z" : ""}`;
-  const radius = round(shape.radius);
-  const half = (way: number) => `a${radius} ${radius} 0 0 1 ${way * 2 * radius} 0`;
-  return `M${round(shape.centre[0] - radius)} ${round(shape.centre[1])}${half(1)}${half(-1)}`;
-}
 
 function elementOf(shapes: readonly Shape[], key: string): ReactNode {
   const shape = shapes[0]!;
@@ -50,7 +43,7 @@ function elementOf(shapes: readonly Shape[], key: string): ReactNode {
     );
   }
   if (shape.kind !== "text")
-    return <path key={key} {...lookOf(shape)} d={(shapes as readonly Outline[]).map(dataOf).join("")} />;
+    return <path key={key} {...lookOf(shape)} d={(shapes as readonly Outline[]).map(pathOf).join("")} />;
   const { at, font, halo, text } = shape;
   return (
     <text

@@ -1,6 +1,6 @@
 /** Makes the sheet of a view: its shapes as they are, between its title and the sentences that the window has around it. */
 import { type Measure, moved, type Shape } from "../../../shared/pictures/drawing/shapes.ts";
-import { heightOf, paragraph, wrap } from "../../../shared/pictures/drawing/wrap.ts";
+import { heightOf, paragraph, wrap } from "../../../shared/pictures/drawing/text.ts";
 import { type Sheet, sheetOf } from "../../../shared/pictures/handouts/sheet.ts";
 
 export interface Drawing {

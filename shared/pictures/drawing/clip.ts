@@ -1,5 +1,14 @@
 /** Clipping: the part of a shape that lies in a box. */
-import { around, between, type Box, contains, overlaps, type Point, type Shape } from "./shapes.ts";
+import {
+  around,
+  between,
+  type Box,
+  contains,
+  overlaps,
+  type Path,
+  type Point,
+  type Shape,
+} from "./shapes.ts";
 
 /** For each edge of a box: how far a point lies on its inner side. */
 type Depth = (point: Point) => number;
@@ -29,7 +38,7 @@ function piecesOf(points: readonly Point[], depth: Depth): Point[][] {
 const closed = (points: readonly Point[]): Point[] => [...points, ...points.slice(0, 1)];
 
 /** Area and line are cut apart, so that no line runs along the box (Sutherland and Hodgman's clipping). */
-function clippedPath({ fill, stroke, ...path }: Extract<Shape, { kind: "path" }>, box: Box): Shape[] {
+function clippedPath({ fill, stroke, ...path }: Path, box: Box): Shape[] {
   let area = path.points;
   let lines = [path.isClosed === true ? closed(path.points) : path.points];
   for (const depth of depthsIn(box)) {

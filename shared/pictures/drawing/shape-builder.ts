@@ -1,6 +1,6 @@
 /** ShapeBuilder: collects the shapes of a figure in layers, with the words and arrows that all figures need. */
 import {
-  arrowAlong,
+  arrowhead,
   type Font,
   horizontalLine,
   type Measure,
@@ -8,8 +8,9 @@ import {
   type Shape,
   type Target,
   targetOf,
+  towards,
 } from "./shapes.ts";
-import { heightOf, wrap } from "./wrap.ts";
+import { heightOfLines, textBlock, type TextRun, widest, wrap } from "./text.ts";
 
 export const fonts = {
   small: { size: 20, weight: 500 },
@@ -20,27 +21,23 @@ export const fonts = {
   loudest: { size: 32, weight: 700 },
 } as const satisfies Record<string, Font>;
 
-export interface TextRun {
-  readonly text: string;
-  readonly font: Font;
-  readonly fill: string;
-  readonly halo?: string;
-}
-
-/** The event that a click selects. */
-type Aim = { readonly id: number };
+/** The event that a click selects, or its id. */
+type Aim = { readonly id: number } | number;
 
 interface Placing {
-  /** The part of the words that is at the given place. As a number, from 0 at the left to 1. */
-  readonly align?: "left" | "centre" | "right" | number;
+  /** The part of the text that is at the given point. By default, that is the middle of its left edge. */
+  readonly align?: "left" | "centre" | "right";
+  readonly valign?: "top" | "middle" | "bottom";
+  /** Breaks the text into lines of this width. */
+  readonly width?: number;
   readonly event?: Aim | undefined;
 }
 
-const shares = { left: 0, centre: 0.5, right: 1 };
+const shares = { left: 0, centre: 0.5, right: 1, top: 0, middle: 0.5, bottom: 1 };
 
 /** Makes a shape clickable. */
 export const aimedAt = (event: Aim | undefined): { readonly target?: Target } =>
-  event === undefined ? {} : { target: targetOf(event.id) };
+  event === undefined ? {} : { target: targetOf(typeof event === "number" ? event : event.id) };
 
 export class ShapeBuilder {
   readonly width: number;
@@ -69,13 +66,16 @@ export class ShapeBuilder {
   }
 
   widest(lines: readonly Pick<TextRun, "text" | "font">[]): number {
-    return Math.max(0, ...lines.map((line) => this.widthOf(line)));
+    return widest(lines, this.measure);
   }
 
-  /** One line, with its middle at the height of the point. */
-  write(label: TextRun, [x, y]: Point, { align = "left", event }: Placing = {}): void {
-    const left = x - this.widthOf(label) * (typeof align === "number" ? align : shares[align]);
-    this.texts.push({ kind: "text", at: [left, y], ...label, ...aimedAt(event) });
+  /** Writes one line, or several below each other. */
+  write(text: TextRun | readonly TextRun[], [x, y]: Point, placing: Placing = {}): void {
+    const { align = "left", valign = "middle", width, event } = placing;
+    const runs = [text].flat().map((run) => ({ ...run, ...aimedAt(event) }));
+    const lines = width === undefined ? runs : this.wrapped(runs, width);
+    const top = y - heightOfLines(lines) * shares[valign];
+    this.texts.push(...textBlock(lines, top, (line) => x - this.widthOf(line) * shares[align]));
   }
 
   /** Breaks the words into lines of this width. */
@@ -85,34 +85,26 @@ export class ShapeBuilder {
     );
   }
 
-  /** Lines below each other. `share` tells which part of them is at the point: 0 is their top, 1 their bottom. */
-  writeAll(lines: readonly TextRun[], [x, y]: Point, share: number, placing: Placing = {}): void {
-    let top = y - heightOfLines(lines) * share;
-    for (const line of lines) {
-      const height = heightOfLines([line]);
-      this.write(line, [x, top + height / 2], placing);
-      top += height;
-    }
-  }
-
   /** Says why there is nothing to draw. */
   note(text: string): void {
     const lines = this.wrapped([{ text, font: fonts.note, fill: "text-3" }], this.width - 2 * this.margin);
-    this.writeAll(lines, [this.width / 2, this.height / 2], 0.5, { align: "centre" });
+    this.write(lines, [this.width / 2, this.height / 2], { align: "centre" });
   }
 
-  /** A line through the points, with a head at the last one. */
+  /** A line through the points, with a head at the last one. The last segment must be longer than the head. */
   arrow(points: readonly Point[], colour: string, width: number, event?: Aim): void {
-    this.lines.push(...arrowAlong(points, colour, width, aimedAt(event)));
+    const from = points.at(-2)!;
+    const tip = points.at(-1)!;
+    const headLength = 7 + width * 2.2;
+    const shaft = [...points.slice(0, -1), towards(tip, from, headLength)];
+    this.lines.push(
+      { kind: "path", points: shaft, stroke: colour, width, ...aimedAt(event) },
+      arrowhead(from, tip, headLength, { fill: colour, ...aimedAt(event) }),
+    );
   }
 
   rule(left: number, right: number, y: number, stroke = "line", width = 2): void {
     this.back.push(horizontalLine(left, right, y, { stroke, width }));
-  }
-
-  /** `y` is the middle of the lines. `align`: 0 when `x` is their left edge, 0.5 their middle, 1 their right edge. */
-  writeLines(lines: readonly TextRun[], [x, y]: Point, align: number, id?: number): void {
-    this.writeAll(lines, [x, y], 0.5, { align, event: id === undefined ? undefined : { id } });
   }
 
   /** What belongs to the selected event gets a glow behind it. */
@@ -125,6 +117,3 @@ export class ShapeBuilder {
     return { layers: [this.back, glow, this.lines, this.marks, this.texts], missing: this.missing };
   }
 }
-
-export const heightOfLines = (lines: readonly TextRun[]): number =>
-  lines.reduce((sum, { text, font }) => sum + heightOf([text], font), 0);

@@ -21,7 +21,7 @@ export type Target =
   | { readonly kind: "key"; readonly key: string }
   | { readonly kind: "note"; readonly id: string };
 
-interface Look {
+export interface Look {
   readonly fill?: string;
   readonly stroke?: string;
   readonly width?: number;
@@ -54,6 +54,8 @@ export type Shape = Look &
         readonly room?: number;
       }
   );
+
+export type Path = Extract<Shape, { kind: "path" }>;
 
 /** The width of a text in pixels. */
 export type Measure = (text: string, font: Font) => number;
@@ -112,19 +114,37 @@ export const between = (a: Point, b: Point, share: number): Point => [
   a[1] + (b[1] - a[1]) * share,
 ];
 
+export const clamp = (value: number, low: number, high: number): number =>
+  Math.max(low, Math.min(high, value));
+
+export const distance = (a: Point, b: Point): number => Math.hypot(b[0] - a[0], b[1] - a[1]);
+
+export const distanceToBox = ({ left, top, right, bottom }: Box, [x, y]: Point): number =>
+  Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom));
+
+/** The point that is `length` pixels from `a`, in the direction of `b`. */
+export const towards = (a: Point, b: Point, length: number): Point =>
+  between(a, b, length / (distance(a, b) || 1));
+
+/** The point on a circle at a share of a full turn, clockwise from the top. */
+export const onCircle = ([x, y]: Point, radius: number, turn: number): Point => [
+  x + radius * Math.sin(turn * 2 * Math.PI),
+  y - radius * Math.cos(turn * 2 * Math.PI),
+];
+
 export const segmentsOf = (points: readonly Point[]): Segment[] =>
   points.slice(1).map((end, index) => [points[index]!, end]);
 
-/** The distance of a point from the line through these points. */
-export function distanceToLine([x, y]: Point, points: readonly Point[]): number {
-  const distances = segmentsOf(points).map(([[x1, y1], [x2, y2]]) => {
-    const dx = x2 - x1;
-    const dy = y2 - y1;
-    const share = Math.max(0, Math.min(1, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1)));
-    return Math.hypot(x1 + share * dx - x, y1 + share * dy - y);
-  });
-  return Math.min(...distances);
+export function distanceToSegment([x, y]: Point, [x1, y1]: Point, [x2, y2]: Point): number {
+  const dx = x2 - x1;
+  const dy = y2 - y1;
+  const share = clamp(((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1), 0, 1);
+  return Math.hypot(x1 + share * dx - x, y1 + share * dy - y);
 }
+
+/** The distance of a point from the line through these points. */
+export const distanceToLine = (point: Point, points: readonly Point[]): number =>
+  Math.min(...segmentsOf(points).map(([from, to]) => distanceToSegment(point, from, to)));
 
 export const horizontalLine = (left: number, right: number, y: number, look: Look): Shape => ({
   kind: "path",
@@ -138,33 +158,19 @@ export const verticalLine = (x: number, top: number, bottom: number, look: Look)
   ...look,
 });
 
-/** `neck`: the middle of its base. `spread`: half of its width, as a share of its length. */
-export function arrowhead(neck: Point, tip: Point, spread: number, look: Look): Shape {
-  const dx = (tip[1] - neck[1]) * spread;
-  const dy = (neck[0] - tip[0]) * spread;
+/** Half of an arrowhead's width, as a share of its length. */
+const arrowheadSpread = 0.45;
+
+/** The head of an arrow that comes from the direction of `from`. */
+export function arrowhead(from: Point, tip: Point, length: number, look: Look = {}): Path {
+  const neck = towards(tip, from, length);
+  const dx = (tip[1] - neck[1]) * arrowheadSpread;
+  const dy = (neck[0] - tip[0]) * arrowheadSpread;
   const points: Point[] = [tip, [neck[0] + dx, neck[1] + dy], [neck[0] - dx, neck[1] - dy]];
   return { kind: "path", points, isClosed: true, ...look };
 }
 
-const arrowheadLength = (lineWidth: number): number => 7 + lineWidth * 2.2;
-
-/** A line through the points, with a head at the last one. The last segment must be longer than the head. */
-export function arrowAlong(
-  points: readonly Point[],
-  colour: string,
-  width: number,
-  look: Look = {},
-): Shape[] {
-  const from = points.at(-2)!;
-  const tip = points.at(-1)!;
-  const neck = between(tip, from, arrowheadLength(width) / Math.hypot(tip[0] - from[0], tip[1] - from[1]));
-  return [
-    { kind: "path", points: [...points.slice(0, -1), neck], stroke: colour, width, ...look },
-    arrowhead(neck, tip, 0.45, { fill: colour, ...look }),
-  ];
-}
-
-export function cross([x, y]: Point, radius: number, look: Look): Shape[] {
+export function cross([x, y]: Point, radius: number, look: Look = {}): Path[] {
   return [radius, -radius].map((rise) => ({
     kind: "path",
     points: [

@@ -1,9 +1,10 @@
 /** Writes the shapes of a sheet as SVG. This module brings no fonts with it, so an exported page can have it. */
 import { baselineOf, type Font, haloOf, type Measure, type Shape } from "../drawing/shapes.ts";
 import { markupOf } from "../../text/escape.ts";
-import { pathOf } from "./path.ts";
+import { pathOf } from "../drawing/path.ts";
 import { colourOf, type Style } from "./press.ts";
-import type { Sheet, Text } from "./sheet.ts";
+import type { Text } from "../drawing/text.ts";
+import type { Sheet } from "./sheet.ts";
 import { type Attributes, element, svgFile, textElement } from "./svg.ts";
 
 /** The fonts in which the texts of an SVG are set. */

@@ -12,8 +12,6 @@ export interface Sheet {
   readonly shapes: readonly Shape[];
 }
 
-export type Text = Extract<Shape, { kind: "text" }>;
-
 export const pointsPerCm = 72 / 2.54;
 /** Shapes are cut this far outside of their sheet, where nobody sees the cut. TeX cannot count to far places. */
 const bleed = 100;

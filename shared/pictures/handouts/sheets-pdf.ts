@@ -3,10 +3,11 @@ import { PDFDocument } from "pdfkit";
 import { toBytes } from "pdfkit/output";
 import { baselineOf, haloOf, type Shape } from "../drawing/shapes.ts";
 import { facesOf } from "./fonts.ts";
-import { pathOf } from "./path.ts";
+import { pathOf } from "../drawing/path.ts";
 import { colourOf, type Press } from "./press.ts";
 import { outlinedSvg } from "./sheet-svg.ts";
-import type { Sheet, Text } from "./sheet.ts";
+import type { Text } from "../drawing/text.ts";
+import type { Sheet } from "./sheet.ts";
 import type { Run, Typesetter } from "./typesetter.ts";
 
 /** In points. Presentation programs make their slides 7.5 inches high. */

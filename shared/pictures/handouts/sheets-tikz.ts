@@ -5,7 +5,8 @@
 import { quotedList } from "../../text/listed.ts";
 import { baselineOf, type Measure, type Point, type Shape } from "../drawing/shapes.ts";
 import { colourOf, type Style } from "./press.ts";
-import { legibleScale, pointsPerCm, type Sheet, smallTextNotes, type Text } from "./sheet.ts";
+import type { Text } from "../drawing/text.ts";
+import { legibleScale, pointsPerCm, type Sheet, smallTextNotes } from "./sheet.ts";
 import { printable, texOf, unprintableIn } from "./tex.ts";
 
 /** The text of an `article` is 12.1 cm wide, and 550 points high. */

@@ -1,6 +1,6 @@
 /** The elements of SVG files, written so that programs other than browsers read them too. */
 import { markupOf } from "../../text/escape.ts";
-import { short } from "./path.ts";
+import { short } from "../drawing/path.ts";
 
 /** An attribute that is false is left out. */
 export type Attributes = Readonly<Record<string, string | number | false>>;

@@ -6,7 +6,7 @@ import type { Font as FontFile } from "fontkit/core";
 import type { Font, Measure } from "../drawing/shapes.ts";
 import { escapeLine } from "../../text/escape.ts";
 import { facesOf } from "./fonts.ts";
-import { short } from "./path.ts";
+import { short } from "../drawing/path.ts";
 import type { Press } from "./press.ts";
 
 /** Letters in a row that have the same font. */

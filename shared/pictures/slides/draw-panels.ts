@@ -3,7 +3,7 @@ import type { NodeId } from "../../ids.ts";
 import { type Box, type Measure, moved, type Shape } from "../drawing/shapes.ts";
 import { movedHandle, nameHandles } from "./handles.ts";
 import { type Canvas, type Drawn, margin, type Panel, sizeMin } from "./types.ts";
-import { paragraph, wrap } from "../drawing/wrap.ts";
+import { paragraph, wrap } from "../drawing/text.ts";
 
 const [nameFont, reasonFont] = [
   { size: 22, weight: 700 },

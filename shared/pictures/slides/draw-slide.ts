@@ -1,9 +1,9 @@
 /** Draws one slide: the title of its deck, a dot for each slide, the headline, and below it the figures or choices. */
 import type { NodeId } from "../../ids.ts";
-import { type Box, type Measure, type Point, type Shape } from "../drawing/shapes.ts";
+import { type Box, clamp, type Measure, type Point, type Shape } from "../drawing/shapes.ts";
 import { drawPanels } from "./draw-panels.ts";
 import { type Canvas, type Deck, type Drawn, margin, sizeMin, type Slide } from "./types.ts";
-import { heightOf, paragraph, wrap, wrapHeadline } from "../drawing/wrap.ts";
+import { centredText, heightOf, paragraph, textAt, wrap, wrapHeadline } from "../drawing/text.ts";
 
 /** What the person has done. */
 export interface Doing {
@@ -28,7 +28,7 @@ export const slideSize = { width: 1024, height: 768 } as const;
 export function sizeFor(width: number, height: number): Pick<Canvas, "width" | "height"> {
   const ratio = width / height;
   if (ratio < 0.9) return { width: 720, height: Math.round(Math.min(1200, 720 / ratio)) };
-  return { width: Math.round(Math.min(1400, Math.max(1024, 768 * ratio))), height: 768 };
+  return { ...slideSize, width: Math.round(clamp(slideSize.height * ratio, slideSize.width, 1400)) };
 }
 
 /** The headline and the text of a slide. `top`: where the headline ends. `below`: where the picture may begin. */
@@ -124,7 +124,7 @@ function head(deck: Deck, index: number, { width, measure }: Canvas, { chosen = 
   const dotsWidth = count > dotsMax ? measure(counted, font) : count * dotPitch;
   const dots: Shape[] =
     count > dotsMax
-      ? [{ kind: "text", at: [width - margin - dotsWidth, y], text: counted, font, fill: "text-3" }]
+      ? [textAt([width - margin - dotsWidth, y], { text: counted, font, fill: "text-3" })]
       : dotsOf(deck, width).map((centre, place) => ({
           kind: "circle",
           centre,
@@ -142,8 +142,8 @@ function head(deck: Deck, index: number, { width, measure }: Canvas, { chosen = 
   const title = caption === shown || first === undefined ? null : rest.length > 0 ? `${first}…` : first;
   return [
     ...dots,
-    ...(beat === null ? [] : [{ kind: "text", at: [margin, y], text: beat, font: beatFont, fill } as const]),
-    ...(title === null ? [] : [{ kind: "text", at: [left, y], text: title, font, fill: "text-3" } as const]),
+    ...(beat === null ? [] : [textAt([margin, y], { text: beat, font: beatFont, fill })]),
+    ...(title === null ? [] : [textAt([left, y], { text: title, font, fill: "text-3" })]),
   ];
 }
 
@@ -192,13 +192,7 @@ function drawChoices({ choices }: Deck, boxes: readonly Box[], measure: Measure,
       [{ kind: "box", box, radius: 12, ...look }],
       [{ kind: "circle", centre: [box.left + 46, y], radius: 23, fill: isChosen ? "accent" : "text-3" }],
       [
-        {
-          kind: "text",
-          at: [box.left + 46 - measure(number, font) / 2, y],
-          text: number,
-          font,
-          fill: "on-accent",
-        },
+        centredText([box.left + 46, y], { text: number, font, fill: "on-accent" }, measure),
         ...paragraph(lines, box.left + 92, y - heightOf(lines, font) / 2, font, "text"),
       ],
     ];

@@ -1,6 +1,6 @@
 /** The words of a story. They are those of the user: "write milk", "read: v0", "timed out". */
 import { oncePer } from "../../memoise.ts";
-import { Abbreviations } from "../../text/abbreviate.ts";
+import { Abbreviations, ellipsise } from "../../text/abbreviate.ts";
 import { listed } from "../../text/listed.ts";
 import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
@@ -13,10 +13,8 @@ import { messageStyleOf } from "../../kinds/messages.ts";
 const valueMax = 18;
 const labelMax = 32;
 
-export const shortened = (label: string, most: number): string => {
-  const line = label.replaceAll(/\s+/g, " ");
-  return line.length > most ? `${line.slice(0, most - 1).toWellFormed()}…` : line;
-};
+export const shortened = (label: string, most: number): string =>
+  ellipsise(label.replaceAll(/\s+/g, " "), most);
 
 /** Breaks a sentence into lines of about so many letters. */
 export const inLines = (sentence: string, most: number): string[] =>

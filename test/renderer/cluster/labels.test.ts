@@ -1,6 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { clipped, distanceTo, overlap, placeLabels } from "../../../renderer/cluster/labels.ts";
+import { ellipsise } from "../../../shared/text/abbreviate.ts";
+import { distanceTo, overlap, placeLabels } from "../../../renderer/cluster/labels.ts";
 
 const bounds = { x: 150, y: 100, width: 300, height: 200 };
 const down = { x: 0, y: 1 };
@@ -36,7 +37,7 @@ describe("labels", () => {
   });
 
   it("cut a long text between characters", () => {
-    expect(clipped("milk", 4)).toBe("milk");
-    expect(clipped("🥛🥛🥛🥛🥛", 4)).toBe("🥛🥛🥛…");
+    expect(ellipsise("milk", 4)).toBe("milk");
+    expect(ellipsise("🥛🥛🥛🥛🥛", 4)).toBe("🥛🥛🥛…");
   });
 });

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { eventOf, distanceToSegment, hitAt } from "../../../renderer/timeline/navigation/hit.ts";
+import { eventOf, hitAt } from "../../../renderer/timeline/navigation/hit.ts";
+import { distanceToSegment } from "../../../shared/pictures/drawing/shapes.ts";
 import { cutBetween, layoutLanes, partitionIn, rowAt } from "../../../renderer/timeline/lanes/layout.ts";
 import { orderLanes } from "../../../shared/trace/sides.ts";
 import { besideOf, stepFrom, viewAround } from "../../../renderer/timeline/navigation/navigate.ts";
@@ -251,10 +252,9 @@ describe("the pointer", () => {
   });
 
   it("measures the distance to a stretch, not to its line", () => {
-    const segment = { x1: 0, y1: 0, x2: 10, y2: 0 };
-    expect(distanceToSegment(5, 3, segment)).toBe(3);
-    expect(distanceToSegment(14, 3, segment)).toBe(5);
-    expect(distanceToSegment(3, 4, { x1: 0, y1: 0, x2: 0, y2: 0 })).toBe(5);
+    expect(distanceToSegment([5, 3], [0, 0], [10, 0])).toBe(3);
+    expect(distanceToSegment([14, 3], [0, 0], [10, 0])).toBe(5);
+    expect(distanceToSegment([3, 4], [0, 0], [0, 0])).toBe(5);
   });
 });
 

@@ -150,7 +150,7 @@ it("a slide has the cone of its selected event", async () => {
     await page.keyboard.press("PageDown");
     await page.locator(`[data-slide="${slide}"]`).waitFor();
   }
-  await page.locator('[data-slide] path[data-target*="event"][d*="a"]').last().dispatchEvent("click");
+  await page.locator('[data-slide] path[data-target*="event"][d*="A"]').last().dispatchEvent("click");
   await expectSaved("slide", "this slide", page.locator("[data-slide] > svg"), ["past"]);
 });
 

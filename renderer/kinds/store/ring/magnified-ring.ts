@@ -2,7 +2,7 @@
 import type { Size } from "../../../base/ui/use-size.ts";
 import { onCircle } from "../../../cluster/geometry.ts";
 import { coarse, type WalkStep, turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
-import { spread } from "../../../../shared/pictures/story/picture/spread.ts";
+import { spread } from "../../../../shared/pictures/drawing/spread.ts";
 import { memoise } from "../../../../shared/memoise.ts";
 import type { RingSubject } from "./subject.ts";
 import {

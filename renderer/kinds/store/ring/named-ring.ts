@@ -2,7 +2,7 @@
 import type { Size } from "../../../base/ui/use-size.ts";
 import { onCircle } from "../../../cluster/geometry.ts";
 import { turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
-import { warpFor } from "../../../../shared/pictures/story/picture/spread.ts";
+import { warpFor } from "../../../../shared/pictures/drawing/spread.ts";
 import type { RingSubject } from "./subject.ts";
 import {
   ahead,

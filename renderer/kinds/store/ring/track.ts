@@ -1,6 +1,7 @@
 /** What is drawn along a circle, for the ring itself and for the lens: arcs, discs, the walk and notes. */
 import { onCircle, type Point } from "../../../cluster/geometry.ts";
-import { clipped, type Disc } from "../../../cluster/labels.ts";
+import { ellipsise, abbreviate } from "../../../../shared/text/abbreviate.ts";
+import type { Disc } from "../../../cluster/labels.ts";
 import {
   type Arc,
   arcsOf,
@@ -8,7 +9,6 @@ import {
   type WalkStep,
   turnOf,
 } from "../../../../shared/kinds/store/ring/arcs.ts";
-import { abbreviate } from "../../../../shared/text/abbreviate.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
 
 export interface Band extends Arc {
@@ -107,7 +107,7 @@ export function walkNotes(
 
 const notedMovesMax = 3;
 
-const owning = (node: string) => `${clipped(node, 10)}’s`;
+const owning = (node: string) => `${ellipsise(node, 10)}’s`;
 
 export function changeNotes(
   { change }: ChangeTopic,

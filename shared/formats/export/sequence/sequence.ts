@@ -1,6 +1,6 @@
 /** The statements of a sequence diagram, for Mermaid and PlantUML. */
 import type { NodeId } from "../../../ids.ts";
-import { wrap } from "../../../pictures/drawing/wrap.ts";
+import { wrap } from "../../../pictures/drawing/text.ts";
 import { escapeLine } from "../../../text/escape.ts";
 import { cutSentence } from "../../../pictures/part/left-out.ts";
 import {

@@ -87,7 +87,7 @@ function drawKey(builder: RaftBuilder, text: string, left: number, y: number): v
   const start = builder.width - builder.margin - builder.widest(lines);
   if (start - 70 < left) return;
   builder.rule(start - 56, start - 14, y, "faint", 5);
-  builder.writeLines(lines, [start, y], 0);
+  builder.write(lines, [start, y]);
 }
 
 const describeRow = ({ name, chips }: ChipRow): string =>

@@ -7,7 +7,7 @@ import { type Actor, castOf, noGroup, roleColour } from "./raft/cast.ts";
 import { drawTable, footHeight, type Grid, headHeight } from "./raft/draw-cells.ts";
 import { drawMessage, drawNotes, hasRoomAlong, listOf, type Stage } from "./raft/draw-notes.ts";
 import { describeCell, type LogTable, logTableOf } from "./raft/log-table.ts";
-import { heightOfLines } from "../../../pictures/drawing/shape-builder.ts";
+import { heightOfLines } from "../../../pictures/drawing/text.ts";
 import { RaftBuilder } from "./raft/builder.ts";
 import { type Remark, remarksOf, describeRemark, spoken, withOutcome } from "./raft/remarks.ts";
 
@@ -79,7 +79,7 @@ function drawNodes(builder: RaftBuilder, { cast, roles }: Logs, { discs, grid }:
       font: builder.font(23, actor.isLeader && index === 0 ? 700 : 500),
     }));
     builder.node(actor, discs[row]!);
-    builder.writeLines(lines, [discs[row]!.right + 16, grid.rows[row]!], 0, actor.event);
+    builder.write(lines, [discs[row]!.right + 16, grid.rows[row]!], { event: actor.event });
   }
 }
 

@@ -5,7 +5,8 @@ import type { MerkleOptions } from "../scenario/schema/figures.ts";
 import type { Box, Point } from "../../../pictures/drawing/shapes.ts";
 import type { Shot } from "../../../pictures/slides/shot.ts";
 import type { Figure } from "../../../pictures/slides/types.ts";
-import { fonts, type ShapeBuilder, type TextRun } from "../../../pictures/drawing/shape-builder.ts";
+import { fonts, type ShapeBuilder } from "../../../pictures/drawing/shape-builder.ts";
+import type { TextRun } from "../../../pictures/drawing/text.ts";
 import { type Comparison, comparisonOf, type TreeNode } from "./merkle/comparison.ts";
 import { cardHeight, drawCard } from "./merkle/draw-card.ts";
 import { drawClosed, drawLevels, drawRoot, placesOf } from "./merkle/draw-tree.ts";
@@ -67,21 +68,20 @@ function drawExplanation(builder: ShapeBuilder, comparison: Comparison, room: Bo
   const verdict = levels[0]?.[0]?.verdict ?? "open";
   const fill = { open: "text-3", equal: "ok", differs: "danger" }[verdict];
   const top: TextRun = { text: describeRoots(comparison), font: strong, fill };
-  builder.writeAll(builder.wrapped([top], Math.min(middle - margin - 40, 270)), [margin, room.top], 0.5);
+  builder.write(top, [margin, room.top], { width: Math.min(middle - margin - 40, 270) });
   for (const [index, level] of levels.entries()) {
     if (index === 0) continue;
     const lines = describeLevel(level).map((text) => ({ text, font: plain, fill: "text-2" }));
     const fitted = builder.wrapped(isNarrow ? lines.slice(0, 1) : lines, room.left - margin);
-    builder.writeAll(fitted, [margin, room.top + index * step], 0.5);
+    builder.write(fitted, [margin, room.top + index * step]);
   }
   if (levels.length < 2) {
     const text = `${withCommas(keys)} keys each on ${pair[0]} and ${pair[1]}`;
-    builder.writeAll(
-      builder.wrapped([{ text, font: plain, fill: "text-2" }], room.right - room.left),
-      [middle, room.bottom - 22],
-      0,
-      { align: "centre" },
-    );
+    builder.write({ text, font: plain, fill: "text-2" }, [middle, room.bottom - 22], {
+      align: "centre",
+      valign: "top",
+      width: room.right - room.left,
+    });
   }
   if (ended === null) return;
   const [hashes, ...parts] = describeCost(comparison, ended.hashes, !isNarrow);
@@ -89,9 +89,11 @@ function drawExplanation(builder: ShapeBuilder, comparison: Comparison, room: Bo
     { text: isNarrow ? hashes : `${hashes} compared`, font: strong, fill: "text" },
     ...parts.map((text) => ({ text, font: plain, fill: "text-2" })),
   ];
-  builder.writeAll(builder.wrapped(cost, room.right - middle - 30), [room.right, room.top - 30], 0, {
+  builder.write(cost, [room.right, room.top - 30], {
     align: "right",
     event: ended.event,
+    valign: "top",
+    width: room.right - middle - 30,
   });
 }
 

@@ -4,7 +4,8 @@ import type { RingOptions } from "../scenario/schema/figures.ts";
 import { listed } from "../../../text/listed.ts";
 import type { Shot } from "../../../pictures/slides/shot.ts";
 import type { Figure } from "../../../pictures/slides/types.ts";
-import { fonts, heightOfLines, type ShapeBuilder } from "../../../pictures/drawing/shape-builder.ts";
+import { fonts, type ShapeBuilder } from "../../../pictures/drawing/shape-builder.ts";
+import { heightOfLines } from "../../../pictures/drawing/text.ts";
 import { barsHeight, drawMoved, drawShares } from "./ring/draw-bars.ts";
 import { drawModulo, describeModulo } from "./ring/draw-modulo.ts";
 import { drawRing } from "./ring/draw-ring.ts";
@@ -33,11 +34,10 @@ function drawBeside(builder: ShapeBuilder, join: Join, bars: Bars): void {
   const [left, right] = [Math.min(660 + edge, width - 364), Math.min(984 + edge, width - builder.margin)];
   drawRing(builder, join, [Math.max(radius + 40, left - 378), middle], radius);
   const top = middle - radius;
-  builder.writeAll(
-    builder.wrapped([{ text: rule, font: fonts.loud, fill: "text" }], right - left),
-    [left, top],
-    0,
-  );
+  builder.write({ text: rule, font: fonts.loud, fill: "text" }, [left, top], {
+    valign: "top",
+    width: right - left,
+  });
   barDrawers[bars](builder, join, { left, right, top: middle + radius - 186, bottom: height });
 }
 
@@ -47,7 +47,7 @@ function drawAbove(builder: ShapeBuilder, join: Join, bars: Bars): void {
     height > 640 ? builder.wrapped([{ text: rule, font: fonts.loud, fill: "text" }], width - 2 * margin) : [];
   const [top, bottom] = [heightOfLines(lines) + 8, height - barsHeight[bars]];
   const radius = Math.min(width / 2 - (width < 600 ? 64 : 130), (bottom - top) / 2 - 36);
-  builder.writeAll(lines, [margin, 8], 0);
+  builder.write(lines, [margin, 8], { valign: "top" });
   drawRing(builder, join, [width / 2, (top + bottom) / 2], radius);
   barDrawers[bars](builder, join, { left: margin, right: width - margin, top: bottom, bottom: height });
 }

@@ -11,7 +11,8 @@ import { detailOf } from "../../../trace/typed.ts";
 import type { SpreadOptions } from "../scenario/schema/figures.ts";
 import type { Shot } from "../../../pictures/slides/shot.ts";
 import type { Figure } from "../../../pictures/slides/types.ts";
-import { fonts, heightOfLines, type ShapeBuilder } from "../../../pictures/drawing/shape-builder.ts";
+import { fonts, type ShapeBuilder } from "../../../pictures/drawing/shape-builder.ts";
+import { heightOfLines } from "../../../pictures/drawing/text.ts";
 import { drawNodes, drawRounds, tones } from "./spread/draw-rounds.ts";
 import { type Rumour, rumourOf } from "./spread/rounds.ts";
 
@@ -105,19 +106,18 @@ function drawExplanation(
   };
   const event = hearers.at(-1)?.event;
   if (isNarrow) {
-    builder.writeAll(
-      builder.wrapped([result, { ...remark, font: fonts.small }], width - 2 * margin),
-      [margin, 8],
-      0,
-      { event },
-    );
+    builder.write([result, { ...remark, font: fonts.small }], [margin, 8], {
+      event,
+      valign: "top",
+      width: width - 2 * margin,
+    });
     return 80;
   }
   const lines = builder.wrapped(
     [{ ...remark, font: fonts.loud }],
     Math.min(340, width - 2 * margin - builder.widthOf(result) - 30),
   );
-  builder.writeAll(lines, [margin, 14], 0);
+  builder.write(lines, [margin, 14], { valign: "top" });
   builder.write(result, [width - margin, 34], { align: "right", event });
   return Math.max(62, heightOfLines(lines) - 6);
 }

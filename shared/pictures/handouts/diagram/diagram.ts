@@ -9,7 +9,7 @@ import type { Source } from "../../../contract/source.ts";
 import { diagramWidthsCm } from "../../../contract/transfer.ts";
 import { captionsOf } from "../../part/captions.ts";
 import { type PartStory, type StorySource, storyOfPart } from "../../part/story.ts";
-import { heightOf, paragraph, wrap } from "../../drawing/wrap.ts";
+import { heightOf, paragraph, wrap } from "../../drawing/text.ts";
 import { type Measure, moved, type Shape } from "../../drawing/shapes.ts";
 import type { Mark, Story } from "../../story/types.ts";
 import { elapsed } from "../../../text/time.ts";

@@ -8,11 +8,11 @@ import { priorities } from "../../story/picture/priorities.ts";
 import type { TimeMs } from "../../../ids.ts";
 import { nodesLabel } from "../../../trace/fault-labels.ts";
 import { isRequest } from "../../../trace/requests.ts";
-import { heightOf, paragraph } from "../../drawing/wrap.ts";
+import { heightOf, paragraph, textAt } from "../../drawing/text.ts";
 import { radiusOf } from "../../story/picture/draw-marks.ts";
 import { dashOf, drawHead, drawLine, labelFor } from "../../story/picture/draw-messages.ts";
 import { beside, either, level, type Places } from "../../story/picture/labels.ts";
-import { between, type Box, type Point, type Shape } from "../../drawing/shapes.ts";
+import { type Box, distanceToBox, type Point, type Shape, towards } from "../../drawing/shapes.ts";
 import type { Sheet } from "../../story/picture/sheet.ts";
 import type { Arrow, Mark } from "../../story/types.ts";
 import { nameLines, namesLeft, type Paper } from "./layout.ts";
@@ -108,17 +108,17 @@ const nearestTo =
   (own: Point, all: readonly Point[], places: Places): Places =>
   (width, height) =>
     places(width, height).filter(([left, top]) => {
-      const distanceOf = ([x, y]: Point) =>
-        Math.hypot(Math.max(left - x, 0, x - left - width), Math.max(top - y, 0, y - top - height));
-      return all.every((other) => other === own || distanceOf(other) > distanceOf(own) + em * 0.25);
+      const box = { left, top, right: left + width, bottom: top + height };
+      return all.every(
+        (other) => other === own || distanceToBox(box, other) > distanceToBox(box, own) + em * 0.25,
+      );
     });
 
 function drawHalf(sheet: Sheet, arrow: Arrow, mark: Mark, isDown: boolean) {
   const { from, value } = arrow;
   const [centre, way] = [sheet.pointOf(mark)!, mark === from ? 1 : -1];
   const loose = looseEndOf(sheet, centre, [way, isDown ? way : -way]);
-  const length = Math.hypot(loose[0] - centre[0], loose[1] - centre[1]);
-  const tip = between(centre, loose, (radiusOf(sheet, mark) + 1.5) / length);
+  const tip = towards(centre, loose, radiusOf(sheet, mark) + 1.5);
   const [start, end] = mark === from ? [centre, loose] : [loose, tip];
   const pen = {
     colour: value === null || value.tone === "value-old" ? "text-3" : value.tone,
@@ -159,7 +159,7 @@ export function drawTimes(sheet: Sheet, { columns }: Strip, timeText: (at: TimeM
     const points = [0, em * 0.3].map((down): Point => [middle, plot.bottom + down]);
     return [
       { kind: "path", points, stroke: "text-3", width: thin * 0.7 },
-      { kind: "text", at: [left, plot.bottom + em], text, font: fonts.quiet, fill: "text-3" },
+      textAt([left, plot.bottom + em], { text, font: fonts.quiet, fill: "text-3" }),
     ];
   });
 }

@@ -1,5 +1,5 @@
 /** The geometry of a strip: where its axis lies, and the heights of its bars and lanes. */
-import { wrap } from "../../drawing/wrap.ts";
+import { wrap } from "../../drawing/text.ts";
 import { type Lane, type Rows, withIdleFolded, withSpanRoom } from "../../story/picture/rows.ts";
 import type { Box, Measure } from "../../drawing/shapes.ts";
 import type { Bar, Story } from "../../story/types.ts";

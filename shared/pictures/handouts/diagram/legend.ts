@@ -10,7 +10,7 @@ import {
   zigzag,
 } from "../../drawing/shapes.ts";
 import type { MarkKind, Story } from "../../story/types.ts";
-import { wrap } from "../../drawing/wrap.ts";
+import { textAt, wrap } from "../../drawing/text.ts";
 import { em, fonts } from "./sizes.ts";
 
 interface Entry {
@@ -25,7 +25,7 @@ const line = (stroke: string, width: number, dash: readonly number[] = []): Shap
 
 const arrow = (dash?: readonly number[]): Shape[] => [
   line("text-2", thin, dash),
-  arrowhead([reach * 0.35, 0], [reach * 1.15, 0], (em * 0.25) / (reach * 0.8), { fill: "text-2" }),
+  arrowhead([0, 0], [reach * 1.15, 0], reach * 0.8, { fill: "text-2" }),
 ];
 
 /** The colour of a leader's band, or of any other when nobody leads. */
@@ -135,13 +135,13 @@ export function drawLegend(
     lines += parts.length - 1;
     return [
       ...sign.map((shape) => moved(shape, [left + reach, y])),
-      ...parts.map((part, index): Shape => ({
-        kind: "text",
-        at: [left + reach * 2 + em * 0.4, y + index * lineHeight],
-        text: part,
-        font: fonts.quiet,
-        fill: "text-2",
-      })),
+      ...parts.map((part, index): Shape =>
+        textAt([left + reach * 2 + em * 0.4, y + index * lineHeight], {
+          text: part,
+          font: fonts.quiet,
+          fill: "text-2",
+        }),
+      ),
     ];
   });
   return { shapes, height: lines * lineHeight };

@@ -1,5 +1,5 @@
 /** The captions of a lesson's or sketch's steps: a letter under the place where a step begins, and its words below. */
-import { heightOf, paragraph, wrap } from "../../drawing/wrap.ts";
+import { heightOf, paragraph, textAt, wrap } from "../../drawing/text.ts";
 import type { Shape } from "../../drawing/shapes.ts";
 import type { Column } from "../../story/types.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -47,7 +47,7 @@ export function drawCaptions(
     const text = own.length === 1 ? `(${own[0]!.letter})` : `(${own[0]!.letter}–${own.at(-1)!.letter})`;
     const left = Math.max(free, px(columns[column - start]!.x) - measure(text, font) / 2);
     free = left + measure(text, font) + em * 0.2;
-    shapes.push({ kind: "text", at: [left, top + lineHeight / 2], text, font, fill: "text" });
+    shapes.push(textAt([left, top + lineHeight / 2], { text, font, fill: "text" }));
   }
   const indent =
     namesLeft + em * 0.5 + Math.max(...captions.map(({ letter }) => measure(`(${letter})`, font)));

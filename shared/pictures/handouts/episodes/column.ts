@@ -1,6 +1,6 @@
 /** A column of headings, paragraphs, lists and drawings, which grows downwards from the point 0, 0. */
 import { type Font, type Measure, moved, type Shape } from "../../drawing/shapes.ts";
-import { heightOf, paragraph, wrap } from "../../drawing/wrap.ts";
+import { heightOf, paragraph, wrap } from "../../drawing/text.ts";
 
 /** In pixels, which are half points on paper. */
 const styles = {

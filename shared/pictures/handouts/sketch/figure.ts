@@ -6,7 +6,7 @@ import { badInput } from "../../../contract/errors.ts";
 import { diagramWidthsCm } from "../../../contract/transfer.ts";
 import { quotedList } from "../../../text/listed.ts";
 import { type Measure, moved } from "../../drawing/shapes.ts";
-import { heightOf, paragraph, wrap } from "../../drawing/wrap.ts";
+import { heightOf, paragraph, wrap } from "../../drawing/text.ts";
 import { answerOf } from "../../sketch/answer.ts";
 import { itemCalled } from "../../sketch/names.ts";
 import type { Item, Sketch } from "../../sketch/types.ts";

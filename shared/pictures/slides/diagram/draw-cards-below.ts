@@ -3,6 +3,7 @@ import type { Shape } from "../../drawing/shapes.ts";
 import { type Canvas, margin, sizeMin } from "../types.ts";
 import type { Card } from "./cards.ts";
 import { drawCard, type DrawnCards, inLayers, type Layout, layoutOf, lineCountOf } from "./draw-cards.ts";
+import { textAt } from "../../drawing/text.ts";
 
 const gap = 10;
 const nameFont = { size: 22, weight: 700 };
@@ -58,7 +59,7 @@ export function drawCardsBelow(all: readonly Card[], rows: number, canvas: Canva
     const y = top + Math.floor(index / across) * cellHeight;
     const middle = y + nameHeight + (lineCountOf(card, layout) * layout.lineHeight) / 2 + 3;
     return [
-      { kind: "text", at: [x, y + nameHeight / 2], text: card.node, font: nameFont, fill: "text" },
+      textAt([x, y + nameHeight / 2], { text: card.node, font: nameFont, fill: "text" }),
       ...drawCard(card, layout, [x, middle]),
     ];
   });

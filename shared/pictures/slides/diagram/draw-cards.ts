@@ -4,6 +4,7 @@ import type { Box, Font, Measure, Point, Shape } from "../../drawing/shapes.ts";
 import type { Cell } from "../../story/states.ts";
 import { type Canvas, type Drawn, sizeMin } from "../types.ts";
 import type { Card, CardLine } from "./cards.ts";
+import { textAt } from "../../drawing/text.ts";
 
 const [padding, gap, cellPadding, rightMargin] = [14, 16, 8, 24];
 const cardRadius = 10;
@@ -110,10 +111,7 @@ export function drawCard(card: Card, layout: Layout, [left, y]: Point): Shape[] 
   const box = boxAt([left, y], width, count * lineHeight + 6);
   const ground: Shape = { kind: "box", box, radius: cardRadius, ...look };
   if (isDown && shown.length === 0)
-    return [
-      ground,
-      { kind: "text", at: [left + padding, y], text: "down", font: type.value, fill: "text-3" },
-    ];
+    return [ground, textAt([left + padding, y], { text: "down", font: type.value, fill: "text-3" })];
   const drawn = lines.flatMap((line, index) => {
     const place = Math.floor(index / perColumn);
     const x = columns.slice(0, place).reduce((sum, column) => sum + column.width, left);
@@ -132,18 +130,18 @@ function drawLine(
   const box = boxAt([left + 3, y], width - 6, lineHeight - 1);
   const shapes: Shape[] = isChanged ? [{ kind: "box", box, radius: 7, fill: "accent" }] : [];
   const [quiet, plain] = isChanged ? ["on-accent", "on-accent"] : ["text-2", "text"];
-  shapes.push({ kind: "text", at: [left + padding, y], text: name, font: type.name, fill: quiet });
+  shapes.push(textAt([left + padding, y], { text: name, font: type.name, fill: quiet }));
   let x = left + padding + names;
   if (typeof value === "string") {
     const font = isChanged ? type.loud : type.value;
-    return [...shapes, { kind: "text", at: [x, y], text: value, font, fill: plain }];
+    return [...shapes, textAt([x, y], { text: value, font, fill: plain })];
   }
   // As in the figure of the logs, only a committed entry has a solid edge.
   for (const cell of value) {
     const edge = { stroke: plain, width: 2, ...(!cell.isCommitted && { dash: [4, 6] }) };
     shapes.push(
       { kind: "box", box: boxAt([x, y], cellWidth(cell, type), lineHeight - 6), radius: 4, ...edge },
-      { kind: "text", at: [x + cellPadding, y], text: cell.text, font: type.cell, fill: plain },
+      textAt([x + cellPadding, y], { text: cell.text, font: type.cell, fill: plain }),
     );
     x += cellWidth(cell, type) + 6;
   }

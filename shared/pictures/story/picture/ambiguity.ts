@@ -8,6 +8,7 @@ import {
   between,
   type Box,
   crosses,
+  distanceToBox,
   distanceToLine,
   middleOf,
   overlaps,
@@ -19,15 +20,12 @@ import type { Label, PlacedLabel } from "./labels.ts";
 import type { Sheet } from "./sheet.ts";
 import { isAtOtherDot } from "./ties.ts";
 
-const gapToPoint = ({ left, top, right, bottom }: Box, [x, y]: Point): number =>
-  Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom));
-
 function gapToWay(box: Box, { points }: Way): number {
   if (segmentsOf(points).some((segment) => crosses(segment, box))) return 0;
   const corners = [box.left, box.right].flatMap((x) => [box.top, box.bottom].map((y): Point => [x, y]));
   return Math.min(
     ...corners.map((corner) => distanceToLine(corner, points)),
-    ...points.map((point) => gapToPoint(box, point)),
+    ...points.map((point) => distanceToBox(box, point)),
   );
 }
 
@@ -61,8 +59,10 @@ function ofMessage({ ways, em, rows, plot, isWhatIf }: Sheet, own: Way, box: Box
 
 function ofMark(sheet: Sheet, centre: Point, box: Box): number {
   const { ways, plot, em, isWhatIf } = sheet;
-  const reach = Math.min(gapToPoint(box, centre), em * 1.2);
-  const isAtEnd = ways.some(({ part, points }) => !("to" in part) && gapToPoint(box, points.at(-1)!) < reach);
+  const reach = Math.min(distanceToBox(box, centre), em * 1.2);
+  const isAtEnd = ways.some(
+    ({ part, points }) => !("to" in part) && distanceToBox(box, points.at(-1)!) < reach,
+  );
   if (isAtEnd) return Infinity;
   const isOverName = box.left < plot.left - em / 2;
   return (isOverName ? 1.5 : 0) + (isWhatIf && isAtOtherDot(sheet, centre, box) ? 0.5 : 0);

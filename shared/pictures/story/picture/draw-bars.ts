@@ -4,9 +4,11 @@ import { isRequest } from "../../../trace/requests.ts";
 import type { Bar } from "../types.ts";
 import { barFont, fitsBar, spanOfBar, withQuorum, wordsBeside } from "./bar-rows.ts";
 import { drawClients } from "./draw-clients.ts";
-import { beside, either, level } from "./labels.ts";
-import { type Box, type Target, verticalLine } from "../../drawing/shapes.ts";
+import { beside, either } from "./labels.ts";
+import { type Box, middleOf, type Target } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
+import { centredText, textAt } from "../../drawing/text.ts";
+import { barBox, besideBar, drawTie, fittingText, paintBar } from "./bar.ts";
 
 function coloursOf({ outcome, value }: Bar, isAsked: boolean): readonly [strong: string, soft: string] {
   if (outcome === "failed") return ["danger", "danger-soft"];
@@ -25,7 +27,7 @@ const eventOf = ({ request, asked, answered }: Bar): number =>
   (answered !== null && (answered.lead.request ?? request) === request ? answered : asked).lead.id;
 
 export function drawBars(sheet: Sheet): void {
-  const { em, rows, layers, thin, focus } = sheet;
+  const { em, rows, thin, focus } = sheet;
   if (focus.slide !== undefined) return drawClients(sheet);
   const { barsNameRequests, clientsAtNodes } = sheet.story.look;
   for (const [bar, y] of rows.barY) {
@@ -39,12 +41,9 @@ export function drawBars(sheet: Sheet): void {
       bar.request === focus.request ||
       bar.asked === sheet.story.marks.findLast(({ lead }) => isRequest(lead));
     const [strong, soft] = coloursOf(bar, isAsked);
-    const box = { left, right, top: y - rows.barHeight / 2, bottom: y + rows.barHeight / 2 };
+    const box = barBox(span, y, rows.barHeight);
     const target = { kind: "event", id: eventOf(bar) } as const;
-    layers.bands.push({
-      kind: "box",
-      box,
-      radius: em * 0.35,
+    paintBar(sheet, box, {
       fill: soft,
       stroke: isAsked || strong !== "text-3" ? strong : "faint",
       width: thin * (isAsked ? 1.5 : 0.9),
@@ -58,8 +57,7 @@ export function drawBars(sheet: Sheet): void {
     for (const mark of isAtLane ? [] : new Set(joined)) {
       const isHidden = mark === null || !sheet.sees(mark.x) || (focus.selected.includes(mark) && !isWhole);
       const point = isHidden ? null : sheet.pointOf(mark);
-      const look = { stroke: "text-3", width: thin * 0.9, dash: [1.5, em * 0.3] };
-      if (point !== null) layers.lanes.push(verticalLine(point[0], box.bottom, point[1], look));
+      if (point !== null) drawTie(sheet, box, point, { stroke: "text-3", width: thin * 0.9 });
     }
     sheet.taken.push(box);
     if (clientsAtNodes) nameOperation(sheet, bar, box, { fill: strong, halo: soft, target });
@@ -75,14 +73,16 @@ function nameRequest(
   look: { readonly fill: string; readonly target: Target },
   isAsked: boolean,
 ): void {
-  const [{ em, frame, rows }, { left, right }, y] = [sheet, box, (box.top + box.bottom) / 2];
-  const [font, full] = [barFont(em), withQuorum(bar)];
+  const { em, frame, rows } = sheet;
+  const { left, right } = box;
+  const anchor = middleOf(box);
+  const font = barFont(em);
+  const full = withQuorum(bar);
   const outside = rows.bars?.get(bar)?.beside ?? null;
   const inside = isAsked && fitsBar(sheet, full, right - left) ? full : bar.text;
   const text = outside === null ? inside : wordsBeside(sheet, bar);
   if (!saysAll(sheet, bar)) {
-    const anchor = [(left + right) / 2, y] as const;
-    const places = level([anchor], (right - left) / 2 + em * 0.4);
+    const places = besideBar(box, em * 0.4);
     const priority = isAsked || bar.outcome === "failed" ? priorities.askedRequest : priorities.request;
     sheet.labels.push({
       lines: [{ text, font, fill: look.fill }],
@@ -95,14 +95,9 @@ function nameRequest(
   }
   const width = frame.measure(text, font);
   const x = outside ?? (left + right - width) / 2;
-  sheet.layers.marks.push({
-    kind: "text",
-    at: [x, y],
-    text,
-    font,
-    ...look,
-    ...(outside !== null && { halo: "surface" }),
-  });
+  sheet.layers.marks.push(
+    textAt([x, anchor[1]], { text, font, ...look, ...(outside !== null && { halo: "surface" }) }),
+  );
   sheet.taken.push({ ...box, left: x, right: x + width });
 }
 
@@ -121,25 +116,20 @@ function nameOperation(
   box: Box,
   look: { readonly fill: string; readonly halo: string; readonly target: Target },
 ): void {
-  const [{ em, frame, rows }, { left, right }, y] = [sheet, box, (box.top + box.bottom) / 2];
+  const { em, frame, rows } = sheet;
+  const anchor = middleOf(box);
   const texts = wordsOf(bar);
   const fonts = [1.2, 1.1, 0.9].map((scale) => sheet.font(Math.min(scale, rows.barHeight / em / 1.3), 650));
-  const line = texts
-    .flatMap((text) => fonts.map((font) => ({ text, font, width: frame.measure(text, font) })))
-    .find(({ width }) => width + em * 0.4 <= right - left);
+  const line = fittingText(sheet, texts, fonts, box.right - box.left - em * 0.4);
   if (line !== undefined) {
-    const at = [(left + right - line.width) / 2, y] as const;
-    sheet.layers.marks.push({ kind: "text", at, text: line.text, font: line.font, ...look });
+    sheet.layers.marks.push(centredText(anchor, { ...line, ...look }, frame.measure));
     return;
   }
   sheet.labels.push({
     lines: [{ text: texts[1]!, font: barFont(em), fill: look.fill }],
-    anchor: [(left + right) / 2, y],
+    anchor,
     priority: priorities.operation,
-    places: either(
-      (width, height) => [right + em * 0.3, left - em * 0.3 - width].map((x) => [x, y - height / 2]),
-      beside([(left + right) / 2, y], rows.barHeight / 2 + 1),
-    ),
+    places: either(besideBar(box, em * 0.3), beside(anchor, rows.barHeight / 2 + 1)),
     target: look.target,
   });
 }

@@ -50,10 +50,9 @@ export function drawCutLinks(sheet: Sheet, fault: DrawnFault, left: number): voi
     layers.faint.push(
       verticalLine(x, start, end, { ...look, dash: [1, em * 0.2] }),
       ...cross([x, end - (side * rows.pitch) / 2], em * 0.18, look),
-      arrowhead([x, end - side * em * 0.4], [x, end], 0.45, { fill: "cut" }),
+      arrowhead([x, start], [x, end], em * 0.4, { fill: "cut" }),
     );
-    if (isMutual)
-      layers.faint.push(arrowhead([x, start + side * em * 0.4], [x, start], 0.45, { fill: "cut" }));
+    if (isMutual) layers.faint.push(arrowhead([x, end], [x, start], em * 0.4, { fill: "cut" }));
     sheet.taken.push({ left: x - 4, right: x + 4, top: Math.min(start, end), bottom: Math.max(start, end) });
   }
 }

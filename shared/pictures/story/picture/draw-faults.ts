@@ -5,8 +5,18 @@ import type { DrawnFault } from "../types.ts";
 import { bordersOf, stubShare } from "./cuts.ts";
 import { cutLinksLabel, drawCutLinks } from "./draw-cut-links.ts";
 import { beside, either, level, type Line, type Places } from "./labels.ts";
-import { around, type Box, cross, type Point, type Target, zigzag } from "../../drawing/shapes.ts";
+import {
+  around,
+  type Box,
+  cross,
+  type Point,
+  type Target,
+  targetOf,
+  verticalLine,
+  zigzag,
+} from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
+import { textAt } from "../../drawing/text.ts";
 
 type Partition = Extract<DrawnFault, { kind: "partition" }>;
 type OfNode = Extract<DrawnFault, { node: unknown }>;
@@ -107,16 +117,7 @@ function drawPartition(sheet: Sheet, fault: Partition, span: Span): void {
     sheet.sees(fault.from) &&
     sheet.story.faults.some(({ kind, to }) => kind === "partition" && to === fault.from)
   )
-    layers.lanes.push({
-      kind: "path",
-      points: [
-        [left, top],
-        [left, bottom],
-      ],
-      stroke: "cut",
-      width: sheet.thin * 0.6,
-      target,
-    });
+    layers.lanes.push(verticalLine(left, top, bottom, { stroke: "cut", width: sheet.thin * 0.6, target }));
   labelPartition(sheet, fault, { left, right, top, bottom }, borders);
 }
 
@@ -212,10 +213,8 @@ function drawChip(sheet: Sheet, fault: OfNode, start: number): void {
     : margin;
   const below = row.y + sheet.half + em * 0.3;
   const top = below + height < frame.height ? below : row.y * 2 - below - height;
-  const [box, target] = [
-    { left, top, right: left + width, bottom: top + height },
-    { kind: "event", id: fault.event } as const,
-  ];
+  const box = { left, top, right: left + width, bottom: top + height };
+  const target = targetOf(fault.event);
   layers.rings.push({
     kind: "box",
     box,
@@ -225,14 +224,9 @@ function drawChip(sheet: Sheet, fault: OfNode, start: number): void {
     width: thin * 0.8,
     target,
   });
-  layers.marks.push({
-    kind: "text",
-    at: [left + em * 0.4, top + height / 2],
-    text: fault.text,
-    font,
-    fill: "warning",
-    target,
-  });
+  layers.marks.push(
+    textAt([left + em * 0.4, top + height / 2], { text: fault.text, font, fill: "warning", target }),
+  );
   sheet.taken.push(box);
 }
 

@@ -8,9 +8,10 @@ import type { DrawnFault, Mark } from "../types.ts";
 import { drawHead, drawLine } from "./draw-messages.ts";
 import { radiusOf } from "./draw-marks.ts";
 import { beside, either, level, type Places } from "./labels.ts";
-import { between, type Box, type Point, type Shape } from "../../drawing/shapes.ts";
+import { between, type Box, distance, type Point, type Shape } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 import { messageStyleOf } from "../../../kinds/messages.ts";
+import { centredText } from "../../drawing/text.ts";
 
 type Gap = Extract<DrawnFault, { kind: "gap" }>;
 
@@ -100,8 +101,8 @@ function drawLabel(sheet: Sheet, gap: Gap, box: Box): void {
   const plate = { left: x - reach, right: x + reach, top: y - rise, bottom: y + rise };
   layers.rings.push({ kind: "box", box: plate, radius: em * 0.25, fill: "surface", target });
   for (const [index, text] of lines.entries()) {
-    const at: Point = [x - frame.measure(text, font) / 2, plate.top + pitch * (index + 0.5)];
-    layers.marks.push({ kind: "text", at, text, font, fill: "text", target });
+    const middle: Point = [x, plate.top + pitch * (index + 0.5)];
+    layers.marks.push(centredText(middle, { text, font, fill: "text", target }, frame.measure));
   }
   sheet.taken.push(box);
 }
@@ -128,7 +129,7 @@ function drawHalfKnown(sheet: Sheet, mark: Mark, node: NodeId, direction: 1 | -1
     Math.max(box.left + em * 0.5, sheet.px(mark.x + direction * 0.12)),
   );
   const hidden: Point = [x, known[1] < box.top ? box.top : box.bottom];
-  const length = Math.hypot(hidden[0] - known[0], hidden[1] - known[1]);
+  const length = distance(known, hidden);
   const beforeMark = between(hidden, known, 1 - (radiusOf(sheet, mark) + 1.5) / length);
   const [start, tip] = direction === 1 ? [known, hidden] : [hidden, beforeMark];
   const pen =

@@ -7,7 +7,7 @@ import type { Mark } from "../types.ts";
 import { saysAll } from "./draw-bars.ts";
 import { stripeOf } from "./draw-lanes.ts";
 import { beside, either, level, type Line } from "./labels.ts";
-import { around, cross, type Point, type Shape } from "../../drawing/shapes.ts";
+import { around, cross, onCircle, type Point, type Shape } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 /** A hint changes no lane, so it stays in the background. */
@@ -224,10 +224,9 @@ function labelOnSlide(
   });
 }
 
-const star = Array.from({ length: 10 }, (_, index): Point => {
-  const [angle, reach] = [(index * Math.PI) / 5, index % 2 === 0 ? 1.4 : 0.65];
-  return [Math.sin(angle) * reach, -Math.cos(angle) * reach];
-});
+const star = Array.from({ length: 10 }, (_, index) =>
+  onCircle([0, 0], index % 2 === 0 ? 1.4 : 0.65, index / 10),
+);
 
 /** The sentence of a mistake needs several lines. */
 const noteLines = ({ note = "", kind }: Mark): readonly string[] =>

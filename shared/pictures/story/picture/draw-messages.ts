@@ -8,7 +8,16 @@ import { betweenLanes } from "./between-lanes.ts";
 import { clearOfArrows, heightOf, reachOf, stopBeforeReceiver, stopOf } from "./cuts.ts";
 import { keepsHint, radiusOf } from "./draw-marks.ts";
 import { alongside, astride, beside, either, type Label, level, type Line } from "./labels.ts";
-import { around, between, cross, type Point, segmentsOf, type Shape } from "../../drawing/shapes.ts";
+import {
+  around,
+  arrowhead,
+  between,
+  cross,
+  type Point,
+  segmentsOf,
+  type Shape,
+  towards,
+} from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 import { type Obstacle, wayOf, wideWayOf } from "./way.ts";
 import { detourOf, drawHeld } from "./draw-detours.ts";
@@ -222,11 +231,7 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
   const detour = detourOf(sheet, arrow, start, end);
   const corners = detour?.corners ?? wayFor(sheet, arrow, start, end).slice(0, -1);
   const last = corners.at(-1)!;
-  const tip = between(
-    last,
-    end,
-    1 - (radiusOf(sheet, to) + 1.5) / Math.hypot(end[0] - last[0], end[1] - last[1]),
-  );
+  const tip = towards(end, last, radiusOf(sheet, to) + 1.5);
   drawLine(sheet, [...corners, tip], pen, dashOf(sheet, arrow));
   drawHead(sheet, last, tip, pen);
   const way = { part: arrow, points: [...corners, tip] };
@@ -370,20 +375,10 @@ export function drawLine(
   sheet.lines.push(...segmentsOf(points));
 }
 
-export function drawHead(sheet: Sheet, [x1, y1]: Point, tip: Point, { colour, isHighlighted }: Pen): void {
+export function drawHead(sheet: Sheet, from: Point, tip: Point, { colour, isHighlighted }: Pen): void {
   const size = Math.min(sheet.em * (isHighlighted ? 0.8 : 0.62), sheet.rows.pitch * 0.4);
-  const angle = Math.atan2(tip[1] - y1, tip[0] - x1);
-  const corner = (turn: number): Point => [
-    tip[0] - size * Math.cos(angle + turn),
-    tip[1] - size * Math.sin(angle + turn),
-  ];
-  sheet.layers[isHighlighted ? "loud" : "faint"].push({
-    kind: "path",
-    points: [tip, corner(0.42), corner(-0.42)],
-    isClosed: true,
-    fill: colour,
-  });
-  sheet.taken.push(around(between(tip, corner(0), 0.5), size * 0.62));
+  sheet.layers[isHighlighted ? "loud" : "faint"].push(arrowhead(from, tip, size * 0.91, { fill: colour }));
+  sheet.taken.push(around(towards(tip, from, size / 2), size * 0.62));
 }
 
 /** A lesson has rules only to set its stage, so its slides do not speak of them. */
@@ -401,7 +396,7 @@ function drawLastArrival(sheet: Sheet, stub: Stub, start: Point, pen: Pen): void
   if (end === null) return;
   const corners = wayFor(sheet, stub, start, end).slice(0, -1);
   const last = corners.at(-1)!;
-  const tip = between(last, end, 1 - (sheet.em * 0.6) / Math.hypot(end[0] - last[0], end[1] - last[1]));
+  const tip = towards(end, last, sheet.em * 0.6);
   drawLine(sheet, [...corners, tip], pen);
   drawHead(sheet, last, tip, pen);
   const way = { part: stub, points: [...corners, end] };

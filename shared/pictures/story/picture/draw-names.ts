@@ -3,6 +3,7 @@ import { abbreviate } from "../../../text/abbreviate.ts";
 import type { Row } from "./rows.ts";
 import { type Font, horizontalLine, type Shape } from "../../drawing/shapes.ts";
 import { clientFont, type Frame, laneFont, type Sheet } from "./sheet.ts";
+import { textAt } from "../../drawing/text.ts";
 
 /** The names cover whatever reaches beyond the left edge. */
 export function namesOf(sheet: Sheet): Shape[] {
@@ -16,15 +17,7 @@ export function namesOf(sheet: Sheet): Shape[] {
   const clients: Shape[] =
     firstBar === undefined || rows.hasBarsAtLanes === true
       ? []
-      : [
-          {
-            kind: "text",
-            at: [em * 1.5, firstBar],
-            text: "clients",
-            font: sheet.font(1.05, 450),
-            fill: "text-3",
-          },
-        ];
+      : [textAt([em * 1.5, firstBar], { text: "clients", font: sheet.font(1.05, 450), fill: "text-3" })];
   return [
     cover(0, plot.left),
     cover(plot.right + em * 0.6, frame.width),
@@ -39,7 +32,7 @@ function nameOf(sheet: Sheet, { name, nodes, y }: Row): Shape[] {
   const font = sheet.font(Math.min(1.1, sheet.rows.pitch / em / 1.1), isOne ? 600 : 450);
   const text = fitted(name, font, plot.left - em * 3.6, frame);
   const at = [em * 3.1, y] as const;
-  if (!isOne) return [{ kind: "text", at, text, font, fill: "text-3" }];
+  if (!isOne) return [textAt(at, { text, font, fill: "text-3" })];
   const target = { kind: "node", node: nodes[0]! } as const;
   return [
     {
@@ -49,7 +42,7 @@ function nameOf(sheet: Sheet, { name, nodes, y }: Row): Shape[] {
       fill: sheet.story.tones.get(nodes[0]!)!,
       target,
     },
-    { kind: "text", at, text, font, fill: "text", target },
+    textAt(at, { text, font, fill: "text", target }),
   ];
 }
 
@@ -67,13 +60,7 @@ export function slideNamesOf({ em, rows, plot, frame, taken, thin }: Sheet): Sha
   const left = em * 1.8;
   const named = (name: string, y: number, font: Font, fill: string): Shape => {
     taken.push({ left, right: plot.left, top: y - font.size * 0.65, bottom: y + font.size * 0.65 });
-    return {
-      kind: "text",
-      at: [left, y],
-      text: fitted(name, font, plot.left - em * 2.7, frame),
-      font,
-      fill,
-    };
+    return textAt([left, y], { text: fitted(name, font, plot.left - em * 2.7, frame), font, fill });
   };
   const rule = horizontalLine(left, plot.right, rows.top, { stroke: "line", width: thin * 0.6 });
   return [

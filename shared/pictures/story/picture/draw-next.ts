@@ -2,7 +2,7 @@
 import { priorities } from "./priorities.ts";
 import { drawHead, drawLine } from "./draw-messages.ts";
 import { beside, either, level } from "./labels.ts";
-import { between, cross, type Point } from "../../drawing/shapes.ts";
+import { cross, type Point, towards } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 export function drawNext(sheet: Sheet): void {
@@ -18,7 +18,7 @@ export function drawNext(sheet: Sheet): void {
   );
   const start = sender && sheet.pointOf(sender);
   if (start) {
-    const tip = between(start, end, 1 - (em * 0.7) / Math.hypot(end[0] - start[0], end[1] - start[1]));
+    const tip = towards(end, start, em * 0.7);
     layers.faint.push({
       kind: "path",
       points: [start, tip],

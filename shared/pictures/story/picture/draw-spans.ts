@@ -3,8 +3,9 @@ import { priorities } from "./priorities.ts";
 import type { SpanBar } from "../types.ts";
 import { radiusOf } from "./draw-marks.ts";
 import { beside, either, level, type Places } from "./labels.ts";
-import { type Box, overlaps, type Point } from "../../drawing/shapes.ts";
+import { type Box, type Look, middleOf, overlaps, type Point } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
+import { barBox, besideBar, insideBar, paintBar } from "./bar.ts";
 
 export function drawSpans(sheet: Sheet): void {
   const called = new Map(
@@ -14,10 +15,15 @@ export function drawSpans(sheet: Sheet): void {
   for (const bar of sheet.story.spans) {
     const [point, span] = [sheet.pointOf(bar.marks[0]!), sheet.spanOf(bar)];
     if (point === null || span === null || bar.depth > (sheet.rows.spans?.depthMax ?? -1)) continue;
-    boxes.push(boxOf(sheet, span, point[1]));
+    const box = barBox(span, point[1], 2 * halfOf(sheet));
+    boxes.push(box);
+    sheet.lines.push([
+      [box.left, point[1]],
+      [box.right, point[1]],
+    ]);
     const isCall = bar.isCall ?? called.has(bar.marks[0]!);
-    drawBar(sheet, bar, span, point[1], isCall);
-    drawName(sheet, bar, span, point[1], isCall);
+    drawSpan(sheet, bar, box, isCall);
+    drawName(sheet, bar, box, point[1], isCall);
     if (bar.ending !== null && !bar.repeatsFailure && sheet.sees(bar.to!))
       drawEnding(sheet, bar, [span[1], point[1]], boxes);
   }
@@ -32,13 +38,6 @@ const offBars =
         !bars.some((bar) => overlaps(bar, { left, top, right: left + width, bottom: top + height })),
     );
 
-const boxOf = (sheet: Sheet, [left, right]: readonly [number, number], y: number): Box => ({
-  left,
-  right,
-  top: y - halfOf(sheet),
-  bottom: y + halfOf(sheet),
-});
-
 const hasFailed = ({ outcome }: SpanBar): boolean => outcome === "failed" || outcome === "no answer";
 
 const halfOf = ({ rows }: Sheet): number => rows.spans!.step * 0.45;
@@ -46,67 +45,32 @@ const halfOf = ({ rows }: Sheet): number => rows.spans!.step * 0.45;
 const targetOf = ({ marks }: SpanBar) => ({ kind: "event", id: marks.at(-1)!.lead.id }) as const;
 
 /** A call is hollow, because its process only waits. */
-function drawBar(
-  sheet: Sheet,
-  bar: SpanBar,
-  [left, right]: readonly [number, number],
-  y: number,
-  isCall: boolean,
-): void {
-  const { em, layers, story, thin } = sheet;
-  const tone = story.tones.get(bar.node)!;
-  const box = boxOf(sheet, [left, right], y);
-  const shape = { kind: "box", box, radius: em * 0.25, target: targetOf(bar) } as const;
-  layers.bands.push({ ...shape, fill: "surface" });
-  if (!isCall)
-    layers.bands.push({
-      ...shape,
-      ...(hasFailed(bar) ? { fill: "danger-soft" } : { fill: `${tone}-soft`, opacity: 0.6 }),
-    });
-  if (isCall || hasFailed(bar))
-    layers.bands.push({
-      ...shape,
-      stroke: hasFailed(bar) ? "danger" : tone,
-      width: thin * (hasFailed(bar) ? 1.3 : 0.8),
-    });
-  sheet.lines.push([
-    [left, y],
-    [right, y],
-  ]);
+function drawSpan(sheet: Sheet, bar: SpanBar, box: Box, isCall: boolean): void {
+  const tone = sheet.story.tones.get(bar.node)!;
+  const paint = (look: Look) => paintBar(sheet, box, { ...look, target: targetOf(bar) }, 0.25);
+  paint({ fill: "surface" });
+  if (!isCall) paint(hasFailed(bar) ? { fill: "danger-soft" } : { fill: `${tone}-soft`, opacity: 0.6 });
+  if (hasFailed(bar)) paint({ stroke: "danger", width: sheet.thin * 1.3 });
+  else if (isCall) paint({ stroke: tone, width: sheet.thin * 0.8 });
 }
 
 /** The name of a call stands at its arrow. */
-function drawName(
-  sheet: Sheet,
-  bar: SpanBar,
-  [left, right]: readonly [number, number],
-  y: number,
-  isCall: boolean,
-): void {
+function drawName(sheet: Sheet, bar: SpanBar, box: Box, y: number, isCall: boolean): void {
   const { em, frame } = sheet;
   const text = [isCall ? null : bar.name, bar.duration].filter((part) => part !== null).join(" · ");
   if (text === "") return;
   const usual = sheet.font(Math.min(1.05, (halfOf(sheet) * 2) / em / 1.26), isCall ? 500 : 620);
   // Words that are a little too long for their bar are set smaller.
-  const share = Math.min(1, (right - left - em * 1.4) / frame.measure(text, usual));
+  const share = Math.min(1, (box.right - box.left - em * 1.4) / frame.measure(text, usual));
   const isInside =
     share === 1 || (share >= 0.8 && usual.size * share >= Math.max(13, frame.slide?.sizeMin ?? 0));
   const font = isInside ? { ...usual, size: usual.size * share } : usual;
-  const inside: Places = (width, height) =>
-    [0, 0.5, 1, 0.25, 0.75].map((share) => [
-      left + em * 0.7 + share * (right - left - em * 1.4 - width),
-      y - height / 2,
-    ]);
-  const outside: Places = (width, height) => [
-    [right + em * 0.7, y - height / 2],
-    [left - em * 0.7 - width, y - height / 2],
-  ];
-  const middle: Point = [(left + right) / 2, y];
-  const around = beside(middle, halfOf(sheet) + 1, bar.depth > 0);
+  const inside = insideBar(box, [0, 0.5, 1, 0.25, 0.75], em * 0.7);
+  const around = beside(middleOf(box), halfOf(sheet) + 1, bar.depth > 0);
   sheet.labels.push({
     lines: [{ text, fill: isCall ? "text-2" : "text", font }],
     priority: isInside ? priorities.spanInside : isCall ? priorities.request : priorities.spanOutside,
-    places: isInside ? either(inside, around) : either(around, outside),
+    places: isInside ? either(inside, around) : either(around, besideBar(box, em * 0.7)),
     target: targetOf(bar),
     isOptional: isCall,
     ...(isInside && { halo: null, onBar: y }),

@@ -9,21 +9,22 @@ import {
   around,
   between,
   type Box,
+  clamp,
   contains,
   crosses,
-  type Font,
+  distance,
+  horizontalLine,
   type Measure,
+  middleOf,
   overlaps,
   type Point,
   type Segment,
   type Shape,
   type Target,
 } from "../../drawing/shapes.ts";
+import { heightOfLines, textBlock, type TextRun, widest } from "../../drawing/text.ts";
 
-export interface Line {
-  readonly text: string;
-  readonly font: Font;
-  readonly fill: string;
+export interface Line extends TextRun {
   readonly isStruck?: boolean;
 }
 
@@ -94,9 +95,6 @@ export interface PlacedLabel {
   readonly hasLeader: boolean;
 }
 
-const distance = (a: Point, b: Point): number => Math.hypot(a[0] - b[0], a[1] - b[1]);
-
-const leading = 1.25;
 /** Crossing one line is as bad as going this far down the list of places. */
 const usualCrossingCost = 7;
 
@@ -116,7 +114,8 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
     room.onPlaced?.({ label, box, hasLeader });
     // Two labels side by side must not read as one.
     const gap =
-      label.margin ?? Math.max(heightOf(label) * 0.4, room.slide ? label.lines[0]!.font.size * 0.8 : 0);
+      label.margin ??
+      Math.max(heightOfLines(label.lines) * 0.4, room.slide ? label.lines[0]!.font.size * 0.8 : 0);
     taken.push({ ...box, left: box.left - gap, right: box.right + gap });
     texts.push(box);
     return shapesOf(label, box, room, measure);
@@ -145,7 +144,7 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
   });
   const leaders: Segment[] = [];
   for (const { halo: _, ...label } of strays) {
-    const size = [widthOf(label, measure), heightOf(label)] as const;
+    const size = [widest(label.lines, measure), heightOfLines(label.lines)] as const;
     const { fill, font } = label.lines[0]!;
     const found = nearestRoom(label.anchor!, size, font.size, {
       ...room,
@@ -216,11 +215,6 @@ function boundsOf({ span }: Label, width: number, bounds: Box): Box {
 export const isAnchoredIn = (bounds: Box, { anchor }: Label): boolean =>
   anchor !== undefined && overlaps(around(anchor, 1), bounds);
 
-const widthOf = ({ lines }: Label, measure: Measure): number =>
-  Math.max(...lines.map(({ text, font }) => measure(text, font)));
-
-const heightOf = ({ lines }: Label): number => lines.reduce((sum, { font }) => sum + font.size * leading, 0);
-
 function avoidedBy({ onBar, way, interruptsWay }: Label, { lines }: Room): Room["lines"] {
   if (interruptsWay === true) return lines.filter(([, end]) => !way!.points.includes(end));
   return onBar === undefined ? lines : lines.filter((line) => line.some(([, y]) => y !== onBar));
@@ -230,7 +224,7 @@ function avoidedBy({ onBar, way, interruptsWay }: Label, { lines }: Room): Room[
 function bestPlace(label: Label, room: Room, subjects: readonly Point[], measure: Measure): Placed | null {
   const { bounds, taken, crossingCost = usualCrossingCost } = room;
   const { places, about } = label;
-  const [width, height] = [widthOf(label, measure), heightOf(label)];
+  const [width, height] = [widest(label.lines, measure), heightOfLines(label.lines)];
   const avoided = avoidedBy(label, room);
   let best: Placed | null = null;
   for (const [rank, [left, top]] of places(width, height).entries()) {
@@ -252,28 +246,21 @@ function bestPlace(label: Label, room: Room, subjects: readonly Point[], measure
 
 function shapesOf(label: Label, box: Box, room: Room, measure: Measure): Shape[] {
   const { lines, target, about, halo } = label;
-  const widths = lines.map(({ text, font }) => measure(text, font));
-  let top = box.top;
-  return lines.flatMap(({ text, font, fill, isStruck }, index): Shape[] => {
-    const centred = (about?.[0] ?? box.left + Math.max(...widths) / 2) - widths[index]! / 2;
-    const at: Point = [
-      Math.max(box.left, Math.min(centred, box.right - widths[index]!)),
-      top + (font.size * leading) / 2,
-    ];
-    top += font.size * leading;
-    const phrase: Shape = {
-      kind: "text",
-      at,
-      text,
-      font,
-      fill,
-      ...(halo !== null && { halo: halo ?? room.groundAt(at) }),
+  const middle = about?.[0] ?? middleOf(box)[0];
+  const leftOf = ({ text, font }: TextRun) => {
+    const width = measure(text, font);
+    return clamp(middle - width / 2, box.left, box.right - width);
+  };
+  return textBlock(lines, box.top, leftOf).flatMap((shape, index): Shape[] => {
+    const { text, font, fill, isStruck } = lines[index]!;
+    const [x, y] = shape.at;
+    const phrase = {
+      ...shape,
+      ...(halo !== null && { halo: halo ?? room.groundAt(shape.at) }),
       ...(target && { target }),
     };
-    const points: Point[] = [at, [at[0] + widths[index]!, at[1]]];
-    return isStruck === true
-      ? [phrase, { kind: "path", points, stroke: fill, width: font.size / 9 }]
-      : [phrase];
+    if (isStruck !== true) return [phrase];
+    return [phrase, horizontalLine(x, x + measure(text, font), y, { stroke: fill, width: font.size / 9 })];
   });
 }
 

@@ -2,6 +2,7 @@
 import {
   around,
   type Box,
+  clamp,
   contains,
   crosses,
   overlaps,
@@ -20,8 +21,6 @@ interface Surroundings {
 
 /** In multiples of the font size: the longest leader line, and how much longer one gets to go around a text. */
 const lengths = { most: 28, detour: 8 };
-
-const clamp = (value: number, low: number, high: number): number => Math.max(low, Math.min(high, value));
 
 /** The nearest free room is in line with the anchor or touches something, so only such places are tried. */
 export function nearestRoom(

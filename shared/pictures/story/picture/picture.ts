@@ -25,6 +25,7 @@ import type { Row } from "./rows.ts";
 import { around, type Box, overlaps, type Point, type Shape, verticalLine } from "../../drawing/shapes.ts";
 import { type Focus, type Frame, Sheet } from "./sheet.ts";
 import { tiesOf } from "./ties.ts";
+import { ellipsise } from "../../../text/abbreviate.ts";
 
 export interface Picture {
   /** From the back to the front. Within a layer, shapes with the same look may be drawn together. */
@@ -174,7 +175,7 @@ function drawMoments(sheet: Sheet): void {
     layers.lanes.push(lineAt(x, "warning"));
     layers.marks.push({ kind: "path", points: flag, isClosed: true, fill: "warning", target });
     if (text === "") continue;
-    const phrase = text.length > noteMax ? `${text.slice(0, noteMax - 1).toWellFormed()}…` : text;
+    const phrase = ellipsise(text, noteMax);
     sheet.labels.push({
       lines: [{ text: phrase, fill: "warning", font: sheet.font(1, 550) }],
       priority: priorities.note,

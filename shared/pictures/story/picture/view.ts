@@ -5,6 +5,7 @@ import { isRequest } from "../../../trace/requests.ts";
 import { placeOf } from "../axis.ts";
 import type { Column, Story } from "../types.ts";
 import { margins, readableZoom, stretchOf } from "./stretch.ts";
+import { clamp } from "../../drawing/shapes.ts";
 
 export type View =
   /** The end of the story, and as much before it as can be read. */
@@ -49,8 +50,6 @@ const zooms = {
   spread: 9,
   most: 12,
 };
-
-const clamp = (value: number, low: number, high: number) => Math.max(low, Math.min(high, value));
 
 /** The largest unit at which the places from `from` to `to` fit between the margins. */
 const fitting = (from: number, to: number, { width, em }: Room): number =>

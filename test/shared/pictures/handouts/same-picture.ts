@@ -1,7 +1,6 @@
 /** Compares the marks and labels of PNG, SVG, PDF and TikZ with those on the screen, for generated sessions and sketches. */
 import { readFileSync } from "node:fs";
 import { Resvg } from "@resvg/resvg-wasm";
-import * as fc from "fast-check";
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { rasterise } from "../../../../main/transfer/rasterise.ts";
@@ -13,7 +12,8 @@ import { drawFrom } from "../../../../shared/draw.ts";
 import { type Box, moved, type Point, type Shape } from "../../../../shared/pictures/drawing/shapes.ts";
 import { filesOf, type SheetFormat } from "../../../../shared/pictures/handouts/files.ts";
 import { colourOf, type Press } from "../../../../shared/pictures/handouts/press.ts";
-import { type Sheet, sheetOf, type Text } from "../../../../shared/pictures/handouts/sheet.ts";
+import type { Text } from "../../../../shared/pictures/drawing/text.ts";
+import { type Sheet, sheetOf } from "../../../../shared/pictures/handouts/sheet.ts";
 import { Typesetter } from "../../../../shared/pictures/handouts/typesetter.ts";
 import { runOf, sketchDiagram } from "../../../../shared/pictures/slides/sketch/diagram.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
@@ -21,6 +21,7 @@ import { historyOf, pictureOfRow } from "../../improvised/picture.ts";
 import { improvise } from "../../improvised/session.ts";
 import { sketchOf, validTexts } from "../sketch/sketches.ts";
 import { cornersAround, lettersOf, type Mark, markOf, readers } from "./contents.ts";
+import * as fc from "fast-check";
 
 const press: Press = {
   style: readFileSync(new URL("../../../../renderer/base/tokens.css", import.meta.url), "utf8"),

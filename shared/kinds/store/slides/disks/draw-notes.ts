@@ -1,12 +1,8 @@
 /** Draws notes side by side in a strip above or below the rows, each with a line to its moment. */
-import type { Point } from "../../../../pictures/drawing/shapes.ts";
-import { spread } from "../../../../pictures/story/picture/spread.ts";
-import {
-  type ShapeBuilder,
-  fonts,
-  heightOfLines,
-  type TextRun,
-} from "../../../../pictures/drawing/shape-builder.ts";
+import { clamp, type Point } from "../../../../pictures/drawing/shapes.ts";
+import { spread } from "../../../../pictures/drawing/spread.ts";
+import { type ShapeBuilder, fonts } from "../../../../pictures/drawing/shape-builder.ts";
+import { heightOfLines, type TextRun } from "../../../../pictures/drawing/text.ts";
 import type { Note } from "./notes.ts";
 
 export interface Strip {
@@ -48,16 +44,17 @@ export function stripOf(builder: ShapeBuilder, notes: readonly Note[]): Strip {
       );
       for (const [index, note] of notes.entries()) {
         const [[x, y], middle, reach] = [points[index]!, middles[index]!, widths[index]! / 2 - gap];
-        const end: Point = [
-          Math.max(middle - reach, Math.min(x, middle + reach)),
-          edge + direction * (leader - 3),
-        ];
+        const end: Point = [clamp(x, middle - reach, middle + reach), edge + direction * (leader - 3)];
         const look = note.isHighlighted
           ? { stroke: colourOf(note), width: 2.5 }
           : { stroke: "faint", width: 1.5 };
         builder.lines.push({ kind: "path", points: [[x, y], [x, edge], end], ...look });
-        const placing = { align: "centre", event: note.moment.event } as const;
-        builder.writeAll(blocks[index]!, [middle, edge + direction * leader], direction > 0 ? 0 : 1, placing);
+        const placing = {
+          align: "centre",
+          valign: direction > 0 ? "top" : "bottom",
+          event: note.moment.event,
+        } as const;
+        builder.write(blocks[index]!, [middle, edge + direction * leader], placing);
       }
     },
   };

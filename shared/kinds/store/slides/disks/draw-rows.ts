@@ -1,6 +1,6 @@
 /** Draws the rows of the nodes: bands for memory and disk, the marks of moments, and the messages between them. */
 import type { NodeId } from "../../../../ids.ts";
-import { between, type Box, cross, type Point } from "../../../../pictures/drawing/shapes.ts";
+import { type Box, cross, type Point, towards } from "../../../../pictures/drawing/shapes.ts";
 import { aimedAt, type ShapeBuilder, fonts } from "../../../../pictures/drawing/shape-builder.ts";
 import { fieldOf } from "../../../../trace/typed.ts";
 import type { Band, Bands } from "./bands.ts";
@@ -101,15 +101,8 @@ export function drawMoments(
   toneOf: (moment: Moment) => string,
 ): void {
   const radius = builder.isNarrow ? 7 : 9;
-  const link = (from: Point, to: Point, colour: string, width: number, moment: Moment) => {
-    const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
-    builder.arrow(
-      [from, between(to, from, (radius + 4) / length)],
-      colour,
-      width,
-      moment.carrier ?? moment.event,
-    );
-  };
+  const link = (from: Point, to: Point, colour: string, width: number, moment: Moment) =>
+    builder.arrow([from, towards(to, from, radius + 4)], colour, width, moment.carrier ?? moment.event);
   for (const moment of moments.filter(({ column, kind }) => column > 0 && kind !== "found")) {
     const { kind, event, carrier, column } = moment;
     const centre = pointOf(grid, moment);

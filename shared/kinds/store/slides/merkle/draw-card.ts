@@ -25,7 +25,7 @@ export function drawCard(
     text: `${withCommas(differences.length)} ${others.length > 0 ? "keys differ" : "key differs"}`,
   };
   if (others.length > 0)
-    return builder.writeAll(lines.length > 2 ? [count] : lines, [middle, box.top + cardHeight / 2], 0.5, {
+    return builder.write(lines.length > 2 ? [count] : lines, [middle, box.top + cardHeight / 2], {
       align: "centre",
     });
   // The values are those from before the repair, so the title says where the newer one has gone.

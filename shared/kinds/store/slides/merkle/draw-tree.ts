@@ -1,7 +1,7 @@
 /** Draws the levels of a comparison: each opened branch with a fan of its children, and the way down in red. */
 import { fanout } from "../../merkle/tree.ts";
 import { around, type Box, type Point } from "../../../../pictures/drawing/shapes.ts";
-import { spread } from "../../../../pictures/story/picture/spread.ts";
+import { spread } from "../../../../pictures/drawing/spread.ts";
 import { aimedAt, type ShapeBuilder, fonts } from "../../../../pictures/drawing/shape-builder.ts";
 import type { TreeNode } from "./comparison.ts";
 

@@ -1,5 +1,5 @@
 /** RaftBuilder: a ShapeBuilder with what the figures of Raft share: nodes, messages and remarks. */
-import type { Line } from "../../../../pictures/story/picture/labels.ts";
+import { type TextRun, wrapHeadline } from "../../../../pictures/drawing/text.ts";
 import {
   between,
   type Box,
@@ -11,7 +11,6 @@ import {
   targetOf,
 } from "../../../../pictures/drawing/shapes.ts";
 import { sizeMin } from "../../../../pictures/slides/types.ts";
-import { wrapHeadline } from "../../../../pictures/drawing/wrap.ts";
 import { ShapeBuilder } from "../../../../pictures/drawing/shape-builder.ts";
 import type { Actor } from "./cast.ts";
 import type { Remark } from "./remarks.ts";
@@ -26,11 +25,11 @@ export class RaftBuilder extends ShapeBuilder {
     return { size: Math.max(sizeMin, this.width < 700 ? size - 4 : size), weight };
   }
 
-  #wrap(text: string, font: Font, fill: string, width: number): Line[] {
+  #wrap(text: string, font: Font, fill: string, width: number): TextRun[] {
     return wrapHeadline(text, font, width, this.measure).map((line) => ({ text: line, font, fill }));
   }
 
-  linesOf({ text, note, colour, isHighlighted }: Remark, width: number): Line[] {
+  linesOf({ text, note, colour, isHighlighted }: Remark, width: number): TextRun[] {
     return [
       ...this.#wrap(text ?? "", isHighlighted ? this.font(30, 700) : this.font(24, 600), colour, width),
       ...this.#wrap(note ?? "", this.font(isHighlighted ? 26 : 23, 500), colour, width),
@@ -52,7 +51,7 @@ export class RaftBuilder extends ShapeBuilder {
     if (isLeader) this.marks.push({ kind: "box", box: grown(box, 7), radius: radius + 7, ...ring });
     this.marks.push({ kind: "box", box, radius, ...look, target: targetOf(event) });
     const fill = isDown ? "text-3" : "on-node";
-    this.writeLines([{ text: node, font: nameFont(radius), fill }], middleOf(box), 0.5, event);
+    this.write({ text: node, font: nameFont(radius), fill }, middleOf(box), { align: "centre", event });
   }
 
   /** An arrow along the points. A lost message ends on its way, in a cross. */
@@ -69,7 +68,7 @@ export class RaftBuilder extends ShapeBuilder {
       this.lines.push({ kind: "path", points, ...look }, ...cross(points.at(-1)!, 12, look));
       return;
     }
-    this.arrow(way, colour, look.width, { id: event });
+    this.arrow(way, colour, look.width, event);
   }
 }
 

@@ -1,9 +1,8 @@
 /** Draws the table of the logs: the indexes above it, its cells, and the verdicts below it. */
-import type { Line } from "../../../../pictures/story/picture/labels.ts";
+import { type TextRun, heightOfLines } from "../../../../pictures/drawing/text.ts";
 import { type Box, middleOf, targetOf } from "../../../../pictures/drawing/shapes.ts";
 import { sizeMin } from "../../../../pictures/slides/types.ts";
 import type { Cell, Column, LogTable } from "./log-table.ts";
-import { heightOfLines } from "../../../../pictures/drawing/shape-builder.ts";
 import type { RaftBuilder } from "./builder.ts";
 
 /** Where the rows and columns are. */
@@ -46,10 +45,10 @@ export function drawTable(
 function drawHead(builder: RaftBuilder, { kind, first, last }: Column, box: Box): void {
   const [font, range] = [builder.font(23, 500), first === last ? `${first}` : `${first}–${last}`];
   const isNamed = kind === "entry" && builder.measure(`index ${range}`, font) < box.right - box.left;
-  builder.writeLines(
-    [{ text: isNamed ? `index ${range}` : range, font, fill: "text-3" }],
+  builder.write(
+    { text: isNamed ? `index ${range}` : range, font, fill: "text-3" },
     [middleOf(box)[0], box.top - 28],
-    0.5,
+    { align: "centre" },
   );
   builder.rule(box.left, box.right, box.top - 10);
 }
@@ -72,7 +71,7 @@ function drawVerdict(builder: RaftBuilder, { verdict }: Column, lowest: Box): vo
     .find((form) => builder.widest(form) <= lowest.right - lowest.left + 6);
   if (lines === undefined) return;
   builder.rule(lowest.left, lowest.right, lowest.bottom + 10);
-  builder.writeLines(lines, [middleOf(lowest)[0], lowest.bottom + 14 + heightOfLines(lines) / 2], 0.5);
+  builder.write(lines, [middleOf(lowest)[0], lowest.bottom + 14], { align: "centre", valign: "top" });
 }
 
 /** A committed entry has a solid edge, as in RaftScope, and any other a dashed one. A lost one has none. */
@@ -94,17 +93,17 @@ function drawCell(builder: RaftBuilder, cell: Cell, box: Box, isHighlighted: boo
       builder.widest(form) <= box.right - box.left - 10 && heightOfLines(form) <= box.bottom - box.top,
   );
   if (lines === undefined) builder.missing.push(cell.text);
-  else builder.writeLines(lines, middleOf(box), 0.5, event);
+  else builder.write(lines, middleOf(box), { align: "centre", event });
 }
 
 /** The ways to write a cell, the best one first. The shorter ones leave the key out. */
-function formsOf({ kind, text, term, replaced }: Cell, fill: string): Line[][] {
-  const line = (label: string, size: number, weight = 700): Line => ({
+function formsOf({ kind, text, term, replaced }: Cell, fill: string): TextRun[][] {
+  const line = (label: string, size: number, weight = 700): TextRun => ({
     text: label,
     font: { size, weight },
     fill,
   });
-  const past = (label: string, size = sizeMin): Line => ({ ...line(label, size, 650), fill: "danger" });
+  const past = (label: string, size = sizeMin): TextRun => ({ ...line(label, size, 650), fill: "danger" });
   if (kind === "folded")
     return [[text], text.split(" "), ["…"]].flatMap((parts) =>
       [24, sizeMin].map((size) => parts.map((part) => line(part, size, 500))),

@@ -1,17 +1,17 @@
 /** Draws the nodes of a Raft group with the links that work, the messages on them, and the words around them. */
-import {
-  type Label,
-  type Line,
-  placeLabels,
-  type Places,
-} from "../../../../pictures/story/picture/labels.ts";
+import { type Label, placeLabels, type Places } from "../../../../pictures/story/picture/labels.ts";
+import type { TextRun } from "../../../../pictures/drawing/text.ts";
 import {
   between,
   type Box,
+  clamp,
+  distance,
   grown,
   middleOf,
   type Point,
+  type Segment,
   targetOf,
+  towards,
 } from "../../../../pictures/drawing/shapes.ts";
 import type { Actor } from "./cast.ts";
 import type { Link } from "./network.ts";
@@ -25,8 +25,6 @@ export interface Graph {
   readonly roles: readonly Remark[];
   readonly remarks: readonly Remark[];
 }
-
-type Segment = readonly [Point, Point];
 
 /** `centres` are in the order of the cast. All words stay within `bounds`, in lines of at most `width`. */
 export function drawGraph(
@@ -89,7 +87,7 @@ export function drawGraph(
   );
 }
 
-function labelOf(remarks: readonly Remark[], lines: readonly Line[], places: Places): Label[] {
+function labelOf(remarks: readonly Remark[], lines: readonly TextRun[], places: Places): Label[] {
   if (lines.length === 0) return [];
   // Words along a message have the fewest places, so they choose first.
   const priority =
@@ -99,16 +97,19 @@ function labelOf(remarks: readonly Remark[], lines: readonly Line[], places: Pla
   return [{ lines, places, priority, target: targetOf(remarks.at(-1)!.event.id) }];
 }
 
+/** How far from the middle of a disc an arrow ends. */
+const reach = ({ left, right }: Box) => (right - left) / 2 + 10;
+
 /** From the edge of one disc to that of the other, moved to the left by `aside`. */
 function wayBetween(from: Box, to: Box, aside: number): Segment {
   const [a, b] = [middleOf(from), middleOf(to)];
-  const length = Math.hypot(b[0] - a[0], b[1] - a[1]) || 1;
+  const length = distance(a, b) || 1;
   const shifted = ([x, y]: Point): Point => [
     x + ((b[1] - a[1]) / length) * aside,
     y - ((b[0] - a[0]) / length) * aside,
   ];
-  const share = ({ left, right }: Box) => ((right - left) / 2 + 10) / length;
-  return [shifted(between(a, b, share(from))), shifted(between(b, a, share(to)))];
+
+  return [shifted(towards(a, b, reach(from))), shifted(towards(b, a, reach(to)))];
 }
 
 /** Above, below and beside a node, the side that faces outwards first. */
@@ -121,7 +122,7 @@ const aroundDisc =
       const sides = [disc.left - width - gap, disc.right + gap];
       return x < middle[0] ? sides : sides.toReversed();
     });
-    const within = (left: number) => Math.max(bounds.left, Math.min(bounds.right - width, left));
+    const within = (left: number) => clamp(left, bounds.left, bounds.right - width);
     return [
       ...tops.map((top): Point => [within(x - width / 2), top]),
       ...[0.8, 0.2].flatMap((share) => tops.map((top): Point => [within(x - width * share), top])),
@@ -134,7 +135,7 @@ const aroundDisc =
 const besideLine =
   ([a, b]: Segment, sides: readonly number[]): Places =>
   (width, height) => {
-    const length = Math.hypot(b[0] - a[0], b[1] - a[1]) || 1;
+    const length = distance(a, b) || 1;
     const [nx, ny] = [(b[1] - a[1]) / length, (a[0] - b[0]) / length];
     const away = 14 + (Math.abs(nx) * width + Math.abs(ny) * height) / 2;
     return [0, 24, 48].flatMap((further) =>

@@ -2,11 +2,10 @@
  * Draws the remarks of a slide on the table of the logs. Words stand along their message if there is room, and
  * otherwise beside their row or in a list below the table.
  */
-import type { Line } from "../../../../pictures/story/picture/labels.ts";
+import { type TextRun, heightOfLines } from "../../../../pictures/drawing/text.ts";
 import { type Box, middleOf, type Point } from "../../../../pictures/drawing/shapes.ts";
 import { boxOf, footHeight, type Grid } from "./draw-cells.ts";
 import type { LogTable } from "./log-table.ts";
-import { heightOfLines } from "../../../../pictures/drawing/shape-builder.ts";
 import { fieldOf } from "../../../../trace/typed.ts";
 import type { RaftBuilder } from "./builder.ts";
 import { type Remark, describeRemark } from "./remarks.ts";
@@ -23,7 +22,7 @@ export interface Stage {
 }
 
 interface Note {
-  readonly lines: readonly Line[];
+  readonly lines: readonly TextRun[];
   readonly event: number;
 }
 
@@ -56,7 +55,7 @@ function wayOf({ grid, table, nodes, discs, right }: Stage, { message, event }: 
 }
 
 /** Null when the message does not go straight to the next row, or its words do not fit between the two. */
-function along(builder: RaftBuilder, stage: Stage, remark: Remark): { lines: Line[]; at: Point } | null {
+function along(builder: RaftBuilder, stage: Stage, remark: Remark): { lines: TextRun[]; at: Point } | null {
   const [start, end, third] = wayOf(stage, remark);
   if (start === undefined || end === undefined || third !== undefined) return null;
   const { rows, cellHeight } = stage.grid;
@@ -73,7 +72,7 @@ export function drawMessage(builder: RaftBuilder, stage: Stage, remark: Remark):
   const { colour, isHighlighted, event, message } = remark;
   const [way, text] = [wayOf(stage, remark), along(builder, stage, remark)];
   if (way.length > 0) builder.message(way, colour, isHighlighted, event.id, message?.isLost);
-  if (text !== null) builder.writeLines(text.lines, text.at, 0, event.id);
+  if (text !== null) builder.write(text.lines, text.at, { event: event.id });
 }
 
 /** In the list, each remark is one sentence that names its place. */
@@ -104,7 +103,7 @@ export function drawNotes(
     })),
   );
   for (const { lines, event } of list) {
-    builder.writeLines(lines, [builder.margin, top + heightOfLines(lines) / 2], 0, event);
+    builder.write(lines, [builder.margin, top], { valign: "top", event });
     top += heightOfLines(lines);
   }
 }
@@ -136,6 +135,6 @@ function drawBeside(
     const height = heightOfLines(lines);
     limit = Math.min(top, limit - height) - 8;
     if (limit < -8) builder.missing.push(lines[0]!.text);
-    else builder.writeLines(lines, [left, limit + 8 + height / 2], 0, event);
+    else builder.write(lines, [left, limit + 8], { valign: "top", event });
   }
 }

@@ -1,6 +1,6 @@
 /** The network of a shot as a graph: the links that work, and the place of each node in a picture. */
 import type { LinksOptions } from "../../scenario/schema/figures.ts";
-import type { Box, Point } from "../../../../pictures/drawing/shapes.ts";
+import { type Box, onCircle, type Point } from "../../../../pictures/drawing/shapes.ts";
 import { modelAt } from "../../../../trace/model.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
 import type { Actor } from "./cast.ts";
@@ -21,9 +21,8 @@ export function linksIn({ eventLog }: Shot, cast: readonly Actor[]): Link[] {
 /** The places are stretched until the outermost nodes stand on the edges of the room. */
 export function placesIn(room: Box, cast: readonly Actor[], places: LinksOptions["places"] = {}): Point[] {
   const given = cast.flatMap(({ node }) => (Object.hasOwn(places, node) ? [places[node]!] : []));
-  const turns = cast.map((_, place) => (2 * Math.PI * place) / cast.length);
   const points =
-    given.length === cast.length ? given : turns.map((turn): Point => [Math.sin(turn), -Math.cos(turn)]);
+    given.length === cast.length ? given : cast.map((_, place) => onCircle([0, 0], 1, place / cast.length));
   const stretched = (axis: 0 | 1, low: number, high: number) => {
     const values = points.map((point) => point[axis]);
     const [least, span] = [Math.min(...values), Math.max(...values) - Math.min(...values)];

@@ -70,7 +70,7 @@ const gap = 8;
 export function drawChips(builder: RaftBuilder, { name, chips }: ChipRow, y: number): number {
   if (chips.length === 0) return builder.margin;
   const nameFont = builder.font(23, 500);
-  builder.writeLines([{ text: name, font: nameFont, fill: "text-3" }], [builder.margin, y], 0);
+  builder.write({ text: name, font: nameFont, fill: "text-3" }, [builder.margin, y]);
   let left = builder.margin + builder.measure("leaders", nameFont) + 14;
   const [font, padding] = [builder.font(26, 650), builder.isNarrow ? 8 : 20];
   const widthOf = (text: string) => builder.measure(text, font) + 2 * padding;
@@ -88,12 +88,10 @@ export function drawChips(builder: RaftBuilder, { name, chips }: ChipRow, y: num
     const box = { left, right: left + widthOf(text), top: y - 22, bottom: y + 22 };
     const target = event !== undefined && { target: targetOf(event) };
     builder.marks.push({ kind: "box", box, radius: 8, fill: `${tone}-soft`, ...target });
-    builder.writeLines(
-      [{ text, font, fill: tone.startsWith("node") ? "text" : tone }],
-      middleOf(box),
-      0.5,
+    builder.write({ text, font, fill: tone.startsWith("node") ? "text" : tone }, middleOf(box), {
+      align: "centre",
       event,
-    );
+    });
     left = box.right + gap;
   }
   return left;

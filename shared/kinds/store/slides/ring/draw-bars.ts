@@ -1,6 +1,6 @@
 /** Draws the bars beside a ring: how many keys move, or how much of the ring each node has. */
 import type { Box } from "../../../../pictures/drawing/shapes.ts";
-import { spread } from "../../../../pictures/story/picture/spread.ts";
+import { spread } from "../../../../pictures/drawing/spread.ts";
 import { type ShapeBuilder, fonts } from "../../../../pictures/drawing/shape-builder.ts";
 import { type Join, movesByModulo } from "./join.ts";
 
@@ -60,5 +60,5 @@ export function drawShares(builder: ShapeBuilder, { after, toneOf }: Join, { lef
   }
   const middles = parts.map(({ middle }) => middle);
   for (const [index, x] of spread(middles, widths, left, right).entries())
-    builder.writeAll(parts[index]!.lines, [x, top + 58], 0, { align: "centre" });
+    builder.write(parts[index]!.lines, [x, top + 58], { align: "centre", valign: "top" });
 }

@@ -1,13 +1,9 @@
 /** Draws the ring itself: an arc for each token, the keys as dots inside it, and what the newcomer takes. */
 import { type Arc, arcsOf, movesBetween, turnOf } from "../../ring/arcs.ts";
 import type { Point } from "../../../../pictures/drawing/shapes.ts";
-import { warpFor } from "../../../../pictures/story/picture/spread.ts";
-import {
-  aimedAt,
-  type ShapeBuilder,
-  fonts,
-  type TextRun,
-} from "../../../../pictures/drawing/shape-builder.ts";
+import { warpFor } from "../../../../pictures/drawing/spread.ts";
+import { aimedAt, type ShapeBuilder, fonts } from "../../../../pictures/drawing/shape-builder.ts";
+import type { TextRun } from "../../../../pictures/drawing/text.ts";
 import { type Join, describeMoved } from "./join.ts";
 
 /** With more tokens, their discs would cover the arcs. */
@@ -39,14 +35,10 @@ export function drawRing(builder: ShapeBuilder, join: Join, centre: Point, radiu
   }
   drawKeys(builder, join, place, Math.min(1, radius / 222));
   if (hasDiscs(join)) drawTokens(builder, join, place);
-  builder.writeAll(
-    builder.wrapped(centreLabel(join, radius), radius * (radius < 190 ? 1 : 1.2)),
-    centre,
-    0.5,
-    {
-      align: "centre",
-    },
-  );
+  builder.write(centreLabel(join, radius), centre, {
+    align: "centre",
+    width: radius * (radius < 190 ? 1 : 1.2),
+  });
 }
 
 function along(

@@ -1,5 +1,5 @@
 /** Draws a column of dots for each round, and a line to each dot from the node that told it. */
-import { cross, type Point } from "../../../../pictures/drawing/shapes.ts";
+import { cross, onCircle, type Point } from "../../../../pictures/drawing/shapes.ts";
 import { aimedAt, type ShapeBuilder, fonts } from "../../../../pictures/drawing/shape-builder.ts";
 import type { Rumour, Telling } from "./rounds.ts";
 
@@ -131,11 +131,9 @@ export function drawNodes(builder: ShapeBuilder, { listeners }: Rumour): void {
   const centre: Point = [builder.width / 2, builder.height / 2];
   const reach = Math.min(centre[0], centre[1]) - 30;
   for (let index = 0; index < listeners; index++) {
-    const angle = (index / listeners) * 2 * Math.PI;
-    const place: Point = [centre[0] + reach * Math.sin(angle), centre[1] - reach * Math.cos(angle)];
     builder.marks.push({
       kind: "circle",
-      centre: place,
+      centre: onCircle(centre, reach, index / listeners),
       radius: Math.min(16, (reach * 2.4) / listeners),
       fill: "faint",
     });

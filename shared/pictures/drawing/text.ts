@@ -1,5 +1,14 @@
-/** Breaks text into lines that fit a width. */
-import type { Font, Measure, Shape } from "./shapes.ts";
+/** Text in pictures: measures it, breaks it into lines or shortens it to fit a width, and turns it into shapes. */
+import type { Font, Measure, Point, Shape, Target } from "./shapes.ts";
+
+/** One line of text in one font and colour. */
+export interface TextRun {
+  readonly text: string;
+  readonly font: Font;
+  readonly fill: string;
+  readonly halo?: string;
+  readonly target?: Target;
+}
 
 /** A letter with its accents, or signs that are joined into one. */
 const letters = /\P{M}\p{M}*(?:\u200d\P{M}\p{M}*)*|\p{M}+/gu;
@@ -38,21 +47,41 @@ export function wrapHeadline(text: string, font: Font, width: number, measure: M
   return [...atPauses, ...narrower].find((lines) => lines.length === plain.length) ?? plain;
 }
 
+export const widest = (lines: readonly Pick<TextRun, "text" | "font">[], measure: Measure): number =>
+  Math.max(0, ...lines.map(({ text, font }) => measure(text, font)));
+
 const leading = 1.25;
 
 export const heightOf = (lines: readonly string[], { size }: Font): number => lines.length * size * leading;
 
-export const paragraph = (
+export const heightOfLines = (lines: readonly TextRun[]): number =>
+  lines.reduce((sum, { font }) => sum + font.size * leading, 0);
+
+export type Text = Extract<Shape, { kind: "text" }>;
+
+/** `at` is the middle of the text's left edge. */
+export const textAt = (at: Point, run: TextRun): Text => ({ kind: "text", at, ...run });
+
+export const centredText = ([x, y]: Point, run: TextRun, measure: Measure): Text =>
+  textAt([x - measure(run.text, run.font) / 2, y], run);
+
+/** Lines below each other, each with its own left edge. */
+export function textBlock(lines: readonly TextRun[], top: number, leftOf: (line: TextRun) => number): Text[] {
+  let bottom = top;
+  return lines.map((line) => {
+    const height = line.font.size * leading;
+    bottom += height;
+    return textAt([leftOf(line), bottom - height / 2], line);
+  });
+}
+
+export function paragraph(
   lines: readonly string[],
   left: number,
   top: number,
   font: Font,
   fill: string,
-): Shape[] =>
-  lines.map((text, index) => ({
-    kind: "text",
-    at: [left, top + (index + 0.5) * font.size * leading],
-    text,
-    font,
-    fill,
-  }));
+): Shape[] {
+  const runs = lines.map((text) => ({ text, font, fill }));
+  return textBlock(runs, top, () => left);
+}

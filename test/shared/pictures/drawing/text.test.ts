@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { wrap, wrapHeadline } from "../../../../shared/pictures/drawing/wrap.ts";
+import { wrap, wrapHeadline } from "../../../../shared/pictures/drawing/text.ts";
 import { measure } from "../slides/decks.ts";
 
 const font = { size: 20, weight: 700 };

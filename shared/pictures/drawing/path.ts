@@ -1,5 +1,5 @@
-/** The outlines of shapes, as the path data that SVG and PDF files hold. */
-import type { Box, Point, Shape } from "../drawing/shapes.ts";
+/** The outlines of shapes, as the path data of the window and of SVG and PDF files. */
+import type { Box, Point, Shape } from "./shapes.ts";
 
 export const short = (value: number): number => Math.round(value * 100) / 100;
 
@@ -22,7 +22,7 @@ function boxData({ left, top, right, bottom }: Box, radius: number): string {
   return `${corners.join("")}Z`;
 }
 
-/** An outline begins where it does in the window, so that its dashes lie at the same places. */
+/** A box begins where an SVG rectangle does, so that its dashes lie at the same places. */
 export function pathOf(shape: Exclude<Shape, { kind: "text" }>): string {
   if (shape.kind === "box") return boxData(shape.box, shape.radius ?? 0);
   if (shape.kind === "path") {

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { spread, warpFor } from "../../../../shared/pictures/story/picture/spread.ts";
+import { spread, warpFor } from "../../../../shared/pictures/drawing/spread.ts";
 
 describe("signs on a line", () => {
   it("stay where there is room, share a crowded spot, and keep within the ends", () => {
