@@ -27,8 +27,8 @@ export const actsDuring = ({ lab }: EventLog, from: TimeMs, to: TimeMs): Recorde
   );
 
 /**
- * The moments of a band in a story that ends at `until`. One act may be recorded as many events. That at the
- * end tells which events came before it: the first one that `ends` it, or else the last one.
+ * The moments of a band in a story that ends at `until`. A heal may be recorded as many events. The lab's act at the
+ * band's end tells which events came before it: the first one that `ends` it, or else the last one.
  */
 export function momentsOf(
   eventLog: EventLog,

@@ -54,3 +54,13 @@ it.each([
   trace.restart("A", "keep");
   expect(now()).toEqual(after);
 });
+
+it("counts a node as down only until the gap in which it came back, as the timeline does", () => {
+  const trace = new TraceBuilder();
+  const stop = trace.lab("disconnected", { node: "A", ended: true });
+  trace.now += 100;
+  trace.lab("connected", { node: "A" });
+  trace.lab("gap", { node: "A", from: stop.at + 50, to: trace.now });
+  const eventLog = EventLog.of(trace.events);
+  expect([40, 60].map((ms) => faultsAt(eventLog, { at: stop.at + ms, id: 0 }))).toEqual([["A stopped"], []]);
+});
