@@ -4,39 +4,40 @@ import { type ComponentProps, useMemo, useRef, useState } from "react";
 import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
 import { act, linkRefusal } from "../actions/act.ts";
 import { useDiskFaults } from "../actions/use-faults.ts";
+import { colourOf } from "../base/colours.ts";
+import { useRefusal } from "../base/joined.ts";
 import { kindIn } from "../base/kind-views.ts";
 import { shownNodes, useNames } from "../base/nodes.ts";
-import { select, useLab, showsMembership } from "../base/store.ts";
+import { usePointed } from "../base/pointed.ts";
+import { select, showsMembership, useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
-import { ContextMenu, type MenuEntry } from "../base/ui/menu.tsx";
+import { ContextMenu, Menu, type MenuEntry } from "../base/ui/menu.tsx";
 import { NoCluster } from "../base/ui/no-cluster.tsx";
+import { tellProblem } from "../base/ui/refusal.tsx";
 import { type Size, useSize } from "../base/ui/use-size.ts";
 import { useLateSelection } from "../base/use-late-selection.ts";
 import { useMoment } from "../base/use-moment.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
-import { useRefusal } from "../base/joined.ts";
-import { tellProblem } from "../base/ui/refusal.tsx";
-import { usePointed } from "../base/pointed.ts";
 import styles from "./cluster-map.module.css";
-import { crossedPairs, type CutPlan, cutCalls, describeCut, planCut, sidesOf } from "./cut.ts";
-import { useHeld, heldText } from "./held.ts";
-import { LinkDialog } from "./link-form.tsx";
+import { crossedPairs, cutCalls, type CutPlan, describeCut, planCut, sidesOf } from "./cut.ts";
 import { describeLink } from "./describe-link.ts";
+import { heldText, useHeld } from "./held.ts";
+import { LinkDialog } from "./link-form.tsx";
+import { mapCaption } from "./map-caption.ts";
 import { MapDrawing } from "./map-drawing.tsx";
 import { onMapKey } from "./map-keys.ts";
 import { layoutMap, type MapLayout } from "./map-layout.ts";
 import { backgroundEntries, linkEntries, nodeEntries } from "./map-menu.ts";
 import { MessageDots } from "./message-dots.tsx";
 import { blockedPairs, settingsOf } from "./network.ts";
-import { describeNode, factsOf, type NodeFacts, doubtedAmong } from "./node-facts.ts";
+import { describeNode, doubtedAmong, factsOf, type NodeFacts } from "./node-facts.ts";
+import { placeMapLabels, usualValue } from "./place-map-labels.ts";
 import { type ShownLink, shownLinks } from "./shown-links.ts";
 import { useCopies, useShownKeys } from "./use-copies.ts";
 import { type Gesture, type Target, useMapGesture } from "./use-map-gesture.ts";
 import { describeCount, useNews } from "./use-news.ts";
-import { mapCaption } from "./map-caption.ts";
-import { FoldedLabels, foldEms, UsualValue } from "./map-notes.tsx";
-import { placeMapLabels, usualValue } from "./place-map-labels.ts";
+import type { ValueChip } from "./value-chips.ts";
 
 export function ClusterMap({ isLarge = false }: { readonly isLarge?: boolean }) {
   const [box, size] = useSize<HTMLDivElement>();
@@ -268,4 +269,32 @@ function MapButtons(props: {
       />
     );
   });
+}
+
+/** The value that most nodes hold, which their labels leave out. */
+function UsualValue({ chip }: { readonly chip: ValueChip }) {
+  const { strong, soft } = colourOf(chip.tone);
+  return (
+    <p className={styles["usual"]}>
+      <b style={{ color: strong, background: soft }}>{chip.text}</b> unless another value is shown
+    </p>
+  );
+}
+
+/** The room that its button takes from the caption, in em. */
+const foldEms = 5;
+
+/** The labels for which there is no room. */
+function FoldedLabels({ nodes }: { readonly nodes: readonly NodeFacts[] }) {
+  const entries = nodes.map((facts) => ({
+    label: describeNode(facts),
+    run: () => select({ kind: "node", node: facts.node }),
+  }));
+  return (
+    <Menu entries={entries}>
+      <button type="button" className={styles["folded"]} title="Labels that have no room in the picture">
+        {nodes.length} more…
+      </button>
+    </Menu>
+  );
 }

@@ -5,19 +5,21 @@ import { useShallow } from "zustand/react/shallow";
 import { nodesLabel } from "../../shared/trace/fault-labels.ts";
 import { act, actionOf, needsOf, perform } from "../actions/act.ts";
 import { selectedNode } from "../actions/fault-commands.ts";
+import { forEachNode } from "../actions/node-entries.ts";
+import { useNodeColours } from "../base/colours.ts";
 import { isSupported, useFeature } from "../base/features.ts";
-import { useSubject } from "../base/subject.ts";
+import { useRefusal } from "../base/joined.ts";
+import { shortName } from "../base/nodes.ts";
 import { labStore, useLab } from "../base/store.ts";
+import { useSubject } from "../base/subject.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Form } from "../base/ui/form.tsx";
 import { Menu } from "../base/ui/menu.tsx";
+import { Picker } from "../base/ui/picker.tsx";
 import { Popover } from "../base/ui/popover.tsx";
 import { useOwners } from "../base/use-owners.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import styles from "./lab-bar.module.css";
-import { forEachNode } from "../actions/node-entries.ts";
-import { useRefusal } from "../base/joined.ts";
-import { SidePickers } from "./side-pickers.tsx";
 import { sideBetween, usualSide } from "./sides.ts";
 
 export function PartitionButton() {
@@ -142,5 +144,51 @@ function OtherKinds({ nodes, close }: { readonly nodes: readonly string[]; reado
         </Menu>
       ))}
     </div>
+  );
+}
+
+type Sides = readonly (readonly string[])[];
+
+interface SidePickersProps {
+  readonly nodes: readonly string[];
+  readonly sides: Sides;
+  readonly hint: string | undefined;
+  readonly onChange: (sides: Sides) => void;
+}
+
+/** Moves a node to a side, or back to the first side if it is there already. */
+const withPicked = (sides: Sides, index: number, node: string): Sides =>
+  sides.map((side, place) =>
+    place === index && !side.includes(node) ? [...side, node] : side.filter((other) => other !== node),
+  );
+
+/** The rows in which the nodes of a partition's second and third side are picked. The first side has all other nodes. */
+function SidePickers({ nodes, sides, hint, onChange }: SidePickersProps) {
+  const colourOf = useNodeColours();
+  const hasThird = sides.length > 1;
+  return (
+    <>
+      {sides.map((side, index) => (
+        <Picker
+          key={index}
+          label={index === 0 ? "Put on the other side" : "Put on a third side"}
+          type="checkbox"
+          hint={index === sides.length - 1 ? hint : undefined}
+          options={nodes.map((node) => ({
+            value: node,
+            face: shortName(node),
+            label: node,
+            colour: colourOf(node).strong,
+            isChosen: side.includes(node),
+          }))}
+          onPick={(node) => onChange(withPicked(sides, index, node))}
+        />
+      ))}
+      {nodes.length > 2 && (
+        <Button onClick={() => onChange(hasThird ? sides.slice(0, 1) : [...sides, []])}>
+          {hasThird ? "Remove the third side" : "Add a third side"}
+        </Button>
+      )}
+    </>
   );
 }

@@ -2,11 +2,12 @@
 import { useState } from "react";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 import { groupedCount } from "../base/format.ts";
+import { showEpisode, usePageEpisodes } from "../base/session/page-episodes.ts";
 import { useOutline } from "../base/session/use-outline.ts";
+import { useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import type { Unfolding } from "./lines.ts";
 import { OutlineTree } from "./outline-tree.tsx";
-import { PageEpisodes } from "./page-episodes.tsx";
 import styles from "./outline.module.css";
 
 const filtered = (filter: Unfolding["filter"]): Unfolding => ({
@@ -67,5 +68,26 @@ export function OutlinePanel({ isBrief }: { readonly isBrief: boolean }) {
         <Aloud>{spoken(rows)}</Aloud>
       </div>
     </section>
+  );
+}
+
+/** The episodes that the author of an exported page has chosen, with their notes, above its outline. */
+function PageEpisodes() {
+  const { episodes } = usePageEpisodes();
+  const chosen = useLab(({ subject }) => subject?.row);
+  if (episodes.length === 0) return null;
+  return (
+    <ol className={styles["episodes"]} aria-label="Episodes">
+      {episodes.map((episode, index) => (
+        <li key={index}>
+          <button type="button" aria-current={episode.row === chosen} onClick={() => showEpisode(episode)}>
+            {episode.title}
+          </button>
+          {episode.notes.map((text, place) => (
+            <p key={place}>{text}</p>
+          ))}
+        </li>
+      ))}
+    </ol>
   );
 }

@@ -1,13 +1,17 @@
 /** The rows of the outline as a tree. It is one stop of the Tab key, and the arrow keys choose its rows. */
-import { type KeyboardEvent, type MouseEvent, useMemo, useState } from "react";
+import { ChevronRight } from "lucide-react";
+import { type KeyboardEvent, memo, type MouseEvent, useMemo, useState } from "react";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
-import { plural } from "../base/format.ts";
-import { selectedEvent, selectedId, useLab } from "../base/store.ts";
-import { chooseRow, compareRow } from "./choose-row.ts";
-import { findRow, type Line, lineAt, linesOf, type Unfolding } from "./lines.ts";
+import { isRequest } from "../../shared/trace/requests.ts";
+import { compared } from "../base/compared.ts";
+import { minutesText, plural } from "../base/format.ts";
+import { useHasTimes } from "../base/session/imported.ts";
+import { labStore, selectedEvent, selectedId, useLab } from "../base/store.ts";
+import { chooseSubject } from "../base/subject.ts";
+import { WholeNames } from "../base/ui/whole-names.tsx";
+import { filters, findRow, type Line, lineAt, linesOf, type Unfolding } from "./lines.ts";
 import styles from "./outline.module.css";
 import { RowDetails } from "./row-details.tsx";
-import { RowHead } from "./row-head.tsx";
 import { useScrolling } from "./use-scrolling.ts";
 
 interface Props {
@@ -135,4 +139,52 @@ export function OutlineTree({ rows, unfolding, setUnfolding, isBrief }: Props) {
       </div>
     </div>
   );
+}
+
+/** A row of the outline: its time, its title and its outcome. Long texts wrap, so that no value is cut. */
+const RowHead = memo(({ row }: { readonly row: OutlineRow }) => {
+  const { at, title, outcome, rows = [] } = row;
+  return (
+    <div className={styles["head"]}>
+      {useHasTimes() && (
+        <span className={styles["time"]}>{minutesText(at - labStore.getState().eventLog.first)} </span>
+      )}
+      <span className={styles["words"]}>
+        <span className={styles["title"]}>
+          {rows.length > 0 && <ChevronRight aria-hidden />}
+          <WholeNames text={title} />
+        </span>{" "}
+        {outcome !== undefined && (
+          <span className={styles["outcome"]} data-failed={filters.failed(row) || rows.some(filters.failed)}>
+            {outcome}
+          </span>
+        )}
+      </span>
+    </div>
+  );
+});
+
+/** A request that is under way is watched as it goes on. */
+function chooseRow({ id, subject, status, events }: OutlineRow): void {
+  if (status === "pending") labStore.getState().showPresent();
+  chooseSubject({ ...subject, ...(status === "pending" && { span: null }), row: id }, events);
+}
+
+/** A request is compared by its arrival, and not by its answer. */
+function eventOf({ kind, events }: OutlineRow): number | undefined {
+  const held = events.flatMap((id) => labStore.getState().eventLog.event(id) ?? []);
+  return (held.find((event) => kind === "request" && isRequest(event)) ?? held[0])?.id;
+}
+
+/** Compares the row's event with the selected one, or else with that of the chosen row. They may be of different keys. */
+function compareRow(row: OutlineRow, chosen: OutlineRow | undefined): void {
+  const state = labStore.getState();
+  const [anchor, id] = [state.anchor ?? selectedId(state) ?? (chosen && eventOf(chosen)), eventOf(row)];
+  if (anchor === undefined || id === undefined) return chooseRow(row);
+  const times = [row, chosen]
+    .flatMap((each) => (each?.subject.span ? [each.subject.span.from, each.subject.span.to] : []))
+    .concat(state.eventLog.event(anchor)?.at ?? []);
+  const span = { from: Math.min(...times), to: Math.max(...times) };
+  chooseSubject({ ...(chosen ?? row).subject, span, row: (chosen ?? row).id }, []);
+  labStore.setState(compared(state.eventLog, anchor, id));
 }

@@ -1,8 +1,8 @@
 /** The tables of a report: its evidence, its latencies and its errors. */
 import type { ReactNode } from "react";
 import { describeError } from "../../shared/checks/error-counts.ts";
-import { msText } from "../../shared/report/timing.ts";
-import type { Report, Row, Timing } from "../../shared/report/types.ts";
+import { labelled, msText } from "../../shared/report/timing.ts";
+import type { Report, Timing } from "../../shared/report/types.ts";
 import { capitalised } from "../../shared/text/phrases.ts";
 import styles from "./report.module.css";
 
@@ -15,15 +15,12 @@ export function Section({ title, children }: { readonly title: string; readonly 
   );
 }
 
-const rowsOf = (label: string, texts: readonly string[]): Row[] =>
-  texts.map((text, index) => [index === 0 ? label : "", text]);
-
 export function EvidenceSection({
   report: { evidence, faults, warnings, figures },
 }: {
   readonly report: Report;
 }) {
-  const rows = [...evidence.flat(), ...rowsOf("effects", faults), ...rowsOf("warnings", warnings)];
+  const rows = [...evidence.flat(), ...labelled("effects", faults), ...labelled("warnings", warnings)];
   if (rows.length + figures.length === 0) return null;
   return (
     <Section title="Evidence">

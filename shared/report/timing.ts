@@ -33,7 +33,7 @@ const withRest = (texts: readonly string[], what: string): string[] =>
     ? [...texts.slice(0, rowsMax - 1), `and ${texts.length - rowsMax + 1} more ${what}`]
     : [...texts];
 
-const labelled = (label: string, texts: readonly string[]): Row[] =>
+export const labelled = (label: string, texts: readonly string[]): Row[] =>
   texts.map((text, index) => [index === 0 ? label : "", text]);
 
 /** A few lines for a terminal. */

@@ -1,8 +1,10 @@
 /** The right side of the place: the sketch's title, its clocks, its diagram, and a sentence about the selection. */
 import { Plus } from "lucide-react";
 import { useMemo } from "react";
+import { ownName } from "../../../shared/pictures/sketch/names.ts";
 import { isError } from "../../../shared/pictures/sketch/parse.ts";
-import { clockKinds } from "../../../shared/pictures/sketch/types.ts";
+import { withName } from "../../../shared/pictures/sketch/rename.ts";
+import { clockKinds, type Item } from "../../../shared/pictures/sketch/types.ts";
 import {
   selectionScript,
   sketchDiagram,
@@ -10,18 +12,20 @@ import {
 } from "../../../shared/pictures/slides/sketch/diagram.ts";
 import { runCommand } from "../../base/commands.ts";
 import { Button } from "../../base/ui/button.tsx";
+import { Input } from "../../base/ui/field.tsx";
 import { editor } from "../editor/editor.ts";
 import { useParsed } from "../parsed.ts";
+import { sketchText } from "../store.ts";
 import { useSettled } from "../use-settled.ts";
 import { Welcome } from "../welcome.tsx";
 import { ClockChoice } from "./clock-choice.tsx";
 import { EventButtons } from "./event-buttons.tsx";
 import type { Layout } from "./layout.ts";
-import { NameField } from "./name-field.tsx";
 import { Pencil } from "./pencil.tsx";
 import styles from "./picture.module.css";
 import { describeSelection } from "./selection.ts";
 import { Drawing, Stage } from "./stage.tsx";
+import { applyEdit } from "./strokes.ts";
 
 function Diagram({ run, layout }: { readonly run: SketchRun; readonly layout: Layout }) {
   const selected = useParsed((state) => state.selected);
@@ -109,5 +113,27 @@ export function Picture() {
         <Tool />
       </footer>
     </section>
+  );
+}
+
+/** The event stays selected, so the field keeps the focus. */
+function rename(index: number, name: string): void {
+  applyEdit(withName(sketchText(), index, name));
+  useParsed.setState(({ run }) => ({ selected: [run.sketch.items[index]!] }));
+}
+
+/** The field that names the selected event. Enter writes the name into the text. */
+function NameField({ item, index }: { readonly item: Item; readonly index: number }) {
+  return (
+    <div className={styles["name"]}>
+      <Input
+        aria-label="Name of the event"
+        placeholder="Name, then Enter"
+        defaultValue={ownName(item)}
+        onKeyDown={({ key, currentTarget, nativeEvent }) => {
+          if (key === "Enter" && !nativeEvent.isComposing) rename(index, currentTarget.value);
+        }}
+      />
+    </div>
   );
 }
