@@ -170,7 +170,7 @@ export function focusOn(example: CounterExample, history: History): Focus {
   return { topic, cited: needed, wrong, lastRight, first, operations };
 }
 
-export function describeRule({ topic, lastRight }: Focus, hasContext = false): string {
+export function describeFocus({ topic, lastRight }: Focus, hasContext = false): string {
   const steps = isEverything(topic) ? "all steps" : `all steps that touch ${describeTopic(topic)}`;
   const span = lastRight === undefined ? "in the time of the violation" : "since the last right answer";
   return `These are ${steps} ${span}${hasContext ? ", and those around them that may matter" : ""}.`;

@@ -5,7 +5,7 @@
 import { isWrite } from "../../checks/touches.ts";
 import { type EventLog, lowerBound, timeOrder } from "../../trace/event-log.ts";
 import { blindnessOf } from "../../trace/outside.ts";
-import { describeRule, type Focus } from "./focus.ts";
+import { describeFocus, type Focus } from "./focus.ts";
 import { foldSteps, touching } from "./fold.ts";
 import { operationSteps, traceOperations } from "./operations.ts";
 import {
@@ -115,7 +115,7 @@ export function listSteps(eventLog: EventLog, focus: Focus, source: StepSource |
   const serving = steps.filter((step) => isServing(inQuestion, step.lane, momentOf(step).at));
   const isSettled = settledTest(operations, focus);
   const caveat = blindnessOf(eventLog, from, to) === null ? "" : " The recording may lack some of them.";
-  return foldSteps(eventLog, describeRule(focus, !isEverything(topic)) + caveat, [...calls, ...steps], {
+  return foldSteps(eventLog, describeFocus(focus, !isEverything(topic)) + caveat, [...calls, ...steps], {
     landmarks: eventsOf(cited),
     serving: new Set(serving),
     settled: new Set(steps.filter((step) => isSettled(step, momentOf(step).at))),
