@@ -258,8 +258,6 @@ export interface Hosting {
   readonly form: { readonly label: string; readonly title: string; readonly Content: ComponentType };
   /** Follows the name of a node that is starting. */
   readonly notReady: string;
-  /** A request that was sent by hand, in a few words. Null leaves that to the general words. */
-  readonly callText?: (request: Request) => string | null;
   /** The two halves of a row in the view Requests. */
   readonly requestText: (request: RecordedEvent) => string;
   readonly answerText: (reply: RecordedEvent) => string;

@@ -4,7 +4,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { DataOperation } from "../../shared/node/types.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { type EventLog, lowerBound } from "../../shared/trace/event-log.ts";
-import { keyAsked, nodeAsked, opAsked } from "../../shared/trace/outline/words.ts";
+import { keyAsked, nodeAsked, opAsked } from "../../shared/trace/key-requests.ts";
 import { isLab } from "../../shared/trace/typed.ts";
 import { readerFor } from "../../shared/kinds/readers.ts";
 import { isSupported } from "../base/features.ts";

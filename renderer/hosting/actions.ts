@@ -10,6 +10,7 @@ import { liveKind, type Request } from "../base/kind-views.ts";
 import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import type { MenuEntry, MenuItem } from "../base/ui/menu.tsx";
+import { formatRequest } from "../../shared/trace/operation-words.ts";
 
 export interface Answer {
   readonly isOk: boolean;
@@ -39,19 +40,22 @@ export function problemOf(node: string): string | null {
   return `${node} is ${status === "failed" ? "down" : status}: ${status === "paused" ? "resume" : "restart"} it first.`;
 }
 
-export function shortJson(value: unknown): string {
+function shortJson(value: unknown): string {
   const text = JSON.stringify(value);
   if (text.length <= answerLettersMax) return text;
   const count = Array.isArray(value) ? ` (${value.length} values)` : "";
   return `${text.slice(0, answerLettersMax / 2)} … ${text.slice(-answerLettersMax / 2)}${count}`;
 }
 
-function requestText(request: Request): string {
-  const own = liveKind().hosting?.callText?.(request) ?? null;
-  if (own !== null) return own;
-  const { kind, ...fields } = request;
+/** Values stay JSON, as they were typed. Several fields are shown whole, unless they are a key and its value. */
+function requestText({ kind: f, ...fields }: Request): string {
+  const { key, value, ...others } = fields;
   const values = Object.values(fields);
-  return values.length === 0 ? kind : `${kind} ${shortJson(values.length === 1 ? values[0] : fields)}`;
+  const request =
+    typeof key === "string" && Object.keys(others).length === 0
+      ? { f, key, input: value }
+      : { f, input: values.length > 1 ? fields : values[0] };
+  return formatRequest<unknown>(request, { key: String, value: shortJson, isCompact: true });
 }
 
 /** Whoever sends a request wants to see what comes of it, so the timeline returns to the present. */

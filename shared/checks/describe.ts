@@ -1,26 +1,49 @@
 /** Words for operations and verdicts, the same in every checker. */
-import { formatRequest } from "./wording.ts";
+import { formatRequest, type Format, formatRead } from "../trace/operation-words.ts";
 import { asRecorded, errorName, noSuchKey, preconditionFailed } from "./errors.ts";
-import { isReading } from "./functions.ts";
+import { isReading, isUpdating, takesNoValue } from "./functions.ts";
 import { placeOf } from "./models/model.ts";
-import { inShort, type Value } from "./value.ts";
+import { inShort, type Value, isMap, isSame } from "./value.ts";
 import type { Blame, EventRef, History, ModelOptions, Operation, Refutation, Verdict } from "./types.ts";
+import { nameOf } from "./edn.ts";
+
+/** The format of a history's operations in sentences. */
+export const inProse = (value: (value: Value) => string): Format<Value> => ({
+  key: (key) => keyName(nameOf(key)),
+  value,
+});
+
+const briefly = inProse(inShort);
+
+/** A user's operation has no known grammar: "book room-1 7". */
+export function describeRequest({ f, key, input, access }: Operation, format: Format<Value>): string {
+  const request = { f, key: key ?? undefined };
+  if (access !== undefined)
+    return formatRequest(request, format) + (input === null ? "" : ` ${format.value(input)}`);
+  if (f === "transfer" && isMap(input)) {
+    const { amount = null, from = null, to = null } = input;
+    return `transfer ${format.value(amount)} from ${nameOf(from)} to ${nameOf(to)}`;
+  }
+  // Some histories repeat the answer in the request.
+  const hasInput = input === null ? isUpdating(f) : !takesNoValue(f) || f === "inc";
+  return formatRequest(hasInput ? { ...request, input } : request, format);
+}
 
 /** The request in a few words: "write 1 to x". */
-export const asked = (operation: Operation): string =>
-  formatRequest(asRecorded(operation), { key: keyName, value: inShort });
+export const asked = (operation: Operation): string => describeRequest(asRecorded(operation), briefly);
 
-/** The answer in a few words. */
-export function answered(operation: Operation): string {
-  const { f, outcome, output, error } = asRecorded(operation);
+/** The answer, by default in a few words. */
+export function answered(operation: Operation, format = briefly): string {
+  const { f, outcome, input, output, error } = asRecorded(operation);
   if (outcome === "unknown") return "no answer";
   if (outcome === "fail") return error === undefined ? "failed" : `failed: ${shortError(error)}`;
   if (operation.access !== undefined)
-    return output === null && operation.access !== "read" ? "ok" : inShort(output);
-  if (isReading(f)) return output === null ? "nothing" : inShort(output);
+    return output === null && operation.access !== "read" ? "ok" : format.value(output);
+  if (isReading(f)) return formatRead(output, format);
   if (f === "cas" && output === false) return "found another value";
   // Many clients answer a write by repeating the value.
-  return output === null || f === "write" || f === "put" ? "ok" : inShort(output);
+  const isRepeated = (f === "write" || f === "put") && isSame(input, output);
+  return output === null || isRepeated ? "ok" : format.value(output);
 }
 
 export const shortError = (error: string): string => inShort(error, 40).replaceAll(/^"|"$/g, "");
@@ -55,7 +78,7 @@ function describeCall(operation: Operation): string {
   const finding = outcome === "fail" && error !== undefined ? findings.get(errorName(error)) : undefined;
   if (finding !== undefined) return `asked to ${asked(operation)} and ${finding}`;
   if (outcome === "ok" && isReading(f)) {
-    return `read ${output === null ? "nothing" : inShort(output)}${key === null ? "" : ` from ${keyName(key)}`}`;
+    return `read ${formatRead(output, briefly)}${key === null ? "" : ` from ${keyName(key)}`}`;
   }
   if (outcome === "unknown") return `asked to ${asked(operation)} and got no answer`;
   if (outcome === "fail") return `asked to ${asked(operation)}, which failed`;

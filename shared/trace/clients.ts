@@ -16,3 +16,11 @@ export function operationOf(
   const [asked, reply] = [events.find(isRequest), events.find(isReply)];
   return { ...(asked && { asked }), ...(reply && { reply }) };
 }
+
+/** Makes the words for a request with its outcome, from a kind's words for each: "put k = 1: ok". */
+export const withOutcome =
+  (requestText: (request: RecordedEvent) => string, outcomeText: (reply: RecordedEvent) => string) =>
+  (eventLog: EventLog, event: RecordedEvent): string => {
+    const { asked, reply } = operationOf(eventLog, event);
+    return `${asked ? requestText(asked) : "reply"}: ${reply ? outcomeText(reply) : "no answer"}`;
+  };

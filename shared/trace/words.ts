@@ -2,6 +2,7 @@
 import { isRecord } from "./detail.ts";
 import type { Json, RecordedEvent } from "./event.ts";
 import { detailOf, fieldOf } from "./typed.ts";
+import type { Format } from "./operation-words.ts";
 
 /** A value without the quotes of JSON: {ballot: 3, value: milk}. */
 export function valueText(value: Json | undefined): string {
@@ -11,6 +12,9 @@ export function valueText(value: Json | undefined): string {
   const fields = Object.entries(value).map(([name, field]) => `${name}: ${valueText(field)}`);
   return `{${fields.join(", ")}}`;
 }
+
+/** The format of recorded operations in labels. */
+export const asLabel: Format<Json> = { key: valueText, value: valueText, isCompact: true };
 
 /** The type of a message, and as many fields of its body as fit into `most` letters. A single text needs no name. */
 export function messageText({ name, type, detail = {} }: RecordedEvent, most: number): string {

@@ -11,7 +11,6 @@ import { confirm } from "../../base/ask.ts";
 import type { Hosting, KindViews } from "../../base/kind-views.ts";
 import { EmptyState } from "../../base/ui/empty-state.tsx";
 import type { View } from "../../base/view.ts";
-import { shortJson } from "../../hosting/actions.ts";
 import { hostedViews, requestsView } from "../../hosting/hosted-views.ts";
 import { OutputSubtitle, OutputView } from "../../hosting/views.tsx";
 import { shortName } from "../../timeline/paint/paint-labels.ts";
@@ -58,10 +57,6 @@ const hosting: Hosting = {
   },
   form: { label: "Request…", title: "Send a request", Content: OperationForm },
   notReady: "is not ready",
-  callText: ({ kind, ...fields }) =>
-    typeof fields["key"] === "string"
-      ? `${kind} ${fields["key"]}${"value" in fields ? ` = ${shortJson(fields["value"])}` : ""}`
-      : null,
   requestText,
   answerText(reply) {
     const error = detailOf(reply, "reply").error ?? "timeout";

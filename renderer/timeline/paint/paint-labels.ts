@@ -22,6 +22,9 @@ import type { EventLog } from "../../../shared/trace/event-log.ts";
 import type { Picture } from "./picture.ts";
 import { readerFor, readerOf } from "../../../shared/kinds/readers.ts";
 import { ellipsise } from "../../../shared/text/abbreviate.ts";
+import { keyOutcome } from "../../../shared/trace/key-requests.ts";
+import { formatRequest } from "../../../shared/trace/operation-words.ts";
+import { asLabel } from "../../../shared/trace/words.ts";
 
 export interface ClockPart {
   readonly text: string;
@@ -70,14 +73,12 @@ export function shortName(event: RecordedEvent, eventLog?: EventLog): string {
   if (isPresent(event) || isRestated(event)) return "state for the lab";
   if (name === "request" && key !== undefined) {
     const value = op === "put" ? text(detailOf(event, "request").value) : null;
-    return value === null ? `${op} ${key}` : `${op} ${key} = ${shortened(value)}`;
+    return formatRequest({ f: op, key, input: value === null ? undefined : shortened(value) }, asLabel);
   }
-  const { error } = detailOf(event, "reply");
-  if (error !== undefined) return `reply ✕ ${error.replaceAll("_", " ")}`;
+  if (detailOf(event, "reply").error !== undefined) return `reply ✕ ${keyOutcome(event)}`;
   const own = reader.label(event);
   if (own !== null) return own;
-  const found = valuesFound(event);
-  if (found !== null) return `reply ${found.length === 0 ? "nothing" : shortened(found.join(" | "))}`;
+  if (valuesFound(event) !== null) return `reply ${keyOutcome(event, (all) => shortened(all.join(" | ")))}`;
   const said = fieldOf(event, "text") ?? detailOf(event, "minted").id;
   if (said === undefined || op === "lab") return name;
   return name === "event" || isRequest(event) ? shortened(said) : `${name} ${shortened(said)}`;

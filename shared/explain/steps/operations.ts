@@ -1,12 +1,11 @@
 /** The clients' operations as steps: finds their events, and words their calls and answers in full. */
-import { nameOf } from "../../checks/edn.ts";
-import { type Format, formatRequest, formatStep } from "../../checks/wording.ts";
-import { answered, keyName } from "../../checks/describe.ts";
+import { formatSteps } from "../../trace/operation-words.ts";
+import { answered, describeRequest, inProse } from "../../checks/describe.ts";
 import { refKey } from "../../checks/event-refs.ts";
 import { isReading } from "../../checks/functions.ts";
 import { isWrite } from "../../checks/touches.ts";
 import type { History, Operation } from "../../checks/types.ts";
-import { isList, isSame, type Value } from "../../checks/value.ts";
+import { isList, isSame } from "../../checks/value.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { isOfClient } from "../../trace/event.ts";
 import { detailOf } from "../../trace/typed.ts";
@@ -30,26 +29,15 @@ export function traceOperations(eventLog: EventLog, operations: History): Traced
   });
 }
 
-const inFull: Format = { key: keyName, value: describeValue };
+const inFull = inProse(describeValue);
 
 export const hasSteps = ({ f, access }: Operation): boolean =>
   access === undefined && ["txn", "send", "poll"].includes(f);
 
-/** "append 3 to key 1, read key 2: [1, 2]". */
-function describeSteps(steps: Value, isAnswered: boolean): string {
-  if (!isList(steps) || steps.length === 0 || !steps.every(isList)) return describeValue(steps);
-  const phrases = steps.map((step) => {
-    if (step.length !== 3) return step.map(describeValue).join(" ");
-    const kind = describeValue(step[0]!);
-    const value = step[2]!;
-    if (kind === "send" && isAnswered && isList(value)) return `offset ${describeValue(value[0] ?? null)}`;
-    return formatStep({ kind, key: nameOf(step[1]!), value }, isAnswered, inFull);
-  });
-  return phrases.join(", ");
-}
-
 export function describeCall(operation: Operation): string {
-  const call = hasSteps(operation) ? describeSteps(operation.input, false) : formatRequest(operation, inFull);
+  const call = hasSteps(operation)
+    ? formatSteps(operation.input, inFull)
+    : describeRequest(operation, inFull);
   return operation.isFinal ? `final ${call}` : call;
 }
 
@@ -69,10 +57,10 @@ export function describeAnswer(
     const why = reason?.replace(/^The node answered with |\.$/g, "") ?? error;
     return { answer: (outcome === "fail" ? "failed" : "unknown outcome") + (why ? `: ${why}` : "") };
   }
-  if (hasSteps(operation)) return { answer: describeSteps(output, true) };
-  if (output === null || (f === "cas" && !isSame(input, output))) return { answer: answered(operation) };
-  if (operation.access === undefined && !isReading(f) && isSame(input, output)) return { answer: "ok" };
-  const whole = describeValue(output);
+  if (hasSteps(operation)) return { answer: formatSteps(output, inFull, true) };
+  const isRepeated = output !== null && isSame(input, output);
+  if (isRepeated && operation.access === undefined && !isReading(f)) return { answer: "ok" };
+  const whole = answered(operation, inFull);
   if (!isList(output) || output.length <= elementsMax || elements.length === 0) return { answer: whole };
   const findings = elements.map((element) => {
     const { length } = output.filter((item) => contains(item, element));

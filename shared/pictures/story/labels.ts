@@ -2,13 +2,14 @@
 import { oncePer } from "../../memoise.ts";
 import { Abbreviations, ellipsise } from "../../text/abbreviate.ts";
 import { listed } from "../../text/listed.ts";
-import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { nodesLabel } from "../../trace/fault-labels.ts";
 import { Following, type EventLog } from "../../trace/event-log.ts";
 import { isRequest } from "../../trace/requests.ts";
 import { detailOf, fieldOf, typed } from "../../trace/typed.ts";
 import { messageStyleOf } from "../../kinds/messages.ts";
+import { keyOutcome, valueAsked, valuesRead, verbOf } from "../../trace/key-requests.ts";
+import { formatRequest } from "../../trace/operation-words.ts";
 
 const valueMax = 18;
 const labelMax = 32;
@@ -31,7 +32,7 @@ export const shortenerOf = oncePer((eventLog: EventLog): Shortener => {
   let forms = new Abbreviations(valueMax);
   const add = (event: RecordedEvent): void => {
     if (!isRequest(event)) return;
-    for (const whole of [event.key, text(fieldOf(event, "value")), fieldOf(event, "digest")])
+    for (const whole of [event.key, valueAsked(event)])
       if (whole != null && whole.length > valueMax) forms.of(visible(whole));
   };
   const following = new Following(eventLog, {
@@ -66,33 +67,20 @@ export const valueLabel = (value: string | null, most?: Fit): string =>
 export function requestLabel(event: RecordedEvent, hasKey: boolean, most?: Fit): string {
   const { name, op, key } = event;
   if (name === "raft-request") return shortened(detailOf(event, name).text ?? "request", lettersOf(most));
-  const about = hasKey ? ` ${fitted(key ?? "", most)}` : "";
-  if (op !== "put") return `${op === "get" ? "read" : op}${about}`;
-  const value = text(fieldOf(event, "value")) ?? fieldOf(event, "digest") ?? null;
-  if (value === null) return `write${about}`;
-  return `write${hasKey ? `${about} =` : ""} ${valueLabel(value, most)}`;
+  const input = op === "put" ? (valueAsked(event) ?? undefined) : undefined;
+  return formatRequest<string>(
+    { f: verbOf(op), key: hasKey ? key : undefined, input },
+    { key: (whole) => fitted(whole, most), value: (whole) => valueLabel(whole, most), isCompact: true },
+  );
 }
-
-const errors: Readonly<Record<string, string>> = { timeout: "timed out", quorum_not_met: "no quorum" };
 
 /** The values that a reply brought to a reader. Null when it is not the successful reply to a read. */
-export function readValues(event: RecordedEvent, most?: Fit): readonly string[] | null {
-  const { ok, digests, values = digests } = detailOf(event, "reply");
-  return event.op === "get" && ok === true && values !== undefined
-    ? values.map((value) => valueLabel(value, most))
-    : null;
-}
+export const readValues = (event: RecordedEvent, most?: Fit): readonly string[] | null =>
+  valuesRead(event)?.map((value) => valueLabel(value, most)) ?? null;
 
 /** What the client was told. */
-export function outcomeLabel(reply: RecordedEvent, most?: Fit): string {
-  if (fieldOf(reply, "ok") !== true) {
-    const error = fieldOf(reply, "error") ?? "failed";
-    return errors[error] ?? error.replaceAll("_", " ");
-  }
-  const values = readValues(reply, most);
-  if (values === null) return "ok";
-  return values.length === 0 ? "nothing" : values.length > 3 ? `${values.length} values` : listed(values);
-}
+export const outcomeLabel = (reply: RecordedEvent, most?: Fit): string =>
+  keyOutcome(reply, ({ length }) => (length > 3 ? `${length} values` : listed(readValues(reply, most)!)));
 
 /** The words for an event that is not a request; null when it needs none. */
 export function eventLabel(event: RecordedEvent, most?: Fit): string | null {

@@ -21,6 +21,7 @@ import {
   shortenerOf,
 } from "./labels.ts";
 import { writtenMeaning } from "./written.ts";
+import { verbOf } from "../../trace/key-requests.ts";
 
 const kinds: Readonly<Record<string, MarkKind>> = { start: "start", discarded: "discard" };
 
@@ -86,7 +87,7 @@ export function plainSlideLabel(
     return outcomeLabel(reply) === "ok" ? label : `${label}: ${outcomeLabel(reply)}`;
   }
   if (reply !== undefined && !hasBars && outcomeLabel(reply) !== "ok")
-    return `${reply.op === "put" ? "write" : reply.op === "get" ? "read" : reply.op}: ${outcomeLabel(reply)}`;
+    return `${verbOf(reply.op)}: ${outcomeLabel(reply)}`;
   if (reply?.key !== undefined && !hasBars) return label ?? "ok";
   return lead.op === "membership" && events.some(({ type }) => type !== "local") ? null : label;
 }

@@ -7,7 +7,7 @@ import type { Cell, Journal } from "./journal.ts";
 import type { Request } from "./requests.ts";
 import { rowOf, type Rows } from "./rows.ts";
 import type { OutlineRow } from "./types.ts";
-import { assignmentOf, isStrongAsked } from "./words.ts";
+import { assignmentOf, isStrongAsked } from "../key-requests.ts";
 
 const subjectOf = (asked: RecordedEvent, from: TimeMs, to: TimeMs) => ({
   key: asked.key ?? null,

@@ -6,7 +6,7 @@ import type { Findings } from "./findings.ts";
 import type { Journal } from "./journal.ts";
 import type { Requests } from "./requests.ts";
 import type { Rows } from "./rows.ts";
-import type { RequestReader } from "./words.ts";
+import type { RequestReader } from "./types.ts";
 
 export interface Parts {
   /** The lab's first event. An import has none. */

@@ -12,8 +12,8 @@ import { hasMarkedLoad, looksLikeOldLoad } from "../old-load.ts";
 import { fieldOf, typed } from "../typed.ts";
 import type { Cell, Journal, Table } from "./journal.ts";
 import { type Draft, reaching, rowOf, type Rows } from "./rows.ts";
-import type { OutlineRow } from "./types.ts";
-import { keyAsked, nodeAsked, opAsked, type RequestReader } from "./words.ts";
+import type { OutlineRow, RequestReader } from "./types.ts";
+import { keyAsked, nodeAsked, opAsked } from "../key-requests.ts";
 
 /** So many requests without a longer gap are a load. */
 const burst = { requests: 20, gapMs: 1_500 };

@@ -4,7 +4,7 @@ import { versionOrder } from "../versions.ts";
 import { Copies, holding, replacing } from "./copies.ts";
 import type { Outliner, Watcher } from "./kind.ts";
 import { keyValues, RegisterReads } from "./register-reads.ts";
-import { keyOutcome, keyTitle } from "./words.ts";
+import { keyOutcome, keyTitle } from "../key-requests.ts";
 
 const versionWatcher = (copies: Copies): Watcher => ({
   take(event) {

@@ -12,16 +12,8 @@ import { Buckets } from "./buckets.ts";
 import type { Journal, Table } from "./journal.ts";
 import type { Loads } from "./loads.ts";
 import type { Draft, Rows } from "./rows.ts";
-import type { OutlineRow, RequestStatus } from "./types.ts";
-import {
-  isStrongAsked,
-  keyAsked,
-  keyTitle,
-  nodeAsked,
-  opAsked,
-  type RequestReader,
-  valueAsked,
-} from "./words.ts";
+import type { OutlineRow, RequestStatus, RequestReader } from "./types.ts";
+import { isStrongAsked, keyAsked, keyTitle, nodeAsked, opAsked, valueAsked } from "../key-requests.ts";
 
 /** After this time a request counts as unanswered, until an answer comes. */
 const patienceMs = 20_000;

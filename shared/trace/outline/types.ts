@@ -1,6 +1,7 @@
 /** The outline of a session: its requests, its faults, and what followed from them. It is plain JSON. */
 import type { TimeMs } from "../../ids.ts";
 import type { Subject, TimeSpan } from "../subject.ts";
+import type { RecordedEvent } from "../event.ts";
 
 export type RowKind =
   | "request"
@@ -72,3 +73,14 @@ export interface Outline {
 }
 
 export const emptyOutline: Outline = { rows: [], counts: { requests: 0, failed: 0, losses: 0, faults: 0 } };
+
+/** How the requests of one kind of node are read. */
+export interface RequestReader {
+  /** "write cart = milk", without the node. */
+  readonly title: (asked: RecordedEvent) => string;
+  readonly outcome: (reply: RecordedEvent) => string;
+  /** `hadLoad`: the lab has started its load at some time before. */
+  readonly isOfLoad: (asked: RecordedEvent, hadLoad: boolean) => boolean;
+  /** Recognises the requests and faults of a demonstration that the lab has not announced. */
+  readonly isOfDemonstration?: (event: RecordedEvent) => boolean;
+}

@@ -1,31 +1,24 @@
 /** A few words for each event of a program. They are those of its workload: "broadcast 7", "read: 12 values". */
 import { plural } from "../../../text/phrases.ts";
-import { operationOf } from "../../../trace/clients.ts";
-import { linesOf, messageText, valueText } from "../../../trace/words.ts";
+import { withOutcome } from "../../../trace/clients.ts";
+import { linesOf, messageText, valueText, asLabel } from "../../../trace/words.ts";
 import { isRecord, itemsOf } from "../../../trace/detail.ts";
-import type { Json, RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { fieldsOf } from "./session.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
+import { formatRead, formatRequest, formatSteps } from "../../../trace/operation-words.ts";
 
-/** "read 1, append 4 to 2", and with the answers "read 1: [3]". */
-function txnText(txn: Json | undefined): string {
-  const steps = itemsOf(txn).map((step) => {
-    const [kind, key, value] = [0, 1, 2].map((index) => valueText(itemsOf(step)[index]));
-    if (kind === "r") return `r(${key})`;
-    return `${kind}(${key},${value})`;
-  });
-  return steps.join(" ");
-}
-
+/** It leaves out the key of a register, which the sentence about the request adds. */
 export function requestText(request: RecordedEvent): string {
-  const [type, fields] = [detailOf(request, "request").type ?? "request", fieldsOf(request)];
-  const field = (name: string) => valueText(fields[name]);
-  if ("txn" in fields) return txnText(fields["txn"]);
-  if ("from" in fields && "to" in fields) return `${type} ${field("from")}→${field("to")}`;
-  if ("msg" in fields) return `${type} ${field("msg")} to key ${field("key")}`;
-  const written = ["message", "element", "delta", "value"].find((name) => name in fields);
-  return written === undefined ? type.replaceAll("_", " ") : `${type} ${field(written)}`;
+  const f = detailOf(request, "request").type?.replaceAll("_", " ") ?? "request";
+  const { txn, from, to, key, msg, message, element, delta, value } = fieldsOf(request);
+  if (txn !== undefined) return formatSteps(txn, asLabel);
+  if (msg !== undefined)
+    return formatRequest({ f, key: `key ${valueText(key)}`, input: msg }, { ...asLabel, isCompact: false });
+  const change = from === undefined || to === undefined ? undefined : [from, to];
+  const input = [change, message, element, delta, value].find((each) => each !== undefined);
+  return formatRequest({ f, input }, asLabel);
 }
 
 /** What the client was told. */
@@ -39,18 +32,10 @@ export function outcomeText(reply: RecordedEvent): string {
   if (offset !== undefined) return `offset ${valueText(offset)}`;
   const name = ["messages", "value", "id", "echo"].find((each) => each in fields);
   if (name === undefined) return reply.op === "get" && length !== undefined ? "many values" : "ok";
-  const value = fields[name];
-  return reply.op === "get" && Array.isArray(value) && value.length !== 1
-    ? plural(value.length, "value")
-    : valueText(value);
+  return reply.op === "get" ? formatRead(fields[name]!, asLabel) : valueText(fields[name]);
 }
 
-/** A request with its outcome. */
-export function operationText(eventLog: EventLog, event: RecordedEvent): string {
-  const { asked, reply } = operationOf(eventLog, event);
-  const outcome = reply === undefined ? "no answer" : outcomeText(reply);
-  return `${asked === undefined ? "reply" : requestText(asked)}: ${outcome}`;
-}
+export const operationText = withOutcome(requestText, outcomeText);
 
 /** The type of a message, and as many fields of its body as fit into `most` letters. */
 export const sentText = (send: RecordedEvent, most: number): string =>

@@ -1,27 +1,23 @@
 /** A few words for each event of real servers: "put k = 1", "get k: 1", "SET k 1", "212 B". */
-import { plural } from "../../../text/phrases.ts";
 import { bytesText } from "../../../text/size.ts";
 import { messageOfLine } from "../../../text/log-line.ts";
-import { operationOf } from "../../../trace/clients.ts";
-import { linesOf, valueText } from "../../../trace/words.ts";
+import { withOutcome } from "../../../trace/clients.ts";
+import { linesOf, asLabel } from "../../../trace/words.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { bytesOf } from "../../../trace/outside.ts";
 import { roleOf } from "./roles.ts";
 import { detailOf } from "../../../trace/typed.ts";
+import { formatRead, formatRequest, formatSteps } from "../../../trace/operation-words.ts";
 
-/** A longer list is counted. */
-const listLettersMax = 20;
 /** A shorter error of a read stands for its answer. */
 const errorLettersMax = 20;
 
 export function requestText(event: RecordedEvent): string {
   const { op, key } = event;
   const { f = op, value = null } = detailOf(event, "request");
-  const asked = key === undefined ? f : `${f} ${key}`;
-  if (value === null) return asked;
-  if (f === "cas" && Array.isArray(value)) return `${asked} ${value.map(valueText).join(" → ")}`;
-  return `${asked}${key === undefined ? "" : " ="} ${valueText(value)}`;
+  if (f === "txn" && key === undefined && Array.isArray(value)) return formatSteps(value, asLabel);
+  return formatRequest({ f, key, input: value ?? undefined }, asLabel);
 }
 
 function answerText(reply: RecordedEvent): string {
@@ -32,11 +28,7 @@ function answerText(reply: RecordedEvent): string {
   if (ok !== true && op !== "get") return "not known";
   if (ok !== true) return error !== undefined && error.length <= errorLettersMax ? error : "failed";
   if (op !== "get") return value === false ? "no" : "ok";
-  if (size !== undefined) return "a long answer";
-  if (value === null) return "nothing";
-  if (!Array.isArray(value)) return valueText(value);
-  const all = value.map(valueText).join(", ");
-  return value.length === 0 ? "nothing" : all.length > listLettersMax ? plural(value.length, "value") : all;
+  return size === undefined ? formatRead(value, asLabel) : "a long answer";
 }
 
 /** Names the node that has served a reply, if that is not the client's location. */
@@ -48,11 +40,7 @@ function viaText(event: RecordedEvent): string {
 /** What the client was told. */
 export const outcomeText = (reply: RecordedEvent): string => `${answerText(reply)}${viaText(reply)}`;
 
-/** A request with its outcome. */
-export function operationText(eventLog: EventLog, event: RecordedEvent): string {
-  const { asked, reply } = operationOf(eventLog, event);
-  return `${asked === undefined ? "reply" : requestText(asked)}: ${reply === undefined ? "no answer" : outcomeText(reply)}`;
-}
+export const operationText = withOutcome(requestText, outcomeText);
 
 /** The name that a decoder has found, or else the size. */
 export const sentName = (send: RecordedEvent): string =>

@@ -27,7 +27,7 @@ describe("the story of programs", () => {
     run.reply(run.request("n1", "c2", { type: "write", key: 0, value: 3 }), null);
     expect(storyOf(run).bars.map(({ text }) => text)).toEqual([
       "broadcast 7: ok",
-      "read: 3 values",
+      "read: 1, 2, 7",
       "cas 1→2: failed",
       "write 3: timed out",
     ]);

@@ -10,6 +10,7 @@ import { filledIn } from "../../../../pictures/slides/diagram/fill-in.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
 import { fieldOf } from "../../../../trace/typed.ts";
 import type { Moment } from "./moments.ts";
+import { verbOf } from "../../../../trace/key-requests.ts";
 
 export interface Note {
   readonly moment: Moment;
@@ -62,8 +63,7 @@ function usualNote({ kind, event }: Moment, eventLog: EventLog): Pick<Note, "tex
       };
     case "reply":
       if (event.op === "get") return { text: `read: ${outcomeLabel(event)}` };
-      if (fieldOf(event, "ok") !== true)
-        return { text: `${event.op === "put" ? "write" : event.op}: ${outcomeLabel(event)}` };
+      if (fieldOf(event, "ok") !== true) return { text: `${verbOf(event.op)}: ${outcomeLabel(event)}` };
       return { text: "acknowledged", note: `by ${listed((fieldOf(event, "answered") ?? []).toSorted())}` };
     case "rot":
       return { text: "a bit flips" };

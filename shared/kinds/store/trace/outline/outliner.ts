@@ -4,7 +4,7 @@ import type { RecordedEvent } from "../../../../trace/event.ts";
 import { Copies } from "../../../../trace/outline/copies.ts";
 import type { Outliner } from "../../../../trace/outline/kind.ts";
 import { plainOutliner } from "../../../../trace/outline/plain.ts";
-import { keyOutcome, keyTitle } from "../../../../trace/outline/words.ts";
+import { keyOutcome, keyTitle } from "../../../../trace/key-requests.ts";
 import { detailOf } from "../../../../trace/typed.ts";
 import { keptApartName } from "../divergence/kept-apart.ts";
 import { conflictWatcher } from "./conflicts.ts";

@@ -2,7 +2,7 @@
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { type Copies, isAmong, type KeyState, type Write } from "../../../../trace/outline/copies.ts";
 import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";
-import { isStrongAsked, valueAsked, valuesRead } from "../../../../trace/outline/words.ts";
+import { isStrongAsked, valueAsked, valuesRead } from "../../../../trace/key-requests.ts";
 import { fieldOf } from "../../../../trace/typed.ts";
 
 interface Read {

@@ -6,7 +6,7 @@ import type { Cell, Table } from "../../../../trace/outline/journal.ts";
 import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";
 import { keyValues, RegisterReads } from "../../../../trace/outline/register-reads.ts";
 import { Sight } from "../../../../trace/outline/sight.ts";
-import { isStrongAsked } from "../../../../trace/outline/words.ts";
+import { isStrongAsked } from "../../../../trace/key-requests.ts";
 import { type DetailOf, detailOf, typed } from "../../../../trace/typed.ts";
 
 interface Log {

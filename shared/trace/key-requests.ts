@@ -1,24 +1,11 @@
-/** The words for a put, get or delete and for its outcome. */
-import { isRecord, text } from "../detail.ts";
-import { labLane, type RecordedEvent } from "../event.ts";
-import { fieldOf } from "../typed.ts";
-import { valueText } from "../words.ts";
+/** A recorded put, get or delete: its parts, and its words in the outline and in pictures. */
+import { isRecord, text } from "./detail.ts";
+import { labLane, type RecordedEvent } from "./event.ts";
+import { fieldOf } from "./typed.ts";
+import { valueText } from "./words.ts";
+import { formatRequest } from "./operation-words.ts";
 
-/** How the requests of one kind of node are read. */
-export interface RequestReader {
-  /** "write cart = milk", without the node. */
-  readonly title: (asked: RecordedEvent) => string;
-  readonly outcome: (reply: RecordedEvent) => string;
-  /** `hadLoad`: the lab has started its load at some time before. */
-  readonly isOfLoad: (asked: RecordedEvent, hadLoad: boolean) => boolean;
-  /** Recognises the requests and faults of a demonstration that the lab has not announced. */
-  readonly isOfDemonstration?: (event: RecordedEvent) => boolean;
-}
-
-const verbs: ReadonlyMap<string, string> = new Map([
-  ["put", "write"],
-  ["get", "read"],
-]);
+export const verbOf = (op: string): string => (op === "put" ? "write" : op === "get" ? "read" : op);
 
 /** These take a node's "request", or the lab's event about a request that it has sent. */
 export const nodeAsked = (asked: RecordedEvent): string =>
@@ -51,24 +38,35 @@ export function keyTitle(asked: RecordedEvent): string {
   const quorums = ["n", op === "get" ? "r" : "w"].flatMap((name) =>
     isRecord(options) && name in options ? `${name.toUpperCase()} ${valueText(options[name])}` : [],
   );
-  const act = `${verbs.get(op) ?? op} ${assignmentOf(asked)}${conditionOf(asked)}`;
+  const request = { f: verbOf(op), key: keyAsked(asked) ?? "a key", input: valueAsked(asked) ?? undefined };
+  const act = formatRequest(request, { key: String, value: visible, isCompact: true }) + conditionOf(asked);
   const counting =
     isRecord(options) && "sloppy" in options ? [options["sloppy"] === true ? "sloppy" : "strict"] : [];
   return [act, ...(isStrongAsked(asked) ? ["strong"] : [...quorums, ...counting])].join(", ");
 }
 
 /** Undefined unless the reply lists what was read. An import may list numbers. */
-export function valuesRead({ detail }: RecordedEvent): string[] | undefined {
-  const values = detail?.["values"] ?? detail?.["digests"];
+export function valuesRead({ name, op, detail }: RecordedEvent): string[] | undefined {
+  if (name !== "reply" || op !== "get" || detail?.["ok"] !== true) return undefined;
+  const values = detail["values"] ?? detail["digests"];
   return Array.isArray(values) ? values.map(String) : undefined;
 }
 
-export function keyOutcome(reply: RecordedEvent): string {
+const errors: ReadonlyMap<string, string> = new Map([
+  ["timeout", "timed out"],
+  ["quorum_not_met", "no quorum"],
+]);
+
+const describeSiblings = (values: readonly string[]): string =>
+  (values.length > 1 ? `${values.length} siblings: ` : "") + values.map(visible).join(" | ");
+
+/** What the client was told. `describeValues` gets the values of a read that has found some. */
+export function keyOutcome(reply: RecordedEvent, describeValues = describeSiblings): string {
   if (fieldOf(reply, "ok") !== true) {
     const error = fieldOf(reply, "error") ?? "failed";
-    return error === "quorum_not_met" ? "no quorum" : error.replaceAll("_", " ");
+    return errors.get(error) ?? error.replaceAll("_", " ");
   }
-  const values = valuesRead(reply)?.map(visible);
+  const values = valuesRead(reply);
   if (values === undefined) return "ok";
-  return values.length > 1 ? `${values.length} siblings: ${values.join(" | ")}` : (values[0] ?? "nothing");
+  return values.length === 0 ? "nothing" : describeValues(values);
 }
