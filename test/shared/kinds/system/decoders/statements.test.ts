@@ -160,3 +160,15 @@ describe("Redis", () => {
     expect(decode("resp", `${command}\r\n`, answer).at(-1)).toContain(" → ");
   });
 });
+
+const insert = (table: string) =>
+  postgres([parse(`INSERT INTO ${table} VALUES ($1, $2)`) + execute(["ann", "x"])], []);
+
+it("records a password that no word announces, as the manual warns", () => {
+  expect(insert("users")).toEqual(["INSERT INTO users VALUES ('ann', 'x')"]);
+  expect(insert("users (name, password)")).toEqual(["a statement with a password"]);
+  expect(decode("resp", "SET login:ann x\r\nHSET ann password x\r\n", "")).toEqual([
+    "SET login:ann x",
+    "HSET ann password ***",
+  ]);
+});
