@@ -6,7 +6,6 @@ import { explainPath } from "../../shared/explain/causes/path.ts";
 import type { Question } from "../../shared/explain/causes/question.ts";
 import type { Step } from "../../shared/explain/steps/types.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { timeOrder } from "../../shared/trace/event-log.ts";
 import { subjectOfEvent } from "../../shared/trace/latest-request.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { showEvent, showEvents } from "../base/show-event.ts";
@@ -51,7 +50,7 @@ export function showSteps(explanation: Explanation): void {
 export function showExplanation(explanation: Explanation, about?: RecordedEvent): void {
   const { eventLog, setCursor } = labStore.getState();
   const proof = markedBy(explanation);
-  const events = proof.flatMap((id) => eventLog.event(id) ?? []).sort(timeOrder);
+  const events = eventLog.withIds(proof);
   if (events.length > 0) {
     const explained = about ?? events.findLast(({ key }) => key !== undefined) ?? events[0]!;
     const span = { from: events[0]!.at, to: events.at(-1)!.at };

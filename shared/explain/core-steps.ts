@@ -4,7 +4,7 @@ import { suspectsOf } from "../checks/suspects.ts";
 import { readerOf } from "../kinds/readers.ts";
 import { duration } from "../text/time.ts";
 import { isOfClient, labLane, type RecordedEvent } from "../trace/event.ts";
-import { type EventLog, timeOrder } from "../trace/event-log.ts";
+import type { EventLog } from "../trace/event-log.ts";
 import { sentenceOf } from "../trace/sentences.ts";
 import type { Failure } from "./failure.types.ts";
 import { foldSteps } from "./steps/fold.ts";
@@ -82,7 +82,7 @@ export function listCoreFailure(eventLog: EventLog, failure: Failure): StepList 
   const { proof, refuted, isMinimised = false, historyStart = 0 } = failure;
   if (!isMinimised && refuted?.counterExample?.blame !== undefined) return null;
   if (!isMinimised && proof.length === 0 && eventLog.size > shortRunEvents) return null;
-  const named = proof.flatMap((id) => eventLog.event(id) ?? []).sort(timeOrder);
+  const named = eventLog.withIds(proof);
   const keys = isMinimised ? [] : [...new Set(named.flatMap(({ key }) => key ?? []))];
   const topic = { keys, elements: [] };
   const wrong = wrongEvents(eventLog, failure);

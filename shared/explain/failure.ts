@@ -6,7 +6,7 @@
  */
 import { explainerOf } from "../kinds/questions.ts";
 import { labLane, type RecordedEvent } from "../trace/event.ts";
-import { type EventLog, timeOrder } from "../trace/event-log.ts";
+import type { EventLog } from "../trace/event-log.ts";
 import { isProof, proofOf, reportsFailure } from "../trace/proof.ts";
 import { sentenceOf } from "../trace/sentences.ts";
 import { detailOf } from "../trace/typed.ts";
@@ -54,7 +54,7 @@ function listFor(eventLog: EventLog, failure: Failure): StepList {
 
 function listNamedEvents(eventLog: EventLog, { proof, stored }: Failure): StepList {
   const wrong = new Set(stored?.steps.filter(({ role }) => role === "wrong").map(({ event }) => event));
-  const events = [...new Set(proof)].flatMap((id) => eventLog.event(id) ?? []).sort(timeOrder);
+  const events = eventLog.withIds(proof);
   const steps = events.map((event): Step => ({
     kind: event.node === labLane ? "fault" : event.type === "local" ? "local" : "message",
     events: [event.id],

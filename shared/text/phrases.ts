@@ -7,6 +7,10 @@ export const plural = (count: number, one: string, many = `${one}s`): string =>
 /** A whole number with its thousands set apart: "12,500". */
 export const withCommas = (count: number): string => String(count).replaceAll(/\B(?=(\d{3})+$)/g, ",");
 
+/** As `plural`, for numbers that may be large: "12,500 steps". */
+export const counted = (count: number, one: string, many = `${one}s`): string =>
+  `${withCommas(count)} ${count === 1 ? one : many}`;
+
 export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 export const asSentence = (clause: string): string => `${capitalised(clause)}.`;
@@ -16,7 +20,7 @@ export const messageOf = (error: unknown): string => (error instanceof Error ? e
 
 /** The first `lengthMax` characters, and an ellipsis if there were more. */
 export const truncated = (text: string, lengthMax: number): string =>
-  text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text;
+  text.length > lengthMax ? `${text.slice(0, lengthMax).toWellFormed()}…` : text;
 
 /** "1st", "12th". */
 export function ordinal(place: number): string {

@@ -331,6 +331,11 @@ export class EventLog {
     return this.#all.length === 0 ? 0 : Math.max(this.#last, this.#end ?? this.#last);
   }
 
+  /** Those of these events that it holds, each once and in the order of time. */
+  withIds(ids: readonly number[]): RecordedEvent[] {
+    return [...new Set(ids)].flatMap((id) => this.event(id) ?? []).sort(timeOrder);
+  }
+
   event(id: number): RecordedEvent | undefined {
     const oldest = this.#all[0];
     if (oldest === undefined) return undefined;

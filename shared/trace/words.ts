@@ -3,6 +3,7 @@ import { isRecord } from "./detail.ts";
 import type { Json, RecordedEvent } from "./event.ts";
 import { detailOf, fieldOf } from "./typed.ts";
 import type { Format } from "./operation-words.ts";
+import { truncated } from "../text/phrases.ts";
 
 /** A value without the quotes of JSON: {ballot: 3, value: milk}. */
 export function valueText(value: Json | undefined): string {
@@ -33,8 +34,7 @@ export const linesOf = (event: RecordedEvent): string[] =>
 
 const lettersMax = 160;
 
-export const cut = (phrase: string): string =>
-  phrase.length > lettersMax ? `${phrase.slice(0, lettersMax).toWellFormed()}…` : phrase;
+export const cut = (phrase: string): string => truncated(phrase, lettersMax);
 
 export function reasonOf(event: RecordedEvent): string {
   const { reason } = detailOf(event, "lost");

@@ -9,11 +9,10 @@ import type { Causality } from "../../trace/causality.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { hasGuessedOrder } from "../../trace/highlights.ts";
 import { type EventLog, lowerBound, programOrder } from "../../trace/event-log.ts";
-import { guessedMessage, guessedOrder } from "../../trace/imported.ts";
+import { guessedMessage, guessedOrder, orderDoubtMs } from "../../trace/imported.ts";
 import { laneName } from "../../trace/sketched.ts";
 import { spanAround } from "../../trace/traces.ts";
 import { messageKindOf } from "../../trace/written.ts";
-import { beyondCloseTimes } from "./close-times.ts";
 import { placeOf, say } from "../explanation.ts";
 import { type Sentence, remark } from "../claims/sentence.ts";
 
@@ -134,4 +133,26 @@ export function guessedInCone(
   };
   const { past, future } = order.counts(event.id);
   return { past: guessedCount(past, linksTo, "cause"), future: guessedCount(future, linksFrom, "effect") };
+}
+
+/** How far the search goes beyond the neighbour of an event. Both limits keep a walk over a session linear. */
+const [reachMs, countMax] = [8, 64];
+
+/**
+ * Leads past a place in a lane where times are too close to tell the order: to the events that surely follow this one
+ * (`step` 1), or surely precede it (`step` −1). Otherwise one such place would make a guess of every order across it.
+ */
+function beyondCloseTimes(eventLog: EventLog, event: RecordedEvent, step: 1 | -1): RecordedEvent[] {
+  const [lane, place] = [eventLog.lane(event.node), placeOf(eventLog, event)];
+  const found: RecordedEvent[] = [];
+  let doubtMs = -1;
+  for (let count = 1; count <= countMax && doubtMs < Infinity; count++) {
+    const other = lane[place + step * count];
+    if (other === undefined) break;
+    const later = step === 1 ? other : lane[place - count + 1]!;
+    if (guessedOrder(later) !== null) doubtMs = Math.max(doubtMs, orderDoubtMs(later));
+    if (doubtMs >= 0 && Math.abs(other.at - event.at) > doubtMs) found.push(other);
+    if (Math.abs(other.at - lane[place + step]!.at) > reachMs) break;
+  }
+  return found;
 }

@@ -1,20 +1,20 @@
 /** The questions that can be asked about an event, and the events of a session that call for an explanation. */
-import { claiming } from "../claims/sentence.ts";
+import { claiming, remark } from "../claims/sentence.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { failureOf } from "../../trace/imported.ts";
 import { explainerOf } from "../../kinds/questions.ts";
 import { reasonOf } from "../../trace/words.ts";
 import { actBehind } from "./acts.ts";
-import { explainCrash } from "./crash.ts";
 import { claimedCause } from "./cause.ts";
 import { type Draft, type Inquiry, is, withGaps } from "../explanation.ts";
 import { explainFailure } from "./failure.ts";
-import { explainUndelivered } from "./undelivered.ts";
+import { explainUndelivered, obstacleSentences, outageOf } from "./undelivered.ts";
 import type { Question } from "./question.ts";
 import { lossesOf, rowQuestions } from "./row-questions.ts";
 import { explainReported } from "../failure.ts";
 import { reportsFailure } from "../../trace/proof.ts";
 import { readerOf } from "../../kinds/readers.ts";
+import { detailOf } from "../../trace/typed.ts";
 
 /** The most pressing question comes first. A request has the questions of its reply. */
 export const questionsAbout = (inquiry: Inquiry, event: RecordedEvent): Question[] =>
@@ -85,4 +85,18 @@ export function* findingsOf(inquiry: Inquiry): Generator<number, Question[]> {
       findings.set(subject ?? String(question.event.id), question);
   }
   return [...findings.values()];
+}
+
+/** The end of a process that a fault of its disk has caused. */
+function explainCrash(inquiry: Inquiry, fault: RecordedEvent, exited: RecordedEvent): Draft {
+  const { node = "a node", "power-cut": isPowerCut } = detailOf(fault, "disk");
+  const sentences = obstacleSentences(inquiry, outageOf(inquiry.eventLog, node, exited, exited));
+  const rule = isPowerCut
+    ? "What it had not flushed to its disk may be lost."
+    : "A node that cannot write to its disk must not acknowledge anything more.";
+  return {
+    question: `Why did ${node} crash?`,
+    answer: [...claimedCause(inquiry.eventLog, sentences, exited), remark(rule)],
+    sentences,
+  };
 }

@@ -1,7 +1,7 @@
 /** Explains the verdict of a checker, or on an expectation of a scenario, with the events that it rests on. */
 import { eventAt } from "../../checks/event-refs.ts";
 import type { History, Verdict } from "../../checks/types.ts";
-import { type EventLog, timeOrder } from "../../trace/event-log.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import type { Explanation, Inquiry } from "../explanation.ts";
 import { explainFailedRun, explainReported, findReport } from "../failure.ts";
 import { storedExplanation } from "../stored.ts";
@@ -24,7 +24,7 @@ export function explainVerdict(inquiry: Inquiry, { words, verdict, found, proof 
   const question = `${questions[verdict]}: ${words}?`;
   const report = findReport(inquiry.eventLog, found);
   if (report !== undefined) return { ...explainReported(inquiry.eventLog, report), question };
-  const events = [...new Set(proof)].flatMap((id) => inquiry.eventLog.event(id) ?? []).sort(timeOrder);
+  const events = inquiry.eventLog.withIds(proof);
   return inquiry.checked({
     question,
     answer: [remark(found)],

@@ -7,7 +7,6 @@
  */
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { type BlindSpot, blindSpotsIn, isHarmless } from "./blind-spots.ts";
-import { Chains } from "./chains.ts";
 import { type Chain, type Claim, eventsOf, type Lasting, type Pattern, type Span } from "./claim.ts";
 import { changesOfLink, changesOfProcess, lasts } from "./conditions.ts";
 import { match } from "./matching.ts";
@@ -23,7 +22,8 @@ function hiding({ type, name = "log" }: Pattern): string[] {
 
 export class ClaimChecker {
   readonly #recording: Recording;
-  #chains: Chains | undefined;
+  /** For each event, the next one in its lane. */
+  #next: ReadonlyMap<RecordedEvent, RecordedEvent | undefined> | undefined;
   #blindSpots: readonly BlindSpot[] | undefined;
 
   /** `events`: in any order. */
@@ -104,8 +104,22 @@ export class ClaimChecker {
     return [this.#event(at), this.#event(until)];
   }
 
+  /** Happened-before, by a plain search along program order and messages. */
   #hasChain(chain: Chain): boolean {
-    return (this.#chains ??= new Chains(this.#recording)).has(chain);
+    const cause = this.#event(chain.cause);
+    const effect = this.#event(chain.effect);
+    if (cause.node === effect.node && inTimeOrder(cause, effect) <= 0) return true;
+    const lanes = this.#recording.lanes.values();
+    this.#next ??= new Map(lanes.flatMap((lane) => lane.map((event, at) => [event, lane[at + 1]] as const)));
+    // A set is walked in the order of insertion, including what is added on the way.
+    const reached = new Set([cause]);
+    for (const event of reached) {
+      if (event === effect) return true;
+      reached.add(this.#next.get(event) ?? event);
+      if (event.type === "send")
+        for (const arrival of this.#recording.ends(event, "receive")) reached.add(arrival);
+    }
+    return false;
   }
 
   #hasArrived(send: number, before: number | undefined): boolean {

@@ -1,7 +1,7 @@
 /** The account of an episode: why it happened, and the steps that led to it. Its words are those of the window. */
 import type { TimeMs } from "../../ids.ts";
 import { listed } from "../../text/listed.ts";
-import { withCommas } from "../../text/phrases.ts";
+import { withCommas, counted } from "../../text/phrases.ts";
 import { elapsed } from "../../text/time.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { reportsFailure } from "../../trace/proof.ts";
@@ -10,7 +10,7 @@ import { explainRow } from "../causes/rows.ts";
 import type { Inquiry, ShownSentence } from "../explanation.ts";
 import { explainReported } from "../failure.ts";
 import type { Step } from "../steps/types.ts";
-import { counted, laneText, stepText } from "../steps/words.ts";
+import { laneText, stepText } from "../steps/words.ts";
 import type { Episode } from "./episodes.ts";
 import { byOutcome, describeRow } from "./groups.ts";
 

@@ -2,7 +2,7 @@
 import type { TimeMs } from "../../ids.ts";
 import { readerOf } from "../../kinds/readers.ts";
 import { listed } from "../../text/listed.ts";
-import { capitalised, withCommas } from "../../text/phrases.ts";
+import { capitalised, withCommas, counted } from "../../text/phrases.ts";
 import { duration } from "../../text/time.ts";
 import { clusterIn, firstOfLab } from "../../trace/cluster.ts";
 import type { EventLog } from "../../trace/event-log.ts";
@@ -11,7 +11,6 @@ import type { Outline, OutlineRow, RowKind } from "../../trace/outline/types.ts"
 import { laneName } from "../../trace/sketched.ts";
 import { hasTimes } from "../../trace/times.ts";
 import { detailOf } from "../../trace/typed.ts";
-import { counted } from "../steps/words.ts";
 import { describeKeys } from "./account.ts";
 import { describeRow, isUsersNote } from "./groups.ts";
 

@@ -11,7 +11,8 @@ import { isOfClient } from "../../trace/event.ts";
 import { detailOf } from "../../trace/typed.ts";
 import { contains, type Focus } from "./focus.ts";
 import type { Candidate, Topic, TracedOperation } from "./source.ts";
-import { counted, describeValue } from "./words.ts";
+import { describeValue } from "./words.ts";
+import { counted } from "../../text/phrases.ts";
 
 /** Leaves out an operation without events: its node did not run. */
 export function traceOperations(eventLog: EventLog, operations: History): TracedOperation[] {

@@ -8,7 +8,8 @@ import { sentenceOf } from "../../trace/sentences.ts";
 import { detailOf, fieldOf, isLocal } from "../../trace/typed.ts";
 import { linesOf } from "../../trace/words.ts";
 import { type Candidate, isServing, type Scope, type TracedOperation } from "./source.ts";
-import { counted, topicMatcher } from "./words.ts";
+import { topicMatcher } from "./words.ts";
+import { counted } from "../../text/phrases.ts";
 
 const isFault = (event: RecordedEvent): boolean =>
   event.node === labLane &&

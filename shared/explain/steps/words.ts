@@ -3,7 +3,7 @@ import { keyName } from "../../checks/describe.ts";
 import { canonical, isList, isMap, type Value } from "../../checks/value.ts";
 import { escapeLine } from "../../text/escape.ts";
 import { listed } from "../../text/listed.ts";
-import { withCommas } from "../../text/phrases.ts";
+import { withCommas, counted } from "../../text/phrases.ts";
 import { elapsed } from "../../text/time.ts";
 import { isEverything, type Topic } from "./source.ts";
 import type { Fold, Step, StepList } from "./types.ts";
@@ -34,9 +34,6 @@ export function topicMatcher(topic: Topic): (text: string) => boolean {
   const pattern = new RegExp(String.raw`(?<![\p{L}\d$]|\d\.)(?:${names.join("|")})(?![\p{L}\d]|\.\d)`, "u");
   return (text) => pattern.test(text);
 }
-
-export const counted = (count: number, noun: string): string =>
-  `${withCommas(count)} ${noun}${count === 1 ? "" : "s"}`;
 
 const nouns: Readonly<Record<Step["kind"], string>> = {
   operation: "client step",

@@ -4,6 +4,7 @@ import type { Json, RecordedEvent } from "../../trace/event.ts";
 import { detailOf, isLocal } from "../../trace/typed.ts";
 import { valueText } from "../../trace/words.ts";
 import type { Moment, Reads } from "./blame.ts";
+import { truncated } from "../../text/phrases.ts";
 
 /** Maximum length of one value. The sentence is stored for each failed seed, and the list of steps has the whole value. */
 const lettersMax = 200;
@@ -11,8 +12,7 @@ const lettersMax = 200;
 /** Part of what was found when the proof has only the last step of each node, which is then not marked. */
 export const noStepNeeded = "No single step is to blame.";
 
-const short = (text: string): string =>
-  text.length > lettersMax ? `${text.slice(0, lettersMax).toWellFormed()}…` : text;
+const short = (text: string): string => truncated(text, lettersMax);
 
 /** A message's body or an output, without the outer braces: "term 4, entries [a, b]". */
 export function fieldsText(value: Json | undefined): string {

@@ -2,7 +2,6 @@
 import { type Account, accountOf } from "../../explain/episodes/account.ts";
 import type { Episode } from "../../explain/episodes/episodes.ts";
 import { eventsIn, type Inquiry } from "../../explain/explanation.ts";
-import { counted } from "../../explain/steps/words.ts";
 import type { NodeId } from "../../ids.ts";
 import { listed } from "../../text/listed.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
@@ -18,6 +17,7 @@ import { scopeOf } from "../story/scope.ts";
 import type { Story } from "../story/types.ts";
 import { leftOutSentences } from "./left-out.ts";
 import { keysOf, type StorySource, storyOfChosen } from "./story.ts";
+import { counted } from "../../text/phrases.ts";
 
 /** Of a long proof, the diagram has the end. */
 const namedMax = 60;

@@ -5,7 +5,7 @@
  * they come faster than anybody clicks. A request that a step of the scenario names is never folded.
  */
 import type { TimeMs } from "../../ids.ts";
-import { withCommas } from "../../text/phrases.ts";
+import { withCommas, counted } from "../../text/phrases.ts";
 import { text } from "../detail.ts";
 import type { RecordedEvent } from "../event.ts";
 import { hasMarkedLoad, looksLikeOldLoad } from "../old-load.ts";
@@ -32,7 +32,7 @@ interface Load {
 function draftOf({ row, requests, failed, last }: Load): Draft {
   const word = (): OutlineRow => ({
     ...reaching(row, last),
-    title: `${row.title}: ${withCommas(requests)} ${row.kind === "load" ? "request" : "write"}${requests === 1 ? "" : "s"}`,
+    title: `${row.title}: ${counted(requests, row.kind === "load" ? "request" : "write")}`,
     ...(failed > 0 && { outcome: `${withCommas(failed)} failed` }),
     failed,
     rows: [],

@@ -13,7 +13,7 @@ import {
 import { clusterIn } from "../../../../shared/trace/cluster.ts";
 import { isRecord } from "../../../../shared/trace/detail.ts";
 import { type Detail, labLane } from "../../../../shared/trace/event.ts";
-import { type EventLog, timeOrder } from "../../../../shared/trace/event-log.ts";
+import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { sentenceOf } from "../../../../shared/trace/sentences.ts";
 import { valueText } from "../../../../shared/trace/words.ts";
 import { actionLabels } from "../actions/actions.ts";
@@ -98,7 +98,7 @@ function List({ title, items }: { readonly title: string; readonly items: readon
 
 function Broken({ eventLog, violation }: { readonly eventLog: EventLog; readonly violation: Violation }) {
   const { name, reason, proof, isAtEnd } = violation;
-  const events = proof.flatMap((id) => eventLog.event(id) ?? []).sort(timeOrder);
+  const events = eventLog.withIds(proof);
   return (
     <>
       <header>

@@ -3,7 +3,7 @@ import { parts } from "../search/probes.ts";
 import type { RunVerdict } from "../../../scenario/run.types.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import { listed } from "../../../text/listed.ts";
-import { withCommas } from "../../../text/phrases.ts";
+import { counted } from "../../../text/phrases.ts";
 import { replayed } from "../search/replay.ts";
 import { mistake } from "../search/verdicts.ts";
 import type { AlgorithmInfo } from "../types.ts";
@@ -51,9 +51,6 @@ export function storyOfTrails(expander: Expander, { attempt, paths, broken }: Tr
   }
   return null;
 }
-
-const counted = (count: number, one: string, many = `${one}s`) =>
-  `${withCommas(count)} ${count === 1 ? one : many}`;
 
 const widthsOf = ({ actions, timeouts, crashes }: Bounds): string[] => [
   counted(actions, "action"),

@@ -7,12 +7,12 @@ import { detailOf, type EventName, fieldOf, isLocal, typed } from "../../../trac
 import { valueText } from "../../../trace/words.ts";
 import { fieldsBetween, snapshotAfter, snapshotBefore } from "./states.ts";
 import { localText } from "./words.ts";
+import { truncated } from "../../../text/phrases.ts";
 
 const lettersMax = 200;
 const changesMax = 4;
 
-const cut = (words: string): string =>
-  words.length > lettersMax ? `${words.slice(0, lettersMax).toWellFormed()}…` : words;
+const cut = (words: string): string => truncated(words, lettersMax);
 
 /** For a message, the sentence that follows the general one; it may be empty. Null when the general one is enough. */
 export function algorithmSentence(event: RecordedEvent, eventLog: EventLog): string | null {

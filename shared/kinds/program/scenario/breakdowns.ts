@@ -5,7 +5,6 @@ import { is } from "../../../explain/explanation.ts";
 import { traceOperations } from "../../../explain/steps/operations.ts";
 import { type ProofParts, prove } from "../../../explain/steps/proof.ts";
 import type { TracedOperation } from "../../../explain/steps/source.ts";
-import { counted } from "../../../explain/steps/words.ts";
 import { bands } from "../../../trace/bands.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -15,6 +14,7 @@ import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { bodyTextOf, isCut } from "../trace/atoms.ts";
 import { describeBody, parseBody } from "../trace/steps.ts";
 import { properErrors, type Unavailable } from "./availability.ts";
+import { counted } from "../../../text/phrases.ts";
 
 type Events = readonly RecordedEvent[];
 type Sentences = ProofParts["sentences"];

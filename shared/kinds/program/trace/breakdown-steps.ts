@@ -5,7 +5,7 @@ import { gatherSteps } from "../../../explain/steps/list.ts";
 import type { Candidate, StepSource } from "../../../explain/steps/source.ts";
 import type { StepList } from "../../../explain/steps/types.ts";
 import { listed } from "../../../text/listed.ts";
-import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { isOfClient, type RecordedEvent } from "../../../trace/event.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import { bodyTextOf } from "./atoms.ts";
@@ -47,7 +47,7 @@ export function listBreakdown(
   eventLog: EventLog,
   { stored, refuted, history, proof }: Failure,
 ): StepList | null {
-  const named = proof.flatMap((id) => eventLog.event(id) ?? []).sort(timeOrder);
+  const named = eventLog.withIds(proof);
   if (stored === undefined || refuted !== undefined || history === undefined || named.length === 0)
     return null;
   const wrong = stored.steps.find(({ role }) => role === "wrong")?.event;

@@ -84,7 +84,7 @@ function lastSteps(
 
 /** Null for any other failure. */
 export function listCrash(eventLog: EventLog, { proof, stored }: Failure): StepList | null {
-  const named = proof.flatMap((id) => eventLog.event(id) ?? []).sort(timeOrder);
+  const named = eventLog.withIds(proof);
   const crash = named.find(isCrash);
   if (crash === undefined || stored === undefined) return null;
   const { stack, events } = lastWordsOf(eventLog, crash);

@@ -148,7 +148,7 @@ function explainFailed(inquiry: Inquiry, asked: RecordedEvent, reply: RecordedEv
     { kind: "uncut", from: other, to: node, at: asked.id, until: reply.id },
   ]);
   const broken = connectionFaults(inquiry, node, asked, reply);
-  const causes = obstacles.length === 0 ? [] : claimedCause(eventLog, obstacles, { ...reply, node });
+  const causes = claimedCause(eventLog, obstacles, { ...reply, node });
   const meanwhile = [...causes, ...broken.answer].map(({ words, claims }) =>
     claiming(`Meanwhile, ${words.replace(/^The /, "the ")}`, ...claims),
   );

@@ -5,13 +5,13 @@
 import { type Account, accountOf, describeMoment } from "../../../explain/episodes/account.ts";
 import { type Episode, summaryId } from "../../../explain/episodes/episodes.ts";
 import { describeCluster, explainTerms } from "../../../explain/episodes/summary.ts";
-import { counted } from "../../../explain/steps/words.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { type Measure, moved } from "../../drawing/shapes.ts";
 import { pixelsPerCm, pointsPerPixel } from "../diagram/sizes.ts";
 import { type Sheet, sheetOf } from "../sheet.ts";
 import { Column } from "./column.ts";
 import { asLine, type Choice, fittingDiagram, writeAccount, writeActs, writeOutcome } from "./sections.ts";
+import { counted } from "../../../text/phrases.ts";
 
 export interface Page {
   /** That of its episode, or `summaryId`. */

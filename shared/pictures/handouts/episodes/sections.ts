@@ -3,8 +3,7 @@ import { type Account, accountOf, describeMoment } from "../../../explain/episod
 import type { Episode, Episodes } from "../../../explain/episodes/episodes.ts";
 import { actsOf, describeCounts } from "../../../explain/episodes/summary.ts";
 import type { Inquiry } from "../../../explain/explanation.ts";
-import { counted } from "../../../explain/steps/words.ts";
-import { truncated } from "../../../text/phrases.ts";
+import { truncated, counted } from "../../../text/phrases.ts";
 import { hasTimes } from "../../../trace/times.ts";
 import { scaled } from "../../drawing/shapes.ts";
 import { episodeSource } from "../../part/episode.ts";

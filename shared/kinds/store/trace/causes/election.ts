@@ -6,7 +6,8 @@ import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts"
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 import { unreadinessOf } from "./absence.ts";
-import { nodeOfMember, pastOf, separationOf } from "./majority.ts";
+import { pastOf, separationOf } from "./majority.ts";
+import { nodeOf } from "../raft/state.ts";
 
 export function explainElection(inquiry: Inquiry, elected: RecordedEvent): Draft {
   const [{ node }, { group = 0, term = 0 }] = [elected, detailOf(elected, "raft-role")];
@@ -52,7 +53,7 @@ function describeVacancy(
     return { answer: eventLog.isPart ? [] : [first], sentences: [] };
   }
   const member = detailOf(known, "raft-role").leader!;
-  const old = nodeOfMember(member);
+  const old = nodeOf(member);
   const heard =
     past.findLast(
       ({ type, name, peer }) =>

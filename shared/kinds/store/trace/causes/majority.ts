@@ -10,8 +10,7 @@ import type { RecordedEvent } from "../../../../trace/event.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 import type { StrongFlow } from "../raft/flow.ts";
 import { lastOutageOf, unreadinessOf } from "./absence.ts";
-
-export const nodeOfMember = (member: string): NodeId => member.split("/")[0] as NodeId;
+import { nodeOf } from "../raft/state.ts";
 
 /** The events of a node in one Raft group up to an event, over all its lives. */
 export const pastOf = ({ eventLog }: Inquiry, { node, at }: RecordedEvent, group: number): RecordedEvent[] =>
@@ -75,7 +74,7 @@ const votersIn = (event: RecordedEvent | undefined): readonly string[] =>
 function leadersSince(past: readonly RecordedEvent[], event: RecordedEvent): NodeId[] {
   const known = past.filter((each) => detailOf(each, "raft-role").leader != null);
   const first = known.findLastIndex(({ at }) => at < event.at);
-  return known.slice(Math.max(0, first)).map((each) => nodeOfMember(detailOf(each, "raft-role").leader!));
+  return known.slice(Math.max(0, first)).map((each) => nodeOf(detailOf(each, "raft-role").leader!));
 }
 
 /** Sets of faults that may have blocked the request, the most direct one first. */
@@ -88,7 +87,7 @@ function* blockersOf(
   const [{ eventLog }, { node }] = [inquiry, reply];
   const leaders = leadersSince(past, began);
   const members = votersIn(past.findLast((each) => each.at <= began.at && votersIn(each).length > 0)).map(
-    nodeOfMember,
+    nodeOf,
   );
   const voters = members.length > 0 ? members : eventLog.lanes;
   const between = (one: string, others: readonly string[], from: RecordedEvent) =>

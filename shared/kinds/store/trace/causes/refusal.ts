@@ -1,5 +1,5 @@
 /** Explains a request that failed: the fault that blocked it, what its error means, and what remains of a write. */
-import { claimedCause, nodeList } from "../../../../explain/causes/cause.ts";
+import { claimedCause } from "../../../../explain/causes/cause.ts";
 import { type Draft, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { namesFault } from "../../../../explain/causes/undelivered.ts";
 import { isJoined } from "../../../../trace/cluster.ts";
@@ -8,16 +8,18 @@ import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts"
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { beginsStrong, isReply, requestOf } from "../../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
-import { fieldOf } from "../../../../trace/typed.ts";
+import { fieldOf, detailOf } from "../../../../trace/typed.ts";
 import { flowOf } from "../flow.ts";
 import { strongFlowOf } from "../raft/flow.ts";
 import { unreadinessOf } from "./absence.ts";
 import { strongObstaclesOf } from "./majority.ts";
 import { describeShortfall } from "./shortfall.ts";
-import { describeFailedCompare, overwritesOf } from "./strong-failure.ts";
 import { comparedVersion } from "./strong.ts";
 import { obstaclesOf } from "./waiting.ts";
-import { nounOf, storesOf } from "./write.ts";
+import { nounOf, storesOf, nodesOf } from "./write.ts";
+import type { EventLog } from "../../../../trace/event-log.ts";
+import { valueText } from "../../../../trace/words.ts";
+import { strongVersions } from "../raft/versions.ts";
 
 const meanings: ReadonlyMap<string, string> = new Map([
   ["quorum_not_met", "Too few replicas could be reached for the quorum."],
@@ -135,9 +137,6 @@ interface Remains {
   readonly describe: (events: readonly RecordedEvent[]) => Sentence;
 }
 
-const nodesOf = (events: readonly RecordedEvent[]): string =>
-  nodeList([...new Set(events.map(({ node }) => node))]);
-
 /** A write that failed is not taken back, which surprises most people. */
 function remainsOf({ eventLog }: Inquiry, began: RecordedEvent): Remains {
   const request = requestOf(began);
@@ -169,4 +168,50 @@ function remainsOf({ eventLog }: Inquiry, began: RecordedEvent): Remains {
       ),
     events,
   };
+}
+
+const quoted = (value: string | null): string => (value === null ? "no value" : `“${value}”`);
+
+/** Undefined unless a compare failed, and the history shows both of its sides. */
+function describeFailedCompare(
+  eventLog: EventLog,
+  began: RecordedEvent,
+  reply: RecordedEvent,
+): Sentence[] | undefined {
+  const [{ key, request }, condition] = [began, fieldOf(began, "if")];
+  if (fieldOf(reply, "error") !== "compare_failed" || !key || !request || !condition) return undefined;
+  const index = strongFlowOf(eventLog, request)?.index ?? null;
+  if (index === null || isJoined(eventLog)) return undefined;
+  const found = strongVersions(eventLog, key, reply.at).findLast((each) => each.index < index);
+  if (found === undefined && eventLog.isPart) return undefined;
+  const { value, version = 0 } = condition;
+  const expected =
+    version === 0 ? quoted(typeof value === "string" ? value : null) : `version ${valueText(version)}`;
+  const held = found?.value ?? null;
+  return [
+    claiming(
+      `The client expected ${expected}, but the key had ${version !== 0 && held !== null ? "another version, " : ""}${quoted(held)}, so nothing changed.`,
+      is(began, { has: { if: condition } }),
+      ...(found ? [is(found.event, { name: "raft-apply", mentions: [key] })] : []),
+    ),
+  ];
+}
+
+/** The appends that replaced the write's entry. Empty if it was committed, or may still be in some log. */
+function overwritesOf(eventLog: EventLog, { request }: RecordedEvent): RecordedEvent[] {
+  const events = request === undefined ? [] : eventsOfRequest(eventLog, request);
+  if (events.some(({ name }) => name === "raft-commit")) return [];
+  const overwrites = events
+    .filter(({ name }) => name === "raft-append")
+    .map((append) => {
+      const { group, index = 0, entries = [] } = detailOf(append, "raft-append");
+      const offset = entries.findIndex((entry) => entry.request === request);
+      return eventLog.lane(append.node).find((each) => {
+        if (each.name !== "raft-append" || each.id <= append.id) return false;
+        const later = detailOf(each, "raft-append");
+        const isNewer = (later.entries?.at(-1)?.term ?? 0) > (entries[offset]?.term ?? Infinity);
+        return later.group === group && (later.index ?? Infinity) <= index + offset && isNewer;
+      });
+    });
+  return overwrites.every((each) => each !== undefined) ? overwrites : [];
 }

@@ -39,7 +39,7 @@ function describeAnswers(eventLog: EventLog, flow: RequestFlow, reply: RecordedE
       : [];
   if (open.length > 0)
     return claiming(
-      `${isNamed ? `${letter} ${wanted}` : "The quorum"} could no longer be reached, so ${flow.coordinator} gave up without waiting for ${nodeList([...new Set(open.map(({ to }) => to))])}.`,
+      `${isNamed ? `${letter} ${wanted}` : "The quorum"} could no longer be reached, so ${flow.coordinator} gave up without waiting for ${nodeList(open.map(({ to }) => to))}.`,
       is(reply, { has: { error: "quorum_not_met" } }),
       ...open.map(({ sent, from, to }) => is({ id: sent }, { node: from, peer: to })),
     );
@@ -81,7 +81,7 @@ function describeHints(eventLog: EventLog, flow: RequestFlow, reply: RecordedEve
     ({ holder, event }) => !flow.owners.includes(holder) && eventLog.event(event)!.at < deadline,
   );
   if (hints.length === 0 || isStrict(eventLog, flow) !== true) return [];
-  const holders = nodeList([...new Set(hints.map(({ holder }) => holder))]);
+  const holders = nodeList(hints.map(({ holder }) => holder));
   return [
     claiming(
       `${hints.length === 1 ? `The hint on ${holders} does` : `The hints on ${holders} do`} not count in a strict quorum.`,

@@ -103,7 +103,7 @@ export function explainWrite(inquiry: Inquiry, flow: RequestFlow, reply: Recorde
   };
 }
 
-const nodesOf = (events: readonly RecordedEvent[]): string => nodeList(events.map(({ node }) => node));
+export const nodesOf = (events: readonly RecordedEvent[]): string => nodeList(events.map(({ node }) => node));
 
 function describeStores(
   events: readonly RecordedEvent[],
