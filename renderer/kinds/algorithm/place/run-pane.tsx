@@ -1,6 +1,6 @@
 /** The right side of the place: the buttons, the assumptions, and the view of the mode. */
 import { Ellipsis, FileCode, ShieldQuestion, TriangleAlert } from "lucide-react";
-import { type ComponentType, useEffect, useState } from "react";
+import { useEffect, useState } from "react";
 import { commandItem, runCommand } from "../../../base/commands.ts";
 import { groupedCount, plural } from "../../../base/format.ts";
 import type { LabParts } from "../../../base/kind-views.ts";
@@ -9,15 +9,12 @@ import { Button } from "../../../base/ui/button.tsx";
 import { EmptyState } from "../../../base/ui/empty-state.tsx";
 import { Menu } from "../../../base/ui/menu.tsx";
 import { Choice } from "../../../base/ui/toggle.tsx";
-import { play } from "../by-hand/stepping.ts";
-import { HandTools } from "../by-hand/tools.tsx";
-import { HandView } from "../by-hand/view.tsx";
 import { Assumptions } from "./assumptions.tsx";
 import { editor } from "./editor.ts";
+import { modeNamed, modes } from "./modes.tsx";
 import { agree } from "./opening.ts";
 import styles from "./place.module.css";
-import { RunTools, RunView } from "./run-mode.tsx";
-import { runChecked, runWith } from "./running.ts";
+import { runWith } from "./running.ts";
 import { useAlgorithm, type Work } from "./store.ts";
 
 function Agreement({ file }: { readonly file: string }) {
@@ -137,42 +134,3 @@ function Progress({ work }: { readonly work: Work }) {
     </div>
   );
 }
-
-interface Mode {
-  readonly name: string;
-  readonly label: string;
-  /** Its buttons, above the assumptions. */
-  readonly Tools: ComponentType;
-  /** Stands below the assumptions. */
-  readonly View: ComponentType<LabParts>;
-  /** The ids of the commands in its menu. */
-  readonly more: readonly string[];
-  /** Is called when the mode is chosen, and when the code or the assumptions have changed and were checked. */
-  run(): void;
-}
-
-/** The ways in which the place runs an algorithm. Each puts its runs on the timeline with `showRun`. */
-const modes: readonly Mode[] = [
-  {
-    name: "run",
-    label: "Simulate",
-    Tools: RunTools,
-    View: RunView,
-    more: ["algorithm.record", "algorithm.scenario"],
-    run: runChecked,
-  },
-  {
-    name: "hand",
-    label: "Step by hand",
-    Tools: HandTools,
-    View: HandView,
-    more: ["hand.open", "hand.clear", "hand.all", "algorithm.record"],
-    run: () => void play(),
-  },
-];
-
-const modeNamed = (name: string): Mode => modes.find((mode) => mode.name === name)!;
-
-useAlgorithm.subscribe(({ checked, mode }, before) => {
-  if (checked !== null && checked !== before.checked) modeNamed(mode).run();
-});
