@@ -10,12 +10,6 @@ export interface Segment {
   readonly to: Point;
 }
 
-/** The point on a circle at a share of a full turn, clockwise from the top. */
-export function onCircle(centre: Point, radius: number, turn: number): Point {
-  const angle = turn * 2 * Math.PI;
-  return { x: centre.x + radius * Math.sin(angle), y: centre.y - radius * Math.cos(angle) };
-}
-
 export const distance = (a: Point, b: Point): number => Math.hypot(b.x - a.x, b.y - a.y);
 
 /** The point at the share `t` of the way from a to b. */

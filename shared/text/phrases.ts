@@ -11,6 +11,9 @@ export const withCommas = (count: number): string => String(count).replaceAll(/\
 export const counted = (count: number, one: string, many = `${one}s`): string =>
   `${withCommas(count)} ${count === 1 ? one : many}`;
 
+export const percent = (share: number): string =>
+  share > 0 && share < 0.005 ? "< 1 %" : `${Math.round(share * 100)} %`;
+
 export const capitalised = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 export const asSentence = (clause: string): string => `${capitalised(clause)}.`;

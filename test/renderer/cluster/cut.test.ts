@@ -11,12 +11,17 @@ import {
   describeSides,
 } from "../../../renderer/cluster/cut.ts";
 import { pairName } from "../../../renderer/base/nodes.ts";
-import { onCircle } from "../../../renderer/cluster/geometry.ts";
+import { onCircle } from "../../../shared/pictures/drawing/shapes.ts";
 
 const nodes = ["node-1", "node-2", "node-3", "node-4", "node-5"];
 const centre = { x: 200, y: 200 };
 /** node-1 at the top, then clockwise: 2 right, 3 lower right, 4 lower left, 5 left. */
-const map = new Map(nodes.map((node, i) => [node, onCircle(centre, 100, i / 5)]));
+const map = new Map(
+  nodes.map((node, i) => {
+    const [x, y] = onCircle([centre.x, centre.y], 100, i / 5);
+    return [node, { x, y }];
+  }),
+);
 const names = (pairs: readonly { a: string; b: string }[]) => pairs.map(({ a, b }) => `${a[5]}${b[5]}`);
 const bothWays = (pairs: readonly (readonly [string, string])[]) =>
   new Set(pairs.flatMap(([a, b]) => [pairName(a, b), pairName(b, a)]));

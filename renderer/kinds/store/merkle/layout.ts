@@ -2,6 +2,8 @@
 import type { Level } from "../../../../shared/kinds/store/trace/divergence/levels.ts";
 import type { Size } from "../../../base/ui/use-size.ts";
 import { type Compared, type ValueBox, valueBox } from "./value-box.ts";
+import { clamp } from "../../../../shared/pictures/drawing/shapes.ts";
+import { layOutTree, type TreeRow } from "../../../../shared/kinds/store/layout/tree.ts";
 
 export interface Room {
   readonly width: number;
@@ -13,17 +15,8 @@ export interface Room {
   readonly box: ValueBox | null;
 }
 
-export interface Row {
-  readonly y: number;
-  readonly xs: readonly number[];
-  /** The distance between two tree nodes. */
-  readonly pitch: number;
-  /** The tree node above, from which all of these hang; null for the root. */
-  readonly parent: { readonly x: number; readonly y: number } | null;
-}
-
 export interface Layout {
-  readonly rows: readonly Row[];
+  readonly rows: readonly TreeRow[];
   /** The distance between two rows. */
   readonly step: number;
   readonly box: { readonly left: number; readonly top: number; readonly width: number };
@@ -34,8 +27,6 @@ const stepMax = 6.2;
 const pitchMax: Readonly<Record<Level["kind"], number>> = { root: 0, ranges: 8, branches: 2.6, keys: 1.9 };
 /** Each level of branches is narrower than the one above, so that it looks like a part of it. */
 const narrowing = 0.78;
-
-const within = (value: number, least: number, most: number) => Math.max(least, Math.min(most, value));
 
 /** The large view grows its type with its size, for the last row of a lecture room. */
 export function roomIn(
@@ -52,26 +43,22 @@ export function roomIn(
 export function layoutOf(levels: readonly Level[], room: Room): Layout {
   const { width, height, em, margin } = room;
   const [left, right] = [margin + 0.3 * em, width - 0.3 * em];
-  const stem = within(height / 16, 0.7 * em, 2 * em);
+  const stem = clamp(height / 16, 0.7 * em, 2 * em);
   const free = height - (room.box?.height ?? 1) * em - stem - em;
-  const step = within(free / Math.max(1, levels.length - 1), 0, stepMax * em);
+  const step = clamp(free / Math.max(1, levels.length - 1), 0, stepMax * em);
   const top = em + Math.max(0, free - step * (levels.length - 1)) / 2;
-  const rows: Row[] = [];
-  let parent: Row["parent"] = null;
-  let share = 1;
-  for (const [depth, { kind, treeNodes, way }] of levels.entries()) {
-    const pitch = Math.min(pitchMax[kind] * em * share, ((right - left) * share) / treeNodes.length);
-    const half = (pitch * treeNodes.length) / 2;
-    const middle = within(parent?.x ?? (left + right) / 2, left + half, right - half);
-    const xs = treeNodes.map((_treeNode, index) => middle - half + pitch * (index + 0.5));
-    const y = top + depth * step;
-    rows.push({ y, xs, pitch, parent });
-    parent = { x: xs[way] ?? middle, y };
-    if (kind === "branches") share *= narrowing;
-  }
+  const fans = levels.map(({ kind, treeNodes }, depth) => {
+    const share = narrowing ** levels.slice(0, depth).filter((above) => above.kind === "branches").length;
+    return {
+      parents: treeNodes.map(() => levels[depth - 1]?.way ?? 0),
+      pitchMax: share * Math.min(pitchMax[kind] * em, (right - left) / treeNodes.length),
+    };
+  });
+  const rows = layOutTree(fans, { left, right, top }, step);
+  const last = rows.at(-1)!;
   const boxWidth = Math.min((room.box?.width ?? 0) * em, width - 2);
-  const end = parent?.x ?? 0;
-  const centred = within((left + right - boxWidth) / 2, end - boxWidth + 3 * em, end - 3 * em);
-  const boxLeft = within(centred, 1, width - boxWidth - 1);
-  return { rows, step, box: { left: boxLeft, top: (parent?.y ?? top) + stem - 1, width: boxWidth } };
+  const end = last.xs[levels.at(-1)!.way] ?? (left + right) / 2;
+  const centred = clamp((left + right - boxWidth) / 2, end - boxWidth + 3 * em, end - 3 * em);
+  const boxLeft = clamp(centred, 1, width - boxWidth - 1);
+  return { rows, step, box: { left: boxLeft, top: last.y + stem - 1, width: boxWidth } };
 }

@@ -8,10 +8,11 @@ import { cx } from "../../../base/ui/cx.ts";
 import { useSize } from "../../../base/ui/use-size.ts";
 import { groupedCount } from "../../../base/format.ts";
 import { signs } from "./describe.ts";
-import { layoutOf, type Room, type Row, roomIn } from "./layout.ts";
+import { layoutOf, type Room, roomIn } from "./layout.ts";
+import type { TreeRow } from "../../../../shared/kinds/store/layout/tree.ts";
 import { describeLevel, type Scene } from "./scene.ts";
-import styles from "./tree.module.css";
 import { KeyValues, useCompared } from "./key-values.tsx";
+import styles from "./tree.module.css";
 
 export function TreeFigure(props: {
   readonly scene: Scene;
@@ -104,14 +105,13 @@ const stemVerdicts: Readonly<Record<NonNullable<Scene["values"]>, TreeNode["verd
   repaired: "differs",
 };
 
-function Edges({ level: { treeNodes, way }, row }: { readonly level: Level; readonly row: Row }) {
-  const { parent, xs, y } = row;
-  if (parent === null) return null;
+function Edges({ level: { treeNodes, way }, row }: { readonly level: Level; readonly row: TreeRow }) {
+  const { parents, xs, y } = row;
+  const [parent] = parents;
+  if (parent === undefined) return null;
   const to = (isMeant: (treeNode: TreeNode, index: number) => boolean) =>
     treeNodes
-      .map((treeNode, index) =>
-        isMeant(treeNode, index) ? `M${parent.x} ${parent.y}L${xs[index]} ${y}` : "",
-      )
+      .map((treeNode, index) => (isMeant(treeNode, index) ? `M${parent.join(" ")}L${xs[index]} ${y}` : ""))
       .join("");
   const verdict = treeNodes[way]?.verdict;
   return (
@@ -158,7 +158,7 @@ function LevelName(props: {
 
 function Marks(props: {
   readonly level: Level;
-  readonly row: Row;
+  readonly row: TreeRow;
   readonly room: Room;
   readonly isPast: boolean;
 }) {

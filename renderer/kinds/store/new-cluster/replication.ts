@@ -9,6 +9,8 @@ import {
   strongSettingsOf,
 } from "../../../../shared/kinds/store/replication/strong-settings.ts";
 import { plural } from "../../../base/format.ts";
+import { problemOf } from "../../../../shared/kinds/store/replication/quorum.ts";
+import type { Quorum } from "../../../../shared/kinds/store/replication/types.ts";
 
 export type Strategy = (typeof conflictStrategies)[number];
 
@@ -79,4 +81,18 @@ export function votersHint(nodes: number, form: ReplicationForm): string {
   const learners = voters < nodes ? ` ${plural(nodes - voters, "node")} will have no vote.` : "";
   const majority = `${Math.floor(voters / 2) + 1} of ${plural(voters, "voter")}`;
   return `Strong requests need a majority: ${majority}.${learners} N, R and W apply only to eventual requests.`;
+}
+
+/** Why the lab would refuse this quorum, or null. */
+export const quorumProblem = (quorum: Quorum): string | null => problemOf(quorum, Number.POSITIVE_INFINITY);
+
+/** The consequences of the quorum. N may be higher than the number of nodes, because nodes can be added. */
+export function quorumHint(nodes: number, { n, r, w }: Quorum): string {
+  const needed = Math.max(r, w);
+  if (needed > nodes)
+    return `${r > nodes ? "Reads" : "Writes"} wait for ${needed} replicas: with ${plural(nodes, "node")} they fail until you add more.`;
+  if (n > nodes) return `With ${plural(nodes, "node")} there are ${nodes} of ${n} copies until you add more.`;
+  return r + w > n
+    ? "R + W is larger than N: a read meets the last acknowledged write."
+    : "R + W is not larger than N: a read may miss an acknowledged write.";
 }

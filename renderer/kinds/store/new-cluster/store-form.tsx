@@ -5,9 +5,15 @@ import { membershipPresets } from "../../../../shared/kinds/store/membership/pre
 import type { Chosen } from "../../../base/kind-views.ts";
 import { InputField, SelectField } from "../../../base/ui/field.tsx";
 import type { KindForm } from "../../../base/ui/kind-fields.tsx";
-import { quorumHint, quorumProblem } from "./quorum.ts";
+import {
+  quorumHint,
+  quorumProblem,
+  firstReplication,
+  replicationProblem,
+  settingsFrom,
+  votersHint,
+} from "./replication.ts";
 import { ReplicationFields } from "./replication-fields.tsx";
-import { firstReplication, replicationProblem, settingsFrom, votersHint } from "./replication.ts";
 
 type Preset = (typeof presets)[number];
 

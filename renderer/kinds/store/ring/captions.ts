@@ -6,9 +6,7 @@ import { ownersOn } from "../../../../shared/kinds/store/ring/arcs.ts";
 import { abbreviate } from "../../../../shared/text/abbreviate.ts";
 import { previewOf } from "./preview.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
-
-export const percent = (share: number): string =>
-  share > 0 && share < 0.005 ? "< 1 %" : `${Math.round(share * 100)} %`;
+import { percent } from "../../../../shared/text/phrases.ts";
 
 export interface Line {
   readonly text: string;

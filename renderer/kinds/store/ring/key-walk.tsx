@@ -9,8 +9,7 @@ import { cx } from "../../../base/ui/cx.ts";
 import { isHalted, shownNodes } from "../../../base/nodes.ts";
 import { nodesLabel } from "../../../../shared/trace/fault-labels.ts";
 import { ownersOn, type WalkStep, turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
-import { reachingGroups } from "./health.ts";
-import { quorumWarning, verdictsOn } from "./quorum.ts";
+import { reachingGroups, quorumWarning, verdictsOn } from "./health.ts";
 import styles from "./ring.module.css";
 
 export function KeyWalk(props: {

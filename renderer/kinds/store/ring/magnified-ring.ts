@@ -1,6 +1,5 @@
 /** The ring of many places: it is pale, and a lens outside of it magnifies the few places that matter. */
 import type { Size } from "../../../base/ui/use-size.ts";
-import { onCircle } from "../../../cluster/geometry.ts";
 import { coarse, type WalkStep, turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
 import { spread } from "../../../../shared/pictures/drawing/spread.ts";
 import { memoise } from "../../../../shared/memoise.ts";
@@ -12,8 +11,8 @@ import {
   changeNotes,
   type Lens,
   type NodeDisc,
-  origin,
   placeLook,
+  pointAt,
   stepLook,
   type Tracks,
   walkNotes,
@@ -143,7 +142,7 @@ function lensOf(subject: RingSubject, shown: Magnified, radius: number, middle: 
   const turns = placed.slice(isWalk ? 1 : 0);
   const discs = steps.map((step, i): NodeDisc => {
     const look = isWalk ? stepLook(step, down) : placeLook(step.node, subject);
-    return { ...onCircle(origin, radius, turns[i]!), radius: radii[i]!, node: step.node, look };
+    return { ...pointAt(radius, turns[i]!), radius: radii[i]!, node: step.node, look };
   });
   const overhang = (unit * (isWalk ? 1.3 : 0.4)) / round;
   const span = { from: middle - half - overhang, to: middle + half + overhang };

@@ -5,9 +5,9 @@ import type { Replication } from "../../../../shared/kinds/store/trace/fold.ts";
 import { groupedCount, plural } from "../../../base/format.ts";
 import { previewOf } from "./preview.ts";
 import { useRingColours } from "./ring-drawing.tsx";
-import styles from "./ring.module.css";
 import type { ChangeTopic } from "./subject.ts";
-import { percent } from "./captions.ts";
+import { percent } from "../../../../shared/text/phrases.ts";
+import styles from "./ring.module.css";
 
 export function MovedBars({
   topic,

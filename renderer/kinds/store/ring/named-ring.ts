@@ -1,8 +1,6 @@
 /** The ring of few places: each has its disc on the ring itself. */
 import type { Size } from "../../../base/ui/use-size.ts";
-import { onCircle } from "../../../cluster/geometry.ts";
 import { turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
-import { warpFor } from "../../../../shared/pictures/drawing/spread.ts";
 import type { RingSubject } from "./subject.ts";
 import {
   ahead,
@@ -10,15 +8,16 @@ import {
   changeNotes,
   type NodeDisc,
   type Note,
-  origin,
   placeLook,
+  pointAt,
   stepLook,
   type Track,
   type Tracks,
   walkNotes,
   walkOver,
 } from "./track.ts";
-import { percent } from "./captions.ts";
+import { percent } from "../../../../shared/text/phrases.ts";
+import { spreadOnRing } from "../../../../shared/kinds/store/layout/ring.ts";
 
 export function namedRing(
   subject: RingSubject,
@@ -28,25 +27,27 @@ export function namedRing(
   discRadius: number,
 ): Tracks {
   const { ring, topic, down, shares } = subject;
-  const key = topic.kind === "key" ? [turnOf(topic.position)] : [];
-  const turns = ring.points.map(({ position }) => turnOf(position));
-  const gap = Math.min((discRadius * 3) / (2 * Math.PI * radius), 0.85 / (turns.length + 1));
-  const warp = warpFor([...turns, ...key], gap);
+  const warp = spreadOnRing(
+    [...ring.points, ...(topic.kind === "key" ? [topic] : [])],
+    radius,
+    discRadius * 3,
+  );
   const discs = ring.points.map(({ node, position }): NodeDisc => {
     const step = topic.kind === "key" ? topic.steps.find((each) => each.position === position) : undefined;
     const look =
       step !== undefined ? stepLook(step, down) : topic.kind === "key" ? "quiet" : placeLook(node, subject);
-    return { ...onCircle(origin, radius, warp(turnOf(position))), radius: discRadius, node, look };
+    return { ...pointAt(radius, warp(turnOf(position))), radius: discRadius, node, look };
   });
   const along = { radius, discs };
   const notes: Note[] = [];
   let walk: Track["walk"] = null;
   if (topic.kind === "key") {
-    const from = warp(key[0]!);
+    const key = turnOf(topic.position);
+    const from = warp(key);
     walk = walkOver(
       topic.steps,
       from,
-      topic.steps.map(({ position }) => warp(key[0]! + ahead(topic.position, position))),
+      topic.steps.map(({ position }) => warp(key + ahead(topic.position, position))),
     );
     notes.push(...walkNotes(topic, along, from, down, unit));
   } else if (topic.kind === "change") {

@@ -3,9 +3,9 @@ import { naturalOrder } from "../../../../shared/trace/event-log.ts";
 import { select } from "../../../base/store.ts";
 import { cx } from "../../../base/ui/cx.ts";
 import { useRingColours } from "./ring-drawing.tsx";
-import styles from "./ring.module.css";
 import type { RingSubject } from "./subject.ts";
-import { percent } from "./captions.ts";
+import { percent } from "../../../../shared/text/phrases.ts";
+import styles from "./ring.module.css";
 
 export function NodeShares(props: {
   readonly subject: RingSubject;

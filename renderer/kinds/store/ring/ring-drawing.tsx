@@ -6,14 +6,12 @@ import { shortName } from "../../../base/nodes.ts";
 import { useLab } from "../../../base/store.ts";
 import { cx } from "../../../base/ui/cx.ts";
 import type { Size } from "../../../base/ui/use-size.ts";
-import { onCircle } from "../../../cluster/geometry.ts";
 import { textWidth } from "../../../cluster/labels.ts";
-import { arcPath } from "./arc-path.ts";
-import styles from "./ring-drawing.module.css";
+import { arcPath, type Lens, type NodeDisc, pointAt, type Track } from "./track.ts";
 import { noteUnits, type Scene } from "./scene.ts";
 import type { RingSubject } from "./subject.ts";
-import { type Lens, type NodeDisc, origin, type Track } from "./track.ts";
 import { type Line, middleOf } from "./captions.ts";
+import styles from "./ring-drawing.module.css";
 
 type Colours = (node: string) => Colour;
 
@@ -111,7 +109,7 @@ export function RingDrawing(props: {
 
 /** The wedge from the piece of the ring to the lens that magnifies it. */
 function LensFrame({ lens, ring }: { readonly lens: Lens; readonly ring: Track }) {
-  const [end, start] = [lens.source.to, lens.source.from].map((turn) => onCircle(origin, ring.radius, turn));
+  const [end, start] = [lens.source.to, lens.source.from].map((turn) => pointAt(ring.radius, turn));
   const head = lens.thickness * 1.4;
   const outline = arcPath(lens.span, lens.radius);
   return (
@@ -140,7 +138,7 @@ function Along({
   readonly unit: number;
 }) {
   const { radius, thickness, walk } = track;
-  const key = walk === null ? null : onCircle(origin, radius, walk.from);
+  const key = walk === null ? null : pointAt(radius, walk.from);
   const shapes = Map.groupBy(track.bands, ({ node, isHighlighted }) => `${isHighlighted} ${node}`);
   return (
     <>

@@ -21,9 +21,9 @@ import { HealthPanel } from "./health-panel.tsx";
 import { keysPerNode } from "./health.ts";
 import { KeyWalk } from "./key-walk.tsx";
 import { MovesPanel } from "./moves-panel.tsx";
-import styles from "./ring.module.css";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
-import { percent } from "./captions.ts";
+import { percent } from "../../../../shared/text/phrases.ts";
+import styles from "./ring.module.css";
 
 interface FoldsProps {
   readonly model: SessionModel;

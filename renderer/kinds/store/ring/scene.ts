@@ -1,23 +1,15 @@
 /** Lays out the picture of the ring around the origin. It is magnified when the discs of all places do not fit on it. */
 import { naturalOrder } from "../../../../shared/trace/event-log.ts";
 import type { Size } from "../../../base/ui/use-size.ts";
-import { onCircle, type Point } from "../../../cluster/geometry.ts";
+import type { Point } from "../../../cluster/geometry.ts";
 import { type Box, type Disc, textWidth, placeAll } from "../../../cluster/labels.ts";
 import { turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
 import { magnifiedRing } from "./magnified-ring.ts";
 import { namedRing } from "./named-ring.ts";
 import type { RingSubject } from "./subject.ts";
-import {
-  type Lens,
-  type NodeDisc,
-  type Note,
-  origin,
-  placeLook,
-  type Span,
-  type Track,
-  type Warp,
-} from "./track.ts";
-import { percent } from "./captions.ts";
+import { type Lens, type NodeDisc, type Note, placeLook, pointAt, type Span, type Track } from "./track.ts";
+import { placeKeys, type Warp } from "../../../../shared/kinds/store/layout/ring.ts";
+import { percent } from "../../../../shared/text/phrases.ts";
 
 export interface Scene {
   readonly centre: Point;
@@ -56,7 +48,7 @@ export function sceneOf(subject: RingSubject, size: Size, isLarge: boolean): Sce
   const inner = ring.radius - unit * (lens === null ? 1.7 : 1.3);
   const crowns = subject.leaders.map((leader) => ({
     ...leader,
-    ...onCircle(origin, lens === null ? inner - unit * 0.5 : ring.radius, warp(turnOf(leader.position))),
+    ...pointAt(lens === null ? inner - unit * 0.5 : ring.radius, warp(turnOf(leader.position))),
   }));
   const dots = lens === null || isLarge ? dotsOf(subject, inner, unit, warp) : [];
   const bounds = { x: width / 2 - centre.x, y: height / 2 - centre.y, width: width - 4, height };
@@ -76,14 +68,16 @@ export function sceneOf(subject: RingSubject, size: Size, isLarge: boolean): Sce
 function dotsOf({ dots, topic }: RingSubject, radius: number, unit: number, warp: Warp): Scene["dots"] {
   const drawn = dots.slice(0, dotsMax).filter((dot) => topic.kind !== "key" || dot !== topic.position);
   const size = unit * (drawn.length > 60 ? 0.15 : 0.25);
+  drawn.sort((a, b) => a - b);
+  const turns = drawn.map((position) => warp(turnOf(position)));
+  // Few dots keep to one row, which leaves more room for the words in the middle.
+  const places = placeKeys(turns, [0, 0], radius, size * 2.6, drawn.length > 30 ? 3 : 1);
   return drawn.map((position, index) => {
     const [old, now] =
       topic.kind === "change" ? [topic.before, topic.after].map((ring) => ring.ownersAt(position, 1)[0]) : [];
     const receiver = old === now ? null : (now ?? null);
-    // Many dots stand in three rows, so that neighbours do not hide each other.
-    const inward = drawn.length > 30 ? (index % 3) * size * 2.6 : 0;
-    const at = onCircle(origin, radius - inward, warp(turnOf(position)));
-    return { ...at, radius: receiver === null ? size : size * 1.45, receiver };
+    const [x, y] = places[index]!;
+    return { x, y, radius: receiver === null ? size : size * 1.45, receiver };
   });
 }
 
@@ -97,7 +91,7 @@ function placeNotes(
   const covered = ({ radius, thickness, discs }: Track, { from, to }: Span): Disc[] => {
     const count = Math.ceil(((to - from) * 2 * Math.PI * radius) / unit);
     const beads = Array.from({ length: count + 1 }, (_, i) =>
-      onCircle(origin, radius, from + ((to - from) * i) / count),
+      pointAt(radius, from + ((to - from) * i) / count),
     );
     return [...discs, ...beads.map((bead) => ({ ...bead, radius: thickness * 0.7 }))];
   };

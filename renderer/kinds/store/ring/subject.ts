@@ -2,14 +2,7 @@
 import { statusLabel } from "../../../../shared/trace/fault-labels.ts";
 import type { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import type { RingChange } from "./change.ts";
-import {
-  type Move,
-  type WalkStep,
-  arcsOf,
-  movesBetween,
-  sharesOf,
-  walk,
-} from "../../../../shared/kinds/store/ring/arcs.ts";
+import { type Move, type WalkStep, movesBetween, walk } from "../../../../shared/kinds/store/ring/arcs.ts";
 import { ringKeyOf } from "../../../../shared/kinds/store/strong/charter.ts";
 import { groupOfKey, groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import type { Replication } from "../../../../shared/kinds/store/trace/fold.ts";
@@ -125,7 +118,7 @@ export function changeTopic(
   };
 }
 
-const sharesOn = memoise((ring: Ring) => sharesOf(arcsOf(ring.points)));
+const sharesOn = memoise((ring: Ring) => new Map(ring.nodes.map((node) => [node, ring.share(node)])));
 
 interface Setting {
   readonly positions: readonly number[];

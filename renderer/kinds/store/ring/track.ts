@@ -1,5 +1,6 @@
 /** What is drawn along a circle, for the ring itself and for the lens: arcs, discs, the walk and notes. */
-import { onCircle, type Point } from "../../../cluster/geometry.ts";
+import { onCircle } from "../../../../shared/pictures/drawing/shapes.ts";
+import type { Point } from "../../../cluster/geometry.ts";
 import { ellipsise, abbreviate } from "../../../../shared/text/abbreviate.ts";
 import type { Disc } from "../../../cluster/labels.ts";
 import {
@@ -10,6 +11,8 @@ import {
   turnOf,
 } from "../../../../shared/kinds/store/ring/arcs.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
+import { short } from "../../../../shared/pictures/drawing/path.ts";
+import type { Warp } from "../../../../shared/kinds/store/layout/ring.ts";
 
 export interface Band extends Arc {
   readonly isHighlighted: boolean;
@@ -43,9 +46,6 @@ export interface Track {
   readonly notes: readonly Note[];
 }
 
-/** From a turn of the real ring to where it is drawn. */
-export type Warp = (turn: number) => number;
-
 export interface Lens extends Track {
   readonly span: Span;
   /** The piece of the ring that it shows. */
@@ -59,7 +59,19 @@ export interface Tracks {
   readonly warp: Warp;
 }
 
-export const origin: Point = { x: 0, y: 0 };
+/** The point of a circle around the origin. */
+export function pointAt(radius: number, turn: number): Point {
+  const [x, y] = onCircle([0, 0], radius, turn);
+  return { x, y };
+}
+
+/** SVG path of a part of a circle around the origin. */
+export function arcPath({ from, to }: Span, radius: number): string {
+  const at = (turn: number) => onCircle([0, 0], radius, turn).map(short).join();
+  // One arc command cannot draw a whole circle.
+  const stops = to - from > 0.5 ? [(from + to) / 2, to] : [to];
+  return `M${at(from)}${stops.map((turn) => `A${short(radius)},${short(radius)} 0 0 1 ${at(turn)}`).join("")}`;
+}
 
 /** The arcs of all nodes. Those that move are loud in the colour of their new owner, and so are those of the active node. */
 export function bandsOf({ ring, topic, active }: RingSubject): Band[] {
@@ -95,7 +107,7 @@ export function walkNotes(
   down: RingSubject["down"],
   unit: number,
 ): Note[] {
-  const beside = { ...onCircle(origin, along.radius, from), radius: unit * 0.45 };
+  const beside = { ...pointAt(along.radius, from), radius: unit * 0.45 };
   return [
     { text: abbreviate(key, others, 14), shorter: abbreviate(key, others, 7), tone: "key", beside },
     ...along.discs.flatMap((disc): Note[] => {
@@ -123,7 +135,7 @@ export function changeNotes(
     ...longest.map(({ node, receiver, from, to }) => ({
       text: isJoin ? `was ${owning(node)}` : `now ${owning(receiver)}`,
       tone: { node: receiver },
-      beside: { ...onCircle(origin, along.radius, (from + to) / 2), radius: unit * 0.6 },
+      beside: { ...pointAt(along.radius, (from + to) / 2), radius: unit * 0.6 },
     })),
   ];
 }

@@ -73,13 +73,6 @@ export function movesBetween(before: readonly RingPoint[], after: readonly RingP
   return moves;
 }
 
-/** The share of the ring of which each node is the first owner. */
-export function sharesOf(arcs: readonly Arc[]): ReadonlyMap<string, number> {
-  const shares = new Map<string, number>();
-  for (const { node, from, to } of arcs) shares.set(node, (shares.get(node) ?? 0) + to - from);
-  return shares;
-}
-
 /**
  * Arcs that cover the ring, redrawn on `count` equal cells, because arcs thinner than a pixel blend into grey. Each
  * cell goes to an arc in it, of the kind that has had the least of its due so far. So every kind keeps its share.

@@ -10,6 +10,7 @@ import { barsHeight, drawMoved, drawShares } from "./ring/draw-bars.ts";
 import { drawModulo, describeModulo } from "./ring/draw-modulo.ts";
 import { drawRing } from "./ring/draw-ring.ts";
 import { type Join, joinOf, describeMoved } from "./ring/join.ts";
+import { percent } from "../../../text/phrases.ts";
 
 const rule = "A key belongs to the next node clockwise.";
 
@@ -55,7 +56,7 @@ function drawAbove(builder: ShapeBuilder, join: Join, bars: Bars): void {
 function describeRing(join: Join, bars: Bars): string {
   const { after, keys, newcomer } = join;
   const moved = describeMoved(join);
-  const shares = after.nodes.map((node) => `${node} has ${Math.round(after.share(node) * 100)} %`);
+  const shares = after.nodes.map((node) => `${node} has ${percent(after.share(node))}`);
   return [
     `A ring with ${listed(after.nodes)}, and ${keys.length} keys. ${rule}`,
     ...(newcomer === null ? [] : [`${newcomer.node} is new.`]),

@@ -1,9 +1,9 @@
 /** Draws the levels of a comparison: each opened branch with a fan of its children, and the way down in red. */
 import { fanout } from "../../merkle/tree.ts";
 import { around, type Box, type Point } from "../../../../pictures/drawing/shapes.ts";
-import { spread } from "../../../../pictures/drawing/spread.ts";
 import { aimedAt, type ShapeBuilder, fonts } from "../../../../pictures/drawing/shape-builder.ts";
 import type { TreeNode } from "./comparison.ts";
+import { layOutTree } from "../../layout/tree.ts";
 
 const pitchMax = 44;
 /** Each level is narrower than the one above, so that it looks like a part of it. */
@@ -11,27 +11,13 @@ const narrowing = 0.8;
 
 /** The place of each tree node. `step` is the distance between two levels. */
 export function placesOf(levels: readonly (readonly TreeNode[])[], room: Box, step: number): Point[][] {
-  const places: Point[][] = [[[(room.left + room.right) / 2, room.top]]];
-  for (const [index, level] of levels.slice(1).entries()) {
-    const fans = [...Map.groupBy(level, ({ parent }) => parent)];
-    const pitch = Math.min(
-      pitchMax * narrowing ** index,
-      (room.right - room.left) / (level.length + fans.length),
-    );
-    const middles = spread(
-      fans.map(([parent]) => places[index]![parent]![0]),
-      fans.map(([, treeNodes]) => (treeNodes.length + 1) * pitch),
-      room.left,
-      room.right,
-    );
-    const y = room.top + (index + 1) * step;
-    places.push(
-      fans.flatMap(([, { length }], fan) =>
-        Array.from({ length }, (_, at): Point => [middles[fan]! + (at - (length - 1) / 2) * pitch, y]),
-      ),
-    );
-  }
-  return places;
+  const fans = levels.map((level, depth) => ({
+    parents: level.map(({ parent }) => parent),
+    pitchMax: pitchMax * narrowing ** (depth - 1),
+  }));
+  // The root is drawn before the comparison begins, too.
+  const rows = layOutTree([{ parents: [0], pitchMax }, ...fans.slice(1)], room, step, 1);
+  return rows.map(({ xs, y }) => xs.map((x) => [x, y]));
 }
 
 export function drawLevels(

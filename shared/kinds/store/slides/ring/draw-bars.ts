@@ -3,8 +3,7 @@ import type { Box } from "../../../../pictures/drawing/shapes.ts";
 import { spread } from "../../../../pictures/drawing/spread.ts";
 import { type ShapeBuilder, fonts } from "../../../../pictures/drawing/shape-builder.ts";
 import { type Join, movesByModulo } from "./join.ts";
-
-const percent = (share: number): string => `${Math.round(share * 100)} %`;
+import { percent } from "../../../../text/phrases.ts";
 
 export const barsHeight = { moved: 190, shares: 112, none: 0 } as const;
 

@@ -1,17 +1,16 @@
 /** Draws the ring itself: an arc for each token, the keys as dots inside it, and what the newcomer takes. */
 import { type Arc, arcsOf, movesBetween, turnOf } from "../../ring/arcs.ts";
-import type { Point } from "../../../../pictures/drawing/shapes.ts";
-import { warpFor } from "../../../../pictures/drawing/spread.ts";
+import { onCircle, type Point } from "../../../../pictures/drawing/shapes.ts";
 import { aimedAt, type ShapeBuilder, fonts } from "../../../../pictures/drawing/shape-builder.ts";
 import type { TextRun } from "../../../../pictures/drawing/text.ts";
 import { type Join, describeMoved } from "./join.ts";
+import { placeKeys, spreadOnRing, type Warp } from "../../layout/ring.ts";
 
 /** With more tokens, their discs would cover the arcs. */
 const discsMax = 16;
 const discRadius = 25;
 /** A dot is drawn this far from the one before it, if need be nearer to the centre. */
 const dotPitch = 17;
-const dotRowsMax = 3;
 
 /** The point at a share of a full turn, at this distance outside the ring. */
 type PointAt = (turn: number, outside?: number) => Point;
@@ -19,13 +18,10 @@ type PointAt = (turn: number, outside?: number) => Point;
 const hasDiscs = ({ after }: Join): boolean => after.points.length <= discsMax;
 
 export function drawRing(builder: ShapeBuilder, join: Join, centre: Point, radius: number): void {
-  const turns = join.after.points.map(({ position }) => turnOf(position));
-  const gap = Math.min((discRadius * 2.1) / (2 * Math.PI * radius), 0.9 / turns.length);
-  const warp = hasDiscs(join) ? warpFor(turns, gap) : (turn: number) => turn;
-  const place: PointAt = (turn, outside = 0) => [
-    centre[0] + (radius + outside) * Math.sin(warp(turn) * 2 * Math.PI),
-    centre[1] - (radius + outside) * Math.cos(warp(turn) * 2 * Math.PI),
-  ];
+  const warp: Warp = hasDiscs(join)
+    ? spreadOnRing(join.after.points, radius, discRadius * 2.1)
+    : (turn) => turn;
+  const place: PointAt = (turn, outside = 0) => onCircle(centre, radius + outside, warp(turn));
   for (const arc of arcsOf(join.after.points)) {
     const isNew = arc.node === join.newcomer?.node;
     const half = isNew ? 16 : 11;
@@ -33,7 +29,7 @@ export function drawRing(builder: ShapeBuilder, join: Join, centre: Point, radiu
     const fill = `${join.toneOf(arc.node)}${isNew ? "" : "-soft"}`;
     builder.back.push({ kind: "path", points, isClosed: true, fill });
   }
-  drawKeys(builder, join, place, Math.min(1, radius / 222));
+  drawKeys(builder, join, centre, radius, warp);
   if (hasDiscs(join)) drawTokens(builder, join, place);
   builder.write(centreLabel(join, radius), centre, {
     align: "centre",
@@ -56,21 +52,19 @@ function along(
 function drawKeys(
   builder: ShapeBuilder,
   { keys, newcomer, toneOf }: Join,
-  place: PointAt,
-  scale: number,
+  centre: Point,
+  radius: number,
+  warp: Warp,
 ): void {
-  const lasts: Point[] = [];
+  const scale = Math.min(1, radius / 222);
   const pitch = dotPitch * scale;
-  for (const { turn, owner, hasMoved, event } of keys) {
-    const places = Array.from({ length: dotRowsMax }, (_, row) => place(turn, -18 - (row + 1) * pitch));
-    const isFree = ([x, y]: Point, row: number) =>
-      lasts[row] === undefined || Math.hypot(x - lasts[row][0], y - lasts[row][1]) >= pitch;
-    const row = Math.max(0, places.findIndex(isFree));
-    lasts[row] = places[row]!;
+  const turns = keys.map(({ turn }) => warp(turn));
+  const places = placeKeys(turns, centre, radius - 18 - pitch, pitch);
+  for (const [index, { owner, hasMoved, event }] of keys.entries()) {
     const fill = newcomer === null ? toneOf(owner) : hasMoved ? toneOf(newcomer.node) : "faint";
     builder.marks.push({
       kind: "circle",
-      centre: places[row]!,
+      centre: places[index]!,
       radius: (hasMoved ? 9 : 6.5) * scale,
       fill,
       ...aimedAt(event),

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { countProblem } from "../../../../../renderer/shell/new-cluster.tsx";
-import { quorumProblem, quorumHint } from "../../../../../renderer/kinds/store/new-cluster/quorum.ts";
+import { quorumProblem, quorumHint } from "../../../../../renderer/kinds/store/new-cluster/replication.ts";
 
 const quorum = (n: number, r: number, w: number) => ({ n, r, w });
 

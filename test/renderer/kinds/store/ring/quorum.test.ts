@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { quorumWarning, verdictsOn } from "../../../../../renderer/kinds/store/ring/quorum.ts";
+import { quorumWarning, verdictsOn } from "../../../../../renderer/kinds/store/ring/health.ts";
 
 const owners = ["a", "b", "c"];
 const quorum = { n: 3, r: 2, w: 2 };

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { distance } from "../../../../../renderer/cluster/geometry.ts";
-import { arcsOf, sharesOf, walk } from "../../../../../shared/kinds/store/ring/arcs.ts";
+import { walk } from "../../../../../shared/kinds/store/ring/arcs.ts";
 import { keysToCount } from "../../../../../renderer/kinds/store/ring/preview.ts";
 import { sceneOf } from "../../../../../renderer/kinds/store/ring/scene.ts";
 import { type RingSubject, changeTopic } from "../../../../../renderer/kinds/store/ring/subject.ts";
@@ -21,7 +21,7 @@ function subjectOf(ring: Ring, topic: RingSubject["topic"], dots: readonly numbe
   return {
     ring,
     topic,
-    shares: sharesOf(arcsOf(ring.points)),
+    shares: new Map(ring.nodes.map((node) => [node, ring.share(node)])),
     down: new Map(),
     active: null,
     dots,

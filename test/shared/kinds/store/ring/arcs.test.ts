@@ -6,7 +6,6 @@ import {
   coarse,
   movesBetween,
   ownersOn,
-  sharesOf,
   walk,
 } from "../../../../../shared/kinds/store/ring/arcs.ts";
 import { asNodeId } from "../../../../../shared/ids.ts";
@@ -129,8 +128,8 @@ describe("arcs too thin to be seen", () => {
     const ring = Ring.of(Array.from({ length: count }, (_, i) => asNodeId(`node-${i + 1}`)));
     const cells = coarse(arcsOf(ring.points), 120, ({ node }) => node);
     expect(cells).toHaveLength(120);
-    const shares = sharesOf(cells);
-    for (const node of ring.nodes)
-      expect(Math.abs((shares.get(node) ?? 0) - ring.share(node))).toBeLessThan(2 / 120);
+    const shareOf = (node: string) =>
+      cells.reduce((sum, cell) => sum + (cell.node === node ? cell.to - cell.from : 0), 0);
+    for (const node of ring.nodes) expect(Math.abs(shareOf(node) - ring.share(node))).toBeLessThan(2 / 120);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { arcPath } from "../../../../../renderer/kinds/store/ring/arc-path.ts";
+import { arcPath } from "../../../../../renderer/kinds/store/ring/track.ts";
 
 describe("an arc as a path", () => {
   it("is drawn clockwise, in two halves when it is long", () => {
