@@ -4,7 +4,7 @@ import { valueQuestions } from "../explain/causes/values.ts";
 import { coreSteps, listCoreFailure } from "../explain/core-steps.ts";
 import { clusterIn, entryFor } from "../trace/cluster.ts";
 import type { EventLog } from "../trace/event-log.ts";
-import { listRun } from "./algorithm/explain/list.ts";
+import { algorithmExplainer } from "./algorithm/explain/explainer.ts";
 import { listBreakdown } from "./program/trace/breakdown-steps.ts";
 import { programSteps } from "./program/trace/steps.ts";
 import { programQuestions } from "./program/trace/questions.ts";
@@ -18,7 +18,7 @@ const ofCores = { steps: coreSteps, listFailure: listCoreFailure };
 
 const explainers: Readonly<Record<string, Explainer>> = {
   store: { questions: storeQuestions, findingOf, explainRow: explainStoreRow, ...ofCores },
-  algorithm: { questions: valueQuestions, listFailure: listRun },
+  algorithm: algorithmExplainer,
   program: { questions: programQuestions, steps: programSteps, listFailure: listBreakdown },
   system: {
     questions: systemQuestions,

@@ -9,13 +9,14 @@ import { fieldsOf } from "./session.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import { formatRead, formatRequest, formatSteps } from "../../../trace/operation-words.ts";
 
+const asProse: typeof asLabel = { ...asLabel, isCompact: false };
+
 /** It leaves out the key of a register, which the sentence about the request adds. */
 export function requestText(request: RecordedEvent): string {
   const f = detailOf(request, "request").type?.replaceAll("_", " ") ?? "request";
   const { txn, from, to, key, msg, message, element, delta, value } = fieldsOf(request);
   if (txn !== undefined) return formatSteps(txn, asLabel);
-  if (msg !== undefined)
-    return formatRequest({ f, key: `key ${valueText(key)}`, input: msg }, { ...asLabel, isCompact: false });
+  if (msg !== undefined) return formatRequest({ f, key: `key ${valueText(key)}`, input: msg }, asProse);
   const change = from === undefined || to === undefined ? undefined : [from, to];
   const input = [change, message, element, delta, value].find((each) => each !== undefined);
   return formatRequest({ f, input }, asLabel);
