@@ -124,6 +124,9 @@ export const faultIntervals = (eventLog: EventLog): readonly Interval[] => follo
 
 type Of<Kind extends Interval["kind"]> = Mutable<Extract<Interval, { readonly kind: Kind }>>;
 
+/** Its link or its node. Partitions and rules have neither. */
+const subjectOf = (each: Interval) => (each.kind === "link" ? each.link : "node" in each ? each.node : "");
+
 const begunBy = ({ at, id }: Moment) => ({ from: at, to: null, event: id, endEvent: null });
 const endedBy = ({ at, id }: Moment) => ({ to: at, endEvent: id });
 
@@ -134,8 +137,8 @@ const silenceMsMax = 10_000;
 class Fold {
   readonly #eventLog: EventLog;
   readonly #all: Interval[] = [];
-  /** Those that have not ended, oldest first. */
-  #open: Interval[] = [];
+  /** Those that have not ended, by subject. Oldest first. */
+  readonly #open = new Map<string, readonly Interval[]>();
   readonly #network: NetworkState = { partition: null, links: new Map() };
   readonly #statuses = new Map<NodeId, ModelNodeStatus>();
   readonly #lives = new Map<NodeId, number>();
@@ -173,19 +176,22 @@ class Fold {
 
   #begin(interval: Interval): void {
     this.#all.push(interval);
-    this.#open.push(interval);
+    const subject = subjectOf(interval);
+    this.#open.set(subject, [...(this.#open.get(subject) ?? []), interval]);
   }
 
   #end(moment: Moment, intervals: readonly Interval[]): void {
-    for (const interval of intervals) Object.assign(interval, endedBy(moment));
-    if (intervals.length > 0) this.#open = this.#open.filter(({ to }) => to === null);
+    for (const interval of intervals) {
+      Object.assign(interval, endedBy(moment));
+      const subject = subjectOf(interval);
+      const left = this.#open.get(subject)?.filter(({ to }) => to === null) ?? [];
+      if (left.length > 0) this.#open.set(subject, left);
+      else this.#open.delete(subject);
+    }
   }
 
-  /** The open intervals of one kind. Those of a node are found by its name, and those of a link by "a>b". */
   #find<Kind extends Interval["kind"]>(kind: Kind, subject = ""): Of<Kind>[] {
-    const subjectOf = (each: Interval) =>
-      each.kind === "link" ? each.link : "node" in each ? each.node : "";
-    return this.#open.filter((each) => each.kind === kind && subjectOf(each) === subject) as never;
+    return (this.#open.get(subject) ?? []).filter((each) => each.kind === kind) as never;
   }
 
   /** For an interval that began before the event that tells of it. */
@@ -246,7 +252,7 @@ class Fold {
     else Object.assign(down, { how, signs });
     const ended =
       how === "removed"
-        ? this.#open.filter((each) => isSetting(each) && "node" in each && each.node === node)
+        ? this.#open.get(node)!.filter(isSetting)
         : this.#find("disk", node).filter(({ setting }) => !this.#isScenario || "fail" in setting);
     this.#end(event, ended);
   }
@@ -283,7 +289,7 @@ class Fold {
     const changed =
       event.name === "link"
         ? [linkOf(detailOf(event, "link"))]
-        : this.#open.flatMap((each) => (each.kind === "link" ? each.link : []));
+        : [...this.#open.values()].flat().flatMap((each) => (each.kind === "link" ? each.link : []));
     for (const link of changed) {
       const [open] = this.#find("link", link);
       const { blocked, ...settings } = (links.get(link) ?? {}) as Detail;
