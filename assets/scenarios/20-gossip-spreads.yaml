@@ -21,16 +21,14 @@ cluster:
   virtualNodes: 8
   replication: { antiEntropyInterval: 0 }
   # Probes carry news too. They are rare here, so that the rounds of gossip do the work.
-  membership: { gossipNodes: 2, gossipInterval: 400, retransmitMult: 8, probeInterval: 30s }
+  membership:
+    { gossipNodes: 2, gossipInterval: 400, retransmitMult: 8, probeInterval: 30s, indirectProbes: 0 }
 steps:
   # The news of the cluster's own start must die down first.
   - after: 12s
     do:
       - rule: { do: delay, by: 400ms, message: JOIN }
       - rule: { do: delay, by: 400ms, message: GOSSIP }
-      # Only a crash in a what-if sets these off.
-      - rule: { do: delay, by: 400ms, message: PING_REQ }
-      - rule: { do: delay, by: 400ms, message: NACK }
   - do: { add: newcomer }
     caption: The newcomer greets three nodes.
     look: [third hears]

@@ -86,6 +86,7 @@ picture:
       - { name: label, text: promised 1 }
       - { name: label, text: promised 3 }
       - { node: A, name: label, text: accepted milk }
+      - { node: A, name: label, text: accepted eggs }
       - { node: C, name: label, text: accepted milk }
       - { node: C, name: label, text: accepted eggs }
     colours:

@@ -55,6 +55,8 @@ export interface Figure {
   readonly needsWholeSlide?: boolean;
   /** True when its arrows stand for only some messages, so that it cannot show one that is lost or late. */
   readonly simplifiesMessages?: boolean;
+  /** True when it does not mark a node that is down. */
+  readonly hidesCrashes?: boolean;
   /** What it shows, in words for a screen reader. */
   readonly description: string;
   /** A sentence takes one of these with {count.noun}. */

@@ -2,7 +2,7 @@
  * The requests whose clients got no answer, as the lab has recorded them. A paused node takes a request late or never,
  * and a node may die between deciding on its answer and sending it. So the node's own events cannot tell.
  */
-import type { Key, NodeId, RequestId } from "../../ids.ts";
+import type { NodeId, RequestId } from "../../ids.ts";
 import { bands } from "../../trace/bands.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
@@ -32,8 +32,15 @@ export function unansweredOf(
   for (const act of actsDuring(eventLog, from, to)) {
     const { node, op, key: name, value, consistency, error, ms = 0 } = detailOf(act, "request-failed");
     // A what-if has this event only for a request that has reached no node, and its script chooses among them.
-    const isWhatIf = settled !== undefined;
-    const key = isWhatIf ? (name as Key | undefined) : keys.find((each) => each === name);
+    if (settled !== undefined && node !== undefined) {
+      signs.push({
+        fault: { kind: "act", event: act.id, node: node as NodeId, text: "no answer" },
+        begin: act,
+        end: act,
+      });
+      continue;
+    }
+    const key = keys.find((each) => each === name);
     if (key === undefined || isStrong === (consistency !== "strong")) continue;
     const pause = bands(eventLog).findLast(
       (band) => band.kind === "paused" && band.node === node && band.from <= act.at,
@@ -42,7 +49,7 @@ export function unansweredOf(
       act.at,
       error === "timed_out" ? (pause?.to ?? -Infinity) + togetherMs : -Infinity,
     );
-    const alike = (isWhatIf ? [] : events)
+    const alike = events
       .filter((event) => isRequest(event) && event.at >= act.at - ms - skewMs && event.at <= latest)
       .filter((event) => event.node === node && event.key === key && event.op === op)
       .filter((event) => fieldOf(event, "value") === value && !byRequest.has(event.request!));

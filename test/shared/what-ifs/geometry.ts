@@ -1,5 +1,5 @@
 /** Checks of where things stand in the diagrams of a what-if. */
-import { distanceToLine } from "../../../shared/pictures/drawing/shapes.ts";
+import { crosses, distanceToLine, segmentsOf } from "../../../shared/pictures/drawing/shapes.ts";
 import type { SeenDiagram } from "../pictures/slides/label-owners.ts";
 
 /** No band, role or fault lies over a step that happened before it began. */
@@ -47,6 +47,17 @@ function* stackedLabels({ picture }: SeenDiagram): Generator<string> {
         yield `two labels as one: "${label.lines[0]!.text}"`;
 }
 
+function* untiedLabels({ picture: { labels, ways, layers } }: SeenDiagram): Generator<string> {
+  const segments = ways.flatMap(({ points }) => segmentsOf(points));
+  for (const { label, box, hasLeader } of labels) {
+    if (label.about === undefined || hasLeader || !segments.some((segment) => crosses(segment, box)))
+      continue;
+    const isOnLane = box.top < label.about[1] && label.about[1] < box.bottom;
+    if (!isOnLane && !layers.flat().some((shape) => shape.kind === "path" && shape.points[1] === label.about))
+      yield `a step's label on an arrow: "${label.lines[0]!.text}"`;
+  }
+}
+
 function* silentTurns({ figure: { story } }: SeenDiagram): Generator<string> {
   for (const { node, to, text } of story.roles) {
     const mark = story.marks.find((each) => each.node === node && each.x === to);
@@ -63,7 +74,7 @@ function* changedColours(diagrams: readonly SeenDiagram[]): Generator<string> {
 
 export const checkGeometry = (diagrams: readonly SeenDiagram[]): string[] => [
   ...diagrams.flatMap((seen) =>
-    [falseOrders, piercedDots, stackedLabels, silentTurns].flatMap((rule) =>
+    [falseOrders, piercedDots, stackedLabels, untiedLabels, silentTurns].flatMap((rule) =>
       [...rule(seen)].map((flaw) => `${flaw} (slide ${seen.slide})`),
     ),
   ),

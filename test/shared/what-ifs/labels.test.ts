@@ -12,9 +12,17 @@ it.each([
   [25, "crash:B:792.736", "write new fails"],
   [29, "crash:S5:2790.039", "applies x = old"],
   [29, "delay:APPEND:S5:S2:2:6000", "stored (term 2)"],
-  [40, "crash:N2:1130.001", "elect to N2: lost"],
+  [40, "crash:N2:1130.001", "“elect” to N2: lost"],
+  [31, "crash:E:1151.674", "applies index 3"],
+  [31, "crash:E:1151.674", "commits index 4"],
+  [12, "crash:A:1645.748", "write v1: no answer, still pending"],
+  [12, "crash:A:1645.748", "v0 (slow)"],
+  [36, "crash:C:30.001", "cannot propose"],
+  [5, "crash:A:43.001", "cannot broadcast"],
+  [16, "crash:C:49.025", "down"],
+  [22, "delay:REPLICATE_ACK:B:A:1:6000", "disk fails: stops"],
   [19, "drop:REPLICATE_ACK:A:B:1", "gives up"],
-  [20, "crash:node-3:22058.244", "heard in round 2"],
+  [20, "delay:GOSSIP:node-23:node-22:2:6000", "heard in round 2"],
   [41, "delay:BEAT:A:B:2:6000", "after a timeout"],
 ])("lesson %i with %s draws “%s”", (lesson, change, words) => {
   expect(wordsIn(tried(lesson, change))).toContain(words);
@@ -25,16 +33,31 @@ it.each([
   [29, "delay:VOTE:S5:S3:2:1500", "read"],
   [33, "delay:APPEND:A:B:2:6000", "elected"],
   [34, "delay:READ:A:C:2:100", "slow"],
+  [22, "crash:B:344.423", "killed"],
+  [10, "crash:A:46.979", "“ack” to A: lost"],
   [37, "crash:B:681.572", "accepted milk"],
   [40, "crash:N2:1130.001", "N1 and N3 both lead, for a moment."],
 ])("lesson %i with %s does not draw “%s”", (lesson, change, words) => {
   expect(wordsIn(tried(lesson, change))).not.toContain(words);
 });
 
-it("says over the chart, and only there, that probes spread the news after a crash", () => {
-  const [chart, diagram] = tried(20, "crash:node-19:20659.459").deck.slides;
-  expect(chart!.text).toMatch(/probes.*8 nodes \(dashed\)/);
-  expect(diagram!.text).not.toContain("dashed");
+it("shows a crash among gossiping nodes in the chart alone, and without probes", () => {
+  const { slides } = tried(20, "crash:node-19:20659.459").deck;
+  expect(slides).toHaveLength(1);
+  expect(slides[0]!.text).toMatch(/gossip goes on. Peers are picked at random/);
+});
+
+it("names each verdict that the headline counts", () => {
+  const { story } = tried(17, "crash:B:1934.595").deck.slides[0]!.panels().at(-1)!.figure as RunDiagram;
+  expect(story.marks.filter(({ label }) => label === "“B is dead”")).toHaveLength(3);
+});
+
+it.each([
+  [36, "crash:B:82.543"],
+  [37, "crash:A:1933.842"],
+])("lesson %i with %s draws no proposer's own acceptance, like the lesson", (lesson, change) => {
+  const { story } = tried(lesson, change).deck.slides[0]!.panels().at(-1)!.figure as RunDiagram;
+  expect(story.arrows.filter(({ from, to }) => from.node === to.node)).toHaveLength(0);
 });
 
 it("gives a lost answer the colour of its value", () => {

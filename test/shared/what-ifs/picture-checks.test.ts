@@ -65,7 +65,7 @@ it("draws a power cut of three nodes at one place", () => {
 
 it.each([
   [30, "delay:APPEND_ACK:D:B:2:6000", /network cut: A–C, A–D, all links of E/],
-  [33, "delay:TELL:B:C:1:1500", /payment: 1.5 s late.*A → C blocked(?!,)/],
+  [33, "delay:TELL:B:C:1:1500", /“payment”: 1.5 s late.*A → C blocked(?!,)/],
 ])("names the cut links of lesson %i with %s", (lesson, change, words) => {
   const { labels } = changedIn(tried(lesson, change)).picture;
   expect(labels.flatMap(({ label }) => label.lines.map(({ text }) => text)).join(" ")).toMatch(words);

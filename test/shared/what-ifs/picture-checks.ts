@@ -54,7 +54,11 @@ function* misaligned(original: SeenDiagram, changed: SeenDiagram): Generator<str
 export function checkPictures({ deck, runs }: Tried): string[] {
   const diagrams = diagramsIn(deck, sizeFor(16, 9));
   const original = diagrams.find(({ isChanged }) => !isChanged);
-  const changed = diagrams.find(({ isChanged }) => isChanged)!;
+  const changed = diagrams.find(({ isChanged }) => isChanged);
+  if (changed === undefined) {
+    const { description } = deck.slides[0]!.panels().at(-1)!.figure;
+    return /\b(down|crashes|crashed)\b/.test(description) ? [] : ["change not drawn: in the figure"];
+  }
   const flaws = diagrams.flatMap((seen) =>
     flawsOf(seen, runs).map((flaw) => `${flaw} (slide ${seen.slide})`),
   );

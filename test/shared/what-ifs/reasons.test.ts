@@ -19,7 +19,13 @@ it.each([
   [32, "drop:APPEND_REJECT:B:hub:1", /^hub commits .* without B's confirmation/],
   [29, "delay:APPEND:S1:S3:4:6000", /S3 would reject it/],
   [29, "delay:VOTE_REPLY:S2:S5:1:100", /^With or without S2's answer/],
-  [34, "delay:READ_REPLY:A:B:1:1500", /B with the copy that it had when the read began/],
+  [34, "delay:READ_REPLY:A:B:1:1500", /what they held before “v1” arrived/],
+  [12, "crash:A:1645.748", /what they held before “v1” arrived/],
+  [36, "crash:B:82.543", /“eggs” of ballot 3 beats “milk” of ballot 1/],
+  [29, "delay:VOTE:S5:S4:1:100", /Without S4's vote in time, S5 loses term 2/],
+  [33, "crash:B:787.216", /before it is asked to “begin a cluster snapshot”/],
+  [5, "delay:BROADCAST:A:B:1:6000", /^B holds back A's next message/],
+  [21, "drop:HANDOVER:B:C:1", /^A hands over its copy/],
   [38, "delay:PAY:A:B:1:1500", /^A pays after saving its state/],
   [38, "delay:MARKER:B:A:1:100", /^A records the link from B until the marker arrives/],
   [34, "delay:READ:A:C:2:100", /^The write at A first reads the latest timestamp/],
@@ -110,14 +116,16 @@ it("points from a label to its own dot, if it stands under another one", () => {
 
 it.each([
   [48, "drop:APPEND_ACK:A:B:1", "ack"],
-  [10, "crash:B:48.52", "read to B: lost"],
-  [9, "crash:B:46.979", "nack to A: lost"],
+  [10, "crash:B:48.52", "“read” to B: lost"],
+  [9, "crash:B:46.979", "“nack” to A: lost"],
 ])("lesson %i with %s draws no unexplained %s", (lesson, change, words) => {
   expect(wordsOn(tried(lesson, change).deck, 0)).not.toContain(words);
 });
 
 it.each([
   [17, "delay:PING:A:B:6:100"],
+  [28, "delay:VOTE:A:B:2:1500"],
+  [7, "delay:READ:B:A:1:6000"],
   [32, "crash:B:1226.271"],
   [33, "crash:A:787.216"],
   [50, "delay:ACCEPT:A:B:1:1500"],

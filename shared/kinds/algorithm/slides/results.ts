@@ -3,9 +3,11 @@
  * example, a value can be chosen although no node ever learns it.
  */
 import type { NodeId } from "../../../ids.ts";
+import { triggerOf } from "../../../pictures/slides/what-if/coping.ts";
 import {
   byPredicate,
   type Fact,
+  firstOf,
   localsOf,
   type SettledRun,
   type Statement,
@@ -134,6 +136,22 @@ function proposalIn(run: SettledRun, chosen: number): Statement[] {
   );
 }
 
+/** The first proposer that hears of two accepted values. */
+function preferenceIn(run: SettledRun): Statement[] {
+  for (const proposal of run.eventLog.all.filter(({ type, name }) => type === "send" && name === "ACCEPT")) {
+    const [best, other] = answersBefore(run, proposal, "PROMISE", ballotOf(proposal))
+      .map(({ detail }) => detail?.["accepted"])
+      .filter(isRecord)
+      .map(({ ballot, value }) => ({ ballot: ballot as number, value: value as string }))
+      .sort((a, b) => b.ballot - a.ballot);
+    if (best !== undefined && other !== undefined && best.value !== other.value)
+      return stating(
+        `When ${proposal.node} proposes again, “${best.value}” of ballot ${best.ballot} beats “${other.value}” of ballot ${other.ballot}.`,
+      );
+  }
+  return [];
+}
+
 /** The first value that a majority has accepted in one ballot. */
 function choiceIn(run: SettledRun): Fact | null {
   const acceptances = new Map<number, RecordedEvent[]>();
@@ -146,7 +164,9 @@ function choiceIn(run: SettledRun): Fact | null {
     const events = [...earlier, event];
     acceptances.set(ballot, events);
     if (events.length <= run.record.nodes.length / 2) continue;
-    const acceptors = withVerb(events.map(({ node }) => node).sort(), "accepts");
+    const isOwn = (each: RecordedEvent) => triggerOf(run, each)?.node === each.node;
+    const names = events.map((each) => (isOwn(each) ? `the proposer ${each.node}` : each.node));
+    const acceptors = withVerb(names.sort(), "accepts");
     const sentence = `“${vote["value"] as string}” is chosen: ${acceptors} it in ballot ${ballot}.`;
     const hasRival = localsOf(run, "action").some(
       ({ detail, id }) => id < event.id && detail?.["value"] !== vote["value"],
@@ -156,11 +176,12 @@ function choiceIn(run: SettledRun): Fact | null {
       : [];
     return {
       ...answer(sentence),
-      events,
+      // The lesson decides whether a proposer's messages to itself are drawn, and it does so for all ballots.
+      events: events.filter((each) => !isOwn(each)),
       reasons: () =>
         ballot === 1
           ? [...undisturbed, ...proposalIn(run, ballot)]
-          : [...proposalIn(run, ballot), ...undisturbed],
+          : [...proposalIn(run, ballot), ...firstOf(preferenceIn(run), undisturbed)],
     };
   }
   return null;

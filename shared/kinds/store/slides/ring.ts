@@ -60,6 +60,7 @@ function describeRing(join: Join, bars: Bars): string {
   return [
     `A ring with ${listed(after.nodes)}, and ${keys.length} keys. ${rule}`,
     ...(newcomer === null ? [] : [`${newcomer.node} is new.`]),
+    ...join.down.map((node) => `${node} is down.`),
     ...(moved === null ? [] : [`${moved.join(" ")}.`]),
     ...(bars === "moved" ? [`With the hash modulo n, ${describeModulo(join)}.`] : []),
     ...(bars === "shares" ? [`Of the ring, ${listed(shares)}.`] : []),

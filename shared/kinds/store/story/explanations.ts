@@ -19,10 +19,18 @@ export function loggedBefore(eventLog: EventLog, event: RecordedEvent, index: nu
   return append?.entries![index - append.index!];
 }
 
-/** Its words: "x = new", or "term 2" for a no-op. */
+/** Whether another write of the run has the same words. Then only their indexes tell them apart. */
+export const hasTwin = (eventLog: EventLog, entry: ReturnType<typeof loggedBefore>): boolean =>
+  entry?.request != null &&
+  eventLog.all
+    .flatMap((event) => detailOf(event, "raft-append").entries ?? [])
+    .some(({ text, request }) => text === entry.text && request !== entry.request);
+
+/** Its words: "x = new", or "term 2" for a no-op, or "index 4" for one of several like writes. */
 function entryBefore(eventLog: EventLog, event: RecordedEvent, index: number): string | null {
   const entry = loggedBefore(eventLog, event, index);
   if (entry?.text === undefined) return null;
+  if (hasTwin(eventLog, entry)) return `index ${index}`;
   return entry.text === "no-op"
     ? `term ${entry.term}`
     : shortened(entry.text.replace(/^put /, ""), lettersMax);
@@ -71,6 +79,8 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
     case "request":
       return event.op === "get" ? "read" : null;
     case "raft-commit":
+      if (leads(eventLog, event) && hasTwin(eventLog, loggedBefore(eventLog, event, detail.index!)))
+        return `commits index ${detail.index}`;
       if (leads(eventLog, event)) return detail.requests?.length === 0 ? "commits no-op" : "commits";
       return stepOf(eventLog, event)[0]!.name === "HEARTBEAT"
         ? appliedText(eventLog, event, detail.index!)
@@ -78,6 +88,7 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
     case "raft-role":
       return roleChangeOf(eventLog, event);
     case "member":
+      if (detail.status === "dead") return `“${detail.about} is dead”`;
       return detail.previous === "dead" && detail.status === "alive" ? `“${detail.about} is alive”` : null;
     case "raft-amnesia":
     case "raft-violation":

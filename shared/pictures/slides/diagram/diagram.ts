@@ -150,7 +150,7 @@ export class Diagram implements Figure {
     // A message that ends in the air needs room for its words.
     const looseEnds =
       fitting.isCompact === true && other === this
-        ? this.story.stubs.map(({ from }) => from.x + looseEndRoom)
+        ? this.story.stubs.map(({ from, cause }) => Math.max(from.x, cause?.from ?? 0) + looseEndRoom)
         : [];
     const span = Math.max(
       1,

@@ -85,8 +85,12 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label 
   if (isWhatIf) usual.label = name || (messageStyleOf(send).text?.(send) ?? usual.label);
   const isSlow = isOnItsWay && sends.every((each) => isDelayedByRule(eventLog, each));
   if (isSlow && written === undefined && !(isWhatIf && isPaced(eventLog, send))) {
+    const short = usual.shortLabel ?? usual.label;
+    const answer = messageStyleOf(send).role === "copies" ? part.value?.text : undefined;
+    if (isWhatIf && "to" in part)
+      return { label: `${answer ?? short} (slow)`, shortLabel: answer ?? short, isNamed: true };
     const receivers = "to" in part ? [part.to.node] : part.receivers;
-    return { label: `slow ${usual.shortLabel ?? usual.label} to ${nodesLabel(receivers)}`, isNamed: true };
+    return { label: `slow ${short} to ${nodesLabel(receivers)}`, isNamed: true };
   }
   // Without its question, one "yes" looks like any other.
   const { subject } = messageStyleOf(send);

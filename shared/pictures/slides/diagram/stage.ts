@@ -1,10 +1,11 @@
 /** Turns what a script says about events into what the picture of a story needs: words, colours and clocks of its parts. */
 import { messageStyleOf } from "../../../kinds/messages.ts";
 import { isReply } from "../../../trace/requests.ts";
+import { quotedName } from "../../story/labels.ts";
 import { lamportClocks } from "../../story/numbering.ts";
 import type { Lane } from "../../story/picture/rows.ts";
 import type { Focus, Stressed } from "../../story/picture/sheet.ts";
-import type { Arrow, DrawnFault, Mark, Story, Stub, Value } from "../../story/types.ts";
+import type { Arrow, Bar, DrawnFault, Mark, Story, Stub, Value } from "../../story/types.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
@@ -19,24 +20,33 @@ const endsOf = (part: Arrow | Stub): readonly RecordedEvent[] => {
   ];
 };
 
-/** What a what-if does to a message joins the name of that message: "entry: 6 s late", "read to B: lost". */
+/** What a what-if does to a message joins the name of that message: "“entry”: 6 s late", "“read” to B: lost". */
 function changeLabel(part: Arrow | Stub, change: string): string {
   const { label, shortLabel } = part;
   // The short label serves only where it is the same name without its details.
   const name = shortLabel !== undefined && label?.startsWith(shortLabel) === true ? shortLabel : label;
   if (name === null) return change;
   const goal = "fate" in part && part.fate === "lost" ? ` to ${part.receivers[0]}` : "";
-  return `${name}${goal}: ${change}`.replace("?:", "?");
+  return `${quotedName(name)}${goal}: ${change}`;
 }
 
 /** No caption explains the faults of a what-if, so their own words must. */
 function whatIfText(fault: DrawnFault, { lab }: EventLog): string {
   if (fault.kind === "link") return fault.text.replace(/ blocked, .*/, " blocked");
   if (fault.kind !== "down") return fault.text;
+  const hasBadDisk = lab.some((act) => act.id < fault.event && detailOf(act, "disk").node === fault.node);
+  if (hasBadDisk && fault.text === "crashed") return "disk fails: stops";
   const setting = lab
     .filter((act) => act.id < fault.event && fieldOf(act, "node") === fault.node)
     .findLast((act) => detailOf(act, "disk").tear !== undefined || act.name === "node-started");
   return detailOf(setting, "disk").tear === true ? "power cut" : fault.text;
+}
+
+/** A write without an answer may take effect at any later time. So its bar ends only where its client goes on. */
+function keptOpen(bar: Bar, all: readonly Bar[]): Bar {
+  if (bar.asked.kind !== "write" || bar.answered !== null || bar.outcome !== "failed") return bar;
+  const goesOn = all.some(({ client, from }) => client === bar.client && from > bar.from);
+  return goesOn ? bar : { ...bar, to: null, text: `${bar.text}, still pending` };
 }
 
 /** The story with the script's words on its messages and faults, and with its clients. */
@@ -51,7 +61,11 @@ export function staged(story: Story, { said, clients, hasRoles, hasTombstones, s
     const isChanged = settled !== undefined && tone === "bad";
     return { ...part, label: isChanged ? changeLabel(part, text) : text || null, isNamed: true };
   };
-  const bars = clients === undefined ? [] : story.bars;
+  const bars = (clients === undefined ? [] : story.bars).map((bar) => ({
+    ...bar,
+    client: clients?.get(bar.request) ?? "client",
+    text: said?.get(bar.asked.lead.id)?.text ?? bar.text,
+  }));
   return {
     ...story,
     arrows: story.arrows.map(reworded),
@@ -65,11 +79,7 @@ export function staged(story: Story, { said, clients, hasRoles, hasTombstones, s
           : ((said?.get(fault.event) ?? said?.get(fault.cause ?? 0))?.text ??
             (settled === undefined ? fault.text : whatIfText(fault, settled))),
     })),
-    bars: bars.map((bar) => ({
-      ...bar,
-      client: clients?.get(bar.request) ?? "client",
-      text: said?.get(bar.asked.lead.id)?.text ?? bar.text,
-    })),
+    bars: settled === undefined ? bars : bars.map((bar) => keptOpen(bar, bars)),
     bands: story.bands.filter(
       ({ values }) => hasTombstones !== false || !values.every(({ isTombstone }) => isTombstone),
     ),

@@ -6,10 +6,19 @@ import { onBoth } from "./runs.ts";
 /** From a place of a story to one of the common axis. */
 export type Placing = (x: number) => number;
 
-/** Ids differ behind the first difference, so a column is known by what happens there. */
-function keyOf({ markOf }: Story, { id, at }: Column): string {
-  const first = markOf.get(id)?.events[0];
-  return [at, first?.node, first?.name, first?.peer].join();
+/** Less than the shortest delay of a what-if. A message that the lesson holds arrives a little later in a changed run. */
+const sameMs = 50;
+
+/** Ids differ behind the first difference, so a column is known by what happens there, and an arrival by its send. */
+function keyOf({ markOf, arrows }: Story, { id, at }: Column): string {
+  const mark = markOf.get(id);
+  const first = mark?.events[0];
+  return [
+    arrows.find(({ to }) => to === mark)?.from.lead.at ?? at,
+    first?.node,
+    first?.name,
+    first?.peer,
+  ].join();
 }
 
 /** The places of the columns that both stories have, as far as they have them in the same order. */
@@ -17,7 +26,9 @@ function pairsOf({ left, right }: Both<Story>): Both<number>[] {
   const byKey = Map.groupBy(right.columns, (column) => keyOf(right, column));
   const pairs: Both<number>[] = [];
   for (const column of left.columns) {
-    const same = byKey.get(keyOf(left, column))?.find(({ x }) => x > (pairs.at(-1)?.right ?? -Infinity));
+    const same = byKey
+      .get(keyOf(left, column))
+      ?.find(({ x, at }) => x > (pairs.at(-1)?.right ?? -Infinity) && Math.abs(at - column.at) < sameMs);
     if (same !== undefined) pairs.push({ left: column.x, right: same.x });
   }
   return pairs;

@@ -82,7 +82,14 @@ export function* whatIfDeck(
   // The picture that the class knows from the lesson comes first.
   const opensWithFigure = ownFigures.length > 0 && runs.scenario.picture?.diagram === undefined;
   const scripts = yield* scriptsOf(runs, ownFigures, outcome.events);
-  const pages = yield* pagesOf(runs, scripts, outcome, opensWithFigure ? reasonsIn(outcome) : outcome.events);
+  // A figure marks a crashed node. If no sentence names a step, a diagram would show nothing of its words.
+  const needsDiagram =
+    !(opensWithFigure && isCrash) ||
+    ownFigures[0]!.right.hidesCrashes === true ||
+    reasonsIn(outcome).length > 0;
+  const pages = !needsDiagram
+    ? []
+    : yield* pagesOf(runs, scripts, outcome, opensWithFigure ? reasonsIn(outcome) : outcome.events);
   const answer = answerCaptionOf(outcome);
   const captions = captionsOf(
     pages.map((parts) => parts.at(-1)!),
@@ -97,6 +104,7 @@ export function* whatIfDeck(
       parts.map((part) => panelOf(runs, scripts, part, pages[index - 1]?.at(-1))),
     );
   });
+  const final = needsDiagram ? finalCaptionOf(outcome) : { caption: outcome.headline, text: outcome.text };
   const figures = ownFigures.map((both) => {
     const panels = sides.map((side): Panel => ({
       // Half a slide may need two lines. A number stays with its unit.
@@ -104,7 +112,7 @@ export function* whatIfDeck(
       figure: both[side],
       isChanged: side === "right",
     }));
-    return slideOf(finalCaptionOf(outcome), both.right.needsWholeSlide === true ? panels.slice(1) : panels);
+    return slideOf(final, both.right.needsWholeSlide === true ? panels.slice(1) : panels);
   });
   const slides = opensWithFigure ? [...figures, ...diagrams] : [...diagrams, ...figures];
   // The name of a lesson waits for its answer. Its summary need not be true of the changed run.

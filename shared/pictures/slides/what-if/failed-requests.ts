@@ -3,7 +3,7 @@
  * calls. A what-if adds the event that the lab records for a real cluster, so that its diagram can show them.
  */
 import { withoutAbsent } from "../../../fields.ts";
-import type { CallRecord, DataRequest, RunRecord } from "../../../scenario/run.types.ts";
+import type { CallRecord, RunRecord } from "../../../scenario/run.types.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import { detailOf } from "../../../trace/typed.ts";
@@ -16,8 +16,21 @@ export const isFailedRequest = ({ name }: RecordedEvent): boolean => name === "r
 export const isFilling = ({ call }: CallRecord): boolean => call.client.startsWith("fill-");
 export const isNamedClient = (client: string): boolean => /^([A-Z]|client \d)/.test(client);
 
-const findsNodeDown = ({ call, answer }: CallRecord): boolean =>
-  call.request.kind === "data" && answer?.ok === false && answer.code === "unreachable" && answer.definite;
+/** A read or a write, or else an action such as "propose" or "broadcast". */
+function errandOf({
+  call: { request },
+}: CallRecord): Partial<Record<"op" | "key" | "value" | "action", string | undefined>> {
+  if (request.kind === "data") return { op: request.op, key: request.key, value: request.value };
+  if (request.kind === "act") return { action: request.act.kind === "broadcast" ? "broadcast" : undefined };
+  return request.kind === "call" && "action" in request.request
+    ? { action: String(request.request["action"]) }
+    : {};
+}
+
+const verbOf = (record: CallRecord): string | undefined => errandOf(record).op ?? errandOf(record).action;
+
+const findsNodeDown = ({ answer }: CallRecord): boolean =>
+  answer?.ok === false && answer.code === "unreachable" && answer.definite;
 
 /** Those from the time of the event `first` on. Their ids lie between those of the run, which stay as they are. */
 export function failedRequestsIn({ calls, events, span }: RunRecord, first: RecordedEvent): RecordedEvent[] {
@@ -32,13 +45,13 @@ export function failedRequestsIn({ calls, events, span }: RunRecord, first: Reco
     );
   const failed = calls
     .filter((record) => findsNodeDown(record) && !isFilling(record) && !isTaken(record))
+    .filter((record) => verbOf(record) !== undefined)
     .filter(({ returnedAt }) => span!.from + returnedAt! >= first.at);
-  const alike = Map.groupBy(failed, ({ call }) => `${call.node} ${(call.request as DataRequest).op}`);
+  const alike = Map.groupBy(failed, (record) => `${record.call.node} ${verbOf(record)}`);
   return [...alike.values()]
     .flatMap((records) => records.slice(0, alikeMax))
     .map((record): RecordedEvent => {
-      const { node, client, request } = record.call;
-      const { op, key, value } = request as DataRequest;
+      const { node, client } = record.call;
       const at = span!.from + record.returnedAt!;
       const before = Math.max(first.id, events.findLast((event) => event.at < at)!.id);
       return {
@@ -46,13 +59,21 @@ export function failedRequestsIn({ calls, events, span }: RunRecord, first: Reco
         id: before + (failed.indexOf(record) + 1) / (failed.length + 1),
         at,
         name: "request-failed",
-        detail: withoutAbsent({ node, client, op, key, value, call: record.call.id, error: "unreachable" }),
+        detail: withoutAbsent({
+          node,
+          client,
+          ...errandOf(record),
+          call: record.call.id,
+          error: "unreachable",
+        }),
       };
     });
 }
 
-/** "client 2's read fails", or "write v1 fails". */
+/** "client 2's read fails", "write v1 fails", or "cannot propose". */
 export function failureLabel(event: RecordedEvent): string {
+  const action = event.detail!["action"];
+  if (typeof action === "string") return `cannot ${action}`;
   const client = event.detail!["client"] as string;
   const op = detailOf(event, "request-failed").op as RecordedEvent["op"];
   const words = requestLabel({ ...event, op }, false);

@@ -8,6 +8,7 @@ import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { fieldOf } from "../../../trace/typed.ts";
 import type { Work } from "../../../work.ts";
 import { withOtherEnds } from "../../story/chosen.ts";
+import { gapToWay } from "../../story/picture/ties.ts";
 import { sizeFor, slideWords } from "../draw-slide.ts";
 import { type Canvas, sizeMin } from "../types.ts";
 import { Excerpts } from "./excerpts.ts";
@@ -29,7 +30,7 @@ export interface Part {
 /** The numbers of columns that are tried for a slide. */
 const sizes = [20, 16, 13, 10, 7];
 /** The most columns of a run that is drawn whole. The class can follow more of a diagram that it knows from the lesson. */
-const wholeMax = { known: 26, unknown: 21 };
+const wholeMax = { known: 26, unknown: 15 };
 /** A class cannot follow more arrows in a part of a run. Around a crash, no arrow stands out to guide it. */
 const arrowsMax = { usual: 17, aroundCrash: 14 };
 /** So few columns are drawn rather than skipped. */
@@ -47,7 +48,7 @@ const least = { pitch: 2.7, unit: 0.95 };
 /** `height`: the room below the words of the slide, which so many panels share. */
 function fits({ figure }: Part, height: number, panels = 1): boolean {
   const canvas = { ...screen, height: height / panels - headingHeight };
-  const { missing, strays, omissions, crossings, rows, unit, plot, labels } = figure.draw(canvas, null);
+  const { missing, strays, omissions, crossings, rows, unit, plot, labels, ways } = figure.draw(canvas, null);
   const pitch = (rows[1]?.y ?? Infinity) - rows[0]!.y;
   // Low cards become wide, and take the room of the lanes.
   const suitsHalf = pitch >= least.pitch * sizeMin && plot.right >= canvas.width * 0.7;
@@ -58,8 +59,12 @@ function fits({ figure }: Part, height: number, panels = 1): boolean {
       !labels.some(({ label: { way } }) => way?.part.from === from && way.part.label === label),
   );
   if (unnamed.length > (panels === 1 ? Math.floor(named.length / 8) : 0)) return false;
+  const onArrows = labels.filter(
+    ({ label, box }) => label.about !== undefined && ways.some((way) => gapToWay(box, way) === 0),
+  );
+  const flaws = strays * 3 + (omissions + onArrows.length) * 2 + crossings;
   const isRoomy = unit >= least.unit * sizeMin && (panels === 1 || suitsHalf);
-  return isRoomy && missing.length === 0 && strays * 3 + omissions * 2 + crossings <= (panels === 1 ? 5 : 2);
+  return isRoomy && missing.length === 0 && flaws <= (panels === 1 ? 5 : 2);
 }
 
 function partOf(side: Side, run: Excerpts, begin = 0, end = run.count): Part {

@@ -34,20 +34,29 @@ function replyTo(
   );
 }
 
-/** For a read that does not return the value which its node has stored in the meantime. */
+/** For a read that does not return the value which nodes of its quorum have stored in the meantime. */
 function staleCopyText(
   run: SettledRun,
+  counted: readonly string[],
   begin: RecordedEvent,
   reply: RecordedEvent,
   { answer }: CallRecord,
 ): string {
-  const stored = localsOf(run, "stored").findLast(
-    ({ node, key, id }) => node === reply.node && key === reply.key && id > begin.id && id < reply.id,
-  );
-  const value = stored && fieldOf(stored, "value");
-  const isMissed =
-    reply.op === "get" && answer?.ok === true && typeof value === "string" && !answer.values.includes(value);
-  return isMissed ? ` (${reply.node} with the copy that it had when the read began)` : "";
+  if (reply.op !== "get" || answer?.ok !== true) return "";
+  const requests = localsOf(run, "request");
+  const valueOf = (stored: RecordedEvent) =>
+    fieldOf(stored, "value") ??
+    detailOf(
+      requests.find(({ request }) => request === stored.request),
+      "request",
+    ).value;
+  const missed = localsOf(run, "stored")
+    .filter(
+      ({ node, key, id }) => counted.includes(node) && key === reply.key && id > begin.id && id < reply.id,
+    )
+    .map(valueOf)
+    .findLast((value) => typeof value === "string" && !answer.values.includes(value));
+  return typeof missed === "string" ? `, with what they held before “${missed}” arrived` : "";
 }
 
 /** If a request has several rounds, it speaks of that of the message `hit`, or else of the deciding one. */
@@ -108,7 +117,7 @@ export function quorumOf(
         reply,
       )
     : stating(
-        `${count}, and ${withVerb(counted, "makes")} up that quorum${staleCopyText(run, own[0]!, reply, record)}.`,
+        `${count}, and ${withVerb(counted, "makes")} up that quorum${staleCopyText(run, counted, own[0]!, reply, record)}.`,
         ...answers,
         reply,
       );

@@ -6,6 +6,7 @@ import { timeOrder } from "../../../trace/event-log.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import type { NodeId } from "../../../ids.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
+import { requestLabel } from "../../story/labels.ts";
 import { messageName } from "../diagram/words.ts";
 import { describeCrash, hitBy, nameOfSend, sendNamed } from "./aims.ts";
 import type { Comparison } from "./comparison.ts";
@@ -43,6 +44,12 @@ function momentOfCrash({ original, changed }: Comparison, node: NodeId): Stateme
   );
   const next = messages.find(({ id }) => id > lastShared);
   if (next === undefined) return [];
+  const crash = describeCrash(scenario, eventLog, node, eventLog.event(lastShared)!.at);
+  const request = eventLog
+    .lane(node)
+    .find(({ id, name }) => name === "raft-request" && id > lastShared && id < next.id);
+  if (request !== undefined)
+    return stating(`${crash} before it is asked to “${requestLabel(request, false, 40)}”.`);
   const receivers = last === undefined ? [] : broadcastOf(eventLog, last).filter(({ peer }) => peer !== node);
   const goal = receivers.length === 1 ? ` to ${receivers[0]!.peer}` : "";
   const clauses = last === undefined ? [] : [`after it has sent ${nameOf(last)}${goal}`];
@@ -55,7 +62,6 @@ function momentOfCrash({ original, changed }: Comparison, node: NodeId): Stateme
   if (missed !== undefined) clauses.push(`before it gets ${nameOf(next)} from ${next.peer}`);
   if (next.type === "send" && (last === undefined || nameOf(last) !== nameOf(next)))
     clauses.push(`before it sends ${nameOf(next)}`);
-  const crash = describeCrash(scenario, eventLog, node, eventLog.event(lastShared)!.at);
   return clauses.length === 0 ? [] : stating(`${crash} ${clauses.join(", and ")}.`, last, missed);
 }
 

@@ -82,14 +82,15 @@ export function* scriptsOf(
   const idle = [...idleIn(stories.right), ...reads, ...loneLossesIn(stories.right, histories.right)].filter(
     (event) => event.id > lastSharedIn(runs) && !wanted.includes(event) && !hits.includes(event),
   );
+  const acks = strayAcksIn(stories).filter((send) => !wanted.includes(send) && !hits.includes(send));
   const unrelated = histories.right.lab
-    .filter((act) => isFailedRequest(act) && !named.includes(act))
+    .filter((act) => isFailedRequest(act) && !named.includes(act) && fieldOf(act, "key") !== undefined)
     .filter(
       (act) => picture.diagram === undefined || !right.keys!.some((key) => key === fieldOf(act, "key")),
     );
   return {
     left: { ...left, lanes },
-    right: { ...right, lanes, hidden: [...right.hidden!, ...repeats, ...idle, ...unrelated] },
+    right: { ...right, lanes, hidden: [...right.hidden!, ...repeats, ...idle, ...acks, ...unrelated] },
     repeats,
     hits,
     losses,
@@ -109,8 +110,7 @@ function matched(runs: WhatIfRuns, scripts: Both<Script>, stories: Both<Story>):
   );
   // A lesson that leaves out the leader needs it only when another one takes over.
   const hasRoles =
-    runs.scenario.picture?.diagram?.roles !== false ||
-    stories.right.roles.length !== stories.left.roles.length;
+    runs.scenario.picture?.diagram?.roles !== false || stories.right.roles.length > stories.left.roles.length;
   const palette = paletteOf(stories.left, stories.right);
   return onBoth((side) => ({ ...withDrawn(scripts[side], common, runs[side].eventLog), hasRoles, palette }));
 }
@@ -126,6 +126,16 @@ function loneLossesIn({ arrows, stubs }: Story, eventLog: EventLog): RecordedEve
       );
       return arriving.length > 0 && !arriving.some(({ message }) => drawn.has(message));
     });
+}
+
+/** The lost acknowledgements of a type that neither run draws when it arrives. The change would seem to cause them. */
+function strayAcksIn({ left, right }: Both<Story>): RecordedEvent[] {
+  const drawn = new Set(
+    [...drawnIn(left), ...right.arrows.map(({ to }) => to.events[0]!)].map(({ name }) => name),
+  );
+  return right.stubs
+    .flatMap(({ from, events }) => sendsIn(from, events))
+    .filter(({ name }) => name.endsWith("_ACK") && !drawn.has(name));
 }
 
 /** An election that the author has not seen is drawn whole. */

@@ -7,7 +7,6 @@ import {
   around,
   between,
   type Box,
-  crosses,
   distanceToBox,
   distanceToLine,
   middleOf,
@@ -18,16 +17,7 @@ import {
 import type { Arrow, Stub, Way } from "../types.ts";
 import type { Label, PlacedLabel } from "./labels.ts";
 import type { Sheet } from "./sheet.ts";
-import { isAtOtherDot } from "./ties.ts";
-
-function gapToWay(box: Box, { points }: Way): number {
-  if (segmentsOf(points).some((segment) => crosses(segment, box))) return 0;
-  const corners = [box.left, box.right].flatMap((x) => [box.top, box.bottom].map((y): Point => [x, y]));
-  return Math.min(
-    ...corners.map((corner) => distanceToLine(corner, points)),
-    ...points.map((point) => distanceToBox(box, point)),
-  );
-}
+import { gapToWay, needsTie } from "./ties.ts";
 
 const nameOf = (part: Arrow | Stub): string => ("to" in part ? part.to : part).events[0]!.name;
 const fateOf = (part: Arrow | Stub): string => ("to" in part ? "arrived" : part.fate);
@@ -65,7 +55,7 @@ function ofMark(sheet: Sheet, centre: Point, box: Box): number {
   );
   if (isAtEnd) return Infinity;
   const isOverName = box.left < plot.left - em / 2;
-  return (isOverName ? 1.5 : 0) + (isWhatIf && isAtOtherDot(sheet, centre, box) ? 0.5 : 0);
+  return (isOverName ? 1.5 : 0) + (isWhatIf && needsTie(sheet, centre, box) ? 0.5 : 0);
 }
 
 /** Words in this room above or below a label read as another line of it. */

@@ -5,13 +5,13 @@ import type { Interval } from "../types.ts";
 import type { PlacedLabel } from "./labels.ts";
 import type { Sheet } from "./sheet.ts";
 
-/** A lane gives way to all words, and an arrow only to those of a message. */
+/** A lane gives way to all words, and an arrow only to those of a message or a step. */
 export function interruptLines({ layers }: Sheet, labels: readonly PlacedLabel[]): void {
   const all = labels.map(({ box }) => box);
-  const ofMessages = labels.flatMap(({ label, box }) => (label.way === undefined ? [] : box));
+  const ofEvents = labels.flatMap(({ label, box }) => ((label.way ?? label.about) === undefined ? [] : box));
   for (const name of ["lanes", "bands", "faint", "loud"] as const)
     layers[name] = layers[name].flatMap((shape) =>
-      behindWords(shape, name === "lanes" || name === "bands" ? all : ofMessages),
+      behindWords(shape, name === "lanes" || name === "bands" ? all : ofEvents),
     );
 }
 

@@ -6,6 +6,9 @@ import type { DrawnFault } from "../types.ts";
 import { bordersOf } from "./cuts.ts";
 import type { Sheet } from "./sheet.ts";
 
+/** In a what-if, more lines than this only crowd the lanes. The margin names all cut links. */
+const linesMax = 2;
+
 interface Link {
   readonly from: string;
   readonly to: string;
@@ -44,6 +47,7 @@ export function drawCutLinks(sheet: Sheet, fault: DrawnFault, left: number): voi
     if (start === undefined || end === undefined) return [];
     return borders.some((y) => (start - y) * (end - y) < 0) ? [] : { start, end, isMutual };
   });
+  if (sheet.isWhatIf && lines.length > linesMax) return;
   for (const [index, { start, end, isMutual }] of lines.entries()) {
     const x = left + em * 0.5 * (index + 0.7);
     const side = Math.sign(end - start);

@@ -224,12 +224,13 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
         font: sheet.font(isOnSlide ? 1.05 : 0.95, role.isLeader ? 650 : 450),
       },
     ],
-    anchor: sheet.isWhatIf ? [(span[0] + span[1]) / 2, y] : anchorOf(sheet, role, span, y),
+    // A line to the middle of the strip could end at the dot of a later step.
+    anchor: sheet.isWhatIf ? [span[0] + em * 0.7, y] : anchorOf(sheet, role, span, y),
     fences: sheet.fencesOf(role.node),
     priority: isLong ? priorities.longRole : role.isLeader ? priorities.leader : priorities.role,
     places: isInBand ? either(within, below) : below,
     ...(isInBand && (!sheet.isWhatIf || sheet.story.bands.length > 0) && { halo: null }),
-    ...(sheet.isWhatIf && { onBar: row.y }),
+    ...(sheet.isWhatIf && { onBar: row.y, span }),
   });
 }
 

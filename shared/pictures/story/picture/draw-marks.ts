@@ -148,6 +148,10 @@ export function drawMarks(sheet: Sheet): void {
 const isOnBand = ({ labels }: Sheet, { label, value }: Mark, [, y]: Point): boolean =>
   label === value?.text && labels.some(({ onBar, lines }) => onBar === y && lines[0]!.text === label);
 
+/** The verb stands above the rest. */
+const inTwoLines = (line: Line): Line[] =>
+  line.text.split(/(?<=^[a-z:]+) /).map((text) => ({ ...line, text }));
+
 /** Every label of a slide must find a place, so it may stand further away. A clock joins it, or takes the other side of the lane. */
 function labelOnSlide(
   sheet: Sheet,
@@ -214,6 +218,7 @@ function labelOnSlide(
     sheet.labels.push({
       ...common,
       lines,
+      ...(sheet.isWhatIf && lines.length === 1 && { shorter: inTwoLines(lines[0]!) }),
       priority: isStressed ? priorities.selected : priorities.highlightedEvent,
     });
   if (clock === undefined) return;

@@ -2,6 +2,7 @@
 import { priorities } from "./priorities.ts";
 import { nodesLabel } from "../../../trace/fault-labels.ts";
 import { detailOf } from "../../../trace/typed.ts";
+import { quotedName } from "../labels.ts";
 import { orphansOf, relationOf, wayBetween } from "../order.ts";
 import type { Arrow, Mark, Stub, Value, Way } from "../types.ts";
 import { betweenLanes } from "./between-lanes.ts";
@@ -39,10 +40,10 @@ const matterAlike = ({ story }: Sheet): boolean => story.look.messagesMatterAlik
 const isAccented = ({ focus }: Sheet, part: Arrow | Stub): boolean =>
   focus.slide?.accented?.has(part) === true;
 
-/** Where room is short, "entry: 6 s late" takes two lines. */
+/** Where room is short, "“entry”: 6 s late" takes two lines. */
 const accentedLabel = (line: Line): Pick<Label, "priority" | "shorter"> => ({
   priority: priorities.accentedMessage,
-  shorter: line.text.split(/(?<=[:?]) /).map((text) => ({ ...line, text })),
+  shorter: line.text.split(/(?<=:) /).map((text) => ({ ...line, text })),
 });
 
 /** For a label that is drawn only where it disturbs nothing. */
@@ -493,10 +494,11 @@ function labelStub(
   // In the window, the dashes say enough about a message of an algorithm that is under way.
   const isPlain = isOpen && matterAlike(sheet) && frame.slide === undefined;
   const fate = fateOf(sheet, stub);
+  const nameOf = (name: string) => (sheet.isWhatIf ? quotedName(name) : name);
   const text =
     stub.isNamed === true
       ? stub.label
-      : `${stub.label === null ? "" : `${stub.label} `}${goal}${isPlain ? "" : `: ${fate}`}`;
+      : `${stub.label === null ? "" : `${nameOf(stub.label)} `}${goal}${isPlain ? "" : `: ${fate}`}`;
   // On a slide, a cross at a cut needs no words.
   const isSpare =
     frame.slide !== undefined && stub.fate === "cut" && !pen.isHighlighted && stub.isNamed !== true;
@@ -510,7 +512,7 @@ function labelStub(
     ...(frame.slide?.isCompact === true && stub.isNamed !== true && { shorter: [{ ...line, text: fate }] }),
     ...(stub.shortLabel !== undefined &&
       stub.isNamed !== true && {
-        shorter: [{ ...line, text: isPlain ? stub.shortLabel : `${stub.shortLabel} ${fate}` }],
+        shorter: [{ ...line, text: isPlain ? stub.shortLabel : `${nameOf(stub.shortLabel)} ${fate}` }],
       }),
     priority:
       pen.isHighlighted || (matterAlike(sheet) && !isOpen) ? priorities.highlightedStub : priorities.stub,

@@ -133,7 +133,7 @@ it("tells another outcome, draws what the author hides if it is new, and drops t
   const words = wordsOn(deck, 0);
   expect(words).toEqual(
     expect.arrayContaining([
-      expect.stringMatching(/^vote (yes )?to Coordinator: lost$/),
+      expect.stringMatching(/^“vote( yes)?” to Coordinator: lost$/),
       "here we go",
       expect.stringContaining("timeout"),
     ]),

@@ -83,7 +83,8 @@ function deliveryFacts(run: SettledRun): Fact[] {
         topic: `shown at ${node}`,
         sentence: `${node} shows ${shown.join(", then ") || "nothing"}${never}.`,
         otherwise: `${node} shows nothing.`,
-        reasons: () => (isInOrder ? stating(`${node} shows each message as it arrives.`, ...arrivals) : []),
+        reasons: () =>
+          isInOrder ? stating(`In this run, the messages reach ${node} in that order.`, ...arrivals) : [],
         events,
       },
     ];

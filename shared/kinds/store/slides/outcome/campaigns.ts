@@ -11,7 +11,6 @@ import {
 } from "../../../../pictures/slides/what-if/facts.ts";
 import { stepOf } from "../../../../pictures/story/steps.ts";
 import { listed } from "../../../../text/listed.ts";
-import { plural } from "../../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
 import { fieldOf } from "../../../../trace/typed.ts";
@@ -183,15 +182,6 @@ export function failedPreVote(run: SettledRun): Statement[] {
   return round === undefined || round.win !== undefined ? [] : describeCampaign(run, round);
 }
 
-/** Without this, the elections that a lesson starts by hand would seem to be the price of the change. */
-function forcedAfter({ eventLog, scenario }: SettledRun, send: RecordedEvent): Statement[] {
-  const forced = eventLog.lab
-    .filter(({ id, name }) => id > send.id && name === "step")
-    .flatMap((event) => scenario.steps[numberIn(event, "number") - 1]!.do)
-    .filter(({ name }) => name === "campaign");
-  return forced.length === 0 ? [] : stating(`The lesson forces ${plural(forced.length, "more election")}.`);
-}
-
 /** The election that is won after this question, and before its sender begins another round. */
 function winnerDuring(run: SettledRun, ask: RecordedEvent): Statement[] {
   const next = campaignsIn(run, ask.name).find(
@@ -246,5 +236,8 @@ export function campaignAround(run: SettledRun, send: RecordedEvent, lesson: Set
   const later = electionsIn(run).filter(({ asks }) => asks[0]!.id > send.id && !asks.includes(ask));
   const next = later.findIndex(({ win }) => win !== undefined);
   const lasts = next >= 0 && later.slice(next).every(({ win }) => win !== undefined);
-  return [...result, ...(lasts ? describeCampaign(run, later[next]!, afterTimeout) : forcedAfter(run, send))];
+  if (lasts) return [...result, ...describeCampaign(run, later[next]!, afterTimeout)];
+  if (ask.name !== "VOTE" || !votersIn(former?.answers ?? []).includes(ask.peer!)) return result;
+  const sentence = `Without ${ask.peer}'s vote in time, ${ask.node} loses term ${numberIn(ask, "term")}, so the no-op of that term never enters its log.`;
+  return [...result, ...statingOfWhole(sentence)];
 }

@@ -22,7 +22,7 @@ import { stepOf } from "../../../../pictures/story/steps.ts";
 import { listed } from "../../../../text/listed.ts";
 import { requestOf } from "../../../../trace/requests.ts";
 import { detailOf } from "../../../../trace/typed.ts";
-import { loggedBefore } from "../../story/explanations.ts";
+import { hasTwin, loggedBefore } from "../../story/explanations.ts";
 import { foldRaft, noRaft, numberIn, termAt } from "../../trace/raft/state.ts";
 import { campaignAround, electionsBefore, electionsIn, fromLeader } from "./campaigns.ts";
 import { gossipInstead, gossipWithout } from "./membership.ts";
@@ -49,9 +49,11 @@ function commitRule(run: SettledRun, commit: RecordedEvent): Statement[] {
 
 /** Names an entry that the event's node has by then. By default, it is the last one of a commit. */
 function entryText({ eventLog }: SettledRun, event: RecordedEvent, index = numberIn(event, "index")): string {
-  const { text, term } = loggedBefore(eventLog, event, index) ?? {};
+  const entry = loggedBefore(eventLog, event, index);
+  const { text, term } = entry ?? {};
   if (text === undefined) return "the entry";
   if (text === "no-op") return `the no-op of term ${term}`;
+  if (hasTwin(eventLog, entry)) return `the write at index ${index}`;
   return text.startsWith("put ") ? text.replace("put ", "") : `“${text}”`;
 }
 
@@ -217,7 +219,7 @@ function withoutCommit(run: SettledRun, send: RecordedEvent): Statement[] {
     ...(later === undefined
       ? []
       : stating(
-          `${send.peer} learns that from a later “${messageName(run.scenario, run.eventLog, later)}”.`,
+          `${send.peer} learns of that commit from a later “${messageName(run.scenario, run.eventLog, later)}”.`,
           later,
         )),
   ];
@@ -253,8 +255,8 @@ function withoutHeartbeat(run: SettledRun, send: RecordedEvent): Statement[] {
 function withoutReadIndex(run: SettledRun, send: RecordedEvent): Statement[] {
   const reader = send.name === "READ_INDEX" ? send.node : send.peer;
   return [
-    ...sentAgain(run, send),
     ...stating(`The read at ${reader} has to wait until the leader tells how far the log is committed.`),
+    ...sentAgain(run, send),
   ];
 }
 
@@ -281,6 +283,25 @@ function withoutProposal(run: SettledRun, send: RecordedEvent): Statement[] {
   ];
 }
 
+/** If a later broadcast of the same sender has to wait for this one. */
+function heldBack(run: SettledRun, send: RecordedEvent): Statement[] {
+  const early = overtakersOf(run, send)
+    .filter(({ name }) => name === send.name)
+    .flatMap(({ message }) => run.eventLog.receives(message!))
+    .find((arrival) => stepOf(run.eventLog, arrival).every(({ name }) => name !== "delivered"));
+  return early === undefined || arrivalOf(run, send) === Infinity
+    ? []
+    : stating(`${send.peer} holds back ${send.node}'s next message until the late one arrives.`, early);
+}
+
+function withoutHandover(run: SettledRun, send: RecordedEvent): Statement[] {
+  const first = localsOf(run, "handover").find(({ node, id }) => node === send.peer && id > run.start.id);
+  const { from = send.node } = detailOf(first, "handover");
+  return from === send.node
+    ? sentAgain(run, send)
+    : stating(`${from} hands over its copy to ${send.peer} too.`, first);
+}
+
 export function copingWith(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
   const { op, name } = send;
   if (name.startsWith("HEARTBEAT")) return firstOf(readWithout(run, send), withoutHeartbeat(run, send));
@@ -291,8 +312,10 @@ export function copingWith(run: SettledRun, send: RecordedEvent, lesson: Settled
   if (name === "APPEND_REJECT")
     return [
       ...firstOf(commitWithout(run, triggerOf(run, send)!, send.peer!, send.node), sentAgain(run, send)),
-      ...stating(`${send.peer} repairs ${send.node}'s log once it hears that it differs.`),
+      ...stating(`${send.peer} cannot repair ${send.node}'s log until it hears that it differs.`),
     ];
+  if (name === "BROADCAST") return heldBack(run, send);
+  if (name === "HANDOVER") return withoutHandover(run, send);
   if (name === "COMMIT") return withoutCommit(run, send);
   if (name.startsWith("READ_INDEX")) return withoutReadIndex(run, send);
   if (name === "PROPOSE") return withoutProposal(run, send);

@@ -58,11 +58,7 @@ const newcomerIn = ({ scenario }: SettledRun): NodeId | undefined =>
 function paceOf(run: SettledRun, about: NodeId): Statement[] {
   const { length } = rumourIn(run, about).hearers.filter(({ isByProbe }) => isByProbe);
   if (length === 0) return statingOfWhole(chance);
-  const probes =
-    run.up.length < run.record.nodes.length
-      ? "A crash sets off extra messages, the failure detector's probes. They"
-      : "The failure detector's probes";
-  const sentence = `${probes} carry the news too, here to ${plural(length, "node")} (dashed).`;
+  const sentence = `The failure detector's probes carry the news too, here to ${plural(length, "node")} (dashed).`;
   return [{ sentence, isOfWhole: true, isOfFigure: true }];
 }
 
@@ -139,10 +135,10 @@ export function gossipInstead(run: SettledRun, send: RecordedEvent): Statement[]
   if (about !== undefined) return [...rumourInstead(run, send, about), ...aside];
   if (!run.scenario.expect.some((each) => "same-view" in each))
     return stating("This message is only about which nodes are in the cluster and alive.");
-  const later = overtakersOf(run, send).find(({ op }) => op === send.op);
-  return later === undefined
-    ? []
-    : stating(`Probes and gossip go on, and a later message from ${send.node} reaches ${send.peer}.`, later);
+  if (aside.length > 0) return [...aside, ...stating("The failure detector does not count them.")];
+  return overtakersOf(run, send).some(({ op }) => op === send.op)
+    ? stating("Pings and gossip repeat, so later messages take the place of this one.")
+    : [];
 }
 
 /** The nodes that have stopped by themselves. */

@@ -72,9 +72,19 @@ function drawKeys(
   }
 }
 
-function drawTokens(builder: ShapeBuilder, { before, after, newcomer, toneOf }: Join, place: PointAt): void {
+function drawTokens(
+  builder: ShapeBuilder,
+  { before, after, newcomer, down, toneOf }: Join,
+  place: PointAt,
+): void {
   for (const { node, position } of after.points) {
-    const [centre, fill] = [place(turnOf(position)), toneOf(node)];
+    const centre = place(turnOf(position));
+    const fill = down.includes(node) ? "faint" : toneOf(node);
+    if (down.includes(node)) {
+      const label = { text: "down", font: fonts.strong, fill: "danger" };
+      const reach = Math.abs(Math.sin(turnOf(position) * 2 * Math.PI)) * (builder.widthOf(label) / 2);
+      builder.write(label, place(turnOf(position), discRadius + 12 + reach), { align: "centre" });
+    }
     const event = node === newcomer?.node ? newcomer.added : undefined;
     const look = { fill, stroke: "surface", width: 3, ...aimedAt(event) };
     builder.marks.push({ kind: "circle", centre, radius: discRadius, ...look });
@@ -93,7 +103,7 @@ function drawTokens(builder: ShapeBuilder, { before, after, newcomer, toneOf }: 
     const reach = Math.abs(Math.sin(turn * 2 * Math.PI)) * (builder.widthOf(label) / 2 - 12);
     builder.write(label, place(turn, distance + reach), { align: "centre", event: newcomer.added });
   };
-  outside("new", move.to, discRadius + 22);
+  if (!down.includes(newcomer.node)) outside("new", move.to, discRadius + 22);
   if (move.to - move.from < 0.15) return;
   if (builder.width >= 600) outside(`was ${move.node}’s`, (move.from + move.to) / 2, 42);
   const way = along({ from: move.from + 0.04, to: move.to - 0.035 }, place, 0, 60);

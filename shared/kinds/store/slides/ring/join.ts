@@ -4,6 +4,7 @@ import { turnOf } from "../../ring/arcs.ts";
 import { moduloOwner, Ring } from "../../ring/ring.ts";
 import { nodeTone } from "../../../../pictures/story/tones.ts";
 import { listed } from "../../../../text/listed.ts";
+import { bands } from "../../../../trace/bands.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
@@ -26,6 +27,7 @@ export interface Join {
   readonly after: Ring;
   readonly newcomer: { readonly node: NodeId; readonly added: RecordedEvent } | null;
   readonly keys: readonly PlacedKey[];
+  readonly down: readonly NodeId[];
   readonly toneOf: (node: string) => string;
 }
 
@@ -55,7 +57,8 @@ export function joinOf({ scenario, eventLog }: Shot): Join {
     };
   });
   keys.sort((a, b) => a.turn - b.turn);
-  return { before, after, newcomer, keys, toneOf: (node) => nodeTone(node, nodes) };
+  const down = bands(eventLog).flatMap((band) => (band.kind === "down" && band.to === null ? band.node : []));
+  return { before, after, newcomer, keys, down, toneOf: (node) => nodeTone(node, nodes) };
 }
 
 export const movesByModulo = ({ byModulo: [from, to] }: PlacedKey): boolean => from !== to;
