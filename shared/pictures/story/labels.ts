@@ -77,7 +77,6 @@ export function requestLabel(event: RecordedEvent, hasKey: boolean, most?: Fit):
 /** The name of a message among other words. Without the marks, "I lead to B" would read as a sentence. */
 export const quotedName = (name: string): string => (name.includes("“") ? name : `“${name}”`);
 
-
 /** The values that a reply brought to a reader. Null when it is not the successful reply to a read. */
 export const readValues = (event: RecordedEvent, most?: Fit): readonly string[] | null =>
   valuesRead(event)?.map((value) => valueLabel(value, most)) ?? null;

@@ -22,7 +22,8 @@ it.each([
   [16, "crash:C:49.025", "down"],
   [22, "delay:REPLICATE_ACK:B:A:1:6000", "disk fails: stops"],
   [19, "drop:REPLICATE_ACK:A:B:1", "gives up"],
-  [20, "delay:GOSSIP:node-23:node-22:2:6000", "heard in round 2"],
+  [20, "delay:GOSSIP:node-23:node-22:2:6000", "has known since round 3"],
+  [34, "crash:C:434.641", "timestamp?"],
   [41, "delay:BEAT:A:B:2:6000", "after a timeout"],
 ])("lesson %i with %s draws “%s”", (lesson, change, words) => {
   expect(wordsIn(tried(lesson, change))).toContain(words);
@@ -35,6 +36,7 @@ it.each([
   [34, "delay:READ:A:C:2:100", "slow"],
   [22, "crash:B:344.423", "killed"],
   [10, "crash:A:46.979", "“ack” to A: lost"],
+  [10, "crash:A:48.793", "ack"],
   [37, "crash:B:681.572", "accepted milk"],
   [40, "crash:N2:1130.001", "N1 and N3 both lead, for a moment."],
 ])("lesson %i with %s does not draw “%s”", (lesson, change, words) => {

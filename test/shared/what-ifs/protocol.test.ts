@@ -66,7 +66,11 @@ it.each([
   [24, "delay: { message: APPEND_REJECT, from: C, to: B, nth: 1, by: 100 }", /B tries again/],
   [25, "crash: { node: B, at: 792.736 }", /returns “old”.*The write of “new” at B fails/],
   [28, "crash: { node: C, at: 839.493 }", /^(?!.*elected).*because C is down/],
-  [29, "drop: { message: VOTE_REPLY, from: S4, to: S5, nth: 1 }", /forces 2 more elections\. S3 wins term 5/],
+  [
+    29,
+    "drop: { message: VOTE_REPLY, from: S4, to: S5, nth: 1 }",
+    /^S3 commits.*S5 never adds a no-op of term 2/,
+  ],
   [29, "crash: { node: S4, at: 2799.831 }", /only 2 of 5 votes in term 4: S1 and S2 hold a newer log/],
   [29, "drop: { message: READ_INDEX, from: S1, to: S5, nth: 1 }", /^The same.*S1 sends “read index\?” again/],
   [

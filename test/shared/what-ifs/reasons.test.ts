@@ -22,7 +22,7 @@ it.each([
   [34, "delay:READ_REPLY:A:B:1:1500", /what they held before “v1” arrived/],
   [12, "crash:A:1645.748", /what they held before “v1” arrived/],
   [36, "crash:B:82.543", /“eggs” of ballot 3 beats “milk” of ballot 1/],
-  [29, "delay:VOTE:S5:S4:1:100", /Without S4's vote in time, S5 loses term 2/],
+  [29, "delay:VOTE:S5:S4:1:100", /Without S4's vote, S5 never adds a no-op of term 2/],
   [33, "crash:B:787.216", /before it is asked to “begin a cluster snapshot”/],
   [5, "delay:BROADCAST:A:B:1:6000", /^B holds back A's next message/],
   [21, "drop:HANDOVER:B:C:1", /^A hands over its copy/],

@@ -75,7 +75,7 @@ function abortIn(run: SettledRun, coordinator: NodeId): Statement[] {
   );
   const { handler } = detailOf(decision, "state");
   if (handler === "timers.timeout")
-    return stating(`${coordinator} times out before it has all votes.`, decision);
+    return stating(`${coordinator} times out before it has all votes, so it decides to abort.`, decision);
   return handler === "start"
     ? stating(`${coordinator} finds no decision on its disk, so it aborts.`, decision)
     : [];

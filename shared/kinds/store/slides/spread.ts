@@ -46,7 +46,8 @@ export function spreadOf({ about, rounds = 4, repeats = false }: SpreadOptions, 
   const milestones = new Map(hearers.map(({ event }) => [event, `hears of ${rumour.about}`]));
   for (const { event, from } of hearers) {
     const send = sendOf(shot.eventLog, stepOf(shot.eventLog, event)[0]!);
-    if (send !== undefined && from >= 0) milestones.set(send, `heard in round ${hearers[from]!.round}`);
+    if (send !== undefined && from >= 0)
+      milestones.set(send, `has known since round ${hearers[from]!.round}`);
   }
   return { ...figure, milestones, counts: { rounds: counts.length, messages } };
 }

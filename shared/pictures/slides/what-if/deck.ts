@@ -37,7 +37,7 @@ function panelOf(runs: WhatIfRuns, scripts: Scripts, part: Part, before: Part | 
   if (before !== undefined) remarks.push(begin === before.end ? "continued" : "later in the run");
   else if (begin > 0 || !isLast) remarks.push("around the change");
   if (isChanged && scripts.repeats.some((event) => figure.leavesOut(event))) remarks.push("without repeats");
-  if (scripts.undrawn > 0) remarks.push(`without ${plural(scripts.undrawn, "node")}`);
+  if (scripts.undrawn > 0) remarks.push(`${plural(scripts.undrawn, "other node")} not drawn`);
   const heading = `${nameOf(runs, side)}${remarks.length === 0 ? "" : `: ${remarks.join(", ")}`}`;
   return { heading, figure, isChanged };
 }
@@ -98,7 +98,8 @@ export function* whatIfDeck(
   );
   const diagrams = pages.map((parts, index) => {
     const changed = parts.at(-1)!;
-    const hasAnswer = index === 0 && (!opensWithFigure || (changed.begin === 0 && changed.isLast));
+    const isWhole = changed.begin === 0 && changed.isLast && scripts.undrawn === 0;
+    const hasAnswer = index === 0 && (!opensWithFigure || isWhole);
     return slideOf(
       hasAnswer ? answer : captions[index]!,
       parts.map((part) => panelOf(runs, scripts, part, pages[index - 1]?.at(-1))),

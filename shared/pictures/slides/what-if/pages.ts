@@ -64,7 +64,7 @@ function fits({ figure }: Part, height: number, panels = 1): boolean {
   );
   const flaws = strays * 3 + (omissions + onArrows.length) * 2 + crossings;
   const isRoomy = unit >= least.unit * sizeMin && (panels === 1 || suitsHalf);
-  return isRoomy && missing.length === 0 && flaws <= (panels === 1 ? 5 : 2);
+  return isRoomy && missing.length === 0 && flaws <= (panels === 1 ? 5 : 1);
 }
 
 function partOf(side: Side, run: Excerpts, begin = 0, end = run.count): Part {

@@ -75,14 +75,21 @@ export function* scriptsOf(
   });
   const stories = onBoth((side) => tell(histories[side], scripts[side]));
   const aimed = hits.flatMap((event) => [fieldOf(event, "node") ?? event.node, event.peer ?? []].flat());
-  const { lanes, undrawn } = lanesOf(stories, authors.left, aimed as NodeId[]);
-  const { left, right } = matched(runs, scripts, stories);
+  const { lanes, undrawn } = lanesOf(
+    stories,
+    authors.left,
+    aimed as NodeId[],
+    runs.right.record.nodes.length,
+  );
+  const strays = [...strayAcksIn(stories), ...loneLossesIn(stories.right, histories.right)].filter(
+    (send) => ![...wanted, ...hits, ...drawnIn(stories.left)].includes(send),
+  );
+  const { left, right } = matched(runs, scripts, stories, strays);
   const repeats = repeatsIn(stories.right, hits.at(-1)!, named);
   const reads = picture.diagram === undefined ? waitingReadsIn(stories.right) : [];
-  const idle = [...idleIn(stories.right), ...reads, ...loneLossesIn(stories.right, histories.right)].filter(
+  const idle = [...idleIn(stories.right), ...reads].filter(
     (event) => event.id > lastSharedIn(runs) && !wanted.includes(event) && !hits.includes(event),
   );
-  const acks = strayAcksIn(stories).filter((send) => !wanted.includes(send) && !hits.includes(send));
   const unrelated = histories.right.lab
     .filter((act) => isFailedRequest(act) && !named.includes(act) && fieldOf(act, "key") !== undefined)
     .filter(
@@ -90,7 +97,7 @@ export function* scriptsOf(
     );
   return {
     left: { ...left, lanes },
-    right: { ...right, lanes, hidden: [...right.hidden!, ...repeats, ...idle, ...acks, ...unrelated] },
+    right: { ...right, lanes, hidden: [...right.hidden!, ...repeats, ...idle, ...strays, ...unrelated] },
     repeats,
     hits,
     losses,
@@ -99,14 +106,19 @@ export function* scriptsOf(
   };
 }
 
-/** Gives both diagrams the same beginning, roles and colours. */
-function matched(runs: WhatIfRuns, scripts: Both<Script>, stories: Both<Story>): Both<Script> {
+/** Gives both diagrams the same beginning, roles and colours. `strays`: sends that neither draws. */
+function matched(
+  runs: WhatIfRuns,
+  scripts: Both<Script>,
+  stories: Both<Story>,
+  strays: readonly RecordedEvent[],
+): Both<Script> {
   // An early event may be drawn as the cause of a later one. The other run must have it too, or the two would not line up.
   const labels = scripts.right.also!.filter(
     (event) => event.name === "label" && !scripts.right.hidden!.includes(event),
   );
   const common = [...Object.values(stories).flatMap(drawnIn), ...labels].filter(
-    ({ id }) => id <= lastSharedIn(runs),
+    (event) => event.id <= lastSharedIn(runs) && !strays.includes(event),
   );
   // A lesson that leaves out the leader needs it only when another one takes over.
   const hasRoles =
@@ -228,8 +240,8 @@ function withDrawn(script: Script, events: readonly RecordedEvent[], eventLog: E
   };
 }
 
-/** The same lanes in both runs: the author's, and those on which anything is drawn. */
-function lanesOf({ left, right }: Both<Story>, { lanes }: Script, aimed: readonly NodeId[]) {
+/** The same lanes in both runs: the author's, and those on which anything is drawn. `count`: of all nodes. */
+function lanesOf({ left, right }: Both<Story>, { lanes }: Script, aimed: readonly NodeId[], count: number) {
   const own = lanes?.flatMap(({ nodes }) => nodes) ?? [];
   const order = [...new Set([...own, ...left.order, ...right.order])];
   const busy = [...right.marks, ...left.marks].map(({ node }) => node);
@@ -238,6 +250,6 @@ function lanesOf({ left, right }: Both<Story>, { lanes }: Script, aimed: readonl
   const drawn = order.filter((node) => wanted.slice(0, lanesMax).includes(node));
   return {
     lanes: drawn.map((node) => ({ name: node, nodes: [node] })),
-    undrawn: wanted.length - drawn.length,
+    undrawn: (count > lanesMax ? count : wanted.length) - drawn.length,
   };
 }

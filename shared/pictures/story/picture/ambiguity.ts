@@ -54,7 +54,7 @@ function ofMark(sheet: Sheet, centre: Point, box: Box): number {
     ({ part, points }) => !("to" in part) && distanceToBox(box, points.at(-1)!) < reach,
   );
   if (isAtEnd) return Infinity;
-  const isOverName = box.left < plot.left - em / 2;
+  const isOverName = box.left < plot.left - (isWhatIf ? em * 1.5 : em / 2);
   return (isOverName ? 1.5 : 0) + (isWhatIf && needsTie(sheet, centre, box) ? 0.5 : 0);
 }
 

@@ -2,24 +2,22 @@
 import {
   type Box,
   crosses,
+  distanceToBox,
   distanceToLine,
   type Point,
   segmentsOf,
   type Shape,
 } from "../../drawing/shapes.ts";
-import type { Way } from "../types.ts";
+import type { Mark, Way } from "../types.ts";
 import type { PlacedLabel } from "./labels.ts";
 import type { Sheet } from "./sheet.ts";
-
-export const gapToPoint = ({ left, top, right, bottom }: Box, [x, y]: Point): number =>
-  Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom));
 
 export function gapToWay(box: Box, { points }: Way): number {
   if (segmentsOf(points).some((segment) => crosses(segment, box))) return 0;
   const corners = [box.left, box.right].flatMap((x) => [box.top, box.bottom].map((y): Point => [x, y]));
   return Math.min(
     ...corners.map((corner) => distanceToLine(corner, points)),
-    ...points.map((point) => gapToPoint(box, point)),
+    ...points.map((point) => distanceToBox(box, point)),
   );
 }
 
@@ -33,16 +31,19 @@ function isAtOtherDot(sheet: Sheet, [x, y]: Point, { left, right }: Box): boolea
   });
 }
 
-/** An arrow that ends at the dot is always a little nearer than the middle of that dot. */
-function isAtArrow({ ways, em }: Sheet, centre: Point, box: Box): boolean {
-  const gap = Math.max(1, gapToPoint(box, centre) - em * 0.6);
-  return ways.some((way) => gapToWay(box, way) < gap);
+/** Whether an arrow is nearer to the label than its dot is. One that ends at that dot counts only if it is in the way. */
+function isAtArrow(sheet: Sheet, centre: Point, box: Box): boolean {
+  const isHere = (mark: Mark) => sheet.pointOf(mark)?.every((value, axis) => value === centre[axis]) === true;
+  return sheet.ways.some((way) => {
+    const isOwn = isHere(way.part.from) || ("to" in way.part && isHere(way.part.to));
+    return gapToWay(box, way) <= (isOwn ? 0 : distanceToBox(box, centre));
+  });
 }
 
 export const needsTie = (sheet: Sheet, centre: Point, box: Box): boolean =>
   isAtOtherDot(sheet, centre, box) ||
   isAtArrow(sheet, centre, box) ||
-  gapToPoint(box, centre) > sheet.em * 1.8;
+  distanceToBox(box, centre) > sheet.em * 1.8;
 
 export function tiesOf(sheet: Sheet, placed: readonly PlacedLabel[]): Shape[] {
   const { em, thin } = sheet;

@@ -18,7 +18,7 @@ import { tellerOf } from "../../trace/beliefs.ts";
 import { type Rumour, rumourOf } from "../spread/rounds.ts";
 
 /** Without this, a fault would seem to speed up gossip. */
-const chance = "Peers are picked at random, so any change can speed the news up or slow it down.";
+const chance = "Peers are picked at random, so the rounds vary by chance.";
 
 const statusIn = (event: RecordedEvent) => detailOf(event, "member").status!;
 
@@ -56,8 +56,18 @@ const newcomerIn = ({ scenario }: SettledRun): NodeId | undefined =>
 
 /** Why the rounds differ from those of the lesson. With probes, more nodes hear the news than gossip alone can tell. */
 function paceOf(run: SettledRun, about: NodeId): Statement[] {
-  const { length } = rumourIn(run, about).hearers.filter(({ isByProbe }) => isByProbe);
-  if (length === 0) return statingOfWhole(chance);
+  const { hearers } = rumourIn(run, about);
+  const { length } = hearers.filter(({ isByProbe }) => isByProbe);
+  const direct = hearers.some(({ from, round }) => from < 0 && round > 1)
+    ? [
+        {
+          sentence: `A long line is a later message from ${about} itself.`,
+          isOfWhole: true,
+          isOfFigure: true,
+        },
+      ]
+    : [];
+  if (length === 0) return [...statingOfWhole(chance), ...direct];
   const sentence = `The failure detector's probes carry the news too, here to ${plural(length, "node")} (dashed).`;
   return [{ sentence, isOfWhole: true, isOfFigure: true }];
 }
@@ -135,7 +145,7 @@ export function gossipInstead(run: SettledRun, send: RecordedEvent): Statement[]
   if (about !== undefined) return [...rumourInstead(run, send, about), ...aside];
   if (!run.scenario.expect.some((each) => "same-view" in each))
     return stating("This message is only about which nodes are in the cluster and alive.");
-  if (aside.length > 0) return [...aside, ...stating("The failure detector does not count them.")];
+  if (aside.length > 0) return aside;
   return overtakersOf(run, send).some(({ op }) => op === send.op)
     ? stating("Pings and gossip repeat, so later messages take the place of this one.")
     : [];
