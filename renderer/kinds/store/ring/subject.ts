@@ -118,7 +118,9 @@ export function changeTopic(
   };
 }
 
-const sharesOn = memoise((ring: Ring) => new Map(ring.nodes.map((node) => [node, ring.share(node)])));
+const sharesOn = memoise(
+  (ring: Ring) => new Map<string, number>(ring.nodes.map((node) => [node, ring.share(node)])),
+);
 
 interface Setting {
   readonly positions: readonly number[];
