@@ -17,8 +17,8 @@ it.each([
   [31, "crash:E:1151.674", "commits index 4"],
   [12, "crash:A:1645.748", "write v1: no answer, still pending"],
   [12, "crash:A:1645.748", "v0 (slow)"],
-  [36, "crash:C:30.001", "cannot propose"],
-  [5, "crash:A:43.001", "cannot broadcast"],
+  [36, "crash:C:30.001", "“propose” fails"],
+  [5, "crash:A:43.001", "“broadcast” fails"],
   [16, "crash:C:49.025", "down"],
   [22, "delay:REPLICATE_ACK:B:A:1:6000", "disk fails: stops"],
   [19, "drop:REPLICATE_ACK:A:B:1", "gives up"],
@@ -37,6 +37,7 @@ it.each([
   [22, "crash:B:344.423", "killed"],
   [10, "crash:A:46.979", "“ack” to A: lost"],
   [10, "crash:A:48.793", "ack"],
+  [31, "crash:A:790.216", "The change: A crashes."],
   [37, "crash:B:681.572", "accepted milk"],
   [40, "crash:N2:1130.001", "N1 and N3 both lead, for a moment."],
 ])("lesson %i with %s does not draw “%s”", (lesson, change, words) => {

@@ -67,7 +67,16 @@ export function checkPictures({ deck, runs }: Tried): string[] {
       label.lines[0]!.text === "crashes" ||
       (label.priority === priorities.accentedMessage && /(lost| late)$/.test(label.lines.at(-1)!.text)),
   );
-  if (!isChangeDrawn) flaws.push("change not drawn: in the first diagram");
+  // After a figure, the first diagram may begin with the node down.
+  const isStillDown =
+    changed.slide > 1 &&
+    changed.figure.story.faults.some(
+      (fault) =>
+        fault.kind === "down" &&
+        fault.from === -Infinity &&
+        runs.whatIfs.some((each) => "crash" in each && each.crash.node === fault.node),
+    );
+  if (!isChangeDrawn && !isStillDown) flaws.push("change not drawn: in the first diagram");
   return [
     ...new Set(flaws),
     ...checkGeometry(diagrams),

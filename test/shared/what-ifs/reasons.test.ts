@@ -25,6 +25,7 @@ it.each([
   [29, "delay:VOTE:S5:S4:1:100", /Without S4's vote, S5 never adds a no-op of term 2/],
   [33, "crash:B:787.216", /before it is asked to “begin a cluster snapshot”/],
   [5, "delay:BROADCAST:A:B:1:6000", /^B holds back A's next message/],
+  [25, "crash:C:792.736", /At that time, A and C are down/],
   [21, "drop:HANDOVER:B:C:1", /^A hands over its copy/],
   [38, "delay:PAY:A:B:1:1500", /^A pays after saving its state/],
   [38, "delay:MARKER:B:A:1:100", /^A records the link from B until the marker arrives/],

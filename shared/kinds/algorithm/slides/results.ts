@@ -7,7 +7,6 @@ import { triggerOf } from "../../../pictures/slides/what-if/coping.ts";
 import {
   byPredicate,
   type Fact,
-  firstOf,
   localsOf,
   type SettledRun,
   type Statement,
@@ -181,7 +180,7 @@ function choiceIn(run: SettledRun): Fact | null {
       reasons: () =>
         ballot === 1
           ? [...undisturbed, ...proposalIn(run, ballot)]
-          : [...proposalIn(run, ballot), ...firstOf(preferenceIn(run), undisturbed)],
+          : [...proposalIn(run, ballot), ...preferenceIn(run), ...undisturbed],
     };
   }
   return null;

@@ -29,12 +29,17 @@ export interface WhatIfDeck {
 const nameOf = (runs: WhatIfRuns, side: Side): string =>
   side === "left" ? "The lesson's run" : `What if ${changesOf(runs)}`;
 
+/** True if it has no step and no failed request. */
+const isBlank = ({ figure: { story } }: Part): boolean =>
+  story.marks.length === 0 && story.faults.every(({ kind }) => kind !== "act");
+
 /** Says what a slide leaves out of one run. `before`: the part on the slide before. */
 function panelOf(runs: WhatIfRuns, scripts: Scripts, part: Part, before: Part | undefined): Panel {
   const { side, begin, isLast, figure } = part;
   const isChanged = side === "right";
   const remarks: string[] = [];
-  if (before !== undefined) remarks.push(begin === before.end ? "continued" : "later in the run");
+  if (before !== undefined)
+    remarks.push(begin === before.end && !isBlank(before) ? "continued" : "later in the run");
   else if (begin > 0 || !isLast) remarks.push("around the change");
   if (isChanged && scripts.repeats.some((event) => figure.leavesOut(event))) remarks.push("without repeats");
   if (scripts.undrawn > 0) remarks.push(`${plural(scripts.undrawn, "other node")} not drawn`);
@@ -83,10 +88,8 @@ export function* whatIfDeck(
   const opensWithFigure = ownFigures.length > 0 && runs.scenario.picture?.diagram === undefined;
   const scripts = yield* scriptsOf(runs, ownFigures, outcome.events);
   // A figure marks a crashed node. If no sentence names a step, a diagram would show nothing of its words.
-  const needsDiagram =
-    !(opensWithFigure && isCrash) ||
-    ownFigures[0]!.right.hidesCrashes === true ||
-    reasonsIn(outcome).length > 0;
+  const marksCrash = opensWithFigure && isCrash && ownFigures[0]!.right.hidesCrashes !== true;
+  const needsDiagram = !marksCrash || reasonsIn(outcome).length > 0;
   const pages = !needsDiagram
     ? []
     : yield* pagesOf(runs, scripts, outcome, opensWithFigure ? reasonsIn(outcome) : outcome.events);
@@ -96,8 +99,9 @@ export function* whatIfDeck(
     outcome,
     changesOf(runs),
   );
-  const diagrams = pages.map((parts, index) => {
+  const diagrams = pages.flatMap((parts, index) => {
     const changed = parts.at(-1)!;
+    if (marksCrash && index === 0 && pages.length > 1 && isBlank(changed)) return [];
     const isWhole = changed.begin === 0 && changed.isLast && scripts.undrawn === 0;
     const hasAnswer = index === 0 && (!opensWithFigure || isWhole);
     return slideOf(

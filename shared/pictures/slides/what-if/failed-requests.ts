@@ -70,10 +70,10 @@ export function failedRequestsIn({ calls, events, span }: RunRecord, first: Reco
     });
 }
 
-/** "client 2's read fails", "write v1 fails", or "cannot propose". */
+/** "client 2's read fails", "write v1 fails", or "“propose” fails". */
 export function failureLabel(event: RecordedEvent): string {
   const action = event.detail!["action"];
-  if (typeof action === "string") return `cannot ${action}`;
+  if (typeof action === "string") return `“${action}” fails`;
   const client = event.detail!["client"] as string;
   const op = detailOf(event, "request-failed").op as RecordedEvent["op"];
   const words = requestLabel({ ...event, op }, false);

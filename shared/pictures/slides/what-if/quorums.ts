@@ -7,7 +7,7 @@ import { isRequest } from "../../../trace/requests.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import { isUpAt } from "./aims.ts";
 import { isCounted, triggerOf } from "./coping.ts";
-import { localsOf, type SettledRun, type Statement, stating, withVerb } from "./facts.ts";
+import { localsOf, type SettledRun, type Statement, stating, statingOfWhole, withVerb } from "./facts.ts";
 
 /** The number of replicas that a request waits for. Null if it does not go by a quorum. */
 export type QuorumSize = (run: SettledRun, request: DataRequest) => number | null;
@@ -59,6 +59,14 @@ function staleCopyText(
   return typeof missed === "string" ? `, with what they held before “${missed}” arrived` : "";
 }
 
+/** For a request that fails for want of a majority, which the final state has again. */
+function outageAt({ record: { nodes }, eventLog, up }: SettledRun, { at }: RecordedEvent): Statement[] {
+  const down = nodes.filter((node) => !isUpAt(eventLog, node, at));
+  return down.length >= nodes.length / 2 && up.length > nodes.length / 2
+    ? statingOfWhole(`At that time, ${withVerb(down, "is", "are")} down, so no majority runs.`)
+    : [];
+}
+
 /** If a request has several rounds, it speaks of that of the message `hit`, or else of the deciding one. */
 export function quorumOf(
   run: SettledRun,
@@ -69,7 +77,8 @@ export function quorumOf(
   const reply = replyTo(run, record);
   const { call, answer } = record;
   const needed = call.request.kind === "data" ? sizeOf(run, call.request) : null;
-  if (reply === undefined || needed === null) return [];
+  if (reply === undefined) return [];
+  if (needed === null) return answer?.ok === false ? outageAt(run, reply) : [];
   const { node, op } = reply;
   const own = run.eventLog.lane(node).filter(({ request, id }) => request === reply.request && id < reply.id);
   const questionOf = (send: RecordedEvent) => (send.node === node ? send : triggerOf(run, send))?.name;

@@ -42,7 +42,7 @@ export interface Scripts extends Both<Script> {
   readonly hits: readonly RecordedEvent[];
   /** See `firstLossAfter`. */
   readonly losses: readonly RecordedEvent[];
-  /** The number of nodes that take part and have no lane. */
+  /** The number of nodes for whose lanes there is no room. */
   readonly undrawn: number;
   /** The events of the changed run that are left out as repeats. */
   readonly repeats: readonly RecordedEvent[];

@@ -37,7 +37,7 @@ function brokenCauses({ slides }: Deck, eventLog: EventLog): string[] {
   }));
   const findings = causesAreDrawn({} as Lesson, changed).map(({ message }) => message);
   // The heading says when there are too many nodes for their lanes.
-  return slides.some((slide) => /without \d+ node/.test(slide.panels()[0]!.heading!)) ? [] : findings;
+  return slides.some((slide) => /nodes? not drawn/.test(slide.panels()[0]!.heading!)) ? [] : findings;
 }
 
 describe.each(demonstrations.filter((file) => /^proof:/m.test(textOf(file))))("%s", (file) => {
@@ -87,7 +87,10 @@ describe.each(demonstrations.filter((file) => /^proof:/m.test(textOf(file))))("%
     expect(upToCrash(crashed)).toEqual(upToCrash(eventLog));
 
     const { runs, deck } = finish(whatIfDeck(sourceOf(textOf(file)), eventLog, [pick([...whatIfs, crash])]));
-    expect(deck.slides.flatMap((_, slide) => wordsOn(deck, slide))).toContain("first difference");
+    const words = deck.slides.flatMap((_, slide) => wordsOn(deck, slide));
+    // A lesson's own figure may show a crash without a diagram.
+    const isInFigure = runs.whatIfs[0] === crash && words.includes("(final state)") && words.includes("down");
+    if (!isInFigure) expect(words).toContain("first difference");
     expect(brokenCauses(deck, runs.right.eventLog)).toEqual([]);
     expect(
       textsOf(
