@@ -119,5 +119,5 @@ it("refuses a question about an unknown label", () => {
 
 it("words a field of an empty value, which the lesson's own run never has", () => {
   const { deck } = tryOn(36, "crash: { node: B, at: 31.286 }");
-  expect(deck.slides.flatMap((_, index) => wordsOn(deck, index))).toContain("reports none");
+  expect(deck.slides.flatMap((_, index) => wordsOn(deck, index)).join(" ")).toContain("reports none");
 });

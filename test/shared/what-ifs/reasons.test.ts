@@ -127,6 +127,7 @@ it.each([
   [17, "delay:PING:A:B:6:100"],
   [28, "delay:VOTE:A:B:2:1500"],
   [7, "delay:READ:B:A:1:6000"],
+  [21, "crash:A:82.54"],
   [32, "crash:B:1226.271"],
   [33, "crash:A:787.216"],
   [50, "delay:ACCEPT:A:B:1:1500"],
