@@ -28,4 +28,24 @@ it(
   },
 );
 
+it("the model of one seat finds the race, and passes the correct service", () => {
+  const { cwd, shell } = studentFolder();
+  const page = guideText("own-workloads.md");
+  const block = (start: string) => codeBlocks(page).find(({ text }) => text.startsWith(start))!.text;
+  const [, bookKey, holderKey] = /add `(key: .+?)` to `book`\. Give `holder` the key `` (.+?) ``/.exec(page)!;
+  const workload = block("import { operation")
+    .replace("async call(", `${bookKey}, async call(`)
+    .replace("call: async (_,", `key: ${holderKey}, call: async ({ key },`)
+    .replace('"seat-1"', "key")
+    .replace(/check: [^]*/, `${block("model:")}});`);
+  shell("lightcone new workload seats");
+  writeFileSync(join(cwd, "seats/mine.ts"), workload);
+  const race = block("name: No seat").replace("for: 1s", "for: 1s, minOperations: 100");
+  for (const [status, scenario] of [race.replace(", settings: { bug: race }", ""), race].entries()) {
+    writeFileSync(join(cwd, "seats/race.yaml"), scenario);
+    const end = shell("lightcone run seats/race.yaml --allow-code");
+    expect(end.status, end.stdout + end.stderr).toBe(status);
+  }
+});
+
 itRunsItsBlocks();
