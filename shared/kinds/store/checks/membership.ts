@@ -16,11 +16,13 @@
  */
 import { plural } from "../../../text/phrases.ts";
 import { isRecord, number } from "../../../trace/detail.ts";
-import { type Detail, labLane, type TraceEvent } from "../../../trace/event.ts";
+import { type Detail, labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { EventLog } from "../../../trace/event-log.ts";
+import { changesFaults, faultIntervals, type Interval } from "../../../trace/fault-intervals.ts";
 import { refOf } from "../../../checks/event-refs.ts";
 import type { Verdict } from "../../../checks/types.ts";
 import { verdictsOf } from "../../../checks/describe.ts";
-import { detailOf, fieldOf, typed } from "../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../trace/typed.ts";
 
 export interface MembershipBounds {
   /** How long after a fault its effects may still appear. */
@@ -40,179 +42,102 @@ export interface MembershipBounds {
 interface Span {
   readonly from: number;
   to: number;
-  readonly event: TraceEvent;
+  readonly event: RecordedEvent;
 }
 
 interface Belief {
   readonly at: number;
   readonly about: string;
   readonly status: string;
-  readonly event: TraceEvent;
+  readonly event: RecordedEvent;
 }
 
-const at = (event: TraceEvent) => `at ${(event.at / 1000).toFixed(3)} s`;
+const at = (event: RecordedEvent) => `at ${(event.at / 1000).toFixed(3)} s`;
 
 const membershipMessages = new Set(["PING", "ACK", "PING_REQ", "NACK", "GOSSIP", "JOIN", "JOIN_REPLY"]);
 
-/**
- * The lab's faults on each node, as time spans. They are wider than the trace's fault intervals: a node is down from
- * the order to stop, a partition counts until its heal, and a rule until its "end-rule".
- */
+/** Duplicated and reordered messages do not disturb a failure detector. A delay does when it is long. */
+function isDisturbing({ clogged, loss, latency }: Detail, slowMs: number): boolean {
+  if (clogged === true || (number(loss) ?? 0) > 0) return true;
+  if (!isRecord(latency)) return false;
+  const longest = number(latency["ms"]) ?? number(latency["maxMs"]) ?? 5 * (number(latency["meanMs"]) ?? 0);
+  return longest > slowMs;
+}
+
+/** Whether a fault can keep a running node from answering a probe in time. */
+function disturbs(fault: Interval, node: string, slowMs: number): boolean {
+  const isOwn = (link: string) => link.split(">").includes(node);
+  if (fault.kind === "partition") return fault.cut.some(isOwn);
+  if (fault.kind === "link")
+    return isOwn(fault.link) && (fault.isBlocked || isDisturbing(fault.settings, slowMs));
+  // A node sends nothing before it is on disk, so a node with a slow or full disk answers late.
+  if (fault.kind === "disk") return fault.node === node && !("fail" in fault.setting);
+  if (fault.kind !== "rule") return false;
+  const { message = "PING", from, to } = fault.rule;
+  return membershipMessages.has(message) && ((from ?? to) === undefined || from === node || to === node);
+}
+
+const overlaps = (span: Pick<Interval, "from" | "to">, from: number, to: number): boolean =>
+  span.from <= to && (span.to ?? Infinity) >= from;
+
+/** The trace's fault intervals, as a failure detector meets them. */
 class Faults {
-  readonly #slowMs: number;
-  readonly #down = new Map<string, Span[]>();
-  readonly #disturbed = new Map<string, Span[]>();
-  readonly #started = new Map<string, number>();
-  /** The faults that are active now ("link A>B", "partition" …), with the nodes that they affect. */
-  readonly #causes = new Map<string, readonly string[]>();
-  readonly #links = new Map<string, Detail>();
-  /** The pairs of nodes that the partition cuts. */
-  readonly #cut = new Set<string>();
+  /** When each node was stopping, paused or without a process. Spans that touch are joined. */
+  readonly downs = new Map<string, Span[]>();
+  /** The time of each node's first start. */
+  readonly started = new Map<string, number>();
+  readonly #intervals: readonly Interval[];
 
-  constructor(events: readonly TraceEvent[], slowMs: number) {
-    this.#slowMs = slowMs;
-    for (const event of events) {
-      if (event.node === labLane) this.#act(event);
-      else if (event.name === "start" && event.type === "local") this.#up(event.node, event);
-      else if (event.name === "stop" && event.type === "local") this.#goesDown(event.node, event);
+  constructor(events: readonly RecordedEvent[]) {
+    const changes = events.filter((event) => event.name === "stop" || changesFaults(event));
+    this.#intervals = faultIntervals(EventLog.of(changes));
+    const outages = this.#intervals.filter((each) => each.kind === "down" || each.kind === "paused");
+    for (const event of inTime(changes)) {
+      if (event.name === "start" && !this.started.has(event.node)) this.started.set(event.node, event.at);
+      const stopping = event.node === labLane && event.name === "stop" ? fieldOf(event, "node") : undefined;
+      const outage = outages.find((each) =>
+        stopping === undefined
+          ? each.event === event.id
+          : each.kind === "down" && each.node === stopping && overlaps(each, event.at, Infinity),
+      );
+      const node = stopping ?? outage?.node;
+      if (node !== undefined) this.#addDown(node, { from: event.at, to: outage?.to ?? Infinity, event });
     }
   }
 
-  #act(event: TraceEvent): void {
-    const { name, detail } = typed(event);
-    const node = fieldOf(event, "node") ?? null;
-    switch (name) {
-      case "kill":
-      case "pause":
-      case "stop":
-      case "exited":
-        if (node !== null) this.#goesDown(node, event);
-        break;
-      case "resume":
-        if (node !== null) this.#up(node, event);
-        break;
-      case "link":
-        if (detail.from !== undefined && detail.to !== undefined && detail.settings !== undefined) {
-          this.#link(detail.from, detail.to, detail.settings, event);
-        }
-        break;
-      case "partition":
-        this.#set("partition", (detail.cut ?? []).flatMap(endsOf), event);
-        for (const pair of detail.cut ?? []) this.#cut.add(pair);
-        break;
-      case "heal":
-        this.#heal(event);
-        break;
-      case "rule":
-        if (membershipMessages.has(detail.message ?? "PING")) {
-          const ends = [detail.from, detail.to].filter((end) => end !== undefined);
-          const rule = detail.name ?? String(event.seq);
-          this.#set(`rule ${rule}`, ends.length > 0 ? ends : [...this.#started.keys()], event);
-        }
-        break;
-      case "end-rule":
-        this.#set(`rule ${detail.name}`, [], event);
-        break;
-      case "disk":
-        if (node !== null) this.#disk(node, event);
-        break;
-      default:
-    }
+  #addDown(node: string, span: Span): void {
+    const spans = this.downs.get(node) ?? [];
+    const last = spans.at(-1);
+    if (last !== undefined && last.to >= span.from) last.to = Math.max(last.to, span.to);
+    else this.downs.set(node, [...spans, span]);
   }
 
-  #link(from: string, to: string, settings: Detail, event: TraceEvent): void {
-    this.#links.set(`${from}>${to}`, settings);
-    this.#set(`link ${from}>${to}`, this.#isDisturbing(settings) ? [from, to] : [], event);
-  }
-
-  /** Duplicated and reordered messages do not disturb a failure detector. A delay does when it is long. */
-  #isDisturbing({ blocked, clogged, loss, latency }: Detail): boolean {
-    if (blocked === true || clogged === true || (number(loss) ?? 0) > 0) return true;
-    if (!isRecord(latency)) return false;
-    const longest = number(latency["ms"]) ?? number(latency["maxMs"]) ?? 5 * (number(latency["meanMs"]) ?? 0);
-    return longest > this.#slowMs;
-  }
-
-  /**
-   * Ends the partition. The links that it cut are not blocked any more. Other changes of links have events of their
-   * own.
-   */
-  #heal(event: TraceEvent): void {
-    this.#set("partition", [], event);
-    for (const pair of this.#cut) {
-      const [from = "", to = ""] = endsOf(pair);
-      this.#link(from, to, { ...this.#links.get(pair), blocked: false }, event);
-    }
-    this.#cut.clear();
-  }
-
-  /** A node sends nothing before it is on disk, so a node with a slow or full disk answers late. */
-  #disk(node: string, event: TraceEvent): void {
-    const { slow, full } = detailOf(event, "disk");
-    if (slow !== undefined) this.#set(`slow ${node}`, slow > 0 ? [node] : [], event);
-    if (full !== undefined) this.#set(`full ${node}`, full ? [node] : [], event);
-  }
-
-  /** Sets the nodes that a fault affects from now on. An empty list ends the fault. */
-  #set(cause: string, nodes: readonly string[], event: TraceEvent): void {
-    const before = this.#causes.get(cause) ?? [];
-    if (nodes.length > 0) this.#causes.set(cause, nodes);
-    else this.#causes.delete(cause);
-    const touched = new Set([...this.#causes.values()].flat());
-    for (const node of new Set([...before, ...nodes])) {
-      const spans = this.#disturbed.get(node) ?? [];
-      this.#disturbed.set(node, spans);
-      const open = spans.at(-1)?.to === Infinity ? spans.at(-1) : undefined;
-      if (!touched.has(node)) {
-        if (open) open.to = event.at;
-      } else if (!open) spans.push({ from: event.at, to: Infinity, event });
-    }
-  }
-
-  #goesDown(node: string, event: TraceEvent): void {
-    const spans = this.#down.get(node) ?? [];
-    this.#down.set(node, spans);
-    if (spans.at(-1)?.to !== Infinity) spans.push({ from: event.at, to: Infinity, event });
-  }
-
-  #up(node: string, event: TraceEvent): void {
-    const open = this.#down.get(node)?.at(-1);
-    if (open?.to === Infinity) open.to = event.at;
-    if (!this.#started.has(node)) this.#started.set(node, event.at);
+  #isDown(node: string, from: number, to: number): boolean {
+    return (this.downs.get(node) ?? []).some((span) => overlaps(span, from, to));
   }
 
   /** True when no fault affected the node from `from` to `to`, and it had started before `to`. */
-  isWell(node: string, from: number, to: number): boolean {
-    const touches = (span: Span) => span.from <= to && span.to >= from;
-    const isTouched = [...(this.#down.get(node) ?? []), ...(this.#disturbed.get(node) ?? [])].some(touches);
-    return !isTouched && (this.#started.get(node) ?? Infinity) <= to;
+  isWell(node: string, from: number, to: number, slowMs: number): boolean {
+    const isDisturbed = this.#intervals.some(
+      (each) => overlaps(each, from, to) && disturbs(each, node, slowMs),
+    );
+    return !isDisturbed && !this.#isDown(node, from, to) && (this.started.get(node) ?? Infinity) <= to;
   }
 
   /** True when the process ran without a pause from `from` to `to`. */
   isUp(node: string, from: number, to: number): boolean {
-    const isDown = (this.#down.get(node) ?? []).some((span) => span.from <= to && span.to >= from);
-    return !isDown && (this.#started.get(node) ?? Infinity) <= from;
-  }
-
-  get downs(): ReadonlyMap<string, readonly Span[]> {
-    return this.#down;
-  }
-
-  get nodes(): Iterable<string> {
-    return this.#started.keys();
+    return !this.#isDown(node, from, to) && (this.started.get(node) ?? Infinity) <= from;
   }
 }
 
-const endsOf = (pair: string) => pair.split(">");
-
-const rank = ({ node }: TraceEvent) => (node === labLane ? 0 : 1);
+const rank = ({ node }: RecordedEvent) => (node === labLane ? 0 : 1);
 
 /** Sorts by time. At equal times the lab's actions come first, because they cause the rest. */
-function inTime(events: readonly TraceEvent[]): TraceEvent[] {
+function inTime(events: readonly RecordedEvent[]): RecordedEvent[] {
   return [...events].sort((a, b) => a.at - b.at || rank(a) - rank(b));
 }
 
-function beliefsOf(events: readonly TraceEvent[]): Map<string, Belief[]> {
+function beliefsOf(events: readonly RecordedEvent[]): Map<string, Belief[]> {
   const beliefs = new Map<string, Belief[]>();
   for (const event of events) {
     if (event.node === labLane || event.name !== "member" || event.type !== "local") continue;
@@ -227,15 +152,15 @@ function beliefsOf(events: readonly TraceEvent[]): Map<string, Belief[]> {
 
 /** Accuracy: no node calls a member dead that runs and can be reached. `operations` counts the "dead" verdicts. */
 export function checkAccuracy(
-  events: readonly TraceEvent[],
+  events: readonly RecordedEvent[],
   { settleMs, slowMs }: MembershipBounds,
 ): Verdict {
   const ordered = inTime(events);
-  const faults = new Faults(ordered, slowMs);
+  const faults = new Faults(events);
   const convictions = [...beliefsOf(ordered).values()].flat().filter(({ status }) => status === "dead");
   const verdicts = verdictsOf("membership accuracy", convictions.length);
   for (const { about, at: time, event } of convictions.sort((a, b) => a.at - b.at)) {
-    if (!faults.isWell(about, time - settleMs, time)) continue;
+    if (!faults.isWell(about, time - settleMs, time, slowMs)) continue;
     return verdicts.invalid(
       `${event.node} convicted ${about}, which ran and could be reached.`,
       [],
@@ -253,12 +178,9 @@ export function checkAccuracy(
  * Completeness: every node notices a member that is down for `noticeMs`. `operations` counts how often a member was
  * down that long.
  */
-export function checkCompleteness(
-  events: readonly TraceEvent[],
-  { noticeMs, slowMs }: MembershipBounds,
-): Verdict {
+export function checkCompleteness(events: readonly RecordedEvent[], { noticeMs }: MembershipBounds): Verdict {
   const ordered = inTime(events);
-  const faults = new Faults(ordered, slowMs);
+  const faults = new Faults(events);
   const beliefs = beliefsOf(ordered);
   const end = ordered.at(-1)?.at ?? 0;
   let judged = 0;
@@ -267,7 +189,7 @@ export function checkCompleteness(
       const until = from + noticeMs;
       if (to < until || end < until) continue;
       judged += 1;
-      for (const observer of faults.nodes) {
+      for (const observer of faults.started.keys()) {
         if (observer === node || !faults.isUp(observer, from, until)) continue;
         const belief = beliefs
           .get(observer)

@@ -2,23 +2,23 @@
 import { describe, expect, it } from "vitest";
 import { checkAccuracy, checkCompleteness } from "../../../../../shared/kinds/store/checks/membership.ts";
 import { asNodeId } from "../../../../../shared/ids.ts";
-import { type Detail, labLane, type TraceEvent } from "../../../../../shared/trace/event.ts";
+import { type Detail, labLane, type RecordedEvent } from "../../../../../shared/trace/event.ts";
 
 const bounds = { settleMs: 1_000, noticeMs: 3_000, slowMs: 50 };
 
 /** `500 A member B dead`, `500 lab kill B`, `500 lab cut A>B`, `500 lab heal`, `500 A start`; times in ms. */
-function trace(text: string): TraceEvent[] {
+function trace(text: string): RecordedEvent[] {
   const lines = text.trim().split("\n");
   return lines.map((line, index) => {
     const [time = "", lane = "", name = "", about = "", status = ""] = line.trim().split(/\s+/);
     const at = Number(time);
-    const base = { life: 1, seq: index + 1, at, type: "local", clock: null } as const;
+    const base = { id: index + 1, life: 1, seq: index + 1, at, type: "local", clock: null } as const;
     if (lane !== "lab") {
       const detail: Detail =
         name === "member" ? { about, status, previous: null, incarnation: 1, address: "" } : {};
       return { ...base, node: asNodeId(lane), op: "membership", name, detail };
     }
-    const act = (name: string, detail: Detail): TraceEvent => ({
+    const act = (name: string, detail: Detail): RecordedEvent => ({
       ...base,
       node: labLane,
       op: "lab",
@@ -26,7 +26,7 @@ function trace(text: string): TraceEvent[] {
       detail,
     });
     if (name === "cut") return act("partition", { id: 1, kind: "custom", groups: [], cut: about.split(",") });
-    if (name === "heal") return act("heal", { id: about === "all" ? null : 1 });
+    if (name === "heal") return act("heal", about === "all" ? { id: null, rules: true } : { id: 1 });
     if (name === "link") {
       const [from = "", to = ""] = about.split(">");
       return act("link", { from, to, settings: settings[status] ?? { blocked: true } });
@@ -51,6 +51,7 @@ const settings: Record<string, Detail> = {
 };
 
 const begin = `
+  0 lab step
   0 A start
   0 B start
   0 C start
@@ -70,6 +71,7 @@ describe("accuracy", () => {
     ["somebody who left", "\n 5000 A member B left"],
     ["a killed member", "\n 5000 lab kill B\n 6000 A member B dead\n 6100 C member B dead"],
     ["one that died by itself", "\n 5000 lab exited B\n 6000 A member B dead"],
+    ["one that is stopping", "\n 5000 lab stop B\n 6000 A member B dead\n 7000 B stop"],
     ["a paused one", "\n 5000 lab pause B\n 9000 A member B dead"],
     ["one just resumed", "\n 5000 lab pause B\n 6000 lab resume B\n 6900 A member B dead"],
     ["one cut off", "\n 5000 lab cut A>B,C>B\n 9000 A member B dead"],
@@ -105,6 +107,7 @@ describe("accuracy", () => {
     ],
     ["while a rule touches other messages", "\n 2000 lab rule B REPLICATE\n 5000 A member B dead"],
     ["long after a rule has ended", "\n 2000 lab rule B PING\n 3000 lab end-rule\n 5000 A member B dead"],
+    ["long after a rule was healed", "\n 2000 lab rule B PING\n 3000 lab heal all\n 5000 A member B dead"],
     ["long after a disk was slow", "\n 2000 lab disk B 30\n 3000 lab disk B 0\n 5000 A member B dead"],
     [
       "long after a link was put to rest",
@@ -150,6 +153,12 @@ describe("completeness", () => {
       "one noticed too late",
       "\n 5000 lab kill B\n 6000 A member B dead\n 8001 C member B dead\n 20000 A probe",
       "C",
+      "alive",
+    ],
+    [
+      "a short pause ends with a short crash",
+      "\n 5000 lab pause B\n 7000 lab kill B\n 9000 B start",
+      "A",
       "alive",
     ],
     ["a pause goes unnoticed", "\n 5000 lab pause B\n 6000 A member B dead\n 20000 A probe", "C", "alive"],
