@@ -37,7 +37,7 @@ it.each([
   [22, "crash:B:344.423", "killed"],
   [10, "crash:A:46.979", "“ack” to A: lost"],
   [10, "crash:A:48.793", "ack"],
-  [31, "crash:A:790.216", "The change: A crashes."],
+  [31, "crash:A:790.216", "first difference"],
   [37, "crash:B:681.572", "accepted milk"],
   [40, "crash:N2:1130.001", "N1 and N3 both lead, for a moment."],
 ])("lesson %i with %s does not draw “%s”", (lesson, change, words) => {
