@@ -47,7 +47,11 @@ it.skipIf(isServerMissing("postgres") || isServerMissing("redis-sentinel"))(
         readings.push({ ...reading, scenario });
     const missed = readings.filter(({ showsBug }) => !showsBug).map(({ scenario }) => scenario);
     const sizes = readings.map(({ rows }) => rows.length).sort((a, b) => a - b);
+    const median = sizes[Math.floor(sizes.length / 2)];
+    process.stdout.write(
+      `${readings.length - missed.length} of ${readings.length} proofs show their bug, in a median of ${median} open rows.\n`,
+    );
     expect(missed.length / readings.length, missed.join(", ")).toBeLessThanOrEqual(0.05);
-    expect(sizes[Math.floor(sizes.length / 2)]).toBeLessThanOrEqual(40);
+    expect(median).toBeLessThanOrEqual(40);
   },
 );

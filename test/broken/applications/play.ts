@@ -28,7 +28,8 @@ export interface Reading {
 
 /** The notes have whole milliseconds, and the lab has its own clock. */
 const toleranceMs = 2;
-const seedsMax = 12;
+/** On a busy machine, some storms meet their bug in only one run of four. */
+const seedsMax = 30;
 
 /** Returns a new folder with all applications. The booking service is that of the tutorial, with notes added. */
 export function copyApplications(): string {
