@@ -32,7 +32,7 @@ export function listHistory(
 ): StepList {
   const focus = focusOn(example, history);
   const rows = rowsOf(focus, faults);
-  const cited = new Set([...focus.cited, focus.lastRight]);
+  const cited = new Set([...focus.cited, focus.lastRight, focus.priorWrite]);
   // While the list is folded, the number of a row stands for its event and its time.
   const rowsWhere = (test: (operation: Operation) => boolean) =>
     new Set(rows.flatMap(({ operation }, index) => (operation && test(operation) ? index : [])));

@@ -16,9 +16,11 @@ export interface Focus {
   readonly wrong: ReadonlyMap<number, string | null>;
   /** Absent where no answer is known to be right. */
   readonly lastRight: Operation | undefined;
+  /** The last acknowledged write before the span, if the span has none that is beyond suspicion. */
+  readonly priorWrite?: Operation | undefined;
   /** The operation at whose call the span begins. */
   readonly first: Operation | undefined;
-  /** The cited operations, all on the topic in the span, and earlier writes of unknown outcome. In the order of calls. */
+  /** The cited operations, all on the topic in the span, the prior write, and earlier ones of unknown outcome. In the order of calls. */
   readonly operations: History;
 }
 
@@ -118,6 +120,12 @@ function findFirst(related: History, cited: History, lastRight: Operation | unde
   return related.find((each) => each === start || isUnderWay(each))!;
 }
 
+/** Two reads can contradict each other under a user's model, and then the checker cites no write of the lost value. */
+function findPriorWrite(innocent: History, first: Operation): Operation | undefined {
+  const last = innocent.findLast((each) => each.outcome === "ok" && isWrite(each));
+  return last !== undefined && last.invoked < first.invoked ? last : undefined;
+}
+
 /** Needs no events, so it serves a history file too. A checker may renumber operations, so they are found by their calls. */
 export function focusOn(example: CounterExample, history: History): Focus {
   const { operations: proof, failures = [], order, anomaly, blame } = example;
@@ -164,10 +172,10 @@ export function focusOn(example: CounterExample, history: History): Focus {
   const needed = cited.filter(
     ({ id, invoked }) => !isSearched || wrong.has(id) || invoked >= (lastWrite ?? first).invoked,
   );
-  const operations = related.filter(
-    (each) => each.invoked >= first.invoked || needed.includes(each) || unknown.includes(each),
-  );
-  return { topic, cited: needed, wrong, lastRight, first, operations };
+  const priorWrite = guilty.access === undefined ? undefined : findPriorWrite(innocent, first);
+  const kept = new Set([...needed, ...unknown, priorWrite]);
+  const operations = related.filter((each) => each.invoked >= first.invoked || kept.has(each));
+  return { topic, cited: needed, wrong, lastRight, priorWrite, first, operations };
 }
 
 export function describeFocus({ topic, lastRight }: Focus, hasContext = false): string {

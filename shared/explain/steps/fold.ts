@@ -4,7 +4,7 @@
  * Steps that do not touch the topic are always folded. If too many others remain, those nearest to a landmark stay open.
  * Landmarks are the checker's operations and, at some distance, faults and losses. A repeat counts as far away, and the
  * first step of each sort as near, as does what a node did while it served one of the checker's operations. The steps of
- * a group stay together.
+ * a group stay together. On the way to a write, only other writes count.
  */
 import { type EventLog, naturalOrder, timeOrder } from "../../trace/event-log.ts";
 import type { Candidate } from "./source.ts";
@@ -24,7 +24,16 @@ const groupMax = 12;
 const foldedMax = { steps: 300, letters: 100_000 };
 
 /** Distances, in rows. */
-const distances = { notable: 0.1, fault: 2, loss: 2, firstOfSort: 3, minor: 3, settled: 100, repeat: 1_000 };
+const distances = {
+  notable: 0.1,
+  write: 0.2,
+  fault: 2,
+  loss: 2,
+  firstOfSort: 3,
+  minor: 3,
+  settled: 100,
+  repeat: 1_000,
+};
 
 /** The distance of a step that is `serving` counts by this factor. */
 const servingFactor = 1 / 4;
@@ -80,13 +89,17 @@ function measure(
   const found = new Map<Candidate, number>();
   for (const direction of [steps, steps.toReversed()]) {
     let distance = steps.length;
+    let writes = Infinity;
     for (const step of direction) {
       const penalty = isLandmark(step) ? 0 : penaltyOf(step);
       distance = isLandmark(step) ? 0 : distance + (repeats.has(step) ? 0.1 : 1);
       if (step.kind === "fault") distance = Math.min(distance, distances.fault);
       if (step.arrow?.lost === "answer" && !repeats.has(step)) distance = Math.min(distance, distances.loss);
       const own = distance * (serving?.has(step) ? servingFactor : 1) + penalty;
-      found.set(step, Math.min(found.get(step) ?? Infinity, own));
+      if (isLandmark(step)) writes = 0;
+      else if (step.isWrite) writes += 1;
+      const asWrite = step.isWrite ? writes * distances.write + penalty : Infinity;
+      found.set(step, Math.min(found.get(step) ?? Infinity, own, asWrite));
     }
   }
   for (const step of settled) if (found.has(step)) found.set(step, found.get(step)! + distances.settled);
@@ -177,6 +190,7 @@ export function foldSteps(
       group: _group,
       likeness: _likeness,
       isNotable: _isNotable,
+      isWrite: _isWrite,
       ...step
     } = candidate;
     const at = Math.round((moments.get(candidate)!.at - eventLog.first) * 1_000) / 1_000;

@@ -49,15 +49,16 @@ function outerWrites(operations: readonly TracedOperation[], { lastRight }: Focu
   return [...next.slice(0, outerWritesMax), ...writes.slice(-outerWritesMax)];
 }
 
-/** Tells whether a step lies before the last right answer, and serves no write that was still under way then. */
+/** Tells whether a step lies before the last right answer, and serves neither the prior write nor one still under way then. */
 function settledTest(
   operations: readonly TracedOperation[],
-  { lastRight }: Focus,
+  { lastRight, priorWrite }: Focus,
 ): (step: Candidate, at: number) => boolean {
   const answer = operations.find(({ operation }) => operation === lastRight);
   if (answer === undefined) return () => false;
   const pending = operations.filter(
-    ({ operation }) => isWrite(operation) && operation.returned > answer.operation.returned,
+    ({ operation }) =>
+      operation === priorWrite || (isWrite(operation) && operation.returned > answer.operation.returned),
   );
   return ({ kind, lane }, at) => kind !== "fault" && at < answer.request.at && !isServing(pending, lane, at);
 }
@@ -83,10 +84,10 @@ function withContext(
 
 /** The list is empty when the recording has none of the cited operations. */
 export function listSteps(eventLog: EventLog, focus: Focus, source: StepSource | undefined): StepList {
-  const { topic, first, lastRight } = focus;
+  const { topic, first, lastRight, priorWrite } = focus;
   const operations = traceOperations(eventLog, focus.operations);
   const cited = operations.filter(
-    ({ operation }) => operation === lastRight || focus.cited.includes(operation),
+    ({ operation }) => operation === lastRight || operation === priorWrite || focus.cited.includes(operation),
   );
   if (cited.length === 0)
     return { rule: "The recording has none of the steps.", unit: "ms", lanes: [], steps: [] };

@@ -42,6 +42,8 @@ export interface Candidate extends Omit<Step, "at" | "fold"> {
   readonly likeness?: string;
   /** It is among the last to be folded, as a new leader is. */
   readonly isNotable?: boolean;
+  /** It writes a key or element of the topic, so it is folded later than the reads and the waiting around it. */
+  readonly isWrite?: boolean;
 }
 
 /**

@@ -7,6 +7,7 @@ import {
   arrowOf,
   type Candidate,
   isEverything,
+  isServing,
   type Scope,
   type StepSource,
   type Topic,
@@ -31,6 +32,8 @@ const notableDelayMs = 200;
 /** A statement that gets such an answer again and again is waiting for something, such as a lock. */
 const emptyAnswer = /^(?:0|0 rows|nil|nothing)$/u;
 const readsOnly = /^(?:SELECT|GET) /iu;
+const writesInSql = /\b(?:INSERT|UPDATE|DELETE|MERGE|CALL) /iu;
+const warning = /^WARNING: /u;
 /** These replace the data of all keys, or change the node that has it. */
 const concernsAllKeys = /^(?:FLUSHALL|FLUSHDB|TRUNCATE|REPLICAOF|SLAVEOF|RDB|MSG_SNAP)\b/iu;
 
@@ -87,8 +90,11 @@ function groupWithRetries(eventLog: EventLog, statements: readonly Statement[]):
   return groups;
 }
 
-/** A statement touches the topic if it or its answer names it. The retry of a write is folded last. */
-function statementSteps(eventLog: EventLog, { topic, from, to }: Scope): Candidate[] {
+/**
+ * A statement touches the topic if it or its answer names it. So does one that gets a warning while its node serves a
+ * write of the topic, because no client hears of a warning. These and the retry of a write are folded last.
+ */
+function statementSteps(eventLog: EventLog, { topic, from, to, operations }: Scope): Candidate[] {
   const all = readStatements(eventLog);
   const isInScope = ({ send, answers }: Statement) =>
     send.at <= to && (answers.at(-1)?.send ?? send).at >= from;
@@ -96,17 +102,28 @@ function statementSteps(eventLog: EventLog, { topic, from, to }: Scope): Candida
   const names = topicMatcher(topic);
   const namesInWords = wordMatcher(topic);
   const groups = groupWithRetries(eventLog, all);
-  return all
-    .filter(({ unit }) => units.has(unit))
-    .map((statement) => {
-      const { send, text, answers, unit } = statement;
-      const isNamed = names(text) || answers.some((answer) => namesInWords(answer.text));
-      const touches = concernsAllKeys.test(text) || (isNamed && !isPreparation(send));
-      const group = groups.get(unit)!;
-      const isRetry = group !== unit;
-      const isNotable = isRetry && !readsOnly.test(text) && (touches || !statement.isInTransaction);
-      return { ...describeStatement(eventLog, statement), group, touches, isNotable };
-    });
+  const isOnTopic = ({ send, text, answers }: Statement) =>
+    concernsAllKeys.test(text) ||
+    (!isPreparation(send) && (names(text) || answers.some((answer) => namesInWords(answer.text))));
+  const statements = all.filter(({ unit }) => units.has(unit));
+  const groupsOnTopic = new Set(statements.filter(isOnTopic).map(({ unit }) => groups.get(unit)));
+  const writes = operations.filter(({ operation }) => isWrite(operation));
+  return statements.map((statement) => {
+    const { send, text, answers, unit, isInTransaction } = statement;
+    const touches = isOnTopic(statement);
+    const isWarned =
+      answers.some((answer) => warning.test(answer.text)) && isServing(writes, send.node, send.at);
+    // A retry is a guess, so a warning must not bring the transaction of another key with it.
+    const group = isWarned && !groupsOnTopic.has(groups.get(unit)) ? unit : groups.get(unit)!;
+    const isRetry = group !== unit && !readsOnly.test(text) && (touches || !isInTransaction);
+    return {
+      ...describeStatement(eventLog, statement),
+      group,
+      touches: touches || isWarned,
+      isNotable: isRetry || isWarned,
+      isWrite: touches && writesInSql.test(text),
+    };
+  });
 }
 
 function describeStatement(eventLog: EventLog, statement: Statement): Omit<Candidate, "touches"> {
@@ -183,9 +200,7 @@ function findWrites(
   statements: readonly Candidate[],
 ): { node: string; at: number }[] {
   const ofClients = operations.filter(({ operation }) => isWrite(operation));
-  const inSql = statements.filter(
-    ({ touches, text }) => touches && /\b(?:INSERT|UPDATE|DELETE|MERGE|CALL) /iu.test(text),
-  );
+  const inSql = statements.filter((step) => step.isWrite);
   return [
     ...ofClients.map(({ node, request }) => ({ node, at: request.at })),
     ...inSql.flatMap(({ events }) => eventLog.receives(eventLog.event(events[0]!)!.message!)),

@@ -1,4 +1,4 @@
-/** The topic of a proof whose operations have no keys. */
+/** The topic of a proof, and the operations that it takes. */
 import { expect, it } from "vitest";
 import { checkAnswers } from "../../../../shared/checks/check-answers.ts";
 import { focusOn } from "../../../../shared/explain/steps/focus.ts";
@@ -12,4 +12,16 @@ it.each([
   const history = historyOf(text);
   const { counterExample } = checkAnswers(model, history, noLimits);
   expect(focusOn(counterExample!, history).topic).toEqual({ keys: [], elements });
+});
+
+it.each([
+  ["takes the last earlier write if the span has none", "", [2]],
+  ["takes no earlier write if the span has one", "A write 3; A ok; ", [3]],
+])("under a user's model, a proof of two reads %s", (_, between, inputs) => {
+  const history = historyOf(
+    `A write 1; A ok; A write 2; A ok; B read; B ok 2; B read; B ok 2; ${between}B read; B ok 0`,
+  ).map((each) => ({ ...each, access: each.f === "read" ? ("read" as const) : ("write" as const) }));
+  const reads = history.filter(({ f }) => f === "read").slice(-2);
+  const { operations } = focusOn({ operations: reads, why: [], events: [], leftOut: 3 }, history);
+  expect(operations.filter(({ f }) => f === "write").map(({ input }) => input)).toEqual(inputs);
 });

@@ -1,8 +1,9 @@
 import { expect, it } from "vitest";
-import { touching } from "../../../../../shared/explain/steps/fold.ts";
-import type { Candidate } from "../../../../../shared/explain/steps/source.ts";
+import { foldSteps, touching } from "../../../../../shared/explain/steps/fold.ts";
+import type { Candidate, TracedOperation } from "../../../../../shared/explain/steps/source.ts";
 import { systemSteps } from "../../../../../shared/kinds/system/trace/steps.ts";
 import type { Detail, RecordedEvent } from "../../../../../shared/trace/event.ts";
+import { historyOf } from "../../../checks/linearizability/histories.ts";
 import { SystemRun } from "../../../pictures/story/system-run.ts";
 
 /** A is an application, B its database, and C a standby. */
@@ -21,11 +22,11 @@ class DatabaseRun extends SystemRun {
     });
   }
 
-  stepsSince({ at: from }: RecordedEvent, key = "acct-4"): Candidate[] {
+  stepsSince({ at: from }: RecordedEvent, key = "acct-4", operations: TracedOperation[] = []): Candidate[] {
     const { eventLog } = this;
     const events = eventLog.all.filter(({ at }) => at >= from);
     const topic = { keys: [key], elements: [] };
-    return touching(systemSteps(eventLog, { topic, from, to: eventLog.last, events, operations: [] }));
+    return touching(systemSteps(eventLog, { topic, from, to: eventLog.last, events, operations }));
   }
 }
 
@@ -67,6 +68,30 @@ it("keeps a transaction without an answer together with its retry", () => {
   }
   const groups = Map.groupBy(run.stepsSince(run.events[0]!), ({ group }) => group);
   expect([...groups.values()].slice(0, 2).map(({ length }) => length)).toEqual([4, 2]);
+});
+
+it("has a warning from the time of a write, without the other key's transaction that it may repeat", () => {
+  const run = new DatabaseRun();
+  const request = run.ask(1, "BEGIN; UPDATE 'acct-4'");
+  run.ask(2, "BEGIN; UPDATE 'acct-5'");
+  run.ask(2, "COMMIT", "COMMIT", "message");
+  const reply = run.ask(3, "COMMIT", "WARNING: during");
+  run.ask(3, "COMMIT", "WARNING: after");
+  const write = { operation: historyOf("A write 1; A ok")[0]!, request, reply, node: "A" };
+  expect(run.stepsSince(request, "acct-4", [write]).filter(({ kind }) => kind === "statement")).toMatchObject(
+    [{ text: "BEGIN; UPDATE 'acct-4'" }, { answer: "WARNING: during", isNotable: true }],
+  );
+});
+
+it("keeps the writes open, however many other statements lie around them", () => {
+  const run = new DatabaseRun();
+  const first = run.ask(1, "SELECT 'acct-4'");
+  for (let count = 1; count < 200; count++)
+    run.ask(1, `${count % 50 === 0 ? "UPDATE" : "SELECT"} 'acct-4', ${count}`);
+  const { steps } = foldSteps(run.eventLog, "", run.stepsSince(first), { landmarks: new Set([first.id]) });
+  const open = steps.filter(({ fold }) => fold === undefined);
+  expect(open.filter(({ text }) => text.startsWith("UPDATE"))).toHaveLength(3);
+  expect(open).toHaveLength(40);
 });
 
 it("has both leaders of a split brain that began earlier", () => {
