@@ -76,7 +76,7 @@ picture:
     lanes: [A, Coordinator, B]
     hide: [{ name: label, text: idle }, { name: label, text: collecting }, { name: ASK }]
     colours: { prepared: orange, commit: green, abort: red }
-    words: { VOTE: "{yes}", DECISION: "{outcome}", timer: timeout, start: restarts }
+    words: { VOTE: "{yes}", DECISION: "{outcome}", timer: timeout, start: restarts, output: "" }
     say:
       begin: ""
       decision: decides {text}

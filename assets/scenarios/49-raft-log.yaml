@@ -85,7 +85,7 @@ picture:
     hide: [{ node: lab, name: link }, { name: HEARTBEAT_ACK }]
     also: [{ name: APPEND_ACK }]
     roles: false
-    words: { APPEND: entry, APPEND_ACK: stored, HEARTBEAT: "commit {commit}" }
+    words: { APPEND: entry, APPEND_ACK: stored, HEARTBEAT: "commit {commit}", HEARTBEAT_ACK: alive }
     say:
       request: write
       reply: done

@@ -21,8 +21,8 @@ it.each([
   [29, "delay:VOTE_REPLY:S2:S5:1:100", /^With or without S2's answer/],
   [34, "delay:READ_REPLY:A:B:1:1500", /what they held before “v1” arrived/],
   [12, "crash:A:1645.748", /what they held before “v1” arrived/],
-  [36, "crash:B:82.543", /“eggs” of ballot 3 beats “milk” of ballot 1/],
-  [29, "delay:VOTE:S5:S4:1:100", /Without S4's vote, S5 never adds a no-op of term 2/],
+  [36, "crash:B:82.543", /B's “eggs” of ballot 3, not A's “milk” of ballot 1/],
+  [29, "delay:VOTE:S5:S4:1:100", /Without S4's vote, S5 never leads term 2 or adds its no-op/],
   [33, "crash:B:787.216", /before it is asked to “begin a cluster snapshot”/],
   [5, "delay:BROADCAST:A:B:1:6000", /^B holds back A's next message/],
   [25, "crash:C:792.736", /At that time, A and C are down/],
@@ -57,7 +57,9 @@ it.each([
 
 it("tells of an earlier moment over its diagram, and not over the final state", () => {
   const [final, diagram] = tried(25, "delay:PROPOSE:B:C:4:1500").deck.slides;
-  expect(final!.text).toBeNull();
+  expect(final!.text).toMatch(
+    /^B sends A a new snapshot up to index \d+\. Each node shortens its log at its own pace\.$/,
+  );
   expect(`${diagram!.caption} ${diagram!.text}`).toMatch(/forwards the write again.*only once/);
 });
 

@@ -7,6 +7,7 @@ import { triggerOf } from "../../../pictures/slides/what-if/coping.ts";
 import {
   byPredicate,
   type Fact,
+  firstOf,
   localsOf,
   type SettledRun,
   type Statement,
@@ -14,6 +15,7 @@ import {
   withoutRepeats,
   withVerb,
 } from "../../../pictures/slides/what-if/facts.ts";
+import { broadcastOf } from "../../../pictures/slides/what-if/rounds.ts";
 import { formatDuration } from "../../../scenario/phrases.ts";
 import { listed } from "../../../text/listed.ts";
 import { isRecord, texts } from "../../../trace/detail.ts";
@@ -139,13 +141,19 @@ function proposalIn(run: SettledRun, chosen: number): Statement[] {
 function preferenceIn(run: SettledRun): Statement[] {
   for (const proposal of run.eventLog.all.filter(({ type, name }) => type === "send" && name === "ACCEPT")) {
     const [best, other] = answersBefore(run, proposal, "PROMISE", ballotOf(proposal))
-      .map(({ detail }) => detail?.["accepted"])
-      .filter(isRecord)
-      .map(({ ballot, value }) => ({ ballot: ballot as number, value: value as string }))
+      .flatMap((promise) => {
+        const vote = promise.detail?.["accepted"];
+        return isRecord(vote)
+          ? { promise, ballot: vote["ballot"] as number, value: vote["value"] as string }
+          : [];
+      })
       .sort((a, b) => b.ballot - a.ballot);
     if (best !== undefined && other !== undefined && best.value !== other.value)
       return stating(
-        `When ${proposal.node} proposes again, “${best.value}” of ballot ${best.ballot} beats “${other.value}” of ballot ${other.ballot}.`,
+        `Later ${proposal.node} must propose ${best.promise.peer}'s “${best.value}” of ballot ${best.ballot}, not ${other.promise.peer}'s “${other.value}” of ballot ${other.ballot}.`,
+        broadcastOf(run.eventLog, proposal).find(
+          ({ node, peer }) => node !== peer && peer === best.promise.peer,
+        ),
       );
   }
   return [];
@@ -180,7 +188,7 @@ function choiceIn(run: SettledRun): Fact | null {
       reasons: () =>
         ballot === 1
           ? [...undisturbed, ...proposalIn(run, ballot)]
-          : [...proposalIn(run, ballot), ...preferenceIn(run), ...undisturbed],
+          : [...firstOf(proposalIn(run, ballot), undisturbed), ...preferenceIn(run)],
     };
   }
   return null;

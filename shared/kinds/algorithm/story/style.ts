@@ -9,6 +9,7 @@ import { plainStyle, type StoryStyle } from "../../../pictures/story/style.ts";
 import type { MessageWords } from "../../../pictures/story/types.ts";
 import { bandsAt, stopsLink } from "../../../trace/bands.ts";
 import { listOf } from "../../../trace/event-list.ts";
+import { isRecord } from "../../../trace/detail.ts";
 import type { Json, RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
@@ -35,7 +36,9 @@ function lessonWords(send: RecordedEvent): LessonWords {
   const type = typeLabel(send);
   const fields = Object.values(send.detail ?? {}).map(fieldText);
   const body = fields.length > 1 ? `(${fields.join(", ")})` : fields.join("");
-  return { label: `${type} ${shortened(body, bodyLettersMax)}`.trim(), shortLabel: type, isDrawn: true };
+  const label = `${type} ${shortened(body, bodyLettersMax)}`.trim();
+  // A message that reports a record, such as an accepted proposal, must not look like one that reports none.
+  return { label, shortLabel: Object.values(send.detail ?? {}).some(isRecord) ? label : type, isDrawn: true };
 }
 
 /** Whether the link was cut when the message was sent. Unless the message is lost, it waits there until the heal. */

@@ -50,8 +50,10 @@ const leads = (eventLog: EventLog, { node, at }: RecordedEvent): boolean =>
 
 /** A node also reports its role when only its timer changes. */
 function roleChangeOf(eventLog: EventLog, event: RecordedEvent): string | null {
-  if (stepsDown(eventLog, event, ["leader", "candidate"])) return "steps down";
   const [cause, ...results] = stepOf(eventLog, event);
+  if (cause === event && fieldOf(event, "role") === "follower" && stepsDown(eventLog, event, ["leader"]))
+    return "no majority: steps down";
+  if (stepsDown(eventLog, event, ["leader", "candidate"])) return "steps down";
   if (cause!.name === "VOTE_REPLY" && fieldOf(event, "role") === "leader")
     return results.some(({ name }) => name === "raft-append") ? "elected" : null;
   return cause!.type === "local" && results.some(({ name }) => name.endsWith("VOTE")) ? "timeout" : null;
@@ -68,6 +70,11 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
       // The confirmation of an older entry must not seem to count for a commit.
       const term = loggedBefore(eventLog, event, detail.match!)?.term ?? Infinity;
       return term < detail.term! ? `stored (${entryBefore(eventLog, event, detail.match!)})` : null;
+    }
+    case "PRE_VOTE_REPLY":
+    case "VOTE_REPLY": {
+      const { term = Infinity } = detailOf(stepOf(eventLog, event)[0], "PRE_VOTE", "VOTE");
+      return detail.term! > term ? `no: in term ${detail.term}` : null;
     }
     case "reply":
       return detail.ok === false && stepOf(eventLog, event)[0] === event ? "gives up" : null;

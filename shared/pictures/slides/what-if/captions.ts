@@ -37,7 +37,10 @@ export function captionsOf(parts: readonly Part[], { told, headline }: Outcome, 
     return isNew && !headline.includes(sentence) && !sentence.startsWith("(") ? 0 : -1;
   });
   return parts.map(({ figure }, index) => {
-    const ending = told.filter((_, place) => places[place] === index);
+    const placed = told.filter((_, place) => places[place] === index);
+    // Under a sentence that only repeats the lesson, a reason would seem to explain that sentence.
+    const news = placed.filter(({ sentence, isNew }) => isNew || !headline.includes(sentence));
+    const ending = news.length > 0 ? news : placed;
     if (index === 0 && ending.length === 0) return { caption: `The change: ${change}.`, text: null };
     const own =
       ending.length > 0 ? ending : told.filter(({ events }) => events.some((event) => draws(figure, event)));

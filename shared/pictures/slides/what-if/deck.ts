@@ -1,5 +1,6 @@
 /** The slides of a what-if: the original run and the changed one, under a headline that compares them. */
 import type { Source } from "../../../contract/source.ts";
+import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
@@ -110,6 +111,7 @@ export function* whatIfDeck(
     );
   });
   const final = needsDiagram ? finalCaptionOf(outcome) : { caption: outcome.headline, text: outcome.text };
+  const text = final.text ?? kindOutcomeOf(runs.scenario.cluster).remarkOnEnd?.(runs.right.eventLog) ?? null;
   const figures = ownFigures.map((both) => {
     const panels = sides.map((side): Panel => ({
       // Half a slide may need two lines. A number stays with its unit.
@@ -117,7 +119,7 @@ export function* whatIfDeck(
       figure: both[side],
       isChanged: side === "right",
     }));
-    return slideOf(final, both.right.needsWholeSlide === true ? panels.slice(1) : panels);
+    return slideOf({ ...final, text }, both.right.needsWholeSlide === true ? panels.slice(1) : panels);
   });
   const slides = opensWithFigure ? [...figures, ...diagrams] : [...diagrams, ...figures];
   // The name of a lesson waits for its answer. Its summary need not be true of the changed run.

@@ -101,12 +101,15 @@ export class Excerpts {
     return own !== undefined && own.round < index ? index : Math.min(index + 1, this.count);
   }
 
-  /** The messages and requests that would go from one slide to the next, if it ended before this column. A late one may. */
+  /** The messages and requests that would go from one slide to the next, if it ended before this column. A late one may, with its answer. */
   openAt(end: number): number {
     const last = this.lastOf(end);
     const messages = this.#messages
       .filter(({ round, from, to }) => round < end && (to ?? from) > last)
-      .filter(({ send }) => !this.#script.accented!.includes(send));
+      .filter(({ send, from }) => {
+        const question = from > last ? questionOf(this.#moments.eventLog, send) : undefined;
+        return !this.#script.accented!.some((late) => late === send || late === question);
+      });
     const requests = this.#story.bars.filter(
       ({ asked, answered }) =>
         answered != null && this.indexOf(asked.lead) < end && this.indexOf(answered.lead) > last,
@@ -193,11 +196,23 @@ export class Excerpts {
     const { send, round, from, to } = message;
     if (to === null || to < begin) return from >= begin;
     if (this.#script.accented!.includes(send)) return true;
+    if (from < begin && round < from && this.#onlyGoesOn(message)) return false;
     if (this.#arrivalsLike(message).some((index) => index >= to && !this.#isPlain(index))) return true;
     const answer = this.#messages.find((other) => other.from === to);
     return answer === undefined
       ? round < from && to > this.lastOf(first)
       : this.#reachesInto(answer, begin, first);
+  }
+
+  /** Whether an answer only makes its receiver begin another round with the same node, as a leader does with a follower. */
+  #onlyGoesOn({ send, to }: Message): boolean {
+    const next = this.#messages.filter(({ from }) => from === to);
+    return (
+      this.#isQuiet(to!) &&
+      next.length === 1 &&
+      next[0]!.send.peer === send.node &&
+      messageStyleOf(next[0]!.send).beginsRound === true
+    );
   }
 
   /** Whether a message arrives in this column, and nothing comes of it but an answer. */

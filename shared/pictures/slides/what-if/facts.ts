@@ -68,6 +68,8 @@ export interface KindOutcome {
   brokenAssumption?(run: SettledRun, whatIf: WhatIf): string | null;
   /** How the protocol copes with a lost or late message, if the events show it. */
   copingWith(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[];
+  /** Explains the final state, where nothing else is said of it. */
+  remarkOnEnd?(eventLog: EventLog): string | null;
   /** How the others do without a crashed node. */
   remarkOnCrash?(run: SettledRun, node: NodeId, kill: RecordedEvent): Statement[];
 }

@@ -33,6 +33,8 @@ const sizes = [20, 16, 13, 10, 7];
 const wholeMax = { known: 26, unknown: 15 };
 /** A class cannot follow more arrows in a part of a run. Around a crash, no arrow stands out to guide it. */
 const arrowsMax = { usual: 17, aroundCrash: 14 };
+/** Among more than three lanes, the messages that are not lost cross each other. */
+const arrivalsMax = 11;
 /** So few columns are drawn rather than skipped. */
 const gapMax = 3;
 /** A slide gives up or adds so many columns to leave one message less under way. */
@@ -138,7 +140,9 @@ function* excerptsOf(
       const { arrows, stubs } = part.figure.story;
       const most =
         parts.length === 0 && scripts.first.node === labLane ? arrowsMax.aroundCrash : arrowsMax.usual;
-      if (arrows.length + stubs.length <= most && fits(part, height)) break;
+      const underWay = stubs.filter(({ fate }) => fate === "under way");
+      const isTangled = part.figure.nodes.length > 3 && arrows.length + underWay.length > arrivalsMax;
+      if (!isTangled && arrows.length + stubs.length <= most && fits(part, height)) break;
     }
     parts.push(part!);
     needed = needed.filter((event) => !isIn(part!, run, event));

@@ -3,10 +3,12 @@ import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
 import { carriesDataIn } from "../../../trace/data-messages.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
+import { isReply } from "../../../trace/requests.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import type { NodeId } from "../../../ids.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { requestLabel } from "../../story/labels.ts";
+import { stepOf } from "../../story/steps.ts";
 import { messageName } from "../diagram/words.ts";
 import { describeCrash, hitBy, nameOfSend, sendNamed } from "./aims.ts";
 import type { Comparison } from "./comparison.ts";
@@ -29,13 +31,23 @@ import { broadcastOf } from "./rounds.ts";
 const isSettled = ({ changed, leading, news }: Comparison): boolean =>
   leading.every((fact) => isOver(changed, fact) && !news.includes(fact) && fact.isOfEnd !== true);
 
-/** Between which of its messages in the lesson a node crashes. */
-function momentOfCrash({ original, changed }: Comparison, node: NodeId): Statement[] {
+/** Between which of its messages in the lesson a node crashes. Of a request that is cut short, only its own sends and the deciding answer count. */
+function momentOfCrash(
+  { original, changed }: Comparison,
+  node: NodeId,
+  cutShort?: RecordedEvent,
+): Statement[] {
   const { scenario, eventLog, start, lastShared } = original;
   const messages = eventLog
     .lane(node)
     .filter(({ type, peer, op }) => ["send", "receive"].includes(type) && peer !== node && op !== "consensus")
-    .filter(carriesDataIn(eventLog));
+    .filter(carriesDataIn(eventLog))
+    .filter(
+      (event) =>
+        cutShort === undefined ||
+        (event.request === cutShort.request &&
+          (event.type === "send" || stepOf(eventLog, event).some(isReply))),
+    );
   const nameOf = ({ message }: RecordedEvent) =>
     `“${messageName(scenario, eventLog, eventLog.send(message!)!)}”`;
   const current = eventLog.lane(node).findLast(({ id }) => id <= lastShared)?.life;
@@ -127,16 +139,19 @@ function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedE
       ...firstOf(reasons, reasonsFor(changed, leading)),
     ];
   // The lesson's run tells only what the first change prevents.
-  const moment = kill.id === changed.lastShared + 1 ? momentOfCrash(comparison, node) : [];
+  const isFirst = kill.id === changed.lastShared + 1;
+  const moment = isFirst ? momentOfCrash(comparison, node) : [];
   const remark = kindOutcomeOf(changed.scenario.cluster).remarkOnCrash?.(changed, node, kill) ?? [];
   if (differing.length > 0) {
     const requests = [...cause, ...differing].filter(({ askedAt }) => askedAt !== undefined);
     // The moment matters only for a request that the crash cuts short.
-    if (requests.length > 0)
+    if (requests.length > 0) {
+      const last = requests[0]!.events!.findLast((event) => !isFailedRequest(event));
       return firstOf(
         reasons,
-        requests[0]!.events!.findLast((event) => !isFailedRequest(event))?.name === "request" ? moment : [],
+        isFirst && last?.name === "request" ? momentOfCrash(comparison, node, last) : [],
       );
+    }
     const isElection = reasons.some(({ events }) => events?.[0]?.op === "consensus");
     return isElection || reasons.length > 1 ? reasons : firstOf([...moment, ...reasons], remark);
   }
@@ -165,7 +180,7 @@ function reasonsAfterMessage(comparison: Comparison, send: RecordedEvent): State
   const delay = leadsTo(changed, send, leading)
     ? stating(`${send.peer} still gets the message, only later.`, send)
     : [];
-  const others = [...consequence, ...reasonsFor(changed, leading)];
+  const others = [...consequence, ...reasonsFor(changed, leading)].sort((a, b) => lastIdIn(a) - lastIdIn(b));
   return differences.length === 0 ? firstOf(delay, others) : firstOf(others, delay);
 }
 

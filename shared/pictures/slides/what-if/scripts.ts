@@ -10,6 +10,7 @@ import type { EventLog } from "../../../trace/event-log.ts";
 import { isReply, isRequest, requestOf } from "../../../trace/requests.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import { withOtherEnds } from "../../story/chosen.ts";
+import { sendOf } from "../../story/marks.ts";
 import { paletteOf } from "../../story/palette.ts";
 import { stepOf } from "../../story/steps.ts";
 import type { Mark, Story } from "../../story/types.ts";
@@ -26,13 +27,16 @@ import { lastSharedIn, onBoth, type WhatIfRuns } from "./runs.ts";
 /** A slide has room for this many. */
 const lanesMax = 7;
 
-/** The first message, apart from gossip, that finds a crashed node dead. It shows where that node is missed. */
+/** The first message, apart from gossip, that finds a crashed node dead. It shows where that node is missed. An election is drawn only if a sentence names it. */
 function firstLossAfter(hit: RecordedEvent, eventLog: EventLog): RecordedEvent[] {
   const sends = eventLog.all
     .filter(({ type, id, op }) => type === "lost" && id > hit.id && op !== "membership")
     .filter((loss) => detailOf(loss, "lost").reason !== "blocked")
     .flatMap(({ message }) => eventLog.send(message!) ?? []);
-  return sends.filter(({ peer }) => hit.node === labLane && peer === fieldOf(hit, "node")).slice(0, 1);
+  return sends
+    .filter(({ peer }) => hit.node === labLane && peer === fieldOf(hit, "node"))
+    .slice(0, 1)
+    .filter(({ op }) => op !== "consensus");
 }
 
 export interface Scripts extends Both<Script> {
@@ -67,9 +71,13 @@ export function* scriptsOf(
     ...losses.flatMap((send) => broadcastOf(histories.right, send)),
     ...lostOf(tell(histories.left, authored.left), histories),
   ];
+  const twins = picture.diagram === undefined ? named.flatMap((event) => twinOf(event, histories)) : [];
   const scripts = onBoth((side) => {
     const eventLog = histories[side];
-    const script = side === "left" ? authored.left : withNamed(authored.right, wanted, eventLog);
+    const script =
+      side === "left"
+        ? withDrawn(authored.left, twins, eventLog)
+        : withNamed(authored.right, wanted, eventLog);
     if (picture.diagram === undefined) return withRounds(script, eventLog);
     return side === "left" ? script : withElections(script, eventLog, lastSharedIn(runs));
   });
@@ -167,6 +175,15 @@ const lostOf = (lesson: Story, { left, right }: Both<EventLog>): RecordedEvent[]
       return same !== undefined && stepOf(right, same)[0]!.name === stepOf(left, send)[0]!.name ? same : [];
     })
     .filter(({ message }) => right.lost(message!) !== undefined);
+
+/** What the same message leads to in the lesson's run. If only the changed run drew it, the change would seem to cause it. */
+function twinOf(event: RecordedEvent, { left, right }: Both<EventLog>): RecordedEvent[] {
+  const send =
+    event.type === "local" && event.node !== labLane ? sendOf(right, stepOf(right, event)[0]!) : undefined;
+  const same = send && sendNamed(left, nameOfSend(right, send));
+  const arrival = same && left.receives(same.message!)[0];
+  return arrival === undefined ? [] : stepOf(left, arrival).filter(({ name }) => name === event.name);
+}
 
 /** A named step shows the state that it leads to, unless cards do that. A named timeout shows the round that it begins. */
 function withNamed(script: Script, named: readonly RecordedEvent[], eventLog: EventLog): Script {

@@ -43,12 +43,13 @@ function holdsIn({ lab, last }: EventLog): Record<string, TimeMs> {
   return Object.fromEntries(holds);
 }
 
-/** A client cannot know what happens at another node, so such a condition only sets the time of its request. */
+/** A client cannot know what happens at another node, or when a copy arrives. Such a condition only sets the time of its request. */
 function isOnlyTimed({ when, do: actions }: Step): boolean {
   if (when === undefined || !("event" in when)) return false;
   return actions.some(
     ({ name, value }) =>
-      (name === "get" || name === "put" || name === "delete") && value.node !== when.event.node,
+      (name === "get" || name === "put" || name === "delete") &&
+      (value.node !== when.event.node || when.event.name === "stored"),
   );
 }
 

@@ -130,11 +130,27 @@ const messageBehind = ({ eventLog }: SettledRun, cut: RecordedEvent): RecordedEv
         type === "receive" && seq === cut.seq + 1 && peer === detailOf(cut, "snapshot-cut").from,
     );
 
+/** For a snapshot that is asked for, and whose entry no majority stores. */
+function unbegunFacts(run: SettledRun): Fact[] {
+  const appends = localsOf(run, "raft-append").filter((event) =>
+    detailOf(event, "raft-append").entries?.some(({ text }) => text?.endsWith("cluster snapshot")),
+  );
+  const holders = [...new Set(appends.map(({ node }) => node))];
+  if (holders.length === 0 || holders.length > run.record.nodes.length / 2) return [];
+  const reasons = () => [
+    ...stating(
+      "Nodes save their state only when a majority has stored the request as an entry of Raft's log.",
+    ),
+    ...stating(`Only ${withVerb(holders, "stores")} that entry.`),
+  ];
+  return [{ topic: "snapshot", sentence: "No snapshot is taken.", role: "answer", reasons }];
+}
+
 /** On which side of the snapshot each message is sent and received. */
 function snapshotFacts(run: SettledRun): Fact[] {
   const textOf = textIn(run);
   const cuts = localsOf(run, "snapshot-cut");
-  if (cuts.length === 0) return [];
+  if (cuts.length === 0) return unbegunFacts(run);
   const sideOf = ({ node, id }: RecordedEvent) =>
     cuts.some((cut) => cut.node === node && cut.id < id) ? "after" : "before";
   const crossings = arrivalsOf(run, "TELL").map((arrival) => {

@@ -238,6 +238,6 @@ export function campaignAround(run: SettledRun, send: RecordedEvent, lesson: Set
   const lasts = next >= 0 && later.slice(next).every(({ win }) => win !== undefined);
   if (lasts) return [...result, ...describeCampaign(run, later[next]!, afterTimeout)];
   if (ask.name !== "VOTE" || !votersIn(former?.answers ?? []).includes(ask.peer!)) return result;
-  const sentence = `Without ${ask.peer}'s vote, ${ask.node} never adds a no-op of term ${numberIn(ask, "term")} to its log.`;
+  const sentence = `Without ${ask.peer}'s vote, ${ask.node} never leads term ${numberIn(ask, "term")} or adds its no-op.`;
   return [...result, ...statingOfWhole(sentence)];
 }

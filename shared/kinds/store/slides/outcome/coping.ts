@@ -83,8 +83,13 @@ function entryAgain(run: SettledRun, send: RecordedEvent): Statement[] {
       numberIn(later, "previousIndex") < index,
   );
   if (again === undefined) return [];
-  const entries = numberIn(send, "entries") > 1 ? "the entries" : entryText(run, send, index);
-  if (send.name === "APPEND") return stating(`${send.node} sends ${entries} to ${send.peer} again.`, again);
+  const areSeveral = numberIn(send, "entries") > 1;
+  const entries = areSeveral ? "the entries" : entryText(run, send, index);
+  if (send.name === "APPEND")
+    return stating(
+      `${send.peer} has not confirmed ${entries}, so ${send.node} sends ${areSeveral ? "them" : "it"} again.`,
+      again,
+    );
   const entry = triggerOf(run, again);
   return entry !== undefined && lastIndexIn(entry) > index
     ? stating(`${send.node} confirms a later entry, and with it this one.`, entry, again)
@@ -219,7 +224,7 @@ function withoutCommit(run: SettledRun, send: RecordedEvent): Statement[] {
     ...(later === undefined
       ? []
       : stating(
-          `${send.peer} learns of that commit from a later “${messageName(run.scenario, run.eventLog, later)}”.`,
+          `${send.peer} learns of ${send.node}'s commit from a later “${messageName(run.scenario, run.eventLog, later)}”.`,
           later,
         )),
   ];
@@ -302,6 +307,25 @@ function withoutHandover(run: SettledRun, send: RecordedEvent): Statement[] {
     : stating(`${from} hands over its copy to ${send.peer} too.`, first);
 }
 
+/** If a read repairs the replica that misses the copy of an acknowledged write. */
+function repairInstead(run: SettledRun, send: RecordedEvent): Statement[] {
+  const repair = localsOf(run, "stored")
+    .filter(
+      ({ node, key, id }) =>
+        node === send.peer && key === send.key && id > send.id && id < arrivalOf(run, send),
+    )
+    .find((stored) => triggerOf(run, stored)?.op === "get");
+  const isAcknowledged = run.record.calls.some(
+    ({ answer }) => answer?.ok === true && answer.request === send.request,
+  );
+  return send.name === "REPLICATE" && isAcknowledged && repair !== undefined
+    ? stating(
+        `The write succeeds without this copy. ${send.peer} stays behind until the read repairs it.`,
+        repair,
+      )
+    : [];
+}
+
 export function copingWith(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
   const { op, name } = send;
   if (name.startsWith("HEARTBEAT")) return firstOf(readWithout(run, send), withoutHeartbeat(run, send));
@@ -323,13 +347,17 @@ export function copingWith(run: SettledRun, send: RecordedEvent, lesson: Settled
     return statingOfWhole(
       `${send.node} has stored the repair from ${send.peer} already: the change hits only its answer.`,
     );
+  if (name === "NOT_LEADER")
+    return stating(
+      `This answer only tells ${send.peer} that ${send.node} does not lead. The request has to wait for a leader anyway.`,
+    );
   if (name === "RAFT_HELLO")
     return stating("This greeting is the lab's own addition to Raft, and carries no vote and no entry.");
   if (op === "get" && name.startsWith("REPLICATE"))
     return name === "REPLICATE"
       ? []
       : stating(`${send.node} has the repair already, and this message only confirms it.`);
-  return firstOf(quorumAround(run, send, quorumSize), sentAgain(run, send));
+  return firstOf(repairInstead(run, send), quorumAround(run, send, quorumSize), sentAgain(run, send));
 }
 
 /** A majority that forms without the node. */

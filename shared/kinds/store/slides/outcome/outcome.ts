@@ -8,7 +8,7 @@ import { hasStoppedTimers } from "../../replication/strong-settings.ts";
 import { applicationFacts } from "./application.ts";
 import { copingWith, remarkOnCrash } from "./coping.ts";
 import { membershipFacts } from "./membership.ts";
-import { raftFacts, raftSettledAt } from "./raft.ts";
+import { raftFacts, raftSettledAt, remarkOnSnapshot } from "./raft.ts";
 import { copyFacts, isAskedFor, quorumSize, repairFacts } from "./replicas.ts";
 
 const isNews = (event: RecordedEvent): boolean =>
@@ -35,6 +35,7 @@ export const storeOutcome: KindOutcome = {
   ],
   copingWith,
   remarkOnCrash,
+  remarkOnEnd: remarkOnSnapshot,
   brokenAssumption: (_, whatIf) =>
     "drop" in whatIf && whatIf.drop.message === "BROADCAST"
       ? "This broadcast assumes that no message is lost, and sends none again."

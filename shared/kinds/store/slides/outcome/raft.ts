@@ -3,6 +3,7 @@ import type { NodeId, TimeMs } from "../../../../ids.ts";
 import { type Fact, localsOf, type SettledRun } from "../../../../pictures/slides/what-if/facts.ts";
 import { listed } from "../../../../text/listed.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { EventLog } from "../../../../trace/event-log.ts";
 import { detailOf, fieldOf, isLocal } from "../../../../trace/typed.ts";
 import { triggerOf } from "../../../../pictures/slides/what-if/coping.ts";
 import { isStrong } from "../../scenario/strong.ts";
@@ -234,6 +235,14 @@ function unappliedFact(run: SettledRun, topic: string, requests: readonly string
         events: localsOf(run, "raft-append").filter(isOwn),
       }
     : { topic, sentence: `${topic} is not committed.`, role: "untold" };
+}
+
+/** Why the snapshots of the nodes end at different indexes. */
+export function remarkOnSnapshot({ all }: EventLog): string | null {
+  const arrival = all.findLast(({ type, name }) => type === "receive" && name === "SNAPSHOT");
+  return arrival === undefined
+    ? null
+    : `${arrival.peer} sends ${arrival.node} a new snapshot up to index ${numberIn(arrival, "index")}. Each node shortens its log at its own pace.`;
 }
 
 export function raftFacts(run: SettledRun): Fact[] {

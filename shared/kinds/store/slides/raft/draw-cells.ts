@@ -79,7 +79,7 @@ function drawCell(builder: RaftBuilder, cell: Cell, box: Box, isHighlighted: boo
   const { kind, tone, isCommitted, event } = cell;
   const isSnapshot = kind === "snapshot";
   const look =
-    kind === "lost"
+    kind === "lost" || kind === "removed"
       ? { fill: "surface-2" }
       : {
           fill: isSnapshot ? "value-old" : `${tone}-soft`,
@@ -113,6 +113,11 @@ function formsOf({ kind, text, term, replaced }: Cell, fill: string): TextRun[][
       [past(`lost: ${name}`, 24)],
       [past(`lost: ${name}`)],
       [past("lost:"), past(name)],
+    ]);
+  if (kind === "removed")
+    return namesOf(text === "no-op" && term !== null ? `term ${term}` : text).flatMap((name) => [
+      [line("truncated", sizeMin, 500), past(`was ${name}`)],
+      [past(`was ${name}`)],
     ]);
   if (replaced !== undefined) {
     const labels = [...(term === null ? [] : namesOf(`${text}, term ${term}`)), ...namesOf(text)];

@@ -25,8 +25,8 @@ interface Verdict {
 }
 
 export interface Cell {
-  /** "lost": the node had an entry here, and now has none. */
-  readonly kind: Column["kind"] | "snapshot" | "lost";
+  /** The node had an entry here, and now has none: a leader has "removed" it, or it was "lost" in a crash. */
+  readonly kind: Column["kind"] | "snapshot" | "lost" | "removed";
   /** The places of its first and last column. Only a snapshot covers several. */
   readonly from: number;
   readonly to: number;
@@ -71,7 +71,7 @@ export function logTableOf(options: LogsOptions, shot: Shot, cast: readonly Acto
     options.terms ??
     (shot.other !== undefined ||
       shown.some((a) => shown.some((b) => a.index === b.index && a.term !== b.term)));
-  const cellOf = (kind: "entry" | "lost", entry: Entry, place: number): Cell => ({
+  const cellOf = (kind: Cell["kind"], entry: Entry, place: number): Cell => ({
     kind,
     from: place,
     to: place,
@@ -83,6 +83,12 @@ export function logTableOf(options: LogsOptions, shot: Shot, cast: readonly Acto
   });
   const cellAt = (row: number, place: number): Cell | undefined => {
     const [now, before] = [held[row]![place], lost[row]![place]];
+    if (
+      now === undefined &&
+      before !== undefined &&
+      shot.eventLog.event(before.event)?.name === "raft-append"
+    )
+      return cellOf("removed", before, place);
     const replaced = before && cellOf("lost", before, place);
     return now === undefined ? replaced : { ...cellOf("entry", now, place), ...(replaced && { replaced }) };
   };
@@ -206,7 +212,7 @@ function blocksOf(spans: readonly Span[], { node, member }: Actor, { eventLog }:
 
 export function describeCell({ kind, text, term, isCommitted, replaced }: Cell): string {
   const entry = term === null ? text : `${text} of term ${term}`;
-  if (kind === "lost") return `${entry} (lost)`;
+  if (kind === "lost" || kind === "removed") return `${entry} (${kind})`;
   if (kind !== "entry") return text;
   const before = replaced === undefined ? "" : `${describeCell(replaced)}, `;
   return `${before}${entry} (${isCommitted ? "committed" : "not committed"})`;
