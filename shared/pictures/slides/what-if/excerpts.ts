@@ -204,10 +204,11 @@ export class Excerpts {
       : this.#reachesInto(answer, begin, first);
   }
 
-  /** Whether an answer only makes its receiver begin another round with the same node, as a leader does with a follower. */
+  /** Whether an answer confirms nothing, and only makes its receiver try again with the same node. */
   #onlyGoesOn({ send, to }: Message): boolean {
     const next = this.#messages.filter(({ from }) => from === to);
     return (
+      messageStyleOf(send).errand !== "ack" &&
       this.#isQuiet(to!) &&
       next.length === 1 &&
       next[0]!.send.peer === send.node &&

@@ -121,6 +121,7 @@ function* excerptsOf(
     .sort((a, b) => run.endFor(a) - run.endFor(b));
   while (needed.length > 0) {
     let part: Part | undefined;
+    let best: Part | undefined;
     for (const size of sizes) {
       yield 1;
       // The class has seen the run up to the change, so that gives way first.
@@ -142,8 +143,12 @@ function* excerptsOf(
         parts.length === 0 && scripts.first.node === labLane ? arrowsMax.aroundCrash : arrowsMax.usual;
       const underWay = stubs.filter(({ fate }) => fate === "under way");
       const isTangled = part.figure.nodes.length > 3 && arrows.length + underWay.length > arrivalsMax;
-      if (!isTangled && arrows.length + stubs.length <= most && fits(part, height)) break;
+      if (arrows.length + stubs.length > most || !fits(part, height)) continue;
+      // A tangled part gives way only to one that is not tangled.
+      if (best === undefined || !isTangled) best = part;
+      if (!isTangled) break;
     }
+    part = best ?? part;
     parts.push(part!);
     needed = needed.filter((event) => !isIn(part!, run, event));
   }
