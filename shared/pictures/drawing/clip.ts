@@ -20,16 +20,21 @@ const depthsIn = ({ left, top, right, bottom }: Box): Depth[] => [
   ([, y]) => bottom - y,
 ];
 
-/** The pieces of a line on the inner side of one edge. */
-function piecesOf(points: readonly Point[], depth: Depth): Point[][] {
+/** The pieces of a line on the inner side of one edge. Each begins where a pattern of this `period` would repeat. */
+function piecesOf(points: readonly Point[], depth: Depth, period = 0): Point[][] {
   const pieces: Point[][] = [[]];
+  let travelled = 0;
   for (const [index, point] of points.entries()) {
     const before = points[index - 1] ?? point;
     const isInside = depth(point) >= 0;
+    const length = Math.hypot(point[0] - before[0], point[1] - before[1]);
     if (isInside !== depth(before) >= 0) {
       if (isInside) pieces.push([]);
-      pieces.at(-1)!.push(between(before, point, depth(before) / (depth(before) - depth(point))));
+      const share = depth(before) / (depth(before) - depth(point));
+      const skipped = isInside && period > 0 ? period - ((travelled + share * length) % period) : 0;
+      pieces.at(-1)!.push(between(before, point, Math.min(1, share + skipped / length)));
     }
+    travelled += length;
     if (isInside) pieces.at(-1)!.push(point);
   }
   return pieces.filter(({ length }) => length > 0);
@@ -37,13 +42,17 @@ function piecesOf(points: readonly Point[], depth: Depth): Point[][] {
 
 const closed = (points: readonly Point[]): Point[] => [...points, ...points.slice(0, 1)];
 
+/** With an odd number of lengths, dashes and gaps swap in every second round. */
+const periodOf = (dash: readonly number[]): number =>
+  dash.reduce((sum, length) => sum + length, 0) * (1 + (dash.length % 2));
+
 /** Area and line are cut apart, so that no line runs along the box (Sutherland and Hodgman's clipping). */
 function clippedPath({ fill, stroke, ...path }: Path, box: Box): Shape[] {
   let area = path.points;
   let lines = [path.isClosed === true ? closed(path.points) : path.points];
   for (const depth of depthsIn(box)) {
     area = piecesOf(closed(area), depth).flat();
-    lines = lines.flatMap((line) => piecesOf(line, depth));
+    lines = lines.flatMap((line) => piecesOf(line, depth, periodOf(path.dash ?? [])));
   }
   return [
     ...(fill === undefined || area.length === 0 ? [] : [{ ...path, points: area, isClosed: true, fill }]),
