@@ -344,6 +344,15 @@ const failover: Script = {
     { after: "1s", do: [{ kill: "A" }, follow("B"), follow("C"), { heal: "cuts" }] },
   ],
 };
+/** Random writes may overwrite all that a failover loses. Nobody writes this key again. */
+const failoverAfterPut: Script = {
+  ...failover,
+  steps: [
+    { do: { call: { node: "A", request: { kind: "put", key: "early", value: "1" } } } },
+    ...failover.steps,
+    { after: "1s", do: { call: { node: "B", request: { kind: "get", key: "early" } } } },
+  ],
+};
 const storm = { for: "4s", every: "1s", faults: ["partition", "kill", "pause", "reset"] };
 
 const staleRead = /a (read found|cas ).* after "\d" had been written/;
@@ -383,8 +392,8 @@ const servers = [
     ["none", "valid", undefined, { models: ["register-cas", "set-full", "set"], storm, loadFor: "7s" }],
   ]),
   ...server("lin-kv", [
-    ["none", "valid", undefined, { script: failover }],
-    ["standby-never-applies", "invalid", staleRead, { script: failover }],
+    ["none", "valid", undefined, { script: failoverAfterPut }],
+    ["standby-never-applies", "invalid", staleRead, { script: failoverAfterPut }],
     ["evicts-old-keys", "invalid", staleRead, { loadFor: "5s" }],
     ["cas-never-compares", "invalid", /cas/, { loadFor: "5s" }],
     ["cas-never-swaps", "invalid", /cas/],

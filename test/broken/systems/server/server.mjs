@@ -6,7 +6,7 @@
  */
 import { EventEmitter, once } from "node:events";
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
-import { createServer, request as post } from "node:http";
+import { Agent, createServer, request as post } from "node:http";
 import { json } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { isRead, operations } from "./data.mjs";
@@ -67,7 +67,7 @@ const calls = {
   /** Opens a connection for each client, so that the first requests do not wait for that. */
   async ready() {
     if (isPrimary()) return true;
-    await Promise.all([askPrimary({ f: "role" }), askPrimary({ f: "role" })]);
+    await Promise.all([askPrimary({ f: "role" }, startMs), askPrimary({ f: "role" }, startMs)]);
     return node.contactMs !== null;
   },
   follow: (request) => steps.follow(request),
@@ -80,10 +80,17 @@ const calls = {
   },
 };
 
-async function askPrimary(body) {
+/** On a busy machine the lab takes seconds to pass on a new connection, so idle ones stay open. */
+const agent = new Agent({ keepAlive: true });
+
+/** A timeout closes its connection. At the start that would only lead to the next slow one. */
+const startMs = 20_000;
+
+async function askPrimary(body, timeoutMs = 1500) {
   const call = post(`http://${addresses.get(node.primary)}`, {
     method: "POST",
-    signal: AbortSignal.timeout(1500),
+    agent,
+    signal: AbortSignal.timeout(timeoutMs),
   });
   // An error after the response has begun also ends the reading of its body.
   const [response] = await once(call.on("error", console.error).end(JSON.stringify(body)), "response");
@@ -115,7 +122,7 @@ export async function start() {
   appendFileSync("log", "");
   for (const line of readFileSync("log", "utf8").split("\n").slice(0, -1)) log.push(JSON.parse(line));
   for (const entry of log) steps.replay(entry);
-  createServer((message, response) => {
+  createServer({ keepAliveTimeout: 0 }, (message, response) => {
     void answer(message).then((body) => response.end(JSON.stringify(body)));
   }).listen(Number(port), "127.0.0.1");
   while (!isPrimary()) await fetchLog().catch(() => sleep(100));
