@@ -4,7 +4,7 @@ import { type Episode, summaryId } from "../../../explain/episodes/episodes.ts";
 import { describeCluster } from "../../../explain/episodes/summary.ts";
 import { moved, scaled } from "../../drawing/shapes.ts";
 import { type Canvas, type Deck, type Drawn, margin, type Slide } from "../../slides/types.ts";
-import { Column } from "./column.ts";
+import { type Block, Column } from "./column.ts";
 import { asLine, type Choice, fittingDiagram, writeAccount, writeActs, writeOutcome } from "./sections.ts";
 
 export interface EpisodeDeck extends Deck {
@@ -56,8 +56,8 @@ export function episodeDeck(choice: Choice): EpisodeDeck {
     slideOf(episode.id, asLine(episode.title), (column, heightMax) => {
       const account = accountOf(inquiry, episode);
       writeAccount(column, episode, account);
-      const room = heightMax - column.height - diagramGap;
-      column.add(fittingDiagram({ inquiry, episode, account }, column, room, diagramSizes), diagramGap);
+      const hasRoom = ({ height }: Block) => column.height + diagramGap + height <= heightMax;
+      column.add(fittingDiagram({ inquiry, episode, account }, column, hasRoom, diagramSizes), diagramGap);
     });
   const slides = [...(ids.includes(summaryId) ? summary : []), ...episodes.withIds(ids).map(ofEpisode)];
   return { title, notes: null, choices: [], right: null, slides, problems: [] };

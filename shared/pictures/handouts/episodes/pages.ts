@@ -9,7 +9,7 @@ import type { EventLog } from "../../../trace/event-log.ts";
 import { type Measure, moved } from "../../drawing/shapes.ts";
 import { pixelsPerCm, pointsPerPixel } from "../diagram/sizes.ts";
 import { type Sheet, sheetOf } from "../sheet.ts";
-import { Column } from "./column.ts";
+import { type Block, Column } from "./column.ts";
 import { asLine, type Choice, fittingDiagram, writeAccount, writeActs, writeOutcome } from "./sections.ts";
 import { counted } from "../../../text/phrases.ts";
 
@@ -24,15 +24,19 @@ const roomHeight = a4.height - 2 * a4.margin;
 const figureMargin = 8;
 const diagramGap = 24;
 const termsGap = 16;
-/** The room that a diagram leaves for the meanings of its page's terms. */
-const termsHeight = 110;
-const stepsMax = 18;
 const diagramSizes = [
   { events: 120, zoom: 1.25 },
   { events: 120 },
   { events: 50 },
   { events: 24 },
   { events: 10 },
+];
+/** From the fullest page of an episode to the shortest. Only many lanes need more than the first. */
+const episodeLayouts = [
+  { stepsMax: 18, sizes: diagramSizes },
+  { stepsMax: 12, sizes: [{ events: 10 }] },
+  { stepsMax: 6, sizes: [{ events: 10 }, { events: 5 }, { events: 2 }] },
+  { stepsMax: 3, sizes: [{ events: 10 }, { events: 2 }] },
 ];
 /** From the fullest summary to the shortest. */
 const summaries = [
@@ -65,6 +69,8 @@ export function pagesOf(choice: Choice, measure: Measure, widthCm?: number): Pag
   }));
 }
 
+const fitsPage = ({ height }: Block): boolean => height <= roomHeight;
+
 function summaryPage(choice: Choice, newColumn: () => Column): Column {
   const { eventLog } = choice.episodes.inquiry;
   const write = ({ acts, ...detail }: (typeof summaries)[number]): Column => {
@@ -78,28 +84,29 @@ function summaryPage(choice: Choice, newColumn: () => Column): Column {
     writeTerms(column, eventLog);
     return column;
   };
-  return (
-    summaries
-      .values()
-      .map(write)
-      .find(({ height }) => height <= roomHeight) ?? write(summaries.at(-1)!)
-  );
+  return summaries.values().map(write).find(fitsPage) ?? write(summaries.at(-1)!);
 }
 
 function episodePage(choice: Choice, episode: Episode, place: string, newColumn: () => Column): Column {
   const { inquiry } = choice.episodes;
   const account = accountOf(inquiry, episode);
-  const column = newColumn();
-  column.write("quiet", [choice.title, describeCluster(inquiry.eventLog), place].filter(Boolean).join(" · "));
-  column.write("title", asLine(episode.title));
-  writeAccount(column, episode, account);
-  const steps = newColumn();
-  writeSteps(steps, inquiry.eventLog, account);
-  const room = roomHeight - column.height - steps.height - diagramGap - termsHeight;
-  column.add(fittingDiagram({ inquiry, episode, account }, column, room, diagramSizes), diagramGap);
-  column.add(steps);
-  writeTerms(column, inquiry.eventLog);
-  return column;
+  const { eventLog } = inquiry;
+  const around = (diagram: Block, stepsMax: number): Column => {
+    const column = newColumn();
+    column.write("quiet", [choice.title, describeCluster(eventLog), place].filter(Boolean).join(" · "));
+    column.write("title", asLine(episode.title));
+    writeAccount(column, episode, account);
+    column.add(diagram, diagramGap);
+    writeSteps(column, eventLog, account, stepsMax);
+    writeTerms(column, eventLog);
+    return column;
+  };
+  const write = ({ stepsMax, sizes }: (typeof episodeLayouts)[number]): Column => {
+    const hasRoom = (diagram: Block) => fitsPage(around(diagram, stepsMax));
+    return around(fittingDiagram({ inquiry, episode, account }, newColumn(), hasRoom, sizes), stepsMax);
+  };
+  // A page that must grow anyway leaves out no more than usual.
+  return episodeLayouts.values().map(write).find(fitsPage) ?? write(episodeLayouts[0]!);
 }
 
 /** Each page explains the terms that it uses, so that it can be read alone. */
@@ -112,7 +119,7 @@ function writeTerms(column: Column, eventLog: EventLog): void {
 }
 
 /** A long list keeps its beginning, which has the causes, and its end. */
-function writeSteps(column: Column, eventLog: EventLog, { steps }: Account): void {
+function writeSteps(column: Column, eventLog: EventLog, { steps }: Account, stepsMax: number): void {
   if (steps.length === 0) return;
   const write = (some: Account["steps"]) => {
     for (const { words, events } of some) {

@@ -117,11 +117,11 @@ interface Attempt {
   readonly zoom?: number;
 }
 
-/** The first diagram that is at most `heightMax` high, or else the last one. */
+/** The first diagram that has room, or else the last one. */
 export function fittingDiagram(
   { inquiry, episode, account }: { inquiry: Inquiry; episode: Episode; account: Account },
   { width, measure }: Column,
-  heightMax: number,
+  hasRoom: (diagram: Block) => boolean,
   attempts: readonly Attempt[],
 ): Block {
   const { from = episode.at, to = episode.at } = episode.example.subject.span ?? {};
@@ -138,9 +138,11 @@ export function fittingDiagram(
       { heightMax: zoom === 1 ? Infinity : 0, widthCm: width / zoom / pixelsPerCm, fillsWidth: true },
       measure,
     );
-    const height = sheets[0]!.height * zoom;
-    const fits = height <= heightMax && (zoom === 1 || (sheets.length === 1 && notes.length === 0));
-    return { shapes: sheets[0]!.shapes.map((shape) => scaled(shape, zoom)), height, fits };
+    const block = {
+      shapes: sheets[0]!.shapes.map((shape) => scaled(shape, zoom)),
+      height: sheets[0]!.height * zoom,
+    };
+    return { ...block, fits: (zoom === 1 || (sheets.length === 1 && notes.length === 0)) && hasRoom(block) };
   };
   const better = attempts.slice(0, -1).values().map(draw);
   return better.find(({ fits }) => fits) ?? draw(attempts.at(-1)!);

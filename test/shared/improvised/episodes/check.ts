@@ -21,7 +21,7 @@ const says = (sheet: Sheet, text: string): boolean =>
   wordsOf(sheet).replaceAll(/\s/g, "").includes(text.replaceAll(/\s/g, ""));
 
 export function* layoutFlaws({ shapes, width, height, caption }: Sheet): Generator<string> {
-  if (height > width * 1.42) yield `long page: ${caption}`;
+  if (height > width * 1.42) yield `long page: ${height} pixels, ${caption}`;
   for (const shape of shapes)
     if (
       shape.kind === "text" &&

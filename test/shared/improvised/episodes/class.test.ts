@@ -18,7 +18,8 @@ import { pathOf, textOf } from "../../../assets/scenarios.ts";
 import { importedSamples, lesson, sample, sessionOf } from "../../formats/export/sessions.ts";
 import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
 import { measure } from "../labels/measure.ts";
-import { layoutFlaws, storyFlaws, wordsOf } from "./check.ts";
+import { improvise } from "../session.ts";
+import { check, layoutFlaws, storyFlaws, wordsOf } from "./check.ts";
 
 let taught: Episodes;
 
@@ -142,6 +143,10 @@ it.each(["35-two-phase-commit", "28-vote-not-durable", ...importedSamples])("%s 
   const sheets = sheetsOf(episodesIn(session, [{ id: "a", event: id, at, text: "The end." }]));
   expect(sheets.flatMap((sheet) => [...layoutFlaws(sheet)])).toEqual([]);
   expect(sheets.slice(1).map(wordsOf).join()).toContain("Note: The end.");
+});
+
+it.each([97, 137])("session %i, which has many lanes, stays on A4", async (seed) => {
+  expect(check(await improvise(seed))).toEqual([]);
 });
 
 it("tells how a real server lost a write, with the steps of the proof", () => {
