@@ -23,6 +23,12 @@ it.each([
   [33, "crash:B:815.174", /only when a majority has stored the request/],
   [37, "drop:PROMISE:B:A:2", /promise \(7, \(6, eggs\)\)/],
   [49, "drop:APPEND:B:A:2", /A has not confirmed x = tea, so.*\|alive\|/],
+  [37, "delay:PREPARE:C:B:1:100", /Prepare 3 still reaches B before accept 1/],
+  [35, "crash:A:31.68", /A has voted yes, so it must follow the decision/],
+  [42, "crash:C:632.486", /only survivor, B delivers hello.*A and C deliver hello before crashing/],
+  [17, "delay:JOIN_REPLY:A:B:1:100", /from the end of B's pause.*sent before the cut/],
+  [32, "crash:C:1645.081", /\|C's vote still counts after its crash/],
+  [20, "crash:node-13:20237.001", /gossip goes on. Round 2 adds nobody, as gossip about the crash/],
 ])("lesson %i with %s has %s", (lesson, change, words) => {
   expect(wordsOf(lesson, change)).toMatch(words);
 });
@@ -34,6 +40,7 @@ it.each([
   [35, "crash:Coordinator:31.68", /output: abort/],
   [29, "delay:VOTE:S1:S5:2:100", /log differs/],
   [33, "crash:B:815.174", /payment/],
+  [17, "delay:JOIN_REPLY:A:B:1:6000", /sent before the cut/],
 ])("lesson %i with %s does not have %s", (lesson, change, words) => {
   expect(wordsOf(lesson, change)).not.toMatch(words);
 });
@@ -46,4 +53,16 @@ it("says that a voter refuses because it is in a later term", () => {
 it("does not let a client's read wait for a late copy", () => {
   const { left, right } = tried(11, "delay:REPLICATE:A:B:2:1500").runs;
   expect(right.record.calls.at(-1)!.invokedAt - left.record.calls.at(-1)!.invokedAt).toBeLessThan(50);
+});
+
+it("does not let a participant's crash prolong the outage of the coordinator", () => {
+  const { left, right } = tried(35, "crash:A:31.68").runs;
+  const restartIn = ({ eventLog }: typeof left) => eventLog.lab.find(({ name }) => name === "restart")!.at;
+  expect(Math.abs(restartIn(right) - restartIn(left))).toBeLessThan(5);
+});
+
+it("draws only the deciding votes of an election that is over before the change", () => {
+  const { story } = tried(32, "crash:C:1645.081").deck.slides[1]!.panels()[0]!.figure as RunDiagram;
+  const votes = story.arrows.filter(({ to }) => to.events[0]!.name === "VOTE_REPLY");
+  expect(votes.map(({ from }) => from.node).sort()).toEqual(["C", "D"]);
 });

@@ -32,6 +32,18 @@ export const answersBefore = (
 const learnedIn = (run: SettledRun): string | undefined =>
   detailOf(localsOf(run, "output")[0], "output").text;
 
+/** For a late prepare, if its receiver is next asked to accept a lower ballot. */
+function raceWonBy(run: SettledRun, send: RecordedEvent): Statement[] {
+  const next = run.eventLog
+    .lane(send.peer!)
+    .find(({ type, id }) => type === "receive" && id > arrivalOf(run, send));
+  if (send.name !== "PREPARE" || next?.name !== "ACCEPT" || ballotOf(next) >= ballotOf(send)) return [];
+  return stating(
+    `Prepare ${ballotOf(send)} still reaches ${send.peer} before accept ${ballotOf(next)}, so ${send.peer} refuses that accept.`,
+    next,
+  );
+}
+
 /** What becomes of the message's ballot while the message is missing. */
 function inPaxos(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
   if (send.name === "CHOSEN") return stating(`This message only tells ${send.peer} what is chosen already.`);
@@ -64,8 +76,7 @@ function inPaxos(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Stat
       `${send.peer} refuses the late message, because it has promised a higher ballot.`,
       refusal,
     );
-  if (arrivalOf(run, send) < Infinity && learnedIn(run) === learnedIn(lesson))
-    return stating(`The late message still arrives before ${proposer} starts another ballot.`);
+  if (arrivalOf(run, send) < Infinity && learnedIn(run) === learnedIn(lesson)) return raceWonBy(run, send);
   return stating(
     `${proposer} waits for the answer to ballot ${ballot}, and starts no higher ballot meanwhile.`,
   );

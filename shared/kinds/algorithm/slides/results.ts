@@ -108,8 +108,11 @@ function twoPhaseCommit(run: SettledRun): Fact[] {
     blocked.length === 0
       ? ""
       : ` ${withVerb(blocked, "has voted yes, and stays", "have voted yes, and stay")} blocked.`;
+  const bound = nodes
+    .filter((node) => !run.up.includes(node) && labelOf(run, node) === "prepared")
+    .flatMap((node) => stating(`${node} has voted yes, so it must follow the decision if it returns.`));
   return [
-    { ...answer(`${before}${decisions}.${after}`), reasons: () => abortIn(run, coordinator) },
+    { ...answer(`${before}${decisions}.${after}`), reasons: () => [...abortIn(run, coordinator), ...bound] },
     ...waits(blocked, () => `the decision of ${coordinator}`),
   ];
 }
@@ -367,13 +370,17 @@ function primaryBackup(run: SettledRun): Fact[] {
 }
 
 function reliableBroadcast(run: SettledRun): Fact[] {
-  const delivered = (node: NodeId) => listedOr(textsOf(run, node, "output"), "nothing");
+  if (run.up.length === 0) return [answer("No node survives.")];
+  const delivers = (node: NodeId) => `delivers ${listedOr(textsOf(run, node, "output"), "nothing")}`;
+  const gone = run.record.nodes.filter(
+    (node) => !run.up.includes(node) && textsOf(run, node, "output").length > 0,
+  );
+  const survivors = run.up.length === 1 ? "As the only survivor" : "Of the nodes that survive";
   return [
-    answer(
-      run.up.length === 0
-        ? "No node survives."
-        : `Of the nodes that survive, ${byPredicate(run.up, (node) => `delivers ${delivered(node)}`)}.`,
-    ),
+    {
+      ...answer(`${survivors}, ${byPredicate(run.up, delivers)}.`),
+      reasons: () => (gone.length === 0 ? [] : stating(`${byPredicate(gone, delivers)} before crashing.`)),
+    },
   ];
 }
 

@@ -132,7 +132,8 @@ export class Excerpts {
     return last;
   }
 
-  figureOf(first: number, end: number): RunDiagram {
+  /** `isOpening`: no slide before has drawn a question that needs its answer here. */
+  figureOf(first: number, end: number, isOpening = false): RunDiagram {
     // One answer alone must not seem to make a majority.
     const opening =
       first === 0 || this.#isPlain(first) ? undefined : this.#messages.find(({ to }) => to === first);
@@ -142,6 +143,7 @@ export class Excerpts {
     const ends = this.#messages
       .filter(({ round, from }) => round < end && from <= last)
       .filter((message) => message.round >= begin || this.#reachesInto(message, begin, first))
+      .filter((message) => !(isOpening && message.from < begin && this.#isSurplusVote(message)))
       // A message that only passes over this slide has no end to be drawn at.
       .filter(({ from, to }) => from >= begin || to! <= last)
       .flatMap(({ send }) => [send, ...eventLog.receives(send.message!)]);
@@ -202,6 +204,15 @@ export class Excerpts {
     return answer === undefined
       ? round < from && to > this.lastOf(first)
       : this.#reachesInto(answer, begin, first);
+  }
+
+  /** Whether a vote arrives when others have decided the election, and not because of the change. */
+  #isSurplusVote(message: Message): boolean {
+    const { send, to } = message;
+    if (send.name !== "VOTE_REPLY" || to === null || this.#script.accented!.includes(send)) return false;
+    return (
+      this.#isPlain(to) && this.#arrivalsLike(message).some((index) => index < to && !this.#isPlain(index))
+    );
   }
 
   /** Whether an answer confirms nothing, and only makes its receiver try again with the same node. */

@@ -69,8 +69,14 @@ function fits({ figure }: Part, height: number, panels = 1): boolean {
   return isRoomy && missing.length === 0 && flaws <= (panels === 1 ? 5 : 1);
 }
 
-function partOf(side: Side, run: Excerpts, begin = 0, end = run.count): Part {
-  return { side, begin, end, isLast: run.lastOf(end) === run.count - 1, figure: run.figureOf(begin, end) };
+function partOf(side: Side, run: Excerpts, begin = 0, end = run.count, isOpening = true): Part {
+  return {
+    side,
+    begin,
+    end,
+    isLast: run.lastOf(end) === run.count - 1,
+    figure: run.figureOf(begin, end, isOpening),
+  };
 }
 
 /** Where a slide about this event begins: with its round, and with as many of their causes as a third of a slide holds. */
@@ -136,7 +142,7 @@ function* excerptsOf(
       );
       const end = endFor(run, [...needed, ...near], { begin, size, endMin: run.endFor(scripts.first) });
       if (part?.begin === begin && part.end === end) continue;
-      part = partOf("right", run, begin, end);
+      part = partOf("right", run, begin, end, parts.length === 0);
       if (parts.length === 0) part.figure.divideAt(scripts.first);
       const { arrows, stubs } = part.figure.story;
       const most =

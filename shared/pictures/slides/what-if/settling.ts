@@ -54,6 +54,8 @@ function isOnlyTimed({ when, do: actions }: Step): boolean {
 }
 
 const acts = (step: Step): boolean => step.do.some(({ name }) => name !== "note");
+const restartsAtOnce = (step?: Step): boolean =>
+  step !== undefined && step.when === undefined && step.do.some(({ name }) => name === "restart");
 const campaigns = (step: Step): boolean => step.do.some(({ name }) => name === "campaign");
 
 /** The scenario of the changed run. `recorded` is the lesson's own. */
@@ -66,6 +68,9 @@ export function unstaged(lesson: Scenario, recorded: EventLog, whatIfs: readonly
   const steps = lesson.steps.map((step, index): Step => {
     if (step.when === undefined) return step;
     const waitedMs = Math.ceil(timeOf(index) - timeOf(index - 1));
+    // This wait only sets the length of an outage, which the change must not seem to prolong.
+    if (!acts(step) && restartsAtOnce(lesson.steps[index + 1]))
+      return { ...step, within: Math.max(0, waitedMs - (step.after ?? 0)) + 1 };
     const keepsTime = isOnlyTimed(step) || campaigns(step) || (index < lastCampaign && !acts(step));
     return { ...step, within: waitedMs + (keepsTime ? 1 : delayMs + patienceMs) };
   });

@@ -1,4 +1,5 @@
 /** Campaigns: each round in which a node of Raft asks for votes or pre-votes, who grants them, and why others refuse. */
+import type { NodeId } from "../../../../ids.ts";
 import { isUpAt } from "../../../../pictures/slides/what-if/aims.ts";
 import { isCounted, triggerOf } from "../../../../pictures/slides/what-if/coping.ts";
 import {
@@ -65,6 +66,19 @@ export const electionsIn = (run: SettledRun): Campaign[] =>
   campaignsIn(run, "VOTE").filter(
     ({ asks, answers, win }) => (win ?? answers.at(-1) ?? asks[0]!).id > run.lastShared,
   );
+
+/** For a voter that crashes before the leader that it has elected commits anything. */
+export function lastingVote(run: SettledRun, node: NodeId, commit: RecordedEvent): Statement[] {
+  const previous =
+    localsOf(run, "raft-commit").findLast((each) => each.node === commit.node && each.id < commit.id)?.id ??
+    0;
+  const { answers = [] } =
+    campaignsIn(run, "VOTE").findLast(
+      ({ win }) => win?.node === commit.node && win.id > previous && win.id < commit.id,
+    ) ?? {};
+  const hasVoted = answers.some((answer) => answer.peer === node && isGranted(answer));
+  return hasVoted ? stating(`${node}'s vote still counts after its crash.`) : [];
+}
 
 /** Why a follower refuses a pre-vote although the candidate's log is good enough, as a predicate. */
 function loyaltyOf(eventLog: EventLog, { node, id, at }: RecordedEvent): string {

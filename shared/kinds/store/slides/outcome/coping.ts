@@ -24,7 +24,7 @@ import { requestOf } from "../../../../trace/requests.ts";
 import { detailOf } from "../../../../trace/typed.ts";
 import { hasTwin, loggedBefore } from "../../story/explanations.ts";
 import { foldRaft, noRaft, numberIn, termAt } from "../../trace/raft/state.ts";
-import { campaignAround, electionsBefore, electionsIn, fromLeader } from "./campaigns.ts";
+import { campaignAround, electionsBefore, electionsIn, fromLeader, lastingVote } from "./campaigns.ts";
 import { gossipInstead, gossipWithout } from "./membership.ts";
 import { confirmationsOf } from "./raft.ts";
 import { quorumSize } from "./replicas.ts";
@@ -374,6 +374,7 @@ export function remarkOnCrash(run: SettledRun, node: NodeId, kill: RecordedEvent
   if (commit === undefined) return gossipWithout(run, node);
   const confirmations = confirmationsOf(run, commit);
   return [
+    ...lastingVote(run, node, commit),
     ...stating(
       `${commit.node} commits ${entryText(run, commit)} without ${node}: ${majorityText(commit.node, confirmations)}.`,
       ...confirmations,

@@ -19,6 +19,8 @@ import { type Rumour, rumourOf } from "../spread/rounds.ts";
 
 /** Without this, a fault would seem to speed up gossip. */
 const chance = "Peers are picked at random, so the rounds vary by chance.";
+/** An idle node passes news on at once. One that gossips already waits for its timer. */
+const shift = "Round 2 adds nobody, as gossip about the crash has shifted the nodes' timers.";
 
 const statusIn = (event: RecordedEvent) => detailOf(event, "member").status!;
 
@@ -56,7 +58,7 @@ const newcomerIn = ({ scenario }: SettledRun): NodeId | undefined =>
 
 /** Why the rounds differ from those of the lesson. With probes, more nodes hear the news than gossip alone can tell. */
 function paceOf(run: SettledRun, about: NodeId): Statement[] {
-  const { hearers } = rumourIn(run, about);
+  const { hearers, counts } = rumourIn(run, about);
   const { length } = hearers.filter(({ isByProbe }) => isByProbe);
   const direct = hearers.some(({ from, round }) => from < 0 && round > 1)
     ? [
@@ -67,7 +69,17 @@ function paceOf(run: SettledRun, about: NodeId): Statement[] {
         },
       ]
     : [];
-  if (length === 0) return [...statingOfWhole(chance), ...direct];
+  const crash = run.eventLog.lab.find(({ name }) => name === "kill")?.id ?? Infinity;
+  const isShifted =
+    counts[1] === counts[0] &&
+    hearers
+      .slice(0, counts[0])
+      .every(({ event }) =>
+        run.eventLog
+          .lane(event.node)
+          .some(({ type, name, id }) => type === "send" && name === "GOSSIP" && id > crash && id < event.id),
+      );
+  if (length === 0) return [...statingOfWhole(isShifted ? shift : chance), ...direct];
   const sentence = `The failure detector's probes carry the news too, here to ${plural(length, "node")} (dashed).`;
   return [{ sentence, isOfWhole: true, isOfFigure: true }];
 }
