@@ -32,11 +32,26 @@ export function valueQuestions(inquiry: Inquiry, asked: RecordedEvent): Question
     ([reply, [oldest]]) => timeOrder(reply, began) < 0 && versionOrder(oldest!.dot, read?.dot ?? "") > 0,
   );
   const stale = missed && (() => explainStale(inquiry, events, missed[0], missed[1][0]!));
-  const origin = read && (() => explainOrigin(inquiry, read, event));
+  const source = certainSource(answers.get(event) ?? [], events, event);
+  const origin = source && (() => explainOrigin(inquiry, source, event));
   return [
     ...(stale ? [{ kind: "stale read", event, explain: stale } as const] : []),
     ...(origin ? [{ kind: "origin", event, explain: origin } as const] : []),
   ];
+}
+
+/**
+ * The write that a read has returned. Its value does not tell that if it was written twice, or if the read found nothing,
+ * as it does before any write. Then only the version that the reader writes back tells it.
+ */
+function certainSource(
+  candidates: readonly Write[],
+  events: readonly RecordedEvent[],
+  reply: RecordedEvent,
+): Write | undefined {
+  if (candidates.length === 1 && candidates[0]!.op !== "delete") return candidates[0];
+  const sent = events.filter(({ type, node }) => type === "send" && node === reply.node);
+  return candidates.find(({ dot }) => sent.some((send) => fieldOf(send, "version") === dot));
 }
 
 /** The successful replies about a key, each with the writes that it may have acknowledged or read, oldest first. */

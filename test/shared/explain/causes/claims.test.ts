@@ -17,6 +17,10 @@ it.each([
   expect(claims).toBeGreaterThan(50);
 });
 
+it("a read that finds nothing is not traced to a delete that it has not seen", () => {
+  expect(audit("storm-register", 6, 40).refuted).toEqual([]);
+});
+
 it("a sentence whose claim fails is left out, and the answer says less", () => {
   const trace = new TraceBuilder();
   const send = trace.send("A", "B", "copy");
