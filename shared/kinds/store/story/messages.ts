@@ -41,7 +41,7 @@ export const storeMessageStyles: Readonly<Record<string, MessageStyle>> = {
   COMMIT: { words: () => "committed" },
   PRE_VOTE: { words: () => "pre-vote?", beginsRound: true },
   PRE_VOTE_REPLY: { words: verdict, subject: "pre-vote" },
-  VOTE_REPLY: { words: verdict, subject: "vote" },
+  VOTE_REPLY: { words: verdict, subject: "vote", isVote: true },
   SNAPSHOT: { label: () => "snapshot" },
   VOTE: {
     senderLabel: ({ op }) => (op === "consensus" ? "asks for votes" : null),

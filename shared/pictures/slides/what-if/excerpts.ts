@@ -209,7 +209,8 @@ export class Excerpts {
   /** Whether a vote arrives when others have decided the election, and not because of the change. */
   #isSurplusVote(message: Message): boolean {
     const { send, to } = message;
-    if (send.name !== "VOTE_REPLY" || to === null || this.#script.accented!.includes(send)) return false;
+    if (messageStyleOf(send).isVote !== true || to === null || this.#script.accented!.includes(send))
+      return false;
     return (
       this.#isPlain(to) && this.#arrivalsLike(message).some((index) => index < to && !this.#isPlain(index))
     );
