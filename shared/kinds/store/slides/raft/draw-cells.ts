@@ -118,6 +118,7 @@ function formsOf({ kind, text, term, replaced }: Cell, fill: string): TextRun[][
     return namesOf(text === "no-op" && term !== null ? `term ${term}` : text).flatMap((name) => [
       [line("truncated", sizeMin, 500), past(`was ${name}`)],
       [past(`was ${name}`)],
+      [past("was"), past(name)],
     ]);
   if (replaced !== undefined) {
     const labels = [...(term === null ? [] : namesOf(`${text}, term ${term}`)), ...namesOf(text)];
