@@ -37,6 +37,8 @@ const episodeLayouts = [
   { stepsMax: 12, sizes: [{ events: 10 }] },
   { stepsMax: 6, sizes: [{ events: 10 }, { events: 5 }, { events: 2 }] },
   { stepsMax: 3, sizes: [{ events: 10 }, { events: 2 }] },
+  // Text of 6 points, in which the diagram may need a row less.
+  { stepsMax: 3, sizes: [10, 2].map((events) => ({ events, zoom: 0.86 })) },
 ];
 /** From the fullest summary to the shortest. */
 const summaries = [
@@ -51,13 +53,15 @@ export function pagesOf(choice: Choice, measure: Measure, widthCm?: number): Pag
   const width = widthCm === undefined ? a4.width : Math.floor(widthCm * pixelsPerCm);
   const margin = widthCm === undefined ? a4.margin : figureMargin;
   const heightMin = widthCm === undefined && parts.length > 1 ? a4.height : 0;
+  // A figure for another document has no page to fit into.
+  const layouts = widthCm === undefined ? episodeLayouts : [];
   const newColumn = () => new Column(width - 2 * margin, measure);
   return parts.map((episode, index) => ({
     id: episode?.id ?? summaryId,
     draw() {
       const place = parts.length > 1 ? `page ${index + 1} of ${parts.length}` : "";
       const column = episode
-        ? episodePage(choice, episode, place, newColumn)
+        ? episodePage(choice, episode, place, newColumn, layouts)
         : summaryPage(choice, newColumn);
       const height = Math.max(heightMin, Math.ceil(column.height) + 2 * margin);
       const shapes = column.shapes.map((shape) => moved(shape, [margin, margin]));
@@ -87,7 +91,13 @@ function summaryPage(choice: Choice, newColumn: () => Column): Column {
   return summaries.values().map(write).find(fitsPage) ?? write(summaries.at(-1)!);
 }
 
-function episodePage(choice: Choice, episode: Episode, place: string, newColumn: () => Column): Column {
+function episodePage(
+  choice: Choice,
+  episode: Episode,
+  place: string,
+  newColumn: () => Column,
+  layouts: typeof episodeLayouts,
+): Column {
   const { inquiry } = choice.episodes;
   const account = accountOf(inquiry, episode);
   const { eventLog } = inquiry;
@@ -106,7 +116,7 @@ function episodePage(choice: Choice, episode: Episode, place: string, newColumn:
     return around(fittingDiagram({ inquiry, episode, account }, newColumn(), hasRoom, sizes), stepsMax);
   };
   // A page that must grow anyway leaves out no more than usual.
-  return episodeLayouts.values().map(write).find(fitsPage) ?? write(episodeLayouts[0]!);
+  return layouts.values().map(write).find(fitsPage) ?? write(episodeLayouts[0]!);
 }
 
 /** Each page explains the terms that it uses, so that it can be read alone. */

@@ -111,7 +111,7 @@ export function writeAccount(column: Column, { notes }: Episode, { paragraphs }:
   for (const { text } of notes) column.writeNote(text);
 }
 
-/** A diagram with about so many events. With a `zoom` it is enlarged, and must fit into one row with all its labels. */
+/** A diagram with about so many events. With a `zoom` above 1, it must fit into one row with all its labels. */
 interface Attempt {
   readonly events: number;
   readonly zoom?: number;
@@ -135,14 +135,14 @@ export function fittingDiagram(
     const source = { ...episodeSource(inquiry, episode, events, account), title: episode.title };
     const { sheets, notes } = diagramOf(
       source,
-      { heightMax: zoom === 1 ? Infinity : 0, widthCm: width / zoom / pixelsPerCm, fillsWidth: true },
+      { heightMax: zoom <= 1 ? Infinity : 0, widthCm: width / zoom / pixelsPerCm, fillsWidth: true },
       measure,
     );
     const block = {
       shapes: sheets[0]!.shapes.map((shape) => scaled(shape, zoom)),
       height: sheets[0]!.height * zoom,
     };
-    return { ...block, fits: (zoom === 1 || (sheets.length === 1 && notes.length === 0)) && hasRoom(block) };
+    return { ...block, fits: (zoom <= 1 || (sheets.length === 1 && notes.length === 0)) && hasRoom(block) };
   };
   const better = attempts.slice(0, -1).values().map(draw);
   return better.find(({ fits }) => fits) ?? draw(attempts.at(-1)!);

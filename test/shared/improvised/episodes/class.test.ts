@@ -145,7 +145,7 @@ it.each(["35-two-phase-commit", "28-vote-not-durable", ...importedSamples])("%s 
   expect(sheets.slice(1).map(wordsOf).join()).toContain("Note: The end.");
 });
 
-it.each([97, 137])("session %i, which has many lanes, stays on A4", async (seed) => {
+it.each([97, 137, 755])("session %i, which has many lanes, stays on A4", async (seed) => {
   expect(check(await improvise(seed))).toEqual([]);
 });
 
