@@ -76,6 +76,8 @@ picture:
       - { node: A, name: label }
       - { node: C, name: label }
       - { name: label, text: idle }
+      - { name: label, text: chose milk }
+      - { name: label, text: chose eggs }
     colours:
       {
         milk: blue,

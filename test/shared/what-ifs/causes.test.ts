@@ -26,7 +26,15 @@ it.each([
   [37, "delay:PREPARE:C:B:1:100", /Prepare 3 still reaches B before accept 1/],
   [35, "crash:A:31.68", /A has voted yes, so it must follow the decision/],
   [42, "crash:C:632.486", /only survivor, B delivers hello.*A and C deliver hello before crashing/],
-  [17, "delay:JOIN_REPLY:A:B:1:100", /from the end of B's pause.*sent before the cut/],
+  [17, "delay:JOIN_REPLY:A:B:1:100", /B's pause adds to the delay. Sent before the cut/],
+  [17, "delay:PING:A:B:6:1500", /Sent before the cut.*revives B only if it refutes/],
+  [29, "delay:APPEND:S5:S4:2:100", /has backed up and sent index 4 first.*messages of S3 not drawn/],
+  [29, "delay:VOTE_REPLY:S3:S5:2:6000", /S2 wins term 5[^|]*\(not drawn\)/],
+  [37, "delay:PREPARE:A:B:1:6000", /\|In ballot 4, A must propose “eggs”.*accept \(4, eggs\)/],
+  [25, "drop:APPEND_ACK:A:B:1,", /committed already.*confirms the snapshot once more/],
+  [37, "drop:PREPARE:C:B:1", /Only now does C learn/],
+  [14, "crash:B:42.227", /gives up before B's answer arrives/],
+  [12, "delay:READ:B:A:1:6000", /what they held before “v1” arrived/],
   [32, "crash:C:1645.081", /\|C's vote still counts after its crash/],
   [20, "crash:node-13:20237.001", /gossip goes on. Round 2 adds nobody, as gossip about the crash/],
 ])("lesson %i with %s has %s", (lesson, change, words) => {
@@ -40,7 +48,9 @@ it.each([
   [35, "crash:Coordinator:31.68", /output: abort/],
   [29, "delay:VOTE:S1:S5:2:100", /log differs/],
   [33, "crash:B:815.174", /payment/],
-  [17, "delay:JOIN_REPLY:A:B:1:6000", /sent before the cut/],
+  [17, "delay:TOPOLOGY:B:A:5:100", /Sent before the cut/],
+  [20, "crash:node-12:21658.244", /rounds vary/],
+  [32, "drop:PROPOSE:hub:A:3", /the leader A/],
 ])("lesson %i with %s does not have %s", (lesson, change, words) => {
   expect(wordsOf(lesson, change)).not.toMatch(words);
 });

@@ -11,7 +11,7 @@ it.each([
   [10, "crash:C:48.52", "read fails"],
   [25, "crash:B:792.736", "write new fails"],
   [29, "crash:S5:2790.039", "applies x = old"],
-  [29, "delay:APPEND:S5:S2:2:6000", "stored (term 2)"],
+  [29, "delay:APPEND:S5:S2:2:6000", "stored index 4"],
   [40, "crash:N2:1130.001", "“elect” to N2: lost"],
   [31, "crash:E:1151.674", "applies index 3"],
   [31, "crash:E:1151.674", "commits index 4"],
@@ -38,6 +38,7 @@ it.each([
   [10, "crash:A:46.979", "“ack” to A: lost"],
   [10, "crash:A:48.793", "ack"],
   [31, "crash:A:790.216", "first difference"],
+  [37, "delay:REJECT:B:C:1:1500", "chose milk"],
   [37, "crash:B:681.572", "accepted milk"],
   [40, "crash:N2:1130.001", "N1 and N3 both lead, for a moment."],
 ])("lesson %i with %s does not draw “%s”", (lesson, change, words) => {

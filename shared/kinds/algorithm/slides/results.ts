@@ -191,7 +191,10 @@ function choiceIn(run: SettledRun): Fact | null {
       reasons: () =>
         ballot === 1
           ? [...undisturbed, ...proposalIn(run, ballot)]
-          : [...firstOf(proposalIn(run, ballot), undisturbed), ...preferenceIn(run)],
+          : [
+              ...firstOf(proposalIn(run, ballot), undisturbed),
+              ...firstOf(preferenceIn(run), proposalIn(run, ballot + 1)),
+            ],
     };
   }
   return null;
@@ -238,6 +241,9 @@ function paxos(run: SettledRun): Fact[] {
       ...choice,
       sentence: `${choice.sentence} ${learning} that.`,
       events: [...choice.events!, ...localsOf(run, "output")],
+      steps: localsOf(run, "output").flatMap((output) =>
+        stating(`Only now does ${output.node} learn that “${textOf(output)}” is chosen.`, output),
+      ),
       ...(learners.length === 0 && {
         reasons: () =>
           stating("Acceptors answer only the proposer, which never gets a majority of these answers."),

@@ -69,7 +69,7 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
     case "APPEND_ACK": {
       // The confirmation of an older entry must not seem to count for a commit.
       const term = loggedBefore(eventLog, event, detail.match!)?.term ?? Infinity;
-      return term < detail.term! ? `stored (${entryBefore(eventLog, event, detail.match!)})` : null;
+      return term < detail.term! ? `stored index ${detail.match}` : null;
     }
     case "PRE_VOTE_REPLY":
     case "VOTE_REPLY": {

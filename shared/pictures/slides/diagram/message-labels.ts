@@ -87,9 +87,14 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label 
   const isOnItsWay = "to" in part || part.fate === "under way";
   // The picture adds the receivers and the fate.
   if (isWhatIf && !isOnItsWay && name) return { label: name, shortLabel: name };
+  const { isDrawn, ...usual } = styleOf(eventLog).lessonWords(send);
+  const value = fieldOf(send, "value");
+  // The lesson's captions tell which value a message carries. In a what-if, only its label or a card can.
+  const addsValue = typeof value === "string" && usual.label.includes(value) && !written?.includes(value);
+  if (isWhatIf && written && addsValue && script.states === undefined && !script.accented?.includes(send))
+    return { label: usual.label, shortLabel: written, isOptional: true };
   if (written !== undefined && !(written === "" && needsName))
     return { label: written || null, isNamed: true };
-  const { isDrawn, ...usual } = styleOf(eventLog).lessonWords(send);
   if (isWhatIf) usual.label = name || (messageStyleOf(send).text?.(send) ?? usual.label);
   const isSlow = isOnItsWay && sends.every((each) => isDelayedByRule(eventLog, each));
   if (isSlow && written === undefined && !(isWhatIf && isPaced(eventLog, send))) {
@@ -104,7 +109,6 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label 
   const { subject } = messageStyleOf(send);
   if (isWhatIf && subject !== undefined && script.exactly?.includes(part.from.events[0]!) === false)
     return { label: `${subject}: ${usual.label}`, shortLabel: `${subject}: ${usual.label}`, isNamed: true };
-  const value = fieldOf(send, "value");
   if (isWhatIf && "to" in part && messageStyleOf(send).role === "copies" && !script.accented?.includes(send))
     return {
       label: part.value?.text ?? (typeof value === "string" ? value : null) ?? part.label ?? usual.label,

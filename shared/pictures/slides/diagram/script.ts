@@ -35,6 +35,8 @@ export interface Script {
   readonly look?: readonly RecordedEvent[];
   /** Sends whose messages have the accent colour, while nothing else becomes faint. */
   readonly accented?: readonly RecordedEvent[];
+  /** The events that a sentence names. Their messages are never faint. */
+  readonly cited?: readonly RecordedEvent[];
   /** Whether the end of a message stands out with it, also when its words stand along the message. */
   readonly stressesEnds?: boolean;
   /** With these, messages have the words of the lesson or of their kind, instead of those of the timeline. */

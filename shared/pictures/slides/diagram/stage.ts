@@ -99,6 +99,10 @@ export function focusOf(
 ): Focus {
   const marksOf = (events: readonly (RecordedEvent | undefined)[] = []): Mark[] =>
     events.flatMap((event) => story.markOf.get(event?.id ?? 0) ?? []);
+  const messagesOf = (events: readonly RecordedEvent[] = []) =>
+    new Set(
+      [...story.arrows, ...story.stubs].filter((part) => endsOf(part).some((end) => events.includes(end))),
+    );
   const clicked = story.markOf.get(selected ?? 0);
   const [cone, pair, next] = [
     clicked ?? marksOf([script.cone])[0],
@@ -112,11 +116,8 @@ export function focusOf(
     hasCones: false,
     slide: {
       stress: stressOf(story, script),
-      accented: new Set(
-        [...story.arrows, ...story.stubs].filter((part) =>
-          endsOf(part).some((end) => script.accented?.includes(end)),
-        ),
-      ),
+      accented: messagesOf(script.accented),
+      cited: messagesOf(script.cited),
       isWhatIf: script.settled !== undefined,
       clocks: clocksOf(story, script, lanes),
       joinsClocks: script.names !== undefined,

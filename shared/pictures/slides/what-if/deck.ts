@@ -11,7 +11,14 @@ import type { EventLog } from "../../../trace/event-log.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import type { Deck, Panel, Slide } from "../types.ts";
 import { describeWhatIf, hitBy } from "./aims.ts";
-import { answerCaptionOf, type Caption, captionsOf, finalCaptionOf } from "./captions.ts";
+import {
+  answerCaptionOf,
+  type Caption,
+  captionsOf,
+  finalCaptionOf,
+  sequelOf,
+  withRemark,
+} from "./captions.ts";
 import { isFailedRequest } from "./failed-requests.ts";
 import { type Outcome, outcomeOf } from "./outcome.ts";
 import { ownFiguresOf } from "./own-figures.ts";
@@ -44,6 +51,10 @@ function panelOf(runs: WhatIfRuns, scripts: Scripts, part: Part, before: Part | 
   else if (begin > 0 || !isLast) remarks.push("around the change");
   if (isChanged && scripts.repeats.some((event) => figure.leavesOut(event))) remarks.push("without repeats");
   if (scripts.undrawn > 0) remarks.push(`${plural(scripts.undrawn, "other node")} not drawn`);
+  else if (begin > 0 || !isLast) {
+    const senders = figure.undrawnSenders();
+    if (senders.length > 0) remarks.push(`messages of ${listed(senders)} not drawn`);
+  }
   const heading = `${nameOf(runs, side)}${remarks.length === 0 ? "" : `: ${remarks.join(", ")}`}`;
   return { heading, figure, isChanged };
 }
@@ -57,6 +68,15 @@ const reasonsIn = ({ told, headline, events: named }: Outcome): RecordedEvent[] 
       isOfWhole && events.every((event) => isRequest(event) || isReply(event)) ? [] : events,
     ),
 ];
+
+/** Sentences about the steps that a diagram leaves out. */
+function remarksOn({ scenario, right }: WhatIfRuns, outcome: Outcome, part: Part, isLast: boolean): string[] {
+  const arrivals = part.figure.story.arrows.map(({ to }) => to.events[0]!);
+  return [
+    isLast ? sequelOf(part, outcome) : null,
+    kindOutcomeOf(scenario.cluster).remarkOnDiagram?.(right.eventLog, arrivals),
+  ].filter((remark) => remark != null);
+}
 
 const slideOf = (words: Caption, panels: readonly Panel[]): Slide => ({
   kind: "what-if",
@@ -94,19 +114,22 @@ export function* whatIfDeck(
   const pages = !needsDiagram
     ? []
     : yield* pagesOf(runs, scripts, outcome, opensWithFigure ? reasonsIn(outcome) : outcome.events);
-  const answer = answerCaptionOf(outcome);
   const captions = captionsOf(
     pages.map((parts) => parts.at(-1)!),
     outcome,
     changesOf(runs),
   );
+  const answer = answerCaptionOf(outcome, opensWithFigure, captions.slice(1));
   const diagrams = pages.flatMap((parts, index) => {
     const changed = parts.at(-1)!;
     if (marksCrash && index === 0 && pages.length > 1 && isBlank(changed)) return [];
     const isWhole = changed.begin === 0 && changed.isLast && scripts.undrawn === 0;
     const hasAnswer = index === 0 && (!opensWithFigure || isWhole);
     return slideOf(
-      hasAnswer ? answer : captions[index]!,
+      remarksOn(runs, outcome, changed, index === pages.length - 1).reduce(
+        withRemark,
+        hasAnswer ? answer : captions[index]!,
+      ),
       parts.map((part) => panelOf(runs, scripts, part, pages[index - 1]?.at(-1))),
     );
   });

@@ -163,6 +163,8 @@ export class Excerpts {
     return new RunDiagram(eventLog, {
       ...this.#script,
       from: begin === 0 ? this.#script.from! : this.#columns[begin]!,
+      // A whole run may stand below the lesson's, and must look like it.
+      ...(first === 0 && end === this.count && { cited: [] }),
       exactly: [...ends, ...this.#countedFor(ends, begin), ...locals, ...requests].filter(
         ({ id }) => eventLog.event(id) !== undefined,
       ),

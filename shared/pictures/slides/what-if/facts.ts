@@ -28,6 +28,8 @@ export interface Fact extends Statement {
   readonly subjects?: readonly RecordedEvent[];
   /** Why it is so. */
   readonly reasons?: () => Statement[];
+  /** Words for its single events, for a later slide that would otherwise repeat it. */
+  readonly steps?: readonly Statement[];
   /** It describes the end of the run, so its events alone do not settle it. */
   readonly isOfEnd?: boolean;
   /** When a client asked. Of several requests that end otherwise, the earliest is told first. */
@@ -70,8 +72,10 @@ export interface KindOutcome {
   copingWith(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[];
   /** Explains the final state, where nothing else is said of it. */
   remarkOnEnd?(eventLog: EventLog): string | null;
+  /** Explains a step that a diagram with these arrivals leaves out, or cannot show. */
+  remarkOnDiagram?(eventLog: EventLog, arrivals: readonly RecordedEvent[]): string | null;
   /** How the others do without a crashed node. */
-  remarkOnCrash?(run: SettledRun, node: NodeId, kill: RecordedEvent): Statement[];
+  remarkOnCrash?(run: SettledRun, node: NodeId, kill: RecordedEvent, lesson: SettledRun): Statement[];
 }
 
 export const stating = (sentence: string, ...events: (RecordedEvent | undefined)[]): Statement[] => [

@@ -18,13 +18,15 @@ export interface Outcome {
   readonly text: string | null;
   /** The parts of the headline and the text, in order. */
   readonly told: readonly Told[];
+  /** For later slides: the reasons for which the text has no room, and the steps of the answer. */
+  readonly spare: readonly Statement[];
   /** The events of the changed run that the sentences name. */
   readonly events: readonly RecordedEvent[];
 }
 
 /** Two lines each. */
 const headlineMax = 138;
-const textMax = 198;
+export const textMax = 198;
 const sentencesMax = 3;
 
 const joined = (statements: readonly Statement[]): string =>
@@ -94,6 +96,9 @@ export function outcomeOf(runs: WhatIfRuns): Outcome {
     headline: joined(headline),
     text: joined(text) || null,
     told,
+    spare: [...reasons, ...leading.flatMap(({ steps = [] }) => steps)].filter(
+      ({ sentence }) => !joined(told).includes(sentence),
+    ),
     events: [...new Set(told.flatMap(({ events }) => events))].sort((a, b) => a.id - b.id),
   };
 }

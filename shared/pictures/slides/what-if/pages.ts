@@ -61,6 +61,15 @@ function fits({ figure }: Part, height: number, panels = 1): boolean {
       !labels.some(({ label: { way } }) => way?.part.from === from && way.part.label === label),
   );
   if (unnamed.length > (panels === 1 ? Math.floor(named.length / 8) : 0)) return false;
+  // The fields of an algorithm's messages are its argument, so a slide is split before it loses them.
+  const shortened = labels.filter(({ label: { way, lines } }) =>
+    named.some(
+      (arrow) =>
+        arrow.from === way?.part.from && arrow.label === way.part.label && arrow.label !== lines[0]!.text,
+    ),
+  );
+  if (panels === 1 && figure.story.look.messagesMatterAlike && unnamed.length * 2 + shortened.length > 1)
+    return false;
   const onArrows = labels.filter(
     ({ label, box }) => label.about !== undefined && ways.some((way) => gapToWay(box, way) === 0),
   );

@@ -34,7 +34,7 @@ function replyTo(
   );
 }
 
-/** For a read that does not return the value which nodes of its quorum have stored in the meantime. */
+/** For a read that does not return a value which is on its way to nodes of its quorum. */
 function staleCopyText(
   run: SettledRun,
   counted: readonly string[],
@@ -51,8 +51,11 @@ function staleCopyText(
       "request",
     ).value;
   const missed = localsOf(run, "stored")
+    .filter(({ node, key, id }) => counted.includes(node) && key === reply.key && id > begin.id)
     .filter(
-      ({ node, key, id }) => counted.includes(node) && key === reply.key && id > begin.id && id < reply.id,
+      (stored) =>
+        stored.id < reply.id ||
+        requests.some(({ request, op, id }) => request === stored.request && op === "put" && id < reply.id),
     )
     .map(valueOf)
     .findLast((value) => typeof value === "string" && !answer.values.includes(value));
@@ -65,6 +68,21 @@ function outageAt({ record: { nodes }, eventLog, up }: SettledRun, { at }: Recor
   return down.length >= nodes.length / 2 && up.length > nodes.length / 2
     ? statingOfWhole(`At that time, ${withVerb(down, "is", "are")} down, so no majority runs.`)
     : [];
+}
+
+/** Why a request fails before its timeout. */
+function shortageText({ record, eventLog }: SettledRun, reply: RecordedEvent): string {
+  const down = record.nodes.filter((node) => !isUpAt(eventLog, node, reply.at));
+  if (down.length === 0) return "reaches too few";
+  const late = eventLog
+    .lane(reply.node)
+    .find(
+      ({ type, request, id, peer }) =>
+        type === "receive" && request === reply.request && id > reply.id && down.includes(peer!),
+    );
+  return late === undefined
+    ? `${withVerb(down, "is", "are")} down`
+    : `${reply.node} notices the crash, and gives up before ${late.peer}'s answer arrives`;
 }
 
 /** If a request has several rounds, it speaks of that of the message `hit`, or else of the deciding one. */
@@ -109,13 +127,9 @@ export function quorumOf(
   const count = `${needs} ${isOfOwners ? `${needed} of the key's owners` : plural(needed, "replica")}`;
   if (ok !== true) {
     if (counted.length === 0 || counted.length === needed) return [];
-    const down = run.record.nodes.filter((other) => !isUpAt(run.eventLog, other, reply.at));
     return answer?.ok === false && answer.code === "timed_out"
       ? stating(`${count}, but only ${withVerb(counted, "answers")} in time.`, ...answers, reply)
-      : stating(
-          `${count}, but ${down.length > 0 ? `${withVerb(down, "is", "are")} down` : "reaches too few"}.`,
-          reply,
-        );
+      : stating(`${count}, but ${shortageText(run, reply)}.`, reply);
   }
   if (counted.join() === node)
     return stating(`${needs} only ${node}'s own copy, and waits for nobody.`, reply);

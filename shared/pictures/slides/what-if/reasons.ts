@@ -142,7 +142,7 @@ function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedE
   // The lesson's run tells only what the first change prevents.
   const isFirst = kill.id === changed.lastShared + 1;
   const moment = isFirst ? momentOfCrash(comparison, node) : [];
-  const remark = kindOutcomeOf(changed.scenario.cluster).remarkOnCrash?.(changed, node, kill) ?? [];
+  const remark = kindOutcomeOf(changed.scenario.cluster).remarkOnCrash?.(changed, node, kill, original) ?? [];
   if (differing.length > 0) {
     const requests = [...cause, ...differing].filter(({ askedAt }) => askedAt !== undefined);
     // The moment matters only for a request that the crash cuts short.
@@ -185,7 +185,7 @@ function reasonsAfterMessage(comparison: Comparison, send: RecordedEvent): State
   return differences.length === 0 ? firstOf(delay, others) : firstOf(others, delay);
 }
 
-/** Why a late message takes longer than its delay, or arrives during a cut. */
+/** Why a late message takes longer than its delay, or arrives in spite of a cut. */
 function faultsOnWay({ eventLog }: SettledRun, send: RecordedEvent, delayMs: number): Statement[] {
   const [arrival] = eventLog.receives(send.message!);
   if (arrival === undefined) return [];
@@ -196,11 +196,13 @@ function faultsOnWay({ eventLog }: SettledRun, send: RecordedEvent, delayMs: num
       fieldOf(act, "node") === send.peer &&
       Math.abs(arrival.at - delayMs - act.at) < 1,
   );
-  const network = acts.findLast(({ name }) => name === "partition" || name === "heal");
-  const isCut = texts(network?.detail?.["cut"]).includes(`${send.node}>${send.peer}`);
+  const isCut = acts.some(
+    ({ name, detail }) =>
+      name === "partition" && texts(detail?.["cut"]).includes(`${send.node}>${send.peer}`),
+  );
   return [
-    ...(isHeld ? stating(`The delay counts from the end of ${send.peer}'s pause.`) : []),
-    ...(isCut ? stating("The late message was sent before the cut, and still arrives.") : []),
+    ...(isHeld ? stating(`${send.peer}'s pause adds to the delay.`) : []),
+    ...(isCut ? stating("Sent before the cut, the message still arrives.") : []),
   ];
 }
 

@@ -1,4 +1,5 @@
 /** The diagram of one run of a what-if: on one axis with the other run, and with a line at their first difference. */
+import type { NodeId } from "../../../ids.ts";
 import type { Both } from "../../../trace/compare/comparison.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
@@ -61,6 +62,25 @@ export class RunDiagram extends Diagram {
     return (
       timeOrder(this.from!, event) <= 0 && event.at <= this.eventLog.last && !this.story.markOf.has(event.id)
     );
+  }
+
+  /** The nodes that look silent, although they send such messages as are drawn of others. */
+  undrawnSenders(): NodeId[] {
+    const { arrows, stubs } = this.story;
+    const names = new Set(arrows.map(({ to }) => to.events[0]!.name));
+    return this.nodes
+      .filter((node) => [...arrows, ...stubs].every(({ from }) => from.node !== node))
+      .filter((node) =>
+        this.eventLog
+          .lane(node)
+          .some(
+            (event) =>
+              event.type === "send" &&
+              names.has(event.name) &&
+              this.eventLog.lost(event.message!) === undefined &&
+              timeOrder(this.from!, event) <= 0,
+          ),
+      );
   }
 
   override draw(canvas: Canvas, selected: number | null): DrawnDiagram {

@@ -105,7 +105,12 @@ export function* scriptsOf(
     );
   return {
     left: { ...left, lanes },
-    right: { ...right, lanes, hidden: [...right.hidden!, ...repeats, ...idle, ...strays, ...unrelated] },
+    right: {
+      ...right,
+      lanes,
+      cited: named,
+      hidden: [...right.hidden!, ...repeats, ...idle, ...strays, ...unrelated],
+    },
     repeats,
     hits,
     losses,
@@ -188,8 +193,11 @@ function twinOf(event: RecordedEvent, { left, right }: Both<EventLog>): Recorded
 /** A named step shows the state that it leads to, unless cards do that. A named timeout shows the round that it begins. */
 function withNamed(script: Script, named: readonly RecordedEvent[], eventLog: EventLog): Script {
   const steps = named.filter(({ node }) => node !== labLane).map((event) => stepOf(eventLog, event));
-  const changes = steps.filter((step) =>
-    step.some((event) => event.type === "local" && named.includes(event)),
+  // The lesson's words for an output say that already.
+  const isWorded = (step: readonly RecordedEvent[]) =>
+    Boolean(script.words?.["output"]) && step.some(({ name }) => name === "output");
+  const changes = steps.filter(
+    (step) => !isWorded(step) && step.some((event) => event.type === "local" && named.includes(event)),
   );
   const labels = script.states === undefined ? changes.flat().filter(({ name }) => name === "label") : [];
   const timeouts = steps

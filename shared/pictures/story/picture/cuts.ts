@@ -116,10 +116,14 @@ export function cornersPastCuts(sheet: Sheet, { from, to }: Arrow, start: Point,
     .sort((a, b) => a.from - b.from);
   const [open] = cuts.length === 0 ? [] : outside({ from: from.x, to: to.x }, cuts);
   if (open === undefined) return null;
-  const aside = Math.sign(end[1] - start[1]) * sheet.half;
+  // In a what-if, it keeps clear of the steps that it passes, and lands steeply.
+  const gap = sheet.isWhatIf ? sheet.rows.pitch * 0.25 : sheet.half;
+  const aside = Math.sign(end[1] - start[1]) * gap;
+  const landing = end[0] - gap * 0.6;
   return [
     start,
     ...(open.from > from.x ? [[sheet.px(open.from), start[1] + aside] as const] : []),
     ...(open.to! < to.x ? [[sheet.px(open.to!), end[1] - aside] as const] : []),
+    ...(sheet.isWhatIf && sheet.px(open.to!) < landing ? [[landing, end[1] - aside] as const] : []),
   ];
 }

@@ -154,6 +154,11 @@ function labelPartition(
     along(span, bottom, em),
     ...rows.rows.map(({ y, reach = sheet.half }) => along(span, y + reach, em)),
   );
+  // Beside its band, a what-if has messages that arrive.
+  const inBand: Places = (width, height) => [
+    ...places(width, height).filter(([x]) => left <= x && x + width <= right),
+    ...[top + 2, sheet.plot.bottom - height - 1].map((y): Point => [(left + right - width) / 2, y]),
+  ];
   if (sheet.isWhatIf && !showSides(sheet, fault, borders))
     sayInMargin(sheet, fault, span, `${fault.text}: ${cutLinksLabel(fault.cut, sheet.story.nodes)}`);
   else
@@ -167,7 +172,7 @@ function labelPartition(
       priority: priorities.partition,
       // In another cut, the words would be taken for that one's.
       places: (width, height) =>
-        places(width, height).filter(
+        (sheet.isWhatIf ? either(inBand, places) : places)(width, height).filter(
           ([x]) => !others.some(([from, to]) => from < x + width / 2 && x + width / 2 < to),
         ),
       target,

@@ -138,7 +138,7 @@ function drawAlike(sheet: Sheet, way: ReadonlySet<Arrow>): void {
 /** On a slide, only the messages that its author points at are loud. So is one that makes a cut inconsistent. */
 function drawOnSlide(sheet: Sheet, way: ReadonlySet<Arrow>): void {
   const { story } = sheet;
-  const { stress, cut, hidesVerdict } = sheet.focus.slide!;
+  const { stress, cited, cut, hidesVerdict } = sheet.focus.slide!;
   const orphans = new Set<Arrow | Stub>(cut === null || hidesVerdict ? [] : orphansOf(story, cut));
   const penOf = (part: Arrow | Stub): Pen => {
     if (isAccented(sheet, part)) return { colour: "accent", isHighlighted: true };
@@ -152,6 +152,7 @@ function drawOnSlide(sheet: Sheet, way: ReadonlySet<Arrow>): void {
         colour: isNew(part.value) ? part.value.tone : stress === null ? "text-2" : "faint",
         isHighlighted: false,
       };
+    if (colour === null && cited?.has(part) === true) return { colour: "text", isHighlighted: false };
     // Faint lines get lost in print.
     return {
       colour: colour ?? (sheet.frame.paper === undefined ? "faint" : "line-strong"),
@@ -495,6 +496,8 @@ function labelStub(
   const isPlain = isOpen && matterAlike(sheet) && frame.slide === undefined;
   const fate = fateOf(sheet, stub);
   const nameOf = (name: string) => (sheet.isWhatIf ? quotedName(name) : name);
+  // Along a long line, the words would stand before the fault that stops it.
+  const staysAtCross = sheet.isWhatIf && reachOf(sheet, stub) > start[0] + em * 8;
   const text =
     stub.isNamed === true
       ? stub.label
@@ -527,7 +530,7 @@ function labelStub(
       : either(
           level([end], em * 0.7),
           beside(end, em * (stub.fate === "held" ? 0.7 : 0.55)),
-          ...(sheet.isSlide ? [alongside(start, end, em * 0.25)] : []),
+          ...(sheet.isSlide && !staysAtCross ? [alongside(start, end, em * 0.25)] : []),
         ),
     target: { kind: "event", id: stub.events[0]!.id },
   });

@@ -34,6 +34,8 @@ interface SlideFocus {
   readonly stress: ReadonlyMap<Stressed, string> | null;
   /** Messages that are loud without making the others faint. */
   readonly accented?: ReadonlySet<Arrow | Stub>;
+  /** The messages that the words above the picture speak of. They are never faint. */
+  readonly cited?: ReadonlySet<Arrow | Stub>;
   /** No author has arranged the picture, so arrows keep clear of marks, and chips of the names of lanes. */
   readonly isWhatIf?: boolean;
   readonly clocks: ReadonlyMap<Mark, string>;

@@ -84,7 +84,7 @@ function deliveryFacts(run: SettledRun): Fact[] {
         sentence: `${node} shows ${shown.join(", then ") || "nothing"}${never}.`,
         otherwise: `${node} shows nothing.`,
         reasons: () =>
-          isInOrder ? stating(`In this run, ${node} can show each message as it arrives.`, ...arrivals) : [],
+          isInOrder ? stating(`The messages happen to reach ${node} in that order.`, ...arrivals) : [],
         events,
       },
     ];

@@ -72,6 +72,11 @@ function olderWrite(run: SettledRun, send: RecordedEvent, leader: NodeId): State
   );
 }
 
+const isCommittedBefore = (run: SettledRun, send: RecordedEvent, index: number, leader: NodeId): boolean =>
+  localsOf(run, "raft-commit").some(
+    (commit) => commit.node === leader && commit.id < send.id && numberIn(commit, "index") >= index,
+  );
+
 /** How the follower gets the entry after all, or the leader its confirmation. */
 function entryAgain(run: SettledRun, send: RecordedEvent): Statement[] {
   const index = lastIndexIn(send);
@@ -93,7 +98,11 @@ function entryAgain(run: SettledRun, send: RecordedEvent): Statement[] {
   const entry = triggerOf(run, again);
   return entry !== undefined && lastIndexIn(entry) > index
     ? stating(`${send.node} confirms a later entry, and with it this one.`, entry, again)
-    : stating(`${send.peer} tries again, and ${send.node} confirms the entry once more.`, entry, again);
+    : stating(
+        `${send.peer} tries again, and ${send.node} confirms the ${entry?.name === "SNAPSHOT" ? "snapshot" : "entry"} once more.`,
+        entry,
+        again,
+      );
 }
 
 /** The leader's commit of the message's entry, if it comes in the message's term. */
@@ -164,6 +173,11 @@ function withoutEntry(run: SettledRun, send: RecordedEvent, lesson: SettledRun):
   const follower = isEntry ? send.peer! : send.node;
   const again = entryAgain(run, send);
   const commit = commitOf(run, send, leader);
+  if (commit === undefined && isCommittedBefore(run, send, lastIndexIn(send), leader))
+    return [
+      ...stating(`Index ${lastIndexIn(send)} is committed already. ${follower} is only catching up.`),
+      ...again,
+    ];
   if (commit === undefined) {
     const term = `term ${numberIn(send, "term")}`;
     const entry = entryText(run, send, lastIndexIn(send)).replace(`the no-op of ${term}`, "its no-op");
@@ -273,13 +287,16 @@ function withoutProposal(run: SettledRun, send: RecordedEvent): Statement[] {
       (later) => later.type === "send" && later.name === send.name && requestOf(later) === requestOf(send),
     )
     .find((later) => later.id > send.id && arrivalOf(run, later) < arrivalOf(run, send));
-  if (again === undefined) return [];
+  if (again === undefined)
+    return arrivalOf(run, send) === Infinity
+      ? []
+      : stating(`This message only passes a client's request on to ${send.peer}, which gets it later.`, send);
   const applied = run.record.events.filter((event) => detailOf(event, "raft-apply").request === send.request);
   const isWrite = send.key !== undefined;
   const isOnce = isWrite && new Set(applied.map((event) => numberIn(event, "index"))).size === 1;
   return [
     ...stating(
-      `${send.node} gets no result, and forwards the ${isWrite ? "write" : "request"} again, to the leader ${again.peer}.`,
+      `${send.node} gets no result, and forwards the ${isWrite ? "write" : "request"} again, to ${again.peer}, the last leader that it knows.`,
       again,
     ),
     ...(isOnce
@@ -361,7 +378,12 @@ export function copingWith(run: SettledRun, send: RecordedEvent, lesson: Settled
 }
 
 /** A majority that forms without the node. */
-export function remarkOnCrash(run: SettledRun, node: NodeId, kill: RecordedEvent): Statement[] {
+export function remarkOnCrash(
+  run: SettledRun,
+  node: NodeId,
+  kill: RecordedEvent,
+  lesson: SettledRun,
+): Statement[] {
   const isWithout = (answers: readonly RecordedEvent[]) =>
     answers.length > 0 && answers.every(({ peer }) => peer !== node);
   const win = electionsIn(run).findLast(
@@ -371,7 +393,7 @@ export function remarkOnCrash(run: SettledRun, node: NodeId, kill: RecordedEvent
   const commit = localsOf(run, "raft-commit").find(
     (event) => event.at > kill.at && isWithout(confirmationsOf(run, event)),
   );
-  if (commit === undefined) return gossipWithout(run, node);
+  if (commit === undefined) return gossipWithout(run, node, lesson);
   const confirmations = confirmationsOf(run, commit);
   return [
     ...lastingVote(run, node, commit),

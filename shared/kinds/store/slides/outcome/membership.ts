@@ -57,7 +57,7 @@ const newcomerIn = ({ scenario }: SettledRun): NodeId | undefined =>
   scenario.expect.flatMap((each) => ("spread" in each ? each.spread.about : []))[0];
 
 /** Why the rounds differ from those of the lesson. With probes, more nodes hear the news than gossip alone can tell. */
-function paceOf(run: SettledRun, about: NodeId): Statement[] {
+function paceOf(run: SettledRun, about: NodeId, lesson?: SettledRun): Statement[] {
   const { hearers, counts } = rumourIn(run, about);
   const { length } = hearers.filter(({ isByProbe }) => isByProbe);
   const direct = hearers.some(({ from, round }) => from < 0 && round > 1)
@@ -79,6 +79,8 @@ function paceOf(run: SettledRun, about: NodeId): Statement[] {
           .lane(event.node)
           .some(({ type, name, id }) => type === "send" && name === "GOSSIP" && id > crash && id < event.id),
       );
+  if (length === 0 && lesson !== undefined && rumourIn(lesson, about).counts.join() === counts.join())
+    return direct;
   if (length === 0) return [...statingOfWhole(isShifted ? shift : chance), ...direct];
   const sentence = `The failure detector's probes carry the news too, here to ${plural(length, "node")} (dashed).`;
   return [{ sentence, isOfWhole: true, isOfFigure: true }];
@@ -115,13 +117,13 @@ const hearingOf = (run: SettledRun, about: NodeId, node: NodeId): RecordedEvent 
   rumourIn(run, about).hearers.find(({ event }) => event.node === node)?.event;
 
 /** In a lesson about a rumour: whether a node has it when it crashes. */
-export function gossipWithout(run: SettledRun, node: NodeId): Statement[] {
+export function gossipWithout(run: SettledRun, node: NodeId, lesson?: SettledRun): Statement[] {
   const about = newcomerIn(run);
   if (about === undefined || rumourIn(run, about).hearers.length === 0) return [];
   if (about === node)
     return [
       ...statingOfWhole(`The news is out when ${node} crashes, and the others pass it on.`),
-      ...paceOf(run, about),
+      ...paceOf(run, about, lesson),
     ];
   const heard = hearingOf(run, about, node);
   if (heard !== undefined && rumourIn(run, about).hearers.every(({ event }) => event.id <= run.lastShared))
@@ -130,7 +132,7 @@ export function gossipWithout(run: SettledRun, node: NodeId): Statement[] {
     ...statingOfWhole(
       `${node} crashes ${heard === undefined ? "before" : "after"} it has heard the news, and gossip goes on.`,
     ),
-    ...paceOf(run, about),
+    ...paceOf(run, about, lesson),
   ];
 }
 
@@ -159,7 +161,7 @@ export function gossipInstead(run: SettledRun, send: RecordedEvent): Statement[]
     return stating("This message is only about which nodes are in the cluster and alive.");
   if (aside.length > 0) return aside;
   return overtakersOf(run, send).some(({ op }) => op === send.op)
-    ? stating("Pings and gossip repeat, so later messages take the place of this one.")
+    ? stating("Later pings and gossip take the place of this message.")
     : [];
 }
 

@@ -9,6 +9,7 @@ import { applicationFacts } from "./application.ts";
 import { copingWith, remarkOnCrash } from "./coping.ts";
 import { membershipFacts } from "./membership.ts";
 import { raftFacts, raftSettledAt, remarkOnSnapshot } from "./raft.ts";
+import { remarkOnDiagram } from "./remarks.ts";
 import { copyFacts, isAskedFor, quorumSize, repairFacts } from "./replicas.ts";
 
 const isNews = (event: RecordedEvent): boolean =>
@@ -35,6 +36,7 @@ export const storeOutcome: KindOutcome = {
   ],
   copingWith,
   remarkOnCrash,
+  remarkOnDiagram,
   remarkOnEnd: remarkOnSnapshot,
   brokenAssumption: (_, whatIf) =>
     "drop" in whatIf && whatIf.drop.message === "BROADCAST"
