@@ -301,6 +301,7 @@ function drawOnLane(sheet: Sheet, fault: OfNode, span: Span): void {
       dash: [em * 0.35, em * 0.25],
       target,
     });
+    if (sheet.isWhatIf) sheet.taken.push({ ...box, top: box.top + em * 0.3, bottom: box.bottom - em * 0.3 });
     say("warning", either(along(span, box.top + em * 0.2, em), along(span, box.bottom, em)));
   } else {
     // The strip of a role lies under the lane too.

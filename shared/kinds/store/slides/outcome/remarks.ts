@@ -3,12 +3,20 @@ import { stepOf } from "../../../../pictures/story/steps.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
 import { detailOf } from "../../../../trace/typed.ts";
+import { loggedBefore } from "../../story/explanations.ts";
 import { numberIn } from "../../trace/raft/state.ts";
 
 /** The arrival that has made a node send the message of this one. */
 function causeOf(eventLog: EventLog, arrival: RecordedEvent | undefined): RecordedEvent | undefined {
   const send = arrival?.type === "receive" ? eventLog.send(arrival.message!) : undefined;
   return send && stepOf(eventLog, send)[0];
+}
+
+/** "x = new" for a write, and "index 4" for any other entry. */
+function firstEntryIn(eventLog: EventLog, append: RecordedEvent): string {
+  const index = numberIn(append, "previousIndex") + 1;
+  const { text = "" } = loggedBefore(eventLog, append, index) ?? {};
+  return text.startsWith("put ") ? text.replace("put ", "") : `index ${index}`;
 }
 
 /** For a refusal of entries, or the confirmation of those that follow one (Ongaro and Ousterhout 2014, §5.3). */
@@ -19,8 +27,8 @@ function logRepair(eventLog: EventLog, arrivals: readonly RecordedEvent[]): stri
     .filter(({ name }) => name === "APPEND");
   if (retries.length === 0) return null;
   const { node } = retries[0]!;
-  const indexes = new Set(retries.map((retry) => numberIn(retry, "previousIndex") + 1));
-  const first = indexes.size === 1 ? `index ${[...indexes][0]}` : "older entries";
+  const entries = new Set(retries.map((retry) => firstEntryIn(eventLog, retry)));
+  const first = entries.size === 1 ? [...entries][0] : "older entries";
   return earlier.some((arrival) => arrival?.name === "APPEND_REJECT" && !arrivals.includes(arrival))
     ? `As logs differed, ${node} has backed up and sent ${first} first.`
     : `After “log differs”, ${node} backs up and sends ${first} first.`;
