@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { defineConfig } from "vitest/config";
+import { configDefaults, defineConfig } from "vitest/config";
 import { packedFiles } from "./main/transfer/packed-plugin.ts";
+import { failuresReporter } from "./test/failures-reporter.ts";
 import { loadedByNode } from "./test/loaded-by-node.ts";
 import { filesOf, type Suite } from "./test/suites.ts";
 
@@ -37,6 +38,7 @@ export default defineConfig({
   plugins: [packedFiles],
   test: {
     globalSetup: ["test/setup.ts"],
+    reporters: [...configDefaults.reporters, failuresReporter],
     setupFiles: ["test/fixed-seed.ts"],
     // Every process and thread that a test starts uses the bytecode of the earlier ones, whatever its TMPDIR is.
     env: { NODE_COMPILE_CACHE: join(tmpdir(), "node-compile-cache") },
