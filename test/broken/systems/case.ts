@@ -48,8 +48,11 @@ function places(count: number) {
   };
 }
 
-/** Runs mostly wait, so this many fit on two cores. */
-const placesOf = { program: places(6), server: places(3) };
+/** Runs mostly wait, so this many fit on two cores. With more, requests come near their timeouts. */
+const placesOf = { program: places(4), server: places(2) };
+
+/** Linux shares the processor among sessions, and each node has its own. Labs in one session would starve. */
+const detached = process.platform === "linux";
 
 const limitMs = 150_000;
 
@@ -69,7 +72,12 @@ async function run(input: Case["input"], cwd: string, seed: number): Promise<Out
   const words =
     "flags" in input ? ["maelstrom", "test", ...input.flags] : ["run", "scenario.yaml", "--allow-code"];
   const env = { ...process.env, FIRED_FILE: firedFileIn(cwd) };
-  const child = spawn(process.execPath, [cliEntry, ...words, ...common], { cwd, env, timeout: limitMs });
+  const child = spawn(process.execPath, [cliEntry, ...words, ...common], {
+    cwd,
+    env,
+    detached,
+    timeout: limitMs,
+  });
   const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
   return { status: child.exitCode, output: stderr + stdout, refuted: refutedIn(cwd) };
 }

@@ -31,7 +31,18 @@ const isolated = (node: string, duration: string): object[] => [
 ];
 const wait = { after: "1s", do: { note: "the load has begun" } };
 
-const endCut: Script = { name: "n2 cut off", loadFor: "2s", steps: isolated("n2", "2500ms") };
+const broadcastAt = (node: string, message: number): object => ({
+  call: { node, request: { kind: "broadcast", message } },
+});
+/** On a busy machine the load sends little. So the steps send two messages with one msg_id through n1. */
+const endCut: Script = {
+  name: "n2 cut off",
+  loadFor: "2s",
+  steps: [
+    { do: [{ isolate: "n2" }, broadcastAt("n0", 1000), broadcastAt("n1", 1001)] },
+    { after: "2500ms", do: { heal: "cuts" } },
+  ],
+};
 /** Whichever node leads, it is cut off once. */
 const eachCut: Script = {
   name: "each node cut off",
@@ -344,11 +355,12 @@ const failover: Script = {
     { after: "1s", do: [{ kill: "A" }, follow("B"), follow("C"), { heal: "cuts" }] },
   ],
 };
-/** Random writes may overwrite all that a failover loses. Nobody writes this key again. */
+const earlyPut = { call: { node: "A", request: { kind: "put", key: "early", value: "1" } } };
+/** Random writes may overwrite all that a failover loses, but not this key. Its first put may time out. */
 const failoverAfterPut: Script = {
   ...failover,
   steps: [
-    { do: { call: { node: "A", request: { kind: "put", key: "early", value: "1" } } } },
+    { do: [earlyPut, earlyPut, earlyPut] },
     ...failover.steps,
     { after: "1s", do: { call: { node: "B", request: { kind: "get", key: "early" } } } },
   ],
