@@ -43,6 +43,7 @@ label:
   change: { node: B, name: request, op: put }
   retry: { node: A, name: request, op: put, nth: 2 }
   retry answered: { node: A, name: reply, op: put, nth: 2 }
+  order stored: { node: A, name: stored }
   read: { node: B, name: reply, op: get }
 expect:
   - order: [lost, timed out, change, retry]
@@ -61,7 +62,7 @@ picture:
       lost: { text: ack lost, on: message }
       retry: "tea: ok"
 proof:
-  asked: [read]
+  asked: [order stored]
   look: [lost, retry]
   until: retry answered
   picture: { diagram: { say: { retry: { text: "tea: ok", note: taken for a new write, tone: bad } } } }

@@ -7,7 +7,7 @@ import { tried } from "./offers.ts";
 
 it.each([
   { lesson: 6, change: "delay:REPAIR:B:A:1:6000", words: "gives up" },
-  { lesson: 17, change: "delay:PING:A:B:7:6000", words: "“B is alive”" },
+  { lesson: 17, change: "delay:PING:A:B:7:6000", words: "“B is dead”" },
   { lesson: 24, change: "delay:APPEND_REJECT:C:B:1:100", words: "log differs" },
   { lesson: 25, change: "delay:PRE_VOTE:A:B:2:100", words: "elected" },
   { lesson: 30, change: "drop:VOTE:B:A:1", words: "pre-vote: yes" },

@@ -17,7 +17,7 @@ it.each([
   [10, "crash:B:48.52", /^The read at C needs only C's own copy/],
   [32, "delay:APPEND_ACK:hub:A:2:6000", /^With this message or without it.*2 of 5/],
   [32, "drop:APPEND_REJECT:B:hub:1", /^hub commits .* without B's confirmation/],
-  [29, "delay:APPEND:S1:S3:4:6000", /S3 would reject it/],
+  [29, "delay:APPEND:S1:S3:4:6000", /at most 2 of 5 nodes store it/],
   [29, "delay:VOTE_REPLY:S2:S5:1:100", /^With or without S2's answer/],
   [34, "delay:READ_REPLY:A:B:1:1500", /what they held before “v1” arrived/],
   [12, "crash:A:1645.748", /what they held before “v1” arrived/],

@@ -63,8 +63,11 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
   const { name, detail } = typed(event);
   switch (name) {
     case "APPEND": {
-      const entry = detail.entries === 1 ? entryBefore(eventLog, event, detail.previousIndex! + 1) : null;
-      return entry && `entry (${entry})`;
+      const index = detail.previousIndex! + 1;
+      const entry = detail.entries === 1 ? entryBefore(eventLog, event, index) : null;
+      // The term of an older no-op would be taken for that of its sender.
+      const isOlder = entry?.startsWith("term ") === true && entry !== `term ${detail.term}`;
+      return entry && `entry (${isOlder ? `index ${index}` : entry})`;
     }
     case "APPEND_ACK": {
       // The confirmation of an older entry must not seem to count for a commit.
@@ -95,8 +98,7 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
     case "raft-role":
       return roleChangeOf(eventLog, event);
     case "member":
-      if (detail.status === "dead") return `“${detail.about} is dead”`;
-      return detail.previous === "dead" && detail.status === "alive" ? `“${detail.about} is alive”` : null;
+      return detail.status === "dead" ? `“${detail.about} is dead”` : null;
     case "raft-amnesia":
     case "raft-violation":
       return "withdraws";

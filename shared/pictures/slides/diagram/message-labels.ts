@@ -8,7 +8,7 @@ import { nodesLabel } from "../../../trace/fault-labels.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import type { Arrow, Story, Stub } from "../../story/types.ts";
 import type { Script } from "./script.ts";
-import { writtenFor } from "./words.ts";
+import { queryName, writtenFor } from "./words.ts";
 
 type Label = Partial<Pick<Arrow, "label" | "shortLabel" | "isNamed" | "isOptional">>;
 
@@ -72,14 +72,8 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label 
   // The loop of a message to its own sender is too small for words, unless the slide is only about it.
   const isLoop = sends.every(({ node, peer }) => node === peer);
   if (isLoop && !(look.length === 1 && look[0]!.message === send.message)) return { label: null };
-  // The first round of a write must not look like a client's read.
-  if (
-    isWhatIf &&
-    send.op === "put" &&
-    messageStyleOf(send).role === "read" &&
-    !script.accented?.includes(send)
-  )
-    return { label: "timestamp?", shortLabel: "timestamp?" };
+  const query = queryName(send);
+  if (isWhatIf && query !== undefined) return { label: query, shortLabel: query, isNamed: true };
   const [written, ofText] = writtenFor(words, eventLog, send);
   const name = written || ofText;
   // No caption tells of the messages of a what-if. Each needs words, unless the step that sends it has them.

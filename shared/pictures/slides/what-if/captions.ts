@@ -34,7 +34,8 @@ export function answerCaptionOf(
 }
 
 /** Adds a sentence to the text, if it has room. */
-export function withRemark(words: Caption, remark: string): Caption {
+export function withRemark(words: Caption, remark: string | null): Caption {
+  if (remark === null) return words;
   const text = words.text === null ? remark : `${words.text} ${remark}`;
   return text.length > textMax ? words : { ...words, text };
 }

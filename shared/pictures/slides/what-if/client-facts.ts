@@ -34,8 +34,10 @@ function resultOf({ call, answer }: CallRecord): string {
 
 function resultsText(results: readonly string[]): string {
   if (results.length === 1) return results[0]!;
-  if (new Set(results).size === 1)
-    return `${results[0]}${results[0]!.includes(",") ? "" : results.length === 2 ? " both times" : " each time"}`;
+  if (new Set(results).size === 1) {
+    const twice = results[0]!.startsWith("is not") ? " either time" : " both times";
+    return `${results[0]}${results[0]!.includes(",") ? "" : results.length === 2 ? twice : " each time"}`;
+  }
   // A reason that both have is given once.
   if (results.length === 2)
     return `${results[0]}; the next one ${results[1]}`.replace(/(, because [^;]+)(;.*\1)$/, "$2");
@@ -47,10 +49,12 @@ function resultsText(results: readonly string[]): string {
   );
 }
 
+export const siblingsText = "Neither write has seen the other, so both values stay.";
+
 /** Why a read returns two values. */
 const siblingsIn = ({ call, answer }: CallRecord): Statement[] =>
   (call.request as DataRequest).op === "get" && answer?.ok === true && answer.values.length === 2
-    ? stating("Neither write has seen the other, so both values stay.")
+    ? stating(siblingsText)
     : [];
 
 /** The latest first, because a lesson leads up to its last request. */

@@ -66,6 +66,16 @@ function withAlarm(answers: readonly Fact[], alarm: Fact | undefined): readonly 
   return isFirst ? [alarm, ...answers] : [...answers, alarm];
 }
 
+/** Whether the other end of a request can be the reason for a fact. */
+function mayCause(request: Fact, fact: Fact): boolean {
+  // A request to a node that is down needs no other cause.
+  if (fact.askedAt !== undefined && fact.events?.every(isFailedRequest) === true) return false;
+  const failed = request.events?.find(isFailedRequest)?.detail?.["op"];
+  // A read would have changed no log, while a write would have changed the final state.
+  if (failed === "get" && fact.events?.some(({ name }) => name.startsWith("raft-")) === true) return false;
+  return endOf(request) < endOf(fact) || (failed === "put" && fact.isOfEnd === true);
+}
+
 export function compare(runs: WhatIfRuns): Comparison {
   const { scenario } = runs;
   const lesson = new Run(scenario, runs.left.eventLog);
@@ -96,14 +106,7 @@ export function compare(runs: WhatIfRuns): Comparison {
   const differing = answer.filter((fact) => differences.includes(fact));
   const exception = differing.length === 0 ? request : undefined;
   const isCause =
-    request !== undefined &&
-    !answer.includes(request) &&
-    // A request to a node that is down needs no other cause.
-    differing.some(
-      (fact) =>
-        !(fact.askedAt !== undefined && fact.events?.every(isFailedRequest) === true) &&
-        endOf(request) < endOf(fact),
-    );
+    request !== undefined && !answer.includes(request) && differing.some((fact) => mayCause(request, fact));
   return {
     original,
     changed,

@@ -52,7 +52,7 @@ function panelOf(runs: WhatIfRuns, scripts: Scripts, part: Part, before: Part | 
   if (isChanged && scripts.repeats.some((event) => figure.leavesOut(event))) remarks.push("without repeats");
   if (scripts.undrawn > 0) remarks.push(`${plural(scripts.undrawn, "other node")} not drawn`);
   else if (begin > 0 || !isLast) {
-    const senders = figure.undrawnSenders();
+    const senders = [...new Set([...part.bystanders, ...figure.undrawnSenders()])].sort();
     if (senders.length > 0) remarks.push(`messages of ${listed(senders)} not drawn`);
   }
   const heading = `${nameOf(runs, side)}${remarks.length === 0 ? "" : `: ${remarks.join(", ")}`}`;
@@ -69,13 +69,10 @@ const reasonsIn = ({ told, headline, events: named }: Outcome): RecordedEvent[] 
     ),
 ];
 
-/** Sentences about the steps that a diagram leaves out. */
-function remarksOn({ scenario, right }: WhatIfRuns, outcome: Outcome, part: Part, isLast: boolean): string[] {
-  const arrivals = part.figure.story.arrows.map(({ to }) => to.events[0]!);
-  return [
-    isLast ? sequelOf(part, outcome) : null,
-    kindOutcomeOf(scenario.cluster).remarkOnDiagram?.(right.eventLog, arrivals),
-  ].filter((remark) => remark != null);
+/** A sentence about a step that the arrows of a diagram do not explain. */
+function remarkOn({ scenario, right }: WhatIfRuns, { figure }: Part): string | null {
+  const arrivals = figure.story.arrows.map(({ to }) => to.events[0]!);
+  return kindOutcomeOf(scenario.cluster).remarkOnDiagram?.(right.eventLog, arrivals) ?? null;
 }
 
 const slideOf = (words: Caption, panels: readonly Panel[]): Slide => ({
@@ -125,11 +122,12 @@ export function* whatIfDeck(
     if (marksCrash && index === 0 && pages.length > 1 && isBlank(changed)) return [];
     const isWhole = changed.begin === 0 && changed.isLast && scripts.undrawn === 0;
     const hasAnswer = index === 0 && (!opensWithFigure || isWhole);
+    const words = hasAnswer ? answer : captions[index]!;
+    const sequel = index === pages.length - 1 ? sequelOf(changed, outcome) : undefined;
+    // Behind a reason, the remark would seem to be a part of it.
+    const remark = index === 0 && words.text === null ? remarkOn(runs, changed) : null;
     return slideOf(
-      remarksOn(runs, outcome, changed, index === pages.length - 1).reduce(
-        withRemark,
-        hasAnswer ? answer : captions[index]!,
-      ),
+      withRemark(words, sequel ?? remark),
       parts.map((part) => panelOf(runs, scripts, part, pages[index - 1]?.at(-1))),
     );
   });

@@ -2,6 +2,7 @@
  * Excerpts: the parts of one run's diagram that a slide may show. An excerpt has the rounds that begin in its columns,
  * with their last answers. So the step that ends one round and begins the next may be on two slides.
  */
+import type { NodeId } from "../../../ids.ts";
 import { messageStyleOf } from "../../../kinds/messages.ts";
 import { styleOf } from "../../../kinds/stories.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -25,6 +26,9 @@ interface Message {
 }
 
 const wordsOf = (send: RecordedEvent): string => messageStyleOf(send).words?.(send) ?? send.name;
+
+const isVote = (event: RecordedEvent): boolean =>
+  event.message !== undefined && messageStyleOf(event).isVote === true;
 
 export class Excerpts {
   readonly #script: Script;
@@ -132,8 +136,8 @@ export class Excerpts {
     return last;
   }
 
-  /** `isOpening`: no slide before has drawn a question that needs its answer here. */
-  figureOf(first: number, end: number, isOpening = false): RunDiagram {
+  /** `isOpening`: no slide before has drawn a question that needs its answer here. Of `bystanders`, no step is drawn. */
+  figureOf(first: number, end: number, isOpening = false, bystanders: readonly NodeId[] = []): RunDiagram {
     // One answer alone must not seem to make a majority.
     const opening =
       first === 0 || this.#isPlain(first) ? undefined : this.#messages.find(({ to }) => to === first);
@@ -144,6 +148,11 @@ export class Excerpts {
       .filter(({ round, from }) => round < end && from <= last)
       .filter((message) => message.round >= begin || this.#reachesInto(message, begin, first))
       .filter((message) => !(isOpening && message.from < begin && this.#isSurplusVote(message)))
+      .filter(({ send, from }) => !(isOpening && from < begin && this.#isUnrelatedVote(send)))
+      .filter(
+        ({ send, to }) =>
+          !bystanders.includes(send.node) && (to === null || !bystanders.includes(send.peer!)),
+      )
       // A message that only passes over this slide has no end to be drawn at.
       .filter(({ from, to }) => from >= begin || to! <= last)
       .flatMap(({ send }) => [send, ...eventLog.receives(send.message!)]);
@@ -151,7 +160,9 @@ export class Excerpts {
       [
         ...ends.filter((event) => this.indexOf(event) >= begin),
         ...this.#columns.slice(begin, end).filter((_, step) => !this.#isPlain(begin + step)),
-      ].map(({ id }) => this.#story.markOf.get(id)),
+      ]
+        .filter(({ node }) => !bystanders.includes(node))
+        .map(({ id }) => this.#story.markOf.get(id)),
     );
     // Without its request, a reply has no bar.
     const requests = this.#story.bars
@@ -215,6 +226,17 @@ export class Excerpts {
       return false;
     return (
       this.#isPlain(to) && this.#arrivalsLike(message).some((index) => index < to && !this.#isPlain(index))
+    );
+  }
+
+  /** Whether it is a vote among many lanes, while the change and its sentences are about other messages. */
+  #isUnrelatedVote(send: RecordedEvent): boolean {
+    const { accented = [], cited = [] } = this.#script;
+    return (
+      this.#story.order.length > 3 &&
+      isVote(send) &&
+      accented.length > 0 &&
+      ![...accented, ...cited].some(isVote)
     );
   }
 

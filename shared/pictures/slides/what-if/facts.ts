@@ -24,6 +24,8 @@ export interface Fact extends Statement {
   readonly partOf?: string;
   /** What is said of a run that has no fact of this topic. */
   readonly otherwise?: string;
+  /** Why a run does not have this fact. */
+  readonly preventedIn?: (run: SettledRun) => Statement[];
   /** The fact answers a lesson that asks about one of these. By default, they are its `events`. */
   readonly subjects?: readonly RecordedEvent[];
   /** Why it is so. */
@@ -74,6 +76,8 @@ export interface KindOutcome {
   remarkOnEnd?(eventLog: EventLog): string | null;
   /** Explains a step that a diagram with these arrivals leaves out, or cannot show. */
   remarkOnDiagram?(eventLog: EventLog, arrivals: readonly RecordedEvent[]): string | null;
+  /** The nodes whose messages only crowd a diagram of the `needed` events. */
+  bystandersOf?(eventLog: EventLog, needed: readonly RecordedEvent[]): NodeId[];
   /** How the others do without a crashed node. */
   remarkOnCrash?(run: SettledRun, node: NodeId, kill: RecordedEvent, lesson: SettledRun): Statement[];
 }

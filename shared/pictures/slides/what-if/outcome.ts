@@ -73,16 +73,21 @@ export function outcomeOf(runs: WhatIfRuns): Outcome {
   const waits = withRole(news, "wait");
   // An earlier change has had its own slides.
   const reasons = reasonsOf(comparison, runs.whatIfs.at(-1)!);
-  const contrast = reasons.length + waits.length > 0 ? [] : contrastIn(comparison);
+  const prevented = before
+    .filter(({ otherwise }) => leading.some(({ sentence }) => sentence === otherwise))
+    .flatMap(({ preventedIn }) => preventedIn?.(changed) ?? []);
+  const contrast = prevented.length + reasons.length + waits.length > 0 ? [] : contrastIn(comparison);
   const spared = missingCrashes(comparison);
-  const byWeight = [...answer, ...assumptions, ...spared, ...waits, ...reasons, ...contrast];
+  const byWeight = [...answer, ...prevented, ...assumptions, ...spared, ...waits, ...reasons, ...contrast];
   const chosen = fitting(
     byWeight.filter(({ sentence }) => !joined(headline).includes(sentence)),
     textMax,
   );
   // The reason for an answer that stays may refer to the headline: "A crashes only after that."
   const why = verdict.length > 0 ? [...reasons, ...assumptions] : [...assumptions, ...reasons];
-  const text = [...answer, ...why, ...spared, ...waits, ...contrast].filter((each) => chosen.includes(each));
+  const text = [...answer, ...prevented, ...why, ...spared, ...waits, ...contrast].filter((each) =>
+    chosen.includes(each),
+  );
 
   const told = [...headline, ...text].map((statement) => ({
     sentence: statement.sentence,

@@ -3,6 +3,8 @@
  * other. Of a long run, only the changed one is drawn, and only its rounds with the change or with an event that a
  * sentence names. A part is drawn on trial, and made shorter until its labels have room.
  */
+import type { NodeId } from "../../../ids.ts";
+import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
 import type { Side } from "../../../trace/compare/comparison.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { fieldOf } from "../../../trace/typed.ts";
@@ -24,6 +26,8 @@ export interface Part {
   readonly begin: number;
   readonly end: number;
   readonly isLast: boolean;
+  /** The nodes whose messages are left out. */
+  readonly bystanders: readonly NodeId[];
   readonly figure: RunDiagram;
 }
 
@@ -78,13 +82,21 @@ function fits({ figure }: Part, height: number, panels = 1): boolean {
   return isRoomy && missing.length === 0 && flaws <= (panels === 1 ? 5 : 1);
 }
 
-function partOf(side: Side, run: Excerpts, begin = 0, end = run.count, isOpening = true): Part {
+function partOf(
+  side: Side,
+  run: Excerpts,
+  begin = 0,
+  end = run.count,
+  isOpening = true,
+  bystanders: readonly NodeId[] = [],
+): Part {
   return {
     side,
     begin,
     end,
     isLast: run.lastOf(end) === run.count - 1,
-    figure: run.figureOf(begin, end, isOpening),
+    bystanders,
+    figure: run.figureOf(begin, end, isOpening, bystanders),
   };
 }
 
@@ -128,6 +140,7 @@ function* excerptsOf(
   scripts: Scripts,
   { must, may }: Record<"must" | "may", readonly RecordedEvent[]>,
   height: number,
+  bystanders: readonly NodeId[],
 ): Work<Part[]> {
   const parts: Part[] = [];
   const change = run.indexOf(scripts.first);
@@ -151,7 +164,7 @@ function* excerptsOf(
       );
       const end = endFor(run, [...needed, ...near], { begin, size, endMin: run.endFor(scripts.first) });
       if (part?.begin === begin && part.end === end) continue;
-      part = partOf("right", run, begin, end, parts.length === 0);
+      part = partOf("right", run, begin, end, parts.length === 0, bystanders);
       if (parts.length === 0) part.figure.divideAt(scripts.first);
       const { arrows, stubs } = part.figure.story;
       const most =
@@ -193,11 +206,19 @@ function endsInElection({ scenario, right }: WhatIfRuns, named: readonly Recorde
   );
 }
 
+/** The cut that begins while late gossip or a late ping is under way. Its arrow would seem to break through that cut. */
+function cutOnWay({ right: { eventLog } }: WhatIfRuns, send: RecordedEvent): RecordedEvent | undefined {
+  const arrival = send.op === "membership" ? eventLog.receives(send.message!)[0] : undefined;
+  return (
+    arrival && eventLog.lab.find(({ name, id }) => name === "partition" && id > send.id && id < arrival.id)
+  );
+}
+
 /** The parts on each slide. `required`: the events that they must show besides the change. */
 export function* pagesOf(
   runs: WhatIfRuns,
   scripts: Scripts,
-  { headline, text, events }: Outcome,
+  { kind, headline, text, events, spare }: Outcome,
   required: readonly RecordedEvent[],
 ): Work<Part[][]> {
   const height = screen.height - slideWords({ kind: "what-if", caption: headline, text }, screen).below;
@@ -205,6 +226,19 @@ export function* pagesOf(
   const mayBeWhole = !endsInElection(runs, [...scripts.hits, ...events]);
   const both = onBoth((side) => new Excerpts(runs[side].eventLog, scripts[side]));
   yield 1;
+  const cut = kind === "same" && scripts.hits.length === 1 ? cutOnWay(runs, scripts.first) : undefined;
+  // A sentence must tell what is left out.
+  if (cut !== undefined && spare.length > 0) {
+    const before = [scripts.first, ...events.filter(({ id }) => id < cut.id)];
+    const part = partOf(
+      "right",
+      both.right,
+      0,
+      Math.max(...before.map((event) => both.right.indexOf(event))) + 1,
+    );
+    part.figure.divideAt(scripts.first);
+    if (fits(part, height)) return [[part]];
+  }
   if (mayBeWhole && Math.max(both.left.count, both.right.count) <= most) {
     const { left, right } = onBoth((side) => partOf(side, both[side]));
     RunDiagram.align({ left: left.figure, right: right.figure }, scripts.first);
@@ -220,9 +254,10 @@ export function* pagesOf(
   const ends = required.flatMap((event) =>
     scripts.hits.includes(event) ? [] : withOtherEnds(runs.right.eventLog, event),
   );
-  const wishes = {
-    must: [...scripts.hits, ...ends, ...required.filter(isFailedRequest)],
-    may: [...events, ...scripts.losses],
-  };
-  return (yield* excerptsOf(both.right, scripts, wishes, height)).map((part) => [part]);
+  const must = [...scripts.hits, ...ends, ...required.filter(isFailedRequest)];
+  const bystanders = kindOutcomeOf(runs.scenario.cluster).bystandersOf?.(runs.right.eventLog, must) ?? [];
+  // A figure has shown that the outcome stays. Only a diagram that is thinned out has room to repeat that.
+  const isAside = kind === "same" && required !== events && bystanders.length === 0;
+  const may = isAside ? [] : [...events, ...scripts.losses];
+  return (yield* excerptsOf(both.right, scripts, { must, may }, height, bystanders)).map((part) => [part]);
 }

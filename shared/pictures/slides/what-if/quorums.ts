@@ -85,6 +85,15 @@ function shortageText({ record, eventLog }: SettledRun, reply: RecordedEvent): s
     : `${reply.node} notices the crash, and gives up before ${late.peer}'s answer arrives`;
 }
 
+const textOf = ({ call }: CallRecord): string => JSON.stringify([call.client, call.node, call.request]);
+
+/** Tells the tries of a client apart, if it makes the same write again. */
+function writeName({ record }: SettledRun, own: CallRecord): string {
+  const tries = record.calls.filter((each) => textOf(each) === textOf(own));
+  if (tries.length === 1) return "write";
+  return tries[0] === own ? "first write" : "repeated write";
+}
+
 /** If a request has several rounds, it speaks of that of the message `hit`, or else of the deciding one. */
 export function quorumOf(
   run: SettledRun,
@@ -115,7 +124,7 @@ export function quorumOf(
     [node, ...arrivals.map(({ peer }) => peer!)].filter((each) => replicas.includes(each));
   const counted = [...new Set<string>(all)].slice(0, needed).sort();
   const answers = arrivals.filter(({ peer }) => counted.includes(peer!));
-  const subject = `${op === "get" ? "read" : op === "put" ? "write" : op} at ${node}`;
+  const subject = `${op === "get" ? "read" : op === "put" ? writeName(run, record) : op} at ${node}`;
   const quorum = ownQuorumOf(run, record, sizeOf);
   const isQuery =
     op === "put" && hit !== undefined && ["read", "copies"].includes(messageStyleOf(hit).role ?? "");

@@ -1,7 +1,6 @@
 /** Reasons: what the change of a what-if does, and why the answer follows. */
 import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
 import { carriesDataIn } from "../../../trace/data-messages.ts";
-import { texts } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
 import { isReply } from "../../../trace/requests.ts";
@@ -185,27 +184,6 @@ function reasonsAfterMessage(comparison: Comparison, send: RecordedEvent): State
   return differences.length === 0 ? firstOf(delay, others) : firstOf(others, delay);
 }
 
-/** Why a late message takes longer than its delay, or arrives in spite of a cut. */
-function faultsOnWay({ eventLog }: SettledRun, send: RecordedEvent, delayMs: number): Statement[] {
-  const [arrival] = eventLog.receives(send.message!);
-  if (arrival === undefined) return [];
-  const acts = eventLog.lab.filter(({ id }) => id > send.id && id < arrival.id);
-  const isHeld = acts.some(
-    (act) =>
-      act.name === "resume" &&
-      fieldOf(act, "node") === send.peer &&
-      Math.abs(arrival.at - delayMs - act.at) < 1,
-  );
-  const isCut = acts.some(
-    ({ name, detail }) =>
-      name === "partition" && texts(detail?.["cut"]).includes(`${send.node}>${send.peer}`),
-  );
-  return [
-    ...(isHeld ? stating(`${send.peer}'s pause adds to the delay.`) : []),
-    ...(isCut ? stating("Sent before the cut, the message still arrives.") : []),
-  ];
-}
-
 /** A lesson may crash a node at one of its sends, which the changed run need not have. */
 export const missingCrashes = ({ original, changed }: Comparison): Statement[] =>
   localsOf(original, "crash")
@@ -216,6 +194,5 @@ export const missingCrashes = ({ original, changed }: Comparison): Statement[] =
 export function reasonsOf(comparison: Comparison, whatIf: WhatIf): Statement[] {
   const hit = hitBy(comparison.changed.eventLog, whatIf)!;
   if ("crash" in whatIf) return reasonsAfterCrash(comparison, whatIf.crash.node, hit);
-  const faults = "delay" in whatIf ? faultsOnWay(comparison.changed, hit, whatIf.delay.by) : [];
-  return [...reasonsAfterMessage(comparison, hit), ...faults];
+  return reasonsAfterMessage(comparison, hit);
 }

@@ -25,7 +25,7 @@ function courseOf(eventLog: EventLog, event: RecordedEvent): string {
   return JSON.stringify([
     event.detail,
     step.map(({ node, type, name, peer }) => [node, type, name, peer]),
-    replies.map((reply) => [fieldOf(reply, "ok"), fieldOf(reply, "values")]),
+    replies.map((reply) => [fieldOf(reply, "ok"), fieldOf(reply, "error"), fieldOf(reply, "values")]),
     event.message && withOtherEnds(eventLog, event).map(({ at }) => at),
   ]);
 }

@@ -216,6 +216,11 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
   // A long strip has many places for its words, so the messages choose first.
   const isLong = sheet.isWhatIf && span[1] - span[0] > em * 20;
   const within = along((height) => row.y - height / 2);
+  // Further right, the words of a leader would seem to mark the beginning of its term.
+  const atStart: Places = (width, height) =>
+    sheet.isWhatIf && role.isLeader
+      ? either(within, below)(width, height).filter(([x]) => x >= span[0] && x < span[0] + em * 3)
+      : [];
   sheet.labels.push({
     lines: [
       {
@@ -228,7 +233,7 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
     anchor: sheet.isWhatIf ? [span[0] + em * 0.7, y] : anchorOf(sheet, role, span, y),
     fences: sheet.fencesOf(role.node),
     priority: isLong ? priorities.longRole : role.isLeader ? priorities.leader : priorities.role,
-    places: isInBand ? either(within, below) : below,
+    places: isInBand ? either(atStart, within, below) : below,
     ...(isInBand && (!sheet.isWhatIf || sheet.story.bands.length > 0) && { halo: null }),
     ...(sheet.isWhatIf && { onBar: row.y, span }),
   });

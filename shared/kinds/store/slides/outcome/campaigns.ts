@@ -136,7 +136,7 @@ const votersIn = (answers: readonly RecordedEvent[]): string[] =>
 const sizeOf = ({ asks }: Campaign): number => new Set(asks.map(({ peer }) => peer)).size + 1;
 
 /** A reader counts each "yes" that is drawn, so a late one is either counted or said to be too late. */
-function describeDefeat(run: SettledRun, campaign: Campaign): Statement[] {
+function describeDefeat(run: SettledRun, campaign: Campaign, opening: string): Statement[] {
   const { asks, answers, late } = campaign;
   const ask = asks[0]!;
   const all = votersIn([...answers, ...late]);
@@ -154,17 +154,17 @@ function describeDefeat(run: SettledRun, campaign: Campaign): Statement[] {
   const subject = deposed === undefined ? ask.node : `${ask.node} deposes ${deposed.node}, but`;
   const candidacy = stepOf(run.eventLog, ask).find(({ name }) => name === "raft-role") ?? ask;
   return stating(
-    `${subject} gets only ${result}${all.length > votersIn(answers).length ? lateness : ""}${refusalsText(run, ask, answers)}.`,
+    `${opening}${subject} gets only ${result}${all.length > votersIn(answers).length ? lateness : ""}${refusalsText(run, ask, answers)}.`,
     candidacy,
     ...answers,
     deposed,
   );
 }
 
-/** `opening`: words before the name of a winner. */
+/** `opening`: words before the name of the candidate. */
 function describeCampaign(run: SettledRun, campaign: Campaign, opening = ""): Statement[] {
   const { asks, answers, win } = campaign;
-  if (win === undefined) return describeDefeat(run, campaign);
+  if (win === undefined) return describeDefeat(run, campaign, opening);
   const ask = asks[0]!;
   const voters = votersIn(answers);
   const count = `${voters.length + 1} of ${sizeOf(campaign)}`;
@@ -250,8 +250,15 @@ export function campaignAround(run: SettledRun, send: RecordedEvent, lesson: Set
   const later = electionsIn(run).filter(({ asks }) => asks[0]!.id > send.id && !asks.includes(ask));
   const next = later.findIndex(({ win }) => win !== undefined);
   const lasts = next >= 0 && later.slice(next).every(({ win }) => win !== undefined);
-  if (lasts) return [...result, ...describeCampaign(run, later[next]!, afterTimeout)];
-  if (ask.name !== "VOTE" || !votersIn(former?.answers ?? []).includes(ask.peer!)) return result;
+  const missesVote = ask.name === "VOTE" && votersIn(former?.answers ?? []).includes(ask.peer!);
+  // The lesson has the refusals too, so they must not seem to be the cause.
+  const opening = missesVote && !campaign.late.some(isGranted) ? `Without ${ask.peer}'s vote, ` : "";
+  if (lasts)
+    return [
+      ...describeCampaign(run, campaign, opening),
+      ...describeCampaign(run, later[next]!, afterTimeout),
+    ];
+  if (!missesVote) return result;
   const sentence = `Without ${ask.peer}'s vote, ${ask.node} never leads term ${numberIn(ask, "term")} or adds its no-op.`;
   return [...result, ...statingOfWhole(sentence)];
 }

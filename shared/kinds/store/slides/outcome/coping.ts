@@ -134,9 +134,6 @@ function shortfallText(runs: readonly SettledRun[], send: RecordedEvent): string
 /** Why the message does not help in the lesson, if that is not a matter of numbers. */
 function obstacleText(lesson: SettledRun, send: RecordedEvent, leader: NodeId): string | null {
   const { eventLog } = lesson;
-  const results = eventLog.receives(send.message!).flatMap((arrival) => stepOf(eventLog, arrival));
-  if (results.some(({ name }) => name === "APPEND_REJECT"))
-    return `: ${send.peer} would reject it, as its log differs`;
   const { members } = eventLog
     .lane(leader)
     .filter(({ id }) => id < send.id)
@@ -163,6 +160,28 @@ function commitWithout(run: SettledRun, send: RecordedEvent, leader: NodeId, fol
       commit,
     ),
     ...commitRule(run, commit),
+  ];
+}
+
+/** If the follower stores the message's entry only after its commit. */
+function catchingUp(run: SettledRun, send: RecordedEvent, leader: NodeId, follower: NodeId): Statement[] {
+  const commit = commitOf(run, send, leader)!;
+  const stored = run.eventLog
+    .lane(follower)
+    .filter(({ type, name, id }) => type === "send" && name === "APPEND_ACK" && id >= send.id)
+    .find((answer) => lastIndexIn(answer) >= lastIndexIn(send));
+  return stored !== undefined && stored.id > commit.id
+    ? stating(`${follower} catches up later.`, commit)
+    : [];
+}
+
+function withoutRefusal(run: SettledRun, send: RecordedEvent): Statement[] {
+  const entry = triggerOf(run, send)!;
+  const without = commitWithout(run, entry, entry.node, send.node);
+  if (without.length > 0) return [...without, ...catchingUp(run, entry, entry.node, send.node)];
+  return [
+    ...stating(`${send.peer} cannot repair ${send.node}'s log until it hears that it differs.`),
+    ...sentAgain(run, send),
   ];
 }
 
@@ -199,7 +218,8 @@ function withoutEntry(run: SettledRun, send: RecordedEvent, lesson: SettledRun):
   // The retry is then no reason. It is told only if nothing else brings the entry, or if the lesson draws the follower's log.
   const tellsRetry =
     isEntry && (arrivalOf(run, send) === Infinity || run.scenario.picture?.diagram !== undefined);
-  if (without.length > 0) return [...without, ...(tellsRetry ? again : [])];
+  if (without.length > 0)
+    return [...without, ...(tellsRetry ? again : catchingUp(run, send, leader, follower))];
   const wait =
     isCounted(run, send, confirmations) || again.length === 0
       ? stating(`${leader} has to wait for ${follower}'s answer.`)
@@ -346,15 +366,11 @@ function repairInstead(run: SettledRun, send: RecordedEvent): Statement[] {
 export function copingWith(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
   const { op, name } = send;
   if (name.startsWith("HEARTBEAT")) return firstOf(readWithout(run, send), withoutHeartbeat(run, send));
-  if (op === "membership") return gossipInstead(run, send);
+  if (op === "membership") return gossipInstead(run, send, lesson);
   if (name.includes("VOTE")) return campaignAround(run, send, lesson);
   if (name === "APPEND" || name === "APPEND_ACK")
     return firstOf(withoutAnnouncement(run, send), withoutEntry(run, send, lesson));
-  if (name === "APPEND_REJECT")
-    return [
-      ...firstOf(commitWithout(run, triggerOf(run, send)!, send.peer!, send.node), sentAgain(run, send)),
-      ...stating(`${send.peer} cannot repair ${send.node}'s log until it hears that it differs.`),
-    ];
+  if (name === "APPEND_REJECT") return withoutRefusal(run, send);
   if (name === "BROADCAST") return heldBack(run, send);
   if (name === "HANDOVER") return withoutHandover(run, send);
   if (name === "COMMIT") return withoutCommit(run, send);

@@ -1,6 +1,6 @@
 /** Facts about who is in the cluster. Beliefs count only in lessons that expect something of them. */
 import type { NodeId } from "../../../../ids.ts";
-import { overtakersOf, triggerOf } from "../../../../pictures/slides/what-if/coping.ts";
+import { triggerOf } from "../../../../pictures/slides/what-if/coping.ts";
 import {
   type Fact,
   localsOf,
@@ -13,7 +13,7 @@ import {
 import { listed } from "../../../../text/listed.ts";
 import { plural } from "../../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { detailOf, isLab } from "../../../../trace/typed.ts";
 import { tellerOf } from "../../trace/beliefs.ts";
 import { type Rumour, rumourOf } from "../spread/rounds.ts";
 
@@ -24,6 +24,9 @@ const shift = "Round 2 adds nobody, as gossip about the crash has shifted the no
 
 const statusIn = (event: RecordedEvent) => detailOf(event, "member").status!;
 
+const faultBefore = ({ eventLog }: SettledRun, { id }: RecordedEvent): RecordedEvent | undefined =>
+  eventLog.lab.findLast((act) => act.id < id && isLab(act, "pause", "resume", "partition", "heal", "kill"));
+
 function beliefFact(run: SettledRun, node: NodeId, about: NodeId): Fact {
   const own = localsOf(run, "member").filter((event) => event.node === node && event.id > run.start.id);
   const beliefs = own.filter((event) => detailOf(event, "member").about === about);
@@ -32,19 +35,28 @@ function beliefFact(run: SettledRun, node: NodeId, about: NodeId): Fact {
   const verdicts =
     deaths === 0
       ? `never declares ${about} dead`
-      : `declares ${about} dead ${deaths === 1 ? "once" : `${deaths} times`}, from its silence alone`;
-  const end = run.up.includes(node)
-    ? `In the end, it sees ${about} as ${statuses.at(-1) ?? "alive"}.`
-    : "After its own crash, it sees nothing.";
+      : `declares ${about} dead ${deaths === 1 ? "once" : deaths === 2 ? "twice" : `${deaths} times`}, as its pings get no answer in time`;
+  const last = statuses.at(-1) ?? "alive";
+  const belief = last === "alive" ? "" : ` In the end, it sees ${about} as ${last}.`;
+  const end = run.up.includes(node) ? belief : " After its own crash, it sees nothing.";
+  const events = beliefs.filter((event) => statusIn(event) === "dead");
+  const ping = run.eventLog
+    .lane(node)
+    .filter(({ type, name, id }) => type === "send" && name === "PING" && id > run.lastShared)
+    .find(({ peer, id }) => peer === about && id < (events.at(-1)?.id ?? 0));
   return {
     topic: `${node} about ${about}`,
-    sentence: `${node} ${verdicts}. ${end}`,
+    sentence: `${node} ${verdicts}.${end}`,
     role: "answer",
-    events: beliefs.filter((event) => statusIn(event) !== "suspect"),
+    events,
+    steps: events
+      .slice(-1)
+      .filter((event) => faultBefore(run, event)?.name === "partition")
+      .flatMap((event) => stating(`The last verdict follows when ${about} is cut off.`, event)),
     isOfEnd: true,
     reasons: () =>
       run.up.includes(node) && !run.up.includes(about)
-        ? statingOfWhole(`To ${node}, this crash looks like any other silence of ${about}.`)
+        ? stating(`To ${node}, this crash looks like any other silence of ${about}.`, ping)
         : [],
   };
 }
@@ -150,8 +162,24 @@ function rumourInstead(run: SettledRun, send: RecordedEvent, about: NodeId): Sta
   return teller ? stating(`${send.peer} hears the news in another message, from ${teller}.`, heard) : [];
 }
 
+const verdictIn = (each: SettledRun): RecordedEvent | undefined =>
+  localsOf(each, "member").find(
+    (event) => statusIn(event) === "dead" && faultBefore(each, event)?.name === "pause",
+  );
+
+/** Why the message does not matter, if both runs declare a paused node dead. */
+function verdictInPause(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
+  const verdict = verdictIn(run);
+  if (verdict === undefined || verdictIn(lesson) === undefined) return [];
+  const { about } = detailOf(verdict, "member");
+  if (verdict.id < send.id)
+    return stating(`${verdict.node} has declared the paused ${about} dead before this message is sent.`);
+  const silence = send.peer === about ? "reads nothing and answers no ping" : "answers no ping";
+  return stating(`With this message or without it, ${about} ${silence} while it is paused.`);
+}
+
 /** For a lost or late message about membership. */
-export function gossipInstead(run: SettledRun, send: RecordedEvent): Statement[] {
+export function gossipInstead(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
   const about = newcomerIn(run);
   const aside = send.name.startsWith("TOPOLOGY")
     ? stating("Messages about the topology settle who owns which keys. They are not gossip.")
@@ -159,10 +187,7 @@ export function gossipInstead(run: SettledRun, send: RecordedEvent): Statement[]
   if (about !== undefined) return [...rumourInstead(run, send, about), ...aside];
   if (!run.scenario.expect.some((each) => "same-view" in each))
     return stating("This message is only about which nodes are in the cluster and alive.");
-  if (aside.length > 0) return aside;
-  return overtakersOf(run, send).some(({ op }) => op === send.op)
-    ? stating("Later pings and gossip take the place of this message.")
-    : [];
+  return verdictInPause(run, send, lesson);
 }
 
 /** The nodes that have stopped by themselves. */

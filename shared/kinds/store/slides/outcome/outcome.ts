@@ -9,7 +9,7 @@ import { applicationFacts } from "./application.ts";
 import { copingWith, remarkOnCrash } from "./coping.ts";
 import { membershipFacts } from "./membership.ts";
 import { raftFacts, raftSettledAt, remarkOnSnapshot } from "./raft.ts";
-import { remarkOnDiagram } from "./remarks.ts";
+import { bystandersOf, remarkOnDiagram } from "./remarks.ts";
 import { copyFacts, isAskedFor, quorumSize, repairFacts } from "./replicas.ts";
 
 const isNews = (event: RecordedEvent): boolean =>
@@ -34,6 +34,7 @@ export const storeOutcome: KindOutcome = {
     ...repairFacts(run),
     ...copyFacts(run),
   ],
+  bystandersOf,
   copingWith,
   remarkOnCrash,
   remarkOnDiagram,

@@ -1,6 +1,12 @@
 /** Facts about Raft: who is elected, what is committed, and who waits for votes. They are those of the first group. */
 import type { NodeId, TimeMs } from "../../../../ids.ts";
-import { type Fact, localsOf, type SettledRun } from "../../../../pictures/slides/what-if/facts.ts";
+import {
+  type Fact,
+  localsOf,
+  type SettledRun,
+  type Statement,
+  stating,
+} from "../../../../pictures/slides/what-if/facts.ts";
 import { listed } from "../../../../text/listed.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
@@ -67,6 +73,33 @@ function electionsText(run: SettledRun, wins: readonly RecordedEvent[]): string 
   return `${clauses.join(", then ")}${voter === undefined ? "" : `, with the vote of ${voter}`}.`;
 }
 
+/** Why a voter that has elected both `rivals` of a term in the lesson does not do so in this run. */
+function missingVote(run: SettledRun, voter: NodeId, rivals: readonly RecordedEvent[]): Statement[] {
+  const { eventLog, up } = run;
+  const term = inTerm(rivals[0]!);
+  const answers = eventLog
+    .lane(voter)
+    .filter((event) => event.type === "send" && event.name === "VOTE_REPLY")
+    .filter((vote) => numberIn(vote, "term") === roleIn(rivals[0]!).term);
+  const votes = answers.filter((answer) => fieldOf(answer, "granted") === true);
+  const second = votes.find(({ peer }) => peer !== votes[0]!.peer);
+  if (second === undefined) {
+    const unheard = rivals.find(({ node }) => !answers.some(({ peer }) => peer === node))?.node;
+    const isLost = eventLog.all.some(
+      ({ type, name, node, peer, id }) =>
+        type === "lost" && name === "VOTE" && node === unheard && peer === voter && id > run.lastShared,
+    );
+    const down = [unheard, voter].find((node) => node !== undefined && !up.includes(node));
+    const cause =
+      down !== undefined ? `${down} is down, so` : isLost ? `${unheard}'s request is lost, so` : "Here";
+    return stating(`${cause} ${voter} casts no second vote ${term}.`);
+  }
+  const fate = up.includes(second.peer!)
+    ? "only one of its votes arrives in time"
+    : `${second.peer} crashes before the second vote arrives`;
+  return stating(`${voter} still votes twice ${term}, but ${fate}.`, second);
+}
+
 /** "Term 3 has two leaders", if a term has. */
 function rivalFacts(run: SettledRun, wins: readonly RecordedEvent[]): Fact[] {
   const rivals = [...Map.groupBy(wins, (win) => roleIn(win).term).values()].find(({ length }) => length > 1);
@@ -81,6 +114,7 @@ function rivalFacts(run: SettledRun, wins: readonly RecordedEvent[]): Fact[] {
       topic: "election safety",
       sentence,
       otherwise: "No term has two leaders.",
+      preventedIn: (other) => (twice === undefined ? [] : missingVote(other, twice, [first, second])),
       role: "violation",
       events: [first, second],
     },
@@ -93,7 +127,12 @@ function withdrawalIn({ record, eventLog, up }: SettledRun): Fact | null {
   );
   if (withdrawal === undefined) return null;
   const damage = withdrawal.name === "raft-amnesia" ? "its loss of data" : "the conflict";
-  const sentence = `${withdrawal.node} notices ${damage} and withdraws (a safeguard, not part of Raft), so no majority is left.`;
+  // It must not seem to decide a request that is over, or that finds its node down.
+  const isLater = record.calls.every(
+    ({ call, returnedAt }) =>
+      !up.includes(call.node) || record.span!.from + (returnedAt ?? Infinity) < withdrawal.at,
+  );
+  const sentence = `${isLater ? "Later, " : ""}${withdrawal.node} notices ${damage} and withdraws (a safeguard, not part of Raft), so no majority is left.`;
   return {
     topic: "votes",
     sentence,

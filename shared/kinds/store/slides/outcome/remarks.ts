@@ -1,8 +1,8 @@
-/** Remarks on a diagram: the steps of the store's protocols that its arrows alone do not explain. */
+/** Remarks on a diagram: the repair of Raft's logs, which it either explains or leaves out. */
+import type { NodeId } from "../../../../ids.ts";
 import { stepOf } from "../../../../pictures/story/steps.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
-import { detailOf } from "../../../../trace/typed.ts";
 import { loggedBefore } from "../../story/explanations.ts";
 import { numberIn } from "../../trace/raft/state.ts";
 
@@ -20,7 +20,7 @@ function firstEntryIn(eventLog: EventLog, append: RecordedEvent): string {
 }
 
 /** For a refusal of entries, or the confirmation of those that follow one (Ongaro and Ousterhout 2014, §5.3). */
-function logRepair(eventLog: EventLog, arrivals: readonly RecordedEvent[]): string | null {
+export function remarkOnDiagram(eventLog: EventLog, arrivals: readonly RecordedEvent[]): string | null {
   const earlier = arrivals.map((arrival) => causeOf(eventLog, causeOf(eventLog, arrival)));
   const retries = [...arrivals, ...earlier]
     .flatMap((arrival) => (arrival?.name === "APPEND_REJECT" ? stepOf(eventLog, arrival) : []))
@@ -28,25 +28,21 @@ function logRepair(eventLog: EventLog, arrivals: readonly RecordedEvent[]): stri
   if (retries.length === 0) return null;
   const { node } = retries[0]!;
   const entries = new Set(retries.map((retry) => firstEntryIn(eventLog, retry)));
-  const first = entries.size === 1 ? [...entries][0] : "older entries";
-  return earlier.some((arrival) => arrival?.name === "APPEND_REJECT" && !arrivals.includes(arrival))
-    ? `As logs differed, ${node} has backed up and sent ${first} first.`
-    : `After “log differs”, ${node} backs up and sends ${first} first.`;
+  const first = entries.size === 1 ? [...entries][0] : "an earlier index";
+  return `Where a log differs, ${node} backs up and sends the entries from ${first} onwards.`;
 }
 
-/** For an answer that leaves its sender dead. Only a higher incarnation overrides a verdict. */
-function staleAnswer(eventLog: EventLog, arrivals: readonly RecordedEvent[]): string | null {
-  const stale = arrivals
-    .filter(({ name }) => name === "ACK")
-    .find((answer) => {
-      const end = stepOf(eventLog, answer).at(-1)!.id;
-      const belief = eventLog
-        .lane(answer.node)
-        .findLast((event) => event.id <= end && detailOf(event, "member").about === answer.peer);
-      return detailOf(belief, "member").status === "dead";
-    });
-  return stale === undefined ? null : `An answer revives ${stale.peer} only if it refutes the suspicion.`;
-}
+const isEntry = ({ name }: RecordedEvent): boolean => name.startsWith("APPEND");
 
-export const remarkOnDiagram = (eventLog: EventLog, arrivals: readonly RecordedEvent[]): string | null =>
-  logRepair(eventLog, arrivals) ?? staleAnswer(eventLog, arrivals);
+/** If the slides tell only of entries and their commit: the followers whose logs need a repair that no sentence names. */
+export function bystandersOf(eventLog: EventLog, needed: readonly RecordedEvent[]): NodeId[] {
+  const commit = needed.find(({ name }) => name === "raft-commit");
+  if (commit === undefined || !needed.every((event) => event === commit || isEntry(event))) return [];
+  const refuses = (node: NodeId) =>
+    eventLog
+      .lane(node)
+      .some((event) => event.name === "APPEND_REJECT" && event.peer === commit.node && event.id < commit.id);
+  return eventLog.lanes.filter(
+    (node) => refuses(node) && !needed.some((event) => event.node === node || event.peer === node),
+  );
+}

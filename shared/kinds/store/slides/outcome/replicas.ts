@@ -1,8 +1,9 @@
 /** Facts about the copies of keys that are not strong: who repairs them, and what they are in the end. */
-import { valuesText } from "../../../../pictures/slides/what-if/client-facts.ts";
+import { siblingsText, valuesText } from "../../../../pictures/slides/what-if/client-facts.ts";
 import {
   byPredicate,
   type Fact,
+  firstOf,
   localsOf,
   type SettledRun,
   type Statement,
@@ -114,6 +115,22 @@ function lossOf(run: SettledRun, key: string): Statement[] {
   );
 }
 
+/** If one of the values that stay comes only from writes without a quorum. */
+function keptWithoutQuorum({ record }: SettledRun, key: string, values: readonly string[]): Statement[] {
+  const kept = values.find((value) => {
+    const writes = record.calls.filter(
+      ({ call: { request } }) => request.kind === "data" && request.key === key && request.value === value,
+    );
+    return (
+      writes.length > 0 &&
+      writes.every(({ answer }) => answer?.ok === false && answer.code === "quorum_not_met")
+    );
+  });
+  return kept === undefined
+    ? []
+    : stating(`The write of ${valuesText([kept])} has no quorum, but is not undone.`);
+}
+
 /** For the keys that the lesson writes one by one. */
 export function copyFacts(run: SettledRun): Fact[] {
   const { steps, cluster } = run.scenario;
@@ -124,13 +141,14 @@ export function copyFacts(run: SettledRun): Fact[] {
   );
   if (run.up.length === 0) return [];
   return [...keys].map((key) => {
-    const copies = byPredicate(run.up, (node) => {
+    const valuesAt = (node: string) => {
       const view = run.record.final.find((each) => each.node === node) as Partial<
         ReturnType<Replica["view"]>
       >;
       const versions = view.keys?.find(([name]) => name === key)?.[1].versions ?? [];
-      return `holds ${valuesText(versions.flatMap(({ value }) => value ?? []))}`;
-    });
+      return versions.flatMap(({ value }) => value ?? []);
+    };
+    const copies = byPredicate(run.up, (node) => `holds ${valuesText(valuesAt(node))}`);
     const events = [...localsOf(run, "stored"), ...localsOf(run, "discarded")].filter(
       (event) => event.key === key,
     );
@@ -141,7 +159,10 @@ export function copyFacts(run: SettledRun): Fact[] {
       events: run.up.flatMap(
         (node) => events.findLast((event) => event.node === node && event.id > run.start.id) ?? [],
       ),
-      reasons: () => lossOf(run, key),
+      reasons: () =>
+        run.up.some((node) => valuesAt(node).length === 2)
+          ? stating(siblingsText)
+          : firstOf(lossOf(run, key), keptWithoutQuorum(run, key, run.up.flatMap(valuesAt))),
       isOfEnd: true,
     };
   });
