@@ -19,7 +19,8 @@ it("a storm stays among the warnings, because it ends no node", async () => {
     await tell(node, `handlers.gossip = () => { seen.length = 0; ${twice} }`);
   }
   await tell("n0", "handlers.gossip()");
-  await button("1 warning").waitFor();
+  // A storm takes over 100,000 messages, for which a busy machine needs minutes.
+  await button("1 warning").waitFor({ timeout: 300_000 });
   await panel("details").getByText("A storm of messages").waitFor();
   expect(complaints).toEqual([]);
 });
