@@ -46,6 +46,9 @@ it.each([
   [12, "delay:READ:B:A:1:6000", /what they held before “v1” arrived/],
   [32, "crash:C:1645.081", /\|C's vote still counts after its crash/],
   [20, "crash:node-13:20237.001", /gossip goes on. Round 2 adds nobody, as gossip about the crash/],
+  [15, "delay:REPAIR:A:B:1:1500", /^A and B compare hashes, and find that 1 key differs.*still reaches B/],
+  [32, "delay:PROPOSE:hub:A:3:1500", /hub's log already.*no effect, because A no longer leads/],
+  [34, "delay:READ_REPLY:B:A:2:100", /No answer from C arrives sooner, so it waits/],
 ])("lesson %i with %s has %s", (lesson, change, words) => {
   expect(wordsOf(lesson, change)).toMatch(words);
 });
@@ -64,6 +67,8 @@ it.each([
   [32, "delay:APPEND:hub:C:2:6000", /vote: yes|backs up/],
   [20, "crash:node-12:21658.244", /rounds vary/],
   [32, "drop:PROPOSE:hub:A:3", /the leader A/],
+  [15, "drop:REPAIR:A:B:1", /In the lesson: A and B compare|still reaches/],
+  [32, "delay:PROPOSE:hub:A:3:6000", /forwards the write again/],
 ])("lesson %i with %s does not have %s", (lesson, change, words) => {
   expect(wordsOf(lesson, change)).not.toMatch(words);
 });

@@ -142,12 +142,10 @@ export function quorumOf(
   }
   if (counted.join() === node)
     return stating(`${needs} only ${node}'s own copy, and waits for nobody.`, reply);
+  const others = replicas.filter((each) => !counted.includes(each));
+  const silence = others.length === 0 ? "" : `. No answer from ${others.join(" or ")} arrives sooner`;
   return hit !== undefined && isCounted(run, hit, answers)
-    ? stating(
-        `${count}, so it waits for the late message, which comes before the timeout.`,
-        ...answers,
-        reply,
-      )
+    ? stating(`${count}${silence}, so it waits for the late message.`, ...answers, reply)
     : stating(
         `${count}, and ${withVerb(counted, "makes")} up that quorum${staleCopyText(run, counted, own[0]!, reply, record)}.`,
         ...answers,

@@ -299,6 +299,23 @@ function withoutReadIndex(run: SettledRun, send: RecordedEvent): Statement[] {
   ];
 }
 
+/** True if the receiver of the message does this on its arrival. */
+const resultsIn = ({ eventLog }: SettledRun, send: RecordedEvent, name: string): boolean =>
+  eventLog
+    .receives(send.message!)
+    .some((arrival) => stepOf(eventLog, arrival).some((event) => event.name === name));
+
+/** A retry that is refused does not explain the outcome. */
+function refusedRetry(run: SettledRun, send: RecordedEvent, again: RecordedEvent): Statement[] {
+  const isLogged = localsOf(run, "raft-append")
+    .filter(({ node, id }) => node === send.node && id < send.id)
+    .some((append) => detailOf(append, "raft-append").requests?.some((id) => id === send.request) === true);
+  return [
+    ...(isLogged ? stating(`An earlier try has put the request into ${send.node}'s log already.`) : []),
+    ...stating(`A later try has no effect, because ${again.peer} no longer leads.`),
+  ];
+}
+
 /** A follower passes a write on to the leader. */
 function withoutProposal(run: SettledRun, send: RecordedEvent): Statement[] {
   const again = run.eventLog
@@ -311,6 +328,7 @@ function withoutProposal(run: SettledRun, send: RecordedEvent): Statement[] {
     return arrivalOf(run, send) === Infinity
       ? []
       : stating(`This message only passes a client's request on to ${send.peer}, which gets it later.`, send);
+  if (resultsIn(run, again, "NOT_LEADER")) return refusedRetry(run, send, again);
   const applied = run.record.events.filter((event) => detailOf(event, "raft-apply").request === send.request);
   const isWrite = send.key !== undefined;
   const isOnce = isWrite && new Set(applied.map((event) => numberIn(event, "index"))).size === 1;
@@ -376,6 +394,8 @@ export function copingWith(run: SettledRun, send: RecordedEvent, lesson: Settled
   if (name === "COMMIT") return withoutCommit(run, send);
   if (name.startsWith("READ_INDEX")) return withoutReadIndex(run, send);
   if (name === "PROPOSE") return withoutProposal(run, send);
+  if (name === "REPAIR" && resultsIn(run, send, "stored"))
+    return statingOfWhole(`The late repair still reaches ${send.peer}, which stores it.`);
   if (name === "REPAIRED" && stepOf(run.eventLog, send).some((event) => event.name === "stored"))
     return statingOfWhole(
       `${send.node} has stored the repair from ${send.peer} already: the change hits only its answer.`,

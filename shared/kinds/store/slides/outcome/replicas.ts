@@ -14,7 +14,7 @@ import type { QuorumSize } from "../../../../pictures/slides/what-if/quorums.ts"
 import { listed } from "../../../../text/listed.ts";
 import { plural } from "../../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 import type { Replica } from "../../replica/replica.ts";
 import { isStrong } from "../../scenario/strong.ts";
 
@@ -30,6 +30,15 @@ export const quorumSize: QuorumSize = ({ scenario, eventLog }, request) => {
 export const isAskedFor = (event: RecordedEvent): boolean =>
   detailOf(event, "exchange-ended").exchange?.startsWith("compare-") === true;
 
+/** The keys in the repairs that a node has sent before the `end` of its exchange. */
+function keysSentBefore({ eventLog }: SettledRun, end: RecordedEvent): Set<string> {
+  const repairs = eventLog
+    .lane(end.node)
+    .filter(({ type, name, id }) => type === "send" && name === "REPAIR" && id < end.id)
+    .filter((send) => fieldOf(send, "exchange") === fieldOf(end, "exchange"));
+  return new Set(repairs.flatMap((send) => detailOf(send, "REPAIR").keys ?? []));
+}
+
 const comparisonFacts = (run: SettledRun): Fact[] =>
   localsOf(run, "exchange-ended")
     .filter(isAskedFor)
@@ -37,12 +46,15 @@ const comparisonFacts = (run: SettledRun): Fact[] =>
       const { exchange, peer, outcome, keys = [] } = detailOf(event, "exchange-ended");
       const pair = `${event.node} and ${peer}`;
       const otherwise = `${pair} never finish an exchange that would find and repair a difference.`;
-      const found =
-        keys.length === 0 ? "no difference" : `that ${plural(keys.length, "key differs", "keys differ")}`;
+      const count = outcome === "given up" ? keysSentBefore(run, event).size : keys.length;
+      const found = count === 0 ? "no difference" : `that ${plural(count, "key differs", "keys differ")}`;
+      const result = `${pair} compare hashes, and find ${found}.`;
       const sentence =
         outcome !== "given up"
-          ? `${pair} compare hashes, and find ${found}.`
-          : `${event.node} gives up its exchange with ${peer}, because an answer does not come in time.`;
+          ? result
+          : count > 0
+            ? `${result} ${event.node} sends a repair, but gives up waiting for an answer.`
+            : `${event.node} gives up its exchange with ${peer}, because an answer does not come in time.`;
       return { topic: exchange!, sentence, otherwise, events: [event] };
     });
 
