@@ -108,6 +108,7 @@ it("finds a false claim of the same outcome, and words about the script", () => 
     text: "Step 4 waits.",
     told: [],
     events: [],
+    spare: [],
   } as const;
   expect(sameIsTrue({ runs, outcome })).toEqual(["not the same: the courses differ"]);
   expect(speaksOfNodes({ runs, outcome })).toHaveLength(1);
