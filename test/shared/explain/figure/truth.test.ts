@@ -69,7 +69,8 @@ it.each(objects)("$model from $initial", ({ model, twin, initial, spec }) => {
       if (proof.blame!.reason !== proof.order?.blocked[0]!.reason) checkBlame(history, proof.blame!, initial);
       readWholeProof(verdict);
     }),
-    { numRuns },
+    // Only one in fifteen proofs of a plain register needs an order.
+    { numRuns: model === "register" ? 5 * numRuns : numRuns },
   );
   expect(Math.min(seen.orders, seen.sentences)).toBeGreaterThan(0);
 });
