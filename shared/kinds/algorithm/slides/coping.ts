@@ -77,7 +77,7 @@ function inPaxos(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Stat
       refusal,
     );
   if (arrivalOf(run, send) < Infinity && learnedIn(run) === learnedIn(lesson)) return raceWonBy(run, send);
-  return stating(`${proposer} waits for the answer to ballot ${ballot}, and starts no other meanwhile.`);
+  return stating(`${proposer} waits for the answer to ballot ${ballot}.`);
 }
 
 function inTime(run: SettledRun, send: RecordedEvent): Statement[] {

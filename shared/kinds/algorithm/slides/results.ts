@@ -200,6 +200,19 @@ function choiceIn(run: SettledRun): Fact | null {
   return null;
 }
 
+/** A proposer's last ballot would seem to begin for no reason, unless the one before is told. */
+function learningText(run: SettledRun, output: RecordedEvent): string {
+  const { node } = output;
+  const learns = `Only now does ${node} learn that “${textOf(output)}” is chosen.`;
+  const prepares = run.eventLog
+    .lane(node)
+    .filter(({ type, name, id }) => type === "send" && name === "PREPARE" && id < output.id);
+  const [last, before] = [...new Set(prepares.map(ballotOf))].toReversed();
+  return before === undefined
+    ? learns
+    : `${node}'s ballot ${before} does not finish in time, so it starts ballot ${last}. ${learns}`;
+}
+
 function paxos(run: SettledRun): Fact[] {
   const choice = choiceIn(run);
   const { nodes, events, span } = run.record;
@@ -241,9 +254,7 @@ function paxos(run: SettledRun): Fact[] {
       ...choice,
       sentence: `${choice.sentence} ${learning} that.`,
       events: [...choice.events!, ...localsOf(run, "output")],
-      steps: localsOf(run, "output").flatMap((output) =>
-        stating(`Only now does ${output.node} learn that “${textOf(output)}” is chosen.`, output),
-      ),
+      steps: localsOf(run, "output").flatMap((output) => stating(learningText(run, output), output)),
       ...(learners.length === 0 && {
         reasons: () =>
           stating("Acceptors answer only the proposer, which never gets a majority of these answers."),

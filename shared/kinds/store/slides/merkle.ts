@@ -20,7 +20,12 @@ export function merkleOf({ nth = 1 }: MerkleOptions, shot: Shot): Figure {
     if (comparison === null) builder.note(nothing);
     else drawComparison(builder, comparison);
   });
-  return { ...figure, hidesCrashes: true, counts: { hashes: comparison?.levels.flat().length ?? 0 } };
+  return {
+    ...figure,
+    hidesCrashes: true,
+    when: "as compared",
+    counts: { hashes: comparison?.levels.flat().length ?? 0 },
+  };
 }
 
 function drawComparison(builder: ShapeBuilder, comparison: Comparison): void {

@@ -72,7 +72,7 @@ function mayCause(request: Fact, fact: Fact): boolean {
   if (fact.askedAt !== undefined && fact.events?.every(isFailedRequest) === true) return false;
   const failed = request.events?.find(isFailedRequest)?.detail?.["op"];
   // A read would have changed no log, while a write would have changed the final state.
-  if (failed === "get" && fact.events?.some(({ name }) => name.startsWith("raft-")) === true) return false;
+  if (failed === "get" && fact.events?.some(({ op }) => op === "consensus") === true) return false;
   return endOf(request) < endOf(fact) || (failed === "put" && fact.isOfEnd === true);
 }
 

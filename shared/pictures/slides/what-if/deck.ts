@@ -136,7 +136,7 @@ export function* whatIfDeck(
   const figures = ownFigures.map((both) => {
     const panels = sides.map((side): Panel => ({
       // Half a slide may need two lines. A number stays with its unit.
-      heading: `${nameOf(runs, side).replaceAll(/ (m?s) late/g, "\u00a0$1\u00a0late")}: (final state)`,
+      heading: `${nameOf(runs, side).replaceAll(/ (m?s) late/g, "\u00a0$1\u00a0late")}: (${both[side].when ?? "final state"})`,
       figure: both[side],
       isChanged: side === "right",
     }));

@@ -206,19 +206,11 @@ function endsInElection({ scenario, right }: WhatIfRuns, named: readonly Recorde
   );
 }
 
-/** The cut that begins while late gossip or a late ping is under way. Its arrow would seem to break through that cut. */
-function cutOnWay({ right: { eventLog } }: WhatIfRuns, send: RecordedEvent): RecordedEvent | undefined {
-  const arrival = send.op === "membership" ? eventLog.receives(send.message!)[0] : undefined;
-  return (
-    arrival && eventLog.lab.find(({ name, id }) => name === "partition" && id > send.id && id < arrival.id)
-  );
-}
-
 /** The parts on each slide. `required`: the events that they must show besides the change. */
 export function* pagesOf(
   runs: WhatIfRuns,
   scripts: Scripts,
-  { kind, headline, text, events, spare }: Outcome,
+  { kind, headline, text, events }: Outcome,
   required: readonly RecordedEvent[],
 ): Work<Part[][]> {
   const height = screen.height - slideWords({ kind: "what-if", caption: headline, text }, screen).below;
@@ -226,19 +218,6 @@ export function* pagesOf(
   const mayBeWhole = !endsInElection(runs, [...scripts.hits, ...events]);
   const both = onBoth((side) => new Excerpts(runs[side].eventLog, scripts[side]));
   yield 1;
-  const cut = kind === "same" && scripts.hits.length === 1 ? cutOnWay(runs, scripts.first) : undefined;
-  // A sentence must tell what is left out.
-  if (cut !== undefined && spare.length > 0) {
-    const before = [scripts.first, ...events.filter(({ id }) => id < cut.id)];
-    const part = partOf(
-      "right",
-      both.right,
-      0,
-      Math.max(...before.map((event) => both.right.indexOf(event))) + 1,
-    );
-    part.figure.divideAt(scripts.first);
-    if (fits(part, height)) return [[part]];
-  }
   if (mayBeWhole && Math.max(both.left.count, both.right.count) <= most) {
     const { left, right } = onBoth((side) => partOf(side, both[side]));
     RunDiagram.align({ left: left.figure, right: right.figure }, scripts.first);

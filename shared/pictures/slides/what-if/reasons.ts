@@ -3,7 +3,7 @@ import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
 import { carriesDataIn } from "../../../trace/data-messages.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
-import { isReply } from "../../../trace/requests.ts";
+import { isReply, isRequest } from "../../../trace/requests.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import type { NodeId } from "../../../ids.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
@@ -59,7 +59,9 @@ function momentOfCrash(
   const crash = describeCrash(scenario, eventLog, node, eventLog.event(lastShared)!.at);
   const request = eventLog
     .lane(node)
-    .find(({ id, name }) => name === "raft-request" && id > lastShared && id < next.id);
+    .find(
+      (event) => isRequest(event) && event.key === undefined && event.id > lastShared && event.id < next.id,
+    );
   if (request !== undefined)
     return stating(`${crash} before it is asked to “${requestLabel(request, false, 40)}”.`);
   const receivers = last === undefined ? [] : broadcastOf(eventLog, last).filter(({ peer }) => peer !== node);

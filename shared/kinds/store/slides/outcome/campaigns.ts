@@ -14,7 +14,7 @@ import { stepOf } from "../../../../pictures/story/steps.ts";
 import { listed } from "../../../../text/listed.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
-import { fieldOf } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 import { foldRaft, noRaft, numberIn, roleIn, termAt } from "../../trace/raft/state.ts";
 
 interface Campaign {
@@ -110,8 +110,31 @@ function objectionOf({ eventLog }: SettledRun, ask: RecordedEvent, refusal: Reco
   return lead > 0 ? "holds a newer log" : "backs a rival";
 }
 
-/** ": B holds a newer log and refuses", or nothing. */
-function refusalsText(run: SettledRun, ask: RecordedEvent, answers: readonly RecordedEvent[]): string {
+/** The nodes that are asked, and neither down nor behind a cut. */
+const reachedBy = ({ eventLog }: SettledRun, { asks }: Campaign): NodeId[] => [
+  ...new Set(
+    asks
+      .filter(
+        ({ message }) =>
+          !["blocked", "unreachable"].includes(detailOf(eventLog.lost(message!), "lost").reason!),
+      )
+      .map(({ peer }) => peer!),
+  ),
+];
+
+/** ": it reaches only B, and needs 3", if no answer could have helped. */
+function isolationText(run: SettledRun, campaign: Campaign): string | null {
+  const reached = reachedBy(run, campaign).sort();
+  const majority = Math.floor(sizeOf(campaign) / 2) + 1;
+  if (reached.length + 1 >= majority) return null;
+  return `: it needs ${majority}, and can reach ${reached.length === 0 ? "nobody" : `only ${listed(reached)}`}`;
+}
+
+/** ": B holds a newer log and refuses". Nothing if the round would also fail with a "yes" from those who refuse. */
+function refusalsText(run: SettledRun, campaign: Campaign): string {
+  const { asks, answers, late } = campaign;
+  const ask = asks[0]!;
+  if (new Set([...answers, ...late].map(({ peer }) => peer)).size + 1 <= sizeOf(campaign) / 2) return "";
   const refusals = answers.filter((answer) => !isGranted(answer));
   const clauses = [...Map.groupBy(refusals, (refusal) => objectionOf(run, ask, refusal))].map(
     ([objection, alike]) => {
@@ -154,7 +177,7 @@ function describeDefeat(run: SettledRun, campaign: Campaign, opening: string): S
   const subject = deposed === undefined ? ask.node : `${ask.node} deposes ${deposed.node}, but`;
   const candidacy = stepOf(run.eventLog, ask).find(({ name }) => name === "raft-role") ?? ask;
   return stating(
-    `${opening}${subject} gets only ${result}${all.length > votersIn(answers).length ? lateness : ""}${refusalsText(run, ask, answers)}.`,
+    `${opening}${subject} gets only ${result}${all.length > votersIn(answers).length ? lateness : ""}${isolationText(run, campaign) ?? refusalsText(run, campaign)}.`,
     candidacy,
     ...answers,
     deposed,
@@ -206,14 +229,16 @@ function winnerDuring(run: SettledRun, ask: RecordedEvent): Statement[] {
   return won === undefined ? [] : describeCampaign(run, won);
 }
 
-/** For a request that deposes a leader in the lesson, which then stands again. A leader has no election timer. */
-function staleLeader(run: SettledRun, ask: RecordedEvent, lesson: SettledRun): Statement[] {
-  const stands = (each: SettledRun) => electionsIn(each).some(({ asks }) => asks[0]!.node === ask.peer);
-  return deposedBy(lesson, [ask]) !== undefined && stands(lesson) && !stands(run)
-    ? statingOfWhole(
-        `Without this request, ${ask.peer} steps down too late, and never starts its next election of the lesson.`,
-      )
-    : [];
+/** The first election that is won in the lesson by a node that no longer stands for any. */
+function missingElection(run: SettledRun, lesson: SettledRun): Statement[] {
+  const candidates = electionsIn(run).map(({ asks }) => asks[0]!.node);
+  const win = electionsIn(lesson)
+    .flatMap((election) => election.win ?? [])
+    .find(({ node }) => !candidates.includes(node));
+  if (win === undefined) return [];
+  return statingOfWhole(
+    `In the lesson, ${win.node} goes on to win term ${numberIn(win, "term")}. Here it starts no further election.`,
+  );
 }
 
 /** What becomes of the round of a lost or late message. */
@@ -225,8 +250,8 @@ export function campaignAround(run: SettledRun, send: RecordedEvent, lesson: Set
   if (campaign === undefined) return [];
   const former = roundIn(lesson);
   if (campaign.win !== undefined) {
-    const stale = staleLeader(run, send, lesson);
-    if (stale.length > 0) return [...describeCampaign(run, campaign), ...stale];
+    const missing = missingElection(run, lesson);
+    if (missing.length > 0) return [...describeCampaign(run, campaign), ...missing];
     // A missing "no" must not seem to be a missing veto.
     if (
       former?.win !== undefined &&
@@ -238,7 +263,7 @@ export function campaignAround(run: SettledRun, send: RecordedEvent, lesson: Set
   }
   const result = describeCampaign(run, campaign);
   if (former !== undefined && former.win === undefined) {
-    const why = campaign.answers.every(isGranted) ? refusalsText(lesson, ask, former.answers) : "";
+    const why = campaign.answers.every(isGranted) ? refusalsText(lesson, former) : "";
     const rival = campaign.answers.length === 0 ? winnerDuring(run, ask) : [];
     return [
       ...result,
@@ -250,7 +275,12 @@ export function campaignAround(run: SettledRun, send: RecordedEvent, lesson: Set
   const later = electionsIn(run).filter(({ asks }) => asks[0]!.id > send.id && !asks.includes(ask));
   const next = later.findIndex(({ win }) => win !== undefined);
   const lasts = next >= 0 && later.slice(next).every(({ win }) => win !== undefined);
-  const missesVote = ask.name === "VOTE" && votersIn(former?.answers ?? []).includes(ask.peer!);
+  const voters = votersIn(campaign.answers);
+  const missesVote =
+    ask.name === "VOTE" &&
+    votersIn(former?.answers ?? []).includes(ask.peer!) &&
+    !voters.includes(ask.peer!) &&
+    voters.length + 2 > sizeOf(campaign) / 2;
   // The lesson has the refusals too, so they must not seem to be the cause.
   const opening = missesVote && !campaign.late.some(isGranted) ? `Without ${ask.peer}'s vote, ` : "";
   if (lasts)

@@ -134,6 +134,8 @@ function shortfallText(runs: readonly SettledRun[], send: RecordedEvent): string
 /** Why the message does not help in the lesson, if that is not a matter of numbers. */
 function obstacleText(lesson: SettledRun, send: RecordedEvent, leader: NodeId): string | null {
   const { eventLog } = lesson;
+  if (resultsIn(lesson, send, "APPEND_REJECT"))
+    return `: in the lesson, ${send.peer} refuses it, as its log differs before that entry`;
   const { members } = eventLog
     .lane(leader)
     .filter(({ id }) => id < send.id)

@@ -32,14 +32,16 @@ function beliefFact(run: SettledRun, node: NodeId, about: NodeId): Fact {
   const beliefs = own.filter((event) => detailOf(event, "member").about === about);
   const statuses = withoutRepeats(beliefs.map(statusIn));
   const deaths = statuses.filter((status) => status === "dead").length;
+  const events = beliefs.filter((event) => statusIn(event) === "dead");
+  // With a third node, a suspicion or a verdict may come by gossip.
+  const cause = run.record.nodes.length === 2 ? ", as its pings get no answer in time" : "";
   const verdicts =
     deaths === 0
       ? `never declares ${about} dead`
-      : `declares ${about} dead ${deaths === 1 ? "once" : deaths === 2 ? "twice" : `${deaths} times`}, as its pings get no answer in time`;
+      : `declares ${about} dead ${deaths === 1 ? "once" : deaths === 2 ? "twice" : `${deaths} times`}${cause}`;
   const last = statuses.at(-1) ?? "alive";
   const belief = last === "alive" ? "" : ` In the end, it sees ${about} as ${last}.`;
   const end = run.up.includes(node) ? belief : " After its own crash, it sees nothing.";
-  const events = beliefs.filter((event) => statusIn(event) === "dead");
   const ping = run.eventLog
     .lane(node)
     .filter(({ type, name, id }) => type === "send" && name === "PING" && id > run.lastShared)
@@ -49,10 +51,6 @@ function beliefFact(run: SettledRun, node: NodeId, about: NodeId): Fact {
     sentence: `${node} ${verdicts}.${end}`,
     role: "answer",
     events,
-    steps: events
-      .slice(-1)
-      .filter((event) => faultBefore(run, event)?.name === "partition")
-      .flatMap((event) => stating(`The last verdict follows when ${about} is cut off.`, event)),
     isOfEnd: true,
     reasons: () =>
       run.up.includes(node) && !run.up.includes(about)

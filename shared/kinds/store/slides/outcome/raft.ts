@@ -1,5 +1,6 @@
 /** Facts about Raft: who is elected, what is committed, and who waits for votes. They are those of the first group. */
 import type { NodeId, TimeMs } from "../../../../ids.ts";
+import { isUpAt } from "../../../../pictures/slides/what-if/aims.ts";
 import {
   type Fact,
   localsOf,
@@ -94,9 +95,13 @@ function missingVote(run: SettledRun, voter: NodeId, rivals: readonly RecordedEv
       down !== undefined ? `${down} is down, so` : isLost ? `${unheard}'s request is lost, so` : "Here";
     return stating(`${cause} ${voter} casts no second vote ${term}.`);
   }
-  const fate = up.includes(second.peer!)
-    ? "only one of its votes arrives in time"
-    : `${second.peer} crashes before the second vote arrives`;
+  const isWasted = ({ peer }: RecordedEvent) =>
+    !eventLog.lane(peer!).some((event) => roleIn(event).role === "leader" && inTerm(event) === term);
+  const loss = eventLog.lost(second.message!);
+  const fate =
+    loss !== undefined && !isUpAt(eventLog, second.peer!, loss.at)
+      ? `${second.peer} crashes before the second vote arrives`
+      : `its vote for ${(votes.find(isWasted) ?? second).peer} elects nobody`;
   return stating(`${voter} still votes twice ${term}, but ${fate}.`, second);
 }
 
@@ -142,7 +147,7 @@ function withdrawalIn({ record, eventLog, up }: SettledRun): Fact | null {
 }
 
 /** If no node hears a majority, it speaks of the candidate that hears the most others. */
-function voteWaits({ record: { events, nodes, span }, eventLog, up }: SettledRun): Fact[] {
+function voteWaits({ record: { events, nodes, span }, eventLog, up, lastShared }: SettledRun): Fact[] {
   const arrivals = events.filter(
     ({ type, op, name, at }) =>
       type === "receive" &&
@@ -159,7 +164,14 @@ function voteWaits({ record: { events, nodes, span }, eventLog, up }: SettledRun
     .flatMap((node) => eventLog.lane(node).findLast((event) => isLocal(event, "raft-role")) ?? [])
     .filter((event) => roleIn(event).role!.endsWith("candidate"));
   if (campaign === undefined) return [];
-  const sentence = `No majority is left: ${campaign.node} waits for votes, and cannot reach ${listed(unheardBy(campaign.node))}.`;
+  const roles = eventLog.lane(campaign.node).filter((event) => isLocal(event, "raft-role"));
+  const stepsDown = roles.some(
+    (event, index) =>
+      event.id > lastShared &&
+      roles[index - 1]?.life === event.life &&
+      roleIn(roles[index - 1]!).role === "leader",
+  );
+  const sentence = `No majority is left: ${campaign.node} ${stepsDown ? "steps down as the leader, then " : ""}waits for votes, and cannot reach ${listed(unheardBy(campaign.node))}.`;
   return [{ topic: "votes", sentence, role: "wait", events: [campaign] }];
 }
 
