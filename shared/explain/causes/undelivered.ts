@@ -237,7 +237,7 @@ export function explainUndelivered(inquiry: Inquiry, send: RecordedEvent, needed
       ? missing()
       : say(
           claiming(
-            `${send.name} from ${send.node} to ${send.peer} took ${duration(arrival.at - send.at)}, and arrived ${duration(arrival.at - needed.at)} too late.`,
+            `${send.name} from ${send.node} to ${send.peer} took ${duration(arrival.at - send.at)}, and arrived ${arrival.at === needed.at ? "just" : duration(arrival.at - needed.at)} too late.`,
             { kind: "arrived", send: send.id },
             inOrder(send, needed, arrival),
             effect,
