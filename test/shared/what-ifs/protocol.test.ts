@@ -56,7 +56,7 @@ it.each([
     /B commits x = tea without C's confirmation: A and B make a majority/,
   ],
   [35, "crash: { node: A, at: 3033.804 }", /^The same answer.*needs nothing more from A/],
-  [36, "drop: { message: PROMISE, from: C, to: C, nth: 1 }", /tries again with ballot 6/],
+  [36, "drop: { message: PROMISE, from: C, to: C, nth: 1 }", /for ballot 3, and retries after a timeout/],
   [
     6,
     "delay: { message: REPAIR, from: B, to: A, nth: 1, by: 6000 }",

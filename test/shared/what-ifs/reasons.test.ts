@@ -31,7 +31,7 @@ it.each([
   [38, "delay:MARKER:B:A:1:100", /^A records the link from B until the marker arrives/],
   [34, "delay:READ:A:C:2:100", /^The write at A first reads the latest timestamp/],
   [35, "crash:Coordinator:3032.684", /^Coordinator crashes again after it has sent “commit” to A/],
-  [41, "drop:BEAT:A:B:2", /A never reaches the send at which the lesson crashes it/],
+  [41, "drop:BEAT:A:B:2", /Unlike in the lesson, A does not crash/],
   [48, "drop:APPEND:B:A:1", /^B leads already. A learns that from the next heartbeat.$/],
   [24, "drop:APPEND:B:C:1", /B commits the no-op of term 4/],
   [26, "crash:C:245.636", /^(?!Ann's read)/],
@@ -45,7 +45,7 @@ it.each([
   [19, "delay:REPLICATE:B:A:1:6000", /Neither write has seen the other/],
   [20, "drop:TOPOLOGY_ACK:newcomer:node-17:1", /who owns which keys/],
   [29, "crash:S5:2790.039", /commits x = new .*majority.*of S1's own term/],
-  [29, "delay:APPEND:S5:S2:2:6000", /of S5's own term\./],
+  [29, "delay:APPEND:S5:S2:2:6000", /of S5's own term, which commits the older index 4 too/],
   [32, "delay:APPEND_ACK:C:hub:1:6000", /own term, which commits \w+ = new too/],
   [29, "delay:APPEND:S1:S2:4:6000", /its no-op in term 3.*the older x = new/],
   [39, "crash:A:383.639", /^A crashes only after that/],
@@ -57,14 +57,14 @@ it.each([
 it("tells of an earlier moment over its diagram, and not over the final state", () => {
   const [final, diagram] = tried(25, "delay:PROPOSE:B:C:4:1500").deck.slides;
   expect(final!.text).toMatch(
-    /^B sends A a new snapshot up to index \d+\. Each node shortens its log at its own pace\.$/,
+    /^A catches up from a snapshot that B makes just for it, of the state at index \d+\.$/,
   );
   expect(`${diagram!.caption} ${diagram!.text}`).toMatch(/forwards the write again.*only once/);
 });
 
 it.each([
   [35, "drop:DECISION:Coordinator:B:1", "is back. Then A and B commit."],
-  [28, "delay:VOTE_REPLY:B:A:2:6000", "committed without effect"],
+  [28, "delay:VOTE_REPLY:B:A:2:6000", "and so has no effect"],
   [33, "drop:TELL:B:C:1", "All nodes save their state"],
   [20, "crash:node-15:27858.245", "All 24 nodes have heard"],
 ])("lesson %i with %s has a headline that agrees with its picture", (lesson, change, words) => {
@@ -72,7 +72,7 @@ it.each([
 });
 
 it("says over the final state why a crashed node runs", () => {
-  expect(tried(25, "crash:B:792.736").deck.slides[0]!.text).toContain("until the lesson restarts it");
+  expect(tried(25, "crash:B:792.736").deck.slides[0]!.text).toContain("down for a while, and then restarts");
 });
 
 it("marks the election, and draws only one run beside wide cards", () => {
@@ -118,7 +118,7 @@ it("points from a label to its own dot, if it stands under another one", () => {
 
 it.each([
   [48, "drop:APPEND_ACK:A:B:1", "ack"],
-  [10, "crash:B:48.52", "“read” to B: lost"],
+  [10, "crash:B:48.52", "“read”: B is down"],
   [9, "crash:B:46.979", "“nack” to A: lost"],
 ])("lesson %i with %s draws no unexplained %s", (lesson, change, words) => {
   expect(wordsOn(tried(lesson, change).deck, 0)).not.toContain(words);

@@ -44,6 +44,16 @@ function raceWonBy(run: SettledRun, send: RecordedEvent): Statement[] {
   );
 }
 
+/** Why a proposer begins its next ballot. */
+function retryAfter(run: SettledRun, ballot: number, prepare: RecordedEvent): Statement[] {
+  const { node } = prepare;
+  const sentence =
+    answersBefore(run, prepare, "REJECT", ballot).length > 0
+      ? `${node}'s ballot ${ballot} is refused, so it tries ballot ${ballotOf(prepare)}.`
+      : `${node} gets no majority or refusal for ballot ${ballot}, and retries after a timeout.`;
+  return stating(sentence, stepOf(run.eventLog, prepare)[0]);
+}
+
 /** What becomes of the message's ballot while the message is missing. */
 function inPaxos(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
   if (send.name === "CHOSEN") return stating(`This message only tells ${send.peer} what is chosen already.`);
@@ -53,10 +63,7 @@ function inPaxos(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Stat
   for (const event of run.eventLog.lane(proposer).filter(({ id }) => id < arrivalOf(run, send))) {
     const sent = event.type === "send" ? event.name : null;
     if (sent === "PREPARE" && event.id > send.id && ballotOf(event) > ballot)
-      return stating(
-        `${proposer} gets no majority for ballot ${ballot}, and tries again with ballot ${ballotOf(event)}.`,
-        stepOf(run.eventLog, event)[0],
-      );
+      return retryAfter(run, ballot, event);
     const endsPhase = isFirstPhase
       ? sent === "ACCEPT" && ballotOf(event) === ballot
       : isLocal(event, "output");

@@ -256,8 +256,7 @@ function paxos(run: SettledRun): Fact[] {
       events: [...choice.events!, ...localsOf(run, "output")],
       steps: localsOf(run, "output").flatMap((output) => stating(learningText(run, output), output)),
       ...(learners.length === 0 && {
-        reasons: () =>
-          stating("Acceptors answer only the proposer, which never gets a majority of these answers."),
+        reasons: () => stating("“Accepted” goes only to the proposer, which never gets it from a majority."),
       }),
     },
     ...waiting,

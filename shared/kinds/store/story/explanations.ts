@@ -67,7 +67,7 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
       const entry = detail.entries === 1 ? entryBefore(eventLog, event, index) : null;
       // The term of an older no-op would be taken for that of its sender.
       const isOlder = entry?.startsWith("term ") === true && entry !== `term ${detail.term}`;
-      return entry && `entry (${isOlder ? `index ${index}` : entry})`;
+      return entry && (isOlder ? `older entry ${index}` : `entry (${entry})`);
     }
     case "APPEND_ACK": {
       // The confirmation of an older entry must not seem to count for a commit.
@@ -78,6 +78,12 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
     case "VOTE_REPLY": {
       const { term = Infinity } = detailOf(stepOf(eventLog, event)[0], "PRE_VOTE", "VOTE");
       return detail.term! > term ? `no: in term ${detail.term}` : null;
+    }
+    case "TOPOLOGY": {
+      const results = eventLog.receives(event.message!).flatMap((arrival) => stepOf(eventLog, arrival));
+      return results.some((each) => each.name === "HANDOVER" && each.peer === event.node)
+        ? "asks for its keys"
+        : null;
     }
     case "reply":
       return detail.ok === false && stepOf(eventLog, event)[0] === event ? "gives up" : null;

@@ -28,7 +28,8 @@ function resultOf({ call, answer }: CallRecord): string {
   if (answer.ok) return isRead ? `returns ${valuesText(answer.values)}` : "is acknowledged";
   if (answer.code === "unreachable")
     return `${answer.definite ? "fails" : "gets no answer"}, because ${call.node} is down`;
-  if (answer.code === "compare_failed") return "is committed without effect, because its condition is false";
+  if (answer.code === "compare_failed")
+    return "is a compare-and-set that finds another value, and so has no effect";
   return `${answer.definite || isRead ? "fails" : "is not acknowledged"} (${answer.code.replaceAll("_", " ")})`;
 }
 
@@ -42,11 +43,12 @@ function resultsText(results: readonly string[]): string {
   if (results.length === 2)
     return `${results[0]}; the next one ${results[1]}`.replace(/(, because [^;]+)(;.*\1)$/, "$2");
   const counted = Map.groupBy(results, (result) => result);
-  return listed(
+  const tally = listed(
     [...counted].map(([result, { length }]) =>
       result.replace(/(?=,)|$/, length === 1 ? " once" : ` ${length} times`),
     ),
   );
+  return `is made ${results.length} times: it ${tally}`;
 }
 
 export const siblingsText = "Neither write has seen the other, so both values stay.";

@@ -55,6 +55,7 @@ function panelOf(runs: WhatIfRuns, scripts: Scripts, part: Part, before: Part | 
     const senders = [...new Set([...part.bystanders, ...figure.undrawnSenders()])].sort();
     if (senders.length > 0) remarks.push(`messages of ${listed(senders)} not drawn`);
   }
+  if (isChanged && remarks.length === 0) remarks.push("time is not to scale");
   const heading = `${nameOf(runs, side)}${remarks.length === 0 ? "" : `: ${remarks.join(", ")}`}`;
   return { heading, figure, isChanged };
 }

@@ -2,7 +2,7 @@
 import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { compare, type Comparison } from "./comparison.ts";
-import { type Statement, stating, withRole } from "./facts.ts";
+import { type Fact, type Statement, stating, withRole } from "./facts.ts";
 import { missingCrashes, reasonsOf } from "./reasons.ts";
 import type { WhatIfRuns } from "./runs.ts";
 
@@ -57,14 +57,23 @@ function verdictIn({ leading, news, isSame }: Comparison): Statement[] {
   return stating(isSame ? "The same outcome." : "The same answer.");
 }
 
+const clauseOf = ({ sentence }: Fact): string =>
+  sentence.replace(/^(The|Client) /, (word) => word.toLowerCase());
+const asBefore = (fact: Fact): string => `As before, ${clauseOf(fact)}`;
+
+/** A request that ends as before must not seem to follow from the news before it. */
+function linked({ leading, differing, news, exception }: Comparison, fact: Fact): string {
+  if (fact === exception) return `But ${clauseOf(fact)}`;
+  const stays = fact.askedAt !== undefined && !news.includes(fact) && differing.includes(leading[0]!);
+  return stays ? asBefore(fact) : fact.sentence;
+}
+
 export function outcomeOf(runs: WhatIfRuns): Outcome {
   const comparison = compare(runs);
-  const { changed, before, news, leading, exception, isSame } = comparison;
+  const { changed, before, news, leading, isSame } = comparison;
   const kind = kindOutcomeOf(runs.scenario.cluster);
   const verdict = verdictIn(comparison);
-  const answer = leading.map((fact) =>
-    fact === exception ? { ...fact, sentence: `But ${fact.sentence.replace(/^The /, "the ")}` } : fact,
-  );
+  const answer = leading.map((fact) => ({ ...fact, sentence: linked(comparison, fact) }));
   const headline = [...verdict, ...fitting(answer, headlineMax - joined(verdict).length)];
 
   const assumptions = runs.whatIfs
@@ -94,7 +103,7 @@ export function outcomeOf(runs: WhatIfRuns): Outcome {
     events: statement.events ?? [],
     isOfWhole: statement.isOfWhole ?? !reasons.includes(statement),
     isOfFigure: statement.isOfFigure === true,
-    isNew: !before.some((fact) => fact.sentence === statement.sentence),
+    isNew: !before.some((fact) => [fact.sentence, asBefore(fact)].includes(statement.sentence)),
   }));
   return {
     kind: isSame ? "same" : waits.length > 0 ? "stuck" : "other",

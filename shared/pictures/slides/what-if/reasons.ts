@@ -54,7 +54,10 @@ function momentOfCrash(
   const last = messages.findLast(
     ({ id, type, life }) => type === "send" && life === current && id > start.id && id <= lastShared,
   );
-  const next = messages.find(({ id }) => id > lastShared);
+  // An arrival that leads to nothing, such as an answer beyond a majority, would seem to be missed.
+  const next = messages.find(
+    (event) => event.id > lastShared && (event.type === "send" || stepOf(eventLog, event).length > 1),
+  );
   if (next === undefined) return [];
   const crash = describeCrash(scenario, eventLog, node, eventLog.event(lastShared)!.at);
   const request = eventLog
@@ -137,7 +140,7 @@ function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedE
   if (restart !== undefined)
     return [
       // The final state has the node running, and needs these words too.
-      { sentence: `${node} is down until the lesson restarts it.`, events: [restart], isOfWhole: true },
+      { sentence: `${node} is down for a while, and then restarts.`, events: [restart], isOfWhole: true },
       ...firstOf(reasons, reasonsFor(changed, leading)),
     ];
   // The lesson's run tells only what the first change prevents.
@@ -176,9 +179,13 @@ function reasonsAfterMessage(comparison: Comparison, send: RecordedEvent): State
     .filter((fact) => fact.askedAt === undefined && !leading.includes(fact))
     .slice(0, 1);
   if (differing.length > 0) return firstOf(followedBy(effect, newReasons(comparison)), consequence);
+  if (isSettled(comparison)) {
+    // What becomes of the message must not seem to explain the answer.
+    const sentence = `That is over before this message would reach ${send.peer}.`;
+    const isOfFigure = effect.length > 0 && changed.scenario.picture?.diagram === undefined;
+    return [{ sentence, isOfWhole: true, isOfFigure }, ...effect, ...consequence];
+  }
   if (effect.length > 0) return [...effect, ...consequence];
-  if (isSettled(comparison))
-    return [...statingOfWhole(`That does not depend on this message to ${send.peer}.`), ...consequence];
   const delay = leadsTo(changed, send, leading)
     ? stating(`${send.peer} still gets the message, only later.`, send)
     : [];
@@ -190,7 +197,7 @@ function reasonsAfterMessage(comparison: Comparison, send: RecordedEvent): State
 export const missingCrashes = ({ original, changed }: Comparison): Statement[] =>
   localsOf(original, "crash")
     .filter(({ node }) => !changed.eventLog.lab.some((act) => detailOf(act, "exited").node === node))
-    .flatMap(({ node }) => statingOfWhole(`${node} never reaches the send at which the lesson crashes it.`));
+    .flatMap(({ node }) => statingOfWhole(`Unlike in the lesson, ${node} does not crash.`));
 
 /** In the order in which they are told. */
 export function reasonsOf(comparison: Comparison, whatIf: WhatIf): Statement[] {

@@ -383,10 +383,14 @@ export function drawHead(sheet: Sheet, from: Point, tip: Point, { colour, isHigh
   sheet.taken.push(around(towards(tip, from, size / 2), size * 0.62));
 }
 
+const isLostAs = (reason: string, { events }: Stub): boolean =>
+  events.every((event) => detailOf(event, "lost").reason === reason);
+
 /** A lesson has rules only to set its stage, so its slides do not speak of them. */
-function fateOf({ frame, isWhatIf }: Sheet, { fate, events }: Stub): string {
-  const isRuled = events.every((event) => detailOf(event, "lost").reason === "rule");
-  if (isRuled && (frame.slide === undefined || frame.paper !== undefined)) return "lost by a rule";
+function fateOf({ frame, isWhatIf }: Sheet, stub: Stub): string {
+  const { fate } = stub;
+  if (isLostAs("rule", stub) && (frame.slide === undefined || frame.paper !== undefined))
+    return "lost by a rule";
   if (fate !== "cut") return fate;
   // In a what-if, "lost" would read as a second change.
   return isWhatIf ? "blocked" : "lost";
@@ -491,17 +495,18 @@ function labelStub(
   const end = points.at(-1)!;
   const isOpen = stub.fate === "under way";
   const isLate = isOpen && isAccented(sheet, stub);
-  const goal = `to ${nodesLabel(receivers.map((node) => story.nameOf(node)))}`;
+  const names = nodesLabel(receivers.map((node) => story.nameOf(node)));
   // In the window, the dashes say enough about a message of an algorithm that is under way.
   const isPlain = isOpen && matterAlike(sheet) && frame.slide === undefined;
-  const fate = fateOf(sheet, stub);
-  const nameOf = (name: string) => (sheet.isWhatIf ? quotedName(name) : name);
+  // In a what-if, "lost" would read as a fault of the network.
+  const findsDown = sheet.isWhatIf && isLostAs("unreachable", stub) && !isAccented(sheet, stub);
+  const fate = findsDown ? `${names} ${receivers.length === 1 ? "is" : "are"} down` : fateOf(sheet, stub);
+  const ending = findsDown ? fate : `to ${names}${isPlain ? "" : `: ${fate}`}`;
+  const nameOf = (name: string) => (sheet.isWhatIf ? `${quotedName(name)}${findsDown ? ":" : ""}` : name);
   // Along a long line, the words would stand before the fault that stops it.
   const staysAtCross = sheet.isWhatIf && reachOf(sheet, stub) > start[0] + em * 8;
   const text =
-    stub.isNamed === true
-      ? stub.label
-      : `${stub.label === null ? "" : `${nameOf(stub.label)} `}${goal}${isPlain ? "" : `: ${fate}`}`;
+    stub.isNamed === true ? stub.label : `${stub.label === null ? "" : `${nameOf(stub.label)} `}${ending}`;
   // On a slide, a cross at a cut needs no words.
   const isSpare =
     frame.slide !== undefined && stub.fate === "cut" && !pen.isHighlighted && stub.isNamed !== true;

@@ -1,6 +1,6 @@
 /** Campaigns: each round in which a node of Raft asks for votes or pre-votes, who grants them, and why others refuse. */
 import type { NodeId } from "../../../../ids.ts";
-import { isUpAt } from "../../../../pictures/slides/what-if/aims.ts";
+import { delaysMs, isUpAt } from "../../../../pictures/slides/what-if/aims.ts";
 import { isCounted, triggerOf } from "../../../../pictures/slides/what-if/coping.ts";
 import {
   localsOf,
@@ -107,22 +107,21 @@ function objectionOf({ eventLog }: SettledRun, ask: RecordedEvent, refusal: Reco
   const isHearing = voter.leader !== null && at - (voter.dueAt - voter.timeout) < hearsMs;
   if (ask.name === "PRE_VOTE" && (isHearing || lead <= 0))
     return loyaltyOf(eventLog, eventLog.send(refusal.message!)!);
-  return lead > 0 ? "holds a newer log" : "backs a rival";
+  if (lead > 0) return "holds a newer log";
+  return voter.leader === ask.node ? `follows ${ask.node} already` : "backs a rival";
 }
 
-/** The nodes that are asked, and neither down nor behind a cut. */
-const reachedBy = ({ eventLog }: SettledRun, { asks }: Campaign): NodeId[] => [
-  ...new Set(
-    asks
-      .filter(
-        ({ message }) =>
-          !["blocked", "unreachable"].includes(detailOf(eventLog.lost(message!), "lost").reason!),
-      )
-      .map(({ peer }) => peer!),
-  ),
-];
+/** The nodes that are neither down nor behind a cut when they are asked. */
+function reachedBy({ eventLog }: SettledRun, { asks }: Campaign): NodeId[] {
+  const reaches = ({ message, peer, at }: RecordedEvent) => {
+    const loss = eventLog.lost(message!);
+    const isBlocked = detailOf(loss, "lost").reason === "blocked" && loss!.at - at < delaysMs[0]!;
+    return loss === undefined || (isUpAt(eventLog, peer!, at) && !isBlocked);
+  };
+  return [...new Set(asks.filter(reaches).map(({ peer }) => peer!))];
+}
 
-/** ": it reaches only B, and needs 3", if no answer could have helped. */
+/** ": it needs 3, and can reach only B", if no answer could have helped. */
 function isolationText(run: SettledRun, campaign: Campaign): string | null {
   const reached = reachedBy(run, campaign).sort();
   const majority = Math.floor(sizeOf(campaign) / 2) + 1;
@@ -241,6 +240,16 @@ function missingElection(run: SettledRun, lesson: SettledRun): Statement[] {
   );
 }
 
+/** Why a late request is refused, although its sender has won. */
+function lateRefusal(run: SettledRun, { late }: Campaign, ask: RecordedEvent): Statement[] {
+  const refusal = late.find((answer) => answer.peer === ask.peer && !isGranted(answer));
+  return refusal === undefined
+    ? []
+    : stating(
+        `By the time the request arrives, ${ask.peer} ${objectionOf(run, ask, refusal)} and refuses. That changes nothing.`,
+      );
+}
+
 /** What becomes of the round of a lost or late message. */
 export function campaignAround(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
   const ask = send.name.endsWith("REPLY") ? triggerOf(run, send) : send;
@@ -253,13 +262,13 @@ export function campaignAround(run: SettledRun, send: RecordedEvent, lesson: Set
     const missing = missingElection(run, lesson);
     if (missing.length > 0) return [...describeCampaign(run, campaign), ...missing];
     // A missing "no" must not seem to be a missing veto.
-    if (
+    const isSpare =
       former?.win !== undefined &&
-      ![former, campaign].some(({ answers }) => votersIn(answers).includes(ask.peer!))
-    )
-      return describeCampaign(run, campaign, `With or without ${ask.peer}'s answer, `);
-    const waits = isCounted(run, send, campaign.answers.filter(isGranted));
-    return describeCampaign(run, campaign, waits ? "After the delay, " : `Without ${ask.peer}'s answer, `);
+      ![former, campaign].some(({ answers }) => votersIn(answers).includes(ask.peer!));
+    const opening = isCounted(run, send, campaign.answers.filter(isGranted))
+      ? "After the delay, "
+      : `${isSpare ? "With or without" : "Without"} ${ask.peer}'s answer, `;
+    return [...describeCampaign(run, campaign, opening), ...lateRefusal(run, campaign, send)];
   }
   const result = describeCampaign(run, campaign);
   if (former !== undefined && former.win === undefined) {

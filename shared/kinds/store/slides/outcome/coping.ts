@@ -17,7 +17,6 @@ import {
 } from "../../../../pictures/slides/what-if/facts.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { quorumAround } from "../../../../pictures/slides/what-if/quorums.ts";
-import { messageName } from "../../../../pictures/slides/diagram/words.ts";
 import { stepOf } from "../../../../pictures/story/steps.ts";
 import { listed } from "../../../../text/listed.ts";
 import { requestOf } from "../../../../trace/requests.ts";
@@ -42,8 +41,9 @@ const majorityText = (leader: NodeId, confirmations: readonly RecordedEvent[]): 
 function commitRule(run: SettledRun, commit: RecordedEvent): Statement[] {
   const index = numberIn(commit, "index") - 1;
   const isFirst = localsOf(run, "raft-commit").find((each) => numberIn(each, "index") >= index) === commit;
-  const hasWrite = isFirst && loggedBefore(run.eventLog, commit, index)?.request != null;
-  const older = hasWrite ? `, which commits ${entryText(run, commit, index)} too` : "";
+  const hasWrite = loggedBefore(run.eventLog, commit, index)?.request != null;
+  const entry = hasWrite ? entryText(run, commit, index) : `the older index ${index}`;
+  const older = isFirst ? `, which commits ${entry} too` : "";
   return stating(`A majority is enough for an entry of ${commit.node}'s own term${older}.`, commit);
 }
 
@@ -151,13 +151,9 @@ function commitWithout(run: SettledRun, send: RecordedEvent, leader: NodeId, fol
   if (commit === undefined) return [];
   const confirmations = confirmationsOf(run, commit);
   if (confirmations.some(({ peer }) => peer === follower)) return [];
-  const entry =
-    numberIn(commit, "index") > lastIndexIn(send)
-      ? `${entryText(run, commit, lastIndexIn(send))} with ${entryText(run, commit)},`
-      : entryText(run, commit);
   return [
     ...stating(
-      `${leader} commits ${entry} without ${follower}'s confirmation: ${majorityText(leader, confirmations)}.`,
+      `${leader} commits ${entryText(run, commit)} without ${follower}'s confirmation: ${majorityText(leader, confirmations)}.`,
       ...confirmations,
       commit,
     ),
@@ -253,19 +249,6 @@ function withoutAnnouncement(run: SettledRun, send: RecordedEvent): Statement[] 
   return stating(`${send.node} leads already. ${send.peer} learns that from ${source}.`, next ?? send);
 }
 
-function withoutCommit(run: SettledRun, send: RecordedEvent): Statement[] {
-  const later = overtakersOf(run, send).find((each) => numberIn(each, "commit") >= numberIn(send, "commit"));
-  return [
-    ...stating(`This message only tells ${send.peer} what ${send.node} has committed already.`),
-    ...(later === undefined
-      ? []
-      : stating(
-          `${send.peer} learns of ${send.node}'s commit from a later “${messageName(run.scenario, run.eventLog, later)}”.`,
-          later,
-        )),
-  ];
-}
-
 /** If the message belongs to a round of heartbeats for a read, which the other followers complete. */
 function readWithout(run: SettledRun, send: RecordedEvent): Statement[] {
   const beat = send.name === "HEARTBEAT" ? send : triggerOf(run, send);
@@ -332,6 +315,11 @@ function withoutProposal(run: SettledRun, send: RecordedEvent): Statement[] {
       : stating(`This message only passes a client's request on to ${send.peer}, which gets it later.`, send);
   if (resultsIn(run, again, "NOT_LEADER")) return refusedRetry(run, send, again);
   const applied = run.record.events.filter((event) => detailOf(event, "raft-apply").request === send.request);
+  const committer = applied[0]?.node;
+  const effect =
+    committer === again.peer
+      ? "Both messages carry the same request id, and the write takes effect only once."
+      : `${again.peer} does not get to commit it. ${committer} does so later, as the new leader.`;
   const isWrite = send.key !== undefined;
   const isOnce = isWrite && new Set(applied.map((event) => numberIn(event, "index"))).size === 1;
   return [
@@ -339,9 +327,7 @@ function withoutProposal(run: SettledRun, send: RecordedEvent): Statement[] {
       `${send.node} gets no result, and forwards the ${isWrite ? "write" : "request"} again, to ${again.peer}, the last leader that it knows.`,
       again,
     ),
-    ...(isOnce
-      ? stating("Both messages carry the same request id, and the write takes effect only once.", again)
-      : []),
+    ...(isOnce ? stating(effect, again) : []),
   ];
 }
 
@@ -393,7 +379,10 @@ export function copingWith(run: SettledRun, send: RecordedEvent, lesson: Settled
   if (name === "APPEND_REJECT") return withoutRefusal(run, send);
   if (name === "BROADCAST") return heldBack(run, send);
   if (name === "HANDOVER") return withoutHandover(run, send);
-  if (name === "COMMIT") return withoutCommit(run, send);
+  if (name === "COMMIT")
+    return stating(
+      `This message only tells ${send.peer} what ${send.node} has committed already. Later entries and heartbeats carry that news too.`,
+    );
   if (name.startsWith("READ_INDEX")) return withoutReadIndex(run, send);
   if (name === "PROPOSE") return withoutProposal(run, send);
   if (name === "REPAIR" && resultsIn(run, send, "stored"))

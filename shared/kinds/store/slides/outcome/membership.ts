@@ -203,25 +203,27 @@ const exitFacts = ({ eventLog }: SettledRun): Fact[] =>
     ];
   });
 
-/** The joins that have not ended. */
+/** The bootstraps that have not ended: of a new node, or of one that has lost its data. */
 const joinFacts = (run: SettledRun): Fact[] =>
-  run.up
-    .filter((node) => !run.scenario.cluster.nodes.includes(node))
-    .flatMap((node): Fact[] => {
-      const move = run.record.events.findLast(
-        (event) => event.node === node && detailOf(event, "move").about === node,
-      );
-      const { phase, waitingFor = [] } = detailOf(move, "move");
-      const down = waitingFor.filter((other) => !run.up.includes(other as NodeId));
-      if (phase === "done" || down.length === 0) return [];
-      return [
-        {
-          topic: `join of ${node}`,
-          sentence: `Before it takes over any keys, ${node} waits for an answer from ${listed(down)}.`,
-          role: "wait",
-        },
-      ];
-    });
+  run.up.flatMap((node): Fact[] => {
+    // Strong keys come back through Raft.
+    if (run.eventLog.lane(node).some(({ op }) => op === "consensus")) return [];
+    const move = run.record.events.findLast(
+      (event) => event.node === node && detailOf(event, "move").about === node,
+    );
+    const { phase, waitingFor = [] } = detailOf(move, "move");
+    const down = waitingFor.filter((other) => !run.up.includes(other as NodeId));
+    if (phase === "done" || down.length === 0) return [];
+    return [
+      {
+        topic: `join of ${node}`,
+        sentence: run.scenario.cluster.nodes.includes(node)
+          ? `${node} waits for ${listed(down)} to finish the handover. Until then, its own copy does not count for a read.`
+          : `Before it takes over any keys, ${node} waits for an answer from ${listed(down)}.`,
+        role: "wait",
+      },
+    ];
+  });
 
 export function membershipFacts(run: SettledRun): Fact[] {
   const expected = run.scenario.expect.flatMap((expectation) => {

@@ -10,7 +10,7 @@ import { copingWith, remarkOnCrash } from "./coping.ts";
 import { membershipFacts } from "./membership.ts";
 import { raftFacts, raftSettledAt, remarkOnSnapshot } from "./raft.ts";
 import { bystandersOf, remarkOnDiagram } from "./remarks.ts";
-import { copyFacts, isAskedFor, quorumSize, repairFacts } from "./replicas.ts";
+import { copyFacts, isAskedFor, quorumSize, repairFacts, withLostCopies } from "./replicas.ts";
 
 const isNews = (event: RecordedEvent): boolean =>
   isLocal(event, "stored", "delivered", "handover", "hints-delivered", "snapshot-cut");
@@ -29,7 +29,7 @@ export const storeOutcome: KindOutcome = {
   facts: (run) => [
     ...applicationFacts(run),
     ...membershipFacts(run),
-    ...clientFacts(run, quorumSize),
+    ...clientFacts(run, quorumSize).map((fact) => withLostCopies(run, fact)),
     ...raftFacts(run),
     ...repairFacts(run),
     ...copyFacts(run),

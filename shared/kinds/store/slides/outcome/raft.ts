@@ -293,7 +293,7 @@ export function remarkOnSnapshot({ all }: EventLog): string | null {
   const arrival = all.findLast(({ type, name }) => type === "receive" && name === "SNAPSHOT");
   return arrival === undefined
     ? null
-    : `${arrival.peer} sends ${arrival.node} a new snapshot up to index ${numberIn(arrival, "index")}. Each node shortens its log at its own pace.`;
+    : `${arrival.node} catches up from a snapshot that ${arrival.peer} makes just for it, of the state at index ${numberIn(arrival, "index")}.`;
 }
 
 export function raftFacts(run: SettledRun): Fact[] {

@@ -26,6 +26,24 @@ export const quorumSize: QuorumSize = ({ scenario, eventLog }, request) => {
   return typeof size === "number" ? size : null;
 };
 
+/** Says why a read is empty, if each node that stored its key has since lost what it had not flushed. */
+export function withLostCopies(run: SettledRun, fact: Fact): Fact {
+  const reply = fact.events?.at(-1);
+  if (reply === undefined || !fact.sentence.endsWith(`returns ${valuesText([])}.`)) return fact;
+  const copies = localsOf(run, "stored").filter(({ key, id }) => key === reply.key && id < reply.id);
+  const isWiped = ({ node, id }: RecordedEvent) =>
+    run.eventLog.lab.some(
+      (act) => detailOf(act, "disk").node === node && detailOf(act, "disk").tear === true,
+    ) &&
+    localsOf(run, "start").some(
+      (start) =>
+        start.node === node && start.id > id && start.id < reply.id && detailOf(start, "start").keys === 0,
+    );
+  return copies.length > 0 && copies.every(isWiped)
+    ? { ...fact, sentence: fact.sentence.replace(/\.$/, ": the power cut wipes all copies.") }
+    : fact;
+}
+
 /** True for the end of a comparison that a step has asked for. The periodic ones never stop. */
 export const isAskedFor = (event: RecordedEvent): boolean =>
   detailOf(event, "exchange-ended").exchange?.startsWith("compare-") === true;
