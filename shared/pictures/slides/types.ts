@@ -57,8 +57,8 @@ export interface Figure {
   readonly simplifiesMessages?: boolean;
   /** True when it does not mark a node that is down. */
   readonly hidesCrashes?: boolean;
-  /** The time that it shows, if that is not the end of its shot: "as compared". */
-  readonly when?: string;
+  /** What it shows of a run, if that is not the final state: "as compared". */
+  readonly extent?: string;
   /** What it shows, in words for a screen reader. */
   readonly description: string;
   /** A sentence takes one of these with {count.noun}. */

@@ -46,7 +46,12 @@ export function disksOf(options: DisksOptions, shot: Shot): Figure {
     ({ moment, text, note = "" }) => `At ${moment.node}: ${`${text} ${note}`.trim()}.`,
   );
   const figure = sideFigure([...noteTexts, ...held].join(" "), (builder) => draw(builder, scene));
-  return { ...figure, simplifiesMessages: true, hidesCrashes: !scene.rows.includes("memory") };
+  return {
+    ...figure,
+    extent: "main steps only",
+    simplifiesMessages: true,
+    hidesCrashes: !scene.rows.includes("memory"),
+  };
 }
 
 function sceneOf({ key: named, memory = true, say }: DisksOptions, shot: Shot): Scene {
@@ -76,7 +81,7 @@ function sceneOf({ key: named, memory = true, say }: DisksOptions, shot: Shot): 
     moments,
     // The words of a node that has ended are longer than a value.
     columns: Math.max(1, ...all.map((moment) => moment.column + (isEnd(moment) ? 0.5 : 0))),
-    notes: notesOf(moments, say, shot).filter((note) => !(isWhatIf && memory && isInnerCrash(note))),
+    notes: notesOf(moments, say, shot).filter((note) => !(isWhatIf && isInnerCrash(note))),
     lookOf: ({ state, dots }) => {
       if (state !== "held") return { text: state === "off" ? off : state, tone: "danger" };
       const values = dots.map((dot) => valueLabel(writes.get(dot)?.value ?? null));

@@ -23,7 +23,7 @@ export function merkleOf({ nth = 1 }: MerkleOptions, shot: Shot): Figure {
   return {
     ...figure,
     hidesCrashes: true,
-    when: "as compared",
+    extent: "as compared",
     counts: { hashes: comparison?.levels.flat().length ?? 0 },
   };
 }

@@ -67,7 +67,8 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
       const entry = detail.entries === 1 ? entryBefore(eventLog, event, index) : null;
       // The term of an older no-op would be taken for that of its sender.
       const isOlder = entry?.startsWith("term ") === true && entry !== `term ${detail.term}`;
-      return entry && (isOlder ? `older entry ${index}` : `entry (${entry})`);
+      if (isOlder) return `older entry ${index}`;
+      return entry && `${entry.startsWith("term ") ? "no-op" : "entry"} (${entry})`;
     }
     case "APPEND_ACK": {
       // The confirmation of an older entry must not seem to count for a commit.

@@ -62,6 +62,8 @@ const endOf = ({ askedAt, events }: Fact): number => events?.at(-1)?.at ?? asked
 /** An alarm with events comes first only if it happens first, because a reader takes it for the cause. */
 function withAlarm(answers: readonly Fact[], alarm: Fact | undefined): readonly Fact[] {
   if (alarm === undefined || answers.some(({ topic }) => topic === alarm.partOf)) return answers;
+  // A part of another topic is no news beside a fact that answers the whole lesson.
+  if (alarm.partOf !== undefined && withRole(answers, "answer").length > 0) return answers;
   const isFirst = alarm.events === undefined || endOf(alarm) < endOf(answers[0] ?? alarm);
   return isFirst ? [alarm, ...answers] : [...answers, alarm];
 }

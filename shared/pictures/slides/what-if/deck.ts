@@ -55,7 +55,7 @@ function panelOf(runs: WhatIfRuns, scripts: Scripts, part: Part, before: Part | 
     const senders = [...new Set([...part.bystanders, ...figure.undrawnSenders()])].sort();
     if (senders.length > 0) remarks.push(`messages of ${listed(senders)} not drawn`);
   }
-  if (isChanged && remarks.length === 0) remarks.push("time is not to scale");
+  if (isChanged && remarks.length < 2) remarks.push("time not to scale");
   const heading = `${nameOf(runs, side)}${remarks.length === 0 ? "" : `: ${remarks.join(", ")}`}`;
   return { heading, figure, isChanged };
 }
@@ -72,8 +72,9 @@ const reasonsIn = ({ told, headline, events: named }: Outcome): RecordedEvent[] 
 
 /** A sentence about a step that the arrows of a diagram do not explain. */
 function remarkOn({ scenario, right }: WhatIfRuns, { figure }: Part): string | null {
-  const arrivals = figure.story.arrows.map(({ to }) => to.events[0]!);
-  return kindOutcomeOf(scenario.cluster).remarkOnDiagram?.(right.eventLog, arrivals) ?? null;
+  const { arrows, stubs } = figure.story;
+  const ends = [...arrows.map(({ to }) => to.events[0]!), ...stubs.flatMap(({ events }) => events)];
+  return kindOutcomeOf(scenario.cluster).remarkOnDiagram?.(right.eventLog, ends) ?? null;
 }
 
 const slideOf = (words: Caption, panels: readonly Panel[]): Slide => ({
@@ -137,7 +138,7 @@ export function* whatIfDeck(
   const figures = ownFigures.map((both) => {
     const panels = sides.map((side): Panel => ({
       // Half a slide may need two lines. A number stays with its unit.
-      heading: `${nameOf(runs, side).replaceAll(/ (m?s) late/g, "\u00a0$1\u00a0late")}: (${both[side].when ?? "final state"})`,
+      heading: `${nameOf(runs, side).replaceAll(/ (m?s) late/g, "\u00a0$1\u00a0late")}: (${both[side].extent ?? "final state"})`,
       figure: both[side],
       isChanged: side === "right",
     }));

@@ -74,8 +74,8 @@ export interface KindOutcome {
   copingWith(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[];
   /** Explains the final state, where nothing else is said of it. */
   remarkOnEnd?(eventLog: EventLog): string | null;
-  /** Explains a step that a diagram with these arrivals leaves out, or cannot show. */
-  remarkOnDiagram?(eventLog: EventLog, arrivals: readonly RecordedEvent[]): string | null;
+  /** Explains a step that a diagram with these arrivals and losses leaves out, or cannot show. */
+  remarkOnDiagram?(eventLog: EventLog, ends: readonly RecordedEvent[]): string | null;
   /** The nodes whose messages only crowd a diagram of the `needed` events. */
   bystandersOf?(eventLog: EventLog, needed: readonly RecordedEvent[]): NodeId[];
   /** How the others do without a crashed node. */

@@ -78,7 +78,9 @@ export function outcomeOf(runs: WhatIfRuns): Outcome {
 
   const assumptions = runs.whatIfs
     .flatMap((whatIf) => kind.brokenAssumption?.(changed, whatIf) ?? [])
-    .flatMap((sentence) => stating(sentence));
+    .flatMap((sentence) =>
+      stating(verdict.length > 0 ? `${sentence} The answer is the same either way.` : sentence),
+    );
   const waits = withRole(news, "wait");
   // An earlier change has had its own slides.
   const reasons = reasonsOf(comparison, runs.whatIfs.at(-1)!);

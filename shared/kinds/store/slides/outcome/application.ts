@@ -175,10 +175,18 @@ function snapshotFacts(run: SettledRun): Fact[] {
         ...cuts,
         ...arrivalsOf(run, "TELL"),
       ],
-      reasons: () =>
-        missing
-          .filter((node) => run.up.includes(node))
-          .flatMap((node) => stating(`No message that tells of the snapshot reaches ${node}.`)),
+      reasons: () => [
+        ...missing.flatMap((node) =>
+          stating(
+            run.up.includes(node)
+              ? `No message that tells of the snapshot reaches ${node}.`
+              : `${node} crashes before it has saved.`,
+          ),
+        ),
+        ...stating(
+          "A node saves when it learns that the request is committed, or before it takes a message from a node that has saved.",
+        ),
+      ],
     },
     ...(isToldOtherwise ? [{ topic: "carrier", sentence: carrier }] : []),
   ];

@@ -240,7 +240,7 @@ function missingElection(run: SettledRun, lesson: SettledRun): Statement[] {
   );
 }
 
-/** Why a late request is refused, although its sender has won. */
+/** Why a late request is refused, which is granted in the lesson. */
 function lateRefusal(run: SettledRun, { late }: Campaign, ask: RecordedEvent): Statement[] {
   const refusal = late.find((answer) => answer.peer === ask.peer && !isGranted(answer));
   return refusal === undefined
@@ -265,10 +265,15 @@ export function campaignAround(run: SettledRun, send: RecordedEvent, lesson: Set
     const isSpare =
       former?.win !== undefined &&
       ![former, campaign].some(({ answers }) => votersIn(answers).includes(ask.peer!));
+    const wasGranted =
+      former !== undefined && votersIn([...former.answers, ...former.late]).includes(ask.peer!);
     const opening = isCounted(run, send, campaign.answers.filter(isGranted))
       ? "After the delay, "
       : `${isSpare ? "With or without" : "Without"} ${ask.peer}'s answer, `;
-    return [...describeCampaign(run, campaign, opening), ...lateRefusal(run, campaign, send)];
+    return [
+      ...describeCampaign(run, campaign, opening),
+      ...(wasGranted ? lateRefusal(run, campaign, send) : []),
+    ];
   }
   const result = describeCampaign(run, campaign);
   if (former !== undefined && former.win === undefined) {

@@ -411,6 +411,8 @@ export function remarkOnCrash(
   kill: RecordedEvent,
   lesson: SettledRun,
 ): Statement[] {
+  // Raft only carries the request for a snapshot.
+  if (localsOf(lesson, "snapshot-cut").length > 0) return [];
   const isWithout = (answers: readonly RecordedEvent[]) =>
     answers.length > 0 && answers.every(({ peer }) => peer !== node);
   const win = electionsIn(run).findLast(

@@ -9,6 +9,7 @@ import {
   stating,
   statingOfWhole,
   withoutRepeats,
+  withVerb,
 } from "../../../../pictures/slides/what-if/facts.ts";
 import { listed } from "../../../../text/listed.ts";
 import { plural } from "../../../../text/phrases.ts";
@@ -19,8 +20,6 @@ import { type Rumour, rumourOf } from "../spread/rounds.ts";
 
 /** Without this, a fault would seem to speed up gossip. */
 const chance = "Peers are picked at random, so the rounds vary by chance.";
-/** An idle node passes news on at once. One that gossips already waits for its timer. */
-const shift = "Round 2 adds nobody, as gossip about the crash has shifted the nodes' timers.";
 
 const statusIn = (event: RecordedEvent) => detailOf(event, "member").status!;
 
@@ -79,19 +78,9 @@ function paceOf(run: SettledRun, about: NodeId, lesson?: SettledRun): Statement[
         },
       ]
     : [];
-  const crash = run.eventLog.lab.find(({ name }) => name === "kill")?.id ?? Infinity;
-  const isShifted =
-    counts[1] === counts[0] &&
-    hearers
-      .slice(0, counts[0])
-      .every(({ event }) =>
-        run.eventLog
-          .lane(event.node)
-          .some(({ type, name, id }) => type === "send" && name === "GOSSIP" && id > crash && id < event.id),
-      );
   if (length === 0 && lesson !== undefined && rumourIn(lesson, about).counts.join() === counts.join())
     return direct;
-  if (length === 0) return [...statingOfWhole(isShifted ? shift : chance), ...direct];
+  if (length === 0) return [...statingOfWhole(chance), ...direct];
   const sentence = `The failure detector's probes carry the news too, here to ${plural(length, "node")} (dashed).`;
   return [{ sentence, isOfWhole: true, isOfFigure: true }];
 }
@@ -218,7 +207,7 @@ const joinFacts = (run: SettledRun): Fact[] =>
       {
         topic: `join of ${node}`,
         sentence: run.scenario.cluster.nodes.includes(node)
-          ? `${node} waits for ${listed(down)} to finish the handover. Until then, its own copy does not count for a read.`
+          ? `This store lets ${node} use its new copy only once all other replicas finish their handover (not drawn), and ${withVerb(down, "is", "are")} down.`
           : `Before it takes over any keys, ${node} waits for an answer from ${listed(down)}.`,
         role: "wait",
       },

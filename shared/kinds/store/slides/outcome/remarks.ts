@@ -1,5 +1,6 @@
 /** Remarks on a diagram: the repair of Raft's logs, which it either explains or leaves out. */
 import type { NodeId } from "../../../../ids.ts";
+import { withVerb } from "../../../../pictures/slides/what-if/facts.ts";
 import { stepOf } from "../../../../pictures/story/steps.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
@@ -20,7 +21,13 @@ function firstEntryIn(eventLog: EventLog, append: RecordedEvent): string {
 }
 
 /** For a refusal of entries, or the confirmation of those that follow one (Ongaro and Ousterhout 2014, §5.3). */
-export function remarkOnDiagram(eventLog: EventLog, arrivals: readonly RecordedEvent[]): string | null {
+export function remarkOnDiagram(eventLog: EventLog, ends: readonly RecordedEvent[]): string | null {
+  const unheard = ends.filter(({ type, name }) => type === "lost" && name === "APPEND_REJECT");
+  if (unheard.length > 0) {
+    const refusers = [...new Set(unheard.map(({ node }) => node))].sort();
+    return `${withVerb(refusers, "refuses the entry, as its log differs", "refuse the entry, as their logs differ")} before it.`;
+  }
+  const arrivals = ends.filter(({ type }) => type === "receive");
   const earlier = arrivals.map((arrival) => causeOf(eventLog, causeOf(eventLog, arrival)));
   const retries = [...arrivals, ...earlier]
     .flatMap((arrival) => (arrival?.name === "APPEND_REJECT" ? stepOf(eventLog, arrival) : []))

@@ -59,7 +59,8 @@ export function rumourOf(
   const indexOf = (node: NodeId | null | undefined) => heard.findIndex((event) => event.node === node);
   const telling = (event: RecordedEvent, from: NodeId | null | undefined): Telling => ({
     event,
-    round: Math.max(1, Math.round((event.at - firsts[0]!.at) / gossipInterval)),
+    // A node's turn may come at any time within a round.
+    round: Math.max(1, Math.floor((event.at - firsts[0]!.at) / gossipInterval)),
     from: indexOf(from),
     to: indexOf(event.node),
     isByProbe: probes.has(stepOf(eventLog, event)[0]!.name),
