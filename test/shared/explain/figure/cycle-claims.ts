@@ -114,7 +114,7 @@ export function edgesIn(
     .slice(1)
     .map((label) => {
       const [, from, to, reason] = /^T(\d+) before T(\d+): (.*)/.exec(label)!;
-      const write = String.raw`(?:append of (?<value>\d+) to (?<key>\w)|write of (?<value>\d+) to (?<key>\w))`;
+      const write = String.raw`(?:append|write) of (?<value>\d+) to (?<key>\w)`;
       const forms = {
         read: `T${to} saw T${from}'s ${write}`,
         missed: `T${from} did not see T${to}'s ${write}`,
