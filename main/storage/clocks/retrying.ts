@@ -57,11 +57,11 @@ export function retrying(store: VectorClockStore, options: RetryOptions = {}): V
   }
 
   async function recovering<Result>(
-    answer: Promise<Result>,
+    firstTry: () => Result | Promise<Result>,
     action: () => Result | Promise<Result>,
   ): Promise<Result> {
     try {
-      return await answer;
+      return await firstTry();
     } catch (error) {
       if (!mayPass(error)) throw error;
       return again(action, error);
@@ -69,10 +69,10 @@ export function retrying(store: VectorClockStore, options: RetryOptions = {}): V
   }
 
   const wrapped = around(store, (_, action) => {
-    if (queue.isBusy) return queue.add(() => recovering(Promise.try(action), action));
+    if (queue.isBusy) return queue.add(() => recovering(action, action));
     try {
       const answer = action();
-      return answer instanceof Promise ? queue.add(() => recovering(answer, action)) : answer;
+      return answer instanceof Promise ? queue.add(() => recovering(() => answer, action)) : answer;
     } catch (error) {
       if (!mayPass(error)) throw error;
       return queue.add(() => again(action, error));

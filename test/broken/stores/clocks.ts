@@ -204,13 +204,7 @@ export const clockStores: readonly BrokenStore[] = [
   {
     name: "retry-overtakes",
     rule: "A save that is tried again does not overtake a later one",
-    edits: [
-      clocks(
-        "retrying",
-        "if (queue.isBusy) return queue.add(() => recovering(Promise.try(action), action));",
-        "",
-      ),
-    ],
+    edits: [clocks("retrying", "if (queue.isBusy) return queue.add(() => recovering(action, action));", "")],
     foundBy: at("retrying"),
     breaks: "keeps the order: a newer clock waits behind an older one that is tried again",
   },
