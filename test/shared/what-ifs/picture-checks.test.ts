@@ -18,6 +18,7 @@ it.each([
   { lesson: 24, change: "crash:B:789.862", words: "without repeats" },
   { lesson: 36, change: "drop:PREPARE:A:B:1", words: "lost" },
   { lesson: 34, change: "crash:C:236.869", words: "crashes" },
+  { lesson: 35, change: "crash:Coordinator:31.68,", words: "Coordinator is down" },
   { lesson: 19, change: "delay:REPLICATE:B:A:1:1500", words: "write coffee: timed out" },
 ])("lesson $lesson with $change shows $words", ({ lesson, change, words }) => {
   const whatIf = tried(lesson, change);

@@ -24,7 +24,9 @@ function partIn([[x1, y1], [x2, y2]]: Segment, { left, top, right, bottom }: Box
   const down = [top, bottom].map((y) => (y - y1) / (y2 - y1));
   const from = Math.max(0, Math.min(...across), Math.min(...down));
   const to = Math.min(1, Math.max(...across), Math.max(...down));
-  return from < to ? [{ from, to }] : [];
+  // A line that only grazes a corner of the padding would get a nick. One that ends inside is shortened.
+  const grazes = from > 0 && to < 1 && (to - from) * Math.hypot(x2 - x1, y2 - y1) < padding;
+  return from < to && !grazes ? [{ from, to }] : [];
 }
 
 function piecesOf(segment: Segment, words: readonly Box[]): Point[][] {
