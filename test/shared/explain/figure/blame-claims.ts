@@ -441,9 +441,11 @@ export function checkBlame(
   initial?: unknown,
 ): void {
   const scene = { history, initial, guilty: history[operation]!, against: history[against ?? -1]! };
-  const claim = claims.find(([words]) => words.test(reason));
+  // The order of an object's keys means nothing.
+  const sentence = reason.replaceAll(/\{"b":[^{}]*\}/g, (object) => json(JSON.parse(object)));
+  const claim = claims.find(([words]) => words.test(sentence));
   expect(claim, `a test for "${reason}"`).toBeDefined();
-  expect(claim![1](scene, ...claim![0].exec(reason)!.slice(1)), reason).toBe(true);
+  expect(claim![1](scene, ...claim![0].exec(sentence)!.slice(1)), reason).toBe(true);
   const chain = [...(causes ?? []), operation].map((id) => history[id]!);
   for (const [at, effect] of chain.slice(1).entries())
     expect(leadsTo(chain[at]!, effect), `cause ${at + 1}`).toBe(true);

@@ -8,6 +8,7 @@ import { consistencyModels } from "../../../../shared/checks/transactions/consis
 import type { History, Verdict } from "../../../../shared/checks/types.ts";
 import { createRandom } from "../../../../shared/random.ts";
 import { noLimits } from "../../checks/histories.ts";
+import { read } from "../../checks/history-files.ts";
 import { histories } from "../../checks/linearizability/histories.ts";
 import { answeringCounter, initials, specs } from "../../checks/linearizability/specs.ts";
 import { blindHistory, smallHistory } from "../../checks/transactions/small.ts";
@@ -69,10 +70,26 @@ it.each(objects)("$model from $initial", ({ model, twin, initial, spec }) => {
       if (proof.blame!.reason !== proof.order?.blocked[0]!.reason) checkBlame(history, proof.blame!, initial);
       readWholeProof(verdict);
     }),
-    // Only one in fifteen proofs of a plain register needs an order.
-    { numRuns: model === "register" ? 5 * numRuns : numRuns },
+    // Few proofs of a plain register need an order.
+    { numRuns: model === "register" ? 25 * numRuns : numRuns },
   );
   expect(Math.min(seen.orders, seen.sentences)).toBeGreaterThan(0);
+});
+
+it("quotes a value with its keys in the order in which it was read", () => {
+  const history = read(
+    [
+      { process: 0, type: "invoke", f: "write", value: { a: 1, b: [2] } },
+      { process: 0, type: "fail", f: "write", value: { a: 1, b: [2] } },
+      { process: 1, type: "invoke", f: "read", value: null },
+      { process: 1, type: "ok", f: "read", value: { b: [2], a: 1 } },
+    ]
+      .map((line) => JSON.stringify(line))
+      .join("\n"),
+  );
+  const { blame } = checkAnswers("register", history, noLimits).counterExample!;
+  expect(blame!.reason).toContain('{"b":[2],"a":1}');
+  checkBlame(history, blame!);
 });
 
 /** The words beside the rings name exactly the dependencies of the verdict. */

@@ -16,8 +16,8 @@ import { ednOps, exported, isValidRegister, pairsOf, runOf, scenarioText, stormT
 const verdictOf = (history: History, model = "kv") => checkModel(model, history, noLimits).verdict;
 const registerOf = (path: string) => ednOps(exported("knossos", runOf(scenarioText(path)).events).text);
 const seeds = fc.nat(1_000_000);
-/** The first storm has every kind of line, whichever the other seeds are. */
-const storms: fc.Parameters<[number]> = { numRuns: 4, examples: [[1]] };
+/** The first storm has every kind of line, whichever the other seeds are. In the second, a key's only delete times out. */
+const storms: fc.Parameters<[number]> = { numRuns: 5, examples: [[1], [13]] };
 
 function sessionOf(events: readonly TraceEvent[]): History {
   const session = new SessionHistory("run");
@@ -43,7 +43,10 @@ describe("over storms", () => {
           for (const [key, operations] of Map.groupBy(session, (operation) => operation.key)) {
             const register = exported("knossos", events, (event) => event.key === key);
             expect(register.warnings).toEqual([]);
-            const verdict = verdictOf(operations);
+            // A register has no delete, so it does not miss a successful one.
+            const verdict = verdictOf(
+              operations.map((each) => (each.f === "delete" ? { ...each, f: "put" } : each)),
+            );
             expect(verdictOf(read(register.text), "register")).toBe(verdict);
             if (consistency === "strong") expect(verdict).not.toBe("invalid");
             if (verdict !== "invalid") expect(isValidRegister(ednOps(register.text))).toBe(true);
