@@ -12,6 +12,14 @@ function wordsOf(lesson: number, change: string): string {
 }
 
 it.each([
+  [26, "crash:A:347.98", /connection to A closes/],
+  [13, "delay:REPLICATE_ACK:D:A:1:1500", /A and D each keep a hint/],
+  [41, "delay:ACK:B:A:1:100", /arrives before a timeout changes any node's role/],
+  [28, "drop:APPEND:C:B:2", /stops storing and voting.*only C stores it/],
+  [28, "delay:COMMIT:A:B:2:6000", /only tells B what A has committed/],
+  [30, "crash:B:790.216", /keeps asking for pre-votes/],
+  [35, "crash:Coordinator:3033.804", /crashes again, but by then/],
+  [37, "delay:ACCEPT:A:B:2:6000", /ballot 4 in time/],
   [6, "delay:COMPARE_KEYS:B:A:2:100", /A read brings[^|]*find no difference/],
   [13, "crash:A:873.541", /before it gets “ack” from B/],
   [11, "delay:REPLICATE:A:B:2:1500", /B stays behind until the read repairs it/],
@@ -33,7 +41,7 @@ it.each([
   [29, "drop:VOTE:S1:S5:2", /In the lesson, S5 goes on to win term 4. Here it starts no further election/],
   [28, "drop:VOTE_REPLY:B:C:1", /votes twice in term 3, but its vote for C elects nobody/],
   [31, "delay:PRE_VOTE:D:B:1:1500", /it needs 3, and can reach only B/],
-  [24, "crash:C:1097.376", /B steps down as the leader, then waits/],
+  [24, "crash:C:1097.376", /B steps down as the leader, then keeps asking/],
   [29, "delay:APPEND:S1:S3:4:6000", /in the lesson, S3 refuses it/],
   [37, "delay:PREPARE:C:B:1:6000", /ballot 3 does not finish in time, so it starts ballot 6/],
   [23, "delay:REPLICATE_ACK:C:A:1:1500", /As before, the read at A returns nothing: the power cut/],
@@ -41,9 +49,9 @@ it.each([
   [48, "delay:VOTE:B:A:1:1500", /By the time the request arrives, A holds a newer log/],
   [32, "delay:PROPOSE:hub:A:1:6000", /A does not get to commit it. hub does so later/],
   [21, "crash:A:77.769", /use its new copy only once.*asks for its keys/],
-  [34, "delay:WRITE:A:C:2:1500", /That is over before this message would reach C/],
-  [29, "crash:S5:3302.515", /refuse the entry, as their logs differ/],
-  [44, "crash:General:30.577", /lie or crash. The answer is the same either way/],
+  [34, "delay:WRITE:A:C:2:1500", /The answer is settled before this message would reach C/],
+  [29, "crash:S5:3302.515", /refuse S5's entry, as their logs do not match S5's/],
+  [44, "crash:General:30.577", /lie or crash. In this run, that does not change the answer/],
   [29, "drop:VOTE:S5:S4:2", /Without S4's vote, S5/],
   [
     28,
@@ -56,7 +64,7 @@ it.each([
   [37, "delay:PREPARE:A:B:1:6000", /\|In ballot 4, A must propose “eggs”.*accept \(4, eggs\)/],
   [25, "drop:APPEND_ACK:A:B:1,", /committed already.*confirms the snapshot once more/],
   [37, "drop:PREPARE:C:B:1", /Only now does C learn/],
-  [14, "crash:B:42.227", /gives up before B's answer arrives/],
+  [14, "crash:B:42.227", /connection to B closes before B's answer arrives/],
   [12, "delay:READ:B:A:1:6000", /what they held before “v1” arrived/],
   [32, "crash:C:1645.081", /\|C's vote still counts after its crash/],
   [15, "delay:REPAIR:A:B:1:1500", /^A and B compare hashes, and find that 1 key differs.*still reaches B/],
@@ -67,6 +75,9 @@ it.each([
 });
 
 it.each([
+  [5, "crash:B:43.529", /reach C in that order/],
+  [7, "drop:READ_REPLY:B:A:1", /This one|instead of/],
+  [29, "delay:APPEND_ACK:S2:S5:1:6000", /older entry/],
   [25, "crash:B:1245.333", /raft hello/],
   [28, "drop:COMMIT:A:B:2", /acknowledged\.\|B learns/],
   [29, "crash:S2:3305.937", /lost: no-op|log differs/],
@@ -78,7 +89,7 @@ it.each([
   [29, "delay:APPEND:S5:S3:3:1500", /(entry|no-op) \(term 2\)/],
   [29, "crash:S1:2792.769", /The read at S1 fails/],
   [32, "delay:APPEND:hub:C:2:6000", /vote: yes|backs up/],
-  [20, "crash:node-12:21658.244", /rounds vary/],
+  [20, "crash:node-12:22058.244", /rounds vary/],
   [32, "drop:PROPOSE:hub:A:3", /the leader A/],
   [15, "delay:REPAIR:A:B:1:1500", /final state/],
   [32, "delay:PRE_VOTE:C:hub:1:6000", /refuses/],

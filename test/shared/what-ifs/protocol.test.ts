@@ -55,8 +55,12 @@ it.each([
     "drop: { message: APPEND, from: B, to: C, nth: 2 }",
     /B commits x = tea without C's confirmation: A and B make a majority/,
   ],
-  [35, "crash: { node: A, at: 3033.804 }", /^The same answer.*needs nothing more from A/],
-  [36, "drop: { message: PROMISE, from: C, to: C, nth: 1 }", /for ballot 3, and retries after a timeout/],
+  [
+    35,
+    "crash: { node: A, at: 3033.804 }",
+    /^The same answer.*A crashes, but by then the answer needs nothing more from it/,
+  ],
+  [36, "drop: { message: PROMISE, from: C, to: C, nth: 1 }", /to ballot 3 in time, and retries after a timeout/],
   [
     6,
     "delay: { message: REPAIR, from: B, to: A, nth: 1, by: 6000 }",

@@ -8,8 +8,8 @@ import { checkPictures } from "./picture-checks.ts";
 import { tried } from "./offers.ts";
 
 it.each([
-  [7, "delay:REPLICATE:A:B:3:1500", /asks for W = 2 instead of 1/],
-  [26, "delay:READ:C:B:2:6000", /asks for R = 3 instead of 1/],
+  [7, "delay:REPLICATE:A:B:3:1500", /asks for W = 2: it needs/],
+  [26, "delay:READ:C:B:2:6000", /asks for R = 3: it needs/],
   [13, "crash:D:46.001", /^(?!.*before it gets)/],
   [30, "delay:PRE_VOTE:D:C:1:100", /only 2 of 5 pre-votes, even with the late “yes” of C/],
   [30, "delay:PRE_VOTE:D:B:2:100", /B has not yet noticed that A no longer leads/],
@@ -32,11 +32,11 @@ it.each([
   [34, "delay:READ:A:C:2:100", /^The write at A first reads the latest timestamp/],
   [35, "crash:Coordinator:3032.684", /^Coordinator crashes again after it has sent “commit” to A/],
   [41, "drop:BEAT:A:B:2", /Unlike in the lesson, A does not crash/],
-  [48, "drop:APPEND:B:A:1", /^B leads already. A learns that from the next heartbeat.$/],
+  [48, "drop:APPEND:B:A:1", /would reach A. B leads already. A learns that from the next heartbeat.$/],
   [24, "drop:APPEND:B:C:1", /B commits the no-op of term 4/],
   [26, "crash:C:245.636", /^(?!Ann's read)/],
-  [29, "delay:READ_INDEX_REPLY:S5:S1:1:100", /^The read at S1 has to wait/],
-  [29, "delay:HEARTBEAT_ACK:S3:S5:1:1500", /^For the read, S5 checks that it still leads/],
+  [29, "delay:READ_INDEX_REPLY:S5:S1:1:100", /would reach S1. The read at S1 has to wait/],
+  [29, "delay:HEARTBEAT_ACK:S3:S5:1:1500", /would reach S5. For the read, S5 checks that it still leads/],
   [37, "delay:ACCEPT:A:B:1:100", /^B refuses the late message/],
   [41, "crash:B:", /A times out, and goes on alone/],
   [11, "crash:B:50.573", /^(?!.*still arrives)/],
@@ -57,7 +57,7 @@ it.each([
 it("tells of an earlier moment over its diagram, and not over the final state", () => {
   const [final, diagram] = tried(25, "delay:PROPOSE:B:C:4:1500").deck.slides;
   expect(final!.text).toMatch(
-    /^A catches up from a snapshot that B makes just for it, of the state at index \d+\.$/,
+    /^A catches up from a snapshot that B makes just for it, of the state at index \d+\. Any later entries follow as usual\.$/,
   );
   expect(`${diagram!.caption} ${diagram!.text}`).toMatch(/forwards the write again.*only once/);
 });

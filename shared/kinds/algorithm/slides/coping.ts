@@ -12,6 +12,7 @@ import { stepOf } from "../../../pictures/story/steps.ts";
 import { listed } from "../../../text/listed.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
+import { algorithmIn } from "../trace/session.ts";
 
 export const ballotOf = ({ detail }: RecordedEvent): number => Number(detail?.["ballot"]);
 
@@ -50,7 +51,7 @@ function retryAfter(run: SettledRun, ballot: number, prepare: RecordedEvent): St
   const sentence =
     answersBefore(run, prepare, "REJECT", ballot).length > 0
       ? `${node}'s ballot ${ballot} is refused, so it tries ballot ${ballotOf(prepare)}.`
-      : `${node} gets no majority or refusal for ballot ${ballot}, and retries after a timeout.`;
+      : `${node} gets too few answers to ballot ${ballot} in time, and retries after a timeout.`;
   return stating(sentence, stepOf(run.eventLog, prepare)[0]);
 }
 
@@ -127,6 +128,19 @@ function timeoutFor(run: SettledRun, send: RecordedEvent, lesson: SettledRun): S
     : stating(`Without the message, ${label.node} times out, and is then “${text}”.`, label);
 }
 
+/** The steps in which a timer changes a node's label. */
+const timeoutsIn = (run: SettledRun): RecordedEvent[] =>
+  localsOf(run, "label").filter((label) => stepOf(run.eventLog, label)[0]!.name === "timer");
+
+/** For a late message in a lesson whose roles go by timeouts. */
+function beforeTimeout(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
+  const arrival = arrivalOf(run, send);
+  if (arrival === Infinity || algorithmIn(run.eventLog)!.assumptions.maxDelay === null) return [];
+  return timeoutsIn(lesson).length > 0 && timeoutsIn(run).every(({ id }) => id < send.id || id > arrival)
+    ? stating("The message still arrives before a timeout changes any node's role.", send)
+    : [];
+}
+
 /** A payment that follows its sender's marker is outside the snapshot (Chandy and Lamport 1985). */
 function afterMarker({ eventLog }: SettledRun, send: RecordedEvent): Statement[] {
   const isSaved = eventLog
@@ -162,5 +176,6 @@ export function copingWith(run: SettledRun, send: RecordedEvent, lesson: Settled
     inTime(run, send),
     afterMarker(run, send),
     untilMarker(run, send),
+    beforeTimeout(run, send, lesson),
   );
 }

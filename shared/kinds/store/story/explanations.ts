@@ -67,7 +67,7 @@ export function explanationOf(eventLog: EventLog, event: RecordedEvent): string 
       const entry = detail.entries === 1 ? entryBefore(eventLog, event, index) : null;
       // The term of an older no-op would be taken for that of its sender.
       const isOlder = entry?.startsWith("term ") === true && entry !== `term ${detail.term}`;
-      if (isOlder) return `older entry ${index}`;
+      if (isOlder) return `entry at index ${index}`;
       return entry && `${entry.startsWith("term ") ? "no-op" : "entry"} (${entry})`;
     }
     case "APPEND_ACK": {

@@ -12,12 +12,12 @@ import { localsOf, type SettledRun, type Statement, stating, statingOfWhole, wit
 /** The number of replicas that a request waits for. Null if it does not go by a quorum. */
 export type QuorumSize = (run: SettledRun, request: DataRequest) => number | null;
 
-/** "R = 3 instead of 1", if the request does not go by the cluster's setting. */
+/** "R = 3", if the request does not go by the cluster's setting. */
 function ownQuorumOf(run: SettledRun, { call }: CallRecord, sizeOf: QuorumSize): string | null {
   if (call.request.kind !== "data") return null;
   const own = sizeOf(run, call.request);
   const usual = sizeOf(run, { ...call.request, quorum: {} });
-  return own === usual ? null : `${call.request.op === "get" ? "R" : "W"} = ${own} instead of ${usual}`;
+  return own === usual ? null : `${call.request.op === "get" ? "R" : "W"} = ${own}`;
 }
 
 /** An error does not name its request, so the reply is found by its time. */
@@ -82,7 +82,7 @@ function shortageText({ record, eventLog }: SettledRun, reply: RecordedEvent): s
     );
   return late === undefined
     ? `${withVerb(down, "is", "are")} down`
-    : `${reply.node} notices the crash, and gives up before ${late.peer}'s answer arrives`;
+    : `fails, as the connection to ${late.peer} closes before ${late.peer}'s answer arrives`;
 }
 
 const textOf = ({ call }: CallRecord): string => JSON.stringify([call.client, call.node, call.request]);
@@ -130,14 +130,18 @@ export function quorumOf(
     op === "put" && hit !== undefined && ["read", "copies"].includes(messageStyleOf(hit).role ?? "");
   const query = isQuery ? " first reads the latest timestamp. That" : "";
   const needs =
-    quorum === null ? `The ${subject}${query} needs` : `This one ${subject} asks for ${quorum}: it needs`;
+    quorum === null ? `The ${subject}${query} needs` : `The ${subject} asks for ${quorum}: it needs`;
   const isOfOwners =
     replicas.length < run.record.nodes.length && counted.every((each) => replicas.includes(each));
   const count = `${needs} ${isOfOwners ? `${needed} of the key's owners` : plural(needed, "replica")}`;
   if (ok !== true) {
     if (counted.length === 0 || counted.length === needed) return [];
     return answer?.ok === false && answer.code === "timed_out"
-      ? stating(`${count}, but only ${withVerb(counted, "answers")} in time.`, ...answers, reply)
+      ? stating(
+          `${count}, but ${isOfOwners ? "of these " : ""}only ${withVerb(counted, "answers")} in time.`,
+          ...answers,
+          reply,
+        )
       : stating(`${count}, but ${shortageText(run, reply)}.`, reply);
   }
   if (counted.join() === node)

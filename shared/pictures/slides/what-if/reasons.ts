@@ -129,10 +129,8 @@ function isCutOff({ eventLog }: SettledRun, node: NodeId, { at }: RecordedEvent)
 
 function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedEvent): Statement[] {
   const { original, changed, leading, news, differing, cause } = comparison;
-  if (isSettled(comparison))
-    return statingOfWhole(
-      `${describeCrash(changed.scenario, changed.eventLog, node, kill.at)} only after that.`,
-    );
+  const crash = describeCrash(changed.scenario, changed.eventLog, node, kill.at);
+  if (isSettled(comparison)) return statingOfWhole(`${crash} only after that.`);
   const reasons = newReasons(comparison);
   const restart = changed.eventLog.lab.find(
     (act) => act.id > kill.id && act.name === "restart" && fieldOf(act, "node") === node,
@@ -168,7 +166,7 @@ function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedE
     [...inFlightFrom(changed, node, kill, [...leading, ...usual]), ...usual],
     leading.some((fact) => news.includes(fact))
       ? moment
-      : statingOfWhole(`That needs nothing more from ${node}.`),
+      : statingOfWhole(`${crash}, but by then the answer needs nothing more from it.`),
   );
 }
 
@@ -181,7 +179,7 @@ function reasonsAfterMessage(comparison: Comparison, send: RecordedEvent): State
   if (differing.length > 0) return firstOf(followedBy(effect, newReasons(comparison)), consequence);
   if (isSettled(comparison)) {
     // What becomes of the message must not seem to explain the answer.
-    const sentence = `That is over before this message would reach ${send.peer}.`;
+    const sentence = `The answer is settled before this message would reach ${send.peer}.`;
     const isOfFigure = effect.length > 0 && changed.scenario.picture?.diagram === undefined;
     return [{ sentence, isOfWhole: true, isOfFigure }, ...effect, ...consequence];
   }

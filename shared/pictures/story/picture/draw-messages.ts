@@ -500,8 +500,9 @@ function labelStub(
   const isPlain = isOpen && matterAlike(sheet) && frame.slide === undefined;
   // In a what-if, "lost" would read as a fault of the network.
   const findsDown = sheet.isWhatIf && isLostAs("unreachable", stub) && !isAccented(sheet, stub);
-  const fate = findsDown ? `${names} ${receivers.length === 1 ? "is" : "are"} down` : fateOf(sheet, stub);
-  const ending = findsDown ? fate : `to ${names}${isPlain ? "" : `: ${fate}`}`;
+  const down = `${names} ${receivers.length === 1 ? "is" : "are"} down`;
+  const fate = !findsDown ? fateOf(sheet, stub) : names.length > "node".length ? "node down" : down;
+  const ending = findsDown ? down : `to ${names}${isPlain ? "" : `: ${fate}`}`;
   const nameOf = (name: string) => (sheet.isWhatIf ? `${quotedName(name)}${findsDown ? ":" : ""}` : name);
   // Along a long line, the words would stand before the fault that stops it.
   const staysAtCross = sheet.isWhatIf && reachOf(sheet, stub) > start[0] + em * 8;

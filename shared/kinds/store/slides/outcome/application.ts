@@ -75,7 +75,9 @@ function deliveryFacts(run: SettledRun): Fact[] {
     const missing = sent.map(textOf).filter((text) => !shown.includes(text));
     const never = shown.length > 0 && missing.length > 0 ? `, and never ${missing.join(" or ")}` : "";
     const arrivals = arrivalsOf(run, "BROADCAST").filter((event) => event.node === node);
-    const isInOrder = shown.length > 1 && arrivals.map(textOf).join() === shown.join();
+    // The order of one sender's messages may be guaranteed.
+    const isInOrder =
+      new Set(arrivals.map(({ peer }) => peer)).size > 1 && arrivals.map(textOf).join() === shown.join();
     const held = arrivals.map(textOf).filter((text) => missing.includes(text));
     const awaited = sent.find((event) => missing.includes(textOf(event)) && !held.includes(textOf(event)));
     const facts: Fact[] = [
@@ -84,7 +86,9 @@ function deliveryFacts(run: SettledRun): Fact[] {
         sentence: `${node} shows ${shown.join(", then ") || "nothing"}${never}.`,
         otherwise: `${node} shows nothing.`,
         reasons: () =>
-          isInOrder ? stating(`The messages happen to reach ${node} in that order.`, ...arrivals) : [],
+          isInOrder
+            ? stating(`The messages reach ${node} in that order, and it holds none back.`, ...arrivals)
+            : [],
         events,
       },
     ];
@@ -175,18 +179,18 @@ function snapshotFacts(run: SettledRun): Fact[] {
         ...cuts,
         ...arrivalsOf(run, "TELL"),
       ],
-      reasons: () => [
-        ...missing.flatMap((node) =>
-          stating(
-            run.up.includes(node)
-              ? `No message that tells of the snapshot reaches ${node}.`
-              : `${node} crashes before it has saved.`,
-          ),
-        ),
-        ...stating(
-          "A node saves when it learns that the request is committed, or before it takes a message from a node that has saved.",
-        ),
-      ],
+      reasons: () =>
+        missing.length === 0
+          ? stating(
+              "A node saves when it learns that the request is committed, or before it takes a message from a node that has saved.",
+            )
+          : missing.flatMap((node) =>
+              stating(
+                run.up.includes(node)
+                  ? `No message that tells of the snapshot reaches ${node}.`
+                  : `A snapshot needs the state of every node, and ${node} stays down.`,
+              ),
+            ),
     },
     ...(isToldOtherwise ? [{ topic: "carrier", sentence: carrier }] : []),
   ];

@@ -72,7 +72,7 @@ function paceOf(run: SettledRun, about: NodeId, lesson?: SettledRun): Statement[
   const direct = hearers.some(({ from, round }) => from < 0 && round > 1)
     ? [
         {
-          sentence: `A long line is a later message from ${about} itself.`,
+          sentence: `A line from ${about} to a later round is a later message of its own.`,
           isOfWhole: true,
           isOfFigure: true,
         },

@@ -7,11 +7,12 @@ import {
   type SettledRun,
   type Statement,
   stating,
+  withVerb,
 } from "../../../../pictures/slides/what-if/facts.ts";
 import { listed } from "../../../../text/listed.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
-import { detailOf, fieldOf, isLocal } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf, isLab, isLocal } from "../../../../trace/typed.ts";
 import { triggerOf } from "../../../../pictures/slides/what-if/coping.ts";
 import { isStrong } from "../../scenario/strong.ts";
 import { numberIn } from "../../trace/raft/state.ts";
@@ -131,13 +132,12 @@ function withdrawalIn({ record, eventLog, up }: SettledRun): Fact | null {
     (event) => isLocal(event, "raft-amnesia", "raft-violation") && up.includes(event.node),
   );
   if (withdrawal === undefined) return null;
-  const damage = withdrawal.name === "raft-amnesia" ? "its loss of data" : "the conflict";
   // It must not seem to decide a request that is over, or that finds its node down.
   const isLater = record.calls.every(
     ({ call, returnedAt }) =>
       !up.includes(call.node) || record.span!.from + (returnedAt ?? Infinity) < withdrawal.at,
   );
-  const sentence = `${isLater ? "Later, " : ""}${withdrawal.node} notices ${damage} and withdraws (a safeguard, not part of Raft), so no majority is left.`;
+  const sentence = `${isLater ? "Later, " : ""}${withdrawal.node} detects the damage and withdraws: it stops storing and voting (not part of Raft).`;
   return {
     topic: "votes",
     sentence,
@@ -171,8 +171,18 @@ function voteWaits({ record: { events, nodes, span }, eventLog, up, lastShared }
       roles[index - 1]?.life === event.life &&
       roleIn(roles[index - 1]!).role === "leader",
   );
-  const sentence = `No majority is left: ${campaign.node} ${stepsDown ? "steps down as the leader, then " : ""}waits for votes, and cannot reach ${listed(unheardBy(campaign.node))}.`;
-  return [{ topic: "votes", sentence, role: "wait", events: [campaign] }];
+  const votes = roleIn(campaign).role === "candidate" ? "votes" : "pre-votes";
+  // The first of its vain tries is drawn, so that it does not seem to follow from a client's timeout.
+  const since = Math.max(
+    lastShared,
+    ...eventLog.lab
+      .filter((act) => isLab(act, "kill", "restart", "partition", "heal", "link"))
+      .map(({ id }) => id),
+    ...roles.filter((event) => roleIn(event).role !== roleIn(campaign).role).map(({ id }) => id),
+  );
+  const first = roles.find(({ id }) => id > since) ?? campaign;
+  const sentence = `No majority is left: ${campaign.node} ${stepsDown ? "steps down as the leader, then " : ""}keeps asking for ${votes}, and cannot reach ${listed(unheardBy(campaign.node))}.`;
+  return [{ topic: "votes", sentence, role: "wait", events: [first] }];
 }
 
 /** `leaders`: those in the end, with their terms. */
@@ -281,7 +291,7 @@ function unappliedFact(run: SettledRun, topic: string, requests: readonly string
   return places.size > 0 && places.size <= run.record.nodes.length / 2
     ? {
         topic,
-        sentence: `${topic} is not committed: it reaches only ${listed([...places.keys()].sort())}, which is not a majority.`,
+        sentence: `${topic} is not committed: only ${withVerb([...places.keys()].sort(), "stores")} it, which is not a majority.`,
         role: "wait",
         events: localsOf(run, "raft-append").filter(isOwn),
       }
@@ -293,7 +303,7 @@ export function remarkOnSnapshot({ all }: EventLog): string | null {
   const arrival = all.findLast(({ type, name }) => type === "receive" && name === "SNAPSHOT");
   return arrival === undefined
     ? null
-    : `${arrival.node} catches up from a snapshot that ${arrival.peer} makes just for it, of the state at index ${numberIn(arrival, "index")}.`;
+    : `${arrival.node} catches up from a snapshot that ${arrival.peer} makes just for it, of the state at index ${numberIn(arrival, "index")}. Any later entries follow as usual.`;
 }
 
 export function raftFacts(run: SettledRun): Fact[] {

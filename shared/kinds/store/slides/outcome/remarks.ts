@@ -25,7 +25,9 @@ export function remarkOnDiagram(eventLog: EventLog, ends: readonly RecordedEvent
   const unheard = ends.filter(({ type, name }) => type === "lost" && name === "APPEND_REJECT");
   if (unheard.length > 0) {
     const refusers = [...new Set(unheard.map(({ node }) => node))].sort();
-    return `${withVerb(refusers, "refuses the entry, as its log differs", "refuse the entry, as their logs differ")} before it.`;
+    const leader = unheard[0]!.peer!;
+    const logs = refusers.length === 1 ? "its log does" : "their logs do";
+    return `${withVerb(refusers, "refuses")} ${leader}'s entry, as ${logs} not match ${leader}'s at the index before.`;
   }
   const arrivals = ends.filter(({ type }) => type === "receive");
   const earlier = arrivals.map((arrival) => causeOf(eventLog, causeOf(eventLog, arrival)));

@@ -8,6 +8,7 @@ import {
   type SettledRun,
   type Statement,
   stating,
+  withVerb,
 } from "../../../../pictures/slides/what-if/facts.ts";
 import { triggerOf } from "../../../../pictures/slides/what-if/coping.ts";
 import type { QuorumSize } from "../../../../pictures/slides/what-if/quorums.ts";
@@ -86,14 +87,17 @@ const hintFacts = (run: SettledRun): Fact[] =>
       const arrives = run.eventLog.all.some(
         (event) => event.type === "receive" && event.name === "HINTS" && event.node === target,
       );
+      const keepers = [...new Set(events.map((event) => event.node))].sort();
+      const keeping = withVerb(keepers, "keeps", "each keep");
+      const who = keepers.length > 1 ? `${node} ` : "";
       const end = arrives
-        ? "and hands it over"
+        ? `and ${who}hands it over`
         : run.up.includes(node)
-          ? "and still waits to hand it over"
-          : "but crashes before it hands it over";
+          ? `and ${who}still waits to hand it over`
+          : `but ${who}crashes before it hands it over`;
       return {
         topic: `hint for ${target}`,
-        sentence: `${node} keeps a hint for ${target}, ${end}.`,
+        sentence: `${keeping} a hint for ${target}, ${end}.`,
         otherwise: `Nobody keeps a hint for ${target}.`,
         role: "untold",
         events: [...events, ...delivered],
