@@ -135,7 +135,9 @@ export function entriesOfSlide(state: Slides): MenuEntry[] {
   );
   const drawn = sendsOf(basis, messages).filter((send) => canHit(basis.eventLog, send));
   const sends =
-    drawn.length > 0 ? drawn : sendsAround(basis.eventLog, momentOf(state, 0), momentOf(state, state.slide));
+    drawn.length > 0
+      ? drawn
+      : sendsAround(basis.scenario, basis.eventLog, momentOf(state, 0), momentOf(state, state.slide));
   return [
     { heading: "Crash a node" },
     ...basis.eventLog.lanes.map((node) => ofNode(state, basis, node)),

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import type { RunDiagram } from "../../../shared/pictures/slides/what-if/run-diagram.ts";
 import { wordsOn } from "../pictures/slides/decks.ts";
-import { tried } from "./offers.ts";
+import { lessonFiles, offersOf, tried } from "./offers.ts";
 
 function wordsOf(lesson: number, change: string): string {
   const { deck } = tried(lesson, change);
@@ -20,6 +20,12 @@ it.each([
   [30, "crash:B:790.216", /keeps asking for pre-votes/],
   [35, "crash:Coordinator:3033.804", /crashes again, but by then/],
   [37, "delay:ACCEPT:A:B:2:6000", /ballot 4 in time/],
+  [16, "crash:C:49.025", /still C’s/],
+  [20, "crash:node-23:22058.244", /The others hear it in the same rounds/],
+  [5, "crash:C:46.234", /“post 1”, “post 2” and “comment” all come too late for C/],
+  [28, "crash:A:832.783", /C has heard of term 3, so it stands in term 4/],
+  [13, "drop:REPLICATE_ACK:D:A:1", /each keep a hint for C, and hand it over/],
+  [29, "crash:S2:2798.632", /In term 3, S1 backs up/],
   [6, "delay:COMPARE_KEYS:B:A:2:100", /A read brings[^|]*find no difference/],
   [13, "crash:A:873.541", /before it gets “ack” from B/],
   [11, "delay:REPLICATE:A:B:2:1500", /B stays behind until the read repairs it/],
@@ -78,6 +84,8 @@ it.each([
   [5, "crash:B:43.529", /reach C in that order/],
   [7, "drop:READ_REPLY:B:A:1", /This one|instead of/],
   [29, "delay:APPEND_ACK:S2:S5:1:6000", /older entry/],
+  [29, "crash:S1:3302.515", /4\sof\s5.*4\sof\s5/],
+  [20, "crash:node-23:22058.244", /by chance/],
   [25, "crash:B:1245.333", /raft hello/],
   [28, "drop:COMMIT:A:B:2", /acknowledged\.\|B learns/],
   [29, "crash:S2:3305.937", /lost: no-op|log differs/],
@@ -123,4 +131,15 @@ it("draws only the deciding votes of an election that is over before the change"
   const { story } = tried(32, "crash:C:1645.081").deck.slides[1]!.panels()[0]!.figure as RunDiagram;
   const votes = story.arrows.filter(({ to }) => to.events[0]!.name === "VOTE_REPLY");
   expect(votes.map(({ from }) => from.node).sort()).toEqual(["C", "D"]);
+});
+
+it("offers no gossip in a lesson whose clocks do not count it", () => {
+  const offers = offersOf(lessonFiles().find((file) => file.startsWith("04-"))!);
+  expect(new Set(offers.flatMap(({ whatIf }) => Object.keys(whatIf)))).toEqual(new Set(["crash"]));
+});
+
+it("draws a message from before the slide in both runs, or in neither", () => {
+  const panels = tried(33, "crash:C:863.614").deck.slides[0]!.panels();
+  const [left, right] = panels.map(({ figure }) => (figure as RunDiagram).story.arrows[0]!.label);
+  expect(right).toBe(left);
 });

@@ -32,7 +32,7 @@ export const lessonFiles = (): string[] => demonstrations.filter((file) => /^pro
 const lessons = new Cache<Lesson>(4);
 const lessonIn = (file: string): Lesson => lessons.of(file, () => lessonOf(textOf(file)));
 
-function offeredOn({ deck, eventLog }: Lesson, slide: number): WhatIf[] {
+function offeredOn({ deck, scenario, eventLog }: Lesson, slide: number): WhatIf[] {
   const momentOf = (index: number): TimeMs => deck.slides[index]!.at ?? eventLog.last;
   const crash = (node: NodeId, moment: TimeMs) => crashAfter(eventLog, node, moment) ?? [];
   const { handles = [] } = drawSlide(deck, slide, { ...sizeFor(16, 9), measure });
@@ -41,7 +41,7 @@ function offeredOn({ deck, eventLog }: Lesson, slide: number): WhatIf[] {
     .flatMap((aim) => ("messages" in aim ? aim.messages : []))
     .flatMap((message) => eventLog.send(message) ?? [])
     .filter((send) => canHit(eventLog, send));
-  const sends = drawn.length > 0 ? drawn : sendsAround(eventLog, momentOf(0), momentOf(slide));
+  const sends = drawn.length > 0 ? drawn : sendsAround(scenario, eventLog, momentOf(0), momentOf(slide));
   return [
     ...eventLog.lanes.flatMap((node) => crash(node, momentOf(slide))),
     ...aims.flatMap((aim) => ("node" in aim && aim.after !== null ? crash(aim.node, aim.after) : [])),

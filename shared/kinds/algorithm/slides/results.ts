@@ -248,11 +248,12 @@ function paxos(run: SettledRun): Fact[] {
       },
       ...waiting,
     ];
-  const learning = learners.length === 0 ? "No node learns" : withVerb(learners, "learns");
+  const learning =
+    learners.length === 0 ? "No node learns that" : `${withVerb(learners, "learns")} the value`;
   return [
     {
       ...choice,
-      sentence: `${choice.sentence} ${learning} that.`,
+      sentence: `${choice.sentence} ${learning}.`,
       events: [...choice.events!, ...localsOf(run, "output")],
       steps: localsOf(run, "output").flatMap((output) => stating(learningText(run, output), output)),
       ...(learners.length === 0 && {

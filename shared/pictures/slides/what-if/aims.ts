@@ -62,12 +62,18 @@ export function hitBy(eventLog: EventLog, whatIf: WhatIf): RecordedEvent | undef
 const listedMax = 12;
 
 /** For a slide without arrows: the last messages up to its moment, or else the next ones. Gossip only if there is no other. */
-export function sendsAround(eventLog: EventLog, from: TimeMs, moment: TimeMs): RecordedEvent[] {
+export function sendsAround(
+  scenario: Scenario,
+  eventLog: EventLog,
+  from: TimeMs,
+  moment: TimeMs,
+): RecordedEvent[] {
   const all = eventLog.all.filter(
     (event) => event.type === "send" && event.at >= from && canHit(eventLog, event),
   );
   const ofData = all.filter(carriesDataIn(eventLog));
-  const sends = ofData.length > 0 ? ofData : all;
+  // A lesson's clocks do not count gossip, so drawing it would change their numbers.
+  const sends = ofData.length > 0 || scenario.picture?.diagram?.clocks !== undefined ? ofData : all;
   const end = Math.max(listedMax, sends.findLastIndex(({ at }) => at <= moment) + 1);
   return sends.slice(end - listedMax, end);
 }

@@ -96,7 +96,7 @@ function scopeOf(runs: WhatIfRuns, author: Script, named: readonly RecordedEvent
   const firsts = [opening, ...named.filter((event) => timeOrder(start, event) <= 0)];
   const from =
     [author.from!, start].find((event) => firsts.every((each) => timeOrder(event, each) <= 0)) ?? opening;
-  return { keys, from, colouredFrom: from, hidesApplied: picture.diagram === undefined };
+  return { keys, from, hidesApplied: picture.diagram === undefined };
 }
 
 /** A further message between the two ends of a changed one. The author has not seen it, so only a sentence can ask for it. */
@@ -176,8 +176,11 @@ export function* authoredScripts(
       .filter(({ id }) => id > lastSharedIn(runs));
     // A change of role needs its words, because no caption tells of it.
     const isTurn = (id: number) => runs[side].eventLog.event(id)?.name === "raft-role";
+    // A crash shifts the ids of the events that are recorded after it, also of those that happen before it.
+    const own = authors[side].from;
+    const from = scope.from === authors.left.from && own?.at === scope.from.at ? own : scope.from;
     return {
-      ...choiceOf(runs, side, { ...authors[side], ...scope }, new Set(differing)),
+      ...choiceOf(runs, side, { ...authors[side], ...scope, from, colouredFrom: from }, new Set(differing)),
       settled: runs[side].eventLog,
       lanes: undefined,
       said: new Map([

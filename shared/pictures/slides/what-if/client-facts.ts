@@ -29,7 +29,7 @@ function resultOf({ call, answer }: CallRecord): string {
   if (answer.code === "unreachable")
     return `${answer.definite ? "fails" : "gets no answer"}, because ${call.node} is down`;
   if (answer.code === "compare_failed")
-    return "is a compare-and-set that finds another value, and so has no effect";
+    return "is a compare-and-set that finds another value: it is logged, but has no effect";
   return `${answer.definite || isRead ? "fails" : "is not acknowledged"} (${answer.code.replaceAll("_", " ")})`;
 }
 
@@ -41,7 +41,7 @@ function resultsText(results: readonly string[]): string {
   }
   // A reason that both have is given once.
   if (results.length === 2)
-    return `${results[0]}; the next one ${results[1]}`.replace(/(, because [^;]+)(;.*\1)$/, "$2");
+    return `${results[0]}; when repeated, it ${results[1]}`.replace(/(, because [^;]+)(;.*\1)$/, "$2");
   const counted = Map.groupBy(results, (result) => result);
   const tally = listed(
     [...counted].map(([result, { length }]) =>

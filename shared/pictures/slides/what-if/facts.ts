@@ -29,7 +29,7 @@ export interface Fact extends Statement {
   /** The fact answers a lesson that asks about one of these. By default, they are its `events`. */
   readonly subjects?: readonly RecordedEvent[];
   /** Why it is so. */
-  readonly reasons?: () => Statement[];
+  readonly reasons?: (lesson: SettledRun) => Statement[];
   /** Words for its single events, for a later slide that would otherwise repeat it. */
   readonly steps?: readonly Statement[];
   /** It describes the end of the run, so its events alone do not settle it. */

@@ -82,12 +82,13 @@ function momentOfCrash(
   return clauses.length === 0 ? [] : stating(`${crash} ${clauses.join(", and ")}.`, last, missed);
 }
 
-const reasonsFor = (run: SettledRun, facts: readonly Fact[]): Statement[] =>
-  facts.flatMap(({ reasons }) => reasons?.() ?? []).filter((reason) => !isOver(run, reason));
+const reasonsFor = ({ original, changed }: Comparison, facts: readonly Fact[]): Statement[] =>
+  facts.flatMap(({ reasons }) => reasons?.(original) ?? []).filter((reason) => !isOver(changed, reason));
 
 /** Why the answer is another one. */
-function newReasons({ changed, differing, cause }: Comparison): Statement[] {
-  return [...cause, ...reasonsFor(changed, [...cause, ...differing])];
+function newReasons(comparison: Comparison): Statement[] {
+  const { differing, cause } = comparison;
+  return [...cause, ...reasonsFor(comparison, [...cause, ...differing])];
 }
 
 const lastIdIn = ({ events = [] }: Statement): number => Math.max(0, ...events.map(({ id }) => id));
@@ -139,7 +140,7 @@ function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedE
     return [
       // The final state has the node running, and needs these words too.
       { sentence: `${node} is down for a while, and then restarts.`, events: [restart], isOfWhole: true },
-      ...firstOf(reasons, reasonsFor(changed, leading)),
+      ...firstOf(reasons, reasonsFor(comparison, leading)),
     ];
   // The lesson's run tells only what the first change prevents.
   const isFirst = kill.id === changed.lastShared + 1;
@@ -160,7 +161,7 @@ function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedE
   }
   if (isCutOff(original, node, kill))
     return statingOfWhole(`${node} is cut off from all others anyway, so they do not notice its crash.`);
-  const usual = reasonsFor(changed, leading);
+  const usual = reasonsFor(comparison, leading);
   return firstOf(
     remark,
     [...inFlightFrom(changed, node, kill, [...leading, ...usual]), ...usual],
@@ -187,7 +188,9 @@ function reasonsAfterMessage(comparison: Comparison, send: RecordedEvent): State
   const delay = leadsTo(changed, send, leading)
     ? stating(`${send.peer} still gets the message, only later.`, send)
     : [];
-  const others = [...consequence, ...reasonsFor(changed, leading)].sort((a, b) => lastIdIn(a) - lastIdIn(b));
+  const others = [...consequence, ...reasonsFor(comparison, leading)].sort(
+    (a, b) => lastIdIn(a) - lastIdIn(b),
+  );
   return differences.length === 0 ? firstOf(delay, others) : firstOf(others, delay);
 }
 

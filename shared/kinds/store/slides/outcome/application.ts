@@ -80,15 +80,26 @@ function deliveryFacts(run: SettledRun): Fact[] {
       new Set(arrivals.map(({ peer }) => peer)).size > 1 && arrivals.map(textOf).join() === shown.join();
     const held = arrivals.map(textOf).filter((text) => missing.includes(text));
     const awaited = sent.find((event) => missing.includes(textOf(event)) && !held.includes(textOf(event)));
+    const missed = run.eventLog.all
+      .filter(({ type, name, peer }) => type === "send" && name === "BROADCAST" && peer === node)
+      .filter(({ message }) => detailOf(run.eventLog.lost(message!), "lost").reason === "unreachable");
     const facts: Fact[] = [
       {
         topic: `shown at ${node}`,
         sentence: `${node} shows ${shown.join(", then ") || "nothing"}${never}.`,
         otherwise: `${node} shows nothing.`,
-        reasons: () =>
-          isInOrder
+        reasons: () => [
+          ...(isInOrder
             ? stating(`The messages reach ${node} in that order, and it holds none back.`, ...arrivals)
-            : [],
+            : []),
+          ...(missed.length > 1
+            ? stating(
+                `${listed(missed.map(textOf))} ${missed.length === 2 ? "both" : "all"} come too late for ${node}.`,
+                ...missed,
+                run.eventLog.lab.findLast(({ name }) => name === "kill"),
+              )
+            : []),
+        ],
         events,
       },
     ];

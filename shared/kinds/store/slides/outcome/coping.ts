@@ -381,7 +381,7 @@ export function copingWith(run: SettledRun, send: RecordedEvent, lesson: Settled
   if (name === "HANDOVER") return withoutHandover(run, send);
   if (name === "COMMIT")
     return stating(
-      `This message only tells ${send.peer} what ${send.node} has committed already. Later entries and heartbeats carry that news too.`,
+      `This message only tells ${send.peer} what ${send.node} has committed already. A leader's later messages carry that news too.`,
     );
   if (name.startsWith("READ_INDEX")) return withoutReadIndex(run, send);
   if (name === "PROPOSE") return withoutProposal(run, send);

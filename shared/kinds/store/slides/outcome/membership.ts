@@ -66,7 +66,7 @@ const newcomerIn = ({ scenario }: SettledRun): NodeId | undefined =>
   scenario.expect.flatMap((each) => ("spread" in each ? each.spread.about : []))[0];
 
 /** Why the rounds differ from those of the lesson. With probes, more nodes hear the news than gossip alone can tell. */
-function paceOf(run: SettledRun, about: NodeId, lesson?: SettledRun): Statement[] {
+function paceOf(run: SettledRun, about: NodeId, lesson: SettledRun): Statement[] {
   const { hearers, counts } = rumourIn(run, about);
   const { length } = hearers.filter(({ isByProbe }) => isByProbe);
   const direct = hearers.some(({ from, round }) => from < 0 && round > 1)
@@ -78,8 +78,13 @@ function paceOf(run: SettledRun, about: NodeId, lesson?: SettledRun): Statement[
         },
       ]
     : [];
-  if (length === 0 && lesson !== undefined && rumourIn(lesson, about).counts.join() === counts.join())
-    return direct;
+  const former = rumourIn(lesson, about);
+  if (length === 0 && former.counts.join() === counts.join()) return direct;
+  const isAsBefore = hearers.every(({ event, round }) =>
+    former.hearers.some((each) => each.event.node === event.node && each.round === round),
+  );
+  if (length === 0 && isAsBefore)
+    return statingOfWhole("The others hear it in the same rounds as in the lesson.");
   if (length === 0) return [...statingOfWhole(chance), ...direct];
   const sentence = `The failure detector's probes carry the news too, here to ${plural(length, "node")} (dashed).`;
   return [{ sentence, isOfWhole: true, isOfFigure: true }];
@@ -104,9 +109,9 @@ function spreadFacts(run: SettledRun, about: NodeId): Fact[] {
       topic: `news of ${about}`,
       sentence,
       role: "answer",
-      reasons: () => [
-        ...down.flatMap((node) => gossipWithout(run, node)),
-        ...(knowing === running ? paceOf(run, about) : []),
+      reasons: (lesson) => [
+        ...down.flatMap((node) => gossipWithout(run, node, lesson)),
+        ...(knowing === running ? paceOf(run, about, lesson) : []),
       ],
     },
   ];
@@ -116,7 +121,7 @@ const hearingOf = (run: SettledRun, about: NodeId, node: NodeId): RecordedEvent 
   rumourIn(run, about).hearers.find(({ event }) => event.node === node)?.event;
 
 /** In a lesson about a rumour: whether a node has it when it crashes. */
-export function gossipWithout(run: SettledRun, node: NodeId, lesson?: SettledRun): Statement[] {
+export function gossipWithout(run: SettledRun, node: NodeId, lesson: SettledRun): Statement[] {
   const about = newcomerIn(run);
   if (about === undefined || rumourIn(run, about).hearers.length === 0) return [];
   if (about === node)
@@ -172,6 +177,10 @@ export function gossipInstead(run: SettledRun, send: RecordedEvent, lesson: Sett
     ? stating("Messages about the topology settle who owns which keys. They are not gossip.")
     : [];
   if (about !== undefined) return [...rumourInstead(run, send, about), ...aside];
+  if (run.scenario.picture?.diagram?.clocks !== undefined)
+    return stating(
+      "This message is the failure detector's. The lesson leaves it out of its order of events.",
+    );
   if (!run.scenario.expect.some((each) => "same-view" in each))
     return stating("This message is only about which nodes are in the cluster and alive.");
   return verdictInPause(run, send, lesson);

@@ -79,13 +79,24 @@ function electionsText(run: SettledRun, wins: readonly RecordedEvent[]): string 
 function missingVote(run: SettledRun, voter: NodeId, rivals: readonly RecordedEvent[]): Statement[] {
   const { eventLog, up } = run;
   const term = inTerm(rivals[0]!);
+  const number = roleIn(rivals[0]!).term!;
   const answers = eventLog
     .lane(voter)
     .filter((event) => event.type === "send" && event.name === "VOTE_REPLY")
-    .filter((vote) => numberIn(vote, "term") === roleIn(rivals[0]!).term);
+    .filter((vote) => numberIn(vote, "term") === number);
   const votes = answers.filter((answer) => fieldOf(answer, "granted") === true);
   const second = votes.find(({ peer }) => peer !== votes[0]!.peer);
   if (second === undefined) {
+    const { node: rival } = rivals[1]!;
+    const stands = eventLog
+      .lane(rival)
+      .filter(({ type, name }) => type === "send" && name === "VOTE")
+      .map((ask) => numberIn(ask, "term"))
+      .find((each) => each >= number);
+    if (stands !== undefined && stands > number)
+      return stating(
+        `${rival} has heard of term ${stands - 1}, so it stands in term ${stands}, and asks for no second vote ${term}.`,
+      );
     const unheard = rivals.find(({ node }) => !answers.some(({ peer }) => peer === node))?.node;
     const isLost = eventLog.all.some(
       ({ type, name, node, peer, id }) =>

@@ -90,8 +90,10 @@ const hintFacts = (run: SettledRun): Fact[] =>
       const keepers = [...new Set(events.map((event) => event.node))].sort();
       const keeping = withVerb(keepers, "keeps", "each keep");
       const who = keepers.length > 1 ? `${node} ` : "";
+      const allDeliver =
+        keepers.length > 1 && keepers.every((each) => delivered.some((event) => event.node === each));
       const end = arrives
-        ? `and ${who}hands it over`
+        ? `and ${allDeliver ? "hand" : `${who}hands`} it over`
         : run.up.includes(node)
           ? `and ${who}still waits to hand it over`
           : `but ${who}crashes before it hands it over`;

@@ -19,6 +19,8 @@ export interface Entries {
   readonly all: readonly Entry[];
   /** Ids of the entries that some node has committed. */
   readonly committed: ReadonlySet<string>;
+  /** Those of them that were committed only through an entry of a later term. */
+  readonly indirect: ReadonlySet<string>;
   /** Entries that a node had, and that were overwritten or gone after a restart. A snapshot loses none. */
   readonly lost: ReadonlyMap<NodeId, readonly Entry[]>;
 }
@@ -32,6 +34,7 @@ export const entriesOf = (member: RaftMember): Entry[] =>
 export function entriesIn(eventLog: EventLog): Entries {
   const [all, committed] = [new Map<string, Entry>(), new Set<string>()];
   const [held, lost] = [new Map<NodeId, readonly Entry[]>(), new Map<NodeId, readonly Entry[]>()];
+  const indirect = new Set<string>();
   let state = noRaft;
   for (const event of eventLog.all.filter(isOfFirstGroup).sort(timeOrder)) {
     state = foldRaft(state, event);
@@ -45,8 +48,10 @@ export function entriesIn(eventLog: EventLog): Entries {
     held.set(node, now);
     for (const entry of now) {
       if (!all.has(entry.id)) all.set(entry.id, entry);
-      if (entry.index <= commit) committed.add(entry.id);
+      if (entry.index > commit || committed.has(entry.id)) continue;
+      committed.add(entry.id);
+      if (termAt(member, commit) !== entry.term) indirect.add(entry.id);
     }
   }
-  return { all: [...all.values()], committed, lost };
+  return { all: [...all.values()], committed, indirect, lost };
 }

@@ -173,7 +173,7 @@ function lossOf(
 /** Where the nodes disagree, it is about the committed entry, or else about the most widespread one. */
 function verdictOf(
   own: readonly Entry[],
-  { committed }: Entries,
+  { committed, indirect }: Entries,
   nodes: number,
   toneOf: (id: string) => ValueTone,
 ): Verdict | null {
@@ -187,7 +187,8 @@ function verdictOf(
   if (copies === undefined) return null;
   return {
     subject: rivals.length > 1 ? { text: shortened(copies[0]!), tone: toneOf(copies[0]!.id) } : null,
-    count: copies.length === nodes ? null : `on ${copies.length} of ${nodes}`,
+    // Copies never commit an entry of an earlier term, so their number would mislead.
+    count: copies.length === nodes || indirect.has(copies[0]!.id) ? null : `on ${copies.length} of ${nodes}`,
     state: sure.length > 0 ? "committed" : "not committed",
   };
 }

@@ -17,12 +17,16 @@ type PointAt = (turn: number, outside?: number) => Point;
 
 const hasDiscs = ({ after }: Join): boolean => after.points.length <= discsMax;
 
+/** The newcomer has got nothing, and a node is down. */
+const isStalled = (join: Join): boolean =>
+  join.newcomer !== null && join.down.length > 0 && describeMoved(join) === null;
+
 export function drawRing(builder: ShapeBuilder, join: Join, centre: Point, radius: number): void {
   const warp: Warp = hasDiscs(join)
     ? spreadOnRing(join.after.points, radius, discRadius * 2.1)
     : (turn) => turn;
   const place: PointAt = (turn, outside = 0) => onCircle(centre, radius + outside, warp(turn));
-  for (const arc of arcsOf(join.after.points)) {
+  for (const arc of arcsOf((isStalled(join) ? join.before : join.after).points)) {
     const isNew = arc.node === join.newcomer?.node;
     const half = isNew ? 16 : 11;
     const points = [...along(arc, place, half), ...along(arc, place, -half).toReversed()];
@@ -72,11 +76,8 @@ function drawKeys(
   }
 }
 
-function drawTokens(
-  builder: ShapeBuilder,
-  { before, after, newcomer, down, toneOf }: Join,
-  place: PointAt,
-): void {
+function drawTokens(builder: ShapeBuilder, join: Join, place: PointAt): void {
+  const { before, after, newcomer, down, toneOf } = join;
   for (const { node, position } of after.points) {
     const centre = place(turnOf(position));
     const fill = down.includes(node) ? "faint" : toneOf(node);
@@ -105,7 +106,9 @@ function drawTokens(
   };
   if (!down.includes(newcomer.node)) outside("new", move.to, discRadius + 22);
   if (move.to - move.from < 0.15) return;
-  if (builder.width >= 600) outside(`was ${move.node}’s`, (move.from + move.to) / 2, 42);
+  if (builder.width >= 600)
+    outside(`${isStalled(join) ? "still" : "was"} ${move.node}’s`, (move.from + move.to) / 2, 42);
+  if (isStalled(join)) return;
   const way = along({ from: move.from + 0.04, to: move.to - 0.035 }, place, 0, 60);
   builder.arrow(way, "on-node", 3.5);
 }
@@ -113,7 +116,7 @@ function drawTokens(
 function centreLabel(join: Join, radius: number): TextRun[] {
   const [moved, isSmall] = [describeMoved(join), radius < 190];
   const fill = moved === null ? "text-3" : join.toneOf(join.newcomer!.node);
-  const [count, way = ""] = moved ?? [`${join.keys.length} keys`];
+  const [count, way] = moved ?? [`${join.keys.length} keys`, isStalled(join) ? "none has moved" : ""];
   return [
     { text: count, font: isSmall ? fonts.strong : fonts.loudest, fill },
     { text: way, font: isSmall ? fonts.small : fonts.note, fill },

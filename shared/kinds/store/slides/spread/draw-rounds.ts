@@ -64,15 +64,16 @@ export function drawRounds(
 function drawColumn(
   builder: ShapeBuilder,
   { pitch, radius, at }: Grid,
-  { hearers, counts, listeners, downFrom }: Rumour,
+  { about, hearers, counts, listeners, downFrom }: Rumour,
   round: number,
 ): void {
   const count = counts[round - 1] ?? 0;
+  const drawDown = (index: number) =>
+    builder.marks.push(...cross(at(round, index), radius * 0.8, { stroke: "danger", width: 2.5 }));
   for (const [index, hearer] of hearers.slice(0, count).entries()) {
     const fill = `${tones.hearer}${hearer.round === round ? "" : "-soft"}`;
     const isDown = round > hearer.round && round >= (downFrom?.get(hearer.event.node) ?? Infinity);
-    if (isDown)
-      builder.marks.push(...cross(at(round, index), radius * 0.8, { stroke: "danger", width: 2.5 }));
+    if (isDown) drawDown(index);
     else
       builder.marks.push({
         kind: "circle",
@@ -82,7 +83,14 @@ function drawColumn(
         ...aimedAt(hearer.event),
       });
   }
-  const [x, top] = at(round, count - 1);
+  // The nodes that have crashed without the news take the top places.
+  const gone = [...(downFrom ?? [])].filter(
+    ([node, from]) => node !== about && round >= from && hearers.every(({ event }) => event.node !== node),
+  );
+  const living = listeners - (count > 0 ? gone.length : 0);
+  for (let index = living; index < listeners; index++) drawDown(index);
+  const isBelowCross = living < listeners && at(round, count - 1)[1] - at(round, living)[1] < radius + 36;
+  const [x, top] = at(round, (isBelowCross ? listeners : count) - 1);
   const label = {
     text: String(count),
     font: builder.isNarrow ? fonts.small : fonts.loud,
@@ -90,9 +98,9 @@ function drawColumn(
   };
   const isCounted = count > 0 && builder.widthOf(label) < pitch - 2;
   if (isCounted) builder.write(label, [x, top - radius - 18], { align: "centre" });
-  for (let index = count; index < listeners; index++) {
+  for (let index = count; index < living; index++) {
     const centre = at(round, index);
-    if (!isCounted || centre[1] < top - radius - 36)
+    if (!isCounted || isBelowCross || centre[1] < top - radius - 36)
       builder.back.push({ kind: "circle", centre, radius: radius * 0.35, fill: "line" });
   }
 }
