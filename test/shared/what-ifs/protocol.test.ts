@@ -58,9 +58,13 @@ it.each([
   [
     35,
     "crash: { node: A, at: 3033.804 }",
-    /^The same answer.*A crashes, but by then the answer needs nothing more from it/,
+    /^The same answer.*A crashes, but by then that result needs nothing more from it/,
   ],
-  [36, "drop: { message: PROMISE, from: C, to: C, nth: 1 }", /to ballot 3 in time, and retries after a timeout/],
+  [
+    36,
+    "drop: { message: PROMISE, from: C, to: C, nth: 1 }",
+    /to ballot 3 in time, and retries after a timeout/,
+  ],
   [
     6,
     "delay: { message: REPAIR, from: B, to: A, nth: 1, by: 6000 }",

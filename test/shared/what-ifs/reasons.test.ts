@@ -64,7 +64,7 @@ it("tells of an earlier moment over its diagram, and not over the final state", 
 
 it.each([
   [35, "drop:DECISION:Coordinator:B:1", "is back. Then A and B commit."],
-  [28, "delay:VOTE_REPLY:B:A:2:6000", "and so has no effect"],
+  [28, "delay:VOTE_REPLY:B:A:2:6000", "but has no effect"],
   [33, "drop:TELL:B:C:1", "All nodes save their state"],
   [20, "crash:node-15:27858.245", "All 24 nodes have heard"],
 ])("lesson %i with %s has a headline that agrees with its picture", (lesson, change, words) => {

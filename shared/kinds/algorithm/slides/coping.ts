@@ -132,13 +132,11 @@ function timeoutFor(run: SettledRun, send: RecordedEvent, lesson: SettledRun): S
 const timeoutsIn = (run: SettledRun): RecordedEvent[] =>
   localsOf(run, "label").filter((label) => stepOf(run.eventLog, label)[0]!.name === "timer");
 
-/** For a late message in a lesson whose roles go by timeouts. */
-function beforeTimeout(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
-  const arrival = arrivalOf(run, send);
-  if (arrival === Infinity || algorithmIn(run.eventLog)!.assumptions.maxDelay === null) return [];
-  return timeoutsIn(lesson).length > 0 && timeoutsIn(run).every(({ id }) => id < send.id || id > arrival)
-    ? stating("The message still arrives before a timeout changes any node's role.", send)
-    : [];
+/** True if the message arrives before a timer changes any label, in a run whose labels go by timeouts. */
+export function beatsTimeouts(run: SettledRun, send: RecordedEvent): boolean {
+  const [arrival, timeouts] = [arrivalOf(run, send), timeoutsIn(run)];
+  if (arrival === Infinity || algorithmIn(run.eventLog)!.assumptions.maxDelay === null) return false;
+  return timeouts.length > 0 && timeouts.every(({ at, id }) => at <= send.at || id > arrival);
 }
 
 /** A payment that follows its sender's marker is outside the snapshot (Chandy and Lamport 1985). */
@@ -176,6 +174,8 @@ export function copingWith(run: SettledRun, send: RecordedEvent, lesson: Settled
     inTime(run, send),
     afterMarker(run, send),
     untilMarker(run, send),
-    beforeTimeout(run, send, lesson),
+    beatsTimeouts(run, send)
+      ? stating("The message still arrives before a timeout changes any node's role.", send)
+      : [],
   );
 }

@@ -17,7 +17,7 @@ import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { PropertyCheck } from "../properties.ts";
 import { shippedAlgorithm } from "../shipped.ts";
 import { algorithmIn } from "../trace/session.ts";
-import { copingWith } from "./coping.ts";
+import { beatsTimeouts, copingWith } from "./coping.ts";
 import { resultsOf, textsOf } from "./results.ts";
 
 /** Several rounds of the slowest timers in lessons. */
@@ -61,7 +61,7 @@ const courseFacts = (run: SettledRun): Fact[] =>
   });
 
 /** What the algorithm assumes and this run does not keep, as a clause. */
-function assumedIn(run: SettledRun, whatIf: WhatIf): string | null {
+function assumedIn(run: SettledRun, whatIf: WhatIf, isHarmless: boolean): string | null {
   const { eventLog, record, up } = run;
   const { assumptions } = algorithmIn(eventLog)!;
   const { maxDelay, crashes, traitors } = assumptions;
@@ -79,6 +79,8 @@ function assumedIn(run: SettledRun, whatIf: WhatIf): string | null {
     return record.nodes.length - up.length > crashes ? `at most ${plural(crashes, "node")} may crash` : null;
   }
   if ("drop" in whatIf) return links === "lossy" ? null : "no message is lost";
+  // A timeout is longer than the assumed delay, and a class measures by the timeout.
+  if (isHarmless && beatsTimeouts(run, hit)) return null;
   if (maxDelay !== null && whatIf.delay.by > maxDelay) return "messages arrive in time";
   return links === "fifo" && overtakersOf(run, hit).length > 0
     ? "links keep the order of messages (FIFO)"
@@ -90,8 +92,8 @@ export const algorithmOutcome: KindOutcome = {
   settledAt,
   facts: (run) => [...resultsOf(run), ...propertyFacts(run), ...courseFacts(run)],
   copingWith,
-  brokenAssumption(run, whatIf) {
-    const assumed = assumedIn(run, whatIf);
+  brokenAssumption(run, whatIf, isHarmless) {
+    const assumed = assumedIn(run, whatIf, isHarmless);
     return assumed && `The change breaks the assumption that ${assumed}.`;
   },
 };

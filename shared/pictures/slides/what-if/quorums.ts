@@ -82,7 +82,7 @@ function shortageText({ record, eventLog }: SettledRun, reply: RecordedEvent): s
     );
   return late === undefined
     ? `${withVerb(down, "is", "are")} down`
-    : `fails, as the connection to ${late.peer} closes before ${late.peer}'s answer arrives`;
+    : `a TCP reset from ${late.peer}'s machine, on another connection, overtakes ${late.peer}'s answer`;
 }
 
 const textOf = ({ call }: CallRecord): string => JSON.stringify([call.client, call.node, call.request]);

@@ -167,7 +167,7 @@ function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedE
     [...inFlightFrom(changed, node, kill, [...leading, ...usual]), ...usual],
     leading.some((fact) => news.includes(fact))
       ? moment
-      : statingOfWhole(`${crash}, but by then the answer needs nothing more from it.`),
+      : statingOfWhole(`${crash}, but by then that result needs nothing more from it.`),
   );
 }
 
@@ -180,7 +180,7 @@ function reasonsAfterMessage(comparison: Comparison, send: RecordedEvent): State
   if (differing.length > 0) return firstOf(followedBy(effect, newReasons(comparison)), consequence);
   if (isSettled(comparison)) {
     // What becomes of the message must not seem to explain the answer.
-    const sentence = `The answer is settled before this message would reach ${send.peer}.`;
+    const sentence = `That result is settled before this message would reach ${send.peer}.`;
     const isOfFigure = effect.length > 0 && changed.scenario.picture?.diagram === undefined;
     return [{ sentence, isOfWhole: true, isOfFigure }, ...effect, ...consequence];
   }

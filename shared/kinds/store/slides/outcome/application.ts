@@ -170,6 +170,8 @@ function snapshotFacts(run: SettledRun): Fact[] {
     cuts.some((cut) => cut.node === node && cut.id < id) ? "after" : "before";
   const crossings = arrivalsOf(run, "TELL").map((arrival) => {
     const send = run.eventLog.send(arrival.message!)!;
+    if (cuts.some((cut) => messageBehind(run, cut) === arrival))
+      return `${send.node} sends ${textOf(send)} after saving its state, so ${arrival.node} saves its own before it takes the message.`;
     return `${send.node} sends ${textOf(send)} ${sideOf(send)} saving its state, and ${arrival.node} receives it ${sideOf(arrival)} saving its own.`;
   });
   const missing = run.record.nodes.filter((node) => !cuts.some((cut) => cut.node === node));

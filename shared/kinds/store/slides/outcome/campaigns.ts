@@ -77,7 +77,7 @@ export function lastingVote(run: SettledRun, node: NodeId, commit: RecordedEvent
       ({ win }) => win?.node === commit.node && win.id > previous && win.id < commit.id,
     ) ?? {};
   const hasVoted = answers.some((answer) => answer.peer === node && isGranted(answer));
-  return hasVoted ? stating(`${node}'s vote still counts after its crash.`) : [];
+  return hasVoted ? stating(`${commit.node} has won ${node}'s vote before the crash, and keeps it.`) : [];
 }
 
 /** Why a follower refuses a pre-vote although the candidate's log is good enough, as a predicate. */

@@ -213,9 +213,11 @@ function withoutEntry(run: SettledRun, send: RecordedEvent, lesson: SettledRun):
   const majority = majorityText(leader, confirmations);
   const shown = [...confirmations, commit];
   const without = commitWithout(run, send, leader, follower);
-  // The retry is then no reason. It is told only if nothing else brings the entry, or if the lesson draws the follower's log.
-  const tellsRetry =
-    isEntry && (arrivalOf(run, send) === Infinity || run.scenario.picture?.diagram !== undefined);
+  // A lesson's own diagram shows what the retry leads to, in the follower's log and in the leader's count.
+  if (without.length > 0 && again.length > 0 && run.scenario.picture?.diagram !== undefined)
+    return [without[0]!, ...again];
+  // Elsewhere the retry is no reason. It is told only if nothing else brings the entry.
+  const tellsRetry = isEntry && arrivalOf(run, send) === Infinity;
   if (without.length > 0)
     return [...without, ...(tellsRetry ? again : catchingUp(run, send, leader, follower))];
   const wait =
@@ -381,7 +383,7 @@ export function copingWith(run: SettledRun, send: RecordedEvent, lesson: Settled
   if (name === "HANDOVER") return withoutHandover(run, send);
   if (name === "COMMIT")
     return stating(
-      `This message only tells ${send.peer} what ${send.node} has committed already. A leader's later messages carry that news too.`,
+      `This message only tells ${send.peer} what ${send.node} has committed already. The leader's later messages carry that news too.`,
     );
   if (name.startsWith("READ_INDEX")) return withoutReadIndex(run, send);
   if (name === "PROPOSE") return withoutProposal(run, send);

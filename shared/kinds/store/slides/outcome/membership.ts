@@ -69,6 +69,18 @@ const newcomerIn = ({ scenario }: SettledRun): NodeId | undefined =>
 function paceOf(run: SettledRun, about: NodeId, lesson: SettledRun): Statement[] {
   const { hearers, counts } = rumourIn(run, about);
   const { length } = hearers.filter(({ isByProbe }) => isByProbe);
+  const uninformed = run.up.filter(
+    (node) => node !== about && hearers.every(({ event }) => event.node !== node),
+  );
+  if (uninformed.length > 0) {
+    const beliefs = run.record.events.filter((event) => detailOf(event, "member").about === about);
+    const who = uninformed.length === 1 ? `${uninformed[0]} hears` : "The rest hear";
+    return uninformed.every((node) => beliefs.some((event) => event.node === node))
+      ? statingOfWhole(
+          `${who} only that ${about} is suspected or dead: that newer rumour replaces the first.`,
+        )
+      : [];
+  }
   const direct = hearers.some(({ from, round }) => from < 0 && round > 1)
     ? [
         {
@@ -111,7 +123,7 @@ function spreadFacts(run: SettledRun, about: NodeId): Fact[] {
       role: "answer",
       reasons: (lesson) => [
         ...down.flatMap((node) => gossipWithout(run, node, lesson)),
-        ...(knowing === running ? paceOf(run, about, lesson) : []),
+        ...paceOf(run, about, lesson),
       ],
     },
   ];
@@ -216,7 +228,7 @@ const joinFacts = (run: SettledRun): Fact[] =>
       {
         topic: `join of ${node}`,
         sentence: run.scenario.cluster.nodes.includes(node)
-          ? `This store lets ${node} use its new copy only once all other replicas finish their handover (not drawn), and ${withVerb(down, "is", "are")} down.`
+          ? `${node} passes reads on until every replica has said that it has no more keys for it. ${withVerb(down, "crashes", "crash")} before saying so.`
           : `Before it takes over any keys, ${node} waits for an answer from ${listed(down)}.`,
         role: "wait",
       },

@@ -95,7 +95,7 @@ function missingVote(run: SettledRun, voter: NodeId, rivals: readonly RecordedEv
       .find((each) => each >= number);
     if (stands !== undefined && stands > number)
       return stating(
-        `${rival} has heard of term ${stands - 1}, so it stands in term ${stands}, and asks for no second vote ${term}.`,
+        `In the end, ${rival} has heard of term ${stands - 1}, so it stands in term ${stands}, not ${number}.`,
       );
     const unheard = rivals.find(({ node }) => !answers.some(({ peer }) => peer === node))?.node;
     const isLost = eventLog.all.some(
