@@ -48,7 +48,7 @@ it.each([
   [
     33,
     "drop: { message: APPEND, from: A, to: B, nth: 2 }",
-    /its own\. B has not confirmed “begin a cluster snapshot”, so A sends it again/,
+    /the message\. B has not confirmed “begin a cluster snapshot”, so A sends it again/,
   ],
   [
     49,

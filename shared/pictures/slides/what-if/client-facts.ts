@@ -6,7 +6,7 @@ import type { RecordedEvent } from "../../../trace/event.ts";
 import { shortened } from "../../story/labels.ts";
 import { type Fact, localsOf, type SettledRun, type Statement, stating } from "./facts.ts";
 import { isFailedRequest, isFilling, isNamedClient } from "./failed-requests.ts";
-import { quorumOf, type QuorumSize } from "./quorums.ts";
+import { quorumOf, type QuorumSize, valueStored } from "./quorums.ts";
 
 const valueMax = 24;
 
@@ -59,6 +59,30 @@ const siblingsIn = ({ call, answer }: CallRecord): Statement[] =>
     ? stating(siblingsText)
     : [];
 
+/** Why a read returns a value that it does not return in the lesson. */
+function earlierCopies(run: SettledRun, lesson: SettledRun, read: CallRecord): Statement[] {
+  const former = lesson.record.calls.findLast(
+    (each) => each.call.request.kind === "data" && subjectOf(each) === subjectOf(read),
+  );
+  if (read.answer?.ok !== true || former?.answer?.ok !== true) return [];
+  const { op, key } = read.call.request as DataRequest;
+  const [value] = read.answer.values;
+  if (op !== "get" || value === undefined || former.answer.values.includes(value)) return [];
+  const holdersIn = (each: SettledRun, { invokedAt }: CallRecord) =>
+    localsOf(each, "stored")
+      .filter((stored) => stored.key === key && stored.at < each.record.span!.from + invokedAt)
+      .filter((stored) => valueStored(each, stored) === value)
+      .map(({ node }) => node);
+  const others = [...new Set(holdersIn(run, read))].filter(
+    (node) => !holdersIn(lesson, former).includes(node),
+  );
+  return others.length === 0
+    ? []
+    : stating(
+        `Unlike in the lesson, ${quoted(value)} has already reached ${listed(others.sort())} when the read at ${read.call.node} begins.`,
+      );
+}
+
 /** The latest first, because a lesson leads up to its last request. */
 export function clientFacts(run: SettledRun, sizeOf: QuorumSize): Fact[] {
   const { calls, span } = run.record;
@@ -81,7 +105,8 @@ export function clientFacts(run: SettledRun, sizeOf: QuorumSize): Fact[] {
       sentence: `${subject} ${resultsText(own.map(resultOf))}.`,
       otherwise: `${subject} is never made.`,
       ...(isFilling(own[0]!) ? { role: "untold" as const } : { askedAt: span!.from + own[0]!.invokedAt }),
-      reasons: () => [
+      reasons: (lesson) => [
+        ...earlierCopies(run, lesson, own.at(-1)!),
         ...quorumOf(
           run,
           own.findLast(({ outcome }) => outcome !== "ok") ?? own.find(isOpen) ?? own[0]!,

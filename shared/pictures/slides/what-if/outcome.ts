@@ -36,13 +36,7 @@ const joined = (statements: readonly Statement[]): string =>
 function fitting(statements: readonly Statement[], lettersMax: number): Statement[] {
   const told: Statement[] = [];
   for (const statement of statements) {
-    const all = [...told, statement];
-    // A figure and a diagram each have a slide, with its own room.
-    const slides = [
-      all.filter(({ isOfFigure }) => isOfFigure !== true),
-      all.filter(({ isOfWhole }) => isOfWhole !== false),
-    ];
-    const hasRoom = told.length === 0 || slides.every((own) => joined(own).length <= lettersMax);
+    const hasRoom = told.length === 0 || joined([...told, statement]).length <= lettersMax;
     if (hasRoom && !joined(told).includes(statement.sentence)) told.push(statement);
   }
   return told.slice(0, sentencesMax);
@@ -89,10 +83,7 @@ export function outcomeOf(runs: WhatIfRuns): Outcome {
     );
   const waits = withRole(news, "wait");
   // An earlier change has had its own slides.
-  const reasons = reasonsOf(comparison, runs.whatIfs.at(-1)!).map((reason): Statement => ({
-    isOfWhole: false,
-    ...reason,
-  }));
+  const reasons = reasonsOf(comparison, runs.whatIfs.at(-1)!, textMax);
   const prevented = before
     .filter(({ otherwise }) => leading.some(({ sentence }) => sentence === otherwise))
     .flatMap(({ preventedIn }) => preventedIn?.(changed) ?? []);
@@ -112,7 +103,7 @@ export function outcomeOf(runs: WhatIfRuns): Outcome {
   const told = [...headline, ...text].map((statement) => ({
     sentence: statement.sentence,
     events: statement.events ?? [],
-    isOfWhole: statement.isOfWhole ?? true,
+    isOfWhole: statement.isOfWhole ?? !reasons.includes(statement),
     isOfFigure: statement.isOfFigure === true,
     isNew: !before.some((fact) => [fact.sentence, asBefore(fact)].includes(statement.sentence)),
   }));

@@ -34,6 +34,13 @@ function replyTo(
   );
 }
 
+export const valueStored = (run: SettledRun, stored: RecordedEvent): unknown =>
+  fieldOf(stored, "value") ??
+  detailOf(
+    localsOf(run, "request").find(({ request }) => request === stored.request),
+    "request",
+  ).value;
+
 /** For a read that does not return a value which is on its way to nodes of its quorum. */
 function staleCopyText(
   run: SettledRun,
@@ -44,12 +51,6 @@ function staleCopyText(
 ): string {
   if (reply.op !== "get" || answer?.ok !== true) return "";
   const requests = localsOf(run, "request");
-  const valueOf = (stored: RecordedEvent) =>
-    fieldOf(stored, "value") ??
-    detailOf(
-      requests.find(({ request }) => request === stored.request),
-      "request",
-    ).value;
   const missed = localsOf(run, "stored")
     .filter(({ node, key, id }) => counted.includes(node) && key === reply.key && id > begin.id)
     .filter(
@@ -57,7 +58,7 @@ function staleCopyText(
         stored.id < reply.id ||
         requests.some(({ request, op, id }) => request === stored.request && op === "put" && id < reply.id),
     )
-    .map(valueOf)
+    .map((stored) => valueStored(run, stored))
     .findLast((value) => typeof value === "string" && !answer.values.includes(value));
   return typeof missed === "string" ? `, with what they held before “${missed}” arrived` : "";
 }

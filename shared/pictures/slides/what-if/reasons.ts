@@ -171,7 +171,7 @@ function reasonsAfterCrash(comparison: Comparison, node: NodeId, kill: RecordedE
   );
 }
 
-function reasonsAfterMessage(comparison: Comparison, send: RecordedEvent): Statement[] {
+function reasonsAfterMessage(comparison: Comparison, send: RecordedEvent, lettersMax: number): Statement[] {
   const { original, changed, leading, differing, differences } = comparison;
   const effect = kindOutcomeOf(changed.scenario.cluster).copingWith(changed, send, original);
   const consequence = withRole(differences, undefined)
@@ -182,7 +182,8 @@ function reasonsAfterMessage(comparison: Comparison, send: RecordedEvent): State
     // What becomes of the message must not seem to explain the answer.
     const sentence = `That result is settled before this message would reach ${send.peer}.`;
     const isOfFigure = effect.length > 0 && changed.scenario.picture?.diagram === undefined;
-    return [{ sentence, isOfWhole: true, isOfFigure }, ...effect, ...consequence];
+    const all = [{ sentence, isOfWhole: true, isOfFigure }, ...effect];
+    if (all.map((each) => each.sentence).join(" ").length <= lettersMax) return [...all, ...consequence];
   }
   if (effect.length > 0) return [...effect, ...consequence];
   const delay = leadsTo(changed, send, leading)
@@ -201,8 +202,8 @@ export const missingCrashes = ({ original, changed }: Comparison): Statement[] =
     .flatMap(({ node }) => statingOfWhole(`Unlike in the lesson, ${node} does not crash.`));
 
 /** In the order in which they are told. */
-export function reasonsOf(comparison: Comparison, whatIf: WhatIf): Statement[] {
+export function reasonsOf(comparison: Comparison, whatIf: WhatIf, lettersMax: number): Statement[] {
   const hit = hitBy(comparison.changed.eventLog, whatIf)!;
   if ("crash" in whatIf) return reasonsAfterCrash(comparison, whatIf.crash.node, hit);
-  return reasonsAfterMessage(comparison, hit);
+  return reasonsAfterMessage(comparison, hit, lettersMax);
 }

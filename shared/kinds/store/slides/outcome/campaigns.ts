@@ -235,8 +235,13 @@ function missingElection(run: SettledRun, lesson: SettledRun): Statement[] {
     .flatMap((election) => election.win ?? [])
     .find(({ node }) => !candidates.includes(node));
   if (win === undefined) return [];
+  const role = run.eventLog.lane(win.node).findLast(({ name, at }) => name === "raft-role" && at <= win.at);
+  const why =
+    role !== undefined && roleIn(role) === "leader" && isUpAt(run.eventLog, win.node, win.at)
+      ? "still takes itself for the leader then, and "
+      : "";
   return statingOfWhole(
-    `In the lesson, ${win.node} goes on to win term ${numberIn(win, "term")}. Here it starts no further election.`,
+    `In the lesson, ${win.node} goes on to win term ${numberIn(win, "term")}. Here it ${why}starts no further election.`,
   );
 }
 

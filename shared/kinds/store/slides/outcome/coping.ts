@@ -117,15 +117,17 @@ function commitOf(run: SettledRun, send: RecordedEvent, leader: NodeId): Recorde
 }
 
 /** ": at most 2 of 5 nodes store it", if no majority stores the message's entry in its term. */
-function shortfallText(runs: readonly SettledRun[], send: RecordedEvent): string {
-  const confirmations = runs
+function shortfallText(run: SettledRun, lesson: SettledRun, send: RecordedEvent): string {
+  const confirmations = [run, lesson]
     .flatMap(({ eventLog }) => eventLog.all)
     .filter(({ type, name }) => type === "send" && name === "APPEND_ACK")
     .filter(
       (each) => numberIn(each, "term") === numberIn(send, "term") && lastIndexIn(each) >= lastIndexIn(send),
     );
+  if (resultsIn(lesson, send, "APPEND_REJECT") && confirmations.every(({ node }) => node !== send.peer))
+    return `: the repair of ${send.peer}'s log does not get that far in that term`;
   const copies = new Set(confirmations.map(({ node }) => node)).size + 1;
-  const { length } = runs[0]!.record.nodes;
+  const { length } = run.record.nodes;
   return copies === 1 || copies > length / 2
     ? ""
     : `: at most ${copies} of ${length} nodes store it in that term`;
@@ -134,8 +136,6 @@ function shortfallText(runs: readonly SettledRun[], send: RecordedEvent): string
 /** Why the message does not help in the lesson, if that is not a matter of numbers. */
 function obstacleText(lesson: SettledRun, send: RecordedEvent, leader: NodeId): string | null {
   const { eventLog } = lesson;
-  if (resultsIn(lesson, send, "APPEND_REJECT"))
-    return `: in the lesson, ${send.peer} refuses it, as its log differs before that entry`;
   const { members } = eventLog
     .lane(leader)
     .filter(({ id }) => id < send.id)
@@ -201,7 +201,7 @@ function withoutEntry(run: SettledRun, send: RecordedEvent, lesson: SettledRun):
     const failure = `${leader} does not commit ${entry} in ${term}`;
     if (commitOf(lesson, send, leader) !== undefined)
       return firstOf(again, stating(`Without ${follower}'s answer, ${failure}.`));
-    const why = obstacleText(lesson, send, leader) ?? shortfallText([run, lesson], send);
+    const why = obstacleText(lesson, send, leader) ?? shortfallText(run, lesson, send);
     // The follower's copy may matter in a later term. Its confirmation does not.
     return [
       ...stating(`With this message or without it, ${failure}${why}.`),

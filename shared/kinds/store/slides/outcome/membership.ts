@@ -195,7 +195,7 @@ export function gossipInstead(run: SettledRun, send: RecordedEvent, lesson: Sett
     );
   if (!run.scenario.expect.some((each) => "same-view" in each))
     return stating("This message is only about which nodes are in the cluster and alive.");
-  return verdictInPause(run, send, lesson);
+  return [...verdictInPause(run, send, lesson), ...aside];
 }
 
 /** The nodes that have stopped by themselves. */

@@ -242,7 +242,17 @@ function howCommitted(run: SettledRun, applied: RecordedEvent): string {
   const entry = earlier
     .flatMap((event) => detailOf(event, "raft-append").entries ?? [])
     .findLast(({ request }) => request === detailOf(applied, "raft-apply").request);
-  if (entry !== undefined && entry.term !== term) return `, together with an entry of its own term ${term}`;
+  if (entry !== undefined && entry.term !== term) {
+    const copy = triggerOf(
+      run,
+      earlier.findLast((event) => detailOf(event, "raft-append").entries?.includes(entry))!,
+    );
+    const source =
+      copy?.name === "APPEND"
+        ? `. It has got the write from ${copy.node} in term ${numberIn(copy, "term")}`
+        : "";
+    return `, together with an entry of its own term ${term}${source}`;
+  }
   const follower = deciderOf(run, applied);
   return follower === undefined ? ", an entry of its own term" : ` when ${follower} has confirmed it`;
 }

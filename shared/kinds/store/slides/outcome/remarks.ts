@@ -38,7 +38,7 @@ export function remarkOnDiagram(eventLog: EventLog, ends: readonly RecordedEvent
   const { node } = retries[0]!;
   const entries = new Set(retries.map((retry) => firstEntryIn(eventLog, retry)));
   const first = entries.size === 1 ? [...entries][0] : "an earlier index";
-  return `In term ${numberIn(retries[0]!, "term")}, ${node} backs up where a log differs, and sends the entries from ${first} onwards.`;
+  return `In term ${numberIn(retries[0]!, "term")}, ${node} backs up where a log differs, and tries again with ${first}.`;
 }
 
 const isEntry = ({ name }: RecordedEvent): boolean => name.startsWith("APPEND");

@@ -40,9 +40,15 @@ export function withLostCopies(run: SettledRun, fact: Fact): Fact {
       (start) =>
         start.node === node && start.id > id && start.id < reply.id && detailOf(start, "start").keys === 0,
     );
-  return copies.length > 0 && copies.every(isWiped)
-    ? { ...fact, sentence: fact.sentence.replace(/\.$/, ": the power cut wipes all copies.") }
-    : fact;
+  if (copies.length === 0 || !copies.every(isWiped)) return fact;
+  const late = localsOf(run, "stored").find(
+    ({ request, id }) => request === copies[0]!.request && id > reply.id,
+  );
+  const wiped =
+    late === undefined
+      ? "all copies"
+      : `the copies at ${listed(copies.map(({ node }) => node).sort())}, and ${late.node} gets its copy only later`;
+  return { ...fact, sentence: fact.sentence.replace(/\.$/, `: the power cut wipes ${wiped}.`) };
 }
 
 /** True for the end of a comparison that a step has asked for. The periodic ones never stop. */
