@@ -47,7 +47,7 @@ export async function reportPage(): Promise<void> {
     for (let round = 0; round < 5; round++) {
       const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, offline: true });
       await page.goto(pathToFileURL(path).href);
-      await page.locator('[aria-label="Proof"] svg[role="img"]').waitFor();
+      await page.locator('[aria-label="Proof"]').getByRole("figure").waitFor();
       await page.locator("canvas[width]").nth(2).waitFor();
       const drawn =
         "new Promise((done) => requestAnimationFrame(() => setTimeout(() => done(performance.now()))))";
