@@ -34,6 +34,8 @@ it.each([
   [29, "delay:VOTE:S5:S1:1:100", /still takes itself for the leader/],
   [29, "delay:VOTE:S5:S3:1:100", /It has got the write from S1 in term 3/],
   [17, "delay:TOPOLOGY:A:B:5:100", /who owns which keys/],
+  [19, "delay:REPLICATE:A:B:1:100", /The message still reaches B in time, but its answer is lost/],
+  [29, "crash:S3:2796.614", /S3 is down; S1 and S2 hold a newer log/],
   [6, "delay:COMPARE_KEYS:B:A:2:100", /A read brings[^|]*find no difference/],
   [13, "crash:A:873.541", /before it gets “ack” from B/],
   [11, "delay:REPLICATE:A:B:2:1500", /B stays behind until the read repairs it/],

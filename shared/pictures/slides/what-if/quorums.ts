@@ -5,6 +5,7 @@ import { plural } from "../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
+import { stepOf } from "../../story/steps.ts";
 import { isUpAt } from "./aims.ts";
 import { isCounted, triggerOf } from "./coping.ts";
 import { localsOf, type SettledRun, type Statement, stating, statingOfWhole, withVerb } from "./facts.ts";
@@ -161,5 +162,20 @@ export function quorumOf(
 /** For a lost or late message of a request. */
 export function quorumAround(run: SettledRun, send: RecordedEvent, sizeOf: QuorumSize): Statement[] {
   const call = run.record.calls.find((each) => replyTo(run, each)?.request === send.request);
-  return send.request === undefined || call === undefined ? [] : quorumOf(run, call, sizeOf, send);
+  if (send.request === undefined || call === undefined) return [];
+  // The delay must not seem to cause a failure that comes from a loss.
+  const isUnanswered = run.eventLog
+    .receives(send.message!)
+    .filter(({ id }) => call.outcome !== "ok" && id < replyTo(run, call)!.id)
+    .flatMap((arrival) => stepOf(run.eventLog, arrival))
+    .some(({ peer, message }) => peer === send.node && run.eventLog.lost(message!) !== undefined);
+  return [
+    ...(isUnanswered
+      ? stating(
+          `The message still reaches ${send.peer} in time, but its answer is lost, which is not the delay's fault.`,
+          send,
+        )
+      : []),
+    ...quorumOf(run, call, sizeOf, send),
+  ];
 }

@@ -142,7 +142,12 @@ function refusalsText(run: SettledRun, campaign: Campaign): string {
       return `${withVerb(nodes, objection, many)} and ${nodes.length === 1 ? "refuses" : "refuse"}`;
     },
   );
-  return clauses.length === 0 ? "" : `: ${clauses.join("; ")}`;
+  if (clauses.length === 0) return "";
+  const down = [...new Set(asks.map(({ peer }) => peer!))].filter(
+    (node) => !isUpAt(run.eventLog, node, ask.at),
+  );
+  if (down.length > 0) clauses.unshift(`${withVerb(down, "is", "are")} down`);
+  return `: ${clauses.join("; ")}`;
 }
 
 /** The change of role of a leader that steps down when it is asked for its vote. */

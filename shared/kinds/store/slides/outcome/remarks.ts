@@ -33,7 +33,7 @@ export function remarkOnDiagram(eventLog: EventLog, ends: readonly RecordedEvent
   const earlier = arrivals.map((arrival) => causeOf(eventLog, causeOf(eventLog, arrival)));
   const retries = [...arrivals, ...earlier]
     .flatMap((arrival) => (arrival?.name === "APPEND_REJECT" ? stepOf(eventLog, arrival) : []))
-    .filter(({ name }) => name === "APPEND");
+    .filter(({ name, message }) => name === "APPEND" && eventLog.lost(message!) === undefined);
   if (retries.length === 0) return null;
   const { node } = retries[0]!;
   const entries = new Set(retries.map((retry) => firstEntryIn(eventLog, retry)));
