@@ -36,6 +36,8 @@ it.each([
   [17, "delay:TOPOLOGY:A:B:5:100", /who owns which keys/],
   [19, "delay:REPLICATE:A:B:1:100", /The message still reaches B in time, but its answer is lost/],
   [29, "crash:S3:2796.614", /S3 is down; S1 and S2 hold a newer log/],
+  [31, "crash:C:1150.639", /\|then fails.*4 more fail/],
+  [40, "crash:N2:1142.203", /Until the restart nobody leads: N1 still waits for its timeout/],
   [6, "delay:COMPARE_KEYS:B:A:2:100", /A read brings[^|]*find no difference/],
   [13, "crash:A:873.541", /before it gets “ack” from B/],
   [11, "delay:REPLICATE:A:B:2:1500", /B stays behind until the read repairs it/],

@@ -79,7 +79,11 @@ it.each([
     "drop: { message: VOTE_REPLY, from: S4, to: S5, nth: 1 }",
     /^S3 commits.*S5 never leads term 2 or adds its no-op/,
   ],
-  [29, "crash: { node: S4, at: 2799.831 }", /only 2 of 5 votes in term 4: S1 and S2 hold a newer log/],
+  [
+    29,
+    "crash: { node: S4, at: 2799.831 }",
+    /only 2 of 5 votes in term 4: S4 is down; S1 and S2 hold a newer log/,
+  ],
   [29, "drop: { message: READ_INDEX, from: S1, to: S5, nth: 1 }", /^The same.*S1 sends “read index\?” again/],
   [
     30,

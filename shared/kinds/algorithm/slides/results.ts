@@ -335,8 +335,28 @@ function bullyElection(run: SettledRun): Fact[] {
   const isRestarted = localsOf(run, "start").some(
     ({ node, id }) => id > run.start.id && node === (later.at(-1) ?? first),
   );
+  const [turn] = turnsAs(run, "leader");
+  const labels = localsOf(run, "label").filter(({ id }) => id < (turn?.id ?? 0));
+  const waiting = run.up.filter(
+    (node) =>
+      node !== first &&
+      detailOf(
+        labels.findLast((label) => label.node === node),
+        "label",
+      ).text === "electing",
+  );
+  const reasons = () =>
+    isRestarted && later.length === 0 && waiting.length === 1
+      ? stating(
+          `Until the restart nobody leads: ${waiting[0]} still waits for its timeout, after which it would go on with the election.`,
+        )
+      : [];
   return [
-    { ...answer(`${order}${isRestarted ? " after its restart" : ""}.`), events: turnsAs(run, "leader") },
+    {
+      reasons,
+      ...answer(`${order}${isRestarted ? " after its restart" : ""}.`),
+      events: turnsAs(run, "leader"),
+    },
     ...rivalsIn(run),
     ...(isUnnoticed
       ? [

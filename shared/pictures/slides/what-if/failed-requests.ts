@@ -9,7 +9,7 @@ import { isRequest } from "../../../trace/requests.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { requestLabel } from "../../story/labels.ts";
 
-/** Two reads or writes at one node show the pattern. */
+/** Two reads or writes at one node show the pattern. The second stands for all later ones. */
 const alikeMax = 2;
 
 export const isFailedRequest = ({ name }: RecordedEvent): boolean => name === "request-failed";
@@ -49,8 +49,12 @@ export function failedRequestsIn({ calls, events, span }: RunRecord, first: Reco
     .filter(({ returnedAt }) => span!.from + returnedAt! >= first.at);
   const alike = Map.groupBy(failed, (record) => `${record.call.node} ${verbOf(record)}`);
   return [...alike.values()]
-    .flatMap((records) => records.slice(0, alikeMax))
-    .map((record): RecordedEvent => {
+    .flatMap((records) =>
+      records
+        .slice(0, alikeMax)
+        .map((record, index) => ({ record, count: index === alikeMax - 1 ? records.length - index : 1 })),
+    )
+    .map(({ record, count }): RecordedEvent => {
       const { node, client } = record.call;
       const at = span!.from + record.returnedAt!;
       const before = Math.max(first.id, events.findLast((event) => event.at < at)!.id);
@@ -64,6 +68,7 @@ export function failedRequestsIn({ calls, events, span }: RunRecord, first: Reco
           client,
           ...errandOf(record),
           call: record.call.id,
+          count,
           error: "unreachable",
         }),
       };
@@ -72,6 +77,8 @@ export function failedRequestsIn({ calls, events, span }: RunRecord, first: Reco
 
 /** "client 2's read fails", "write v1 fails", or "“propose” fails". */
 export function failureLabel(event: RecordedEvent): string {
+  const count = Number(event.detail!["count"]);
+  if (count > 1) return `${count} more fail`;
   const action = event.detail!["action"];
   if (typeof action === "string") return `“${action}” fails`;
   const client = event.detail!["client"] as string;

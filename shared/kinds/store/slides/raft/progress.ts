@@ -60,6 +60,17 @@ export function clientsOf({ eventLog, start }: Shot): ChipRow {
     const tone = reply === undefined ? "value-old" : fieldOf(reply, "ok") === true ? "value-1" : "danger";
     return { forms: [where + took, where, `${what}: ${outcome}`], tone, event: (reply ?? asked).id };
   });
+  const failed = eventLog.lab.find(
+    (act) => detailOf(act, "request-failed").error === "unreachable" && timeOrder(start, act) <= 0,
+  );
+  if (failed !== undefined) {
+    const words = (requests.at(-1)?.asked.at ?? Infinity) <= failed.at ? "then fails" : "fails";
+    chips.push({
+      forms: [`${words}: ${fieldOf(failed, "node")} is down`, words],
+      tone: "danger",
+      event: undefined,
+    });
+  }
   return { name: "client", chips };
 }
 
