@@ -14,7 +14,7 @@ import type { AnswerLosses } from "./answer-losses.ts";
 import { type Budget, costOf, keepable, queueBytesMax } from "./budget.ts";
 import type { Journal, Stream, Transfer } from "./journal.ts";
 import type { Links, Party, SystemLink } from "./links.ts";
-import { copyOf, descriptorOf, reset, writeAtOnce } from "./sockets.ts";
+import { copyOf, descriptorOf, hasRefused, reset, writeAtOnce } from "./sockets.ts";
 
 /** The connections of a slow link take turns of this length, so that a large transfer does not stop the others. */
 const turnMs = 20;
@@ -102,7 +102,7 @@ export class Pipe {
     link.counts.sent += 1;
     const isFree = link.isClear && !this.#isReceiverPaused && this.#cost === 0 && !this.isDone;
     // The descriptor of a closed socket may already be that of another file.
-    if (!isFree || sink === null || sink.destroyed || sink.writableLength > 0)
+    if (!isFree || sink === null || sink.destroyed || sink.readableEnded || sink.writableLength > 0)
       return this.#enqueue(keepable(copyOf(bytes, size)));
     const written = writeAtOnce(this.#descriptor, bytes, size);
     const chunk = copyOf(bytes, size);
@@ -190,7 +190,7 @@ export class Pipe {
     this.#throttle();
   }
 
-  /** Returns false when the bytes wait for the end of their turn. */
+  /** Returns false when the bytes wait for the end of their turn, or were refused. */
   #deliver(first: Waiting, sink: Socket): boolean {
     const { bandwidth } = this.link.settings;
     if (bandwidth && this.#turn === null) {
@@ -201,6 +201,7 @@ export class Pipe {
     const bytes = this.#turn?.bytes ?? first.rest.length;
     this.#turn = null;
     sink.write(first.rest.subarray(0, bytes));
+    if (hasRefused(sink)) return false;
     first.rest = first.rest.subarray(bytes);
     if (first.rest.length > 0) return true;
     this.#queue.shift();

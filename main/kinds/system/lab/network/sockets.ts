@@ -35,6 +35,16 @@ export function writeAtOnce(descriptor: number, bytes: Buffer, size: number): nu
   }
 }
 
+/**
+ * True if the other side has refused what was just written. A side that has closed looks like one that has only stopped
+ * sending, until it answers bytes with a reset. Linux gives that answer at once, so that an empty write then fails.
+ * Elsewhere it may come too late for this. The socket reports the error as usual.
+ */
+export function hasRefused(socket: Socket): boolean {
+  if (socket.readableEnded && socket.writableLength === 0) socket.write("");
+  return socket.errored !== null;
+}
+
 function socketWith(read: Reader, more: object): Socket {
   const callback = (size: number) => {
     read(shared, size);

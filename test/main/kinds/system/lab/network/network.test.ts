@@ -153,6 +153,27 @@ describe("a TCP connection", () => {
     await soon(() => again.seen.closed).toBe("ECONNRESET");
   });
 
+  test.runIf(process.platform === "linux").each([true, false])(
+    "loses bytes for a receiver that has closed behind a cut (both ways: %s)",
+    async (blocked) => {
+      const doomed = mortal();
+      const net = await wire({ A, B: doomed });
+      const [caller] = await net.connect("A", "B");
+      net.set("A", "B", { blocked });
+      net.set("B", "A", { blocked: true });
+      // The node still counts as running, as when a server closes one of its connections.
+      await doomed.kill();
+      await caller.do("write", "never");
+      await soon(() => net.counts("A", "B").sent).toBe(1);
+      expect(caller.seen.closed).toBeNull();
+      net.set("A", "B", {});
+      net.set("B", "A", {});
+      await soon(() => net.transfers()[0]!.fates.length).toBe(1);
+      expect(net.transfers()[0]!.fates).toEqual(["unreachable"]);
+      await soon(() => caller.seen.closed).toBe("end");
+    },
+  );
+
   test("is reset when the server does not listen, and passes on a side's own reset", async () => {
     const net = await wire({ A, B });
     const refused = await net.dial(A, await net.network.portFrom("A", "B", "admin"));
