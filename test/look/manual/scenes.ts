@@ -258,6 +258,13 @@ const firstAlgorithm: Scene = {
   },
 };
 
+/** Runs in the page. A temporary folder's name means nothing to a reader. */
+function shortenPaths(root: Element, folder: string): void {
+  const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+  for (let text = texts.nextNode(); text !== null; text = texts.nextNode())
+    text.nodeValue = text.nodeValue!.replaceAll(folder, "hunt");
+}
+
 /** Three of four shards have run. */
 const mergedHunt: Scene = {
   pictures: ["hunt-merged"],
@@ -275,6 +282,8 @@ const mergedHunt: Scene = {
       await page.getByLabel("Folder of a hunt").fill(join(folder, "merged"));
       await button(page, "Open the hunt").click();
       await sees(page, /The hunt is not complete/);
+      await page.getByLabel("Folder of a hunt").fill("hunt/merged");
+      await part(page, "hunts").evaluate(shortenPaths, folder);
       await take("hunt-merged", part(page, "hunts"));
     } finally {
       rmSync(folder, { recursive: true });
@@ -320,6 +329,8 @@ const algorithmInLab: Scene = {
   async play({ page, take }) {
     await labelOf(page, "idle").nth(2).waitFor();
     await command(page, "Crash Coordinator after 3 more messages");
+    await sees(page, "will crash after");
+    await page.getByText("will crash after").first().waitFor({ state: "hidden" });
     await button(page, "Begin").click();
     await sees(page, /timer: ask ×[3-9]/);
     await take("algorithm-lab");
