@@ -60,12 +60,14 @@ function wordMatcher({ keys, elements }: Topic): (text: string) => boolean {
 const isDelivered = (eventLog: EventLog, send: RecordedEvent | undefined): boolean =>
   send?.message !== undefined && eventLog.receives(send.message).length > 0;
 
-/** When the bytes of `send` arrived, if that was long after `since`. */
+/** When the bytes of `send` arrived, if they were held or that was long after `since`. */
 function describeDelay(eventLog: EventLog, send: RecordedEvent, since = send): string | null {
   const [delivery] = eventLog.receives(send.message!);
   if (delivery === undefined) return isHeld(send) ? `is held, and never reaches ${send.peer}` : null;
   const ms = delivery.at - since.at;
-  return ms < notableDelayMs ? null : `reaches ${send.peer} ${duration(ms)} later`;
+  const arrival = `reaches ${send.peer} ${duration(ms)} later`;
+  if (isHeld(send)) return `is held, and ${arrival}`;
+  return ms < notableDelayMs ? null : arrival;
 }
 
 /**

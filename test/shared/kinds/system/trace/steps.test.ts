@@ -121,3 +121,10 @@ it("has the replication that follows a write, and a new leader", () => {
     { lane: "C", text: "reports the role “leader”", isNotable: true },
   ]);
 });
+
+it("says when held bytes arrive, however soon the cut heals", () => {
+  const run = new DatabaseRun();
+  const send = run.ask(1, "UPDATE 'acct-4'");
+  Object.assign(send.detail!, { held: true, bytes: 50 });
+  expect(run.stepsSince(send)[0]!.effects?.[0]).toMatch(/^is held, and reaches B .* later$/);
+});
