@@ -268,17 +268,13 @@ describe("a packed application", () => {
         ...(process.getuid?.() === 0 ? ["setpriv", "--reuid=65534"] : []),
         "env",
         "-i",
-        "PATH=/usr/bin:/bin",
+        "PATH=.:/usr/bin:/bin",
         "HOME=/nowhere",
         "DISPLAY=:99",
-        // With these three, xdg-open knows no other browser.
-        "BROWSER=./browser",
-        "XDG_DATA_DIRS=/nowhere",
-        "XDG_CURRENT_DESKTOP=X-Generic",
         join(resources, "..", "bin", "lightcone"),
       ]);
       chmodSync(lightcone.folder, 0o777);
-      writeFileSync(join(lightcone.folder, "browser"), '#!/bin/sh\necho "$1" > opened', { mode: 0o755 });
+      writeFileSync(join(lightcone.folder, "xdg-open"), '#!/bin/sh\necho "$1" > opened', { mode: 0o755 });
       const printed = await lightcone.serve("lightcone lab --nodes 1", () =>
         eventually(() => expect(readFileSync(join(lightcone.folder, "opened"), "utf8")).toContain("#token=")),
       );
