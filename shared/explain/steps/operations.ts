@@ -99,7 +99,7 @@ export function operationSteps(traced: TracedOperation, focus: Focus, isSplit: b
     lane: node,
     touches: true,
     // The checker names the place of the client, which may have dialled another server.
-    ...(node !== request.node && { fields: `client at ${request.node}` }),
+    ...(node !== request.node && { fields: `the client at ${request.node} asks ${node}` }),
     ...(isRoutine && { likeness: words.text }),
   } as const;
   if (!isSplit || (isRoutine && !focus.cited.includes(operation)))

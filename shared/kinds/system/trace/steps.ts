@@ -63,7 +63,11 @@ const isDelivered = (eventLog: EventLog, send: RecordedEvent | undefined): boole
 /** When the bytes of `send` arrived, if they were held or that was long after `since`. */
 function describeDelay(eventLog: EventLog, send: RecordedEvent, since = send): string | null {
   const [delivery] = eventLog.receives(send.message!);
-  if (delivery === undefined) return isHeld(send) ? `is held, and never reaches ${send.peer}` : null;
+  if (delivery === undefined) {
+    if (!isHeld(send)) return null;
+    const isClosed = detailOf(eventLog.lost(send.message!), "lost").reason === "unreachable";
+    return `is held, and never reaches ${send.peer}${isClosed ? ": the socket closes first" : ""}`;
+  }
   const ms = delivery.at - since.at;
   const arrival = `reaches ${send.peer} ${duration(ms)} later`;
   if (isHeld(send)) return `is held, and ${arrival}`;

@@ -128,3 +128,10 @@ it("says when held bytes arrive, however soon the cut heals", () => {
   Object.assign(send.detail!, { held: true, bytes: 50 });
   expect(run.stepsSince(send)[0]!.effects?.[0]).toMatch(/^is held, and reaches B .* later$/);
 });
+
+it("says why held bytes do not arrive after the heal", () => {
+  const run = new DatabaseRun();
+  const send = run.lose("B", "C", "unreachable")[0]!;
+  Object.assign(send.detail!, { held: true, text: "acct-4" });
+  expect(run.stepsSince(send)[0]!.effects).toEqual(["is held, and never reaches C: the socket closes first"]);
+});
