@@ -48,6 +48,7 @@ describe("a TCP connection", () => {
     await server.do("end");
     await soon(() => caller.seen.closed).toBe("end");
     expect(caller.seen.text === "0123456789".repeat(500_000)).toBe(true);
+    expect(new Set(net.transfers().flatMap(({ fates }) => fates))).toEqual(new Set(["delivered"]));
   });
 
   test("keeps bytes and the close through a cut, which stops only its own direction", async () => {
