@@ -133,7 +133,7 @@ const timeoutsIn = (run: SettledRun): RecordedEvent[] =>
   localsOf(run, "label").filter((label) => stepOf(run.eventLog, label)[0]!.name === "timer");
 
 /** True if the message arrives before a timer changes any label, in a run whose labels go by timeouts. */
-export function beatsTimeouts(run: SettledRun, send: RecordedEvent): boolean {
+function beatsTimeouts(run: SettledRun, send: RecordedEvent): boolean {
   const [arrival, timeouts] = [arrivalOf(run, send), timeoutsIn(run)];
   if (arrival === Infinity || algorithmIn(run.eventLog)!.assumptions.maxDelay === null) return false;
   return timeouts.length > 0 && timeouts.every(({ at, id }) => at <= send.at || id > arrival);

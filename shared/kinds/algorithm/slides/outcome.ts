@@ -11,13 +11,14 @@ import {
 } from "../../../pictures/slides/what-if/facts.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { plural } from "../../../text/phrases.ts";
+import { duration } from "../../../text/time.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { PropertyCheck } from "../properties.ts";
 import { shippedAlgorithm } from "../shipped.ts";
 import { algorithmIn } from "../trace/session.ts";
-import { beatsTimeouts, copingWith } from "./coping.ts";
+import { copingWith } from "./coping.ts";
 import { resultsOf, textsOf } from "./results.ts";
 
 /** Several rounds of the slowest timers in lessons. */
@@ -61,7 +62,7 @@ const courseFacts = (run: SettledRun): Fact[] =>
   });
 
 /** What the algorithm assumes and this run does not keep, as a clause. */
-function assumedIn(run: SettledRun, whatIf: WhatIf, isHarmless: boolean): string | null {
+function assumedIn(run: SettledRun, whatIf: WhatIf): string | null {
   const { eventLog, record, up } = run;
   const { assumptions } = algorithmIn(eventLog)!;
   const { maxDelay, crashes, traitors } = assumptions;
@@ -79,9 +80,7 @@ function assumedIn(run: SettledRun, whatIf: WhatIf, isHarmless: boolean): string
     return record.nodes.length - up.length > crashes ? `at most ${plural(crashes, "node")} may crash` : null;
   }
   if ("drop" in whatIf) return links === "lossy" ? null : "no message is lost";
-  // A timeout is longer than the assumed delay, and a class measures by the timeout.
-  if (isHarmless && beatsTimeouts(run, hit)) return null;
-  if (maxDelay !== null && whatIf.delay.by > maxDelay) return "messages arrive in time";
+  if (maxDelay !== null && whatIf.delay.by > maxDelay) return `messages arrive within ${duration(maxDelay)}`;
   return links === "fifo" && overtakersOf(run, hit).length > 0
     ? "links keep the order of messages (FIFO)"
     : null;
@@ -92,8 +91,8 @@ export const algorithmOutcome: KindOutcome = {
   settledAt,
   facts: (run) => [...resultsOf(run), ...propertyFacts(run), ...courseFacts(run)],
   copingWith,
-  brokenAssumption(run, whatIf, isHarmless) {
-    const assumed = assumedIn(run, whatIf, isHarmless);
+  brokenAssumption(run, whatIf) {
+    const assumed = assumedIn(run, whatIf);
     return assumed && `The change breaks the assumption that ${assumed}.`;
   },
 };

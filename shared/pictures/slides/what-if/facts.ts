@@ -68,8 +68,8 @@ export interface KindOutcome {
   settledAt(events: readonly RecordedEvent[], from: TimeMs, end: TimeMs): TimeMs;
   /** The most important first. */
   facts(run: SettledRun): Fact[];
-  /** A sentence, if the what-if breaks an assumption of the protocol. `isHarmless`: the answer stays. */
-  brokenAssumption?(run: SettledRun, whatIf: WhatIf, isHarmless: boolean): string | null;
+  /** A sentence, if the what-if breaks an assumption of the protocol. */
+  brokenAssumption?(run: SettledRun, whatIf: WhatIf): string | null;
   /** How the protocol copes with a lost or late message, if the events show it. */
   copingWith(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[];
   /** Explains the final state, where nothing else is said of it. */

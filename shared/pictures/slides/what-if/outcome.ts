@@ -77,7 +77,7 @@ export function outcomeOf(runs: WhatIfRuns): Outcome {
   const headline = [...verdict, ...fitting(answer, headlineMax - joined(verdict).length)];
 
   const assumptions = runs.whatIfs
-    .flatMap((whatIf) => kind.brokenAssumption?.(changed, whatIf, verdict.length > 0) ?? [])
+    .flatMap((whatIf) => kind.brokenAssumption?.(changed, whatIf) ?? [])
     .flatMap((sentence) =>
       stating(verdict.length > 0 ? `${sentence} In this run, that does not change the answer.` : sentence),
     );

@@ -171,10 +171,7 @@ export function quorumAround(run: SettledRun, send: RecordedEvent, sizeOf: Quoru
     .some(({ peer, message }) => peer === send.node && run.eventLog.lost(message!) !== undefined);
   return [
     ...(isUnanswered
-      ? stating(
-          `The message still reaches ${send.peer} in time, but its answer is lost, which is not the delay's fault.`,
-          send,
-        )
+      ? stating(`The message still reaches ${send.peer} in time, but its answer is lost.`, send)
       : []),
     ...quorumOf(run, call, sizeOf, send),
   ];

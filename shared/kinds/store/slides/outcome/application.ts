@@ -82,6 +82,7 @@ function deliveryFacts(run: SettledRun): Fact[] {
     const awaited = sent.find((event) => missing.includes(textOf(event)) && !held.includes(textOf(event)));
     const missed = run.eventLog.all
       .filter(({ type, name, peer }) => type === "send" && name === "BROADCAST" && peer === node)
+      .filter((send) => missing.includes(textOf(send)))
       .filter(({ message }) => detailOf(run.eventLog.lost(message!), "lost").reason === "unreachable");
     const facts: Fact[] = [
       {

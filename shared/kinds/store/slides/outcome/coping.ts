@@ -216,7 +216,7 @@ function withoutEntry(run: SettledRun, send: RecordedEvent, lesson: SettledRun):
   // A lesson's own diagram shows what the retry leads to, in the follower's log and in the leader's count.
   if (without.length > 0 && again.length > 0 && run.scenario.picture?.diagram !== undefined)
     return [without[0]!, ...again];
-  // Elsewhere the retry is no reason. It is told only if nothing else brings the entry.
+  // Without that diagram, the retry is told only if nothing else brings the entry.
   const tellsRetry = isEntry && arrivalOf(run, send) === Infinity;
   if (without.length > 0)
     return [...without, ...(tellsRetry ? again : catchingUp(run, send, leader, follower))];
