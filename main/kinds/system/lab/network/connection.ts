@@ -11,7 +11,7 @@ import { exchangeOf, isUnfinished, seenBytes } from "../../../../../shared/kinds
 import type { LossInForce } from "./answer-losses.ts";
 import type { Party, SystemLink } from "./links.ts";
 import { Pipe, type PipeParts } from "./pipe.ts";
-import { adopt, dial, reset } from "./sockets.ts";
+import { adopt, close, dial, reset } from "./sockets.ts";
 import { streamsOf, type Target } from "./target.ts";
 
 export class Connection {
@@ -97,7 +97,7 @@ export class Connection {
         ? null
         : this.#judge(bytes.toString("latin1", Math.max(0, size - seenBytes), size));
     if (this.loss === undefined) return this.back.take(bytes, size);
-    this.back.discard(bytes, size);
+    this.back.discard(bytes, size, "answer");
     if (lostRequest !== null) this.#parts.losses.report(this.loss, this.#caller, this.#target, lostRequest);
   };
 
@@ -151,8 +151,8 @@ export class Connection {
   /** A pipe delivers its close only after the system has taken all its bytes, so closing here loses none. */
   #closeIfDone(): void {
     if (!this.hasEnded) return;
-    this.#callerSocket.destroy();
-    this.#serverSocket?.destroy();
+    close(this.#callerSocket);
+    if (this.#serverSocket !== null) close(this.#serverSocket);
     if (this.#openSockets === 0) this.#onClosed();
   }
 }

@@ -39,7 +39,7 @@ export interface Transfer {
   number: number | null;
 }
 
-type Fate = "delivered" | Parameters<TrafficListener["lost"]>[2];
+export type Fate = "delivered" | Parameters<TrafficListener["lost"]>[2];
 
 interface Send {
   readonly at: number;

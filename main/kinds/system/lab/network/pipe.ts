@@ -12,7 +12,7 @@ import type { Socket } from "node:net";
 import { now } from "../../../../time.ts";
 import type { AnswerLosses } from "./answer-losses.ts";
 import { type Budget, costOf, keepable, queueBytesMax } from "./budget.ts";
-import type { Journal, Stream, Transfer } from "./journal.ts";
+import type { Fate, Journal, Stream, Transfer } from "./journal.ts";
 import type { Links, Party, SystemLink } from "./links.ts";
 import { copyOf, descriptorOf, hasRefused, reset, writeAtOnce } from "./sockets.ts";
 
@@ -84,9 +84,15 @@ export class Pipe {
     return this.#queue.reduce((sum, { rest }) => sum + rest.length, 0);
   }
 
+  /** The fate of bytes that end with the connection. */
+  get #loss(): Fate {
+    return this.link.isClosed ? "blocked" : "unreachable";
+  }
+
   readFrom(source: Socket): void {
     this.#source = source;
     source.on("end", () => this.close("end"));
+    source.on("unread", (bytes: Buffer, size: number) => this.discard(bytes, size, this.#loss));
   }
 
   writeTo(sink: Socket): void {
@@ -111,10 +117,9 @@ export class Pipe {
   };
 
   /** Records bytes that will never be delivered. No later ones may follow them. */
-  discard(bytes: Buffer, size: number): void {
+  discard(bytes: Buffer, size: number, fate: Fate): void {
     const { journal } = this.#parts;
-    if (this.#stream !== null)
-      journal.ended(journal.sent(this.#stream, copyOf(bytes, size), false), "answer");
+    if (this.#stream !== null) journal.ended(journal.sent(this.#stream, copyOf(bytes, size), false), fate);
   }
 
   /** The sender has closed its side. Only the first close counts. */
@@ -127,7 +132,7 @@ export class Pipe {
   /** The receiver has gone, so what waits is lost, and so is all that follows. */
   abandon(): void {
     for (const { transfer, cost } of this.#queue.splice(0)) {
-      this.#parts.journal.ended(transfer, this.link.isClosed ? "blocked" : "unreachable");
+      this.#parts.journal.ended(transfer, this.#loss);
       this.#charge(-cost);
     }
     this.#finish();

@@ -2,7 +2,7 @@
  * TCP sockets for a proxy. They read into one shared buffer, which saves a stream's work and an allocation of 64 KB for
  * each chunk. They may be half closed, and `write` returns false as soon as the system has not taken all bytes.
  */
-import { writeSync } from "node:fs";
+import { readSync, writeSync } from "node:fs";
 import { Socket } from "node:net";
 import { loopback } from "../../../../lab/processes/ports.ts";
 
@@ -68,9 +68,28 @@ export function adopt(accepted: Socket, read: Reader): Socket {
   return socketWith(read, { handle, pauseOnCreate: true });
 }
 
+/** A close drops what has arrived and was not yet read. The event "unread" has the first 64 KB of it, except on Windows. */
+function reportUnread(socket: Socket): void {
+  if (socket.readableEnded || descriptorOf(socket) < 0) return;
+  // A reader may be at work on the shared buffer, and its bytes come first.
+  const bytes = Buffer.allocUnsafe(shared.length);
+  try {
+    const size = readSync(descriptorOf(socket), bytes);
+    if (size > 0) process.nextTick(() => socket.emit("unread", bytes, size));
+  } catch {
+    // Nothing has arrived.
+  }
+}
+
+export function close(socket: Socket): void {
+  reportUnread(socket);
+  socket.destroy();
+}
+
 /** Closes with a TCP reset. A socket that is still connecting or shutting down cannot send one, and just closes. */
 export function reset(socket: Socket): void {
   if (socket.destroyed) return;
+  reportUnread(socket);
   if (socket.connecting || (socket.writableEnded && !socket.writableFinished)) socket.destroy();
   else socket.resetAndDestroy();
 }

@@ -175,6 +175,26 @@ describe("a TCP connection", () => {
     },
   );
 
+  test.runIf(process.platform === "linux").each(["kill", "reset"])(
+    "records what was sent just before a heal ends it (the receiver: %s)",
+    async (how) => {
+      const doomed = mortal();
+      const net = await wire({ A, B: doomed });
+      const [caller, server] = await net.connect("A", "B");
+      net.set("A", "B", { blocked: true });
+      net.set("B", "A", { blocked: true });
+      await (how === "kill" ? doomed.kill() : server.do("reset"));
+      await caller.do("write", "held");
+      await soon(() => net.counts("A", "B").sent).toBe(1);
+      void caller.do("write", "unread");
+      A.blockUntilDone();
+      net.set("A", "B", {});
+      net.set("B", "A", {});
+      await soon(() => net.transfers().map(({ bytes }) => bytes)).toEqual([4, 6]);
+      expect(net.transfers()[1]!.fates).toEqual(["unreachable"]);
+    },
+  );
+
   test("is reset when the server does not listen, and passes on a side's own reset", async () => {
     const net = await wire({ A, B });
     const refused = await net.dial(A, await net.network.portFrom("A", "B", "admin"));

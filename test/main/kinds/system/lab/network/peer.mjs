@@ -1,5 +1,6 @@
 /** A process that uses sockets as its parent says, and reports all that happens on them. */
 import { createSocket } from "node:dgram";
+import { writeFileSync } from "node:fs";
 import { connect, createServer } from "node:net";
 
 const sockets = new Map();
@@ -30,6 +31,7 @@ const commands = {
       watch(name, socket).on("error", resolve);
     }),
   write: (name, text, times = 1) => void sockets.get(name).write(text.repeat(times), "latin1"),
+  touch: (path) => writeFileSync(path, ""),
   unsent: (name) => sockets.get(name).writableLength,
   end: (name) => void sockets.get(name).end(),
   reset: (name) => void sockets.get(name).resetAndDestroy(),

@@ -1,6 +1,10 @@
 /** Real processes as nodes around a network, with all that they and its listener have seen. */
 import { fork } from "node:child_process";
+import { randomUUID } from "node:crypto";
 import { once } from "node:events";
+import { existsSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished } from "vitest";
 import { openNetwork } from "../../../../../../main/kinds/system/lab/network/network.ts";
@@ -41,6 +45,15 @@ export class Peer {
   /** Runs a command of peer.mjs. */
   do(command: string, ...words: (string | number)[]): Promise<unknown> {
     return new Promise((resolve) => this.child.send({ id: this.#answers.push(resolve) - 1, command, words }));
+  }
+
+  /** Waits for the commands so far. The network reads nothing meanwhile, because it runs in this process. */
+  blockUntilDone(): void {
+    const path = join(tmpdir(), `lightcone-peer-${randomUUID()}`);
+    void this.do("touch", path);
+    const deadline = Date.now() + 60_000;
+    while (!existsSync(path) && Date.now() < deadline);
+    rmSync(path);
   }
 
   on(name: string): Seen {
