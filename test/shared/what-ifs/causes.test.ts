@@ -20,11 +20,7 @@ it.each([
   [30, "crash:B:790.216", /keeps asking for pre-votes/],
   [35, "crash:Coordinator:3033.804", /crashes again, but by then/],
   [37, "delay:ACCEPT:A:B:2:6000", /ballot 4 in time/],
-  [
-    40,
-    "delay:ELECT:N1:N2:2:100",
-    /assumption that messages arrive within 40\sms.*does not change the answer/,
-  ],
+  [40, "delay:ELECT:N1:N2:2:100", /this time, but the protocol assumes that messages arrive within 40\sms/],
   [16, "crash:C:49.025", /none has moved/],
   [20, "crash:node-23:22058.244", /The others hear it in the same rounds/],
   [5, "crash:C:46.234", /“post 1”, “post 2” and “comment” all come too late for C/],
@@ -74,7 +70,7 @@ it.each([
   [21, "crash:A:77.769", /passes reads on until.*asks for its keys/],
   [34, "delay:WRITE:A:C:2:1500", /That result is settled before this message would reach C/],
   [29, "crash:S5:3302.515", /refuse S5's entry, as their logs do not match S5's/],
-  [44, "crash:General:30.577", /lie or crash. In this run, that does not change the answer/],
+  [44, "crash:General:30.577", /The same answer this time.*lie or crash/],
   [29, "drop:VOTE:S5:S4:2", /Without S4's vote, S5/],
   [
     28,

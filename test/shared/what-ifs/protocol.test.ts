@@ -26,7 +26,7 @@ it.each([
     /Client 3's read at C returns “v1”/,
   ],
   [10, "delay: { message: REPLICATE, from: A, to: B, nth: 2, by: 100 }", /The read at C returns “v0”/],
-  [40, aliveIsLate, /^N1 and N2 both lead.*assumption that messages arrive within 40\sms/],
+  [40, aliveIsLate, /^N1 and N2 both lead.*assumes that messages arrive within 40\sms/],
   [
     5,
     "drop: { message: BROADCAST, from: A, to: C, nth: 1 }",
@@ -35,8 +35,8 @@ it.each([
   [2, "drop: { message: BROADCAST, from: A, to: B, nth: 1 }", /^C shows “Lunch at noon\?”\./],
   [50, "crash: { node: A, at: 180.402 }", /^“milk” is chosen.*No node learns that/],
   [37, "crash: { node: C, at: 681.572 }", /^“milk” is chosen/],
-  [38, "delay: { message: MARKER, from: A, to: B, nth: 1, by: 100 }", /is broken.*\$230.*FIFO/],
-  [44, "crash: { node: A, at: 30.577 }", /assumption that at most 1 node may lie or crash/],
+  [38, "delay: { message: MARKER, from: A, to: B, nth: 1, by: 100 }", /is broken.*FIFO.*\$230/],
+  [44, "crash: { node: A, at: 30.577 }", /assumes that at most 1 node may lie or crash/],
   [41, "crash: { node: A, at: 29.871 }", /B ends as primary/],
   [
     22,

@@ -61,8 +61,7 @@ const courseFacts = (run: SettledRun): Fact[] =>
     ];
   });
 
-/** What the algorithm assumes and this run does not keep, as a clause. */
-function assumedIn(run: SettledRun, whatIf: WhatIf): string | null {
+function brokenAssumption(run: SettledRun, whatIf: WhatIf): string | null {
   const { eventLog, record, up } = run;
   const { assumptions } = algorithmIn(eventLog)!;
   const { maxDelay, crashes, traitors } = assumptions;
@@ -91,8 +90,5 @@ export const algorithmOutcome: KindOutcome = {
   settledAt,
   facts: (run) => [...resultsOf(run), ...propertyFacts(run), ...courseFacts(run)],
   copingWith,
-  brokenAssumption(run, whatIf) {
-    const assumed = assumedIn(run, whatIf);
-    return assumed && `The change breaks the assumption that ${assumed}.`;
-  },
+  brokenAssumption,
 };

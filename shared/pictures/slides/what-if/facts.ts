@@ -68,7 +68,7 @@ export interface KindOutcome {
   settledAt(events: readonly RecordedEvent[], from: TimeMs, end: TimeMs): TimeMs;
   /** The most important first. */
   facts(run: SettledRun): Fact[];
-  /** A sentence, if the what-if breaks an assumption of the protocol. */
+  /** What the protocol assumes and the what-if breaks, as a clause: "no node crashes". */
   brokenAssumption?(run: SettledRun, whatIf: WhatIf): string | null;
   /** How the protocol copes with a lost or late message, if the events show it. */
   copingWith(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[];

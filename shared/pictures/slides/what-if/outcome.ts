@@ -51,10 +51,20 @@ function contrastIn({ leading, differing, before }: Comparison): Statement[] {
   return former === undefined ? [] : stating(`(In the lesson: ${former.replace(/^Then /, "")})`);
 }
 
-/** Says that the answer stays, if the headline has no other news. */
-function verdictIn({ leading, news, isSame }: Comparison): Statement[] {
-  if (leading.some((fact) => news.includes(fact))) return [];
-  return stating(isSame ? "The same outcome." : "The same answer.");
+/** Has as much of the answer as fits beside the broken assumptions. Without news, it says that the answer stays. */
+function headlineOf(
+  { leading, news, isSame }: Comparison,
+  answer: readonly Statement[],
+  broken: readonly string[],
+): Statement[] {
+  const assumes = broken.length === 0 ? null : `protocol assumes that ${broken.join(", and that ")}`;
+  if (leading.some((fact) => news.includes(fact))) {
+    const reason = assumes === null ? [] : stating(`The ${assumes}.`);
+    return [...fitting(answer, headlineMax - joined(reason).length), ...reason];
+  }
+  const same = isSame ? "The same outcome" : "The same answer";
+  const verdict = assumes === null ? `${same}.` : `${same} this time, but the ${assumes}.`;
+  return fitting([...stating(verdict), ...answer], headlineMax);
 }
 
 const clauseOf = ({ sentence }: Fact): string =>
@@ -72,15 +82,10 @@ export function outcomeOf(runs: WhatIfRuns): Outcome {
   const comparison = compare(runs);
   const { changed, before, news, leading, isSame } = comparison;
   const kind = kindOutcomeOf(runs.scenario.cluster);
-  const verdict = verdictIn(comparison);
   const answer = leading.map((fact) => ({ ...fact, sentence: linked(comparison, fact) }));
-  const headline = [...verdict, ...fitting(answer, headlineMax - joined(verdict).length)];
+  const broken = new Set(runs.whatIfs.flatMap((whatIf) => kind.brokenAssumption?.(changed, whatIf) ?? []));
+  const headline = headlineOf(comparison, answer, [...broken]);
 
-  const assumptions = runs.whatIfs
-    .flatMap((whatIf) => kind.brokenAssumption?.(changed, whatIf) ?? [])
-    .flatMap((sentence) =>
-      stating(verdict.length > 0 ? `${sentence} In this run, that does not change the answer.` : sentence),
-    );
   const waits = withRole(news, "wait");
   // An earlier change has had its own slides.
   const reasons = reasonsOf(comparison, runs.whatIfs.at(-1)!, textMax);
@@ -89,14 +94,12 @@ export function outcomeOf(runs: WhatIfRuns): Outcome {
     .flatMap(({ preventedIn }) => preventedIn?.(changed) ?? []);
   const contrast = prevented.length + reasons.length + waits.length > 0 ? [] : contrastIn(comparison);
   const spared = missingCrashes(comparison);
-  const byWeight = [...answer, ...prevented, ...assumptions, ...spared, ...waits, ...reasons, ...contrast];
+  const byWeight = [...answer, ...prevented, ...spared, ...waits, ...reasons, ...contrast];
   const chosen = fitting(
     byWeight.filter(({ sentence }) => !joined(headline).includes(sentence)),
     textMax,
   );
-  // The reason for an answer that stays may refer to the headline: "A crashes only after that."
-  const why = verdict.length > 0 ? [...reasons, ...assumptions] : [...assumptions, ...reasons];
-  const text = [...answer, ...prevented, ...why, ...spared, ...waits, ...contrast].filter((each) =>
+  const text = [...answer, ...prevented, ...reasons, ...spared, ...waits, ...contrast].filter((each) =>
     chosen.includes(each),
   );
 

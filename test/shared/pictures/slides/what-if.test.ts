@@ -151,6 +151,16 @@ it("tells the same outcome, and stacks what-ifs", () => {
   expect(whatIf(commit, late, { drop: { ...vote, from: A } }).outcome.kind).toBe("other");
 });
 
+it("names each broken assumption once, in the headline", () => {
+  const mutex = textOf("39-ricart-agrawala.yaml");
+  const lost = (from: typeof A, to: typeof A) => ({ drop: { message: "ASK", from, to, nth: 1 } });
+  const headline = "Nobody enters. The protocol assumes that no message is lost";
+  expect(whatIf(mutex, lost(A, B), lost(B, A)).outcome.headline).toBe(`${headline}.`);
+  expect(whatIf(mutex, lost(A, B), { crash: { node: B, at: 500 } }).outcome.headline).toBe(
+    `${headline}, and that no node crashes.`,
+  );
+});
+
 it("says who wins an election, and draws the roles", () => {
   const drop = { message: "VOTE", from: B, to: A, nth: 1 };
   const { deck, outcome } = whatIf(textOf("48-raft-election.yaml"), { drop });

@@ -40,7 +40,5 @@ export const storeOutcome: KindOutcome = {
   remarkOnDiagram,
   remarkOnEnd: remarkOnSnapshot,
   brokenAssumption: (_, whatIf) =>
-    "drop" in whatIf && whatIf.drop.message === "BROADCAST"
-      ? "This broadcast assumes that no message is lost, and sends none again."
-      : null,
+    "drop" in whatIf && whatIf.drop.message === "BROADCAST" ? "no message is lost" : null,
 };
