@@ -158,28 +158,27 @@ function ChipRow({ faults }: { readonly faults: readonly Fault[] }) {
   const layout = [size?.width, size?.em, ...faults.map(faultLabel)].join("\n");
   const [fit, setFit] = useState({ layout: "", count: 0 });
   const count = fit.layout === layout ? fit.count : Math.min(faults.length, chipsMax);
+  const more = faults.length - count;
+  const [isOpen, setOpen] = useState(false);
   useLayoutEffect(() => {
     const { scrollWidth, clientWidth } = row.current!;
     if (scrollWidth > clientWidth && count > 0) setFit({ layout, count: count - 1 });
-  }, [row, layout, count]);
-  return (
-    <div ref={row} className={styles["chips"]}>
-      <FaultChips isRow label="Faults in force" faults={faults.slice(0, count)} />
-      {count < faults.length && <MoreChips faults={faults.slice(count)} isAll={count === 0} />}
-    </div>
-  );
-}
-
-function MoreChips({ faults, isAll }: { readonly faults: readonly Fault[]; readonly isAll: boolean }) {
-  const [isOpen, setOpen] = useState(false);
+    else if (more === 0) setOpen(false);
+  }, [row, layout, count, more]);
   const button = (
-    <button type="button" className={styles["more"]}>
-      {isAll ? plural(faults.length, "fault") : `+${faults.length} more`}
+    <button type="button" className={styles["more"]} hidden={more === 0}>
+      {count === 0 ? plural(more, "fault") : `+${more} more`}
     </button>
   );
   return (
-    <Popover label="More faults" button={button} isOpen={isOpen} onOpenChange={setOpen}>
-      <FaultChips label="More faults in force" faults={faults} />
-    </Popover>
+    <div ref={row} className={styles["chips"]}>
+      <FaultChips isRow label="Faults in force" faults={faults.slice(0, count)} />
+      {/* An open list stays while the row is fitted again. */}
+      {(more > 0 || isOpen) && (
+        <Popover label="More faults" button={button} isOpen={isOpen} onOpenChange={setOpen}>
+          <FaultChips label="More faults in force" faults={faults.slice(count)} />
+        </Popover>
+      )}
+    </div>
   );
 }

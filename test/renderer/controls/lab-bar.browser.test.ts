@@ -135,9 +135,16 @@ describe("the lab bar", () => {
     await press("End: node-3 cut off");
     await expect.poll(blocked).toEqual(["node-1>node-2"]);
     await bar().getByRole("button", { name: /more$/ }).click();
-    await form().getByRole("button", { name: "End: node-2: disk slow by 7 ms" }).click();
+    // The list stays open while the faults change.
+    await running.call("disk.fault", { node: "node-3", fault: { kind: "slow", ms: 9 } });
+    for (const fault of ["node-3: disk slow by 9 ms", "node-2: disk slow by 7 ms"]) {
+      const end = form().getByRole("button", { name: `End: ${fault}` });
+      await end.click();
+      await end.waitFor({ state: "detached" });
+    }
     await page.setViewportSize({ width: 1920, height: 1080 });
     await hasChips("node-1 → node-2 blocked", "node-1 → node-2: loss 25 %", "node-1: disk slow by 5 ms");
+    await form().waitFor({ state: "detached" });
     await press("End: node-1 → node-2 blocked");
     await hasChips("node-1 → node-2: loss 25 %", "node-1: disk slow by 5 ms");
     await press("Heal");
