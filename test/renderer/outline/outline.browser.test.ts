@@ -41,6 +41,9 @@ it("a chosen row stays the subject of all views under load, at another level, an
   await put("seat:12A", "free");
   await put("door", "open");
   await startLoad();
+  // Until then, the row may show its buttons, or move under the pointer.
+  await row("write door").locator("[data-details]").waitFor();
+  await row("Load").waitFor();
   await row("write seat:12A").click();
   await expect.poll(moment).not.toBe("now");
   const then = await moment();

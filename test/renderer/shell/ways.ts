@@ -66,9 +66,9 @@ export async function fillWrite(page: Page, key: string, value: string): Promise
   return form;
 }
 
-/** The newest row of the outline that has this text. */
+/** The newest row of the outline that has this text. A request counts once it has ended, because until then a click shows the present. */
 export const outlineRow = (page: Page, text: string | RegExp): Locator =>
-  page.getByRole("treeitem").filter({ hasText: text }).last();
+  page.locator("[role=treeitem]:not([data-kind=request][data-status=pending])", { hasText: text }).last();
 
 /** The key in the timeline's title. */
 export const subjectButton = (page: Page): Locator => page.locator("[data-subject]");

@@ -53,6 +53,10 @@ describe("a program in the window", () => {
     await button("1 warning").waitFor({ state: "detached" });
     // The lab refuses every act until the new cluster has started.
     await expect.poll(() => real.running.call("undo", {}).then(Boolean, () => false)).toBe(true);
+    const { id } = (await real.running.state()).session;
+    await expect
+      .poll(() => page.evaluate("window.__lightcone.lab()"))
+      .toMatchObject({ session: { id }, nodes: [{ status: "running" }, { status: "running" }] });
     await inBar("JSON…").click();
     const form = page.getByRole("dialog", { name: "Send a message" });
     await form.getByLabel("Body").fill("{type}");
