@@ -1,11 +1,12 @@
 import { Check, ChevronRight, type LucideIcon } from "lucide-react";
 import { ContextMenu as Context, DropdownMenu as Dropdown } from "radix-ui";
-import type { ReactElement } from "react";
+import { type ReactElement, useState } from "react";
 import { createPortal } from "react-dom";
 import { isSupported, type Needing } from "../features.ts";
 import type { KeyText } from "../keys.ts";
 import { keepFocus } from "../pointer-focus.ts";
 import { cx } from "./cx.ts";
+import { onEscape } from "./escape.ts";
 import { Kbd } from "./kbd.tsx";
 import styles from "./menu.module.css";
 import { ProblemTip, refusing } from "./refusal.tsx";
@@ -134,12 +135,14 @@ function Entries({ parts: Parts, entries }: { readonly parts: Parts; readonly en
 
 /** A menu that opens below the button inside of it. */
 export function Menu(props: { readonly entries: LazyEntries; readonly children: ReactElement }) {
+  const [isOpen, setOpen] = useState(false);
   return (
-    <Dropdown.Root modal={false}>
+    <Dropdown.Root modal={false} open={isOpen} onOpenChange={setOpen}>
       <Dropdown.Trigger asChild>{props.children}</Dropdown.Trigger>
       <Dropdown.Portal>
         <Dropdown.Content
           onCloseAutoFocus={keepFocus}
+          onKeyDown={onEscape(() => setOpen(false))}
           className={styles["menu"]}
           sideOffset={5}
           align="start"
@@ -174,6 +177,7 @@ export function MenuAt(props: {
         <Dropdown.Content
           aria-label={props.label}
           aria-labelledby={undefined}
+          onKeyDown={onEscape(props.onClose)}
           className={styles["menu"]}
           sideOffset={5}
           align="start"
@@ -191,11 +195,17 @@ export function ContextMenu(props: {
   readonly entries: readonly MenuEntry[];
   readonly children: ReactElement;
 }) {
+  const [isOpen, setOpen] = useState(false);
   return (
-    <Context.Root modal={false}>
+    <Context.Root modal={false} open={isOpen} onOpenChange={setOpen}>
       <Context.Trigger asChild>{props.children}</Context.Trigger>
       <Context.Portal>
-        <Context.Content onCloseAutoFocus={keepFocus} className={styles["menu"]} collisionPadding={8}>
+        <Context.Content
+          onCloseAutoFocus={keepFocus}
+          onKeyDown={onEscape(() => setOpen(false))}
+          className={styles["menu"]}
+          collisionPadding={8}
+        >
           <Entries parts={Context} entries={props.entries} />
         </Context.Content>
       </Context.Portal>

@@ -2,6 +2,7 @@
 import { Popover as Radix } from "radix-ui";
 import type { ReactElement, ReactNode } from "react";
 import { keepFocus } from "../pointer-focus.ts";
+import { onEscape } from "./escape.ts";
 import styles from "./popover.module.css";
 
 /** The element with `data-focus` gets the focus. The children are rendered only while it is open. */
@@ -23,6 +24,7 @@ export function Popover(props: {
           collisionPadding={8}
           onOpenAutoFocus={focusWanted}
           onCloseAutoFocus={keepFocus}
+          onKeyDown={onEscape(() => props.onOpenChange(false))}
         >
           {/* In a dialog element, the window's one-letter keys are off. */}
           <dialog open className={styles["popover"]} aria-label={props.label}>

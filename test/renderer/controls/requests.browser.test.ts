@@ -48,3 +48,26 @@ it("the menu opens another window, whose address does not show the token", async
   await other.getByRole("button", { name: "Write", exact: true }).waitFor();
   expect(other.url()).not.toContain("token");
 });
+
+it.each([
+  ["a form", () => real.button("Write").click()],
+  ["a menu", () => real.live().click()],
+  [
+    "a context menu",
+    () =>
+      real
+        .panel("cluster")
+        .locator("svg:has([data-node])")
+        .click({ button: "right", position: { x: 5, y: 5 } }),
+  ],
+])("Escape closes %s, although a toast has appeared since", async (_, open) => {
+  const { page } = real;
+  await open();
+  await page.locator(":is(dialog, [role=menu]):focus-within").waitFor();
+  // Without a selection, this key only shows a toast.
+  await page.locator("body").dispatchEvent("keydown", { key: "x" });
+  await page.getByText("Select a node or a link first").first().waitFor();
+  await real.idle();
+  await page.keyboard.press("Escape");
+  await form().or(page.getByRole("menu")).waitFor({ state: "detached" });
+});
