@@ -434,7 +434,11 @@ function twoGenerals(run: SettledRun): Fact[] {
 }
 
 function byzantineGenerals(run: SettledRun): Fact[] {
-  const loyal = run.up.filter((node) => node !== run.record.nodes[0] && labelOf(run, node) !== "lies");
+  // A later crash does not take a decision back.
+  const loyal = run.record.nodes
+    .slice(1)
+    .filter((node) => labelOf(run, node) !== "lies")
+    .filter((node) => run.up.includes(node) || labelOf(run, node) !== "waits");
   if (loyal.length === 0) return [answer("No loyal lieutenant is left.")];
   const waiting = loyal.filter((node) => labelOf(run, node) === "waits");
   const order = labelOf(run, run.record.nodes[0]!);

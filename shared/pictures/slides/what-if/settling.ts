@@ -69,10 +69,14 @@ export function unstaged(lesson: Scenario, recorded: EventLog, whatIfs: readonly
     if (step.when === undefined) return step;
     const waitedMs = Math.ceil(timeOf(index) - timeOf(index - 1));
     // This wait only sets the length of an outage, which the change must not seem to prolong.
-    if (!acts(step) && restartsAtOnce(lesson.steps[index + 1]))
-      return { ...step, within: Math.max(0, waitedMs - (step.after ?? 0)) + 1 };
-    const keepsTime = isOnlyTimed(step) || campaigns(step) || (index < lastCampaign && !acts(step));
-    return { ...step, within: waitedMs + (keepsTime ? 1 : delayMs + patienceMs) };
+    const isOutage = !acts(step) && restartsAtOnce(lesson.steps[index + 1]);
+    const keepsTime =
+      isOutage || isOnlyTimed(step) || campaigns(step) || (index < lastCampaign && !acts(step));
+    // `within` counts from the end of `after`, and `waitedMs` has both.
+    const within = keepsTime
+      ? Math.max(0, waitedMs - (step.after ?? 0)) + 1
+      : waitedMs + delayMs + patienceMs;
+    return { ...step, within };
   });
   const lastAct = steps.findLastIndex(acts);
   return {
