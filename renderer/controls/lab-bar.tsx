@@ -163,7 +163,7 @@ function ChipRow({ faults }: { readonly faults: readonly Fault[] }) {
   useLayoutEffect(() => {
     const { scrollWidth, clientWidth } = row.current!;
     if (scrollWidth > clientWidth && count > 0) setFit({ layout, count: count - 1 });
-    else if (more === 0) setOpen(false);
+    if (scrollWidth <= clientWidth && more === 0) setOpen(false);
   }, [row, layout, count, more]);
   const button = (
     <button type="button" className={styles["more"]} hidden={more === 0}>
