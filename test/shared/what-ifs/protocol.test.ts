@@ -26,7 +26,7 @@ it.each([
     /Client 3's read at C returns “v1”/,
   ],
   [10, "delay: { message: REPLICATE, from: A, to: B, nth: 2, by: 100 }", /The read at C returns “v0”/],
-  [40, aliveIsLate, /^N1 and N2 both lead.*assumes that messages arrive within 40\sms/],
+  [40, aliveIsLate, /^N1 and N2 both lead.*assumes that messages arrive within 200\sms/],
   [
     5,
     "drop: { message: BROADCAST, from: A, to: C, nth: 1 }",

@@ -15,6 +15,8 @@ import { duration } from "../../../text/time.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
+import { infoOf } from "../info.ts";
+import { algorithmSettings } from "../settings.ts";
 import { PropertyCheck } from "../properties.ts";
 import { shippedAlgorithm } from "../shipped.ts";
 import { algorithmIn } from "../trace/session.ts";
@@ -61,10 +63,19 @@ const courseFacts = (run: SettledRun): Fact[] =>
     ];
   });
 
+/** An algorithm's bound on delays suits its own option `timeout`. A lesson that stretches this stretches the bound too. */
+function maxDelayIn({ record }: SettledRun): number | null {
+  const { assumptions, options } = infoOf(shippedAlgorithm(record.kind)!);
+  const own = options["timeout"];
+  const given = algorithmSettings.parse(record.settings ?? {}).options?.["timeout"];
+  const stretch = typeof own === "number" && typeof given === "number" ? given / own : 1;
+  return assumptions.maxDelay === null ? null : assumptions.maxDelay * stretch;
+}
+
 function brokenAssumption(run: SettledRun, whatIf: WhatIf): string | null {
   const { eventLog, record, up } = run;
   const { assumptions } = algorithmIn(eventLog)!;
-  const { maxDelay, crashes, traitors } = assumptions;
+  const { crashes, traitors } = assumptions;
   const links = record.settings?.["links"] ?? assumptions.links;
   const hit = hitBy(eventLog, whatIf);
   if (hit === undefined) return null;
@@ -79,6 +90,7 @@ function brokenAssumption(run: SettledRun, whatIf: WhatIf): string | null {
     return record.nodes.length - up.length > crashes ? `at most ${plural(crashes, "node")} may crash` : null;
   }
   if ("drop" in whatIf) return links === "lossy" ? null : "no message is lost";
+  const maxDelay = maxDelayIn(run);
   if (maxDelay !== null && whatIf.delay.by > maxDelay) return `messages arrive within ${duration(maxDelay)}`;
   return links === "fifo" && overtakersOf(run, hit).length > 0
     ? "links keep the order of messages (FIFO)"
