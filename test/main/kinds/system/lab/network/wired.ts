@@ -1,6 +1,5 @@
 /** Real processes as nodes around a network, with all that they and its listener have seen. */
 import { fork } from "node:child_process";
-import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { existsSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -49,7 +48,7 @@ export class Peer {
 
   /** Waits for the commands so far. The network reads nothing meanwhile, because it runs in this process. */
   blockUntilDone(): void {
-    const path = join(tmpdir(), `lightcone-peer-${randomUUID()}`);
+    const path = join(tmpdir(), `lightcone-peer-${this.child.pid!}`);
     void this.do("touch", path);
     const deadline = Date.now() + 60_000;
     while (!existsSync(path) && Date.now() < deadline);
