@@ -49,11 +49,36 @@ const eachCut: Script = {
   loadFor: "9s",
   steps: [wait, wait, ...["n0", "n1", "n2"].flatMap((node) => isolated(node, "2500ms"))],
 };
-/** The second time, n2 is surely a follower. */
-const followerCut: Script = {
-  name: "n2 cut off twice",
-  loadFor: "7s",
-  steps: [wait, wait, ...isolated("n2", "2s"), wait, ...isolated("n2", "2s")],
+const untilWritten = (key: number): object => ({
+  do: { call: { node: "n0", request: { kind: "write", key, value: 1 } } },
+  repeat: { times: 50, every: "100ms", until: "ok" },
+});
+const onceN2 = (type: string, name: string, action: object, nth = 1): object => ({
+  when: { event: { node: "n2", type, name, nth } },
+  within: "30s",
+  do: action,
+});
+/**
+ * n2 misses a write, and then stands for election. At first nobody hears it, so it follows another node even if it has
+ * won the first election. The load never touches the key, so it cannot hide the loss.
+ */
+const staleCandidate: Script = {
+  name: "n2 misses a write",
+  loadFor: "1s",
+  steps: [
+    { do: ["n0", "n1"].map((to) => ({ cut: { from: "n2", to } })) },
+    untilWritten(1000),
+    { do: { note: "n0 or n1 leads" } },
+    onceN2("receive", "APPEND", { isolate: "n2" }),
+    untilWritten(1001),
+    { do: { note: "n2 lacks the write" } },
+    onceN2("send", "REQUEST_VOTE", { heal: "cuts" }, 3),
+    { after: "1s", do: { note: "n2 stands again" } },
+    {
+      do: { call: { node: "n2", request: { kind: "read", key: 1001 } } },
+      repeat: { times: 10, every: "200ms" },
+    },
+  ],
 };
 /** The node is cut off first, so nobody else has its last writes. */
 const nodeRestart: Script = {
@@ -240,7 +265,7 @@ const linKv = [
     ["none", "valid", undefined, { script: eachCut }],
     ["followers-skip", "invalid", /key/, { script: eachCut }],
     ["leader-reads-alone", "invalid", /key/, { script: eachCut }],
-    ["any-vote", "invalid", /n\d/, { script: followerCut }],
+    ["any-vote", "invalid", /n\d/, { script: staleCandidate }],
     ["one-election", "unknown", /n\d/, { script: eachCut }],
   ]),
 ];
