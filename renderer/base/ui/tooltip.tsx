@@ -1,6 +1,7 @@
 import { Tooltip as Radix } from "radix-ui";
 import type { ReactElement, ReactNode } from "react";
 import type { KeyText } from "../keys.ts";
+import { passEscapeOn } from "./escape.ts";
 import { Kbd } from "./kbd.tsx";
 import styles from "./tooltip.module.css";
 
@@ -22,6 +23,7 @@ export function Tooltip(props: {
           side={props.side ?? "bottom"}
           sideOffset={6}
           collisionPadding={8}
+          onEscapeKeyDown={passEscapeOn}
         >
           {props.text}
           {props.keys !== undefined && <Kbd keys={props.keys} />}

@@ -134,7 +134,14 @@ describe("the lab bar", () => {
 
     await press("End: node-3 cut off");
     await expect.poll(blocked).toEqual(["node-1>node-2"]);
-    await bar().getByRole("button", { name: /more$/ }).click();
+    const more = bar().getByRole("button", { name: /more$/ });
+    // One Escape closes the list, although a tooltip is open in it.
+    await more.press("Enter");
+    await page.getByRole("tooltip").waitFor();
+    await real.idle();
+    await page.keyboard.press("Escape");
+    await form().waitFor({ state: "detached" });
+    await more.click();
     // The list stays open while the faults change.
     await running.call("disk.fault", { node: "node-3", fault: { kind: "slow", ms: 9 } });
     for (const fault of ["node-3: disk slow by 9 ms", "node-2: disk slow by 7 ms"]) {
