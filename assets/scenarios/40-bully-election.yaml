@@ -21,6 +21,7 @@ cluster:
   kind: bully-election
   nodes: [N1, N2, N3]
   settings: { options: { timeout: 1000 } }
+assumes: { maxDelay: 200 }
 rarePaths: false
 steps:
   - after: 1s

@@ -21,6 +21,7 @@ cluster:
   kind: primary-backup
   nodes: [A, B]
   settings: { options: { beat: 1500, timeout: 2500 } }
+assumes: { maxDelay: 250 }
 rarePaths: false
 steps:
   - after: 100ms

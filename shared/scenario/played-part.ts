@@ -26,6 +26,7 @@ const purposes = {
   summary: "tell",
   about: "tell",
   setting: "tell",
+  assumes: "tell",
   predict: "tell",
   choices: "tell",
   right: "tell",

@@ -41,6 +41,7 @@ function sourceOf(scenario: Scenario): ScenarioSource {
     summary,
     about,
     setting,
+    assumes: scenario.assumes,
     predict,
     choices,
     right,

@@ -154,7 +154,7 @@ const whatIfs = Object.entries(whatIfSchemas).map(
     `- **${code(name)}** ${descriptionOf(schema)}\n${bullets(fieldLines(schema.shape), "  ")}`,
 );
 
-const { byHand, exact, search, steps, storm, network } = scenarioSchema.shape;
+const { byHand, exact, search, assumes, steps, storm, network } = scenarioSchema.shape;
 const { name: title, about, calm, end, rarePaths, seedOffset, unstaged, planned } = scenarioSchema.shape;
 
 export const scenarioReference = `# Scenario reference
@@ -221,7 +221,7 @@ ${fieldList(steps.unwrap().element.shape, ["do", "when", "caption", "look", "unt
 
 The scenario of [an algorithm](algorithms.md) has more fields at its top. With \`byHand\`, its steps are 10 ms apart, unless they have an \`after\`.
 
-${fieldList({ byHand, exact, search })}
+${fieldList({ byHand, exact, search, assumes })}
 
 ## What-ifs
 

@@ -28,6 +28,13 @@ const searchField = z
     "A hunt of an algorithm also searches the orders in which messages and timers can come, with the actions of `load`, and the crashes and traitors of `storm`. It has one field, `maxDelay`: the longest time that a message takes in milliseconds, or null.",
   );
 
+const assumesField = z
+  .strictObject({ maxDelay: z.number().min(1) })
+  .optional()
+  .describe(
+    "For a lesson that sets other timeouts than its algorithm has: the longest delay of a message that they allow, in milliseconds. A what-if names this bound, instead of the algorithm's `maxDelay`.",
+  );
+
 const actions = {
   act: z
     .strictObject({
@@ -55,7 +62,7 @@ export const algorithmFormat = {
   isFile: isAlgorithmFile,
   traits: algorithmTraits,
   refusals: { call: `"call" is not for algorithms: use "act"` },
-  top: { byHand: byHandField, exact: exactField, search: searchField },
+  top: { byHand: byHandField, exact: exactField, search: searchField, assumes: assumesField },
   actions,
   labActions: handActions,
   actionTexts: { ...actionTexts, ...handTexts },

@@ -15,8 +15,6 @@ import { duration } from "../../../text/time.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
-import { infoOf } from "../info.ts";
-import { algorithmSettings } from "../settings.ts";
 import { PropertyCheck } from "../properties.ts";
 import { shippedAlgorithm } from "../shipped.ts";
 import { algorithmIn } from "../trace/session.ts";
@@ -63,15 +61,6 @@ const courseFacts = (run: SettledRun): Fact[] =>
     ];
   });
 
-/** An algorithm's bound on delays suits its own option `timeout`. A lesson that stretches this stretches the bound too. */
-function maxDelayIn({ record }: SettledRun): number | null {
-  const { assumptions, options } = infoOf(shippedAlgorithm(record.kind)!);
-  const own = options["timeout"];
-  const given = algorithmSettings.parse(record.settings ?? {}).options?.["timeout"];
-  const stretch = typeof own === "number" && typeof given === "number" ? given / own : 1;
-  return assumptions.maxDelay === null ? null : assumptions.maxDelay * stretch;
-}
-
 function brokenAssumption(run: SettledRun, whatIf: WhatIf): string | null {
   const { eventLog, record, up } = run;
   const { assumptions } = algorithmIn(eventLog)!;
@@ -90,8 +79,9 @@ function brokenAssumption(run: SettledRun, whatIf: WhatIf): string | null {
     return record.nodes.length - up.length > crashes ? `at most ${plural(crashes, "node")} may crash` : null;
   }
   if ("drop" in whatIf) return links === "lossy" ? null : "no message is lost";
-  const maxDelay = maxDelayIn(run);
-  if (maxDelay !== null && whatIf.delay.by > maxDelay) return `messages arrive within ${duration(maxDelay)}`;
+  const { maxDelay } = run.scenario.assumes ?? assumptions;
+  // The link's own latency adds to the delay.
+  if (maxDelay !== null && whatIf.delay.by >= maxDelay) return `messages arrive within ${duration(maxDelay)}`;
   return links === "fifo" && overtakersOf(run, hit).length > 0
     ? "links keep the order of messages (FIFO)"
     : null;

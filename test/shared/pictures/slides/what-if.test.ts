@@ -161,6 +161,17 @@ it("names each broken assumption once, in the headline", () => {
   );
 });
 
+it("takes the bound on delays from the lesson, or else from its algorithm", () => {
+  const lesson = textOf("41-primary-backup.yaml");
+  const late = (by: number) => ({ delay: { message: "BEAT", from: A, to: B, nth: 1, by } });
+  const stating = (line: string) => lesson.replace(/^assumes:.*/m, line);
+  const headlineOf = (text: string, by: number) => whatIf(text, late(by)).outcome.headline;
+  expect(headlineOf(stating(""), 100)).toMatch(/assumes that messages arrive within 50\sms/);
+  expect(headlineOf(lesson, 100)).not.toContain("assumes");
+  // The network adds its own latency.
+  expect(headlineOf(stating("assumes: { maxDelay: 100 }"), 100)).toMatch(/within 100\sms/);
+});
+
 it("says who wins an election, and draws the roles", () => {
   const drop = { message: "VOTE", from: B, to: A, nth: 1 };
   const { deck, outcome } = whatIf(textOf("48-raft-election.yaml"), { drop });
