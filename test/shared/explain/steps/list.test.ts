@@ -165,3 +165,14 @@ it("quotes a text that looks like another type", () => {
     String.raw`{a: [milk, "3", 3, "null", "x\n"]}`,
   );
 });
+
+it("says which node a client asks, if that is not the node where the client is", () => {
+  const stage = staleRead(() => undefined);
+  const reply = stage.events.findLast(({ name }) => name === "reply")!;
+  Object.assign(reply, { detail: { ...reply.detail, servedBy: "n0" } });
+  expect(stage.openSteps().slice(-2)).toMatchObject([
+    { lane: "n0", text: expect.stringContaining("write") },
+    { lane: "n0", fields: "the client at n1 asks n0" },
+  ]);
+  expect(stage.openSteps().at(-2)!.fields).toBeUndefined();
+});
