@@ -42,7 +42,7 @@ async function simulate(whatIfs: readonly WhatIf[], signal: AbortSignal): Promis
   const { whatIfDeck } = await import("../../../shared/pictures/slides/what-if/deck.ts");
   const { source, eventLog } = state.recorded!;
   const tried = await inSlices(whatIfDeck(source, eventLog!, whatIfs), signal, () => undefined);
-  if (tried !== null) useSlides.setState({ tried, triedSlide: 0 });
+  if (tried !== null) useSlides.setState({ tried, triedSlide: 0, whatIfs: tried.runs.whatIfs });
 }
 
 /** Simulates the what-ifs that are wanted. Those of a link wait here for their lesson. */

@@ -154,7 +154,7 @@ it("draws only the deciding votes of an election that is over before the change"
 
 it("offers no gossip in a lesson whose clocks do not count it", () => {
   const offers = offersOf(lessonFiles().find((file) => file.startsWith("04-"))!);
-  expect(new Set(offers.flatMap(({ whatIf }) => Object.keys(whatIf)))).toEqual(new Set(["crash"]));
+  expect(new Set(offers.flatMap(({ whatIfs }) => Object.keys(whatIfs[0]!)))).toEqual(new Set(["crash"]));
 });
 
 it("draws a message from before the slide in both runs, or in neither", () => {

@@ -1,4 +1,4 @@
-/** Every single what-if of each lesson. */
+/** Every single what-if of each lesson, and some pairs. */
 import { testLessons } from "./test-lessons.ts";
 
-testLessons(Infinity, 3_600_000);
+testLessons(Infinity, 10, 3_600_000);

@@ -4,11 +4,12 @@
  *     node main/node.mjs test/shared/what-ifs/main.ts --lessons 48,49 --match crash:B --sample 5 --png out/what-ifs
  *
  * `--match` is a regular expression for the link. `--each` draws so many from each lesson, and `--sample` so many from
- * all, both by `--seed`. `--checks` names some checks, or "none". `--list` plays nothing. `--quiet` prints only findings.
+ * all, both by `--seed`. `--stack` adds a second what-if to each, by a click in its changed run.
+ * `--checks` names some checks, or "none". `--list` plays nothing. `--quiet` prints only findings.
  */
 import { parseArgs } from "node:util";
 import { checks } from "./checks.ts";
-import { lessonFiles, type Offer, offersOf, play, sampleOf } from "./offers.ts";
+import { lessonFiles, type Offer, offersOf, play, sampleOf, stackedOn } from "./offers.ts";
 import { pictureWriter } from "./pictures.ts";
 
 const text = { type: "string" } as const;
@@ -22,13 +23,15 @@ const { values } = parseArgs({
     seed: text,
     checks: text,
     png: text,
+    stack: flag,
     list: flag,
     quiet: flag,
   },
 });
 
+const seed = Number(values.seed ?? 1);
+
 function chosenOffers(): Offer[] {
-  const seed = Number(values.seed ?? 1);
   const numbers = values.lessons?.split(",").map(Number);
   const pattern = new RegExp(values.match ?? "");
   const all = lessonFiles()
@@ -37,7 +40,9 @@ function chosenOffers(): Offer[] {
       const matching = offersOf(file).filter(({ link }) => pattern.test(link));
       return sampleOf(matching, Number(values.each ?? Infinity), seed);
     });
-  return sampleOf(all, Number(values.sample ?? Infinity), seed);
+  const singles = sampleOf(all, Number(values.sample ?? Infinity), seed);
+  if (values.stack !== true) return singles;
+  return singles.flatMap((offer, index) => stackedOn(offer, seed + index) ?? []);
 }
 
 const names = values.checks === "none" ? [] : (values.checks?.split(",") ?? Object.keys(checks));

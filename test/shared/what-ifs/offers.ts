@@ -1,8 +1,9 @@
-/** Offers: every single what-if that the window offers for the shipped lessons, by a click or in a slide's menu. */
+/** Offers: the what-ifs that the window offers for the shipped lessons, by a click or in a slide's menu. */
 import { drawFrom } from "../../../shared/draw.ts";
-import type { NodeId, TimeMs } from "../../../shared/ids.ts";
+import type { TimeMs } from "../../../shared/ids.ts";
 import { Cache } from "../../../shared/memoise.ts";
 import { drawSlide, sizeFor } from "../../../shared/pictures/slides/draw-slide.ts";
+import type { Deck, Handle } from "../../../shared/pictures/slides/types.ts";
 import {
   canHit,
   crashAfter,
@@ -12,13 +13,15 @@ import {
 } from "../../../shared/pictures/slides/what-if/aims.ts";
 import { whatIfDeck, type WhatIfDeck } from "../../../shared/pictures/slides/what-if/deck.ts";
 import { messageIn, type WhatIf } from "../../../shared/scenario/schema/what-if.ts";
+import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { EventLog } from "../../../shared/trace/event-log.ts";
 import { finish } from "../../../shared/work.ts";
 import { demonstrations, textOf } from "../../assets/scenarios.ts";
 import { lessonOf, measure } from "../pictures/slides/decks.ts";
 
 export interface Offer {
   readonly file: string;
-  readonly whatIf: WhatIf;
+  readonly whatIfs: readonly WhatIf[];
   /** For the site, with the first slide that offers it. */
   readonly link: string;
 }
@@ -32,23 +35,37 @@ export const lessonFiles = (): string[] => demonstrations.filter((file) => /^pro
 const lessons = new Cache<Lesson>(4);
 const lessonIn = (file: string): Lesson => lessons.of(file, () => lessonOf(textOf(file)));
 
-function offeredOn({ deck, scenario, eventLog }: Lesson, slide: number): WhatIf[] {
-  const momentOf = (index: number): TimeMs => deck.slides[index]!.at ?? eventLog.last;
-  const crash = (node: NodeId, moment: TimeMs) => crashAfter(eventLog, node, moment) ?? [];
+function aimsOn(deck: Deck, slide: number, inChanged: boolean): Handle["aim"][] {
   const { handles = [] } = drawSlide(deck, slide, { ...sizeFor(16, 9), measure });
-  const aims = handles.filter(({ isChanged }) => isChanged !== true).map(({ aim }) => aim);
-  const drawn = aims
+  return handles.filter(({ isChanged = false }) => isChanged === inChanged).map(({ aim }) => aim);
+}
+
+const sendsAt = (eventLog: EventLog, aims: readonly Handle["aim"][]): RecordedEvent[] =>
+  aims
     .flatMap((aim) => ("messages" in aim ? aim.messages : []))
     .flatMap((message) => eventLog.send(message) ?? [])
     .filter((send) => canHit(eventLog, send));
+
+const crashesAt = (eventLog: EventLog, aims: readonly Handle["aim"][]): WhatIf[] =>
+  aims.flatMap(
+    (aim) => ("node" in aim && aim.after !== null && crashAfter(eventLog, aim.node, aim.after)) || [],
+  );
+
+const faultsOf = (eventLog: EventLog, sends: readonly RecordedEvent[]): WhatIf[] =>
+  sends.flatMap((send) => {
+    const named = nameOfSend(eventLog, send);
+    return [{ drop: named }, ...delaysMs.map((by) => ({ delay: { ...named, by } }))];
+  });
+
+function offeredOn({ deck, scenario, eventLog }: Lesson, slide: number): WhatIf[] {
+  const momentOf = (index: number): TimeMs => deck.slides[index]!.at ?? eventLog.last;
+  const aims = aimsOn(deck, slide, false);
+  const drawn = sendsAt(eventLog, aims);
   const sends = drawn.length > 0 ? drawn : sendsAround(scenario, eventLog, momentOf(0), momentOf(slide));
   return [
-    ...eventLog.lanes.flatMap((node) => crash(node, momentOf(slide))),
-    ...aims.flatMap((aim) => ("node" in aim && aim.after !== null ? crash(aim.node, aim.after) : [])),
-    ...sends.flatMap((send) => {
-      const named = nameOfSend(eventLog, send);
-      return [{ drop: named }, ...delaysMs.map((by) => ({ delay: { ...named, by } }))];
-    }),
+    ...eventLog.lanes.flatMap((node) => crashAfter(eventLog, node, momentOf(slide)) ?? []),
+    ...crashesAt(eventLog, aims),
+    ...faultsOf(eventLog, sends),
   ];
 }
 
@@ -59,6 +76,7 @@ function textFor(whatIf: WhatIf): string {
   return "drop" in whatIf ? `drop:${named}` : `delay:${named}:${whatIf.delay.by}`;
 }
 
+/** All single what-ifs. */
 export function offersOf(file: string): Offer[] {
   const lesson = lessonIn(file);
   const offers = new Map<string, Offer>();
@@ -66,7 +84,7 @@ export function offersOf(file: string): Offer[] {
     for (const whatIf of offeredOn(lesson, slide)) {
       const text = textFor(whatIf);
       const link = `#lesson=${lesson.scenario.lesson}&slide=${slide + 1}&whatif=${text},end`;
-      if (!offers.has(text)) offers.set(text, { file, whatIf, link });
+      if (!offers.has(text)) offers.set(text, { file, whatIfs: [whatIf], link });
     }
   return [...offers.values()];
 }
@@ -79,7 +97,18 @@ export function sampleOf(offers: readonly Offer[], count: number, seed: number):
 
 export function play(offer: Offer): Tried {
   const { source, eventLog } = lessonIn(offer.file);
-  return { ...offer, ...finish(whatIfDeck(source, eventLog, [offer.whatIf])) };
+  return { ...offer, ...finish(whatIfDeck(source, eventLog, offer.whatIfs)) };
+}
+
+/** Adds a what-if by a random click in the changed run. Undefined if that run has nothing to click. */
+export function stackedOn(offer: Offer, seed: number): Offer | undefined {
+  const { file, whatIfs, link } = offer;
+  const { deck, runs } = play(offer);
+  const { eventLog } = runs.right;
+  const aims = [...deck.slides.keys()].flatMap((slide) => aimsOn(deck, slide, true));
+  const offered = [...crashesAt(eventLog, aims), ...faultsOf(eventLog, sendsAt(eventLog, aims))];
+  const [next] = drawFrom(seed).shuffled(offered);
+  return next && { file, whatIfs: [...whatIfs, next], link: link.replace(/end$/, `${textFor(next)},end`) };
 }
 
 /** Plays the first offer of a lesson whose link has this text. */

@@ -36,7 +36,7 @@ export async function pictureWriter(folder: string): Promise<(tried: Tried) => P
   };
   mkdirSync(folder, { recursive: true });
   return async ({ deck, link }) => {
-    const name = link.replaceAll(/#lesson=|slide=|whatif=|,end/g, "").replaceAll(/[&:]/g, "-");
+    const name = link.replaceAll(/#lesson=|slide=|whatif=|,end/g, "").replaceAll(/[&:,]/g, "-");
     const { files } = await handoutOf(deck, { format: "png", name, isWide: true }, press);
     for (const file of files) writeFileSync(join(folder, file.name), file.content);
     return files.map((file) => join(folder, file.name));

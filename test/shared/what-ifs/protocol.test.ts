@@ -8,8 +8,8 @@ import { lessonFiles, play, type Tried } from "./offers.ts";
 import { majorityElects, sameIsTrue, speaksOfNodes } from "./protocol.ts";
 
 const fileOf = (lesson: number): string => lessonFiles().find((file) => Number.parseInt(file) === lesson)!;
-const tryOn = (lesson: number, whatIf: string): Tried =>
-  play({ file: fileOf(lesson), whatIf: whatIfSchema.parse(parse(whatIf)), link: "" });
+const tryOn = (lesson: number, ...changes: string[]): Tried =>
+  play({ file: fileOf(lesson), whatIfs: changes.map((text) => whatIfSchema.parse(parse(text))), link: "" });
 
 // These two are from links of version 0.5.0.
 const leaderCrashes = "crash: { node: B, at: 1064.108 }";
@@ -97,6 +97,37 @@ it.each([
   const tried = tryOn(lesson, whatIf);
   expect(`${tried.outcome.headline} ${tried.outcome.text}`).toMatch(expected);
   expect([majorityElects, sameIsTrue, speaksOfNodes].flatMap((check) => check(tried))).toEqual([]);
+});
+
+it.each([
+  [40, [aliveIsLate, "drop: { message: LEADER, from: N2, to: N1, nth: 1 }"], /Without the message/],
+  [
+    50,
+    ["crash: { node: A, at: 130.559 }", "delay: { message: PROMISE, from: B, to: A, nth: 1, by: 100 }"],
+    /A waits/,
+  ],
+  [
+    26,
+    ["crash: { node: A, at: 347.98 }", "delay: { message: REPLICATE, from: A, to: B, nth: 2, by: 1500 }"],
+    /read repairs it/,
+  ],
+])("does not put the outcome of lesson %i down to the last of several changes", (lesson, changes, words) => {
+  expect(tryOn(lesson, ...changes).outcome.text ?? "").not.toMatch(words);
+});
+
+it.each([
+  [40, aliveIsLate, aliveIsLate.replace("1500", "100")],
+  [49, leaderCrashes, leaderCrashes],
+])("forgets a change of lesson %i that a later one replaces", (lesson, first, second) => {
+  const wordsOf = ({ deck, outcome }: Tried) => [outcome.headline, outcome.text, wordsOn(deck, 0)];
+  expect(wordsOf(tryOn(lesson, first, second))).toEqual(wordsOf(tryOn(lesson, second)));
+});
+
+it("does not say that lost messages come too late", () => {
+  const drops = [1, 2].map((nth) => `drop: { message: BROADCAST, from: A, to: C, nth: ${nth} }`);
+  const { headline, text } = tryOn(5, "crash: { node: A, at: 48 }", ...drops).outcome;
+  expect(headline).toMatch(/^C shows “comment”/);
+  expect(text ?? "").not.toContain("too late");
 });
 
 it("gives the votes that a sentence names", () => {

@@ -100,7 +100,7 @@ export function* whatIfDeck(
   const runs = withFailedRequests(played);
   const outcome = outcomeOf(runs);
   yield 1;
-  const isCrash = whatIfs.every((whatIf) => "crash" in whatIf);
+  const isCrash = runs.whatIfs.every((whatIf) => "crash" in whatIf);
   const ownFigures = ownFiguresOf(runs, outcome.events).filter(
     ({ right }) => isCrash || right.simplifiesMessages !== true,
   );

@@ -87,8 +87,7 @@ export function outcomeOf(runs: WhatIfRuns): Outcome {
   const headline = headlineOf(comparison, answer, [...broken]);
 
   const waits = withRole(news, "wait");
-  // An earlier change has had its own slides.
-  const reasons = reasonsOf(comparison, runs.whatIfs.at(-1)!, textMax);
+  const reasons = reasonsOf(comparison, runs.whatIfs, textMax);
   const prevented = before
     .filter(({ otherwise }) => leading.some(({ sentence }) => sentence === otherwise))
     .flatMap(({ preventedIn }) => preventedIn?.(changed) ?? []);

@@ -201,8 +201,17 @@ export const missingCrashes = ({ original, changed }: Comparison): Statement[] =
     .filter(({ node }) => !changed.eventLog.lab.some((act) => detailOf(act, "exited").node === node))
     .flatMap(({ node }) => statingOfWhole(`Unlike in the lesson, ${node} does not crash.`));
 
-/** In the order in which they are told. */
-export function reasonsOf(comparison: Comparison, whatIf: WhatIf, lettersMax: number): Statement[] {
+/**
+ * In the order in which they are told. The effect of a change is read from the difference to the lesson's run. With
+ * several changes, that does not tell which has had the effect, so only the answer is explained.
+ */
+export function reasonsOf(
+  comparison: Comparison,
+  whatIfs: readonly WhatIf[],
+  lettersMax: number,
+): Statement[] {
+  if (whatIfs.length > 1) return firstOf(newReasons(comparison), reasonsFor(comparison, comparison.leading));
+  const whatIf = whatIfs[0]!;
   const hit = hitBy(comparison.changed.eventLog, whatIf)!;
   if ("crash" in whatIf) return reasonsAfterCrash(comparison, whatIf.crash.node, hit);
   return reasonsAfterMessage(comparison, hit, lettersMax);

@@ -5,7 +5,7 @@ import { parseScenario } from "../../../scenario/parse.ts";
 import { playedPart } from "../../../scenario/played-part.ts";
 import { takesRarePaths } from "../../../scenario/rare-paths.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
-import type { WhatIf } from "../../../scenario/schema/what-if.ts";
+import { messageIn, type WhatIf } from "../../../scenario/schema/what-if.ts";
 import { scenarioToYaml } from "../../../scenario/write.ts";
 import { virtualMsMax } from "../../../simulation/simulate.ts";
 import { Simulation } from "../../../simulation/simulation.ts";
@@ -89,13 +89,24 @@ function* playingOriginal(source: Source, recorded: EventLog): Work<{ lesson: Sc
   return { lesson, left };
 }
 
+function targetOf(whatIf: WhatIf): string {
+  if ("crash" in whatIf) return `${whatIf.crash.node} at ${whatIf.crash.at}`;
+  const { message, from, to, nth } = messageIn(whatIf)!;
+  return [message, from, to, nth].join(" ");
+}
+
+/** Of two changes to one message, the simulator makes only the later one. The same crash happens only once. */
+const withoutReplaced = (whatIfs: readonly WhatIf[]): WhatIf[] =>
+  whatIfs.filter((whatIf, index) => whatIfs.map(targetOf).lastIndexOf(targetOf(whatIf)) === index);
+
 /** `recorded`: the run that the slides show. Throws an error with a sentence when there is no such what-if. */
 export function* playingWhatIfs(
   source: Source,
   recorded: EventLog,
-  whatIfs: readonly WhatIf[],
+  wanted: readonly WhatIf[],
 ): Work<WhatIfRuns> {
   const { seed } = source;
+  const whatIfs = withoutReplaced(wanted);
   const { lesson, left } = yield* playingOriginal(source, recorded);
   const scenario = unstaged(withTimeToSettle(lesson), recorded, whatIfs);
   const { record, verdict } = yield* playing(scenario, seed);
