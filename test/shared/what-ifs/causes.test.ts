@@ -19,7 +19,7 @@ it.each([
   [28, "delay:COMMIT:A:B:2:6000", /only tells B what A has committed/],
   [30, "crash:B:790.216", /keeps asking for pre-votes/],
   [35, "crash:Coordinator:3033.804", /crashes again, but by then/],
-  [37, "delay:ACCEPT:A:B:2:6000", /ballot 4 in time/],
+  [37, "delay:ACCEPT:A:B:2:6000", /no answer to accept 4 from B or C in time/],
   [41, "delay:BEAT:A:B:1:100", /The same outcome\. /],
   [41, "delay:BEAT:A:B:1:1500", /assumes that messages arrive within 250\sms/],
   [16, "crash:C:49.025", /none has moved/],
@@ -73,7 +73,8 @@ it.each([
   [21, "crash:A:77.769", /passes reads on until.*asks for its keys/],
   [34, "delay:WRITE:A:C:2:1500", /That result is settled before this message would reach C/],
   [29, "crash:S5:3302.515", /refuse S5's entry, as their logs do not match S5's/],
-  [44, "crash:General:30.577", /The same answer this time.*lie or crash/],
+  [44, "crash:General:30.577", /^The same answer\. A retreats/],
+  [36, "drop:PREPARE:A:B:1", /A gets no answer to prepare 1 from B or C in time/],
   [29, "drop:VOTE:S5:S4:2", /Without S4's vote, S5/],
   [
     28,
@@ -97,7 +98,7 @@ it.each([
 });
 
 it.each([
-  [5, "crash:B:43.529", /reach C in that order/],
+  [5, "crash:B:43.529", /C shows the messages in the order of their arrival/],
   [7, "drop:READ_REPLY:B:A:1", /This one|instead of/],
   [29, "delay:APPEND_ACK:S2:S5:1:6000", /older entry/],
   [29, "crash:S1:3302.515", /4\sof\s5.*4\sof\s5/],

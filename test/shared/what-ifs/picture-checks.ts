@@ -65,7 +65,8 @@ export function checkPictures({ deck, runs }: Tried): string[] {
   const isChangeDrawn = changed.picture.labels.some(
     ({ label }) =>
       label.lines[0]!.text === "crashes" ||
-      (label.priority === priorities.accentedMessage && /(lost| late)$/.test(label.lines.at(-1)!.text)),
+      (label.priority === priorities.accentedMessage &&
+        /(lost| late(, and \S+ is down)?)$/.test(label.lines.at(-1)!.text)),
   );
   // After a figure, the first diagram may begin with the node down.
   const isStillDown =

@@ -4,6 +4,7 @@ import { parse } from "yaml";
 import { whatIfSchema } from "../../../shared/scenario/schema/what-if.ts";
 import { textOf } from "../../assets/scenarios.ts";
 import { lessonOf, wordsOn } from "../pictures/slides/decks.ts";
+import { checkCompleteness } from "./completeness.ts";
 import { lessonFiles, play, type Tried } from "./offers.ts";
 import { majorityElects, sameIsTrue, speaksOfNodes } from "./protocol.ts";
 
@@ -36,7 +37,6 @@ it.each([
   [50, "crash: { node: A, at: 180.402 }", /^“milk” is chosen.*No node learns that/],
   [37, "crash: { node: C, at: 681.572 }", /^“milk” is chosen/],
   [38, "delay: { message: MARKER, from: A, to: B, nth: 1, by: 100 }", /is broken.*FIFO.*\$230/],
-  [44, "crash: { node: A, at: 30.577 }", /assumes that at most 1 node may lie or crash/],
   [41, "crash: { node: A, at: 29.871 }", /B ends as primary/],
   [
     22,
@@ -60,11 +60,7 @@ it.each([
     "crash: { node: A, at: 3033.804 }",
     /^The same answer.*A crashes, but by then that result needs nothing more from it/,
   ],
-  [
-    36,
-    "drop: { message: PROMISE, from: C, to: C, nth: 1 }",
-    /to ballot 3 in time, and retries after a timeout/,
-  ],
+  [36, "drop: { message: PROMISE, from: C, to: C, nth: 1 }", /to prepare 3 from A or C in time, and retries/],
   [
     6,
     "delay: { message: REPAIR, from: B, to: A, nth: 1, by: 6000 }",
@@ -121,6 +117,32 @@ it.each([
 ])("forgets a change of lesson %i that a later one replaces", (lesson, first, second) => {
   const wordsOf = ({ deck, outcome }: Tried) => [outcome.headline, outcome.text, wordsOn(deck, 0)];
   expect(wordsOf(tryOn(lesson, first, second))).toEqual(wordsOf(tryOn(lesson, second)));
+});
+
+it("says that a late message is lost because its receiver is down by then", () => {
+  const late = "delay: { message: NEWS, from: A, to: B, nth: 1, by: 6000 }";
+  const { deck } = tryOn(42, late, "crash: { node: B, at: 30.385 }");
+  expect(wordsOn(deck, 0).join(" ")).toMatch(/6\ss late, and B is down/);
+});
+
+it("says that other messages overtake a late one, also among several changes", () => {
+  const late = "delay: { message: APPEND, from: C, to: A, nth: 1, by: 6000 }";
+  const { text } = tryOn(48, "crash: { node: B, at: 2016.543 }", late).outcome;
+  expect(text).toContain("While a message is late, others from C still reach A.");
+});
+
+it("names a second broken assumption below the headline, if that has no room", () => {
+  const late = "delay: { message: MARKER, from: A, to: B, nth: 1, by: 6000 }";
+  const tried = tryOn(38, "crash: { node: B, at: 331.89 }", late);
+  expect(tried.outcome.headline).toMatch(/assumes that no node crashes\.$/);
+  expect(tried.outcome.text).toMatch(/^It also assumes that links keep the order/);
+  expect(speaksOfNodes(tried)).toEqual([]);
+});
+
+it("draws the answer to a late request for a vote, although no sentence names it", () => {
+  const late = (message: string, nth: number, by: number) =>
+    `delay: { message: ${message}, from: B, to: C, nth: ${nth}, by: ${by} }`;
+  expect(checkCompleteness(tryOn(27, late("VOTE", 1, 1500), late("APPEND", 2, 100)))).toEqual([]);
 });
 
 it("does not say that lost messages come too late", () => {

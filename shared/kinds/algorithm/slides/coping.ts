@@ -48,10 +48,16 @@ function raceWonBy(run: SettledRun, send: RecordedEvent): Statement[] {
 /** Why a proposer begins its next ballot. */
 function retryAfter(run: SettledRun, ballot: number, prepare: RecordedEvent): Statement[] {
   const { node } = prepare;
+  const heardIn = (name: string) => answersBefore(run, prepare, name, ballot).map(({ peer }) => peer);
+  const isPromised = heardIn("PROMISE").length > run.record.nodes.length / 2;
+  const silent = run.record.nodes.filter(
+    (other) => !heardIn(isPromised ? "ACCEPTED" : "PROMISE").includes(other),
+  );
+  const asked = `${isPromised ? "accept" : "prepare"} ${ballot}`;
   const sentence =
     answersBefore(run, prepare, "REJECT", ballot).length > 0
       ? `${node}'s ballot ${ballot} is refused, so it tries ballot ${ballotOf(prepare)}.`
-      : `${node} gets too few answers to ballot ${ballot} in time, and retries after a timeout.`;
+      : `${node} gets no answer to ${asked} from ${silent.join(" or ")} in time, and retries.`;
   return stating(sentence, stepOf(run.eventLog, prepare)[0]);
 }
 

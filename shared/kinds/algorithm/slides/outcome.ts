@@ -63,7 +63,7 @@ const courseFacts = (run: SettledRun): Fact[] =>
 
 function brokenAssumption(run: SettledRun, whatIf: WhatIf): string | null {
   const { eventLog, record, up } = run;
-  const { assumptions } = algorithmIn(eventLog)!;
+  const { assumptions, nodes } = algorithmIn(eventLog)!;
   const { crashes, traitors } = assumptions;
   const links = record.settings?.["links"] ?? assumptions.links;
   const hit = hitBy(eventLog, whatIf);
@@ -71,6 +71,8 @@ function brokenAssumption(run: SettledRun, whatIf: WhatIf): string | null {
   if ("crash" in whatIf) {
     // A crash is one of the things that a traitor may do.
     if (crashes === 0 && traitors > 0) {
+      // The number is for the algorithm's own nodes. With fewer, it promises nothing to begin with.
+      if (record.nodes.length < nodes.length) return null;
       const liars = localsOf(run, "traitor").map(({ node }) => node);
       const faulty = new Set<string>([...liars, ...record.nodes.filter((node) => !up.includes(node))]);
       return faulty.size > traitors ? `at most ${plural(traitors, "node")} may lie or crash` : null;

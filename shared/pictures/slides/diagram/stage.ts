@@ -26,6 +26,8 @@ function changeLabel(part: Arrow | Stub, change: string): string {
   // The short label serves only where it is the same name without its details.
   const name = shortLabel !== undefined && label?.startsWith(shortLabel) === true ? shortLabel : label;
   if (name === null) return change;
+  if ("fate" in part && part.cause?.kind === "down" && change !== "lost")
+    return `${quotedName(name)}: ${change}, and ${part.cause.node} is down`;
   const goal = "fate" in part && part.fate === "lost" ? ` to ${part.receivers[0]}` : "";
   return `${quotedName(name)}${goal}: ${change}`;
 }

@@ -83,8 +83,13 @@ export function outcomeOf(runs: WhatIfRuns): Outcome {
   const { changed, before, news, leading, isSame } = comparison;
   const kind = kindOutcomeOf(runs.scenario.cluster);
   const answer = leading.map((fact) => ({ ...fact, sentence: linked(comparison, fact) }));
-  const broken = new Set(runs.whatIfs.flatMap((whatIf) => kind.brokenAssumption?.(changed, whatIf) ?? []));
-  const headline = headlineOf(comparison, answer, [...broken]);
+  const broken = [
+    ...new Set(runs.whatIfs.flatMap((whatIf) => kind.brokenAssumption?.(changed, whatIf) ?? [])),
+  ];
+  // The headline has room for one broken assumption, and not always for more.
+  const inHeadline = joined(headlineOf(comparison, answer, broken)).length > headlineMax ? 1 : broken.length;
+  const headline = headlineOf(comparison, answer, broken.slice(0, inHeadline));
+  const further = broken.slice(inHeadline).flatMap((each) => stating(`It also assumes that ${each}.`));
 
   const waits = withRole(news, "wait");
   const reasons = reasonsOf(comparison, runs.whatIfs, textMax);
@@ -93,13 +98,13 @@ export function outcomeOf(runs: WhatIfRuns): Outcome {
     .flatMap(({ preventedIn }) => preventedIn?.(changed) ?? []);
   const contrast = prevented.length + reasons.length + waits.length > 0 ? [] : contrastIn(comparison);
   const spared = missingCrashes(comparison);
-  const byWeight = [...answer, ...prevented, ...spared, ...waits, ...reasons, ...contrast];
+  const byWeight = [...further, ...answer, ...prevented, ...spared, ...waits, ...reasons, ...contrast];
   const chosen = fitting(
     byWeight.filter(({ sentence }) => !joined(headline).includes(sentence)),
     textMax,
   );
-  const text = [...answer, ...prevented, ...reasons, ...spared, ...waits, ...contrast].filter((each) =>
-    chosen.includes(each),
+  const text = [...further, ...answer, ...prevented, ...reasons, ...spared, ...waits, ...contrast].filter(
+    (each) => chosen.includes(each),
   );
 
   const told = [...headline, ...text].map((statement) => ({

@@ -12,7 +12,7 @@ import { stepOf } from "../../story/steps.ts";
 import { messageName } from "../diagram/words.ts";
 import { describeCrash, hitBy, nameOfSend, sendNamed } from "./aims.ts";
 import type { Comparison } from "./comparison.ts";
-import { leadsTo } from "./coping.ts";
+import { leadsTo, overtakersOf } from "./coping.ts";
 import {
   type Fact,
   firstOf,
@@ -201,6 +201,13 @@ export const missingCrashes = ({ original, changed }: Comparison): Statement[] =
     .filter(({ node }) => !changed.eventLog.lab.some((act) => detailOf(act, "exited").node === node))
     .flatMap(({ node }) => statingOfWhole(`Unlike in the lesson, ${node} does not crash.`));
 
+/** A diagram may leave these messages out, so that the receiver seems to wait in silence. */
+function overtakingIn({ changed }: Comparison, whatIf: WhatIf): Statement[] {
+  const send = "delay" in whatIf ? hitBy(changed.eventLog, whatIf) : undefined;
+  if (send === undefined || overtakersOf(changed, send).length === 0) return [];
+  return stating(`While a message is late, others from ${send.node} still reach ${send.peer}.`);
+}
+
 /**
  * In the order in which they are told. The effect of a change is read from the difference to the lesson's run. With
  * several changes, that does not tell which has had the effect, so only the answer is explained.
@@ -210,7 +217,11 @@ export function reasonsOf(
   whatIfs: readonly WhatIf[],
   lettersMax: number,
 ): Statement[] {
-  if (whatIfs.length > 1) return firstOf(newReasons(comparison), reasonsFor(comparison, comparison.leading));
+  if (whatIfs.length > 1)
+    return [
+      ...firstOf(newReasons(comparison), reasonsFor(comparison, comparison.leading)),
+      ...whatIfs.flatMap((whatIf) => overtakingIn(comparison, whatIf)),
+    ];
   const whatIf = whatIfs[0]!;
   const hit = hitBy(comparison.changed.eventLog, whatIf)!;
   if ("crash" in whatIf) return reasonsAfterCrash(comparison, whatIf.crash.node, hit);

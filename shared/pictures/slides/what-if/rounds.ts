@@ -23,7 +23,7 @@ export function questionOf(eventLog: EventLog, send: RecordedEvent): RecordedEve
 }
 
 /** They are named after it, as VOTE_REPLY is after VOTE. */
-const answersTo = (eventLog: EventLog, question: RecordedEvent): RecordedEvent[] =>
+export const answersTo = (eventLog: EventLog, question: RecordedEvent): RecordedEvent[] =>
   eventLog
     .receives(question.message!)
     .flatMap((arrival) => sendsWith(eventLog, arrival))

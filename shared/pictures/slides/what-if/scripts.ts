@@ -3,6 +3,7 @@
  * fault, each result that only the changed run has, and all that a sentence names. The diagram adds their causes.
  */
 import type { NodeId } from "../../../ids.ts";
+import { messageStyleOf } from "../../../kinds/messages.ts";
 import type { Work } from "../../../work.ts";
 import type { Both } from "../../../trace/compare/comparison.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
@@ -21,7 +22,7 @@ import { nameOfSend, sendNamed } from "./aims.ts";
 import { authoredScripts, authorsScript, hitsIn } from "./authored.ts";
 import { isFailedRequest } from "./failed-requests.ts";
 import { repeatsIn } from "./repeats.ts";
-import { broadcastOf, roundsFrom } from "./rounds.ts";
+import { answersTo, broadcastOf, roundsFrom } from "./rounds.ts";
 import { lastSharedIn, onBoth, type WhatIfRuns } from "./runs.ts";
 
 /** A slide has room for this many. */
@@ -163,12 +164,15 @@ function strayAcksIn({ left, right }: Both<Story>): RecordedEvent[] {
     .filter(({ name }) => name.endsWith("_ACK") && !drawn.has(name));
 }
 
-/** An election that the author has not seen is drawn whole. */
+/** An election that the author has not seen is drawn whole. A late request for a vote has its answer. */
 function withElections(script: Script, eventLog: EventLog, lastShared: number): Script {
   const timeouts = drawnIn(tell(eventLog, script)).filter(
     ({ type, op, id }) => type === "local" && op === "consensus" && id > lastShared,
   );
-  return withDrawn(script, roundsFrom(eventLog, timeouts), eventLog);
+  const answers = script
+    .accented!.flatMap((hit) => (hit.type === "send" ? answersTo(eventLog, hit) : []))
+    .filter((answer) => messageStyleOf(answer).isVote === true);
+  return withDrawn(script, [...roundsFrom(eventLog, timeouts), ...answers], eventLog);
 }
 
 /** The messages that the lesson draws, and that are lost in the changed run. They must not seem to be never sent. */

@@ -161,6 +161,14 @@ it("names each broken assumption once, in the headline", () => {
   );
 });
 
+it("names the number of traitors only where there are enough nodes for it", () => {
+  const three = textOf("44-byzantine-generals.yaml");
+  const four = three.replace("nodes: [General, A, B]", "nodes: [General, A, B, C]");
+  const crash = { crash: { node: A, at: 30.577 } };
+  expect(whatIf(three, crash).outcome.headline).not.toContain("assumes");
+  expect(whatIf(four, crash).outcome.headline).toContain("assumes that at most 1 node may lie or crash");
+});
+
 it("takes the bound on delays from the lesson, or else from its algorithm", () => {
   const lesson = textOf("41-primary-backup.yaml");
   const late = (by: number) => ({ delay: { message: "BEAT", from: A, to: B, nth: 1, by } });

@@ -91,7 +91,10 @@ function deliveryFacts(run: SettledRun): Fact[] {
         otherwise: `${node} shows nothing.`,
         reasons: () => [
           ...(isInOrder
-            ? stating(`The messages reach ${node} in that order, and it holds none back.`, ...arrivals)
+            ? stating(
+                `${node} shows the messages in the order of their arrival, and holds none back.`,
+                ...arrivals,
+              )
             : []),
           ...(missed.length > 1
             ? stating(
