@@ -1,5 +1,10 @@
 /** Checks of where things stand in the diagrams of a what-if. */
-import { crosses, distanceToLine, segmentsOf } from "../../../shared/pictures/drawing/shapes.ts";
+import {
+  crosses,
+  distanceToBox,
+  distanceToLine,
+  segmentsOf,
+} from "../../../shared/pictures/drawing/shapes.ts";
 import type { SeenDiagram } from "../pictures/slides/label-owners.ts";
 
 /** No band, role or fault lies over a step that happened before it began. */
@@ -47,6 +52,22 @@ function* stackedLabels({ picture }: SeenDiagram): Generator<string> {
         yield `two labels as one: "${label.lines[0]!.text}"`;
 }
 
+/** In pixels, from the middle of a cross. */
+const crossReach = 20;
+
+function* labelsAtCrosses({ picture: { labels, ways } }: SeenDiagram): Generator<string> {
+  const ends = ways
+    .filter(({ part }) => "fate" in part && part.fate === "lost")
+    .map(({ points }) => points.at(-1)!);
+  for (const { label, box } of labels)
+    if (
+      label.way !== undefined &&
+      "to" in label.way.part &&
+      ends.some((end) => distanceToBox(box, end) < crossReach)
+    )
+      yield `label at a cross: "${label.lines[0]!.text}", which arrives`;
+}
+
 function* untiedLabels({ picture: { labels, ways, layers } }: SeenDiagram): Generator<string> {
   const segments = ways.flatMap(({ points }) => segmentsOf(points));
   for (const { label, box, hasLeader } of labels) {
@@ -74,7 +95,7 @@ function* changedColours(diagrams: readonly SeenDiagram[]): Generator<string> {
 
 export const checkGeometry = (diagrams: readonly SeenDiagram[]): string[] => [
   ...diagrams.flatMap((seen) =>
-    [falseOrders, piercedDots, stackedLabels, untiedLabels, silentTurns].flatMap((rule) =>
+    [falseOrders, piercedDots, stackedLabels, labelsAtCrosses, untiedLabels, silentTurns].flatMap((rule) =>
       [...rule(seen)].map((flaw) => `${flaw} (slide ${seen.slide})`),
     ),
   ),

@@ -84,3 +84,11 @@ it("finds a false order, a second colour, stacked labels and an arrow through a 
   for (const way of ways) Object.assign(way, { points: [...way.points, dot] });
   expect(checkGeometry([seen]).join()).toMatch(/false order.*through a dot.*labels as one.*two colours/);
 });
+
+it.each([
+  [23, "drop:READ_REPLY:C:A:1"],
+  [29, "drop:VOTE_REPLY:S1:S5:2"],
+  [34, "drop:READ_REPLY:C:A:2"],
+])("keeps the names of other messages away from the cross in lesson %i with %s", (lesson, change) => {
+  expect(checkPictures(tried(lesson, change))).toEqual([]);
+});

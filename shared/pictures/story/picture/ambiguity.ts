@@ -29,12 +29,18 @@ const areAlike = (a: Arrow | Stub, b: Arrow | Stub): boolean =>
 /** In font sizes: by how much another arrow must be further away, and by how much it should be. */
 const lead = { least: 0.15, clear: 0.6 };
 
+/** Words in this room seem to name the message that is lost there. */
+const aroundCrosses = (ways: readonly Way[], em: number): Box[] =>
+  ways.filter(({ part }) => fateOf(part) === "lost").map(({ points }) => around(points.at(-1)!, em * 1.1));
+
 function ofMessage({ ways, em, rows, plot, isWhatIf }: Sheet, own: Way, box: Box): number {
   const others = ways.filter(({ part }) => !areAlike(part, own.part));
   const ahead = Math.min(...others.map((way) => gapToWay(box, way))) - gapToWay(box, own);
   if (ahead < em * lead.least) return Infinity;
   const middle = middleOf(box);
   const distance = distanceToLine(middle, own.points);
+  if (isWhatIf && "to" in own.part && aroundCrosses(ways, em).some((near) => overlaps(near, box)))
+    return Infinity;
   // Words with the arrow through their middle leave no doubt.
   if (isWhatIf && "to" in own.part && distance < em * 0.1) return 0;
   const heights = own.points.map(([, y]) => y);
@@ -92,7 +98,7 @@ export function coversOf({ ways, rows, plot, em, isWhatIf }: Sheet, placed: read
     });
   return [
     ...ofWays,
-    ...(isWhatIf ? placed.map(({ box }) => nextLinesOf(box, em)) : []),
+    ...(isWhatIf ? [...placed.map(({ box }) => nextLinesOf(box, em)), ...aroundCrosses(ways, em)] : []),
     ...rows.rows.map(({ y }) => ({ ...plot, left: 0, top: y - em / 2, bottom: y + em / 2 })),
   ];
 }
