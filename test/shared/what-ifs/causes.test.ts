@@ -70,6 +70,7 @@ it.each([
   [50, "crash:A:130.559", /before it gets “accepted” from B/],
   [48, "delay:VOTE:B:A:1:1500", /By the time the request arrives, A holds a newer log/],
   [32, "delay:PROPOSE:hub:A:1:6000", /A does not get to commit it. hub does so later/],
+  [28, "crash:A:866.162", /because B forgets its vote and entries/],
   [21, "crash:A:77.769", /passes reads on until.*asks for its keys/],
   [34, "delay:WRITE:A:C:2:1500", /That result is settled before this message would reach C/],
   [29, "crash:S5:3302.515", /refuse S5's entry, as their logs do not match S5's/],

@@ -228,7 +228,7 @@ const joinFacts = (run: SettledRun): Fact[] =>
       {
         topic: `join of ${node}`,
         sentence: run.scenario.cluster.nodes.includes(node)
-          ? `${node} passes reads on until every replica has said that it has no more keys for it. ${withVerb(down, "crashes", "crash")} before saying so.`
+          ? `${node} has lost its data, and passes reads on until all replicas confirm their handover. ${withVerb(down, "crashes", "crash")} before confirming.`
           : `Before it takes over any keys, ${node} waits for an answer from ${listed(down)}.`,
         role: "wait",
       },

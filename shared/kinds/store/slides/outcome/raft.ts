@@ -124,7 +124,12 @@ function rivalFacts(run: SettledRun, wins: readonly RecordedEvent[]): Fact[] {
   if (first === undefined || second === undefined) return [];
   const votersOf = (win: RecordedEvent) => [win.node, deciderOf(run, win)];
   const twice = votersOf(first).find((voter) => votersOf(second).includes(voter));
-  const reason = twice === undefined ? "" : `, because ${twice} forgets its vote`;
+  // A voter that still had an entry of this term would refuse the second candidate.
+  const hadEntries = localsOf(run, "raft-append").some(
+    ({ node, id }) => node === twice && first.id < id && id < second.id,
+  );
+  const reason =
+    twice === undefined ? "" : `, because ${twice} forgets its vote${hadEntries ? " and entries" : ""}`;
   const sentence = `Term ${roleIn(first).term} has two leaders, ${first.node} and then ${second.node}${reason}.`;
   return [
     {
