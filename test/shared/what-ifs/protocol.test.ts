@@ -60,7 +60,7 @@ it.each([
     "crash: { node: A, at: 3033.804 }",
     /^The same answer.*A crashes, but by then that result needs nothing more from it/,
   ],
-  [36, "drop: { message: PROMISE, from: C, to: C, nth: 1 }", /to prepare 3 from A or C in time, and retries/],
+  [36, "drop: { message: PROMISE, from: C, to: C, nth: 1 }", /lacks C's answer to prepare 3, and retries/],
   [
     6,
     "delay: { message: REPAIR, from: B, to: A, nth: 1, by: 6000 }",
@@ -115,8 +115,12 @@ it.each([
   [40, aliveIsLate, aliveIsLate.replace("1500", "100")],
   [49, leaderCrashes, leaderCrashes],
 ])("forgets a change of lesson %i that a later one replaces", (lesson, first, second) => {
-  const wordsOf = ({ deck, outcome }: Tried) => [outcome.headline, outcome.text, wordsOn(deck, 0)];
-  expect(wordsOf(tryOn(lesson, first, second))).toEqual(wordsOf(tryOn(lesson, second)));
+  const [both, last] = [tryOn(lesson, first, second), tryOn(lesson, second)].map(({ deck, outcome }) => [
+    outcome.headline,
+    outcome.text,
+    wordsOn(deck, 0),
+  ]);
+  expect(both).toEqual(last);
 });
 
 it("says that a late message is lost because its receiver is down by then", () => {
@@ -140,9 +144,9 @@ it("names a second broken assumption below the headline, if that has no room", (
 });
 
 it("draws the answer to a late request for a vote, although no sentence names it", () => {
-  const late = (message: string, nth: number, by: number) =>
-    `delay: { message: ${message}, from: B, to: C, nth: ${nth}, by: ${by} }`;
-  expect(checkCompleteness(tryOn(27, late("VOTE", 1, 1500), late("APPEND", 2, 100)))).toEqual([]);
+  const vote = "delay: { message: VOTE, from: B, to: C, nth: 1, by: 1500 }";
+  const entry = "delay: { message: APPEND, from: B, to: C, nth: 2, by: 100 }";
+  expect(checkCompleteness(tryOn(27, vote, entry))).toEqual([]);
 });
 
 it("does not say that lost messages come too late", () => {

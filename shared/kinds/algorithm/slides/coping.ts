@@ -45,19 +45,36 @@ function raceWonBy(run: SettledRun, send: RecordedEvent): Statement[] {
   );
 }
 
+/** Names the nodes that have not answered. A lesson may keep two nodes apart without drawing that. */
+function silenceText(run: SettledRun, ballot: number, prepare: RecordedEvent): string {
+  const { eventLog, record } = run;
+  const { node } = prepare;
+  const isPromised = answersBefore(run, prepare, "PROMISE", ballot).length > record.nodes.length / 2;
+  const answers = answersBefore(run, prepare, isPromised ? "ACCEPTED" : "PROMISE", ballot);
+  const silent = record.nodes.filter((other) => answers.every(({ peer }) => peer !== other));
+  const apart = silent.filter((other) =>
+    eventLog
+      .lane(node)
+      .every(
+        ({ type, peer, message }) =>
+          type !== "send" || peer !== other || eventLog.receives(message!).length === 0,
+      ),
+  );
+  const others = silent.filter((other) => !apart.includes(other));
+  const asked = `${isPromised ? "accept" : "prepare"} ${ballot}`;
+  const clauses = [
+    ...(apart.length > 0 ? [`cannot reach ${apart.join(" or ")}`] : []),
+    ...others.map((other) => `lacks ${other}'s answer to ${asked}`),
+  ];
+  return `${node} ${clauses.join(", ")}, and retries.`;
+}
+
 /** Why a proposer begins its next ballot. */
 function retryAfter(run: SettledRun, ballot: number, prepare: RecordedEvent): Statement[] {
-  const { node } = prepare;
-  const heardIn = (name: string) => answersBefore(run, prepare, name, ballot).map(({ peer }) => peer);
-  const isPromised = heardIn("PROMISE").length > run.record.nodes.length / 2;
-  const silent = run.record.nodes.filter(
-    (other) => !heardIn(isPromised ? "ACCEPTED" : "PROMISE").includes(other),
-  );
-  const asked = `${isPromised ? "accept" : "prepare"} ${ballot}`;
   const sentence =
     answersBefore(run, prepare, "REJECT", ballot).length > 0
-      ? `${node}'s ballot ${ballot} is refused, so it tries ballot ${ballotOf(prepare)}.`
-      : `${node} gets no answer to ${asked} from ${silent.join(" or ")} in time, and retries.`;
+      ? `${prepare.node}'s ballot ${ballot} is refused, so it tries ballot ${ballotOf(prepare)}.`
+      : silenceText(run, ballot, prepare);
   return stating(sentence, stepOf(run.eventLog, prepare)[0]);
 }
 
@@ -129,20 +146,20 @@ function timeoutFor(run: SettledRun, send: RecordedEvent, lesson: SettledRun): S
       event.at <= label.at &&
       event.id > run.lastShared,
   );
-  return isUsual
-    ? []
-    : stating(`Without the message, ${label.node} times out, and is then “${text}”.`, label);
+  const missed = label.node === send.node ? "an answer" : "the message";
+  return isUsual ? [] : stating(`Without ${missed}, ${label.node} times out, and is then “${text}”.`, label);
 }
 
 /** The steps in which a timer changes a node's label. */
 const timeoutsIn = (run: SettledRun): RecordedEvent[] =>
   localsOf(run, "label").filter((label) => stepOf(run.eventLog, label)[0]!.name === "timer");
 
-/** True if the message arrives before a timer changes any label, in a run whose labels go by timeouts. */
+/** True if the message arrives before the next timer that changes a label, in a run whose labels go by timeouts. */
 function beatsTimeouts(run: SettledRun, send: RecordedEvent): boolean {
   const [arrival, timeouts] = [arrivalOf(run, send), timeoutsIn(run)];
   if (arrival === Infinity || algorithmIn(run.eventLog)!.assumptions.maxDelay === null) return false;
-  return timeouts.length > 0 && timeouts.every(({ at, id }) => at <= send.at || id > arrival);
+  const next = timeouts.find(({ at }) => at > send.at);
+  return next !== undefined && next.id > arrival;
 }
 
 /** A payment that follows its sender's marker is outside the snapshot (Chandy and Lamport 1985). */

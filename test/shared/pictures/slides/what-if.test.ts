@@ -171,13 +171,13 @@ it("names the number of traitors only where there are enough nodes for it", () =
 
 it("takes the bound on delays from the lesson, or else from its algorithm", () => {
   const lesson = textOf("41-primary-backup.yaml");
-  const late = (by: number) => ({ delay: { message: "BEAT", from: A, to: B, nth: 1, by } });
   const stating = (line: string) => lesson.replace(/^assumes:.*/m, line);
-  const headlineOf = (text: string, by: number) => whatIf(text, late(by)).outcome.headline;
-  expect(headlineOf(stating(""), 100)).toMatch(/assumes that messages arrive within 50\sms/);
-  expect(headlineOf(lesson, 100)).not.toContain("assumes");
+  const late = { delay: { message: "BEAT", from: A, to: B, nth: 1, by: 100 } };
+  const headlineOf = (text: string) => whatIf(text, late).outcome.headline;
+  expect(headlineOf(stating(""))).toMatch(/assumes that messages arrive within 50\sms/);
+  expect(headlineOf(lesson)).not.toContain("assumes");
   // The network adds its own latency.
-  expect(headlineOf(stating("assumes: { maxDelay: 100 }"), 100)).toMatch(/within 100\sms/);
+  expect(headlineOf(stating("assumes: { maxDelay: 100 }"))).toMatch(/within 100\sms/);
 });
 
 it("says who wins an election, and draws the roles", () => {
