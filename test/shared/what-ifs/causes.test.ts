@@ -15,7 +15,7 @@ it.each([
   [26, "crash:A:347.98", /a TCP reset from A's machine/],
   [13, "delay:REPLICATE_ACK:D:A:1:1500", /A and D each keep a hint/],
   [41, "delay:ACK:B:A:1:100", /arrives before a timeout changes any node's role/],
-  [28, "drop:APPEND:C:B:2", /stops storing and voting.*only C stores it/],
+  [28, "drop:APPEND:C:B:2", /B detects the damage and withdraws.*only C stores it/],
   [28, "delay:COMMIT:A:B:2:6000", /only tells B what A has committed/],
   [30, "crash:B:790.216", /keeps asking for pre-votes/],
   [35, "crash:Coordinator:3033.804", /crashes again, but by then/],

@@ -2,9 +2,10 @@
 import { checkCompleteness } from "./completeness.ts";
 import type { Tried } from "./offers.ts";
 import { checkPictures } from "./picture-checks.ts";
-import { majorityElects, sameIsTrue, speaksOfNodes } from "./protocol.ts";
+import { commitsAreShown, majorityElects, sameIsTrue, speaksOfNodes } from "./protocol.ts";
 
 export const checks: Readonly<Record<string, (tried: Tried) => string[]>> = {
+  commits: commitsAreShown,
   complete: checkCompleteness,
   leader: majorityElects,
   pictures: checkPictures,

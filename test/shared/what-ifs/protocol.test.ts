@@ -2,11 +2,12 @@
 import { expect, it } from "vitest";
 import { parse } from "yaml";
 import { whatIfSchema } from "../../../shared/scenario/schema/what-if.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { textOf } from "../../assets/scenarios.ts";
 import { lessonOf, wordsOn } from "../pictures/slides/decks.ts";
 import { checkCompleteness } from "./completeness.ts";
 import { lessonFiles, play, type Tried } from "./offers.ts";
-import { majorityElects, sameIsTrue, speaksOfNodes } from "./protocol.ts";
+import { commitsAreShown, majorityElects, sameIsTrue, speaksOfNodes } from "./protocol.ts";
 
 const fileOf = (lesson: number): string => lessonFiles().find((file) => Number.parseInt(file) === lesson)!;
 const tryOn = (lesson: number, ...changes: string[]): Tried =>
@@ -167,6 +168,14 @@ it("keeps the staging in a file that has only whatIf, where the check finds no l
   const { runs, outcome } = tryOn(49, leaderCrashes);
   const right = lessonOf(`${textOf(fileOf(49))}whatIf: [{ ${leaderCrashes} }]`);
   expect(majorityElects({ runs: { ...runs, right }, outcome })).toHaveLength(1);
+});
+
+it("goes on until a leader has sent its entry again, and finds a run that ends before", () => {
+  const { runs, outcome } = tryOn(29, "crash: { node: S1, at: 789.735 }");
+  expect(commitsAreShown({ runs, outcome })).toEqual([]);
+  const { all, last } = runs.right.eventLog;
+  const right = { ...runs.right, eventLog: EventLog.of(all.filter(({ at }) => at < last - 200)) };
+  expect(commitsAreShown({ runs: { ...runs, right }, outcome })).toHaveLength(1);
 });
 
 it("finds a false claim of the same outcome, and words about the script", () => {

@@ -51,6 +51,24 @@ export function majorityElects({ runs }: Said): string[] {
   return [`no leader: although a majority is reached by ${able.join(", ")}`];
 }
 
+/** The slides do not end before a leader commits an entry that they show in its log. */
+export function commitsAreShown({ runs: { right } }: Said): string[] {
+  const shown = right.eventLog.all;
+  const leads = (node: string) =>
+    field(
+      shown.findLast((event) => event.node === node && event.name === "raft-role"),
+      "role",
+    ) === "leader";
+  const hasStored = ({ node }: RecordedEvent, index: unknown) =>
+    shown.some(
+      (event) => event.node === node && event.name === "raft-append" && field(event, "index") === index,
+    );
+  return right.record.events
+    .filter(({ name, node, at }) => name === "raft-commit" && at > right.eventLog.last && leads(node))
+    .filter((commit) => hasStored(commit, field(commit, "index")))
+    .map((commit) => `not settled: ${commit.node} commits index ${String(field(commit, "index"))} later`);
+}
+
 /** For each node, in order: its outputs, deliveries, ids, labels and terms as the leader. */
 function coursesIn(events: Events): unknown {
   const courses = new Map<string, unknown[]>();

@@ -35,14 +35,18 @@ function follow(leaders: Map<string, number>, event: RecordedEvent): boolean {
   return isNew;
 }
 
-/** The start of the first quiet time with a leader. If none comes, the first campaign that fails. */
+/**
+ * The start of the first quiet time that lasts as long as its leader does. A leader whose timers the lesson has stopped
+ * may be quiet, and send again later. If no such time comes, the first campaign that fails.
+ */
 export function raftSettledAt(events: readonly RecordedEvent[], from: TimeMs): TimeMs {
   const leaders = new Map<string, number>();
   let last = from;
   for (const event of events) {
-    if (leaders.size > 0 && event.at > last + quietMs) return last;
-    if (follow(leaders, event) || isLocal(event, "raft-append", "raft-commit"))
-      last = Math.max(last, event.at);
+    const isQuiet = leaders.size > 0 && event.at > last + quietMs;
+    const changesLeader = follow(leaders, event);
+    if (isQuiet && (changesLeader || event === events.at(-1))) return last;
+    if (changesLeader || isLocal(event, "raft-append", "raft-commit")) last = Math.max(last, event.at);
   }
   return events.find((event) => event.at > last && roleIn(event).role?.endsWith("candidate"))?.at ?? last;
 }
@@ -153,7 +157,7 @@ function withdrawalIn({ record, eventLog, up }: SettledRun): Fact | null {
     ({ call, returnedAt }) =>
       !up.includes(call.node) || record.span!.from + (returnedAt ?? Infinity) < withdrawal.at,
   );
-  const sentence = `${isLater ? "Later, " : ""}${withdrawal.node} detects the damage and withdraws: it stops storing and voting (not part of Raft).`;
+  const sentence = `${isLater ? "Later, " : ""}${withdrawal.node} detects the damage and withdraws (not part of Raft). Then nobody leads.`;
   return {
     topic: "votes",
     sentence,
