@@ -172,8 +172,8 @@ function ruleFor(
 }
 
 /** Whether a rule has delayed or held this message. */
-export function isDelayedByRule(eventLog: EventLog, send: RecordedEvent): boolean {
-  const rule = ruleFor(eventLog, send, ["delay", "hold"]);
+export function isDelayedByRule(eventLog: EventLog, send: RecordedEvent, acts = ["delay", "hold"]): boolean {
+  const rule = ruleFor(eventLog, send, acts);
   if (rule === undefined || timeOrder(send, rule) < 0) return false;
   const { message, to, key, nth, times = nth === undefined ? Infinity : 1 } = detailOf(rule, "rule");
   const place = eventLog

@@ -1,7 +1,7 @@
 /** A what-if draws what its words tell, and draws it alike in both runs. */
 import { expect, it } from "vitest";
 import type { RunDiagram } from "../../../shared/pictures/slides/what-if/run-diagram.ts";
-import { wordsOn } from "../pictures/slides/decks.ts";
+import { shapesOn, wordsOn } from "../pictures/slides/decks.ts";
 import { type Tried, tried } from "./offers.ts";
 
 const wordsIn = ({ deck }: Tried): string[] => deck.slides.flatMap((_, slide) => wordsOn(deck, slide));
@@ -25,6 +25,10 @@ it.each([
   [20, "delay:GOSSIP:node-23:node-22:2:6000", "has known since round 3"],
   [34, "crash:C:434.641", "timestamp?"],
   [41, "delay:BEAT:A:B:2:6000", "after a timeout"],
+  [34, "delay:READ:A:B:2:6000", "v0 (slow)"],
+  [3, "delay:BROADCAST:A:B:1:1500", "stamp 11:59:56"],
+  [29, "crash:S5:3302.515", "term 3 committed"],
+  [33, "crash:C:835.957", "entry (snapshot)"],
 ])("lesson %i with %s draws “%s”", (lesson, change, words) => {
   expect(wordsIn(tried(lesson, change))).toContain(words);
 });
@@ -49,6 +53,15 @@ it("shows a crash among gossiping nodes in the chart alone, and without probes",
   const { slides } = tried(20, "crash:node-19:20659.459").deck;
   expect(slides).toHaveLength(1);
   expect(slides[0]!.text).toMatch(/gossip goes on. Peers are picked at random/);
+});
+
+it("marks a crash in the last round of gossip", () => {
+  const shapes = shapesOn(tried(20, "crash:node-19:22660.608").deck, 0);
+  expect(shapes.filter((shape) => shape.kind === "path" && shape.stroke === "danger")).not.toEqual([]);
+});
+
+it("has no diagram of empty lanes after a figure that marks the crash", () => {
+  expect(tried(31, "crash:C:790.216").deck.slides).toHaveLength(1);
 });
 
 it("names each verdict that the headline counts", () => {

@@ -33,7 +33,7 @@ function entryBefore(eventLog: EventLog, event: RecordedEvent, index: number): s
   if (hasTwin(eventLog, entry)) return `index ${index}`;
   return entry.text === "no-op"
     ? `term ${entry.term}`
-    : shortened(entry.text.replace(/^put /, ""), lettersMax);
+    : shortened(entry.text.replace(/^(put|begin a cluster) /, ""), lettersMax);
 }
 
 function appliedText(eventLog: EventLog, commit: RecordedEvent, index: number): string {

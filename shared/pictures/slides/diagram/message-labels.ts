@@ -90,8 +90,10 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label 
   if (written !== undefined && !(written === "" && needsName))
     return { label: written || null, isNamed: true };
   if (isWhatIf) usual.label = name || (messageStyleOf(send).text?.(send) ?? usual.label);
-  const isSlow = isOnItsWay && sends.every((each) => isDelayedByRule(eventLog, each));
-  if (isSlow && written === undefined && !(isWhatIf && isPaced(eventLog, send))) {
+  // A hold can decide a what-if, so it is named also where the lesson wants no words.
+  const acts = written === undefined ? ["delay", "hold"] : ["hold"];
+  const isSlow = isOnItsWay && sends.every((each) => isDelayedByRule(eventLog, each, acts));
+  if (isSlow && !(isWhatIf && isPaced(eventLog, send))) {
     const short = usual.shortLabel ?? usual.label;
     const answer = messageStyleOf(send).role === "copies" ? part.value?.text : undefined;
     if (isWhatIf && "to" in part)

@@ -109,10 +109,13 @@ export function* whatIfDeck(
   const scripts = yield* scriptsOf(runs, ownFigures, outcome.events);
   // A figure marks a crashed node. If no sentence names a step, a diagram would show nothing of its words.
   const marksCrash = opensWithFigure && isCrash && ownFigures[0]!.right.hidesCrashes !== true;
-  const needsDiagram = !marksCrash || reasonsIn(outcome).length > 0;
-  const pages = !needsDiagram
-    ? []
-    : yield* pagesOf(runs, scripts, outcome, opensWithFigure ? reasonsIn(outcome) : outcome.events);
+  const drafts =
+    marksCrash && reasonsIn(outcome).length === 0
+      ? []
+      : yield* pagesOf(runs, scripts, outcome, opensWithFigure ? reasonsIn(outcome) : outcome.events);
+  // Nor would one of empty lanes.
+  const needsDiagram = !marksCrash || drafts.flat().some(({ figure }) => figure.story.marks.length > 0);
+  const pages = needsDiagram ? drafts : [];
   const captions = captionsOf(
     pages.map((parts) => parts.at(-1)!),
     outcome,

@@ -40,8 +40,8 @@ function momentOfCrash(
   const { scenario, eventLog, start, lastShared } = original;
   const messages = eventLog
     .lane(node)
-    .filter(({ type, peer, op }) => ["send", "receive"].includes(type) && peer !== node && op !== "consensus")
-    .filter(carriesDataIn(eventLog))
+    .filter(({ type, peer }) => ["send", "receive"].includes(type) && peer !== node)
+    .filter(({ op }) => op !== "consensus" && op !== "membership")
     .filter(
       (event) =>
         cutShort === undefined ||
@@ -55,9 +55,12 @@ function momentOfCrash(
     ({ id, type, life }) => type === "send" && life === current && id > start.id && id <= lastShared,
   );
   // An arrival that leads to nothing, such as an answer beyond a majority, would seem to be missed.
-  const next = messages.find(
+  const later = messages.filter(
     (event) => event.id > lastShared && (event.type === "send" || stepOf(eventLog, event).length > 1),
   );
+  // Messages without data count only if the crash interrupts their exchange.
+  const carriesData = carriesDataIn(eventLog);
+  const next = last === undefined || carriesData(last) ? later.find(carriesData) : later[0];
   if (next === undefined) return [];
   const crash = describeCrash(scenario, eventLog, node, eventLog.event(lastShared)!.at);
   const request = eventLog

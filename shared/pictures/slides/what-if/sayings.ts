@@ -23,7 +23,7 @@ function courseOf(eventLog: EventLog, event: RecordedEvent): string {
   const requests = step.filter(isRequest).map(requestOf);
   const replies = eventLog.all.filter((each) => isReply(each) && requests.includes(requestOf(each)));
   return JSON.stringify([
-    event.detail,
+    { ...event.detail, wall: null },
     step.map(({ node, type, name, peer }) => [node, type, name, peer]),
     replies.map((reply) => [fieldOf(reply, "ok"), fieldOf(reply, "error"), fieldOf(reply, "values")]),
     event.message && withOtherEnds(eventLog, event).map(({ at }) => at),

@@ -84,7 +84,7 @@ function paceOf(run: SettledRun, about: NodeId, lesson: SettledRun): Statement[]
   const direct = hearers.some(({ from, round }) => from < 0 && round > 1)
     ? [
         {
-          sentence: `A line from ${about} to a later round is a later message of its own.`,
+          sentence: `${about} goes on gossiping, so its lines reach later rounds too.`,
           isOfWhole: true,
           isOfFigure: true,
         },

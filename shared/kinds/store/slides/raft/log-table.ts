@@ -185,8 +185,10 @@ function verdictOf(
   }
   const copies = sure[0] ?? rivals[0];
   if (copies === undefined) return null;
+  const namesakes = rivals.filter(([entry]) => shortened(entry!) === shortened(copies[0]!));
+  const text = namesakes.length > 1 ? `term ${copies[0]!.term}` : shortened(copies[0]!);
   return {
-    subject: rivals.length > 1 ? { text: shortened(copies[0]!), tone: toneOf(copies[0]!.id) } : null,
+    subject: rivals.length > 1 ? { text, tone: toneOf(copies[0]!.id) } : null,
     // Copies never commit an entry of an earlier term, so their number would mislead.
     count: copies.length === nodes || indirect.has(copies[0]!.id) ? null : `on ${copies.length} of ${nodes}`,
     state: sure.length > 0 ? "committed" : "not committed",

@@ -31,7 +31,10 @@ export function drawRounds(
     radius: Math.min(11, rise * 0.43, pitch * 0.3),
     at: (round, index) => [left + round * pitch, height - 58 - index * rise],
   };
-  for (let round = 1; round <= rounds; round++) drawColumn(builder, grid, rumour, round);
+  const isWhatIf = rumour.downFrom !== null;
+  // A what-if is over, so it has no rounds that are still to come.
+  const columns = isWhatIf ? rumour.counts.length : rounds;
+  for (let round = 1; round <= columns; round++) drawColumn(builder, grid, rumour, round);
   drawAxis(builder, grid, rounds);
   const line = ({ from, to, round }: Telling): Point[] => [
     from < 0 ? grid.at(0, 0) : grid.at(Math.max(round - 1, rumour.hearers[from]!.round), from),
@@ -46,7 +49,6 @@ export function drawRounds(
       opacity: 0.55,
       ...aimedAt(repeat.event),
     });
-  const isWhatIf = rumour.downFrom !== null;
   for (const hearer of rumour.hearers) {
     const stroke = hearer.from < 0 ? tones.source : tones.hearer;
     builder.lines.push({

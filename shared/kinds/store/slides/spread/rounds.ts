@@ -57,10 +57,12 @@ export function rumourOf(
   const firsts = [...Map.groupBy(beliefs, ({ node }) => node).values()].map(([first]) => first!);
   const heard = firsts.filter(({ node }) => node !== about && nodes.includes(node));
   const indexOf = (node: NodeId | null | undefined) => heard.findIndex((event) => event.node === node);
+  // A node's turn may come at any time within a round.
+  const roundOf = (event: RecordedEvent) =>
+    Math.max(1, Math.floor((event.at - (firsts[0] ?? event).at) / gossipInterval));
   const telling = (event: RecordedEvent, from: NodeId | null | undefined): Telling => ({
     event,
-    // A node's turn may come at any time within a round.
-    round: Math.max(1, Math.floor((event.at - firsts[0]!.at) / gossipInterval)),
+    round: roundOf(event),
     from: indexOf(from),
     to: indexOf(event.node),
     isByProbe: probes.has(stepOf(eventLog, event)[0]!.name),
@@ -73,10 +75,7 @@ export function rumourOf(
     event.type === "receive" && timeOrder(heard[indexOf(event.node)] ?? event, event) < 0;
   const crashes = shown
     .filter(({ name }) => name === "kill")
-    .map((kill): [string, number] => [
-      holderOf(kill),
-      Math.ceil((kill.at - (firsts[0] ?? kill).at) / gossipInterval),
-    ]);
+    .map((kill): [string, number] => [holderOf(kill), roundOf(kill)]);
   return {
     about,
     downFrom: other === undefined ? null : new Map(crashes),
