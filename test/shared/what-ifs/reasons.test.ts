@@ -50,6 +50,7 @@ it.each([
   [29, "delay:APPEND:S1:S2:4:6000", /its no-op in term 3.*the older x = new/],
   [39, "crash:A:383.639", /^A crashes only after that/],
   [40, "crash:N3:2272.578", /No new election begins until/],
+  [29, "delay:VOTE_REPLY:S3:S5:1:100", /in term 2 \(it is in term 3 when S3's “yes” arrives\)/],
   [6, "crash:B:38.111", /before it sends “anti-entropy”/],
   [15, "crash:A:1092.597", /^A crashes after it has sent “compare” to B/],
   [28, "delay:COMMIT:A:B:2:6000", /not part of Raft\). Then nobody leads/],

@@ -162,6 +162,15 @@ const votersIn = (answers: readonly RecordedEvent[]): string[] =>
 
 const sizeOf = ({ asks }: Campaign): number => new Set(asks.map(({ peer }) => peer)).size + 1;
 
+/** Why a late "yes" no longer counts. Raft has no deadline for a vote: it counts as long as the candidacy lasts. */
+function movedOnText({ eventLog }: SettledRun, ask: RecordedEvent, yes: RecordedEvent): string {
+  const role = eventLog.lane(yes.node).findLast(({ name, id }) => name === "raft-role" && id < yes.id)!;
+  const term = numberIn(role, "term");
+  const when = `when ${yes.peer}'s “yes” arrives`;
+  if (ask.name === "VOTE" && term > numberIn(ask, "term")) return `it is in term ${term} ${when}`;
+  return `it ${roleIn(role) === "follower" ? "is a follower again" : "has begun another round"} ${when}`;
+}
+
 /** A reader counts each "yes" that is drawn, so a late one is either counted or said to be too late. */
 function describeDefeat(run: SettledRun, campaign: Campaign, opening: string): Statement[] {
   const { asks, answers, late } = campaign;
@@ -175,7 +184,7 @@ function describeDefeat(run: SettledRun, campaign: Campaign, opening: string): S
   const result = ask.name === "VOTE" ? `${share} in term ${numberIn(ask, "term")}` : share;
   const slow = listed(all.filter((voter) => !votersIn(answers).includes(voter)));
   const lateness = isTooLate
-    ? ` (the “yes” of ${slow} comes after the round)`
+    ? ` (${movedOnText(run, ask, late.find(isGranted)!)})`
     : `, even with the late “yes” of ${slow}`;
   const deposed = deposedBy(run, asks);
   const subject = deposed === undefined ? ask.node : `${ask.node} deposes ${deposed.node}, but`;
