@@ -103,7 +103,7 @@ function* usesOf(scenario: Scenario, written: readonly string[]): Generator<Use>
     yield* fieldUses(load.mix, ["load", "mix"], needs.mixNeeds, loadDefaults.mix);
   }
   yield* fieldUses(scenario.network ?? {}, ["network"], needs.linkNeeds);
-  for (const field of ["byHand", "exact", "search"] as const)
+  for (const field of ["byHand", "exact", "search", "assumes"] as const)
     if (scenario[field]) yield [[field], needs.actionNeeds.deliver];
   if (storm?.traitors !== undefined) yield [["storm", "traitors"], needs.actionNeeds.betray];
   for (const [index, fault] of (storm?.faults ?? []).entries())

@@ -192,6 +192,12 @@ it("finds a false claim of the same outcome, and words about the script", () => 
   expect(speaksOfNodes({ runs, outcome })).toHaveLength(1);
 });
 
+it("refuses a bound on delays where no what-if would name it", () => {
+  expect(() => lessonOf(`${textOf(fileOf(48))}assumes: { maxDelay: 100 }`)).toThrow(
+    '"assumes" is not possible',
+  );
+});
+
 it("refuses a question about an unknown label", () => {
   expect(() => lessonOf(textOf(fileOf(7)).replace("asked: [read]", "asked: [reed]"))).toThrow('"reed"');
 });
