@@ -56,7 +56,7 @@ picture:
     from: A cuts
     only: [B pays]
     hide: [{ name: link }]
-    words: { PROPOSE: "", APPEND: "", APPEND_ACK: "", snapshot-cut: saves }
+    words: { PROPOSE: "", APPEND: "", APPEND_ACK: "", raft-request: snapshot, snapshot-cut: saves }
     roles: false
     say:
       A cuts: saves

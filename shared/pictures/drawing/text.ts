@@ -17,7 +17,9 @@ const letters = /\P{M}\p{M}*(?:\u200d\P{M}\p{M}*)*|\p{M}+/gu;
 export function wrap(text: string, font: Font, width: number, measure: Measure): string[] {
   const fits = (line: string) => measure(line, font) <= width;
   const lines: string[] = [];
-  for (const word of text.split(/[ \t\r\n]+/).filter(Boolean)) {
+  // "x = new" stays on one line, if it can.
+  const phrases = text.match(/[^ \t\r\n]+(?: = [^ \t\r\n]+)?/g) ?? [];
+  for (const word of phrases.flatMap((phrase) => (fits(phrase) ? phrase : phrase.split(" ")))) {
     const longer = `${lines.at(-1)} ${word}`;
     if (lines.length > 0 && fits(longer)) lines[lines.length - 1] = longer;
     else if (fits(word)) lines.push(word);

@@ -13,10 +13,18 @@ it("a headline breaks where its sentence pauses", () => {
   ]);
 });
 
+it("a line does not end inside x = new", () => {
+  const first = "x".repeat(34);
+  expect(wrap(`${first} x = new is lost`, font, width, measure)).toEqual([first, "x = new is lost"]);
+});
+
 it("no line is too wide, and no letter is lost", () => {
   fc.assert(
     fc.property(
-      fc.string({ unit: fc.constantFrom("a", "b", " ", ", ", "節", "😀", "x".repeat(30)), maxLength: 60 }),
+      fc.string({
+        unit: fc.constantFrom("a", "b", " ", ", ", " = ", "節", "😀", "x".repeat(30)),
+        maxLength: 60,
+      }),
       (text) => {
         for (const lines of [wrap, wrapHeadline].map((way) => way(text, font, width, measure))) {
           expect(lines.filter((line) => measure(line, font) > width || !line.isWellFormed())).toEqual([]);
