@@ -113,7 +113,7 @@ it.each([
   [29, "crash:S2:3305.937", /lost: no-op|log differs/],
   [35, "crash:Coordinator:31.68", /output: abort/],
   [29, "delay:VOTE:S1:S5:2:100", /log differs/],
-  [33, "crash:B:815.174", /payment/],
+  [33, "crash:B:815.174", /^([^|]*\|)?[^|]*payment/],
   [17, "delay:PING:A:B:7:6000", /adds to the delay/],
   [19, "crash:B:38.001", /timeout/],
   [40, "delay:LEADER:N2:N1:1:1500", /still arrives before/],

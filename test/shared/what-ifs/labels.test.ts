@@ -28,7 +28,7 @@ it.each([
   [34, "delay:READ:A:B:2:6000", "v0 (slow)"],
   [3, "delay:BROADCAST:A:B:1:1500", "stamp 11:59:56"],
   [29, "crash:S5:3302.515", "term 3 committed"],
-  [33, "crash:C:835.957", "entry (snapshot)"],
+  [33, "crash:C:815.174", "entry (snapshot)"],
 ])("lesson %i with %s draws “%s”", (lesson, change, words) => {
   expect(wordsIn(tried(lesson, change))).toContain(words);
 });
