@@ -19,7 +19,8 @@ export function wrap(text: string, font: Font, width: number, measure: Measure):
   const lines: string[] = [];
   // "x = new" stays on one line, if it can.
   const phrases = text.match(/[^ \t\r\n]+(?: = [^ \t\r\n]+)?/g) ?? [];
-  for (const word of phrases.flatMap((phrase) => (fits(phrase) ? phrase : phrase.split(" ")))) {
+  const words = phrases.flatMap((each) => (each.includes(" ") && !fits(each) ? each.split(" ") : each));
+  for (const word of words) {
     const longer = `${lines.at(-1)} ${word}`;
     if (lines.length > 0 && fits(longer)) lines[lines.length - 1] = longer;
     else if (fits(word)) lines.push(word);

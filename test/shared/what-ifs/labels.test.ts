@@ -1,7 +1,8 @@
 /** A what-if draws what its words tell, and draws it alike in both runs. */
 import { expect, it } from "vitest";
+import { sizeFor } from "../../../shared/pictures/slides/draw-slide.ts";
 import type { RunDiagram } from "../../../shared/pictures/slides/what-if/run-diagram.ts";
-import { shapesOn, wordsOn } from "../pictures/slides/decks.ts";
+import { measure, shapesOn, wordsOn } from "../pictures/slides/decks.ts";
 import { type Tried, tried } from "./offers.ts";
 
 const wordsIn = ({ deck }: Tried): string[] => deck.slides.flatMap((_, slide) => wordsOn(deck, slide));
@@ -58,6 +59,14 @@ it("shows a crash among gossiping nodes in the chart alone, and without probes",
 it("marks a crash in the last round of gossip", () => {
   const shapes = shapesOn(tried(20, "crash:node-19:22660.608").deck, 0);
   expect(shapes.filter((shape) => shape.kind === "path" && shape.stroke === "danger")).not.toEqual([]);
+});
+
+it("draws no column of gossip after the last round", () => {
+  const { figure } = tried(20, "crash:node-5:20237.001").deck.slides[0]!.panels().at(-1)!;
+  const shapes = figure.draw({ ...sizeFor(16, 9), measure }, null).layers.flat();
+  const columns = new Set(shapes.flatMap((shape) => (shape.kind === "circle" ? shape.centre[0] : [])));
+  // The newcomer, and five rounds of the lesson's six.
+  expect(columns.size).toBe(6);
 });
 
 it("has no diagram of empty lanes after a figure that marks the crash", () => {

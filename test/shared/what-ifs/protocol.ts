@@ -59,13 +59,14 @@ export function commitsAreShown({ runs: { right } }: Said): string[] {
       shown.findLast((event) => event.node === node && event.name === "raft-role"),
       "role",
     ) === "leader";
-  const hasStored = ({ node }: RecordedEvent, index: unknown) =>
-    shown.some(
-      (event) => event.node === node && event.name === "raft-append" && field(event, "index") === index,
-    );
+  const isInLog = (commit: RecordedEvent) => {
+    const append = shown.findLast(({ node, name }) => node === commit.node && name === "raft-append");
+    const end = Number(field(append, "index")) + (field(append, "entries") as unknown[]).length;
+    return Number(field(commit, "index")) < end;
+  };
   return right.record.events
     .filter(({ name, node, at }) => name === "raft-commit" && at > right.eventLog.last && leads(node))
-    .filter((commit) => hasStored(commit, field(commit, "index")))
+    .filter(isInLog)
     .map((commit) => `not settled: ${commit.node} commits index ${String(field(commit, "index"))} later`);
 }
 

@@ -84,7 +84,7 @@ function paceOf(run: SettledRun, about: NodeId, lesson: SettledRun): Statement[]
   const direct = hearers.some(({ from, round }) => from < 0 && round > 1)
     ? [
         {
-          sentence: `${about} goes on gossiping, so its lines reach later rounds too.`,
+          sentence: `${about} itself tells some nodes in later rounds too.`,
           isOfWhole: true,
           isOfFigure: true,
         },
