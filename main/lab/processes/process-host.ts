@@ -170,12 +170,20 @@ export async function untilFrozen(pid: number | null, wanted: boolean): Promise<
   }
 }
 
-/** On Linux: whether the state letter after the command name in /proc/<pid>/stat is T (stopped). */
+/** SIGKILL's bit in the last three digits of a mask of signals. */
+const killBit = 0x100;
+
+/**
+ * On Linux: whether the process is stopped. Null when it is ending: SIGKILL wakes a stopped process, which has not been
+ * resumed for that. The signal stays pending until the process is gone.
+ */
 export async function isFrozen(pid: number | null): Promise<boolean | null> {
   if (process.platform !== "linux" || pid === null) return null;
   try {
-    const stat = await readFile(`/proc/${pid}/stat`, "utf8");
-    return stat.charAt(stat.lastIndexOf(")") + 2) === "T";
+    const status = await readFile(`/proc/${pid}/status`, "utf8");
+    const state = /^State:\s*(\w)/m.exec(status)![1];
+    const pending = Number.parseInt(/^ShdPnd:\s*\w*(\w{3})$/m.exec(status)?.[1] ?? "0", 16);
+    return state === "Z" || (pending & killBit) !== 0 ? null : state === "T";
   } catch {
     return null;
   }

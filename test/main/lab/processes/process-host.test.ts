@@ -1,14 +1,16 @@
 /** Real processes behind the lab's few verbs: by this machine's own ways, and by those of Windows, which work here too. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
-import { startProcess, isStopped } from "../../../../main/lab/processes/process-host.ts";
+import { isFrozen, isStopped, startProcess } from "../../../../main/lab/processes/process-host.ts";
 import type { NodeExit, NodeProcess } from "../../../../main/lab/backend.ts";
 import type { NodeToLab } from "../../../../main/worker/control.ts";
 import { encodeFrame } from "../../../../main/worker/peers/frames.ts";
 import { workerEntry } from "../../../entries.ts";
-import { eventually } from "../running-lab.ts";
+import { eventually, isRunning } from "../running-lab.ts";
 import { temporaryDir } from "../temporary.ts";
 
 let running: NodeProcess | undefined;
@@ -32,6 +34,26 @@ function program(text: string): string {
   writeFileSync(path, text);
   return path;
 }
+
+it.runIf(process.platform === "linux")(
+  "a stopped process that is killed does not count as resumed",
+  async () => {
+    // Its parent never asks for its exit code, so it stays in the state that the lab would see only for a moment.
+    const parent = spawn("sh", ["-c", "sleep 600 & echo $!; exec sleep 600"]);
+    onTestFinished(() => void parent.kill());
+    const pid = Number(String((await once(parent.stdout, "data"))[0]));
+    try {
+      expect(await isFrozen(pid)).toBe(false);
+      process.kill(pid, "SIGSTOP");
+      await eventually(async () => expect(await isFrozen(pid)).toBe(true));
+    } finally {
+      process.kill(pid, "SIGKILL");
+    }
+    expect(await isFrozen(pid)).toBeNull();
+    await eventually(() => expect(isRunning(pid)).toBe(false));
+    expect(await isFrozen(pid)).toBeNull();
+  },
+);
 
 it("a node does not get the variables with which the user sets flags", async () => {
   vi.stubEnv("LIGHTCONE_N", "9");
