@@ -8,21 +8,7 @@ import { enableCompileCache, getCompileCacheDir } from "node:module";
 import { join } from "node:path";
 import { loadBundle } from "../worker/code-cache.ts";
 import type * as Bundle from "./bundle.ts";
-import { supervisionVariable } from "./supervisor/supervised.ts";
-
-const givesVerdict = ([command = ""]: readonly string[]): boolean =>
-  [
-    "check",
-    "check-store",
-    "compare",
-    "explore",
-    "hunt",
-    "maelstrom",
-    "merge-check",
-    "run",
-    "simulate",
-    "validate",
-  ].includes(command);
+import { givesVerdict, supervisionVariable } from "./supervisor/supervised.ts";
 
 /** A long command saves its bytecode early, because V8 discards that of the start after a while. */
 const saveAfterMs = 5_000;

@@ -1,6 +1,6 @@
 /** Runs a command as a user types it, and remembers it for `itRunsItsBlocks` (runs-its-blocks.ts). */
 import { spawnSync } from "node:child_process";
-import { cliEntry } from "../entries.ts";
+import { type Ended, inProcess } from "../command/in-process.ts";
 import { commandLines, wordsOf } from "./guides/guide.ts";
 
 /** What a test types in place of the manual's words, such as a free port for 8081. */
@@ -17,12 +17,13 @@ export function pasted(script: string, replacements: Replacements = {}): string 
   return script.replaceAll(new RegExp(words.join("|"), "g"), (word) => replacements[word]!);
 }
 
-/** Runs one program. It needs no shell, so it works on Windows too. */
-export function paste(line: string, cwd: string, replacements?: Replacements) {
+/**
+ * Runs one program. It needs no shell, so it works on Windows too. `run` is for `lightcone`: pass `startedAnew` where
+ * it needs a process of its own.
+ */
+export function paste(line: string, cwd: string, replacements?: Replacements, run = inProcess): Ended {
   const [program = "", ...words] = wordsOf(pasted(line, replacements));
-  const [file = "", ...before] =
-    program === "lightcone"
-      ? [process.execPath, cliEntry]
-      : [program === "node" ? process.execPath : program];
-  return spawnSync(file, [...before, ...words], { cwd, encoding: "utf8", maxBuffer: 2 ** 28 });
+  if (program === "lightcone") return run(words, { cwd });
+  const file = program === "node" ? process.execPath : program;
+  return spawnSync(file, words, { cwd, encoding: "utf8", maxBuffer: 2 ** 28 });
 }

@@ -1,6 +1,6 @@
 /** The proof that a test file runs the blocks of the manual that name it with `by=`. */
 import { join, relative } from "node:path";
-import { expect, it, type RunnerTask } from "vitest";
+import { afterAll, expect, type RunnerTask } from "vitest";
 import { textOfFile } from "./guides/guide.ts";
 import { linesRun } from "./paste.ts";
 import { commandsLeftToTests, marksOf, pagesOfManual, shellBlocks } from "./shell-blocks.ts";
@@ -12,18 +12,22 @@ const isSkipped = (task: RunnerTask): boolean =>
 const hasRun = (command: string): boolean =>
   [...linesRun].some((line) => `${line} `.startsWith(`${command} `));
 
-/** Call this at the end of the file. */
+/** Checks after the file's last test, unless one was skipped. */
 export function itRunsItsBlocks(): void {
   // Test files share their processes.
   linesRun.clear();
-  it("has run each block of the manual that names this file", ({ task, skip }) => {
-    skip(isSkipped(task.file), "other tests of this file were skipped");
-    const path = relative(join(import.meta.dirname, "../.."), task.file.filepath).replaceAll("\\", "/");
+  // oxlint-disable-next-line no-empty-pattern -- Vitest reads from the pattern which fixtures a hook needs.
+  afterAll(({}, { file }) => {
+    if (isSkipped(file)) return;
+    const path = relative(join(import.meta.dirname, "../.."), file.filepath).replaceAll("\\", "/");
     const commands = pagesOfManual()
       .flatMap((page) => shellBlocks(textOfFile(page)))
       .filter((block) => marksOf(block).by.includes(path))
       .flatMap(commandsLeftToTests);
     expect(commands).not.toEqual([]);
-    expect(commands.filter((command) => !hasRun(command))).toEqual([]);
+    expect(
+      commands.filter((command) => !hasRun(command)),
+      "commands of the manual that were not run",
+    ).toEqual([]);
   });
 }

@@ -8,6 +8,21 @@ export interface Supervision {
   readonly memoryBytes: number | null;
 }
 
+/** Whether the command with these arguments runs under a supervisor. */
+export const givesVerdict = ([command = ""]: readonly string[]): boolean =>
+  [
+    "check",
+    "check-store",
+    "compare",
+    "explore",
+    "hunt",
+    "maelstrom",
+    "merge-check",
+    "run",
+    "simulate",
+    "validate",
+  ].includes(command);
+
 let isSupervised = false;
 
 const die = () => process.kill(process.pid, "SIGKILL");

@@ -1,12 +1,11 @@
 /** Code that a scenario names runs only with the user's agreement. */
-import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, realpathSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { codeBlocks, guideText, wordsOf } from "../../docs/guides/guide.ts";
-import { cliEntry } from "../../entries.ts";
 import { temporaryDir } from "../lab/temporary.ts";
 import { storeWith } from "../plug-ins/stores.ts";
+import { inProcess } from "../../command/in-process.ts";
 
 const example = codeBlocks(guideText("modules.md")).findLast(({ language }) => language === "yaml")!.text;
 
@@ -20,8 +19,7 @@ function setUp(text: string) {
     "",
     'fs.writeFileSync(`${import.meta.dirname}/ran`, "");',
   );
-  const lightcone = (...args: string[]) =>
-    spawnSync(process.execPath, [cliEntry, ...args], { encoding: "utf8", cwd });
+  const lightcone = (...args: string[]) => inProcess(args, { cwd });
   return { cwd, store, lightcone, hasRun: () => existsSync(join(cwd, "mine", "ran")) };
 }
 

@@ -1,28 +1,18 @@
-/** `lightcone check` in a process of its own: files in, a verdict and an exit code out. */
-import { spawnSync } from "node:child_process";
+/** `lightcone check`: files in, a verdict and an exit code out. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
+import { inProcess } from "../../command/in-process.ts";
 import { verdictOfFile } from "./file-verdict.ts";
 import { SessionFile } from "../../../main/sessions/file.ts";
 import { asKey, asNodeId, asRequestId } from "../../../shared/ids.ts";
 import type { Detail, TraceEvent } from "../../../shared/trace/event.ts";
-import { cliEntry } from "../../entries.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-check-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
-function check(...args: string[]) {
-  const { status, stdout, stderr } = spawnSync(
-    process.execPath,
-    ["--no-warnings", cliEntry, "check", ...args],
-    {
-      encoding: "utf8",
-    },
-  );
-  return { status, stdout, stderr };
-}
+const check = (...args: string[]) => inProcess(["check", ...args]);
 
 function file(name: string, text: string): string {
   const path = join(dir, name);

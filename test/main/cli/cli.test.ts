@@ -1,5 +1,4 @@
-/** The command as a person types it: the built entry, in a process of its own. */
-import { spawnSync } from "node:child_process";
+/** The command as a person types it: its help, its refusals, and a session's events. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,15 +7,12 @@ import { afterAll, describe, expect, it } from "vitest";
 import { SessionFile } from "../../../main/sessions/file.ts";
 import { asKey, asMessageId, asNodeId } from "../../../shared/ids.ts";
 import type { TraceEvent } from "../../../shared/trace/event.ts";
+import { inProcess } from "../../command/in-process.ts";
 
-const start = join(import.meta.dirname, "..", "..", "..", "main", "start.mjs");
 const dir = mkdtempSync(join(tmpdir(), "lightcone-cli-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
-function lightcone(...args: string[]) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [start, ...args], { encoding: "utf8" });
-  return { status, stdout, stderr };
-}
+const lightcone = (...args: string[]) => inProcess(args);
 
 describe("lightcone", () => {
   it("says its version", () => {

@@ -1,16 +1,15 @@
 /** Histories as people have them: each file here once got a wrong verdict, or a refusal that did not help. */
-import { spawnSync } from "node:child_process";
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
+import { inProcess } from "../../command/in-process.ts";
 import { verdictOfFile } from "./file-verdict.ts";
 import { SessionFile } from "../../../main/sessions/file.ts";
 import type { LineOrder } from "../../../shared/checks/line-order.ts";
 import type { Value } from "../../../shared/checks/value.ts";
 import { asKey, asNodeId, asRequestId } from "../../../shared/ids.ts";
 import type { Detail, TraceEvent } from "../../../shared/trace/event.ts";
-import { cliEntry } from "../../entries.ts";
 
 const histories = join(import.meta.dirname, "histories");
 const dir = mkdtempSync(join(tmpdir(), "lightcone-histories-"));
@@ -179,13 +178,7 @@ function session(name: string, events: readonly TraceEvent[]): string {
 
 it("a write repeated under its token is one write in a run, its history and its session", async () => {
   const out = join(dir, "retry");
-  const { status } = spawnSync(process.execPath, [
-    cliEntry,
-    "simulate",
-    join(histories, "retry.yaml"),
-    "--seed=1",
-    `--out=${out}`,
-  ]);
+  const { status } = inProcess(["simulate", join(histories, "retry.yaml"), "--seed=1", `--out=${out}`]);
   expect(status).toBe(0);
   for (const file of ["history.jsonl", "session.lightcone"]) {
     expect(await check(join(out, file), "kv")).toMatchObject({ verdict: "valid", operations: 3 });

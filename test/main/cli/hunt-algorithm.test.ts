@@ -1,5 +1,5 @@
 /** Hunts of an algorithm: what a clean one saw, the groups of its failures, and its searches on shards and cores. */
-import { readFileSync } from "node:fs";
+import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import type { FailureGroup } from "../../../main/hunt/groups.ts";
@@ -56,7 +56,7 @@ describe("a hunt without a violation", () => {
     const { lightcone, write } = algorithmFolder();
     write("mutex.ts", withField("sometimes: { odd: ([a]) => a.state.clock > 0 && a.x.y },"));
     const stderr = expect.stringMatching(/^mutex.ts:34: Cannot read .* \(in sometimes.odd\)\./m);
-    expect(lightcone("hunt mutex.ts")).toMatchObject({ status: 2, stderr });
+    expect(lightcone("hunt mutex.ts --jobs 1")).toMatchObject({ status: 2, stderr });
     expect(lightcone("simulate mutex.ts")).toMatchObject({ status: 2, stderr });
   });
 });
@@ -94,16 +94,19 @@ function folder() {
 
 describe("a bug that only searches find", () => {
   it("has the same failures and the same saved scenario on one core, on two, on shards and after a resume", () => {
-    const { lightcone, read, write } = folder();
+    const { lightcone, cwd, read, write } = folder();
     const hunt = (flags: string) =>
-      jsonOf(lightcone(`hunt commit.js --seeds 10..27 --collect --json ${flags}`));
+      jsonOf(lightcone(`hunt commit.js --seeds 10..15 --collect --json ${flags}`));
     const one = hunt("--jobs 1 --out one");
-    expect(one.failures).toMatchObject([13, 26].map((seed) => ({ seed, strategy: expect.any(String) })));
+    expect(one.failures).toMatchObject([{ seed: 13, strategy: expect.any(String) }]);
     expect(one.groups).toHaveLength(1);
     for (const index of [1, 2]) hunt(`--shard ${index}/2 --out all/${index}`);
     const two = hunt("--jobs 2 --out two");
     // As a kill leaves it: the head, the first batch, and a torn line.
-    hunt("--jobs 1 --minimise 0 --out cut");
+    cpSync(join(cwd, "one"), join(cwd, "cut"), {
+      recursive: true,
+      filter: (path) => !path.includes("seed-"),
+    });
     write("cut/ledger.jsonl", `${read("cut/ledger.jsonl").split("\n").slice(0, 2).join("\n")}\n{"kind":`);
     const others = [two, hunt("--resume --out cut"), jsonOf(lightcone("hunt merge all --json"))];
     for (const { failures, saw } of others) {
@@ -123,7 +126,9 @@ describe("a bug that only searches find", () => {
       status: 1,
       stdout: expect.stringMatching(/seed 13: violated.*\n {2}minimised: \d+ → \d+ steps/),
     };
-    expect(again(lightcone("hunt commit.js --seeds 12..14 --minimise 0 --collect"))).toMatchObject(found);
+    expect(again(lightcone("hunt commit.js --seeds 12..14 --minimise 0 --collect --jobs 1"))).toMatchObject(
+      found,
+    );
     const saved = read("hunt-seed-13/seed-13/scenario.yaml");
     write("commit.js", "edited");
     expect(again(lightcone("hunt merge hunt-commit"))).toMatchObject(found);

@@ -10,6 +10,7 @@ import { cliEntry } from "../../entries.ts";
 import { eventually } from "../../eventually.ts";
 import { skipped } from "../../skipped.ts";
 import { ledgerOf, seedsDone, twoWays, violatedSeeds } from "../hunt/sometimes.ts";
+import { inProcess } from "../../command/in-process.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-shards-"));
 const children: ChildProcess[] = [];
@@ -20,12 +21,9 @@ afterAll(() => {
 writeFileSync(join(dir, "two.yaml"), twoWays);
 
 /** `line` is the command line after `lightcone`, and `before` is a program that starts it. */
-function start(line: string, env: Record<string, string> = {}, before: readonly string[] = []) {
+function start(line: string, before: readonly string[] = []) {
   const [program = "", ...words] = [...before, process.execPath, cliEntry, ...wordsOf(line)];
-  const child = spawn(program, words, {
-    cwd: dir,
-    env: { ...process.env, ...env },
-  });
+  const child = spawn(program, words, { cwd: dir });
   children.push(child);
   const said = { stdout: "", stderr: "" };
   for (const name of ["stdout", "stderr"] as const)
@@ -37,7 +35,7 @@ function start(line: string, env: Record<string, string> = {}, before: readonly 
   };
   return { said, ended, kill };
 }
-const lightcone = (line: string, env?: Record<string, string>) => start(line, env).ended;
+const lightcone = (line: string, env?: Record<string, string>) => inProcess(wordsOf(line), { cwd: dir, env });
 
 const ledger = (folder: string) => ledgerOf(join(dir, folder));
 const untilMore = (folder: string, what: "batches" | "failures", count: number) =>
@@ -46,18 +44,18 @@ const untilMore = (folder: string, what: "batches" | "failures", count: number) 
 const hasSignals = !skipped(process.platform === "win32", "Windows has no such signals");
 
 describe("shards and their merge", () => {
-  it("name the gap and the command that fills it, and then find what one process finds", async () => {
+  it("name the gap and the command that fills it, and then find what one process finds", () => {
     const same =
       "hunt two.yaml --seeds 1..40 --shard auto/2 --collect --resume-or-begin --minimise 2 --budget 9";
-    const shard = await lightcone(`${same} --jobs 1 --out 'my hunt'`, { JOB_COMPLETION_INDEX: "1" });
+    const shard = lightcone(`${same} --jobs 1 --out 'my hunt'`, { JOB_COMPLETION_INDEX: "1" });
     expect(shard).toMatchObject({ status: 1, stderr: expect.stringContaining("Shard 2/2 (JOB_") as string });
-    const half = await lightcone("hunt merge 'my hunt/shard-2-of-2'");
+    const half = lightcone("hunt merge 'my hunt/shard-2-of-2'");
     expect(half.stdout).toContain(`Merged 1 ledger into ${join("my hunt", "merged")}.`);
     expect(half.status).toBe(3);
     expect(half.stdout).toContain("\nshard 1/2 lacks 20 seeds: 2, 4, …, 40\n");
     const fill = /fill: lightcone (.*)/.exec(half.stdout)![1]!;
-    expect((await lightcone(`${fill} --minimise 0`)).status).toBe(1);
-    const whole = await lightcone("hunt merge --json 'my hunt'");
+    expect(lightcone(`${fill} --minimise 0`).status).toBe(1);
+    const whole = lightcone("hunt merge --json 'my hunt'");
     expect(whole).toMatchObject({ status: 1, stderr: "" });
     expect(JSON.parse(whole.stdout)).toMatchObject({
       verdict: "violated",
@@ -68,29 +66,29 @@ describe("shards and their merge", () => {
     });
   });
 
-  it("end with 0 when all held, 4 when a run has no verdict, and 2 for a mistake", async () => {
+  it("end with 0 when all held, 4 when a run has no verdict, and 2 for a mistake", () => {
     writeFileSync(
       join(dir, "idle.yaml"),
       "name: idle\ncluster: { nodes: 3 }\nexpect: [{ fresh-reads: true }]\n",
     );
-    const [held, unjudged, unset, flagged] = await Promise.all([
+    const [held, unjudged, unset, flagged] = [
       lightcone("hunt two.yaml --seeds 2 --resume-or-begin --out held"),
       lightcone("hunt idle.yaml --seeds 2 --resume-or-begin --out unjudged"),
       lightcone("hunt two.yaml --shard auto"),
       lightcone("hunt merge held --collect --json"),
-    ]);
+    ];
     expect([held.status, unjudged.status, unset.status, flagged.status]).toEqual([0, 4, 2, 2]);
     expect(unset.stderr).toMatch(/^--shard auto found no shard: .*\n$/);
     expect(JSON.parse(flagged.stdout)).toEqual({
       error: "--collect is not a flag of hunt merge: leave it out.",
     });
-    const merges = await Promise.all(["held", "unjudged"].map((folder) => lightcone(`hunt merge ${folder}`)));
+    const merges = ["held", "unjudged"].map((folder) => lightcone(`hunt merge ${folder}`));
     expect(merges.map(({ status }) => status)).toEqual([0, 4]);
   });
 
-  it("leave the name merge to a scenario, when no folder follows it", async () => {
+  it("leave the name merge to a scenario, when no folder follows it", () => {
     cpSync(join(dir, "two.yaml"), join(dir, "merge"));
-    const { status, stdout } = await lightcone("hunt merge --seeds 2");
+    const { status, stdout } = lightcone("hunt merge --seeds 2");
     expect(stdout).toMatch(/1 of 1 seeds run, 0 failed\. Kept in hunt-merge\.\nreport: .*\n$/);
     expect(status).toBe(0);
   });
@@ -109,7 +107,7 @@ describe.runIf(hasNamespaces)("a folder that cannot be used", () => {
   it("ends a shard with 3 when the disk is full before it begins", async () => {
     mkdirSync(join(dir, "full"));
     const full = [...asRoot, "sh", "-c", 'mount -t tmpfs -o nr_inodes=1 tmpfs full && exec "$@"', "sh"];
-    const { status, stderr } = await start(`${shard} full/shard`, {}, full).ended;
+    const { status, stderr } = await start(`${shard} full/shard`, full).ended;
     expect(stderr).toMatch(/cannot be written \(ENOSPC.*\): make room for it/);
     expect(status).toBe(3);
   });
@@ -117,7 +115,7 @@ describe.runIf(hasNamespaces)("a folder that cannot be used", () => {
   it("ends a shard and a merge with 2 when the permission is missing, and says so", async () => {
     mkdirSync(join(dir, "closed"), { mode: 0 });
     const lines = [`${shard} closed/shard`, "hunt merge closed"];
-    const ends = await Promise.all(lines.map((line) => start(line, {}, asUser).ended));
+    const ends = await Promise.all(lines.map((line) => start(line, asUser).ended));
     chmodSync(join(dir, "closed"), 0o700);
     for (const { status, stderr } of ends) {
       expect(stderr).toMatch(/^closed.*\(EACCES.*run the command as the folder's owner.*\n$/);
@@ -143,7 +141,7 @@ describe.runIf(hasSignals)("a shard that is not finished", () => {
     expect([status, stderr]).toEqual([3, expect.stringContaining("Another process has taken over")]);
     await untilMore("twice", "batches", ledger("twice").batches.length);
     await third.kill("SIGKILL");
-    const timed = await lightcone(`${endless} --out twice --time 1ms --json`);
+    const timed = lightcone(`${endless} --out twice --time 1ms --json`);
     expect(timed.status).toBe(3);
     expect(JSON.parse(timed.stdout)).toMatchObject({ verdict: "violated", finished: false });
     const done = seedsDone(ledger("twice"));
@@ -161,7 +159,7 @@ describe.runIf(hasSignals)("a shard that is not finished", () => {
     await untilMore("hunt-slow", "batches", 0);
     const { status, stdout } = await cut.kill("SIGTERM");
     expect([status, JSON.parse(stdout)]).toMatchObject([3, { done: 1, total: 1, minimised: [] }]);
-    const rest = await lightcone(`${line} --budget 1`);
+    const rest = lightcone(`${line} --budget 1`);
     expect([rest.status, JSON.parse(rest.stdout)]).toMatchObject([1, { minimised: [{ seed: 1 }] }]);
   });
 });

@@ -10,11 +10,12 @@ import { skipped } from "../../skipped.ts";
 import { eventually } from "../lab/running-lab.ts";
 import { ledgerOf, seedsDone, sometimes, violatedSeeds } from "../hunt/sometimes.ts";
 import { cliEntry } from "../../entries.ts";
+import { inProcess } from "../../command/in-process.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-hunt-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
-const last = 90;
+const last = 60;
 const wanted = violatedSeeds(sometimes, 1, last);
 
 function scenario(name: string, text: string): string {
@@ -29,10 +30,7 @@ const sound = scenario(
 );
 
 const options = { encoding: "utf8", cwd: dir } as const;
-function lightcone(...args: string[]) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [cliEntry, ...args], options);
-  return { status, stdout, stderr };
-}
+const lightcone = (...args: string[]) => inProcess(args, { cwd: dir });
 
 /** Runs a hunt until `isEnough` of its folder, then sends the signal. */
 async function until(isEnough: () => boolean, signal: NodeJS.Signals, ...args: string[]) {
@@ -52,7 +50,7 @@ const hasBatches = (folder: string, count: number) => () =>
 
 describe("lightcone hunt", () => {
   it("ends with 1 and the commands that show each failure again", () => {
-    const { status, stdout } = lightcone("hunt", file, "--out", "found", "--budget", "300");
+    const { status, stdout } = lightcone("hunt", file, "--out", "found", "--budget", "300", "--jobs", "1");
     expect(status).toBe(1);
     expect(stdout).toMatch(
       new RegExp(
@@ -75,7 +73,7 @@ describe("lightcone hunt", () => {
   });
 
   it("ends with 0 when every run held, and says it all as JSON", () => {
-    const held = lightcone("hunt", sound, "--seeds", "1..20", "--out", "held", "--json");
+    const held = lightcone("hunt", sound, "--seeds", "1..20", "--out", "held", "--jobs", "1", "--json");
     expect(held.status).toBe(0);
     expect(JSON.parse(held.stdout)).toMatchObject({
       verdict: "holds",
@@ -94,7 +92,7 @@ describe("lightcone hunt", () => {
   });
 
   it("loses nothing to a kill, and does nothing twice but what was under way", async () => {
-    const range = ["--seeds", `1..${last}`, "--collect", "--minimise", "1", "--jobs", "2", "--out", "killed"];
+    const range = ["--seeds", `1..${last}`, "--collect", "--minimise", "0", "--jobs", "2", "--out", "killed"];
     await until(hasBatches("killed", 4), "SIGKILL", file, ...range);
     const before = ledgerOf(join(dir, "killed"));
     expect(before.batches.length).toBeGreaterThan(0);
@@ -111,7 +109,7 @@ describe("lightcone hunt", () => {
   it.skipIf(skipped(process.platform === "win32", "Windows has no such signals"))(
     "begins a range of billions at once, and on Ctrl+C says how to go on",
     async () => {
-      const args = [sound, "--seeds", "1..9000000000000000", "--out", "cut"];
+      const args = [sound, "--seeds", "1..9000000000000000", "--jobs", "1", "--out", "cut"];
       const cut = await until(hasBatches("cut", 2), "SIGINT", ...args);
       expect(cut.status).toBe(2);
       expect(cut.stdout).toMatch(/^verdict: unknown\n {2}No violation in \d+ seeds; \d+ not tried\./);

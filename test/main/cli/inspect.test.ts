@@ -1,10 +1,9 @@
 /** `lightcone inspect` as a person types it. */
-import { execFile, spawn } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { promisify } from "node:util";
 import Database from "better-sqlite3";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { LogCounter } from "../../../main/cli/storage/log-summary.ts";
@@ -14,6 +13,7 @@ import { SqliteLogSource } from "../../../main/storage/log/sqlite-log-source.ts"
 import { storeOptions } from "../storage/store-options.ts";
 import { NodeStore } from "../../../main/storage/node-store.ts";
 import type { RecordView } from "../../../shared/contract/storage.ts";
+import { inProcess } from "../../command/in-process.ts";
 import { appendTo, hashOf, makeDataDirectory, owner } from "./data-directory.ts";
 import { cliEntry } from "../../entries.ts";
 
@@ -23,14 +23,7 @@ const dataDir = join(dir, "node-1");
 beforeAll(() => makeDataDirectory(dataDir));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
-async function inspect(...args: string[]): Promise<{ status: number; stdout: string; stderr: string }> {
-  try {
-    return { status: 0, ...(await promisify(execFile)(process.execPath, [cliEntry, "inspect", ...args])) };
-  } catch (error) {
-    const { code, stdout, stderr } = error as { code: number; stdout: string; stderr: string };
-    return { status: code, stdout, stderr };
-  }
-}
+const inspect = (...args: string[]) => inProcess(["inspect", ...args]);
 
 const summaryOf = async (path: string) => {
   const log = await openLog(targetAt(path));
@@ -56,9 +49,9 @@ it("reads the log that counts, not one that another kind left behind", async () 
 });
 
 describe("lightcone inspect", () => {
-  it("counts, and leaves everything as it was", async () => {
+  it("counts, and leaves everything as it was", () => {
     const before = hashOf(dataDir);
-    expect(await inspect(dataDir)).toEqual({
+    expect(inspect(dataDir)).toEqual({
       status: 0,
       stdout: [
         `Log of node-1, cluster "lightcone", in ${join(dataDir, "log")}`,
@@ -82,11 +75,11 @@ describe("lightcone inspect", () => {
     expect(hashOf(dataDir)).toBe(before);
   });
 
-  it("filters records by module, table, key and transactions, and stops at the limit", async () => {
-    const [some, none] = await Promise.all([
+  it("filters records by module, table, key and transactions, and stops at the limit", () => {
+    const [some, none] = [
       inspect(dataDir, "--records", "--json", "--module=bank", "--key=key-4", "--from=100", "--limit=3"),
       inspect(dataDir, "--records", "--table=nothing"),
-    ]);
+    ];
     const records = some.stdout
       .trimEnd()
       .split("\n")
@@ -99,14 +92,14 @@ describe("lightcone inspect", () => {
     expect(none).toEqual({ status: 0, stdout: "", stderr: "There is no such record.\n" });
   });
 
-  it("shows damage among the records where it lies", async () => {
+  it("shows damage among the records where it lies", () => {
     const path = join(dir, "damaged");
     cpSync(dataDir, path, { recursive: true });
     const file = join(path, "log", "00000001.log");
     const bytes = readFileSync(file);
     bytes[9_000]! ^= 4;
     writeFileSync(file, bytes);
-    const { status, stdout } = await inspect(path, "--records", "--from=34", "--to=36");
+    const { status, stdout } = inspect(path, "--records", "--from=34", "--to=36");
     expect(status).toBe(0);
     expect(stdout.trimEnd().split("\n")).toEqual([
       expect.stringMatching(
@@ -128,7 +121,7 @@ describe("lightcone inspect", () => {
   });
 
   it("refuses in one sentence what is no log", async () => {
-    const { status, stderr } = await inspect(join(dataDir, "clocks"));
+    const { status, stderr } = inspect(join(dataDir, "clocks"));
     expect(status).toBe(2);
     expect(stderr).toBe(`${join(dataDir, "clocks")} holds no log; lightcone validate says what is in it.\n`);
     await expect(openLog(targetAt(join(dataDir, "snapshots")))).rejects.toThrow(/holds no log/);

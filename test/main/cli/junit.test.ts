@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { JunitReport, junitXml, withJunit } from "../../../main/cli/junit.ts";
 import type { ExpectationResult } from "../../../shared/scenario/run.types.ts";
-import { cliEntry } from "../../entries.ts";
 import { isMissing } from "../../installed.ts";
 import { temporaryDir } from "../lab/temporary.ts";
+import { inProcess } from "../../command/in-process.ts";
 
 const result = (
   words: string,
@@ -89,7 +89,7 @@ describe("the file", () => {
   it("of simulate fails when the trace is another one, and may be inside the run's folder", () => {
     const cwd = temporaryDir();
     const words = "simulate 02-reply-before-question --expect-sha256 0 --out run --junit run/report.xml";
-    expect(spawnSync(process.execPath, [cliEntry, ...words.split(" ")], { cwd }).status).toBe(1);
+    expect(inProcess(words.split(" "), { cwd }).status).toBe(1);
     const xml = readFileSync(join(cwd, "run", "report.xml"), "utf8");
     expect(xml).toContain('failures="1" errors="0"');
     expect(xml).toMatch(/name="the trace is the expected one".*\n\s+<failure/);

@@ -10,7 +10,9 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { eventually, isRunning } from "../lab/running-lab.ts";
 import { sessionFileIn } from "../sessions/session-file-in.ts";
 import { temporaryDir } from "../lab/temporary.ts";
+import { cliEntry } from "../../entries.ts";
 import { oldNode } from "../../old-node.ts";
+import { inProcess } from "../../command/in-process.ts";
 
 const main = join(import.meta.dirname, "..", "..", "..", "main");
 const start = join(main, "start.mjs");
@@ -26,7 +28,7 @@ class LabCommand {
   constructor(
     dataDir = temporaryDir(),
     flags: string[] = [],
-    program: string[] = [process.execPath, start],
+    program: string[] = [process.execPath, cliEntry],
     env?: NodeJS.ProcessEnv,
   ) {
     this.dataDir = dataDir;
@@ -59,16 +61,14 @@ class LabCommand {
   /** Resolves with the pids of the nodes and of the process that holds them. */
   async running(): Promise<{ lab: number; nodes: number[] }> {
     await eventually(() => expect(this.stdout).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/#token=\S+$/m));
-    const { stdout } = spawnSync(process.execPath, [start, "call", "lab.state", "--data-dir", this.dataDir], {
-      encoding: "utf8",
-    });
+    const { stdout } = this.call("lab.state");
     const nodes = (JSON.parse(stdout) as { nodes: { pid: number }[] }).nodes.map(({ pid }) => pid);
     const stat = spawnSync("ps", ["-o", "ppid=", "-p", String(nodes[0])], { encoding: "utf8" }).stdout;
     return { lab: Number(stat), nodes };
   }
 
   call(name: string, params = "{}") {
-    return spawnSync(process.execPath, [start, "call", name, params, "--data-dir", this.dataDir]);
+    return inProcess(["call", name, params, "--data-dir", this.dataDir]);
   }
 }
 
@@ -261,7 +261,7 @@ describe("lightcone lab with files", () => {
 });
 
 const loadOf = (lab: LabCommand): unknown =>
-  (JSON.parse(String(lab.call("lab.state").stdout)) as { load: unknown }).load;
+  (JSON.parse(lab.call("lab.state").stdout) as { load: unknown }).load;
 
 describe("the load of lightcone lab", () => {
   it.each([
@@ -349,7 +349,7 @@ describe("lightcone lab --kind", () => {
   it("starts nodes of that kind with their settings", async () => {
     const lab = new LabCommand(temporaryDir(), ["--kind", "register", "--settings", '{"writeBack":false}']);
     await eventually(() => expect(lab.stdout).toContain("2 nodes are running."));
-    expect(JSON.parse(String(lab.call("lab.state").stdout))).toMatchObject({
+    expect(JSON.parse(lab.call("lab.state").stdout)).toMatchObject({
       cluster: { kind: "register", settings: { writeBack: false } },
     });
   });

@@ -1,12 +1,11 @@
 /** `lightcone check` on a history.edn of each of Maelstrom's workloads, and on the same as the history.jsonl of a run. */
-import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
+import { inProcess } from "../../command/in-process.ts";
 import { verdictOfFile } from "./file-verdict.ts";
 import { historyToJsonLines } from "../../../shared/checks/json-lines.ts";
-import { cliEntry } from "../../entries.ts";
 import { anomalyIn } from "../../shared/checks/histories.ts";
 import { read } from "../../shared/checks/history-files.ts";
 import { workloadNames, type WorkloadName } from "../../../shared/workloads/all.ts";
@@ -63,11 +62,7 @@ it("says when the consistency models do not apply", async () => {
 });
 
 const run = (...flags: string[]) =>
-  spawnSync(
-    process.execPath,
-    [cliEntry, "check", sample("txn-rw-register"), "--model", "txn-rw-register", ...flags],
-    { encoding: "utf8" },
-  );
+  inProcess(["check", sample("txn-rw-register"), "--model", "txn-rw-register", ...flags]);
 
 it("takes the consistency models from the command line", () => {
   expect(run("--consistency-models", "Read-Committed, serializable")).toMatchObject({

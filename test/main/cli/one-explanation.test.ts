@@ -58,7 +58,7 @@ it.each([
 });
 
 it("a hunt begins with its proof, and ends with one page, which has it", () => {
-  const terminal = printed("hunt stale.yaml --seeds 1..1 --budget 20 --out hunt");
+  const terminal = printed("hunt stale.yaml --seeds 1..1 --budget 20 --jobs 1 --out hunt");
   const page = join("hunt", "seed-1", "report.html");
   expect(terminal.match(/\S+\.html.*\n[^]*/)?.[0]).toBe(`${page}\n`);
   const explanation = failureOn(page).explanation!;
@@ -67,7 +67,7 @@ it("a hunt begins with its proof, and ends with one page, which has it", () => {
 });
 
 it.each([
-  ["register", "hunt stale.yaml --seeds 1..1 --budget 20"],
+  ["register", "hunt stale.yaml --seeds 1..1 --budget 20 --jobs 1"],
   ["algorithm", `hunt paxos --settings '{"disk":false}' --jobs 1`],
 ])("%s: the command that repeats a minimised run prints the hunt's proof", (name, command) => {
   const hunted = printed(`${command} --out ${name}`);

@@ -1,5 +1,4 @@
 /** `events` and `sessions` on files that other people passed on: a line is one event or one session, whatever they hold. */
-import { spawnSync } from "node:child_process";
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,14 +6,14 @@ import { afterAll, describe, expect, it } from "vitest";
 import { SessionFile } from "../../../main/sessions/file.ts";
 import { asKey } from "../../../shared/ids.ts";
 import { eventsOf } from "../lab/events.ts";
+import { inProcess, startedAnew } from "../../command/in-process.ts";
 
-const start = join(import.meta.dirname, "..", "..", "..", "main", "start.mjs");
 const dir = mkdtempSync(join(tmpdir(), "lightcone-cli-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true, maxRetries: 5 }));
 mkdirSync(join(dir, "sessions"));
 
 function lightcone(...args: string[]) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [start, ...args], { encoding: "utf8" });
+  const { status, stdout, stderr } = inProcess(args);
   return { status, lines: stdout.trimEnd().split("\n"), stdout, stderr };
 }
 
@@ -65,7 +64,10 @@ describe("lightcone", () => {
       /^copy\.lightcone: It was copied while it was recorded: the end may be missing\. Export it/,
     );
     expect(lightcone("check", copy, "--model", "kv").stderr).toMatch(/copied while it was recorded/);
-    expect(lightcone("sessions", "--data-dir", dir).stdout).toMatch(/Now .* ! It is still being recorded/);
+    // Only another process sees the lock of this one.
+    expect(startedAnew(["sessions", "--data-dir", dir]).stdout).toMatch(
+      /Now .* ! It is still being recorded/,
+    );
     live.close();
   });
 });

@@ -16,19 +16,14 @@ import { SessionFile } from "../../../main/sessions/file.ts";
 import { readRunFolder } from "../../../main/scenario/run-folder.ts";
 import { cliEntry } from "../../entries.ts";
 import { skipped } from "../../skipped.ts";
+import { inProcess } from "../../command/in-process.ts";
 
 const root = join(import.meta.dirname, "..", "..", "..");
 const demonstration = join(root, "assets", "scenarios", "01-happens-before.yaml");
 const dir = mkdtempSync(join(tmpdir(), "lightcone-simulate-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
-function simulate(...args: string[]) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [cliEntry, "simulate", ...args], {
-    encoding: "utf8",
-    cwd: dir,
-  });
-  return { status, stdout, stderr };
-}
+const simulate = (...args: string[]) => inProcess(["simulate", ...args], { cwd: dir });
 
 function scenario(name: string, text: string): string {
   const file = join(dir, name);

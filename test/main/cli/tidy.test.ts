@@ -1,5 +1,5 @@
 /** `lightcone tidy`, as the built command, on what real labs have left. */
-import { execFile, spawnSync } from "node:child_process";
+import { execFile } from "node:child_process";
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -8,14 +8,11 @@ import { announce } from "../../../main/web/running.ts";
 import { startWebHost } from "../../../main/web/host.ts";
 import { RunningLab } from "../lab/running-lab.ts";
 import { temporaryDir } from "../lab/temporary.ts";
+import { inProcess, startedAnew } from "../../command/in-process.ts";
 
 const start = join(import.meta.dirname, "..", "..", "..", "main", "start.mjs");
 
-function tidy(dataDir: string, ...flags: string[]) {
-  const args = [start, "tidy", "--data-dir", dataDir, ...flags];
-  const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
-  return { status, stdout, stderr };
-}
+const tidy = (dataDir: string, ...flags: string[]) => inProcess(["tidy", "--data-dir", dataDir, ...flags]);
 
 async function threeClusters(): Promise<{ lab: RunningLab; names: string[] }> {
   const lab = await RunningLab.start({ nodes: 1 });
@@ -59,7 +56,7 @@ describe("lightcone tidy", () => {
 
   it("leaves it to the lab that runs, and keeps its cluster", async () => {
     const { lab, names } = await threeClusters();
-    const refused = tidy(lab.dataDir, "--force");
+    const refused = startedAnew(["tidy", "--data-dir", lab.dataDir, "--force"]);
     expect([refused.status, refused.stderr]).toEqual([1, expect.stringMatching(/lab is running on/)]);
     const host = await startWebHost({
       lab: lab.lab,

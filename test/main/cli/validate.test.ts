@@ -1,5 +1,4 @@
 /** `lightcone validate` as a person types it, and what it says of every kind of file. */
-import { execFile } from "node:child_process";
 import {
   chmodSync,
   cpSync,
@@ -14,7 +13,6 @@ import {
 } from "node:fs";
 import { devNull, tmpdir } from "node:os";
 import { join } from "node:path";
-import { promisify } from "node:util";
 import { crc32 } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { check } from "../../../main/cli/storage/check.ts";
@@ -25,8 +23,8 @@ import { storeOptions } from "../storage/store-options.ts";
 import { NodeStore } from "../../../main/storage/node-store.ts";
 import { skipped } from "../../skipped.ts";
 import { breakPage, pagesOf } from "../storage/database-pages.ts";
+import { inProcess } from "../../command/in-process.ts";
 import { appendTorn, hashOf, logSource, makeDataDirectory, owner } from "./data-directory.ts";
-import { cliEntry } from "../../entries.ts";
 import { canLink } from "../../links.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-validate-"));
@@ -61,21 +59,12 @@ function flipBit(path: string, offset: number, bit = 0): void {
   writeFileSync(path, bytes);
 }
 
-async function validate(...args: string[]) {
-  const run = promisify(execFile);
-  try {
-    const { stdout, stderr } = await run(process.execPath, [cliEntry, "validate", ...args]);
-    return { status: 0, stdout, stderr };
-  } catch (error) {
-    const { code, stdout, stderr } = error as { code: number; stdout: string; stderr: string };
-    return { status: code, stdout, stderr };
-  }
-}
+const validate = (...args: string[]) => inProcess(["validate", ...args]);
 
 describe("lightcone validate", () => {
-  it("finds a sound directory sound and leaves it as it was", async () => {
+  it("finds a sound directory sound and leaves it as it was", () => {
     const before = hashOf(sound);
-    expect(await validate(sound)).toEqual({
+    expect(validate(sound)).toEqual({
       status: 0,
       stdout: [
         `${sound} belongs to node-1 of cluster "lightcone".`,
@@ -91,11 +80,11 @@ describe("lightcone validate", () => {
     expect(hashOf(sound)).toBe(before);
   });
 
-  it("says where damage is, what it means and what to do, and leaves it as it was", async () => {
+  it("says where damage is, what it means and what to do, and leaves it as it was", () => {
     const path = copy();
     flipBit(firstSegment(path), 9_000);
     const before = hashOf(path);
-    const { status, stdout } = await validate(path);
+    const { status, stdout } = validate(path);
     expect(status).toBe(1);
     expect(stdout).toMatch(/damaged {2}log\/00000001\.log/);
     expect(stdout).toMatch(/\ndamaged: log\/00000001\.log, byte 8991, 90 bytes long\n/);
@@ -104,13 +93,10 @@ describe("lightcone validate", () => {
     expect(hashOf(path)).toBe(before);
   });
 
-  it("prints one JSON object, also of what it cannot judge", async () => {
+  it("prints one JSON object, also of what it cannot judge", () => {
     const path = copy();
     flipBit(firstSegment(path), 9_000);
-    const [damaged, foreign] = await Promise.all([
-      validate(path, "--json"),
-      validate(fileOf("hello"), "--json"),
-    ]);
+    const [damaged, foreign] = [validate(path, "--json"), validate(fileOf("hello"), "--json")];
     const report = JSON.parse(damaged.stdout) as Report;
     expect(report).toMatchObject({ verdict: "damaged", node: "node-1", inUse: false });
     expect(report.files[0]!.damage).toMatchObject([{ kind: "corrupt", offset: 8991, after: 34, before: 36 }]);
@@ -142,7 +128,7 @@ describe("lightcone validate", () => {
         expect(verdict, JSON.stringify(files)).toBe("sound");
         await new Promise((done) => setTimeout(done, 2));
       }
-      const { status, stdout } = await validate(path);
+      const { status, stdout } = validate(path);
       expect(status, stdout).toBe(0);
     } finally {
       clearInterval(timer);

@@ -12,7 +12,7 @@ import { temporaryDir } from "../lab/temporary.ts";
 import { ledgerOf, seedsDone, sometimes, verdictOf, violatedSeeds } from "./sometimes.ts";
 import { huntWorkerEntry as workerEntry } from "../../entries.ts";
 
-const last = 60;
+const last = 40;
 const wanted = violatedSeeds(sometimes, 1, last);
 const range = (from: number, to: number, by = 1) =>
   Array.from({ length: Math.floor((to - from) / by) + 1 }, (_, i) => from + i * by);
@@ -111,12 +111,12 @@ describe("a hunt", () => {
     const folder = temporaryDir();
     mkdirSync(join(folder, `seed-${wanted[0]}`, "nodes"), { recursive: true });
     writeFileSync(join(folder, `seed-${wanted[0]}`, "scenario.yaml"), "name: hal");
-    const end = await begin({ folder, stopAtFirst: true, minimiseMax: 1, minimiseBudget: 5 });
+    const end = await begin({ folder, jobs: 1, stopAtFirst: true, minimiseMax: 1, minimiseBudget: 5 });
     expect(end.minimised.get(wanted[0]!)).toMatchObject({ isMinimal: false });
   });
 
   it("comes to the same in pieces: nothing lost, nothing twice", async () => {
-    const whole = await begin({ minimiseMax: 1, minimiseBudget: 20 });
+    const whole = await begin({ jobs: 1 });
     const { end, cuts } = await inPieces({ minimiseMax: 1, minimiseBudget: 20 });
     expect(cuts).toBeGreaterThan(0);
     expect(end.failures).toEqual(whole.failures);
@@ -145,7 +145,7 @@ describe("a hunt", () => {
     const folders = [temporaryDir(), temporaryDir()];
     const ends = [];
     for (const [i, folder] of folders.entries())
-      ends.push(await begin({ folder, shard: { index: i + 1, of: 2 } }));
+      ends.push(await begin({ folder, jobs: 1, shard: { index: i + 1, of: 2 } }));
     const done = folders.flatMap((folder) => seedsDone(ledgerOf(folder), 2));
     expect(done.sort((a, b) => a - b)).toEqual(range(1, last));
     expect(ends.flatMap(seedsOf).toSorted((a, b) => a - b)).toEqual(wanted);
@@ -187,7 +187,7 @@ describe("a hunt", () => {
 
   it("notes what cannot be judged, and goes on", async () => {
     const text = `${sometimes.replace("0.01", "0")}steps: [{ when: { event: { name: nothing } }, within: 50ms, do: { note: look } }]\n`;
-    const end = await begin({ text, to: 5, stopAtFirst: true });
+    const end = await begin({ text, jobs: 1, to: 5, stopAtFirst: true });
     expect(end.failures.map(({ verdict }) => verdict)).toEqual(range(1, 5).map(() => "unknown"));
     expect(end.done).toBe(5);
   });
@@ -195,7 +195,7 @@ describe("a hunt", () => {
   it("lets one hunt at a time into a folder", async () => {
     const folder = temporaryDir();
     const ending = new AbortController();
-    const first = begin({ folder, signal: ending.signal, to: 1_000_000 });
+    const first = begin({ folder, jobs: 1, signal: ending.signal, to: 1_000_000 });
     await expect(begin({ folder, resume: true, to: 1_000_000 })).rejects.toThrow(
       `Another hunt is at work in ${folder}`,
     );

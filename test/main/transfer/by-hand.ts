@@ -1,12 +1,10 @@
 /** Sessions that are made by hand in a real lab, saved as scenarios, and played again by the command line. */
-import { execFile } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
 import type { Pace } from "../../../shared/contract/state.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
-import { pasted } from "../../docs/paste.ts";
-import { cliEntry } from "../../entries.ts";
+import { paste } from "../../docs/paste.ts";
 import { eventually, RunningLab } from "../lab/running-lab.ts";
 
 interface ByHand {
@@ -90,32 +88,27 @@ export const faultsOfEveryKind: ByHand = {
  */
 export async function expectRepeatable({ play, read }: ByHand, pace: Pace, isQuick = false): Promise<void> {
   const lab = await RunningLab.start({ nodes: 5, pace, opsPerSecond: 2 });
-  const lightcone = (words: string) =>
-    new Promise<{ code: unknown; output: string }>((resolve) => {
-      execFile(
-        process.execPath,
-        [cliEntry, ...pasted(`lightcone ${words}`).split(" ").slice(1)],
-        { cwd: lab.dataDir },
-        (error, stdout, stderr) => resolve({ code: error?.code ?? 0, output: stdout + stderr }),
-      );
-    });
+  const lightcone = (words: string) => {
+    const { status, stdout, stderr } = paste(`lightcone ${words}`, lab.dataDir);
+    return { code: status, output: stdout + stderr };
+  };
   try {
     await until(lab, 1, ({ detail }) => detail?.["load"] === true);
     await play(lab);
     await until(lab, 1, ({ name, op, key: of }) => name === "reply" && op === "get" && of === key);
     const { session } = await lab.state();
     await lab.call("session.export", { session: session.id, path: join(lab.dataDir, "mine.lightcone") });
-    await lab.call("cluster.new", { nodes: 1, preset: "lab" });
-    const exported = await lightcone("export mine.lightcone --output mine.yaml");
+    await lab.lab.close();
+    const exported = lightcone("export mine.lightcone --output mine.yaml");
     expect(exported).toEqual({ code: 0, output: "The background load is left out: --load includes it.\n" });
     const text = readFileSync(join(lab.dataDir, "mine.yaml"), "utf8");
     expect(text).toContain(read);
     writeFileSync(join(lab.dataDir, "edited.yaml"), text.replace(read, read.replace("milk", "tea")));
     for (const command of ["simulate", "run", "hunt --seeds 13..22 --jobs 1 --minimise 0"]) {
-      const saved = await lightcone(`${command} mine.yaml`);
+      const saved = lightcone(`${command} mine.yaml`);
       expect(saved.code, `${command}\n${text}${saved.output}`).toBe(0);
       if (command === "run" && isQuick) continue;
-      const edited = await lightcone(`${command} edited.yaml`);
+      const edited = lightcone(`${command} edited.yaml`);
       expect(edited).toEqual({ code: 1, output: expect.stringContaining('reads exactly "tea"') });
     }
   } finally {

@@ -13,6 +13,7 @@ import type { LabToNode, NodeToLab } from "../../../main/worker/control.ts";
 import { encodeFrame, FrameDecoder } from "../../../main/worker/peers/frames.ts";
 import type { TraceEvent } from "../../../shared/trace/event.ts";
 import { workerEntry } from "../../entries.ts";
+import { eventually as untilPassing } from "../../eventually.ts";
 
 /** For tests of anything but failure detection: however long the machine stands still, nobody is convicted. */
 export const patient = '--membership={"suspicionMult":1000}';
@@ -24,23 +25,19 @@ export async function freePort(): Promise<number> {
 }
 
 /** Asks again until `probe` gives something; fails with what it was waiting for. */
-export async function eventually<Result>(
+export function eventually<Result>(
   what: string,
   probe: () => Result | undefined | false | Promise<Result | undefined | false>,
   withinMs = 60_000,
 ): Promise<Result> {
-  const latest = Date.now() + withinMs;
-  for (;;) {
-    let last: unknown;
-    try {
-      const found = await probe();
-      if (found !== undefined && found !== false) return found;
-    } catch (error) {
-      last = error;
-    }
-    if (Date.now() > latest) throw new Error(`waited ${withinMs} ms for ${what}`, { cause: last });
-    await new Promise((done) => setTimeout(done, 20));
-  }
+  const check = async () => {
+    const found = await probe();
+    if (found === undefined || found === false) throw new Error("It is not so yet.");
+    return found;
+  };
+  return untilPassing(check, withinMs).catch((cause: unknown) => {
+    throw new Error(`waited ${withinMs} ms for ${what}`, { cause });
+  });
 }
 
 export interface Answer {

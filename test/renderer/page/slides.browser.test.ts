@@ -1,5 +1,4 @@
 /** Exported lessons and sketches, opened from the disk without a network. */
-import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,10 +6,10 @@ import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { launchBrowser } from "../../browser.ts";
-import { cliEntry } from "../../entries.ts";
 import { tinyLesson, violatedLesson } from "../../main/transfer/lesson.ts";
 import { brokenLockSession } from "../kinds/algorithm/states/broken-lock.ts";
 import { goOnTo } from "../slides/ways.ts";
+import { inProcess } from "../../command/in-process.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-page-"));
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
@@ -18,9 +17,9 @@ let browser: Browser;
 
 function lightcone(file: string, text: string, command: string, ...words: string[]): void {
   writeFileSync(join(dir, file), text);
-  const { stderr } = spawnSync(process.execPath, [cliEntry, command, file, ...words], { cwd: dir });
+  const { stderr } = inProcess([command, file, ...words], { cwd: dir });
   // The answer of the tiny lesson breaks rules, which only warns.
-  expect(stderr.toString().replaceAll(/^tiny\.yaml:\d+: on slide 4, .*\n/gm, "")).toBe("");
+  expect(stderr.replaceAll(/^tiny\.yaml:\d+: on slide 4, .*\n/gm, "")).toBe("");
 }
 
 beforeAll(async () => {
@@ -28,10 +27,10 @@ beforeAll(async () => {
   lightcone("two.sketch", "P: a\nQ: b\nP -> Q: m1\n", "export", "--output", "sketch.html");
   lightcone("violated.yaml", violatedLesson, "simulate", "--out", "run");
   writeFileSync(join(dir, "lock.lightcone"), brokenLockSession());
-  spawnSync(process.execPath, [cliEntry, "export", "lock.lightcone", "--output", "lock.html"], { cwd: dir });
+  inProcess(["export", "lock.lightcone", "--output", "lock.html"], { cwd: dir });
   const plain = "name: plain\ncluster: { nodes: 1 }\nsteps: [{ do: { note: look } }]\n";
   lightcone("plain.yaml", plain, "export", "--output", "plain.html");
-  spawnSync(process.execPath, [cliEntry, "export", "45-etcd-stale-reads", "--output", "etcd.html"], {
+  inProcess(["export", "45-etcd-stale-reads", "--output", "etcd.html"], {
     cwd: dir,
   });
   browser = await launchBrowser();

@@ -1,5 +1,4 @@
 /** The pages of reports, as the commands write them, opened from the disk without a network. */
-import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -7,16 +6,15 @@ import axe from "axe-core";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { launchBrowser } from "../../browser.ts";
-import { cliEntry } from "../../entries.ts";
 import { temporaryDir } from "../../main/lab/temporary.ts";
 import { violationsIn } from "../shell/axe.ts";
+import { inProcess } from "../../command/in-process.ts";
 
 let browser: Browser;
 beforeAll(async () => void (browser = await launchBrowser()));
 afterAll(() => browser.close());
 
-const lightcone = (cwd: string, line: string) =>
-  spawnSync(process.execPath, [cliEntry, ...line.split(" ")], { cwd, encoding: "utf8" });
+const lightcone = (cwd: string, line: string) => inProcess(line.split(" "), { cwd });
 
 async function open(path: string, javaScriptEnabled = true) {
   const page = await browser.newPage({

@@ -1,5 +1,4 @@
 /** `lightcone/test` with the system of `lightcone new system`. */
-import { spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
@@ -8,8 +7,8 @@ import { pathToFileURL } from "node:url";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { SystemOptions } from "../../../../main/library/test.ts";
 import { faultTable } from "../../../../shared/faults/table.ts";
-import { cliEntry } from "../../../entries.ts";
 import { temporaryDir } from "../../lab/temporary.ts";
+import { inProcess } from "../../../command/in-process.ts";
 import { failureOf, startSystem, verifyScenario } from "./entry.ts";
 
 const root = join(import.meta.dirname, "../../../..");
@@ -39,8 +38,8 @@ describe("a system in a test", () => {
     expect(outcome.verdict).toBe("violated");
     expect(message).toContain(`report:   ${outcome.page!}`);
     expect(readFileSync(outcome.page!, "utf8")).toContain("blue");
-    const again = [cliEntry, "run", join(outcome.folder!, "scenario.yaml"), "--allow-code"];
-    const { status, stdout } = spawnSync(process.execPath, again, { cwd: out, encoding: "utf8" });
+    const again = ["run", join(outcome.folder!, "scenario.yaml"), "--allow-code"];
+    const { status, stdout } = inProcess(again, { cwd: out });
     expect(status).toBe(1);
     expect(message).toContain("Not linearizable: a read found");
     expect(proofOf(message)).toBe(proofOf(stdout));

@@ -1,9 +1,8 @@
 /** A run in which a broadcast without retries loses a value at a partition. */
-import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { cliEntry } from "../../../entries.ts";
+import { inProcess } from "../../../command/in-process.ts";
 
 const command = [process.execPath, join(import.meta.dirname, "../../../programs/wrong/broadcast-flood.mjs")];
 
@@ -25,7 +24,7 @@ export function lostValueFile(name: string): Buffer {
   const cwd = mkdtempSync(join(tmpdir(), "lost-value-"));
   try {
     writeFileSync(join(cwd, "lost.yaml"), scenario);
-    spawnSync(process.execPath, [cliEntry, "run", "lost.yaml", "--allow-code", "--out", "run"], { cwd });
+    inProcess(["run", "lost.yaml", "--allow-code", "--out", "run"], { cwd });
     return readFileSync(join(cwd, "run", name));
   } finally {
     rmSync(cwd, { recursive: true });

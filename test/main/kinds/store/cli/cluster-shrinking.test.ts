@@ -1,13 +1,12 @@
 /** The guard of a decommission, and the status of a cluster that has become too small. */
-import { spawnSync } from "node:child_process";
 import { expect, it, onTestFinished } from "vitest";
-import { cliEntry } from "../../../../entries.ts";
 import { eventually, patient, TestCluster, type TestNode } from "../../../worker/cluster.ts";
+import { inProcess } from "../../../../command/in-process.ts";
 
 const path = "/api/v1/decommission";
 
 const lightcone = ({ address }: TestNode, ...args: string[]) =>
-  spawnSync(process.execPath, [cliEntry, "cluster", ...args, `--url=${address}`], { encoding: "utf8" });
+  inProcess(["cluster", ...args, `--url=${address}`]);
 
 async function start(count: number, ...flags: string[]) {
   const cluster = new TestCluster();

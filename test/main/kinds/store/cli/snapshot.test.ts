@@ -1,5 +1,4 @@
 /** `lightcone snapshot` and `lightcone restore` as a person types them: what was there is there again. */
-import { execFile } from "node:child_process";
 import {
   cpSync,
   existsSync,
@@ -12,7 +11,6 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { promisify } from "node:util";
 import Database from "better-sqlite3";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openSnapshotFile } from "../../../../../main/cli/storage/snapshot-file.ts";
@@ -30,7 +28,7 @@ import { Schema } from "../../../../../shared/node/tables/schema.ts";
 import { Tables } from "../../../../../shared/node/tables/tables.ts";
 import { storeOptions } from "../../../storage/store-options.ts";
 import { appendTo, hashOf, makeDataDirectory, owner } from "../../../cli/data-directory.ts";
-import { cliEntry } from "../../../../entries.ts";
+import { inProcess, startedAnew } from "../../../../command/in-process.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-snapshot-"));
 const source = join(dir, "node-1");
@@ -40,14 +38,7 @@ const fresh = () => join(dir, `copy-${names++}`);
 beforeAll(() => makeDataDirectory(source));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
-async function lightcone(...args: string[]): Promise<{ status: number; stdout: string; stderr: string }> {
-  try {
-    return { status: 0, ...(await promisify(execFile)(process.execPath, [cliEntry, ...args])) };
-  } catch (error) {
-    const { code, stdout, stderr } = error as { code: number; stdout: string; stderr: string };
-    return { status: code, stdout, stderr };
-  }
-}
+const lightcone = (...args: string[]) => inProcess(args);
 
 function copy(): string {
   const path = fresh();
@@ -91,28 +82,28 @@ const restoring = (file: string, dataDir: string, more: Partial<RestoreOptions> 
 });
 
 describe("lightcone snapshot", () => {
-  it("refuses the directory of another kind of node, and leaves it as it is", async () => {
+  it("refuses the directory of another kind of node, and leaves it as it is", () => {
     const dataDir = fresh();
     mkdirSync(dataDir);
     openNodeDatabase({ dataDir, ...owner, kind: "register" }).database.close();
     const before = hashOf(dataDir);
-    const { status, stderr } = await lightcone("snapshot", dataDir);
+    const { status, stderr } = lightcone("snapshot", dataDir);
     expect(stderr).toContain("belongs to a node of kind register");
     expect(status).toBe(1);
     expect(hashOf(dataDir)).toBe(before);
   });
 
-  it("goes into a file and back into a directory that holds the same rows", async () => {
+  it("goes into a file and back into a directory that holds the same rows", () => {
     const [path, out, back] = [copy(), `${fresh()}.snapshot`, fresh()];
     const before = started(path);
-    const taken = await lightcone("snapshot", path, "--out", out);
+    const taken = lightcone("snapshot", path, "--out", out);
     expect(taken).toMatchObject({ status: 0, stderr: "" });
     expect(taken.stdout).toMatch(
       /^Read 3 rows of the snapshot at 150 and replayed 150 transactions from the log\.\nSnapshot of node-1: 14 rows as after transaction 300, .*, snapshots\/000000000300\.snapshot\.\nWritten to .*\.snapshot, .*\.\n$/,
     );
     expect(digestOfFile(out)).toBe(before.digest);
 
-    const restored = await lightcone("restore", out, back);
+    const restored = lightcone("restore", out, back);
     expect(restored).toMatchObject({ status: 0, stderr: "" });
     expect(restored.stdout).toMatch(
       /belongs to node-1 of cluster "lightcone": 14 rows as after transaction 300 of node-1/,
@@ -122,26 +113,26 @@ describe("lightcone snapshot", () => {
     expect(after.owner).toEqual(owner);
   });
 
-  it("finds the end of the log in a snapshot already, the second time", async () => {
+  it("finds the end of the log in a snapshot already, the second time", () => {
     const path = copy();
-    await lightcone("snapshot", path);
-    const { status, stdout } = await lightcone("snapshot", path);
+    lightcone("snapshot", path);
+    const { status, stdout } = lightcone("snapshot", path);
     expect(status).toBe(0);
     expect(stdout).toMatch(/The newest snapshot is of the end of the log already/);
   });
 
-  it("takes a log in a database as well", async () => {
+  it("takes a log in a database as well", () => {
     const [path, out] = [fresh(), `${fresh()}.snapshot`];
     new NodeStore(storeOptions(path, owner)).close();
     const database = new Database(join(path, "node.db"));
     appendTo(new SqliteLogSource({ database, owner }).open(0).log, 50);
     database.close();
-    const { status, stdout } = await lightcone("snapshot", path, "--out", out);
+    const { status, stdout } = lightcone("snapshot", path, "--out", out);
     expect(status, stdout).toBe(0);
     expect(digestOfFile(out)).toBe(started(path).digest);
   });
 
-  it("refuses a running node's directory, a damaged log, a file that is there: nothing changes", async () => {
+  it("refuses a running node's directory, a damaged log, a file that is there: nothing changes", () => {
     const [path, damaged] = [copy(), copy()];
     const file = join(damaged, "log", "00000002.log");
     writeFileSync(file, readFileSync(file).fill(7, 5_000, 5_100));
@@ -150,12 +141,13 @@ describe("lightcone snapshot", () => {
     const hashes = () =>
       [path, damaged].flatMap((at) => ["log", "snapshots"].map((part) => hashOf(join(at, part))));
     const before = hashes();
-    const [running, broken, taken, foreign] = await Promise.all([
-      lightcone("snapshot", path),
+    const [running, broken, taken, foreign] = [
+      // Only another process sees the lock of this one.
+      startedAnew(["snapshot", path]),
       lightcone("snapshot", damaged),
       lightcone("snapshot", path, "--out", file),
       lightcone("snapshot", dir),
-    ]);
+    ];
     lock.release();
     expect(running).toMatchObject({
       status: 1,
@@ -262,14 +254,14 @@ describe("lightcone restore", () => {
     expect(started(path).position).toBe(1_000_150);
   });
 
-  it("refuses a snapshot that is damaged, and what is none, before it makes anything", async () => {
+  it("refuses a snapshot that is damaged, and what is none, before it makes anything", () => {
     const [broken, back] = [`${fresh()}.snapshot`, fresh()];
     writeFileSync(broken, readFileSync(file).fill(0, 400, 410));
-    const [damaged, none, nothing] = await Promise.all([
+    const [damaged, none, nothing] = [
       lightcone("restore", broken, back),
       lightcone("restore", join(source, "clocks", "node-1.clock.json"), back),
       lightcone("restore", join(dir, "nowhere"), back),
-    ]);
+    ];
     expect(damaged).toMatchObject({
       status: 1,
       stderr: expect.stringMatching(

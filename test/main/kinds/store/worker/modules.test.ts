@@ -1,5 +1,4 @@
 /** `--module` on real nodes, as docs/modules.md tells it. */
-import { spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
@@ -7,10 +6,10 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { codeBlocks, quotations, shellLines } from "../../../../docs/guides/guide.ts";
 import { paste } from "../../../../docs/paste.ts";
 import { itRunsItsBlocks } from "../../../../docs/runs-its-blocks.ts";
-import { cliEntry } from "../../../../entries.ts";
 import { manual, stock, stock2 } from "../../../../shared/kinds/store/tables/user/modules.ts";
 import { eventually, freePort, patient, TestCluster, type TestNode } from "../../../worker/cluster.ts";
 import { unpackRelease } from "../../../worker/old/release.ts";
+import { inProcess } from "../../../../command/in-process.ts";
 
 /** A leader without its followers goes on logging calls, however slow the machine is. */
 const staying = '--replication={"raft":{"checkQuorum":false}}';
@@ -26,8 +25,7 @@ function moduleFlag(text: string, folder = ""): string {
   return `--module=${join(cluster.root, folder, "stock.js")}`;
 }
 
-const lightcone = (...words: string[]) =>
-  spawnSync(process.execPath, [cliEntry, ...words], { cwd: cluster.root, encoding: "utf8" });
+const lightcone = (...words: string[]) => inProcess(words, { cwd: cluster.root });
 
 const call = async (node: TestNode, path: string, args: object) =>
   (await node.request("POST", `/api/v1/${path}`, args)).body;

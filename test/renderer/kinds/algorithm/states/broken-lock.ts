@@ -1,9 +1,8 @@
 /** A lock that lets two nodes in, and the recording of a run in which it does. */
-import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { cliEntry } from "../../../../entries.ts";
+import { inProcess } from "../../../../command/in-process.ts";
 
 /** Every node agrees to every request, so nothing keeps a second one out. */
 export const brokenLock = `import { algorithm } from "lightcone";
@@ -48,7 +47,7 @@ export function brokenLockSession(): Buffer {
   try {
     writeFileSync(join(cwd, "lock.ts"), brokenLock);
     writeFileSync(join(cwd, "both.yaml"), bothAsk);
-    spawnSync(process.execPath, [cliEntry, "simulate", "both.yaml", "--allow-code", "--out", "run"], { cwd });
+    inProcess(["simulate", "both.yaml", "--allow-code", "--out", "run"], { cwd });
     return readFileSync(join(cwd, "run", "session.lightcone"));
   } finally {
     rmSync(cwd, { recursive: true });
