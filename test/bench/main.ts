@@ -20,6 +20,7 @@ import { busy, calm, detectKill, formFive } from "./membership.ts";
 import { merkle, merkleUpdate } from "./merkle.ts";
 import { htmlPage } from "./page.ts";
 import { reportPage } from "./report-page.ts";
+import { proofs } from "./proofs.ts";
 import { programLatency, programMessages } from "./program.ts";
 import { put1, put64, strongGet64, strongPut1, strongPut64 } from "./put.ts";
 import { put1BesideRelease, put64BesideRelease, put64WithTls } from "./put-shares.ts";
@@ -102,6 +103,7 @@ const longBenches: Record<string, () => Promise<void>> = {
   "put-1-release": put1BesideRelease,
   "put-64-tls": put64WithTls,
   "hunt-published": huntPublished,
+  proofs,
   "check-million": checkMillion,
   "explore-spin": exploreBesideSpin,
   "size-keys": sizeOfStore,

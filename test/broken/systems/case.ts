@@ -26,6 +26,8 @@ export interface Case {
   readonly prints?: RegExp | undefined;
   /** The database that must be installed. */
   readonly needs?: ShippedSystem | undefined;
+  /** CI judges a recorded run of it, and does not run it (./recording.ts). */
+  readonly isRecorded?: boolean;
 }
 
 export interface Outcome {
@@ -49,7 +51,7 @@ function places(count: number) {
 }
 
 /** Runs mostly wait, so this many fit on two cores. With more, requests come near their timeouts. */
-const placesOf = { program: places(4), server: places(2) };
+export const placesOf = { program: places(4), server: places(2) };
 
 /** Linux shares the processor among sessions, and each node has its own. Labs in one session would starve. */
 const detached = process.platform === "linux";
@@ -79,14 +81,15 @@ async function run(input: Case["input"], cwd: string, seed: number): Promise<Out
     timeout: limitMs,
   });
   const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
-  return { status: child.exitCode, output: stderr + stdout, refuted: refutedIn(cwd) };
+  return { status: child.exitCode, output: stderr + stdout, refuted: refutedIn(verdictIn(cwd)) };
 }
 
-function refutedIn(cwd: string): string[] {
+function verdictIn(cwd: string): Partial<RunVerdict> {
   const file = join(cwd, "run/verdict.json");
-  const { results = [] } = existsSync(file)
-    ? (JSON.parse(readFileSync(file, "utf8")) as Partial<RunVerdict>)
-    : {};
+  return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as RunVerdict) : {};
+}
+
+export function refutedIn({ results = [] }: Partial<RunVerdict>): string[] {
   return results
     .flatMap((result) => proofIn(result) ?? [])
     .flatMap(({ claims, text }) => claims?.failed ?? `No claim was tested: ${text}`);
@@ -123,6 +126,7 @@ export function complaintAbout(
   }
   // The report leaves such a sentence out, but that is only the safety net.
   if (refuted.length > 0) return `The explanation made claims that fail: ${refuted.join("; ")}`;
+  if (verdict === "invalid" && rowsIn(output) === "") return "The failure has no list of steps.";
   if (shows?.test(rowsIn(output)) === false) return `The steps must match ${shows}.`;
   if (prints?.test(output.replaceAll(/\s+/g, " ")) === false) return `The output must match ${prints}.`;
   return says?.test(reasonsIn(output)) === false ? `The reasons must match ${says}.` : undefined;

@@ -119,12 +119,3 @@ export function examineProof(folder: string): Showing | null {
   if (explanation?.list === undefined) throw new Error("The failure has no list of steps.");
   return findMistake(folder, eventLog, explanation.list);
 }
-
-export function summarise(all: readonly Showing[]): { share: number; medianRows: number; words: string } {
-  const count = all.filter(({ showsMistake }) => showsMistake).length;
-  const share = count / all.length;
-  const medianRows =
-    all.map(({ openRows }) => openRows).sort((a, b) => a - b)[Math.floor(all.length / 2)] ?? 0;
-  const words = `${count} of ${all.length} proofs (${(share * 100).toFixed(1)} %) show a step at which the mistake fired, with a median of ${medianRows} open rows.`;
-  return { share, medianRows, words };
-}

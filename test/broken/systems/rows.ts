@@ -19,6 +19,8 @@ interface ProgramRun extends Pick<Case, "shows"> {
   readonly maelstrom?: Verdict;
   /** Plays a scenario on a line of three nodes, instead of the flags. */
   readonly script?: Script;
+  /** CI runs it, although it has no faults. The other cases without faults are judged on recordings. */
+  readonly isLive?: true;
 }
 
 interface ServerRun extends Pick<Case, "shows"> {
@@ -59,32 +61,43 @@ export function program(
   flags: string,
   rows: readonly Row<ProgramRun>[],
 ): Case[] {
-  return rows.flatMap(([mistake, verdict, says, { flags: more, maelstrom, script, shows } = {}]): Case[] => {
-    const title = titleOf(`${workload}: ${name}`, mistake, more, script?.name);
-    const command = commandOf(name, mistake);
-    if (script !== undefined) {
-      const cluster = { kind: "program", nodes: 3, settings: { command, workload, topology: "line" } };
-      const load = { for: script.loadFor, rate: 60 };
-      const scenario = { name: title, cluster, load, steps: script.steps, calm: "2s" };
-      return [{ title, kind: "program", input: { scenario }, verdict, says, shows }];
-    }
-    const bin = command.map((word) => `'${word}'`).join(" ");
-    const words = ["-w", workload, "--bin", bin, ...withCount(`${flags} ${more ?? ""}`.trim().split(" "))];
-    const strict: Case = { title, kind: "program", input: { flags: words }, verdict, says, shows };
-    if (maelstrom === undefined) return [strict];
-    const input = { flags: [...words, "--maelstrom-rules"] };
-    return [
-      strict,
-      {
-        ...strict,
-        title: `${title}, --maelstrom-rules`,
-        input,
-        verdict: maelstrom,
-        says: undefined,
-        shows: undefined,
-      },
-    ];
-  });
+  return rows.flatMap(
+    ([mistake, verdict, says, { flags: more, maelstrom, script, shows, isLive } = {}]): Case[] => {
+      const title = titleOf(`${workload}: ${name}`, mistake, more, script?.name);
+      const command = commandOf(name, mistake);
+      if (script !== undefined) {
+        const cluster = { kind: "program", nodes: 3, settings: { command, workload, topology: "line" } };
+        const load = { for: script.loadFor, rate: 60 };
+        const scenario = { name: title, cluster, load, steps: script.steps, calm: "2s" };
+        return [{ title, kind: "program", input: { scenario }, verdict, says, shows }];
+      }
+      const bin = command.map((word) => `'${word}'`).join(" ");
+      const words = ["-w", workload, "--bin", bin, ...withCount(`${flags} ${more ?? ""}`.trim().split(" "))];
+      const isRecorded = !isLive && !words.includes("--nemesis");
+      const strict: Case = {
+        title,
+        kind: "program",
+        input: { flags: words },
+        verdict,
+        says,
+        shows,
+        isRecorded,
+      };
+      if (maelstrom === undefined) return [strict];
+      const input = { flags: [...words, "--maelstrom-rules"] };
+      return [
+        strict,
+        {
+          ...strict,
+          title: `${title}, --maelstrom-rules`,
+          input,
+          verdict: maelstrom,
+          says: undefined,
+          shows: undefined,
+        },
+      ];
+    },
+  );
 }
 
 /** The server of this folder under a workload, or under a mix of its operations. */

@@ -25,6 +25,8 @@ const kill = "--time-limit 3 --nemesis kill --nemesis-interval 1";
 const overlap = "--concurrency 4n --time-limit 3 --rate 150 --latency 10";
 const level = (name: string): string => `--consistency-models ${name}`;
 
+const live = { isLive: true } as const;
+
 const isolated = (node: string, duration: string): object[] => [
   { do: { isolate: node } },
   { after: duration, do: { heal: "cuts" } },
@@ -93,16 +95,16 @@ const nodeRestart: Script = {
 
 const echo = program("echo", "echo", one, [
   ["none", "valid", undefined, { flags: total }],
-  ["quoted", "invalid", /The echo of .* was .* \* n0 echo/],
+  ["quoted", "invalid", /The echo of .* was .* \* n0 echo/, live],
   ["node-adds-newline", "invalid", /The echo of .* was .* \* n1 echo/, { flags: "--node-count 2" }],
   ["null-late", "invalid", /n0/],
   ["answers-previous", "invalid", /The echo of .* was .* \* n0 echo/],
-  ["other-field", "invalid", /lacks the field "echo", and has the extra field "text"/],
+  ["other-field", "invalid", /lacks the field "echo", and has the extra field "text"/, live],
   ["other-field-late", "invalid", /lacks the field "echo"/, { maelstrom: "invalid" }],
   ["falls-silent", "invalid", /n0/, { maelstrom: "invalid" }],
-  ["ignores-one", "invalid", /n0/],
+  ["ignores-one", "invalid", /n0/, live],
   ["fails-late", "invalid", /n0/],
-  ["crashes", "invalid", /n0 .*code 3/],
+  ["crashes", "invalid", /n0 .*code 3/, live],
 ]);
 
 const uniqueIds = program("unique-ids", "unique-ids", two, [
@@ -118,11 +120,11 @@ const uniqueIds = program("unique-ids", "unique-ids", two, [
   ],
   ["wraps-around", "invalid", /The id "n\d-\d"/],
   ["one-duplicate", "invalid", /The id "n\d-1"/],
-  ["rounded", "invalid", /The id \d{17}/],
+  ["rounded", "invalid", /The id \d{17}/, live],
   ["same-object", "invalid", /handed out twice.* \* (n\d) .* \* (?!\1)n\d /],
-  ["other-field-late", "invalid", /lacks the field "id"/, { maelstrom: "valid" }],
+  ["other-field-late", "invalid", /lacks the field "id"/, { maelstrom: "valid", isLive: true }],
   ["other-field-once", "invalid", /lacks the field "id"/],
-  ["mute-node", "unknown", /n1/],
+  ["mute-node", "unknown", /n1/, live],
   ["fails-late", "unknown", /n0.* n1/],
 ]);
 
@@ -144,7 +146,7 @@ const broadcast = [
     ["shared-ids", "invalid", lostAt("n2"), { shows: /to n2 .*\[message lost\]/, script: endCut }],
     ["any-ack", "invalid", lostAt("n2"), { shows: /to n2 .*\[message lost\]/, script: endCut }],
     ["batch-once", "invalid", lostAt("n[012]"), { shows: /BATCH .*\[message lost\]/, script: endCut }],
-    ["one-hop", "invalid", lostAt("n[02]"), { flags: "--node-count 3 --topology line" }],
+    ["one-hop", "invalid", lostAt("n[02]"), { flags: "--node-count 3 --topology line", isLive: true }],
     ["drops-zero", "invalid", /Message 0 was acknowledged and is lost/],
     ["node-keeps-latest", "invalid", /n1/],
     ["as-text", "invalid", /"\d+"|string|text/],
@@ -165,7 +167,7 @@ const broadcast = [
 const gSet = program("g-set", "g-set", gossip, [
   ["none", "valid", undefined, { flags: total }],
   ["sometimes-busy", "valid", undefined, { flags: "--final-wait 3" }],
-  ["replaces", "invalid", lostAt("n[01]")],
+  ["replaces", "invalid", lostAt("n[01]"), live],
   ["node-goes-deaf", "invalid", /n1/],
   ["node-keeps-quiet", "invalid", lostAt("n0")],
   ["forgets-old", "invalid", lostAt("n[01]")],
@@ -197,7 +199,7 @@ const counters = [
   ]),
   ...program("g-counter", "counter-seq-kv", two, [
     ["none", "valid", undefined, { flags: `${total} --rate 50` }],
-    ["no-cas", "invalid", miscounted, { flags: overlap }],
+    ["no-cas", "invalid", miscounted, { flags: overlap, isLive: true }],
     [
       "cas-ignored",
       "invalid",
@@ -218,7 +220,7 @@ const counters = [
   ...program("pn-counter", "counter-seq-kv", two, [
     ["none", "valid", undefined, { flags: `${total} --rate 50` }],
     ["none", "valid", undefined, { flags: kill }],
-    ["caches-read", "invalid", miscounted],
+    ["caches-read", "invalid", miscounted, live],
     ["other-type-late add", "invalid", /add_ok/],
   ]),
 ];
@@ -227,8 +229,8 @@ const linKv = [
   ...program("lin-kv", "lin-kv-service", manyKeys, [
     ["none", "valid", undefined, { flags: partition }],
     ["none", "valid", undefined, { flags: kill }],
-    ["sometimes-unsure", "valid"],
-    ["local-reads", "invalid", /a (read found|cas ).* after \d had been written.* \* n\d /],
+    ["sometimes-unsure", "valid", undefined, live],
+    ["local-reads", "invalid", /a (read found|cas ).* after \d had been written.* \* n\d /, live],
     ["zero-is-missing", "invalid", /key/, { flags: "--time-limit 7", maelstrom: "valid" }],
     ["missing-is-zero", "invalid", /\b0\b/],
     ["reads-text", "invalid", /"\d"/],
@@ -249,7 +251,7 @@ const linKv = [
     ["denies write", "invalid", /key/],
     ["pretends write", "invalid", /key/],
     ["answers-previous read", "invalid", /key/],
-    ["code-as-text", "invalid", /code/],
+    ["code-as-text", "invalid", /code/, live],
     ["refuses cas", "invalid", /No cas succeeded/],
     ["node-hangs-on-old-keys", "unknown", /n1/],
     ["only-first-node", "unknown", /n1.* n2/, { flags: "--node-count 3", maelstrom: "valid" }],
@@ -292,7 +294,7 @@ const transactions = [
     ],
     ["reads-old-snapshot", "invalid", /key/],
     ["saves-only-first-write", "invalid", /key/],
-    ["reverses-lists", "invalid", /key/],
+    ["reverses-lists", "invalid", /key/, live],
     ["node-forgets-old-keys", "invalid", /n1/, shortLived],
     ["repeats", "invalid", /twice/],
     ["denies", "invalid", /G1a/],
@@ -312,7 +314,7 @@ const transactions = [
     ],
     ["stores-nothing", "invalid", /own/, { flags: level("read-uncommitted"), maelstrom: "valid" }],
     ["misses-own-writes", "invalid", /own/, { flags: level("read-committed") }],
-    ["keeps-first-value", "invalid", /key/],
+    ["keeps-first-value", "invalid", /key/, live],
     ["forgets-old-keys", "invalid", /key/, shortLived],
     ["invents", "invalid", /999/, { flags: level("read-uncommitted") }],
     ["foresees", "invalid", /key/],
@@ -345,7 +347,7 @@ const kafka = program("kafka", "kafka", `${manyKeys} --concurrency 2n`, [
   ["cas-ignored", "invalid", twoMessages, { flags: overlap }],
   ["logs-of-its-own", "invalid", twoMessages],
   ["offset-off-by-one", "invalid", /ffset/],
-  ["polls-after", "invalid", /was acknowledged at offset \d+ and is lost/],
+  ["polls-after", "invalid", /was acknowledged at offset \d+ and is lost/, live],
   ["polls-from-zero", "invalid", /poll/],
   ["polls-backwards", "invalid", /poll/],
   ["poll-skips", "invalid", /skipped|is lost/],
