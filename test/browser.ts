@@ -18,7 +18,8 @@ import { delimiter, join } from "node:path";
 import { type Browser, chromium } from "playwright-core";
 import { skipped } from "./skipped.ts";
 
-const flags = ["--no-sandbox", "--disable-gpu", "--disable-background-networking"];
+/** With the last one, the pages of a context share their process, and with it their compiled code. */
+const flags = ["--no-sandbox", "--disable-gpu", "--disable-background-networking", "--process-per-site"];
 /** Ends a browser that hangs, not one on a slow machine. */
 const timeout = 120_000;
 

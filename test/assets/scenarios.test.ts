@@ -1,6 +1,5 @@
 /** The scenarios that come with the program, simulated: they hold, and each of their expectations can fail. */
 import { describe, expect, it } from "vitest";
-import { nativeHasher } from "../../main/scenario/native-hasher.ts";
 import { judge } from "../../shared/scenario/expectations/judge.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
@@ -10,6 +9,7 @@ import { Causality } from "../../shared/trace/causality.ts";
 import { EventLog } from "../../shared/trace/event-log.ts";
 import { isPlayedInSteps } from "../../shared/trace/waits.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
+import { runOf } from "../shared/pictures/slides/decks.ts";
 import { mutants, type Mutant } from "./mutants.ts";
 import {
   complaints,
@@ -27,7 +27,7 @@ const seeds = [1, 2, 3];
 const limits = { states: 1_000_000, isTimeUp: () => false };
 
 const play = (scenario: Scenario, seed: number) =>
-  simulate({ scenario, seed, version: "test", buggify: false, hasher: nativeHasher() });
+  simulate({ scenario, seed, version: "test", buggify: false, hasher: null });
 
 describe("every file", () => {
   it.each(everyFile)("%s can be read, says what it shows, and points editors to the schema", (file) => {
@@ -57,11 +57,9 @@ describe("simulated", () => {
   it.each(files.flatMap((file) => seeds.map((seed) => [file, seed] as const)))(
     "%s holds under seed %i",
     (file, seed) => {
-      const { record, verdict } = play(parseScenario(textOf(file), file), seed);
+      const { verdict, eventLog } = runOf(textOf(file), seed);
       expect(complaints(verdict)).toEqual([]);
       expect(verdict.verdict).toBe("holds");
-      const eventLog = new EventLog();
-      eventLog.append(record.events);
       expect(isPlayedInSteps(eventLog), "the window shortens its waits").toBe(!storms.includes(file));
     },
   );

@@ -18,6 +18,7 @@ import { simulate } from "../../shared/simulation/simulate.ts";
 import { Diagram } from "../../shared/pictures/slides/diagram/diagram.ts";
 import { labLane } from "../../shared/trace/event.ts";
 import { EventLog } from "../../shared/trace/event-log.ts";
+import { faultsOfDeck, layOutWithMetrics } from "../renderer/slides/laid-out.ts";
 import { lessonOf } from "../shared/pictures/slides/decks.ts";
 import { diagramsIn, misplacedLabels } from "../shared/pictures/slides/label-owners.ts";
 import { unproven } from "./proofs.ts";
@@ -82,6 +83,7 @@ it.each(lessons)("%s shows what its run proves", (file) => {
   expect(warningsOf(deck)).toEqual([]);
   expect(unproven(scenario, record, verdict)).toEqual([]);
 
+  expect(faultsOfDeck(layOutWithMetrics(deck), sourceOf(file))).toEqual([]);
   for (const size of [sizeFor(4, 3), sizeFor(16, 9)])
     for (const { slide, picture } of diagramsIn(deck, size))
       expect([...misplacedLabels(picture), ...picture.missing], `slide ${slide}`).toEqual([]);

@@ -15,6 +15,10 @@ export async function startLab(options: LabOptions): Promise<InProcessLab> {
     await lab.close();
     throw error;
   });
+  return connectable(lab);
+}
+
+export function connectable(lab: Omit<InProcessLab, "connect">): InProcessLab {
   const disconnects: (() => void)[] = [];
   return {
     dispatch: (name, params) => lab.dispatch(name, params),

@@ -26,7 +26,7 @@ export class RunningLab {
   /** Everything pushed so far, of every session. */
   readonly pushed: RecordedEvent[] = [];
 
-  private constructor(lab: InProcessLab, dataDir: string) {
+  protected constructor(lab: InProcessLab, dataDir: string) {
     this.lab = lab;
     this.dataDir = dataDir;
     this.connection = lab.connect();

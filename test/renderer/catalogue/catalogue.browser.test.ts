@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { useRealWindow } from "../shell/real-window.ts";
 
-const real = useRealWindow();
+const real = useRealWindow(1);
 const slide = (words: string) => real.page.getByText(words).first();
 
 it("finds a lesson by a word of its explanation, and plays it", async () => {

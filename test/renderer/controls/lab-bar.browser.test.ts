@@ -4,7 +4,7 @@ import { Axe } from "../shell/axe.ts";
 import { useRealWindow } from "../shell/real-window.ts";
 import { outlineRow } from "../shell/ways.ts";
 
-const real = useRealWindow();
+const real = useRealWindow(3, { hasLessons: false });
 const barSelector = '[aria-label="Lab controls"]';
 const bar = () => real.page.locator(barSelector);
 const press = (name: string) => bar().getByRole("button", { name, exact: true }).click();

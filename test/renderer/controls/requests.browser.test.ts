@@ -1,8 +1,8 @@
-/** Requests after a reload, in lecture mode and from a second window, in a real browser over three real nodes. */
+/** Requests after a reload, in lecture mode and from a second window, in a real browser over a simulated cluster. */
 import { afterEach, expect, it } from "vitest";
-import { useRealWindow } from "../shell/real-window.ts";
+import { useSimulatedWindow } from "../shell/real-window.ts";
 
-const real = useRealWindow();
+const real = useSimulatedWindow();
 const form = () => real.page.getByRole("dialog");
 const typeKey = (key: string) => form().getByLabel("Key", { exact: true }).fill(key);
 

@@ -6,7 +6,7 @@ import { useRealWindow } from "../shell/real-window.ts";
 import { SketchPlace } from "../sketch/place.ts";
 import { dropFile } from "../transfer/ways.ts";
 
-const real = useRealWindow(2);
+const real = useRealWindow(1, { hasLessons: false });
 
 /** Snapshot isolation allows this, and serializability does not. */
 const writeSkew = `{:process 0, :type :invoke, :f :txn, :value [[:r :x nil] [:w :y 1]]}

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { useRealWindow } from "../shell/real-window.ts";
 import { statusInCluster } from "../shell/ways.ts";
 
-const real = useRealWindow();
+const real = useRealWindow(3, { hasLessons: false });
 
 it("says that a leave failed, why, and that the folder must be kept", async () => {
   const { page, running, panel } = real;

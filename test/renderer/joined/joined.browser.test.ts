@@ -11,7 +11,7 @@ import { liveSign, statusInCluster } from "../shell/ways.ts";
 import { labelOf, writeOf } from "../timeline/story/by-hand.ts";
 import { type ByHand, startByHand } from "./by-hand.ts";
 
-const real = new RealWindow(2);
+const real = new RealWindow(2, { hasLessons: false });
 let outside: ByHand;
 const control = (name: string) =>
   real.page.getByRole("region", { name: "Lab controls" }).getByRole("button", { name, exact: true });

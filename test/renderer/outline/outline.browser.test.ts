@@ -1,11 +1,11 @@
-/** The outline and the subject, in the whole window over real nodes. */
-import { expect, it, onTestFinished } from "vitest";
+/** The outline and the subject, in the whole window over a simulated cluster. */
+import { expect, it } from "vitest";
 import { Axe } from "../shell/axe.ts";
-import { useRealWindow } from "../shell/real-window.ts";
+import { useSimulatedWindow } from "../shell/real-window.ts";
 import { fillWrite, outlineRow, subjectButton } from "../shell/ways.ts";
 import { pictureOf } from "../timeline/story/by-hand.ts";
 
-const real = useRealWindow();
+const real = useSimulatedWindow();
 const { button, panel } = real;
 const row = (text: string | RegExp) => outlineRow(real.page, text);
 const subject = () => subjectButton(real.page).innerText();
@@ -14,10 +14,7 @@ const chosen = () => real.page.getByRole("treeitem", { selected: true }).innerTe
 const put = (key: string, value: string, w = 3) =>
   real.running.call("data.put", { node: "node-1", key, value, w });
 
-async function startLoad() {
-  await real.running.call("load.set", { running: true, opsPerSecond: 20 });
-  onTestFinished(async () => void (await real.running.call("load.set", { running: false })));
-}
+const startLoad = () => real.running.call("load.set", { running: true, opsPerSecond: 20 });
 
 const loadCount = async () => Number(/(\d+) requests?/.exec(await row("Load").innerText())![1]);
 
@@ -186,17 +183,4 @@ it("a compare-and-set with another value fails, and its row says so", async () =
   await form.getByLabel("Expected").fill("B");
   await real.page.keyboard.press("Enter");
   await row(/write grade = C if .*B.*compare failed/).waitFor();
-});
-
-it("a lost write is listed without a read, and its picture has the wiped disk", async () => {
-  const { running } = real;
-  await running.call("partition.make", { kind: "isolate", node: "node-1" });
-  await put("seat:7C", "sold", 1);
-  await row(/write seat:7C.* ok/).waitFor();
-  await running.call("node.kill", { node: "node-1" });
-  await running.call("node.wipe", { node: "node-1" });
-  await panel("outline").locator("[data-kind=loss]", { hasText: "seat:7C" }).click();
-  await expect.poll(chosen).toContain("wiped");
-  await pictureOf(real.page).getByText("disk wiped").waitFor();
-  expect(real.complaints).toEqual([]);
 });

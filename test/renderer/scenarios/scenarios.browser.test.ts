@@ -40,7 +40,7 @@ expect: []
 const misspelt = "name: Misspelt\nstep: []\n";
 
 describe("scenarios in the window", () => {
-  const real = useRealWindow();
+  const real = useRealWindow(1);
   const { complaints, idle, button, panel } = real;
   let page: Page;
   let running: RunningLab;

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { useRealWindow } from "../shell/real-window.ts";
 
-const real = useRealWindow();
+const real = useRealWindow(3, { hasLessons: false });
 
 it("resumes the cluster of a recording after asking, and offers the way back; tidying up keeps the one that runs", async () => {
   const { running, page, button, idle } = real;

@@ -1,7 +1,7 @@
 /** The frame of the window: its first screen, its views and places, and its search field. */
 import type { Locator, Page } from "playwright-core";
 import { beforeEach, describe, expect, it } from "vitest";
-import { useRealWindow } from "./real-window.ts";
+import { useSimulatedWindow } from "./real-window.ts";
 
 const isFocused = (locator: Locator) => locator.evaluate((element) => element === document.activeElement);
 
@@ -26,7 +26,7 @@ function controlsInSight(): string[] {
 }
 
 describe("the frame", () => {
-  const real = useRealWindow();
+  const real = useSimulatedWindow();
   const { complaints, idle, button, panel } = real;
   let page: Page;
   beforeEach(() => {

@@ -1,14 +1,16 @@
-/** The whole window in a real browser, over the real host and real nodes, for the tests beside this file. */
+/** The whole window in a real browser, over the real host, and over real or simulated nodes. */
 import { join } from "node:path";
-import type { Browser, Page } from "playwright-core";
+import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach } from "vitest";
 import { studio } from "../../../main/studio/studio.ts";
 import { startWebHost, type WebHost } from "../../../main/web/host.ts";
+import type { LabService } from "../../../shared/contract/server.ts";
 import type { ViewId } from "../../../renderer/base/view.ts";
 import type { Detail } from "../../../renderer/base/prefs.ts";
 import { launchBrowser } from "../../browser.ts";
 import { huntWorkerEntry, workerEntry } from "../../entries.ts";
 import { RunningLab } from "../../main/lab/running-lab.ts";
+import { RunningSimulatedLab } from "../../main/lab/simulated-lab.ts";
 import {
   command,
   enlarge,
@@ -23,7 +25,14 @@ import {
 
 const root = join(import.meta.dirname, "../../..");
 const rendererDir = join(root, "dist/renderer");
-const scenarios = join(root, "assets/scenarios");
+const lessons = join(root, "assets/scenarios");
+
+export interface LabChoice {
+  /** A system file. Without one, the nodes are the store's. */
+  readonly system?: string;
+  /** False spares the lab the seconds in which it reads all lessons for the palette. */
+  readonly hasLessons?: boolean;
+}
 
 export class RealWindow {
   running!: RunningLab;
@@ -34,28 +43,47 @@ export class RealWindow {
   readonly complaints: string[] = [];
 
   readonly #nodes: number;
-  readonly #system: string | undefined;
+  readonly #choice: LabChoice;
+  #context!: BrowserContext;
+  /** An empty page. It keeps the process alive that has compiled the window's code, which halves the cost of a page. */
+  #keeper!: Page;
 
-  /** `system`: a system file. Without one, the nodes are the store's. */
-  constructor(nodes = 3, system?: string) {
-    [this.#nodes, this.#system] = [nodes, system];
+  constructor(nodes = 3, choice: LabChoice = {}) {
+    [this.#nodes, this.#choice] = [nodes, choice];
   }
 
   async start(): Promise<void> {
+    const { system, hasLessons = true } = this.#choice;
+    const scenarios = hasLessons ? lessons : join(lessons, "none");
     this.running = await RunningLab.start({
       nodes: this.#nodes,
-      ...(this.#system !== undefined && { kind: this.#system }),
+      ...(system !== undefined && { kind: system }),
       studio: studio({ scenarios, workerEntry, huntWorkerEntry, version: "0.0.0" }),
     });
-    if (this.#system === undefined)
+    if (system === undefined)
       await this.running.untilAlive(Array.from({ length: this.#nodes }, (_, index) => `node-${index + 1}`));
-    await this.serve();
-    this.browser = await launchBrowser();
+    await this.startBrowser();
   }
 
-  /** Each time with another token, as a lab that is started again. */
+  async startBrowser(): Promise<void> {
+    await this.serve();
+    this.browser = await launchBrowser();
+    // Without leave a page may copy only in the seconds after a click, which a busy machine lets pass.
+    const permissions = ["clipboard-read", "clipboard-write"];
+    this.#context = await this.browser.newContext({ reducedMotion: "reduce", permissions });
+    // Shorter than a test may take, so that a step that waits in vain names itself.
+    this.#context.setDefaultTimeout(60_000);
+    this.#keeper = await this.#context.newPage();
+    await this.#keeper.goto(new URL("/nothing", this.host.url).href);
+  }
+
+  /** Each time with another token, as a lab that is started again. It serves whichever lab is `running`. */
   async serve(port = 0): Promise<void> {
-    this.host = await startWebHost({ lab: this.running.lab, port, rendererDir });
+    const lab: LabService = {
+      dispatch: (name, params) => this.running.lab.dispatch(name, params),
+      on: (name, listener) => this.running.lab.on(name, listener),
+    };
+    this.host = await startWebHost({ lab, port, rendererDir });
   }
 
   async end(): Promise<void> {
@@ -64,13 +92,17 @@ export class RealWindow {
     await this.running?.close();
   }
 
+  async closePages(): Promise<void> {
+    for (const page of this.#context.pages()) if (page !== this.#keeper) await page.close();
+  }
+
+  /** The page finds nothing that an earlier one has stored. */
   async open(size = { width: 1280, height: 800 }, nodes = this.#nodes): Promise<void> {
+    await this.closePages();
+    await this.#keeper.evaluate(() => localStorage.clear());
     this.complaints.length = 0;
-    // Without leave a page may copy only in the seconds after a click, which a busy machine lets pass.
-    const permissions = ["clipboard-read", "clipboard-write"];
-    this.page = await this.browser.newPage({ viewport: size, reducedMotion: "reduce", permissions });
-    // Shorter than a test may take, so that a step that waits in vain names itself.
-    this.page.setDefaultTimeout(60_000);
+    this.page = await this.#context.newPage();
+    await this.page.setViewportSize(size);
     this.page.on("console", (message) => {
       if (message.type() === "error" || message.type() === "warning") this.complaints.push(message.text());
     });
@@ -95,16 +127,32 @@ export class RealWindow {
   readonly showDetail = (detail: Detail) => showDetail(this.page, detail);
 }
 
-/** One lab for all tests of a file, a fresh page for each of them. */
-export function useRealWindow(nodes?: number, system?: string): RealWindow {
-  const real = new RealWindow(nodes, system);
+/** For views that need processes or files. One lab for all tests of a file, and a fresh page for each of them. */
+export function useRealWindow(nodes?: number, choice?: LabChoice): RealWindow {
+  const real = new RealWindow(nodes, choice);
   beforeAll(() => real.start());
   afterAll(() => real.end());
   beforeEach(async () => {
     await real.open();
     return async () => {
-      await real.page.close();
+      await real.closePages();
       await real.running.call("partition.heal", { all: true });
+    };
+  });
+  return real;
+}
+
+/** For all other views. A fresh simulated cluster and a fresh page for each test. */
+export function useSimulatedWindow(nodes = 3, size?: { width: number; height: number }): RealWindow {
+  const real = new RealWindow(nodes);
+  beforeAll(() => real.startBrowser());
+  afterAll(() => real.end());
+  beforeEach(async () => {
+    real.running = await RunningSimulatedLab.of(nodes);
+    await real.open(size);
+    return async () => {
+      await real.closePages();
+      await real.running.close();
     };
   });
   return real;

@@ -8,7 +8,7 @@ import { fillWrite, liveSign } from "./ways.ts";
 const ofStore = /ring\b|merkle|raft|belie|gossip|snapshot|add a node|remove \S+ (node|from)|quorum|sibling/i;
 
 describe("the register in the window", () => {
-  const real = useRealWindow();
+  const real = useRealWindow(3, { hasLessons: false });
   const { button, panel, complaints } = real;
   const inTimeline = (text: string) => panel("timeline").locator("text", { hasText: text }).first();
   const viewsInSight = () =>

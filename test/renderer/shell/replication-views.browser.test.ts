@@ -2,13 +2,13 @@
 import type { Page } from "playwright-core";
 import { beforeEach, describe, expect, it } from "vitest";
 import { eventually, type RunningLab } from "../../main/lab/running-lab.ts";
-import { useRealWindow } from "./real-window.ts";
+import { useSimulatedWindow } from "./real-window.ts";
 import { fillWrite } from "./ways.ts";
 
 const nodes = ["node-1", "node-2", "node-3"];
 
 describe("replication in the window", () => {
-  const real = useRealWindow();
+  const real = useSimulatedWindow();
   const { complaints, idle, button, panel } = real;
   let page: Page;
   let running: RunningLab;
@@ -96,7 +96,6 @@ describe("replication in the window", () => {
     await inspector.getByText("received REPLICATE_ACK").first().waitFor();
   });
 
-  // The last one: a page opens on three nodes.
   it("counts what a node more would move, and adds it", async () => {
     await real.openView("ring");
     await page.getByText("Try a join or a leave").click();

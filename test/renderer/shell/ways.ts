@@ -16,7 +16,7 @@ export async function listScenarios(page: Page): Promise<void> {
 
 /** The menu of the cluster. It is in sight while the lab shows the live cluster. */
 export const liveSign = (page: Page, nodes: number | null = null): Locator =>
-  page.getByRole("button", { name: new RegExp(String.raw`\b${nodes ?? String.raw`\d+`} nodes\b`) }).first();
+  page.getByRole("button", { name: new RegExp(String.raw`\b${nodes ?? String.raw`\d+`} nodes?\b`) }).first();
 
 /** The word under a node of the cluster's picture: "killed" or "paused". */
 export const statusInCluster = (page: Page, status: string): Locator =>

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Frame, Page } from "playwright-core";
-import { expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { packSketch } from "../../../renderer/site/sketch-link.ts";
 import { recordedLessons } from "../../assets/scenarios.ts";
 import { AlgorithmPlace } from "../kinds/algorithm/place/place.ts";
@@ -10,6 +10,7 @@ import { backtracking, counter, endless } from "../kinds/algorithm/place/samples
 import { beginByHand, click, forgetfulAcceptor, takeDiskAway } from "../kinds/algorithm/place/by-hand.ts";
 import { slideIn } from "../slides/ways.ts";
 import { bytesOf, serve, siteBytesMax, slideText } from "./built-site.ts";
+import { testCluster } from "./cluster/test-cluster.ts";
 import { hashOfAlgorithm, hashOnCommandLine, scenarioFolder } from "./command-line.ts";
 import { choose, copiedLink, follow, fragmentOf, play, told, Visits } from "./visit.ts";
 
@@ -360,3 +361,5 @@ it("has the fullest bar of a lesson in one row on a phone", async () => {
     expect(y + height).toBeLessThan(60);
   }
 });
+
+describe("its simulated cluster", () => testCluster(visits));

@@ -7,7 +7,7 @@ import { sketchDeck } from "../../../shared/pictures/slides/sketch/deck.ts";
 import { RealWindow } from "../shell/real-window.ts";
 import { crossing, SketchPlace } from "./place.ts";
 
-const real = new RealWindow(2);
+const real = new RealWindow(1, { hasLessons: false });
 const place = new SketchPlace(real);
 const { editor, diagram, events, event, lines } = place;
 const { button } = real;

@@ -1,7 +1,12 @@
-/** The words of a deck as the browser has laid them out, and what is wrong with them. */
+/** The words of a deck as they are laid out, by the browser or with the metrics of the font, and what is wrong with them. */
 import type { Page } from "playwright-core";
-import { sizeMin } from "../../../shared/pictures/slides/types.ts";
-import { type Box, overlaps } from "../../../shared/pictures/drawing/shapes.ts";
+import { drawSlide, slideSize } from "../../../shared/pictures/slides/draw-slide.ts";
+import { type Deck, sizeMin } from "../../../shared/pictures/slides/types.ts";
+import { baselineOf, type Box, overlaps } from "../../../shared/pictures/drawing/shapes.ts";
+import type { ScenarioSource } from "../../../shared/scenario/schema.ts";
+import { inkOf, measure } from "../../shared/improvised/labels/measure.ts";
+
+export const screen: Box = { left: 0, top: 0, right: slideSize.width, bottom: slideSize.height };
 
 /** In pixels of the screen. The box reaches from the top of the letters to their bottom. */
 interface Label {
@@ -59,6 +64,25 @@ export const layOutDeck = (page: Page): Promise<LaidOut[]> =>
     return slides;
   });
 
+/** The same without a browser. */
+export const layOutWithMetrics = (deck: Deck): LaidOut[] =>
+  deck.slides.map(({ kind }, index) => {
+    const { layers, top, missing, choices } = drawSlide(deck, index, { ...slideSize, measure });
+    const labels = layers.flat().flatMap((shape): Label[] => {
+      if (shape.kind !== "text" || shape.text.trim() === "") return [];
+      const { text, font, at } = shape;
+      const [{ up, down }, baseline] = [inkOf(text, font), baselineOf(shape)];
+      const box = {
+        left: at[0],
+        top: baseline - up,
+        right: at[0] + measure(text, font),
+        bottom: baseline + down,
+      };
+      return [{ text, size: font.size, box }];
+    });
+    return { kind, box: screen, labels, top, missing, buttons: choices };
+  });
+
 /** The test of a picture asks for about twenty. */
 const answerLabelsMax = 24;
 
@@ -92,4 +116,32 @@ export function faultsOf(slide: LaidOut, wanted: readonly string[]): string[] {
     ]),
     ...(kind === "answer" && inPicture > answerLabelsMax ? [`the picture has ${inPicture} labels`] : []),
   ];
+}
+
+/** For each slide, what the file says that it says. */
+const textsOf = ({
+  setting = "",
+  predict,
+  choices = [],
+  steps = [],
+  answer,
+  why = [],
+  changes = [],
+}: ScenarioSource) => [
+  [setting],
+  [predict!, ...choices],
+  ...steps
+    .flatMap((step) => [step, ...(step.slides ?? [])])
+    .flatMap(({ caption }) => (caption === undefined ? [] : [[caption]])),
+  [answer!],
+  ...why.map(({ caption }) => [caption]),
+  ...changes.map((change) => [change.answer, ...change.instead.split(": "), ...change.what.split(": ")]),
+];
+
+export function faultsOfDeck(slides: readonly LaidOut[], scenario: ScenarioSource): string[] {
+  const texts = textsOf(scenario);
+  if (slides.length !== texts.length) return [`there are ${slides.length} slides, not ${texts.length}`];
+  return slides.flatMap((slide, index) =>
+    faultsOf(slide, texts[index]!).map((fault) => `slide ${index + 1} (${slide.kind}): ${fault}`),
+  );
 }

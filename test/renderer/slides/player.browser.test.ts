@@ -46,7 +46,7 @@ const [first, second] = [
   { lesson: 92, name: "A wrong label" },
 ];
 
-const real = useRealWindow(2);
+const real = useRealWindow(1);
 const { button } = real;
 let page: Page;
 beforeAll(() => {

@@ -7,7 +7,7 @@ import { useRealWindow } from "../shell/real-window.ts";
 const nodes = ["node-1", "node-2", "node-3"];
 
 describe("a node's storage in the window", () => {
-  const real = useRealWindow();
+  const real = useRealWindow(3, { hasLessons: false });
   const { complaints, idle, button, panel } = real;
   let page: Page;
   let running: RunningLab;

@@ -1,11 +1,11 @@
-/** Notes, lanes and the ruler in the whole window, over a real lab. */
+/** Notes, lanes and the ruler in the whole window, over a simulated cluster. */
 import { beforeEach, expect, it } from "vitest";
 import { layoutLanes } from "../../../renderer/timeline/lanes/layout.ts";
 import { asNodeId } from "../../../shared/ids.ts";
-import { useRealWindow } from "../shell/real-window.ts";
+import { useSimulatedWindow } from "../shell/real-window.ts";
 import { undoOffered } from "../shell/ways.ts";
 
-const real = useRealWindow();
+const real = useSimulatedWindow();
 beforeEach(() => real.showDetail("messages"));
 const state = () => real.running.call("lab.state", {});
 const saved = async () => real.running.call("annotations.get", { session: (await state()).session.id });

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import react from "@vitejs/plugin-react";
-import type { Browser, BrowserContextOptions, Page } from "playwright-core";
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
 import { build, preview, type PreviewServer } from "vite";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { layoutLanes } from "../../../renderer/timeline/lanes/layout.ts";
@@ -15,9 +15,12 @@ import { type Painted, paintedOn } from "./painted.ts";
 import { noise } from "./synthetic.ts";
 
 const plot = "canvas[aria-roledescription]";
+const viewport = { width: 1280, height: 800 };
 let server: PreviewServer;
 let browser: Browser;
 let outDir: string;
+/** Its pages share their compiled code. */
+let context: BrowserContext;
 
 beforeAll(async () => {
   outDir = mkdtempSync(join(tmpdir(), "lightcone-timeline-"));
@@ -34,6 +37,9 @@ beforeAll(async () => {
     preview: { host: "127.0.0.1", port: 0, open: false },
   });
   browser = await launchBrowser();
+  context = await browser.newContext({ viewport });
+  // An open page keeps their process alive.
+  await (await context.newPage()).goto(`${server.resolvedUrls!.local[0]!}harness.html?session=empty`);
 });
 
 afterAll(async () => {
@@ -42,8 +48,8 @@ afterAll(async () => {
   rmSync(outDir, { recursive: true, force: true });
 });
 
-async function open(query: string, options: BrowserContextOptions = {}): Promise<Page> {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, ...options });
+async function open(query: string, options?: BrowserContextOptions): Promise<Page> {
+  const page = await (options === undefined ? context.newPage() : browser.newPage({ viewport, ...options }));
   page.setDefaultTimeout(60_000);
   const errors: string[] = [];
   page.on("pageerror", (error) => errors.push(error.message));

@@ -1,8 +1,8 @@
 /** The diagram in the whole window, which changes its type for a lecture. */
 import { expect, it } from "vitest";
-import { useRealWindow } from "../shell/real-window.ts";
+import { useSimulatedWindow } from "../shell/real-window.ts";
 
-const real = useRealWindow();
+const real = useSimulatedWindow();
 
 it("the diagram has its usual type again after lecture mode", async () => {
   const { page } = real;

@@ -7,7 +7,7 @@ import { afterAll, expect, it, onTestFinished } from "vitest";
 import { readPdf } from "../../shared/pictures/handouts/pdf.ts";
 import { useRealWindow } from "../shell/real-window.ts";
 
-const real = useRealWindow();
+const real = useRealWindow(3, { hasLessons: false });
 const dir = mkdtempSync(join(tmpdir(), "lightcone-episodes-test-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
 

@@ -6,7 +6,7 @@ import { RealWindow } from "../shell/real-window.ts";
 import { labelOf, pictureOf } from "../timeline/story/by-hand.ts";
 import { dropFile } from "./ways.ts";
 
-const real = new RealWindow(2);
+const real = new RealWindow(1, { hasLessons: false });
 beforeAll(async () => {
   await real.start();
   await real.open({ width: 1440, height: 900 });

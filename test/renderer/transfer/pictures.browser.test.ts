@@ -10,7 +10,7 @@ import { RealWindow } from "../shell/real-window.ts";
 import { pictureOf, writeOf, writeOnBothSides } from "../timeline/story/by-hand.ts";
 import { dropFile } from "./ways.ts";
 
-const real = new RealWindow(5);
+const real = new RealWindow(5, { hasLessons: false });
 
 beforeAll(async () => {
   await real.start();

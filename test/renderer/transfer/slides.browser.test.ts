@@ -6,7 +6,7 @@ import { tinyCaptions, tinyLesson } from "../../main/transfer/lesson.ts";
 import { readPdf } from "../../shared/pictures/handouts/pdf.ts";
 import { useRealWindow } from "../shell/real-window.ts";
 
-const real = useRealWindow();
+const real = useRealWindow(1);
 
 async function exported(format: string, slide = "All slides"): Promise<{ name: string; bytes: Buffer }> {
   await real.button("Export").click();

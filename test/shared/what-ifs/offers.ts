@@ -32,8 +32,7 @@ type Lesson = ReturnType<typeof lessonOf>;
 
 export const lessonFiles = (): string[] => demonstrations.filter((file) => /^proof:/m.test(textOf(file)));
 
-const lessons = new Cache<Lesson>(4);
-const lessonIn = (file: string): Lesson => lessons.of(file, () => lessonOf(textOf(file)));
+const lessonIn = (file: string): Lesson => lessonOf(textOf(file));
 
 function aimsOn(deck: Deck, slide: number, inChanged: boolean): Handle["aim"][] {
   const { handles = [] } = drawSlide(deck, slide, { ...sizeFor(16, 9), measure });
@@ -76,8 +75,12 @@ function textFor(whatIf: WhatIf): string {
   return "drop" in whatIf ? `drop:${named}` : `delay:${named}:${whatIf.delay.by}`;
 }
 
+const known = new Cache<readonly Offer[]>(64);
+
 /** All single what-ifs. */
-export function offersOf(file: string): Offer[] {
+export const offersOf = (file: string): readonly Offer[] => known.of(file, () => findOffers(file));
+
+function findOffers(file: string): Offer[] {
   const lesson = lessonIn(file);
   const offers = new Map<string, Offer>();
   for (const slide of lesson.deck.slides.keys())
@@ -89,7 +92,7 @@ export function offersOf(file: string): Offer[] {
   return [...offers.values()];
 }
 
-/** Keeps the order, so that each lesson is simulated once. */
+/** Keeps the order. */
 export function sampleOf(offers: readonly Offer[], count: number, seed: number): Offer[] {
   const chosen = new Set(drawFrom(seed).shuffled(offers).slice(0, count));
   return offers.filter((offer) => chosen.has(offer));

@@ -8,7 +8,7 @@ import { temporaryDir } from "../../../main/lab/temporary.ts";
 import { useRealWindow } from "../../shell/real-window.ts";
 import { goTo } from "../../shell/ways.ts";
 
-const real = useRealWindow();
+const real = useRealWindow(1, { hasLessons: false });
 
 /** `change` is SQL that is run on the closed file. */
 async function importLong(name: string, change: string): Promise<void> {

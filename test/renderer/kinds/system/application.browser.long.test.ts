@@ -6,7 +6,7 @@ import { RealWindow } from "../../shell/real-window.ts";
 import { labelOf } from "../../timeline/story/by-hand.ts";
 
 describe.skipIf(isServerMissing("postgres"))("two instances in front of PostgreSQL", () => {
-  const real = new RealWindow(2, applicationOn("postgres"));
+  const real = new RealWindow(2, { system: applicationOn("postgres") });
   afterAll(() => real.end());
 
   it("loses an answer from the palette, and marks it", { timeout: 180_000 }, async () => {

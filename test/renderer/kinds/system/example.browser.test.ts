@@ -4,7 +4,9 @@ import { expect, it } from "vitest";
 import { useRealWindow } from "../../shell/real-window.ts";
 import { labelOf } from "../../timeline/story/by-hand.ts";
 
-const real = useRealWindow(2, join(import.meta.dirname, "../../../../assets/systems/new/system.yaml"));
+const real = useRealWindow(2, {
+  system: join(import.meta.dirname, "../../../../assets/systems/new/system.yaml"),
+});
 
 it("shows who leads, the cut, and a write that the other side has not got", async () => {
   const { page, panel, button, running } = real;

@@ -12,7 +12,7 @@ const press = (page: Page, name: string) =>
   page.locator('[aria-label="Lab controls"]').getByRole("button", { name, exact: true }).click();
 
 /** Returns when none of the write's messages is under way any more. */
-async function write(page: Page, node: string, value: string): Promise<void> {
+export async function write(page: Page, node: string, value: string): Promise<void> {
   const form = page.getByRole("dialog");
   await press(page, "Write");
   await form.getByLabel("Key", { exact: true }).fill("cart");
@@ -24,14 +24,18 @@ async function write(page: Page, node: string, value: string): Promise<void> {
   await pictureOf(page).getByText("under way").first().waitFor({ state: "detached" });
 }
 
-/** The owners of the key are nodes 1, 2 and 5. */
-export async function writeOnBothSides(page: Page): Promise<void> {
-  await write(page, "node-1", "bread");
+export async function cutOffTwo(page: Page): Promise<void> {
   await press(page, "Partition");
   const form = page.getByRole("dialog");
   for (const box of await form.getByRole("checkbox").all()) await box.uncheck();
   for (const name of ["node-4", "node-5"]) await form.getByRole("checkbox", { name }).check();
   await form.getByRole("button", { name: /^Cut off nodes/ }).click();
+}
+
+/** The owners of the key are nodes 1, 2 and 5. */
+export async function writeOnBothSides(page: Page): Promise<void> {
+  await write(page, "node-1", "bread");
+  await cutOffTwo(page);
   await write(page, "node-1", "milk");
   await write(page, "node-5", "eggs");
   await press(page, "Kill");

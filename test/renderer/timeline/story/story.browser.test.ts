@@ -1,21 +1,16 @@
-/** The story level in a real browser, over five real nodes. */
-import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
+/** The story level in a real browser, over five simulated nodes. */
+import { afterEach, beforeEach, expect, it } from "vitest";
 import { Axe } from "../../shell/axe.ts";
-import { RealWindow } from "../../shell/real-window.ts";
+import { useSimulatedWindow } from "../../shell/real-window.ts";
 import { labelOf, pictureOf, writeOf, writeOnBothSides } from "./by-hand.ts";
 
-const real = new RealWindow(5);
+const real = useSimulatedWindow(5, { width: 1440, height: 900 });
 const inspector = () => real.panel("inspector").getByRole("article");
 const heading = (name: string | RegExp) => inspector().getByRole("heading", { name, level: 2 }).waitFor();
 const texts = () => pictureOf(real.page).locator("text").allTextContents();
 const xOf = async (text: string) => (await writeOf(real.page, text).boundingBox())!.x;
 
-beforeAll(async () => {
-  await real.start();
-  await real.open({ width: 1440, height: 900 });
-  await writeOnBothSides(real.page);
-});
-afterAll(() => real.end());
+beforeEach(() => writeOnBothSides(real.page));
 afterEach(() => expect(real.complaints).toEqual([]));
 
 it("compares two writes in a sentence and in the clocks that the picture shows", async () => {
@@ -76,6 +71,7 @@ it("zooms at the pointer, pans, and returns to the present", async () => {
 });
 
 it("draws nothing after the time cursor", async () => {
+  await real.page.keyboard.press("Escape");
   const cut = real.running.pushed.find(({ name }) => name === "partition")!;
   await real.page.getByLabel("Moment shown").evaluate((slider: HTMLInputElement, at) => {
     slider.valueAsNumber = at;

@@ -1,20 +1,18 @@
 /** Step by hand, by clicks and keys, in a real browser over the real lab. */
-import { spawnSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
-import { cliEntry } from "../../../../entries.ts";
 import { RealWindow } from "../../../shell/real-window.ts";
 import { dropFile } from "../../../transfer/ways.ts";
+import { inProcess } from "../../../../command/in-process.ts";
 import { click, forgetfulAcceptor, openByHand, takeDiskAway } from "./by-hand.ts";
 
-const real = new RealWindow(2);
+const real = new RealWindow(1);
 const folder = mkdtempSync(join(tmpdir(), "lightcone-by-hand-"));
 const saved = join(folder, "paxos-by-hand.yaml");
 
-const lightcone = (...words: string[]) =>
-  spawnSync(process.execPath, [cliEntry, ...words], { cwd: folder, encoding: "utf8" });
+const lightcone = (...words: string[]) => inProcess(words, { cwd: folder });
 const properties = () => real.page.getByRole("list", { name: "Properties" }).innerText();
 const steps = () => real.page.getByRole("region", { name: "Steps" });
 const currentStep = () => steps().locator("[aria-current]").textContent();

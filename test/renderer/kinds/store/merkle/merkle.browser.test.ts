@@ -1,10 +1,10 @@
-/** The Merkle diff in a real browser, over real nodes. */
+/** The Merkle diff in a real browser, over a simulated cluster. */
 import { describe, expect, it } from "vitest";
 import { Axe } from "../../../shell/axe.ts";
-import { useRealWindow } from "../../../shell/real-window.ts";
+import { useSimulatedWindow } from "../../../shell/real-window.ts";
 
 describe("the Merkle diff", () => {
-  const real = useRealWindow();
+  const real = useSimulatedWindow();
   const view = () => real.panel("merkle");
   const tree = (words: RegExp) => view().getByRole("img", { name: words });
 

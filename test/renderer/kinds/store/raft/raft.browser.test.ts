@@ -1,10 +1,10 @@
-/** Strong keys and Raft in the window, over real nodes. */
+/** Strong keys and Raft in the window, over a simulated cluster. */
 import { describe, expect, it } from "vitest";
-import { useRealWindow } from "../../../shell/real-window.ts";
+import { useSimulatedWindow } from "../../../shell/real-window.ts";
 import { fillWrite } from "../../../shell/ways.ts";
 
 describe("Raft in the window", () => {
-  const real = useRealWindow();
+  const real = useSimulatedWindow();
   const { button, panel, complaints } = real;
   const sees = (text: string | RegExp) => real.page.getByRole("main").getByText(text).first().waitFor();
   const leader = async () => (await real.running.call("raft.leader", {})).leader?.node;

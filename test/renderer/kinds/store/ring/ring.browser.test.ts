@@ -1,9 +1,9 @@
-/** The ring and the cluster picture in the whole window, over real nodes. */
+/** The ring and the cluster picture in the whole window, over a simulated cluster. */
 import { describe, expect, it } from "vitest";
 import { Axe } from "../../../shell/axe.ts";
-import { useRealWindow } from "../../../shell/real-window.ts";
+import { useSimulatedWindow } from "../../../shell/real-window.ts";
 
-const real = useRealWindow();
+const real = useSimulatedWindow();
 
 const drawn = (view: string, text: string | RegExp) =>
   real.panel(view).locator("svg text").getByText(text, { exact: true });

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { Axe } from "../../../shell/axe.ts";
 import { useRealWindow } from "../../../shell/real-window.ts";
 
-const real = useRealWindow();
+const real = useRealWindow(3, { hasLessons: false });
 const said = (words: RegExp): Promise<void> => real.page.getByRole("dialog").getByText(words).waitFor();
 const values = async (): Promise<string[]> =>
   (await real.running.call("data.get", { node: "node-2", key: "cart" })).values.map(({ value }) => value);

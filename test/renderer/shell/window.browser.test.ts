@@ -2,7 +2,6 @@
 import type { Page } from "playwright-core";
 import { beforeEach, describe, expect, it } from "vitest";
 import { addressShowing } from "../../../main/web/running.ts";
-import { isBrowserMissing } from "../../browser.ts";
 import type { RunningLab } from "../../main/lab/running-lab.ts";
 import { sessionFileIn } from "../../main/sessions/session-file-in.ts";
 import { temporaryDir } from "../../main/lab/temporary.ts";
@@ -11,8 +10,8 @@ import { dropFile } from "../transfer/ways.ts";
 import { useRealWindow } from "./real-window.ts";
 import { statusInCluster, undoOffered } from "./ways.ts";
 
-describe.skipIf(isBrowserMissing())("the window", () => {
-  const real = useRealWindow();
+describe("the window", () => {
+  const real = useRealWindow(3, { hasLessons: false });
   const { idle, button, panel } = real;
   let page: Page;
   let running: RunningLab;
