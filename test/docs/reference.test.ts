@@ -2,9 +2,10 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { parse } from "yaml";
 import { parseScenario } from "../../shared/scenario/parse.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
-import { everyFile, sourceOf, textOf } from "../assets/scenarios.ts";
+import { everyFile, textOf } from "../assets/scenarios.ts";
 import { parts } from "../shared/scenario/parts.ts";
 import { codeBlocks, guideText, sectionOf } from "./guides/guide.ts";
 import { commandReference } from "./references/commands.ts";
@@ -54,8 +55,11 @@ it.each([
   );
 });
 
+/** Parsing the whole files would take seconds. */
+const nameOf = (file: string) => parse(/^name: .*$/m.exec(textOf(file))![0]).name;
+
 it("the README of the scenarios lists every file with its name", () => {
-  const rows = everyFile.map((file) => `| \`${file}\` | ${sourceOf(file).name} |`);
+  const rows = everyFile.map((file) => `| \`${file}\` | ${nameOf(file)} |`);
   expect(
     textOf("README.md")
       .split("\n")

@@ -7,6 +7,7 @@ import { describe, expect, it } from "vitest";
 import { checkCausal } from "../../../shared/checks/causal.ts";
 import { checkSession } from "../../../shared/checks/session.ts";
 import type { History, Operation } from "../../../shared/checks/types.ts";
+import { sweep } from "../../sweep.ts";
 import { noLimits, sequential } from "./histories.ts";
 
 const isRead = ({ f }: Operation) => f === "read";
@@ -223,7 +224,7 @@ describe("against the definitions", () => {
       fc.property(short, (history) => {
         expect(checkCausal(history, noLimits).verdict === "valid").toBe(isCausal(history));
       }),
-      { numRuns: 1000 },
+      { numRuns: sweep(1000) },
     );
   });
 
@@ -232,7 +233,7 @@ describe("against the definitions", () => {
       fc.property(long, (history) => {
         expect(checkSession(history, noLimits).verdict === "valid").toBe(keepsSessions(history));
       }),
-      { numRuns: 1000 },
+      { numRuns: sweep(1000) },
     );
   });
 
@@ -258,7 +259,7 @@ describe("against the definitions", () => {
         expect(checkCausal(mutated, noLimits).verdict).toBe("invalid");
         expect(checkSession(mutated, noLimits).summary).toMatch(/breaks read your writes/);
       }),
-      { numRuns: 300 },
+      { numRuns: sweep(300) },
     );
   });
 
@@ -279,7 +280,7 @@ describe("against the definitions", () => {
           }
         }
       }),
-      { numRuns: 500 },
+      { numRuns: sweep(500) },
     );
   });
 });

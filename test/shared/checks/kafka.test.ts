@@ -3,6 +3,7 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { checkAnswers } from "../../../shared/checks/check-answers.ts";
 import type { History, ModelOptions } from "../../../shared/checks/types.ts";
+import { sweep } from "../../sweep.ts";
 import { anomalyIn, anyCourse, noLimits, scheduled, timed, type TimedOperation } from "./histories.ts";
 
 /** All on the key "k". "drop" is an assign of no keys. */
@@ -308,7 +309,7 @@ it("agrees with the rules as they are stated", () => {
       fc.pre(anomalyIn(verdict)?.kind !== "unordered");
       expect(verdict.verdict === "invalid").toBe(isWrong(calls));
     }),
-    { numRuns: 2000 },
+    { numRuns: sweep(2000) },
   );
   expect([...kinds]).toEqual(
     expect.arrayContaining([undefined, "conflict", "doubled", "lost", "aborted", "unexpected", "reordered"]),
@@ -335,6 +336,6 @@ it("calls a listed offset wrong exactly when no commit that had begun has it", (
       );
       expect(check(history).verdict === "invalid").toBe(isInvented);
     }),
-    { numRuns: 500 },
+    { numRuns: sweep(500) },
   );
 });

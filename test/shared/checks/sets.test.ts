@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import { checkAnswers } from "../../../shared/checks/check-answers.ts";
 import { setStatistics } from "../../../shared/checks/grow-only-set.ts";
 import type { History, ModelOptions, Operation } from "../../../shared/checks/types.ts";
+import { sweep } from "../../sweep.ts";
 import {
   anomalyIn,
   anyCourse,
@@ -220,7 +221,7 @@ describe("set-full", () => {
         if (found.verdict === "unknown") expect(finals[0]).not.toBe(finals[1]);
         else expect(found.verdict).toBe(isExplained(counted, isInitial, isInitial) ? "valid" : "invalid");
       }),
-      { numRuns: 2000 },
+      { numRuns: sweep(2000) },
     );
     expect(verdicts.size).toBe(3);
   });
@@ -315,6 +316,6 @@ it("has the statistics of the definitions", () => {
         latencies.at(-1),
       ]);
     }),
-    { numRuns: 1000 },
+    { numRuns: sweep(1000) },
   );
 });

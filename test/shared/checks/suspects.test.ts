@@ -7,6 +7,7 @@ import { suspectsOf } from "../../../shared/checks/suspects.ts";
 import { consistencyModels } from "../../../shared/checks/transactions/consistency.ts";
 import type { Verdict } from "../../../shared/checks/types.ts";
 import { createRandom, type Random } from "../../../shared/random.ts";
+import { sweep } from "../../sweep.ts";
 import { noLimits } from "./histories.ts";
 import { histories, historyOf } from "./linearizability/histories.ts";
 import { specs } from "./linearizability/specs.ts";
@@ -28,7 +29,7 @@ describe("linearizability", () => {
     const spec = specs[model];
     const sound = histories(spec, [model.includes("kv") ? "x" : null], 12, { isSound: true, isLong: true });
     let refuted = 0;
-    for (const history of fc.sample(sound, { seed: 1, numRuns: 60 })) {
+    for (const history of fc.sample(sound, { seed: 1, numRuns: sweep(60) })) {
       for (const planted of history.filter(({ outcome }) => outcome === "ok")) {
         for (const output of spec.wrong(planted.f)) {
           const verdict = checkAnswers(model, history.with(planted.id, { ...planted, output }), noLimits);
@@ -38,7 +39,7 @@ describe("linearizability", () => {
         }
       }
     }
-    expect(refuted).toBeGreaterThan(50);
+    expect(refuted).toBeGreaterThan(sweep(50, 0));
   });
 
   it("suspects only the read if it misses an acknowledged write", () => {
@@ -142,7 +143,7 @@ describe("transactions", () => {
     ["txn-rw-register", "w"],
   ] as const)("suspects the planted read of %s", (model, writing) => {
     let refuted = 0;
-    for (let seed = 0; seed < 1200; seed++) {
+    for (let seed = 0; seed < sweep(1200); seed++) {
       const { txns, planted } = withPlantedRead(writing, createRandom(seed));
       const consistency = [consistencyModels[seed % consistencyModels.length]!];
       const { counterExample } = checkAnswers(model, transactionHistory(txns), noLimits, { consistency });
@@ -153,12 +154,12 @@ describe("transactions", () => {
       if (model === "txn-list-append" && counterExample.anomaly!.kind === "stale")
         expect(suspects).toEqual([planted]);
     }
-    expect(refuted).toBeGreaterThan(250);
+    expect(refuted).toBeGreaterThan(sweep(250, 10));
   });
 
   it.each(["serializable", "strict-serializable"])("shows the shortest cycle that %s forbids", (level) => {
     let cycles = 0;
-    for (let seed = 0; seed < 600; seed++) {
+    for (let seed = 0; seed < sweep(600); seed++) {
       const { txns } = withPlantedRead("append", createRandom(seed));
       const verdict = checkAnswers("txn-list-append", transactionHistory(txns), noLimits, {
         consistency: [level],
@@ -168,6 +169,6 @@ describe("transactions", () => {
       cycles++;
       expect(cycle, `seed ${seed}`).toHaveLength(shortestCycleLength(txns, level !== "serializable"));
     }
-    expect(cycles).toBeGreaterThan(100);
+    expect(cycles).toBeGreaterThan(sweep(100, 0));
   });
 });

@@ -20,6 +20,7 @@ import {
 } from "../../../shared/clock/dotted.ts";
 import { descends, emptyClock, merge, type VectorClock } from "../../../shared/clock/vector-clock.ts";
 import { asNodeId } from "../../../shared/ids.ts";
+import { sweep } from "../../sweep.ts";
 
 const nodes = ["A", "B", "C"].map(asNodeId);
 
@@ -106,7 +107,7 @@ describe("siblings", () => {
         const twin = run(steps);
         for (const { state, history } of twin.seen) expect(dotsOf(state)).toEqual(twin.concurrent(history));
       }),
-      { numRuns: 3_000 },
+      { numRuns: sweep(3_000) },
     );
   });
 
@@ -273,7 +274,7 @@ describe("requests with a token", () => {
           }
         }
       }),
-      { numRuns: 500 },
+      { numRuns: sweep(500) },
     );
   });
 });

@@ -1,3 +1,4 @@
+import { sweep } from "../../sweep.ts";
 import { testSeeds } from "./test-seeds.ts";
 
-testSeeds(24);
+testSeeds(sweep(24, 1));

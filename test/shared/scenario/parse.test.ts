@@ -4,6 +4,7 @@ import { basename, join } from "node:path";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { parseScenario, ScenarioError } from "../../../shared/scenario/parse.ts";
+import { sweep } from "../../sweep.ts";
 
 /** The message for a file; "ok" when it is accepted. */
 function refusal(text: string): string {
@@ -116,7 +117,7 @@ describe("files that are no scenario", () => {
         const said = refusal(broken);
         if (said !== "ok") expect(said).toMatch(oneSentence);
       }),
-      { numRuns: 150 },
+      { numRuns: sweep(150) },
     );
   });
 });

@@ -2,6 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { expand, planOf } from "../../../shared/scenario/plan.ts";
 import { type Action, type Plan } from "../../../shared/scenario/schema.ts";
+import { sweep } from "../../sweep.ts";
 import { scenario, seeds, weathers, storeFaults } from "./scenarios.ts";
 
 /** What is wrong at the end of a plan: faults that began and did not end. */
@@ -72,6 +73,7 @@ describe("a plan", () => {
       fc.property(weathers, seeds, (made, seed) => {
         expect(planOf(made, seed)).toEqual(planOf(made, seed));
       }),
+      { numRuns: sweep(100) },
     );
     const made = scenario({ storm: { for: "20s", faults: ["kill", "loss"] }, load: { for: "20s" } });
     const plans = [0, 1, 2 ** 32, Number.MAX_SAFE_INTEGER].map((seed) => JSON.stringify(planOf(made, seed)));
@@ -88,6 +90,7 @@ describe("a plan", () => {
         expect(times.every((at) => at >= 0 && at <= until!)).toBe(true);
         expect(leftOver(faults)).toEqual([]);
       }),
+      { numRuns: sweep(100) },
     );
   });
 
@@ -103,6 +106,7 @@ describe("a plan", () => {
           else if (action.name === "resume") away.delete(action.value);
         }
       }),
+      { numRuns: sweep(100) },
     );
   });
 
@@ -315,6 +319,7 @@ describe("a scenario written out", () => {
         expect(planned).toEqual(planOf(made, seed));
         expect(planOf(expand(made, seed), other)).toEqual(planned);
       }),
+      { numRuns: sweep(100) },
     );
   });
 });

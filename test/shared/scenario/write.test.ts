@@ -5,6 +5,7 @@ import { describe, expect, it } from "vitest";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { expand } from "../../../shared/scenario/plan.ts";
 import { scenarioToYaml } from "../../../shared/scenario/write.ts";
+import { sweep, sweepOver } from "../../sweep.ts";
 import { scenario, scenarios } from "./scenarios.ts";
 
 const readBack = (text: string) => parseScenario(text, "written.yaml");
@@ -16,12 +17,12 @@ describe("a scenario that is written", () => {
         const text = scenarioToYaml(made);
         expect(readBack(text), text).toEqual(made);
       }),
-      { numRuns: 150 },
+      { numRuns: sweep(150) },
     );
   });
 
   it.each(
-    globSync(join(import.meta.dirname, "../../../assets/scenarios/*.yaml")).map((path) => [
+    sweepOver(globSync(join(import.meta.dirname, "../../../assets/scenarios/*.yaml")), 8).map((path) => [
       basename(path),
       path,
     ]),

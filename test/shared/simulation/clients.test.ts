@@ -8,6 +8,7 @@ import type { RunRecord } from "../../../shared/scenario/run.types.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
 import { noLimits } from "../checks/histories.ts";
 import { causalClient, expectSessionsKept } from "../scenario/causal-client.ts";
+import { sweepOver } from "../../sweep.ts";
 
 const play = (yaml: string, seed = 1) =>
   simulate({
@@ -38,8 +39,8 @@ const answered = (record: RunRecord) => record.calls.filter(({ outcome }) => out
 
 describe("a load of clients that go to any node", () => {
   const seeds = Array.from({ length: 5 }, (_, index) => index + 1);
-  const historiesOf = (consistency: string, strategy = "siblings") =>
-    seeds.map((seed) => {
+  const historiesOf = (consistency: string, strategy = "siblings", tried = seeds) =>
+    tried.map((seed) => {
       const { record, verdict } = play(roaming(consistency, strategy), seed);
       expect(verdict.broken).toBeNull();
       return { record, history: storeHistoryOf(record) };
@@ -49,7 +50,7 @@ describe("a load of clients that go to any node", () => {
     // Whose stamps say nothing of what a client has met, and whose wall clocks are wrong.
     ["last-write-wins"],
   ])("that asks for causal never sees one of the four guarantees broken: %s", (strategy) => {
-    for (const { record, history } of historiesOf("causal", strategy)) {
+    for (const { record, history } of historiesOf("causal", strategy, sweepOver(seeds))) {
       expect(answered(record)).toBeGreaterThan(50);
       expect(checkSession(history, noLimits)).toMatchObject({ verdict: "valid" });
       expect(checkCausal(history, noLimits)).toMatchObject({ verdict: "valid" });

@@ -1,9 +1,10 @@
 /** A seed is a run: the same seed gives the same trace byte for byte, whatever is done to the cluster. */
 import { describe, expect, it } from "vitest";
+import { sweep } from "../../sweep.ts";
 import { storm } from "./storm.ts";
 
 describe("a simulated cluster", () => {
-  const seeds = Array.from({ length: 8 }, (_, i) => i * 7 + 1);
+  const seeds = Array.from({ length: sweep(8, 2) }, (_, i) => i * 7 + 1);
 
   it("does exactly the same again with the same seed, storms and rare paths included", () => {
     for (const seed of seeds) {

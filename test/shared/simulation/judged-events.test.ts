@@ -2,11 +2,14 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
+import { sweepOver } from "../../sweep.ts";
 
-test.each([
-  { storm: "storm-kv", isSmaller: true },
-  { storm: "storm-broadcast", isSmaller: false },
-])("$storm has the same verdict when only the judged events are kept", ({ storm, isSmaller }) => {
+test.each(
+  sweepOver([
+    { storm: "storm-broadcast", isSmaller: false },
+    { storm: "storm-kv", isSmaller: true },
+  ]),
+)("$storm has the same verdict when only the judged events are kept", ({ storm, isSmaller }) => {
   const text = readFileSync(new URL(`../../../assets/scenarios/${storm}.yaml`, import.meta.url), "utf8");
   const options = {
     scenario: parseScenario(text, `${storm}.yaml`),

@@ -2,6 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
+import { sweep } from "../../sweep.ts";
 
 const scenario = (nodes: number, rest = "") =>
   parseScenario(
@@ -13,7 +14,7 @@ const run = (nodes: number, rest?: string) =>
 
 describe("a large cluster", () => {
   it("is ready after events that grow with the square of its size, not with the cube", () => {
-    const [small, large] = [run(12), run(24)];
+    const [small, large] = [run(sweep(12, 6)), run(sweep(24, 12))];
     for (const { verdict } of [small, large]) expect(verdict.verdict).toBe("holds");
     expect(large.events / small.events).toBeLessThan(6);
   });
@@ -22,6 +23,6 @@ describe("a large cluster", () => {
     expect(() => scenario(101)).toThrow(
       /^large\.yaml:2: .*101 nodes does not fit into memory: take at most 100/,
     );
-    expect(run(400, ", gossip: false, n: 1").verdict.verdict).toBe("holds");
+    expect(run(sweep(400, 101), ", gossip: false, n: 1").verdict.verdict).toBe("holds");
   });
 });

@@ -6,6 +6,7 @@ import type { Scenario } from "../../../shared/scenario/schema.ts";
 import { scenarioToYaml } from "../../../shared/scenario/write.ts";
 import { minimise, type MinimiseOptions, type Sizes } from "../../../shared/simulation/minimise.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
+import { sweep } from "../../sweep.ts";
 
 const storm = parseScenario(
   `name: storm
@@ -63,19 +64,19 @@ describe("a failing scenario made small", () => {
   it("fails in the same way when its text is read and simulated afresh", () => {
     const failing = Array.from({ length: 12 }, (_, i) => i).filter((seed) => isViolated(storm, seed));
     expect(failing.length).toBeGreaterThan(0);
-    for (const seed of failing.slice(0, 2)) {
+    for (const seed of failing.slice(0, sweep(2))) {
       const { scenario, before, after, tried, isMinimal } = minimise({
         scenario: storm,
         seed,
-        budget: 150,
+        budget: sweep(150, 40),
         fails: (candidate) => isViolated(candidate, seed),
       });
       expect(isViolated(readBack(scenario), seed)).toBe(true);
       expect(scenario.expect).toEqual(storm.expect);
       expect(isNoLarger(after, before)).toBe(true);
       expect(after.operations).toBeLessThan(before.operations);
-      expect(tried).toBeLessThanOrEqual(150);
-      expect(isMinimal).toBe(tried < 150);
+      expect(tried).toBeLessThanOrEqual(sweep(150, 40));
+      expect(isMinimal).toBe(tried < sweep(150, 40));
     }
   });
 
@@ -97,7 +98,7 @@ describe("a failing scenario made small", () => {
         }
         expect(smaller.at(-1)).toEqual(after);
       }),
-      { numRuns: 40 },
+      { numRuns: sweep(40) },
     );
   });
 
@@ -110,7 +111,7 @@ describe("a failing scenario made small", () => {
         const stopped = byLooks(seed, wanted)({ goOn: (attempts) => attempts < budget });
         expect(stopped.tried).toBeLessThanOrEqual(budget);
       }),
-      { numRuns: 30 },
+      { numRuns: sweep(30) },
     );
   });
 

@@ -4,6 +4,7 @@ import { asKey } from "../../../shared/ids.ts";
 import type { TraceEvent } from "../../../shared/trace/event.ts";
 import { recorded } from "../trace/events.ts";
 import { replicaOf } from "../../../shared/kinds/store/simulation/adapter.ts";
+import { sweep, sweepSeeds } from "../../sweep.ts";
 import { node, SimulatedLab } from "./lab.ts";
 
 const names = ["A", "B", "C"];
@@ -67,7 +68,7 @@ describe("a key that was deleted", () => {
 
   it("stays deleted whatever fails meanwhile", () => {
     let reaped = 0;
-    for (let seed = 1; seed <= 6; seed += 1) {
+    for (const seed of sweepSeeds(6)) {
       const lab = cluster(seed, true);
       const deleted: string[] = [];
       for (let round = 0; round < 6; round += 1) {
@@ -93,7 +94,7 @@ describe("a key that was deleted", () => {
       }
       reaped += named(lab, "reaped").length;
     }
-    expect(reaped).toBeGreaterThan(10);
+    expect(reaped).toBeGreaterThan(sweep(10));
   });
 });
 

@@ -7,6 +7,7 @@ import { Simulation } from "../../../shared/simulation/simulation.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
 import type { SimulationOptions } from "../../../shared/simulation/types.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import { sweep } from "../../sweep.ts";
 
 const source: ScenarioSource = {
   name: "a write, a crash, a read",
@@ -149,7 +150,7 @@ describe("a simulated run", () => {
 });
 
 it("begins after the beliefs that made the cluster ready are in the trace", () => {
-  for (let seed = 0; seed < 300; seed += 1) {
+  for (let seed = 0; seed < sweep(300); seed += 1) {
     const scenario = scenarioSchema.parse({
       name: "ready",
       cluster: { nodes: ["A", "B", "C"] },

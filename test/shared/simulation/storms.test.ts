@@ -4,13 +4,14 @@
  */
 import { describe, expect, it } from "vitest";
 import type { ClientCall } from "../../../shared/scenario/run.types.ts";
+import { sweep, sweepSeeds } from "../../sweep.ts";
 import { replicaAt, type SimulatedLab } from "./lab.ts";
 import { storm } from "./storm.ts";
 
-const seeds = Array.from({ length: 30 }, (_, i) => i + 1);
+const seeds = sweepSeeds(30);
 
 describe("a storm", () => {
-  it("answers every call once and loses no acknowledged write, over 30 seeds", () => {
+  it("answers every call once and loses no acknowledged write", () => {
     let acknowledged = 0;
     let unsure = 0;
     for (const seed of seeds) {
@@ -25,8 +26,8 @@ describe("a storm", () => {
       }
     }
     // Else the storms were none, or nothing got through them.
-    expect(acknowledged).toBeGreaterThan(300);
-    expect(unsure).toBeGreaterThan(10);
+    expect(acknowledged).toBeGreaterThan(sweep(300));
+    expect(unsure).toBeGreaterThan(sweep(10, 0));
   });
 });
 

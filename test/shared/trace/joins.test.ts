@@ -5,6 +5,7 @@ import { formatDot } from "../../../shared/clock/dotted.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import { replicaAt } from "../simulation/lab.ts";
 import { dottedCopiesAt } from "../../../shared/kinds/store/trace/copies.ts";
+import { sweep } from "../../sweep.ts";
 import { recorded } from "./events.ts";
 import { Driver, nodes } from "./simulated.ts";
 
@@ -46,6 +47,6 @@ it("are what the replicas hold after a node joined while clients wrote", () => {
       }
     }
   });
-  fc.assert(property, { numRuns: 60 });
+  fc.assert(property, { numRuns: sweep(60) });
   expect(handed).toBeGreaterThan(0);
 });

@@ -5,6 +5,7 @@ import { checkLinearizable } from "../../../../shared/checks/linearizability/che
 import { linearizableModels } from "../../../../shared/checks/models/all.ts";
 import type { LinearizableModelName } from "../../../../shared/checks/models/model.ts";
 import type { Operation } from "../../../../shared/checks/types.ts";
+import { sweep } from "../../../sweep.ts";
 import { forgotten, histories, isExplainable } from "./histories.ts";
 import { answeringCounter, initials, specs } from "./specs.ts";
 
@@ -32,10 +33,10 @@ describe.each(cases)("$name with the initial value $initial", ({ name, initial }
         verdicts[verdict]++;
         expect(verdict).toBe(isExplainable(history, spec) ? "valid" : "invalid");
       }),
-      { numRuns: 500 },
+      { numRuns: sweep(500) },
     );
-    expect(verdicts.valid).toBeGreaterThan(20);
-    expect(verdicts.invalid).toBeGreaterThan(20);
+    expect(verdicts.valid).toBeGreaterThan(sweep(20, 0));
+    expect(verdicts.invalid).toBeGreaterThan(sweep(20, 0));
   });
 
   it("never calls a long history of a sound object invalid", () => {
@@ -47,9 +48,9 @@ describe.each(cases)("$name with the initial value $initial", ({ name, initial }
         expect(verdict).not.toBe("invalid");
         if (verdict === "valid") decided++;
       }),
-      { numRuns: 30 },
+      { numRuns: sweep(30) },
     );
-    expect(decided).toBeGreaterThan(5);
+    expect(decided).toBeGreaterThan(sweep(5, 0));
   });
 
   it("finds a counter-example from which nothing more can be forgotten", () => {
@@ -79,7 +80,7 @@ describe.each(cases)("$name with the initial value $initial", ({ name, initial }
         }
         expect(counterExample.why.length).toBeGreaterThan(0);
       }),
-      { numRuns: 100 },
+      { numRuns: sweep(100) },
     );
   });
 });
@@ -98,9 +99,9 @@ it.each([undefined, 2])(
         verdicts[verdict]++;
         expect(verdict).toBe(twins.some((twin) => isExplainable(history, twin)) ? "valid" : "invalid");
       }),
-      { numRuns: 500 },
+      { numRuns: sweep(500) },
     );
-    expect(verdicts.valid).toBeGreaterThan(20);
-    expect(verdicts.invalid).toBeGreaterThan(20);
+    expect(verdicts.valid).toBeGreaterThan(sweep(20, 0));
+    expect(verdicts.invalid).toBeGreaterThan(sweep(20, 0));
   },
 );

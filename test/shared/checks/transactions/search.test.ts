@@ -9,6 +9,7 @@ import {
 import type { Limits, ModelOptions } from "../../../../shared/checks/types.ts";
 import { createRandom } from "../../../../shared/random.ts";
 import { anomalyIn, noLimits } from "../histories.ts";
+import { sweep } from "../../../sweep.ts";
 import { type Database, simulate } from "./databases.ts";
 import { alone, blindHistory, smallHistory } from "./small.ts";
 import { historyOf, satisfies, type Txn } from "./twin.ts";
@@ -25,8 +26,8 @@ describe.each([
   ) => checkAnswers(name, historyOf(txns), limits, { ...options, consistency: [model] });
 
   it.each([
-    ["of any shape", smallHistory, 300],
-    ["that write without reading", blindHistory, 120],
+    ["of any shape", smallHistory, sweep(300)],
+    ["that write without reading", blindHistory, sweep(120, 20)],
   ])("agrees with a search over all orders, on transactions %s", (_, draw, numRuns) => {
     const kinds = new Set<string | undefined>();
     const anyTxns = fc
@@ -53,7 +54,7 @@ describe.each([
     );
   });
 
-  const run = (database: Database, count = 1000) =>
+  const run = (database: Database, count = sweep(1000, 300)) =>
     simulate(database, { writing, count, clients: 12 }, createRandom(5));
 
   it.each<[Database, ConsistencyModel[], ConsistencyModel[]]>([

@@ -3,23 +3,32 @@ import { expect, it } from "vitest";
 import { claiming } from "../../../../shared/explain/claims/sentence.ts";
 import { Inquiry, say } from "../../../../shared/explain/explanation.ts";
 import { recorded, TraceBuilder } from "../../trace/events.ts";
+import { sweepOver } from "../../../sweep.ts";
 import { audit, weakened } from "./audit.ts";
 
-it.each([
-  ["13-hinted-handoff", undefined],
-  ["27-stale-leader", undefined],
-  ["storm-raft", undefined],
-  ["storm-register", undefined],
-  ["storm-kv", weakened],
-])("no claim about %s fails", (name, change) => {
+it.each(
+  sweepOver(
+    [
+      ["13-hinted-handoff", undefined],
+      ["27-stale-leader", undefined],
+      ["storm-raft", undefined],
+      ["storm-register", undefined],
+      ["storm-kv", weakened],
+    ],
+    2,
+  ),
+)("no claim about %s fails", (name, change) => {
   const { claims, refuted } = audit(name, 1, 15, change);
   expect(refuted).toEqual([]);
   expect(claims).toBeGreaterThan(50);
 });
 
-it("a read that finds nothing is not traced to a delete that it has not seen", () => {
-  expect(audit("storm-register", 6, 40).refuted).toEqual([]);
-});
+it.each(sweepOver([6], 0))(
+  "a read that finds nothing is not traced to a delete that it has not seen: seed %i",
+  (seed) => {
+    expect(audit("storm-register", seed, 40).refuted).toEqual([]);
+  },
+);
 
 it("a sentence whose claim fails is left out, and the answer says less", () => {
   const trace = new TraceBuilder();

@@ -11,6 +11,7 @@ import { storeHistoryOf } from "../../../../shared/kinds/store/scenario/client.t
 import { keyStoryOf } from "../../../../shared/kinds/store/trace/causes/key-story.ts";
 import { partsOf } from "../../../../shared/kinds/store/trace/copies.ts";
 import { recorded } from "../../trace/events.ts";
+import { sweepOver } from "../../../sweep.ts";
 import { played } from "./played.ts";
 
 type Run = ReturnType<typeof played>;
@@ -44,11 +45,13 @@ describe("a stale read", () => {
     expect(explanation.answer).toContain("no replica in common");
   });
 
-  it.each([
-    ["storm-kv", 1],
-    ["storm-requests", 1],
-    ["storm-requests", 2],
-  ])("in %s, seed %i, is one whose client was given a context without the write", (name, seed) => {
+  it.each(
+    sweepOver([
+      ["storm-kv", 1],
+      ["storm-requests", 1],
+      ["storm-requests", 2],
+    ]),
+  )("in %s, seed %i, is one whose client was given a context without the write", (name, seed) => {
     const run = played(name, seed, (source) => {
       source.cluster.r = source.cluster.w = 1;
       source.expect = [];

@@ -9,6 +9,7 @@ import { proofFigure } from "../../../../shared/explain/figure/figure.ts";
 import { anyCourse, noLimits, scheduled, timed } from "../../checks/histories.ts";
 import { historyOf } from "../../checks/linearizability/histories.ts";
 import { historyOf as transactions, type Step } from "../../checks/transactions/twin.ts";
+import { sweep } from "../../../sweep.ts";
 import { readWholeProof } from "./reader.ts";
 
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at);
@@ -234,6 +235,6 @@ it("has a figure whatever the operations are", () => {
       const blame = { operation: proof.length - 1, against: 0, reason };
       readWholeProof(verdictsOf("kafka", proof.length).refuted({ summary: "", proof, why: [], blame }));
     }),
-    { numRuns: 40 },
+    { numRuns: sweep(40) },
   );
 });

@@ -13,13 +13,14 @@ import { histories } from "../../checks/linearizability/histories.ts";
 import { answeringCounter, initials, specs } from "../../checks/linearizability/specs.ts";
 import { blindHistory, smallHistory } from "../../checks/transactions/small.ts";
 import { historyOf } from "../../checks/transactions/twin.ts";
+import { sweep } from "../../../sweep.ts";
 import { checkBlame } from "./blame-claims.ts";
 import { checkCycles, edgesIn } from "./cycle-claims.ts";
 import { checkLinearProof } from "./order-claims.ts";
 import { readWholeProof } from "./reader.ts";
 import { systems, wrongHistory } from "./wrong-histories.ts";
 
-const numRuns = 40;
+const numRuns = sweep(40, 8);
 const seeds = fc.noShrink(fc.integer()).map((seed) => createRandom(seed));
 
 const objects = [
@@ -73,7 +74,7 @@ it.each(objects)("$model from $initial", ({ model, twin, initial, spec }) => {
     // Few proofs of a plain register need an order.
     { numRuns: model === "register" ? 25 * numRuns : numRuns },
   );
-  expect(Math.min(seen.orders, seen.sentences)).toBeGreaterThan(0);
+  expect(Math.min(seen.orders, seen.sentences)).toBeGreaterThanOrEqual(sweep(1, 0));
 });
 
 it("quotes a value with its keys in the order in which it was read", () => {

@@ -19,6 +19,7 @@ import { importedSamples, lesson, sample, sessionOf } from "../../formats/export
 import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
 import { measure } from "../labels/measure.ts";
 import { improvise } from "../session.ts";
+import { sweepOver } from "../../../sweep.ts";
 import { check, layoutFlaws, storyFlaws, wordsOf } from "./check.ts";
 
 let taught: Episodes;
@@ -145,7 +146,7 @@ it.each(["35-two-phase-commit", "28-vote-not-durable", ...importedSamples])("%s 
   expect(sheets.slice(1).map(wordsOf).join()).toContain("Note: The end.");
 });
 
-it.each([97, 137, 755])("session %i, which has many lanes, stays on A4", async (seed) => {
+it.each(sweepOver([97, 137, 755], 0))("session %i, which has many lanes, stays on A4", async (seed) => {
   expect(check(await improvise(seed))).toEqual([]);
 });
 

@@ -6,9 +6,12 @@ import { type Label, placeLabels } from "../../../../shared/pictures/story/pictu
 import { around, crosses } from "../../../../shared/pictures/drawing/shapes.ts";
 import { picturesOf } from "../picture.ts";
 import { improvise } from "../session.ts";
+import { sweepOver } from "../../../sweep.ts";
 import { sceneWith, seatStory } from "./seat.ts";
 
-const scenes = (await Promise.all([10, 14, 15, 21].map(improvise))).flatMap((each) => picturesOf(each));
+const scenes = (await Promise.all(sweepOver([10, 14, 15, 21]).map(improvise))).flatMap((each) =>
+  picturesOf(each),
+);
 
 test("no cross lies on an arrow that arrived", () => {
   const covered = scenes.flatMap(({ picture: { ways } }) => {

@@ -6,6 +6,7 @@ import { savedScenario } from "../../../../shared/scenario/from-session/saved-sc
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
 import { improvise, User } from "../session.ts";
+import { sweepOver } from "../../../sweep.ts";
 import { replay } from "./compare.ts";
 
 const save = (lab: DrivenLab, withLoad = false) =>
@@ -18,7 +19,7 @@ async function newUser(): Promise<User> {
   return new User(lab, drawFrom(1));
 }
 
-it.each([1, 3, 4, 5, 6, 7, 8, 9, 1138, 1158])(
+it.each(sweepOver([1, 3, 4, 5, 6, 7, 8, 9, 1138, 1158]))(
   "the scenario of session %i gets the same answers",
   async (seed) => {
     const { lab, actions } = await improvise(seed);

@@ -9,6 +9,7 @@ import { expand, planOf } from "../../../../shared/scenario/plan.ts";
 import type { Scenario } from "../../../../shared/scenario/schema.ts";
 import { scenarioToYaml } from "../../../../shared/scenario/write.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
+import { sweepOver } from "../../../sweep.ts";
 import { twins } from "./twins.ts";
 
 const seeds = Array.from({ length: 2_000 }, (_, index) => index + 1);
@@ -29,9 +30,11 @@ it("every file is shipped, and has a broken twin", () => {
 });
 
 describe.each(Object.entries(twins))("%s", (kind, [variant, broken]) => {
-  it("holds under 2,000 seeds", { timeout: 120_000 }, () => {
+  it("holds under every seed", () => {
     const scenario = scenarioOf(kind);
-    expect(seeds.find((seed) => verdictOf(scenario, seed).verdict !== "holds")).toBeUndefined();
+    expect(
+      sweepOver(seeds, 20).find((seed) => verdictOf(scenario, seed).verdict !== "holds"),
+    ).toBeUndefined();
   });
 
   it(`breaks with ${JSON.stringify(variant)}, also when the run is written as a plan`, () => {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { CommandParams } from "../../../../shared/contract/contract.ts";
 import { type Draw, drawFrom } from "../../../../shared/draw.ts";
+import { sweepOver } from "../../../sweep.ts";
 import { DrivenLab } from "./driven-lab.ts";
 
 type Cluster = CommandParams<"cluster.new">;
@@ -61,11 +62,11 @@ const clusters: Cluster[] = [
 ];
 
 describe("a healthy cluster in slow motion", { timeout: 60_000 }, () => {
-  it.each(clusters)("answers every request: %j", async (cluster) => {
+  it.each(sweepOver(clusters, 3))("answers every request: %j", async (cluster) => {
     expect(await failuresOf(await started(cluster))).toEqual([]);
   });
 
-  it.each([5, 14])("answers while the pace of %i nodes changes", async (nodes) => {
+  it.each(sweepOver([5, 14]))("answers while the pace of %i nodes changes", async (nodes) => {
     const lab = await started({ nodes });
     const failures = failuresOf(lab);
     for (const ms of [2_000, 10, 700, 300, 1_500, 50]) {
@@ -75,7 +76,7 @@ describe("a healthy cluster in slow motion", { timeout: 60_000 }, () => {
     expect(await failures).toEqual([]);
   });
 
-  it.each([1, 40, 45, 51])(
+  it.each(sweepOver([1, 40, 45, 51]))(
     "keeps its Raft leader and its strong requests through changes of pace: seed %i",
     async (seed) => {
       const [lab, draw] = [new DrivenLab("slow", seed), drawFrom(seed)];
@@ -97,7 +98,7 @@ describe("a healthy cluster in slow motion", { timeout: 60_000 }, () => {
     },
   );
 
-  it.each([5, 12])("answers while %i nodes gain one and lose two", async (nodes) => {
+  it.each(sweepOver([5, 12]))("answers while %i nodes gain one and lose two", async (nodes) => {
     const lab = await started({ nodes });
     for (const change of [
       () => lab.call("node.add", {}),

@@ -11,6 +11,7 @@ import { Causality } from "../../../../shared/trace/causality.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { played } from "../../explain/causes/played.ts";
 import { exported, lesson, sample } from "../../formats/export/sessions.ts";
+import { sweepOver } from "../../../sweep.ts";
 import { wrongOrders } from "./order.ts";
 import { readDiagram, svgPage, tikzPages } from "./reader.ts";
 
@@ -40,7 +41,7 @@ async function read(source: DiagramSource, widthCm?: number, takesSeveral = true
   return { ...reading, notes, pages: files.length, text: reading.words.map(({ text }) => text).join(" ") };
 }
 
-it.each(["storm-kv", "storm-requests", "storm-operators", "storm-raft", "storm-broadcast"])(
+it.each(sweepOver(["storm-requests", "storm-kv", "storm-operators", "storm-raft", "storm-broadcast"]))(
   "%s: a reader finds only true orders, and no word covers another",
   async (name) => {
     const look = fc.record({ start: fc.nat(), hasKey: fc.boolean(), widthCm: fc.constantFrom(8.5, 12, 16) });
@@ -107,13 +108,18 @@ it.each([
   expect(new Set(messages.map((ends) => ends.map((sign) => signs.indexOf(sign))))).toEqual(new Set(arrows));
 });
 
-it.each([
-  ["a slow message", () => lesson("02-reply-before-question")],
-  ["siblings", () => lesson("07-siblings-and-their-repair")],
-  ["a death", () => sample("ack-then-kill.yaml")],
-  ["a log", () => sample("crossing-writes.jsonl")],
-  ["a storm", () => ({ name: "", ...sourceOf(played("storm-kv").eventLog, { to: 250 }) })],
-])("in TikZ too, a reader finds only true orders, with %s", (_, make) => {
+it.each(
+  sweepOver(
+    [
+      ["a slow message", () => lesson("02-reply-before-question")],
+      ["siblings", () => lesson("07-siblings-and-their-repair")],
+      ["a death", () => sample("ack-then-kill.yaml")],
+      ["a log", () => sample("crossing-writes.jsonl")],
+      ["a storm", () => ({ name: "", ...sourceOf(played("storm-kv").eventLog, { to: 250 }) })],
+    ],
+    4,
+  ),
+)("in TikZ too, a reader finds only true orders, with %s", (_, make) => {
   const session = { ...make(), title: "Test" };
   const causality = new Causality(session.eventLog);
   const reading = readDiagram(tikzPages(exported("tikz", { ...session, causality })), session.eventLog.lanes);

@@ -3,13 +3,14 @@ import { expect, it } from "vitest";
 import { horizontalLine, type Shape } from "../../../../shared/pictures/drawing/shapes.ts";
 import { sheetOf } from "../../../../shared/pictures/handouts/sheet.ts";
 import { legibleInTex } from "../../../../shared/pictures/handouts/sheets-tikz.ts";
+import { sweepOver, sweepSeeds } from "../../../sweep.ts";
 import { differencesOf, fileOf, savedSketch, savedTimelines } from "./same-picture.ts";
 
-it.each([1, 2])("the timelines of session %i have the screen's marks and labels", async (seed) => {
+it.each(sweepSeeds(2, 0))("the timelines of session %i have the screen's marks and labels", async (seed) => {
   for (const saved of await savedTimelines(seed)) expect.soft(await differencesOf(saved)).toEqual([]);
 });
 
-it.each([1, 2, 3])("sketch %i has the screen's marks and labels", async (seed) => {
+it.each(sweepOver([2, 1, 3]))("sketch %i has the screen's marks and labels", async (seed) => {
   expect(await differencesOf(savedSketch(seed))).toEqual([]);
 });
 

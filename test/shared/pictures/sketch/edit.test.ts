@@ -10,6 +10,7 @@ import {
   withMessage,
 } from "../../../../shared/pictures/sketch/edit.ts";
 import type { Item } from "../../../../shared/pictures/sketch/types.ts";
+import { sweep } from "../../../sweep.ts";
 import { sketchOf, validTexts, wordsOf } from "./sketches.ts";
 
 const at = (lane: string, index: number) => ({ lane: asNodeId(lane), index });
@@ -109,7 +110,7 @@ describe("an edit", () => {
           ),
         );
       }),
-      { numRuns: 300 },
+      { numRuns: sweep(300) },
     );
   });
 });

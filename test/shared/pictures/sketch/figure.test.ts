@@ -9,6 +9,7 @@ import { ownName } from "../../../../shared/pictures/sketch/names.ts";
 import { sketchDeck } from "../../../../shared/pictures/slides/sketch/deck.ts";
 import { runOf, selectionScript, sketchDiagram } from "../../../../shared/pictures/slides/sketch/diagram.ts";
 import { measure, shapesOn } from "../slides/decks.ts";
+import { sweep } from "../../../sweep.ts";
 import { lamport, named, sketchOf, validTexts } from "./sketches.ts";
 
 const figure = (text: string, choice: FigureChoice = {}) =>
@@ -54,7 +55,7 @@ describe("a name and its clock", () => {
 
 describe("the figure of a sketch", () => {
   it("has the words of the screen, with a cut and a selection", () => {
-    for (const generated of fc.sample(validTexts, { seed: 1, numRuns: 40 })) {
+    for (const generated of fc.sample(validTexts, { seed: 1, numRuns: sweep(40) })) {
       const text = named(`P: first\nQ: second\ncut\n${generated}`);
       const run = runOf(sketchOf(text));
       const screen = sketchDiagram(run, selectionScript(run, run.sketch.items.slice(0, 2))).draw(

@@ -8,6 +8,7 @@ import { sketchDeck } from "../../../../shared/pictures/slides/sketch/deck.ts";
 import { runOf, sketchDiagram } from "../../../../shared/pictures/slides/sketch/diagram.ts";
 import { crossing, sketchOf, validTexts } from "../sketch/sketches.ts";
 import { storyOfKeys } from "../story/draw-story.ts";
+import { sweep } from "../../../sweep.ts";
 import { indexOf, measure, shapesOn, wordsOn } from "./decks.ts";
 
 const deckOf = (text: string) => sketchDeck({ text, file: "week 3.sketch" });
@@ -87,7 +88,7 @@ describe("the slides of a sketch", () => {
         }
       }),
       {
-        numRuns: 30,
+        numRuns: sweep(30),
         examples: [
           [
             Array.from({ length: 20 }, (_, index) => `P -> Q, R: m${index} ...\nR -> Q\n... m${index}`).join(

@@ -18,7 +18,9 @@ import { simulate } from "../../../../shared/simulation/simulate.ts";
 import { finish } from "../../../../shared/work.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
-import { demonstrations, textOf } from "../../../assets/scenarios.ts";
+import { textOf } from "../../../assets/scenarios.ts";
+import { lessonFiles } from "../../what-ifs/offers.ts";
+import { sweepOver } from "../../../sweep.ts";
 import { lessonOf, measure, wordsOn } from "./decks.ts";
 
 const eventsOf = (scenario: Scenario) =>
@@ -40,7 +42,7 @@ function brokenCauses({ slides }: Deck, eventLog: EventLog): string[] {
   return slides.some((slide) => /nodes? not drawn/.test(slide.panels()[0]!.heading!)) ? [] : findings;
 }
 
-describe.each(demonstrations.filter((file) => /^proof:/m.test(textOf(file))))("%s", (file) => {
+describe.each(sweepOver(lessonFiles(), 2))("%s", (file) => {
   it("stays the same up to a what-if, which hits nothing else, and can be drawn and saved", () => {
     const scenario = parseScenario(textOf(file), file);
     const events = eventsOf(scenario);

@@ -11,6 +11,7 @@ import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../../shared/trace/model.ts";
 import { strongVersions, versionAt } from "../../../../shared/kinds/store/trace/raft/versions.ts";
 import { played } from "../../explain/causes/played.ts";
+import { sweep, sweepOver } from "../../../sweep.ts";
 import { drawn, measure, textsIn, storyOfKeys } from "./draw-story.ts";
 
 /** The naive twin of the clocks: the marks from which lanes and arrows lead to each mark. */
@@ -171,15 +172,17 @@ function wrongPlaces(story: Story, selected: readonly Mark[]): string[] {
   ];
 }
 
-describe.each([
-  "storm-kv",
-  "storm-replication",
-  "storm-requests",
-  "storm-operators",
-  "storm-raft",
-  "storm-raft-operators",
-  "storm-broadcast",
-])("%s", (name) => {
+describe.each(
+  sweepOver([
+    "storm-replication",
+    "storm-kv",
+    "storm-requests",
+    "storm-operators",
+    "storm-raft",
+    "storm-raft-operators",
+    "storm-broadcast",
+  ]),
+)("%s", (name) => {
   it("draws only what happened", () => {
     const seen = { arrows: 0, marks: 0 };
     const share = fc.double({ min: 0.2, max: 1, noNaN: true });
@@ -224,7 +227,7 @@ describe.each([
           }
         },
       ),
-      { numRuns: 2, endOnFailure: true },
+      { numRuns: sweep(2), endOnFailure: true },
     );
     expect(Math.min(seen.arrows, seen.marks)).toBeGreaterThan(100);
   });

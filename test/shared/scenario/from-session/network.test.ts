@@ -8,6 +8,7 @@ import { scenarioToYaml } from "../../../../shared/scenario/write.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
 import { labLane, type RecordedEvent } from "../../../../shared/trace/event.ts";
 import { foldNetwork, type NetworkState } from "../../../../shared/trace/network.ts";
+import { sweep } from "../../../sweep.ts";
 
 const nodes = ["A", "B", "C", "D"];
 const pair = fc.shuffledSubarray(nodes, { minLength: 2, maxLength: 2 });
@@ -55,6 +56,6 @@ it("any faults of links come again, in a file that can be read", () => {
       const saved = { ...scenario, steps: networkSteps(events).map((step) => ({ do: [...step.actions] })) };
       expect(statesOf(eventsOf(parseScenario(scenarioToYaml(saved), "saved")))).toEqual(statesOf(events));
     }),
-    { numRuns: 60 },
+    { numRuns: sweep(60) },
   );
 });

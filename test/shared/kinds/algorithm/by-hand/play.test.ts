@@ -15,6 +15,7 @@ import { parseScenario } from "../../../../../shared/scenario/parse.ts";
 import { playByHand } from "../../../../../shared/kinds/algorithm/by-hand/play.ts";
 import { choicesIn } from "../../../../../shared/kinds/algorithm/by-hand/scenario.ts";
 import { simulate } from "../../../../../shared/simulation/simulate.ts";
+import { sweep } from "../../../../sweep.ts";
 
 type Options = Partial<Omit<HandChoices, "steps">>;
 
@@ -277,7 +278,7 @@ it("plays every offered step, goes back to the earlier trace, and saves and open
         ).toBe(run.scenario);
       },
     ),
-    { numRuns: 40 },
+    { numRuns: sweep(40) },
   );
 });
 

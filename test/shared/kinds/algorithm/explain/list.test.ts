@@ -4,6 +4,7 @@ import { failuresIn } from "../../../../../shared/explain/failure.ts";
 import { sentenceOf } from "../../../../../shared/trace/sentences.ts";
 import { drawn, storyOfKeys, textsIn } from "../../../pictures/story/draw-story.ts";
 import { act, played, waits } from "../trace/runs.ts";
+import { sweepOver } from "../../../../sweep.ts";
 import { expectComplete } from "./replay.ts";
 import { published, type Story, wrong, wrongNames } from "./wrong.ts";
 
@@ -15,14 +16,16 @@ function firstFailure(name: string): Story {
   return story;
 }
 
-it.each(wrongNames.filter((name) => !(name in published)))(
-  "the open rows of %s have its bug, and repeat the failure",
-  (name) => {
-    const story = firstFailure(name);
-    expect(story.showsBug).toBe(true);
-    expectComplete(story);
-  },
-);
+it.each(
+  sweepOver(
+    wrongNames.filter((name) => !(name in published)),
+    3,
+  ),
+)("the open rows of %s have its bug, and repeat the failure", (name) => {
+  const story = firstFailure(name);
+  expect(story.showsBug).toBe(true);
+  expectComplete(story);
+});
 
 const textsOf = ({ open }: Story) =>
   open.map(

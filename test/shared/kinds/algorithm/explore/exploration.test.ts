@@ -13,6 +13,7 @@ import type { Rules } from "../../../../../shared/kinds/algorithm/search/rules.t
 import type { LoadedAlgorithm } from "../../../../../shared/kinds/algorithm/types.ts";
 import { algorithmNamed, rulesFor } from "../../../../published/published.ts";
 import { loaded } from "../play.ts";
+import { sweepOver } from "../../../../sweep.ts";
 import { smallBudget } from "./explored.ts";
 import { naiveShortest } from "./naive.ts";
 
@@ -119,7 +120,7 @@ const cases: [string, Variant, GivenBounds][] = [
   ["lease-restart.js", {}, { timeouts: 1, crashes: 1, depth: 4 }],
 ];
 
-describe.each(cases)("%s with %j, within %j", (name, variant, given) => {
+describe.each(sweepOver(cases, 5))("%s with %j, within %j", (name, variant, given) => {
   const bounds = firstBounds(given);
 
   it("reaches the same combinations of states as its twin, on one thread and on three", () => {

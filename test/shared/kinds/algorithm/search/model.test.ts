@@ -15,6 +15,7 @@ import type { LoadedAlgorithm } from "../../../../../shared/kinds/algorithm/type
 import { algorithmNamed, publishedIn, rulesFor } from "../../../../published/published.ts";
 import { loaded } from "../play.ts";
 import { twins } from "../twins.ts";
+import { sweepSeeds } from "../../../../sweep.ts";
 
 /** It keeps clock readings and random numbers, holds one object twice, and talks to itself. */
 const awkward = loaded(
@@ -110,7 +111,7 @@ const cases: [string, Variant][] = [
   ["raft-figure-8.js", { links: "unordered" }],
   ["raft-figure-8.js", { links: "fifo", maxDelay: 20 }],
 ];
-const seeds = [1, 2, 3, 4, 5, 6];
+const seeds = sweepSeeds(6);
 
 describe("a walk of the model is a run by hand that breaks no assumption, and ends in the same states", () => {
   it.each(cases)("%s with %j", (name, variant) => {

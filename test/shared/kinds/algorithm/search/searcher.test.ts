@@ -13,6 +13,7 @@ import { scenarioToYaml } from "../../../../../shared/scenario/write.ts";
 import { simulate } from "../../../../../shared/simulation/simulate.ts";
 import { algorithmNamed, rulesFor } from "../../../../published/published.ts";
 import { loaded } from "../play.ts";
+import { sweepOver } from "../../../../sweep.ts";
 
 /** Seeds with a short search. */
 const seeds = [13, 26, 39, 52, 65, 78];
@@ -47,19 +48,21 @@ function storyOf(played: LoadedAlgorithm, variant: Variant = {}, tried = seeds) 
 }
 
 describe("a story opens in Step by hand, breaks its property and keeps the assumptions", () => {
-  it.each<[string, Variant, number, string]>([
-    ["three-phase-commit.js", {}, 9, "one outcome"],
-    ["raft-double-count.js", {}, 10, "one leader in a term"],
-    ["chain-no-resend.js", {}, 11, expect.any(String)],
-    ["chandy-lamport", { links: "unordered" }, 9, "the snapshot adds up"],
-    ["byzantine-generals", { nodes: 3 }, 7, "loyal nodes agree"],
-  ])("%s with %j, in at most %i steps", (name, variant, most, property) => {
+  it.each(
+    sweepOver<[string, Variant, number, string]>([
+      ["three-phase-commit.js", {}, 9, "one outcome"],
+      ["raft-double-count.js", {}, 10, "one leader in a term"],
+      ["chain-no-resend.js", {}, 11, expect.any(String)],
+      ["chandy-lamport", { links: "unordered" }, 9, "the snapshot adds up"],
+      ["byzantine-generals", { nodes: 3 }, 7, "loyal nodes agree"],
+    ]),
+  )("%s with %j, in at most %i steps", (name, variant, most, property) => {
     const { steps, broken } = storyOf(algorithmNamed(name), variant)!;
     expect(steps[1]).toBeLessThanOrEqual(most);
     expect(broken).toContainEqual(property);
   });
 
-  it.each([52, 98, 101])(
+  it.each(sweepOver([52, 98, 101]))(
     "of a storm whose nodes' timers are a few milliseconds apart: chord.js, seed %i",
     (seed) => {
       const rules = rulesFor(algorithmNamed("chord.js"));
@@ -114,7 +117,7 @@ describe("a search", () => {
   it("takes the same course after other searches as alone", () => {
     const rules = rulesFor(algorithmNamed("raft-figure-8.js"));
     const used = new Searcher(rules);
-    for (const seed of [26, 13]) used.search(seed);
+    for (const seed of sweepOver([26, 13])) used.search(seed);
     const alone = courseOf(new Searcher(rules));
     expect(alone.length).toBeGreaterThan(1_000);
     expect(courseOf(used)).toEqual(alone);

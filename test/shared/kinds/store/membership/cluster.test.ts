@@ -2,10 +2,11 @@
 import { describe, expect, it } from "vitest";
 import { asNodeId } from "../../../../../shared/ids.ts";
 import { membershipPresets } from "../../../../../shared/kinds/store/membership/presets.ts";
+import { sweepOver, sweepSeeds } from "../../../../sweep.ts";
 import { type Change, Network, type NetworkOptions } from "./driver.ts";
 
 const config = membershipPresets.lab;
-const sizes = [5, 32] as const;
+const sizes = sweepOver([5, 32]);
 
 /** Runs `body` on a formed cluster for each of the seeds; a failure names its seed. */
 function overSeeds(
@@ -14,7 +15,7 @@ function overSeeds(
   body: (network: Network) => void,
   options: Partial<NetworkOptions> = {},
 ): void {
-  for (let seed = 1; seed <= count; seed += 1) {
+  for (const seed of sweepSeeds(count)) {
     try {
       const network = Network.formed(size, { config, seed, ...options });
       network.run(1_000 + network.random() * 2_000);
@@ -30,7 +31,7 @@ const countOf = (network: Network, since: number, kinds: readonly string[]) =>
 
 describe("forming", () => {
   it.each(sizes)("%i nodes that start together see each other within a second", (size) => {
-    for (let seed = 1; seed <= 10; seed += 1) {
+    for (const seed of sweepSeeds(10)) {
       const network = new Network({ config, seed });
       for (let index = 1; index <= size; index += 1) network.start(`n${index}`, index === 1 ? [] : ["n1"]);
       expect(

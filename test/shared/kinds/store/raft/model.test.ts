@@ -6,6 +6,7 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { checkRaft, type RaftFact } from "../../../../../shared/kinds/store/checks/raft.ts";
 import { createRandom } from "../../../../../shared/random.ts";
+import { sweep } from "../../../../sweep.ts";
 import { Group, timeout } from "./group.ts";
 
 const names = ["a", "b", "c", "d", "e"];
@@ -70,6 +71,6 @@ it("applies one list everywhere, confirms only fresh reads, and recovers when th
     for (const name of names) expect(group.applied(name)).toEqual(model);
     totals.commands += model.length;
   });
-  fc.assert(property, { numRuns: 200 });
-  for (const total of Object.values(totals)) expect(total).toBeGreaterThan(200);
+  fc.assert(property, { numRuns: sweep(200) });
+  for (const total of Object.values(totals)) expect(total).toBeGreaterThan(sweep(200, 0));
 });

@@ -7,6 +7,7 @@ import type {
   OperationOutcome,
   OperationResult,
 } from "../../../../../shared/kinds/store/replication/types.ts";
+import { sweepOver } from "../../../../sweep.ts";
 import { Cluster } from "./cluster.ts";
 
 const lifetime = 5_000;
@@ -123,7 +124,7 @@ describe("what was deleted while a node was out of the cluster", () => {
   });
 
   it("does not return however often the node dies on its way back, and its disk is rid of it in the end", () => {
-    for (const pause of [2, 20, 400, 2_000]) {
+    for (const pause of sweepOver([20, 2, 400, 2_000])) {
       const { cluster, names } = withOldCopy(20);
       cluster.kill("node-4");
       for (const node of others) cluster.evict(node, "node-4");

@@ -8,6 +8,7 @@ import { createRandom } from "../../../../../shared/random.ts";
 import type { AntiEntropyMessage } from "../../../../../shared/kinds/store/replication/anti-entropy/messages.ts";
 import type { KeyRanges } from "../../../../../shared/kinds/store/replication/anti-entropy/ranges.ts";
 import { KeyStore } from "../../../../../shared/kinds/store/replication/key-store.ts";
+import { sweep } from "../../../../sweep.ts";
 import { Group, manyKeys, valuesOf } from "./anti-entropy/group.ts";
 
 /** The trees take in a slice each time they are looked at. */
@@ -130,7 +131,7 @@ describe("two replicas", () => {
             expect(valuesOf(group.store(node))).toEqual(valuesOf(new KeyStore(expected)));
         },
       ),
-      { numRuns: 25 },
+      { numRuns: sweep(25) },
     );
   });
 

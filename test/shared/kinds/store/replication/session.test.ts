@@ -13,6 +13,7 @@ import {
 } from "../../../../../shared/kinds/store/replication/session.ts";
 import type { Session } from "../../../../../shared/kinds/store/replication/types.ts";
 import { noLimits } from "../../../checks/histories.ts";
+import { sweep } from "../../../../sweep.ts";
 import { guarantees, Model, type Step } from "./session-model.ts";
 
 const step: fc.Arbitrary<Step> = fc.record({
@@ -44,7 +45,7 @@ describe("clients that move between replicas that lag as they like", () => {
         expect(checkCausal(model.history, noLimits)).toMatchObject({ verdict: "valid" });
         refused += model.refused;
       }),
-      { numRuns: 1_000 },
+      { numRuns: sweep(1_000) },
     );
     expect(refused, "reads that had to wait").toBeGreaterThan(100);
   });

@@ -12,6 +12,7 @@ import { text, texts } from "../../../../../shared/trace/detail.ts";
 import type { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { recorded, TraceBuilder } from "../../../trace/events.ts";
 import { Driver, nodes, play, story } from "../../../trace/simulated.ts";
+import { sweep } from "../../../../sweep.ts";
 
 const key = asKey("k");
 
@@ -153,8 +154,8 @@ describe("whatever led to a conflict", () => {
         judged += 1;
       }
     });
-    fc.assert(property, { numRuns: 60 });
-    expect(judged).toBeGreaterThan(20);
+    fc.assert(property, { numRuns: sweep(60) });
+    expect(judged).toBeGreaterThan(sweep(20, 0));
   });
 });
 

@@ -12,6 +12,7 @@ import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { pathOf, textOf } from "../../../../assets/scenarios.ts";
 import { codeBlocks, guideText } from "../../../../docs/guides/guide.ts";
 import { lessonOf } from "../decks.ts";
+import { sweepOver } from "../../../../sweep.ts";
 import { deckWith, faultsOf, faultsWith, oldText, redrawn, soundSteps } from "./lessons.ts";
 
 type Setting = NonNullable<ScenarioSource["changes"]>[number]["set"];
@@ -26,12 +27,17 @@ it("a sound lesson gets no warning, and neither does the example of the manual",
   expect(warningsOf(deck)).toEqual([]);
 });
 
-it.each([
-  ["20-gossip-spreads", 'the deciding event "last hears" comes with its explanation'],
-  ["27-stale-leader", 'the name gives the answer away with "stale"'],
-  ["35-two-phase-commit", "changes 2 things, (cluster.settings.disk) and (sends: 3)"],
-  ["44-byzantine-generals", 'the name gives the answer away with "needs"'],
-])("%s of version 0.4.0 plays, and gets a warning", (name, words) => {
+it.each(
+  sweepOver(
+    [
+      ["27-stale-leader", 'the name gives the answer away with "stale"'],
+      ["35-two-phase-commit", "changes 2 things, (cluster.settings.disk) and (sends: 3)"],
+      ["44-byzantine-generals", 'the name gives the answer away with "needs"'],
+      ["20-gossip-spreads", 'the deciding event "last hears" comes with its explanation'],
+    ],
+    3,
+  ),
+)("%s of version 0.4.0 plays, and gets a warning", (name, words) => {
   const { deck } = lessonOf(oldText(name));
   expect(deck.slides.at(-1)).toMatchObject({
     kind: "change",

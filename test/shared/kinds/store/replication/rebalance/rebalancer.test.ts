@@ -3,6 +3,7 @@ import { absentKey, write } from "../../../../../../shared/clock/dotted.ts";
 import { asKey, asMessageId, asNodeId, asRequestId, type Key } from "../../../../../../shared/ids.ts";
 import { Ring } from "../../../../../../shared/kinds/store/ring/ring.ts";
 import { Cluster } from "../../replica/cluster.ts";
+import { sweepOver } from "../../../../../sweep.ts";
 import { Traffic } from "./traffic.ts";
 
 /** Everybody that is up agrees that so many serve, and nobody is on the move. */
@@ -44,9 +45,9 @@ describe("reads and writes go on while", () => {
   });
 
   /** Milliseconds after a move began, each of which has a message on its way. */
-  const instants = [0, 1, 2, 3, 4, 6, 8, 11];
+  const instants = sweepOver([3, 0, 1, 2, 4, 6, 8, 11]);
 
-  it.each(["node-5", "node-1", "node-3"])(
+  it.each(sweepOver(["node-5", "node-1", "node-3"]))(
     "a node joins and %s is killed at any moment, and restarts",
     (victim) => {
       for (const at of instants) {
@@ -66,7 +67,7 @@ describe("reads and writes go on while", () => {
     },
   );
 
-  it.each(["node-2", "node-1", "node-4"])(
+  it.each(sweepOver(["node-2", "node-1", "node-4"]))(
     "node-2 leaves and %s is killed at any moment, and restarts",
     (victim) => {
       for (const at of instants) {

@@ -14,6 +14,7 @@ import { addedBy, counter } from "../../../../../../shared/kinds/store/replicati
 import { map } from "../../../../../../shared/kinds/store/replication/strategies/map.ts";
 import { set } from "../../../../../../shared/kinds/store/replication/strategies/set.ts";
 import { text } from "../../../../../../shared/kinds/store/replication/strategies/text.ts";
+import { sweep } from "../../../../../sweep.ts";
 
 /** `add`: blindly, under a name. The others first read: `more` adds a part without a name, `less` takes one out. */
 type Kind = "add" | "more" | "less" | "delete" | "receive";
@@ -110,7 +111,7 @@ it("a counter counts a request once, and not at all when a delete has seen any o
         expect(Number(counter.values(replica.state)[0] ?? 0)).toBe(sum);
       }
     }),
-    { numRuns: 1_000 },
+    { numRuns: sweep(1_000) },
   );
 });
 
@@ -156,7 +157,7 @@ it.each(Object.entries(lists))(
           expect(read(behaviour.values(replica.state)[0]).sort(inOrder)).toEqual(standing(replica));
         }
       }),
-      { numRuns: 1_000 },
+      { numRuns: sweep(1_000) },
     );
   },
 );

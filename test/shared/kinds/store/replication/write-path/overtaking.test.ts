@@ -8,6 +8,7 @@ import { SimulatedDisk } from "../../../../../../shared/simulation/disk.ts";
 import { SimulatedHost } from "../../../../../../shared/simulation/host.ts";
 import { simulate } from "../../../../../../shared/simulation/simulate.ts";
 import { VirtualTime } from "../../../../../../shared/simulation/virtual-time.ts";
+import { sweepOver, sweepSeeds } from "../../../../../sweep.ts";
 
 afterEach(() => void vi.restoreAllMocks());
 
@@ -96,11 +97,11 @@ it("saves a put under load one flush, in a simulation with rare paths", () => {
   expect(late! - early!).toBeGreaterThan(10);
 });
 
-it.each(["kv", "operators", "requests"])(
+it.each(sweepOver(["kv", "operators", "requests"]))(
   "marks only durable writes, and none for which a hint counts, in storm-%s",
   (name) => {
     const text = readFileSync(`assets/scenarios/storm-${name}.yaml`, "utf8");
-    const marked = [1, 2, 3].map((seed) => repliesOf(text, seed).overtaking);
+    const marked = sweepSeeds(3).map((seed) => repliesOf(text, seed).overtaking);
     expect(Math.max(...marked)).toBeGreaterThan(5);
   },
 );

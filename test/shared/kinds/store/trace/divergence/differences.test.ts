@@ -6,6 +6,7 @@ import { EventLog } from "../../../../../../shared/trace/event-log.ts";
 import { Keyframes } from "../../../../../../shared/trace/keyframes.ts";
 import { storm } from "../../../../simulation/storm.ts";
 import { replicaOf } from "../../../../../../shared/kinds/store/simulation/adapter.ts";
+import { sweep, sweepSeeds } from "../../../../../sweep.ts";
 import { type Act, onlyComparisons, pair, surveyOf, Watched } from "./watched.ts";
 
 /** The newest part of a history, as a page holds it of a long session. */
@@ -55,7 +56,7 @@ describe("the differences between replicas", () => {
       for (const [verdict, times] of Object.entries(found))
         seen[prefix + verdict] = (seen[prefix + verdict] ?? 0) + times;
     };
-    for (let seed = 1; seed <= 8; seed++) {
+    for (const seed of sweepSeeds(8)) {
       let watched: Watched | undefined;
       let checks = 0;
       const lab = storm({
@@ -83,7 +84,7 @@ describe("the differences between replicas", () => {
     }
     // Else there was little to see.
     for (const verdict of ["differs", "equal", "part: differs", "part: equal", "part: unknown"])
-      expect(seen[verdict], verdict).toBeGreaterThan(50);
+      expect(seen[verdict], verdict).toBeGreaterThan(sweep(50, 0));
   });
 
   it("are the same at a past moment as they were then", () => {
@@ -115,7 +116,7 @@ describe("the differences between replicas", () => {
       }
     }
     let underWay = 0;
-    for (let number = 0; number < 400; number++) {
+    for (let number = 0; number < sweep(400, 100); number++) {
       const op = number % 3 === 0 ? "get" : "put";
       watched.lab.call(nodes[number % 5]!, { op, key: `key-${number % 23}`, value: `v${number}` });
       watched.lab.run(30);
