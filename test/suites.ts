@@ -1,5 +1,5 @@
-/** Which suite has which test file. `test/project/suites.test.ts` proves that each file is in exactly one. */
-import { globSync } from "node:fs";
+/** Which suite has which test file. `test/project/suites.test.ts` proves that CI runs each. */
+import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
 const root = join(import.meta.dirname, "..");
@@ -8,23 +8,29 @@ const root = join(import.meta.dirname, "..");
 const patterns = {
   /** Many minutes each. They run every night. */
   long: ["test/**/*.long.test.ts"],
-  /** Each view of the window in a browser, the build and the packages. */
-  slow: ["test/**/*.browser.test.ts", "test/main/build.test.ts", "test/packaging/**/*.test.ts"],
-  /** The wrong systems. A starved load may never meet a mistake, so no other test file runs beside them. */
-  systems: ["test/broken/systems/**/*.test.ts"],
-  /** `npm test`: the pure code, one real run of each kind of node, and the window's main path in a browser. */
+  /** Each view of the window in a browser. */
+  browser: ["test/**/*.browser.test.ts"],
+  /** The wrong systems that run live. A starved load may never meet a mistake, so no other test file runs beside them. */
+  systems: ["test/broken/systems/systems.test.ts"],
+  /** Pure code over all shipped lessons and all recorded runs. The sweeps of `quick` run here too, with all their cases. */
+  sweeps: [
+    "test/shared/what-ifs/*.test.ts",
+    "test/assets/{scenarios,slides}.test.ts",
+    "test/promises/promises.test.ts",
+    "test/broken/systems/recorded.test.ts",
+  ],
+  /** `npm test`: the pure code, the stores' contracts, one real run of each kind of node, and the README's live lab. */
   quick: [
     "test/{shared,renderer,project}/**/*.test.ts",
     "test/boundaries.test.ts",
     "test/docs/{manual,reference}.test.ts",
     "test/main/kinds/real-runs.test.ts",
+    "test/main/storage/log/{memory,file,sqlite}-log.test.ts",
+    "test/main/storage/clocks/vector-clock-store.test.ts",
+    "test/main/storage/snapshots/snapshot-store.test.ts",
   ],
-  /** Processes, sockets, files and real servers. */
-  real: [
-    "test/{main,assets,docs,promises}/**/*.test.ts",
-    "test/broken/*.test.ts",
-    "test/broken/applications/*.test.ts",
-  ],
+  /** Processes, sockets, files, real servers, the build and the packages. */
+  real: ["test/**/*.test.ts"],
 } as const;
 
 export type Suite = keyof typeof patterns;
@@ -32,8 +38,15 @@ export type Suite = keyof typeof patterns;
 export const testFiles = (pattern: string | readonly string[] = "test/**/*.test.ts"): string[] =>
   globSync(pattern, { cwd: root }).map((file) => file.replaceAll("\\", "/"));
 
-export function filesOf(suite: Suite): string[] {
+function ownFilesOf(suite: Suite): string[] {
   const names = Object.keys(patterns) as Suite[];
   const taken = new Set(testFiles(names.slice(0, names.indexOf(suite)).flatMap((name) => patterns[name])));
   return testFiles(patterns[suite]).filter((file) => !taken.has(file));
 }
+
+/** See ./sweep.ts. */
+const hasSweep = (test: string): boolean =>
+  /^import .*\/sweep\.ts";$/m.test(readFileSync(join(root, test), "utf8"));
+
+export const filesOf = (suite: Suite): string[] =>
+  suite === "sweeps" ? [...ownFilesOf(suite), ...ownFilesOf("quick").filter(hasSweep)] : ownFilesOf(suite);

@@ -18,31 +18,61 @@ permissions:
   contents: read
 
 jobs:
-  test:
+  # The first sign of life from the real Electron. It needs no other job, so no other failure can hide it.
+  smoke:
     strategy:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, windows-latest, macos-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 60
+    timeout-minutes: 15
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with: { node-version: 24 }
       - run: npm ci
-      - run: npm run -s check
+      - run: npx install-electron
+      - run: npm run -s smoke -- desktop
+        if: runner.os != 'Linux'
+      # There Electron lacks a display, and the right to build its sandbox.
+      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 && xvfb-run -a npm run -s smoke -- desktop
+        if: runner.os == 'Linux'
+      - uses: actions/upload-artifact@v4
+        if: ${{ !cancelled() }}
+        with:
+          name: smoke-${{ runner.os }}
+          path: out/smoke
+
+  # The stages of .ci/run. Those that do not depend on the system run only on Linux.
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, windows-latest, macos-latest]
+        stage: [quick, real, browser, systems]
+        include:
+          - { os: ubuntu-latest, stage: check }
+          - { os: ubuntu-latest, stage: sweeps }
+          - { os: ubuntu-latest, stage: cores }
+          - { os: ubuntu-latest, stage: stores }
+    name: ${{ matrix.stage }} (${{ matrix.os }})
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    defaults:
+      run: { shell: bash }
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 24 }
+      - run: npm ci
       # With its binary here, the tests drive the real Electron too.
       - run: npx install-electron
-      - run: npm test
-      - run: npm run -s test:real
+        if: matrix.stage == 'real'
+      - run: .ci/run ${{ matrix.stage }}
         if: runner.os != 'Linux'
       - run: sudo env "PATH=$PATH" .ci/tools
-        if: runner.os == 'Linux'
-      # There Electron lacks a display, and the right to build its sandbox.
-      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 && NEED_SERVERS=1 xvfb-run -a npm run -s test:real
-        if: runner.os == 'Linux'
-      - run: npm run -s test:slow
-      - run: npm run -s test:broken
+        if: runner.os == 'Linux' && contains('real browser systems', matrix.stage)
+      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 && xvfb-run -a .ci/run ${{ matrix.stage }}
         if: runner.os == 'Linux'
 
   install:
@@ -88,9 +118,9 @@ jobs:
       - uses: actions/deploy-pages@v4
         id: deployment
 
+  # It needs no other job, so a failed test does not hide whether the packages start.
   package:
     if: github.event_name != 'pull_request'
-    needs: [test, install]
     strategy:
       fail-fast: false
       matrix:
@@ -124,6 +154,16 @@ jobs:
       - uses: actions/upload-artifact@v4
         if: startsWith(github.ref, 'refs/tags/v')
         with:
-          name: ${{ runner.os }}
+          name: untested-${{ runner.os }}
           path: out/Lightcone-*
           if-no-files-found: error
+
+  # The files of a tag get the name "release" only when all has passed.
+  release:
+    if: startsWith(github.ref, 'refs/tags/v')
+    needs: [smoke, test, install, package]
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/upload-artifact/merge@v4
+        with: { name: release, pattern: "untested-*", delete-merged: true }

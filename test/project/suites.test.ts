@@ -1,52 +1,56 @@
-/** No test is forgotten: each file is in one suite, and CI runs each suite. It asks Vitest what the scripts would run. */
-import { execFile } from "node:child_process";
+/** No test is forgotten: CI runs each suite, and the suites have all files. */
 import { readFileSync } from "node:fs";
-import { join, relative } from "node:path";
-import { promisify } from "node:util";
+import { join } from "node:path";
 import { expect, it } from "vitest";
+import { parse } from "yaml";
 import manifest from "../../package.json" with { type: "json" };
-import { testFiles } from "../suites.ts";
+import config from "../../vitest.config.ts";
+import longConfig from "../long.config.ts";
+import { filesOf, testFiles } from "../suites.ts";
 
-const root = join(import.meta.dirname, "..", "..");
 const scripts: Record<string, string> = manifest.scripts;
+const read = (file: string) => readFileSync(join(import.meta.dirname, "..", "..", file), "utf8");
+const ci = read(".ci/run");
+const stages = /^stages=\((.*)\)$/m.exec(ci)![1]!.split(" ");
 
-/** The scripts that a file of CI calls, and that run Vitest. */
-function scriptsIn(file: string): string[] {
-  const calls = readFileSync(join(root, file), "utf8").matchAll(
-    /^[^#\n]*\bnpm (?:run (?:-s )?)?(test\S*)$/gm,
-  );
-  return [...new Set([...calls].map(([, name]) => name!))].filter((name) =>
-    scripts[name]!.includes("vitest"),
-  );
+interface Project {
+  readonly test: { readonly name: string; readonly include: readonly string[] };
 }
 
-async function filesRunBy(script: string): Promise<string[]> {
-  const flags = scripts[script]!.split("vitest run ")[1]!.split(" ");
-  const words = [join(root, "main", "node.mjs"), "vitest", "list", "--filesOnly", "--json", ...flags];
-  const { stdout } = await promisify(execFile)(process.execPath, words, { cwd: root, maxBuffer: 1e7 });
-  return (JSON.parse(stdout) as { file: string }[]).map(({ file }) =>
-    relative(root, file).replaceAll("\\", "/"),
-  );
+/** A suite has several projects, whose names begin with its own. */
+const filesIn = ({ test }: typeof config, suite: string) =>
+  (test!.projects as Project[]).flatMap(({ test }) => (test.name.startsWith(suite) ? test.include : []));
+
+function filesOfStage(stage: string): string[] {
+  const commands = new RegExp(`^run_${stage}\\(\\) \\{(.*?)\\}$`, "ms").exec(ci)![1]!;
+  const script = scripts[/\bnpm (?:run -s )?([\w:]+)/.exec(commands)![1]!]!;
+  return [...script.matchAll(/--project="?(\w+)/g)].flatMap(([, name]) => filesIn(config, name!));
 }
 
 const isLong = (file: string) => file.endsWith(".long.test.ts");
 
-it(".ci/run runs each test file once, but for the long ones", async () => {
-  const files = await Promise.all(scriptsIn(".ci/run").map(filesRunBy));
-  expect(files.flat().sort()).toEqual(
-    testFiles()
-      .filter((file) => !isLong(file))
-      .sort(),
+it("the stages of .ci/run have each test file, but for the long ones; only sweeps run twice", () => {
+  const sampled = new Set(filesOf("sweeps")).intersection(new Set(filesOf("quick")));
+  expect(stages.flatMap(filesOfStage).sort()).toEqual(
+    [...testFiles().filter((file) => !isLong(file)), ...sampled].sort(),
   );
 });
 
-it("the workflow of each push runs the same suites", () => {
-  expect(scriptsIn(".github/workflows/ci.yml").sort()).toEqual(scriptsIn(".ci/run").sort());
+it("without a name, .ci/run runs each stage", () => {
+  const whole = ci.slice(ci.indexOf("\nstage install\n")).replaceAll(/#.*/g, "");
+  for (const stage of stages) expect(whole).toMatch(new RegExp(`(stage|for name in[\\w ]*) ${stage}\\b`));
 });
 
-it("the nightly workflow runs the long ones", async () => {
-  const files = await Promise.all(scriptsIn(".github/workflows/nightly.yml").map(filesRunBy));
-  expect(files.flat().filter(isLong).sort()).toEqual(testFiles().filter(isLong).sort());
+it("the workflow of each push has a job for each stage", () => {
+  const { stage, include } = parse(read(".github/workflows/ci.yml")).jobs.test.strategy.matrix;
+  const jobs: string[] = [...stage, ...include.map((job: { stage: string }) => job.stage)];
+  expect(jobs.sort()).toEqual(stages.toSorted());
+});
+
+it("the nightly workflow runs the long ones", () => {
+  expect(read(".github/workflows/nightly.yml")).toMatch(/ npm run test:long$/m);
+  expect(scripts["test:long"]).toMatch(/ --config test\/long\.config\.ts$/);
+  expect(filesIn(longConfig, "long").toSorted()).toEqual(testFiles().filter(isLong).sort());
 });
 
 it("no test file has a name that the suites would miss", () => {

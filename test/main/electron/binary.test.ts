@@ -10,7 +10,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { _electron, type ElectronApplication, type Page } from "playwright-core";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { WebSocket } from "ws";
 import { desktopObstacle, electronBinary, launchElectron } from "../../../main/electron/locate.ts";
 import { eventually } from "../../eventually.ts";
@@ -109,6 +109,10 @@ function inElectron(application: () => RealApplication): void {
 
   it("neither leaves its page nor opens another", async () => {
     const { electron, page } = application();
+    // Playwright would wait for the end of the navigation that Electron cancels, and never hear of it
+    // (microsoft/playwright#38077).
+    vi.stubEnv("PLAYWRIGHT_SKIP_NAVIGATION_CHECK", "1");
+    onTestFinished(() => void vi.unstubAllEnvs());
     let visits = 0;
     const server = createServer((_request, response) => {
       visits += 1;
@@ -164,7 +168,7 @@ if (!skipped(obstacle !== null, obstacle ?? "")) {
     const child = launchElectron(["--from-terminal", ...flags]);
     const ended = once(child, "exit");
     expect((await once(child, "message"))[0]).toBe("drawn");
-    await eventually(async () => expect(await textAt(port)).toContain("nodes alive 2/2"));
+    await eventually(async () => expect(await textAt(port)).toMatch(/\b2 nodes\b/));
     // As when the terminal's process is gone, however it went.
     child.disconnect();
     expect(await ended).toEqual([0, null]);
