@@ -126,7 +126,6 @@ export function complaintAbout(
   }
   // The report leaves such a sentence out, but that is only the safety net.
   if (refuted.length > 0) return `The explanation made claims that fail: ${refuted.join("; ")}`;
-  if (verdict === "invalid" && rowsIn(output) === "") return "The failure has no list of steps.";
   if (shows?.test(rowsIn(output)) === false) return `The steps must match ${shows}.`;
   if (prints?.test(output.replaceAll(/\s+/g, " ")) === false) return `The output must match ${prints}.`;
   return says?.test(reasonsIn(output)) === false ? `The reasons must match ${says}.` : undefined;

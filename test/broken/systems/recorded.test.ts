@@ -12,6 +12,7 @@ it.each(recorded.map((wanted) => [wanted.title, wanted.verdict, wanted] as const
   (_title, _verdict, wanted) => {
     const outcome = judgeRecording(wanted);
     expect(complaintAbout(wanted, outcome), outcome.output).toBeUndefined();
+    if (wanted.verdict === "invalid") expect(outcome.output).toMatch(/^These are /m);
   },
 );
 

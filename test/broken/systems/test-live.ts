@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, vi } from "vitest";
+import { readExplanation } from "../../../main/scenario/run-explanation.ts";
 import { isServerMissing } from "../../installed.ts";
 import { type Case, complaintAbout, play } from "./case.ts";
 
@@ -24,6 +25,7 @@ export function testLive(cases: readonly Case[]): void {
       const outcome = await play(wanted, cwd);
       const complaint = complaintAbout(wanted, outcome);
       expect(complaint, `${complaint} The run is in ${cwd}.\n${outcome.output}`).toBeUndefined();
+      if (wanted.verdict === "invalid") expect(readExplanation(join(cwd, "run"))?.list).toBeDefined();
     });
   }
 }
