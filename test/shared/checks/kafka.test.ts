@@ -339,3 +339,15 @@ it("calls a listed offset wrong exactly when no commit that had begun has it", (
     { numRuns: sweep(500) },
   );
 });
+
+it.each<[string, Pick<TimedOperation, "f" | "input" | "output">]>([
+  ["a poll without its step", { f: "poll", input: [["poll"]], output: [] }],
+  ["a poll whose messages are not a list", { f: "poll", input: [["poll"]], output: [["poll", { k: 3 }]] }],
+  ["a poll with half a pair", { f: "poll", input: [["poll"]], output: [["poll", { k: [[0]] }]] }],
+  ["a poll with a broken offset", { f: "poll", input: [["poll"]], output: [["poll", { k: [[0.5, "a"]] }]] }],
+  ["an assign of no list", { f: "assign", input: "k", output: {} }],
+  ["an assign that is answered with a word", { f: "assign", input: ["k"], output: { k: "first" } }],
+])("refuses %s, and does not skip it", (_, operation) => {
+  const history = timed([{ process: "A", outcome: "ok", invoked: 0, returned: 1, ...operation }]);
+  expect(() => checkAnswers("kafka", history, noLimits)).toThrow(/\{key: |a list of keys/);
+});

@@ -6,6 +6,7 @@ import { Tables } from "../../../../../shared/node/tables/tables.ts";
 import type { Row } from "../../../../../shared/node/tables/types.ts";
 import {
   keyChange,
+  problemOfValues,
   strongChanges,
   versionRaises,
 } from "../../../../../shared/kinds/store/cluster-snapshots/changes.ts";
@@ -124,3 +125,16 @@ describe("a restore", () => {
     expect(tables.digest()).toBe(expected.digest());
   });
 });
+
+it.each([
+  ["siblings", ["milk", "eggs"], null],
+  ["last-write-wins", ["milk"], null],
+  ["last-write-wins", ["milk", "eggs"], "It has 2 siblings."],
+  ["counter", ["3"], null],
+  ["counter", ["milk"], expect.stringMatching(/number|integer/)],
+] as const)(
+  "a restore into a key of the strategy %s tries the values %j first",
+  (strategy, values, problem) => {
+    expect(problemOfValues(values, strategy)).toEqual(problem);
+  },
+);
