@@ -155,7 +155,8 @@ describe("lightcone hunt", () => {
     "keeps what it has when the disk is full",
     () => {
       // A file that may not grow is what a full disk looks like to whoever writes it.
-      const command = `ulimit -f 4; exec "$0" "$@"`;
+      // The failures and one batch exceed this size, however the seeds fall into batches.
+      const command = `ulimit -f 2; exec "$0" "$@"`;
       const args = [
         cliEntry,
         "hunt",
