@@ -10,7 +10,7 @@ const ofOtherKinds =
 
 describe("a program in the window", () => {
   // Every cluster here has two nodes, because a fresh page waits for that number.
-  const real = useRealWindow(1, { hasLessons: false });
+  const real = useRealWindow(2, { hasLessons: false });
   const { button, panel, complaints } = real;
   const bar = () => real.page.getByRole("region", { name: "Lab controls" });
   const inBar = (name: string) => bar().getByRole("button", { name, exact: true });
