@@ -4,11 +4,11 @@ import { RaftLog } from "../../../../../shared/kinds/store/raft/log.ts";
 import type { LogBase, Stored } from "../../../../../shared/kinds/store/raft/types.ts";
 
 const baseAt = (index: number) => ({ index, term: 0, configuration: {} }) as LogBase;
+const never = () => expect.unreachable("The log has gone on.");
 
 /** Three entries of term 2, of which two are committed. Nothing may be saved or applied. */
 function log(): RaftLog<string> {
   const entries = ["a", "b", "c"].map((command) => ({ term: 2, command }));
-  const never = () => expect.unreachable("The log has gone on.");
   const effects = { sizeOf: () => 1, saveEntries: never, installSnapshot: never, apply: never };
   return new RaftLog({ base: baseAt(0), entries, applied: 2 } as unknown as Stored<string>, effects);
 }
