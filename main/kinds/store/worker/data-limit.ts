@@ -5,11 +5,11 @@
  * Data may take half of the heap. The rest is for requests, snapshots and the garbage collector, which can waste a third
  * of a page on long values.
  */
-import type { KeyState } from "../../../../shared/clock/dotted.ts";
 import type { MemoryLevel } from "../../../../shared/kinds/store/replication/memory.ts";
 import type { Mutation } from "../../../../shared/node/tables/types.ts";
 import { largerHeap } from "../../../files/installation.ts";
 import { mebibyte, sizeText } from "../../../worker/limits/heap.ts";
+import { rowBytes } from "./row-bytes.ts";
 
 /** What the program takes without any data. */
 const ownBytes = 32 * mebibyte;
@@ -82,50 +82,3 @@ export class DataLimit {
     this.#notice(`${stage.meaning}. ${numbers}${stage.from > 0 ? advice : ""}`);
   }
 }
-
-/** The mutation, and its places in the tables and in the core. */
-const rowOverhead = 400;
-/** What a key takes beyond that: its state, its provenance and its leaf in a Merkle tree. */
-const keyOverhead = 500;
-/** A version with its dot. */
-const versionOverhead = 200;
-const objectOverhead = 48;
-const fieldOverhead = 16;
-const contextEntryBytes = 40;
-
-/**
- * Estimates how much of the heap a row takes, rather too high than too low.
- *
- * The heap itself cannot say: it is full of garbage until a collection, and forcing one stops the node for seconds.
- * And a value that several rows share (a key and its hints, a strong key and its entry in the Raft log) is there
- * once, but after a restart once for each row. The estimate is the same before and after a restart, and falls at
- * once with a delete.
- */
-function rowBytes({ module, table, key, row }: Mutation): number {
-  if (row === undefined) return 0;
-  const isKey = table === "keys" && module === "kv";
-  return rowOverhead + textBytes(key) + (isKey ? stateBytes(row as unknown as KeyState) : valueBytes(row));
-}
-
-/** Every put comes here on every replica, so the usual fields are not walked. */
-function stateBytes({ context, versions, marks }: KeyState): number {
-  let bytes = keyOverhead + contextEntryBytes * Object.keys(context).length + valueBytes(marks);
-  for (const { value, facts, after } of versions)
-    bytes += versionOverhead + valueBytes(value) + valueBytes(facts) + valueBytes(after);
-  return bytes;
-}
-
-function valueBytes(value: unknown): number {
-  if (typeof value === "string") return textBytes(value);
-  if (typeof value !== "object" || value === null) return typeof value === "number" ? fieldOverhead : 0;
-  let bytes = objectOverhead;
-  if (Array.isArray(value)) for (const item of value) bytes += fieldOverhead + valueBytes(item);
-  else
-    for (const [name, field] of Object.entries(value))
-      bytes += fieldOverhead + name.length + valueBytes(field);
-  return bytes;
-}
-
-/** V8 keeps a text with one byte for each character, or with two if any is beyond Latin-1. */
-const wide = /[\u0100-\uffff]/;
-const textBytes = (text: string): number => fieldOverhead + (wide.test(text) ? 2 : 1) * text.length;
