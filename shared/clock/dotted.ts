@@ -246,6 +246,10 @@ export function liveVersions(state: KeyState): readonly Version[] {
   return deduplicatedVersions(state).filter((version) => version.value !== null);
 }
 
+/** True when only tombstones of the key are left. */
+export const isDeleted = ({ versions }: KeyState): boolean =>
+  versions.length > 0 && versions.every(({ value }) => value === null);
+
 export const liveValues = (state: KeyState): readonly string[] =>
   liveVersions(state).map(({ value }) => value!);
 

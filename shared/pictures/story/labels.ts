@@ -100,6 +100,8 @@ export function eventLabel(event: RecordedEvent, most?: Fit): string | null {
       return "hint dropped";
     case "reaped":
       return "tombstone dropped";
+    case "cleaned-up":
+      return "cleaned up";
     case "repeated":
       return "retry recognised";
     case "event":

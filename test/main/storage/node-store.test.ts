@@ -101,6 +101,7 @@ describe("a node's store", () => {
       forgotten: [],
       missed: undefined,
       writer: null,
+      provenanceOf: expect.any(Function),
     });
   });
 

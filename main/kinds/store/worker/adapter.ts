@@ -12,13 +12,14 @@ import type { Adapter, NodeCallbacks, NodeSetup } from "../../../worker/adapter.
 import { heapBytesMax } from "../../../worker/limits/heap.ts";
 import { OptionsError, type TypedFlags } from "../../../worker/options.ts";
 import { forms } from "./compact-forms.ts";
-import { DataLimit } from "./data-limit.ts";
+import { dataBytesMax } from "./data-limit.ts";
 import { extendStore } from "./extension.ts";
 import { MergeFileError } from "./merges/merge-function.ts";
 import { Merges } from "./merges/merges.ts";
 import { isCounted } from "./node-metrics.ts";
 import { hasLine } from "./notices/event-lines.ts";
 import { membershipOf, parseStoreOptions, replicationOf, type StoreOptions } from "./options.ts";
+import { keyBytes } from "./row-bytes.ts";
 import { subscribePath } from "./subscription-query.ts";
 
 /** `given` holds the flags that were typed, which win over a cluster file. Rejects with OptionsError. */
@@ -42,14 +43,15 @@ async function open(options: StoreOptions, callbacks: NodeCallbacks): Promise<Ad
     throw error instanceof MergeFileError ? new OptionsError(error.message) : error;
   });
   const layout = storeLayout(asNodeId(options.nodeId), gossip ? seeds : [], modules);
-  const dataLimit = new DataLimit(heapBytesMax(), callbacks.notice);
+  const bytesMax = dataBytesMax(heapBytesMax());
   const settings: StoreSettings = {
     isClusterExisting: options.existingCluster,
     gossip,
     virtualNodes: options.virtualNodes,
     membership: membershipOf(options),
     replication: replicationOf(options),
-    dataBytesMax: dataLimit.bytesMax,
+    dataBytesMax: bytesMax,
+    keyBytes,
     modules,
   };
   return {
@@ -61,7 +63,7 @@ async function open(options: StoreOptions, callbacks: NodeCallbacks): Promise<Ad
     isSolitary: !gossip,
     feedPaths: [subscribePath],
     isSeen: (name, op) => isCounted(name, op) || hasLine(name),
-    extend: (parts) => extendStore(parts, { options, callbacks, schema: layout.schema, merges, dataLimit }),
+    extend: (parts) => extendStore(parts, { options, callbacks, schema: layout.schema, merges, bytesMax }),
     close: () => merges.close(),
   };
 }

@@ -5,10 +5,12 @@
  * Data may take half of the heap. The rest is for requests, snapshots and the garbage collector, which can waste a third
  * of a page on long values.
  */
-import type { MemoryLevel } from "../../../../shared/kinds/store/replication/memory.ts";
+import { isDeleted, type KeyState } from "../../../../shared/clock/dotted.ts";
+import type { Replica } from "../../../../shared/kinds/store/replica/replica.ts";
+import type { MemoryLevel, MemoryReport } from "../../../../shared/kinds/store/replication/memory.ts";
 import type { Mutation } from "../../../../shared/node/tables/types.ts";
-import { largerHeap } from "../../../files/installation.ts";
-import { mebibyte, sizeText } from "../../../worker/limits/heap.ts";
+import { mebibyte } from "../../../worker/limits/heap.ts";
+import { adviceFor, describeContents, type MemoryPart, type MemoryUse, warningShare } from "./memory-use.ts";
 import { rowBytes } from "./row-bytes.ts";
 
 /** What the program takes without any data. */
@@ -23,7 +25,11 @@ interface Stage {
 
 const stages: readonly Stage[] = [
   { from: 0, level: "free", meaning: "There is room in memory again" },
-  { from: 0.8, level: "free", meaning: "Memory is running out, and writes will be refused at the limit" },
+  {
+    from: warningShare,
+    level: "free",
+    meaning: "Memory is running out, and writes will be refused at the limit",
+  },
   { from: 1, level: "no-writes", meaning: "Memory is full, so writes are refused; reads and deletes go on" },
   {
     from: 1.2,
@@ -40,45 +46,80 @@ const stages: readonly Stage[] = [
 /** A lower stage is reported only this far below the one that was reported, so that a full node does not flood its log. */
 const calmShare = 0.05;
 
+/** Writes are refused from this size of the data on. */
+export const dataBytesMax = (heapBytes: number): number =>
+  Math.floor(Math.max(heapBytes - ownBytes, heapBytes / 4) / 2);
+
 export class DataLimit {
-  /** Writes are refused from here on. */
-  readonly bytesMax: number;
+  readonly #bytesMax: number;
+  readonly #replica: Replica;
   readonly #notice: (line: string) => void;
+  /** The stored rows, and those on their way to the disk. Only the core knows which of them await cleanup. */
+  readonly #rows = { live: 0, tombstones: 0, hints: 0, metadata: 0 };
   #bytes = 0;
   #reported: Stage = stages[0]!;
+  #told: MemoryReport = { level: "free", contents: "", advice: "" };
 
-  constructor(heapBytes: number, notice: (line: string) => void) {
-    this.bytesMax = Math.floor(Math.max(heapBytes - ownBytes, heapBytes / 4) / 2);
+  constructor(bytesMax: number, replica: Replica, notice: (line: string) => void) {
+    this.#bytesMax = bytesMax;
+    this.#replica = replica;
     this.#notice = notice;
   }
 
-  /** The stored rows, and those on their way to the disk. */
-  get bytes(): number {
-    return this.#bytes;
+  get use(): MemoryUse {
+    const { liveBytes, tombstoneBytes } = this.#replica.cleanup.unowned;
+    const { live, tombstones, hints, metadata } = this.#rows;
+    const parts = {
+      live: live - liveBytes,
+      tombstones: tombstones - tombstoneBytes,
+      hints,
+      awaiting_cleanup: liveBytes + tombstoneBytes,
+      metadata,
+    };
+    return { bytes: this.#bytes, limit_bytes: this.#bytesMax, parts };
+  }
+
+  get advice(): string {
+    const hinted = this.#replica.hints().map(({ target }) => target);
+    return adviceFor(this.use, { ...this.#replica.replication, hinted });
   }
 
   add(rows: Iterable<Mutation>): void {
-    for (const row of rows) this.#bytes += rowBytes(row);
+    for (const row of rows) this.#count(row, rowBytes(row));
   }
 
   /** The row was replaced or deleted. */
   remove(row: Mutation): void {
-    this.#bytes -= rowBytes(row);
+    this.#count(row, -rowBytes(row));
   }
 
-  /** Returns the present level, and reports it if it is news. */
-  check(): MemoryLevel {
-    const share = this.#bytes / this.bytesMax;
-    if (this.#reported.from === 0 && share < stages[1]!.from) return "free";
+  /** Logs the present level if it is news. Returns what the core must be told; null when it knows. */
+  check(): MemoryReport | null {
+    const share = this.#bytes / this.#bytesMax;
+    if (this.#reported.from === 0 && share < warningShare) return null;
     const stage = stages.findLast(({ from }) => share >= from) ?? stages[0]!;
     if (stage.from > this.#reported.from || share < this.#reported.from - calmShare) this.#report(stage);
-    return stage.level;
+    const { level } = stage;
+    const contents = level === "free" ? "" : describeContents(this.use);
+    if (level === this.#told.level && contents === this.#told.contents) return null;
+    return (this.#told = { level, contents, advice: this.advice });
+  }
+
+  #count(row: Mutation, bytes: number): void {
+    if (bytes === 0) return;
+    this.#bytes += bytes;
+    this.#rows[partOf(row)] += bytes;
   }
 
   #report(stage: Stage): void {
     this.#reported = stage;
-    const advice = ` Delete data, or restart the node with a larger heap (${largerHeap("MEGABYTES")}).`;
-    const numbers = `The data takes ${sizeText(this.#bytes)}, and its limit is ${sizeText(this.bytesMax)}.`;
-    this.#notice(`${stage.meaning}. ${numbers}${stage.from > 0 ? advice : ""}`);
+    this.#notice(`${stage.meaning}. ${describeContents(this.use)}${stage.from > 0 ? ` ${this.advice}` : ""}`);
   }
+}
+
+/** Strong keys, their Raft logs and the tables of modules are live data. */
+function partOf({ module, table, row }: Mutation): Exclude<MemoryPart, "awaiting_cleanup"> {
+  if (module !== "kv") return module === "node" ? "metadata" : "live";
+  if (table === "keys") return isDeleted(row as unknown as KeyState) ? "tombstones" : "live";
+  return table === "hints" ? "hints" : "metadata";
 }

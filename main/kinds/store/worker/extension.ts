@@ -4,7 +4,6 @@ import { isPartMessage } from "../../../../shared/kinds/store/cluster-snapshots/
 import { recoveredEvent } from "../../../../shared/kinds/store/replica/recovered-event.ts";
 import type { Replica } from "../../../../shared/kinds/store/replica/replica.ts";
 import type { MessageBody } from "../../../../shared/kinds/store/replica/types.ts";
-import type { MemoryLevel } from "../../../../shared/kinds/store/replication/memory.ts";
 import { now } from "../../../time.ts";
 import type { Extension, NodeParts } from "../../../worker/adapter.ts";
 import type { HostHooks } from "../../../worker/host.ts";
@@ -25,7 +24,7 @@ const noticeIntervalMs = 250;
 
 export function extendStore(parts: NodeParts, own: StoreParts): Extension {
   const { node, address, peers, storage } = parts;
-  const { options, schema, dataLimit } = own;
+  const { options, schema } = own;
   const { notice } = own.callbacks;
   const service = serviceOf(parts, own);
   const { host, seeds, messenger, replication } = service;
@@ -43,7 +42,7 @@ export function extendStore(parts: NodeParts, own: StoreParts): Extension {
   /** The first step restores the members of the last life, which are not news. */
   let hasStarted = false;
   return {
-    ...stepHooks(parts, replica, dataLimit),
+    ...stepHooks(parts, replica, service.dataLimit),
     ...leaveAdvice(replica),
     api: {
       readiness: replica,
@@ -100,14 +99,12 @@ function stepHooks(
   replica: Replica,
   dataLimit: DataLimit,
 ): HostHooks {
-  let level: MemoryLevel = "free";
   dataLimit.add(store.tables.rowsBeside([]));
   store.onReplaced((row) => dataLimit.remove(row));
   return {
     beforeStep() {
-      const before = level;
-      level = dataLimit.check();
-      return level === before ? null : { kind: "memory", level };
+      const report = dataLimit.check();
+      return report && { kind: "memory", ...report };
     },
     afterStep({ mutations }) {
       if (mutations.length > 0) dataLimit.add(mutations);

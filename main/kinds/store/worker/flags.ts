@@ -21,6 +21,7 @@ export const storeFlags = (): readonly Option[] =>
       "--replication <json>",
       'settings of replication, e.g. {"sloppy": true, "conflicts": {"cart:": "set"}}',
     )
+    .option("--auto-cleanup", "drop the keys that this node no longer owns, once all their owners have them")
     .option(
       "--cluster-file <yaml>",
       "factor, consistency and conflict resolution in one file; flags win over it",

@@ -17,7 +17,7 @@ import type { ConnectionLimit } from "../../../worker/limits/connections.ts";
 import { heapBytesMax } from "../../../worker/limits/heap.ts";
 import { uploads } from "../../../worker/limits/uploads.ts";
 import type { NodeStorage } from "../../../worker/node-storage.ts";
-import type { DataLimit } from "./data-limit.ts";
+import type { MemoryUse } from "./memory-use.ts";
 import { statusesOf, type Subject } from "./views.ts";
 
 /** Client operations by kind and outcome, and how long they took. */
@@ -143,6 +143,16 @@ export function nodeMetrics(
       "Keys sent to their new owners because a node joined, left or was refilled.",
       replica.keysHandedOver,
     ),
+    counter(
+      "lightcone_keys_cleaned_up_total",
+      "Keys dropped because their owners have them.",
+      replica.cleanup.dropped,
+    ),
+    gauge(
+      "lightcone_keys_awaiting_cleanup",
+      "Keys that this node holds but does not own.",
+      replica.cleanup.unowned.keys,
+    ),
     gauge("lightcone_keys", "Keys in the store, deleted ones included.", replica.keys.size),
     gauge("lightcone_conflicts", "Keys with more than one live version.", replica.conflicts().length),
     gauge("lightcone_active_rumours", "Rumours still being told.", replica.rumours().length),
@@ -193,11 +203,16 @@ export function raftMetrics(groups: readonly Group[]): Metric[] {
 }
 
 /** Metrics of memory, uploads and connections, each beside its limit. */
-export function limitMetrics(data: DataLimit, connections: ConnectionLimit): Metric[] {
+export function limitMetrics(data: MemoryUse, connections: ConnectionLimit): Metric[] {
   const { heapUsed, rss } = process.memoryUsage();
   return [
     gauge("lightcone_data_bytes", "Estimated memory that the node's data takes.", data.bytes),
-    gauge("lightcone_data_limit_bytes", "Size of the data at which writes are refused.", data.bytesMax),
+    gauge(
+      "lightcone_data_part_bytes",
+      "The parts of that memory.",
+      byLabel("part", Object.entries(data.parts)),
+    ),
+    gauge("lightcone_data_limit_bytes", "Size of the data at which writes are refused.", data.limit_bytes),
     gauge("lightcone_heap_used_bytes", "Used part of the heap, garbage included.", heapUsed),
     gauge("lightcone_heap_limit_bytes", "Size to which the heap may grow.", heapBytesMax()),
     gauge("lightcone_resident_memory_bytes", "Resident memory of the process.", rss),

@@ -45,6 +45,7 @@ const schema = nodeOptions
   .safeExtend({
     seeds: z.array(address("--seed-node", "localhost:8081")).default([]),
     existingCluster: z.boolean().default(false),
+    autoCleanup: z.boolean().default(false),
     gossip: z.boolean().default(true),
     preset: oneOf("--preset", presets).default("lan"),
     /** Single values that replace those of the preset. */
@@ -92,6 +93,6 @@ export const membershipOf = ({ preset, membership }: StoreOptions): MembershipCo
   membershipWith(preset, membership);
 
 /** The quorum, and the settings that were given. */
-export function replicationOf({ n, r, w, requestTimeout, replication }: StoreOptions) {
-  return { n, r, w, requestTimeout, ...withoutAbsent(replication) };
+export function replicationOf({ n, r, w, requestTimeout, replication, autoCleanup }: StoreOptions) {
+  return { n, r, w, requestTimeout, ...withoutAbsent(replication), ...(autoCleanup && { autoCleanup }) };
 }

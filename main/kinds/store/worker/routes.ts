@@ -7,6 +7,7 @@ import { handleAct } from "./act-route.ts";
 import { readJson } from "../../../worker/http/body.ts";
 import type { StoreHost } from "./ask-strong.ts";
 import { callError } from "./call-errors.ts";
+import { cleanupRoutes } from "./cleanup-routes.ts";
 import { tokenOf } from "./data-request.ts";
 import { decommissionRoutes } from "./decommission-routes.ts";
 import { hints, keyPath, keyState } from "./key-views.ts";
@@ -93,7 +94,7 @@ const table: Routes<HandlerWith<Service>> = {
   },
   "/api/v1/hints": { GET: ["read", ({ subject }) => hints(subject)] },
   "/api/v1/ring": { GET: ["read", ({ subject }, query) => ring(subject, query.get("key"))] },
-  "/api/v1/status": { GET: ["read", ({ subject }) => status(subject)] },
+  "/api/v1/status": { GET: ["read", ({ subject, dataLimit }) => status(subject, dataLimit)] },
   "/api/v1/act": {
     POST: ["write", ({ host }, _query, request, response) => handleAct(host, request, response)],
   },
@@ -104,6 +105,7 @@ const table: Routes<HandlerWith<Service>> = {
     POST: ["operate", ({ subject, host }, query) => compareNow(subject, host, query.get("peer"))],
   },
   "/api/v1/topology": { GET: ["read", ({ subject }) => topology(subject)] },
+  ...cleanupRoutes,
   ...decommissionRoutes,
   ...raftRoutes,
   ...snapshotRoutes,

@@ -23,8 +23,11 @@ const contextEntryBytes = 40;
 export function rowBytes({ module, table, key, row }: Mutation): number {
   if (row === undefined) return 0;
   const isKey = table === "keys" && module === "kv";
-  return rowOverhead + textBytes(key) + (isKey ? stateBytes(row as unknown as KeyState) : valueBytes(row));
+  return isKey ? keyBytes(key, row as unknown as KeyState) : rowOverhead + textBytes(key) + valueBytes(row);
 }
+
+export const keyBytes = (key: string, state: KeyState): number =>
+  rowOverhead + textBytes(key) + stateBytes(state);
 
 /** Every put comes here on every replica, so the usual fields are not walked. */
 function stateBytes({ context, versions, marks }: KeyState): number {

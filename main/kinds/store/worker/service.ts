@@ -22,7 +22,7 @@ import type { NodeStore } from "../../../storage/node-store.ts";
 import type { Drain } from "../../../worker/http/drain.ts";
 import type { Metric } from "../../../worker/http/metrics.ts";
 import type { NodeCallbacks, NodeParts } from "../../../worker/adapter.ts";
-import type { DataLimit } from "./data-limit.ts";
+import { DataLimit } from "./data-limit.ts";
 import type { DataService } from "./data-routes.ts";
 import { DecommissionGuard } from "./decommission-guard.ts";
 import { Messenger } from "./messenger.ts";
@@ -37,12 +37,14 @@ export interface StoreParts {
   readonly callbacks: NodeCallbacks;
   readonly schema: Schema;
   readonly merges: Merges;
-  readonly dataLimit: DataLimit;
+  /** The limit of the data. */
+  readonly bytesMax: number;
 }
 
 export interface Service {
   readonly subject: Subject;
   readonly data: DataService;
+  readonly dataLimit: DataLimit;
   readonly tables: TableService;
   readonly snapshots: ClusterSnapshots;
   readonly replication: ReplicationMetrics;
@@ -65,6 +67,7 @@ export function serviceOf(parts: NodeParts, own: StoreParts): Service {
   const host: StoreHost = parts.host;
   const replica = parts.core as Replica;
   const subject = { options, node, address, life, replica };
+  const dataLimit = new DataLimit(own.bytesMax, replica, callbacks.notice);
   const seeds = new Seeds(node, options.seeds, callbacks.notice);
   const operations = new OperationMetrics();
   const replication = new ReplicationMetrics();
@@ -82,6 +85,7 @@ export function serviceOf(parts: NodeParts, own: StoreParts): Service {
   const isAlone = () => replica.members().length === 1;
   return {
     subject,
+    dataLimit,
     data: {
       tokens: new Tokens(options.cluster, options.secret),
       replicas: options.n,
@@ -117,7 +121,7 @@ export function serviceOf(parts: NodeParts, own: StoreParts): Service {
       ...replication.metrics(),
       ...storageMetrics(storage),
       ...raftMetrics(replica.strong.groups),
-      ...limitMetrics(own.dataLimit, connections),
+      ...limitMetrics(dataLimit.use, connections),
       ...nodeMetrics(subject, parts),
     ],
   };

@@ -7,6 +7,8 @@ import type { Replica } from "../../../../shared/kinds/store/replica/replica.ts"
 import { pageOf } from "../../../../shared/kinds/store/tables/page.ts";
 import { compareText } from "../../../../shared/text/canonical.ts";
 import type { MemberStatus } from "../../../../shared/trace/names.ts";
+import type { DataLimit } from "./data-limit.ts";
+import { warningShare } from "./memory-use.ts";
 import { membershipOf, type StoreOptions } from "./options.ts";
 import { startedAt, uptimeMs, wallTime } from "../../../worker/wall-time.ts";
 
@@ -204,7 +206,7 @@ export function topology({ node, replica }: Subject) {
   };
 }
 
-export function status(subject: Subject) {
+export function status(subject: Subject, { use, advice }: DataLimit) {
   const { node, address, options, replica } = subject;
   return {
     node_id: node,
@@ -218,6 +220,8 @@ export function status(subject: Subject) {
     quorum: { n: options.n, r: options.r, w: options.w },
     clock_store: options.clockStore,
     keys: replica.keys.size,
+    keys_awaiting_cleanup: replica.cleanup.unowned.keys,
+    memory: { ...use, ...(use.bytes >= warningShare * use.limit_bytes && { advice }) },
     conflicts: replica.conflicts().length,
     vector_clock: { clocks: replica.clock },
     members: Object.fromEntries(statusesOf(subject)),

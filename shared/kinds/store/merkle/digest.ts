@@ -9,7 +9,7 @@
  * The hash is SHA-256, of which the first 16 bytes are kept: two different states have the same digest by accident only
  * once in about 2^64 keys.
  */
-import { hexToBytes } from "@noble/hashes/utils.js";
+import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
 import type { KeyState, IdempotencyRecord, Version } from "../../../clock/dotted.ts";
 import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { Key } from "../../../ids.ts";
@@ -42,6 +42,10 @@ export function digestOf(key: Key, state: KeyState): Digest {
   last.key = key;
   return (last.digest = { hash: hexToBytes(sha256Hex(text)), size: utf8Length(text) });
 }
+
+/** The digest in hex, as messages carry it. */
+export const digestText = (key: Key, state: KeyState): string =>
+  bytesToHex(digestOf(key, state).hash.subarray(0, digestBytes));
 
 /**
  * Encodes as JSON, so that no two states have the same text. Strings are quoted, so their contents cannot be mistaken

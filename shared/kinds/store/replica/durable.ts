@@ -26,7 +26,7 @@ export function mutationOf(record: DurableRecord): Mutation {
     case "entry": {
       const { index, term, op, key, state, origin, replicas } = record.entry;
       const from = { index, term, op, origin, replicas };
-      return { module: "kv", table: "keys", key, row: asRow(state), from };
+      return { module: "kv", table: "keys", key, row: op === "cleanup" ? undefined : asRow(state), from };
     }
     case "dropped":
       return { module: "kv", table: "keys", key: record.key, row: undefined };
@@ -51,6 +51,15 @@ export function mutationOf(record: DurableRecord): Mutation {
       };
     case "writer":
       return self("writer", record.name);
+    case "actors":
+      return {
+        module: "node",
+        table: "self",
+        key: "actors",
+        row: record.names ? asRow(record.names) : undefined,
+      };
+    case "ages":
+      return self("ages", asRow(record.ages));
     case "missed":
       return self("missed", asRow(record.state));
     case "quarantine":
@@ -72,6 +81,9 @@ export function restoredFrom({ tables, clock, operations }: Disk): Restored {
     topology: own<readonly TopologyRecord[]>("topology", []),
     forgotten: purgedIn(tables),
     writer: own<NodeId | null>("writer", null),
+    actors: own<Restored["actors"]>("actors", undefined),
+    ages: own<Restored["ages"]>("ages", undefined),
+    provenanceOf: (key) => tables.mutation("kv", "keys", key)?.from,
     missed: own<MissedState | undefined>("missed", undefined),
     keys: keysOf(tables, (index) => quarantinedUpTo === null || index > quarantinedUpTo),
     ...(quarantinedUpTo === null ? {} : { quarantined: keysOf(tables, (index) => index <= quarantinedUpTo) }),

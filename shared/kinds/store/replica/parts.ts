@@ -10,11 +10,14 @@ import { aboutMembership } from "./describe.ts";
 import { createRandom } from "../../../random.ts";
 import type { StoreOutbox } from "./outbox.ts";
 import { LiveView, Topology } from "./topology.ts";
-import type { ReplicaConfig, Restored } from "./types.ts";
+import type { MessageBody, ReplicaConfig, Restored } from "./types.ts";
 import { noRarePaths } from "../../../buggify.ts";
-import type { TimeMs } from "../../../ids.ts";
+import type { Key, TimeMs } from "../../../ids.ts";
 import { Membership } from "../membership/membership.ts";
 import { AntiEntropy } from "../replication/anti-entropy.ts";
+import type { AntiEntropyMessage } from "../replication/anti-entropy/messages.ts";
+import { Cleanup } from "../replication/cleanup.ts";
+import { TombstoneAges } from "../replication/purge/ages.ts";
 import { Coordinator } from "../replication/coordinator.ts";
 import { Handover } from "../replication/handover.ts";
 import { HintedHandoff } from "../replication/hinted-handoff.ts";
@@ -57,6 +60,8 @@ export class Parts {
   readonly purge: TombstonePurge;
   readonly formerMembers: FormerMembers;
   readonly antiEntropy: AntiEntropy;
+  readonly cleanup: Cleanup;
+  readonly ages: TombstoneAges;
   readonly #configuredTimeout: TimeMs;
   readonly #byKind = new Map<string, ReplicationPart>();
 
@@ -72,6 +77,8 @@ export class Parts {
       conflicts,
       tombstones,
       wall: now,
+      n: replication.n,
+      provenanceOf: restored.provenanceOf,
       ...(restored.forgotten && { forgotten: restored.forgotten }),
     });
     const memory = new Memory(node, this.store);
@@ -103,6 +110,7 @@ export class Parts {
       node,
       store: this.store,
       restored: restored.writer ?? null,
+      names: restored.actors,
       unique,
       // Without its clock, the node writes under a new name from the start. So all dots with the old name are from
       // earlier lives.
@@ -110,7 +118,7 @@ export class Parts {
     });
     this.coordinator = new Coordinator({
       ...common,
-      writer,
+      writer: writer.names,
       memory,
       operations: this.operations,
       hints: this.hints,
@@ -143,7 +151,17 @@ export class Parts {
       hasForgotten: restored.rebuild === true || (restored.clock === null && hasServed),
       audience: () => this.topology.reachable,
     });
-    this.purge = new TombstonePurge({ ...common, hasHint: (key) => this.hints.has(key), missed, now });
+    this.ages = new TombstoneAges(restored.ages ?? [], restored.logIndex, replication.tombstoneLifetime, now);
+    const { provenanceOf } = restored;
+    const ageOf = (key: Key) => this.ages.of(provenanceOf?.(key)?.index ?? Infinity);
+    this.purge = new TombstonePurge({ ...common, hasHint: (key) => this.hints.has(key), missed, now, ageOf });
+    this.cleanup = new Cleanup({
+      ...ring,
+      purge: this.purge,
+      names: writer.names,
+      keyBytes: config.keyBytes,
+      life,
+    });
     this.formerMembers = new FormerMembers({ ...common, stamps, now });
     // Its own random sequence, so that comparisons do not change the random numbers of membership.
     const random = createRandom(config.seed + 1);
@@ -165,9 +183,12 @@ export class Parts {
     Object.assign(this.config, { requestTimeout, roundTrip });
   }
 
-  /** The part of replication that handles messages of this kind. */
-  for(kind: string): ReplicationPart | undefined {
-    return this.#byKind.get(kind);
+  /** The part of replication that handles a message of this kind. */
+  for(kind: string, body: MessageBody): Pick<ReplicationPart, "receive"> | undefined {
+    const part = this.#byKind.get(kind);
+    return part === this.antiEntropy && this.cleanup.handles(body as AntiEntropyMessage)
+      ? this.cleanup
+      : part;
   }
 
   /**
@@ -183,6 +204,8 @@ export class Parts {
       this.purge.deadline,
       this.formerMembers.deadline,
       this.antiEntropy.deadline,
+      this.cleanup.deadline,
+      this.purge.hasCandidates ? this.ages.deadline : Infinity,
     );
   }
 
@@ -194,6 +217,8 @@ export class Parts {
     this.purge.tick(fx);
     this.formerMembers.tick(fx);
     this.antiEntropy.tick(fx);
+    this.cleanup.tick(fx);
+    if (this.purge.hasCandidates) this.ages.tick(fx);
   }
 }
 

@@ -20,12 +20,13 @@ import type { KeyState } from "../../../clock/dotted.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import type { Member, MembershipEffects, MembershipMessage, Rumour } from "../membership/types.ts";
 import type { KeyRanges } from "../replication/anti-entropy/ranges.ts";
+import type { CleanupProgress } from "../replication/cleanup.ts";
 import type { ReplicationEffects } from "../replication/effects.ts";
 import type { HintProgress } from "../replication/hinted-handoff.ts";
 import type { ReplicationMessage } from "../replication/messages.ts";
 import type { TopologyView } from "../replication/rebalance/progress.ts";
 import { isCounted } from "../replication/rebalance/records.ts";
-import type { ClientRequest, Hint, OperationLogItem } from "../replication/types.ts";
+import type { ClientRequest, Hint, OperationLogItem, ReplicationConfig } from "../replication/types.ts";
 import type { Ring } from "../ring/ring.ts";
 import { belongsToRaft } from "../tables/modules/strong.ts";
 import type { Mutation } from "../../../node/tables/types.ts";
@@ -220,6 +221,16 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     return this.#parts.handover.sent;
   }
 
+  /** The settings of replication, with their defaults. */
+  get replication(): ReplicationConfig {
+    return this.#parts.config;
+  }
+
+  /** The keys that this node holds without owning them, and how far their cleanup is. */
+  get cleanup(): CleanupProgress {
+    return this.#parts.cleanup.progress;
+  }
+
   /** True when a leave is over, however it has ended. The host may stop then, and further inputs have no effect. */
   get hasLeft(): boolean {
     return this.#hasLeft;
@@ -339,6 +350,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     this.#start = null;
     this.#out.local("start", internal, detail);
     if (this.#config.gossip) this.#parts.membership.start(this.#out.now, this.#membershipEffects);
+    this.#parts.ages.begin(this.#replicationEffects);
     this.#parts.rebalancer.begin(this.#replicationEffects);
     this.#membersChanged();
     this.#strong.begin(this.#raftRows.splice(0));
@@ -442,7 +454,13 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
         this.#strong.store.leave();
         break;
       case "memory":
-        memory.level = command.level;
+        memory.report = command;
+        break;
+      case "cleanup":
+        this.#parts.cleanup.request();
+        break;
+      case "cancel-cleanup":
+        this.#parts.cleanup.cancel(this.#out.now);
         break;
       case "join":
         if (gossip) membership.join(this.#out.now, command.addresses, this.#membershipEffects);
@@ -478,7 +496,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     this.#out.received(envelope as Envelope<typeof body>, about, receivedDetail);
     if (!hasRoomFor(memory, this.#strong.modules, body)) return;
     this.#envelope = envelope;
-    const part = this.#parts.for(kind);
+    const part = this.#parts.for(kind, body);
     if (kind === "READ" && !rebalancer.mayAnswer(body.epoch)) {
       this.#rare.reached("a read not answered for want of data");
     } else if (part && missed.bringsOldKeys(from, kind)) {
@@ -486,6 +504,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     } else if (part) {
       part.receive(fx, from, body as ReplicationMessage, about);
       if (kind === "TOPOLOGY" || kind === "TOPOLOGY_ACK") this.#readiness.recordsReceived(from, body);
+      if (kind === "HANDOVER") this.#parts.cleanup.cancel(now, 1);
       if (part === handover) rebalancer.tick(fx);
       if (kind === "TOPOLOGY_ACK") this.#leave?.acknowledged(from, body);
     } else if (kind === "BROADCAST" || kind === "ORDER") {
@@ -517,6 +536,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
   #ringChanged(): void {
     this.#revision = this.#parts.records.revision;
     this.#parts.purge.ringChanged();
+    this.#parts.cleanup.ringChanged(this.#out.now);
     this.#parts.formerMembers.ringChanged(this.#out.now);
     this.#parts.coordinator.placementChanged(this.#replicationEffects);
     this.#parts.handover.tick(this.#replicationEffects);

@@ -12,8 +12,10 @@ import type { Key, NodeId, TimeMs } from "../../../ids.ts";
 import type { KeyState } from "../../../clock/dotted.ts";
 import type { Claim, MembershipConfig, MembershipMessage } from "../membership/types.ts";
 import type {
+  ActorName,
   ClientRequest,
   Hint,
+  LogAge,
   LogEntry,
   MissedState,
   OperationLogItem,
@@ -23,14 +25,14 @@ import type {
   ReplicationConfig,
   ReplicationRecord,
 } from "../replication/types.ts";
-import type { MemoryLevel } from "../replication/memory.ts";
+import type { MemoryReport } from "../replication/memory.ts";
 import type { TopologyRecord } from "../replication/rebalance/records.ts";
 import type { ReplicationMessage } from "../replication/messages.ts";
 import type { ReplicationSettings } from "../replication/settings.ts";
 import type { QueryCall, QueryOutcome } from "../tables/query.ts";
 import type { Module } from "../../../node/tables/module.ts";
 import type { Call, CallOutcome } from "../tables/runtime.ts";
-import type { Mutation } from "../../../node/tables/types.ts";
+import type { Mutation, Provenance } from "../../../node/tables/types.ts";
 import type { PartMessage } from "../cluster-snapshots/cutter.ts";
 import type { AdminCommand, RaiseVersions, Read, Transaction } from "../strong/operations.ts";
 import type { ReplaceRows } from "../strong/replace-rows.ts";
@@ -118,8 +120,10 @@ export type StoreCommand =
    * `Replica.isDrained` says when that is done.
    */
   | { readonly kind: "drain" }
-  /** The node's data has reached another level of its memory. */
-  | { readonly kind: "memory"; readonly level: MemoryLevel }
+  /** The node's data has reached another level of its memory, or something else fills it. */
+  | ({ readonly kind: "memory" } & MemoryReport)
+  /** Begins or ends a cleanup of the keys that the node does not own (POST and DELETE /api/v1/cleanup). */
+  | { readonly kind: "cleanup" | "cancel-cleanup" }
   /** Joins through these addresses (POST /gossip/join). The seeds are tried automatically. */
   | { readonly kind: "join"; readonly addresses: readonly string[] }
   /** This node, or another one, has answered at an address. A host whose addresses have one spelling need not say so. */
@@ -153,6 +157,8 @@ export interface StoreSettings {
   readonly replication: Quorum & Pick<ReplicationConfig, "requestTimeout"> & Partial<ReplicationSettings>;
   /** The memory that the node's data may take, of which the Raft logs keep a small part. When absent, any. */
   readonly dataBytesMax?: number;
+  /** The memory that a key takes, as the host counts it. When absent, nothing is counted. */
+  readonly keyBytes?: (key: Key, state: KeyState) => number;
   /** The modules whose reducers can be called. When absent, the built-in ones. */
   readonly modules?: readonly Module[];
 }
@@ -173,6 +179,12 @@ export interface Restored {
   readonly forgotten?: Iterable<readonly [Key, PurgedKey]>;
   /** The node's actor: the name in its dots. When null or absent, its own id. */
   readonly writer?: NodeId | null;
+  /** The names that replace `writer` after a cleanup. */
+  readonly actors?: readonly ActorName[] | undefined;
+  /** The age that the tombstones had reached. */
+  readonly ages?: readonly LogAge[] | undefined;
+  /** The log entry that has stored a key. */
+  readonly provenanceOf?: (key: Key) => Provenance | undefined;
   /** For absent nodes: which tombstones were purged without them. */
   readonly missed?: MissedState | undefined;
   readonly keys: Iterable<readonly [Key, KeyState]>;

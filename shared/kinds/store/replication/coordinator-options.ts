@@ -1,5 +1,5 @@
 /** What the coordinator and its paths for reads and writes work on. */
-import type { Actor } from "./actor.ts";
+import type { ActorNames } from "./cleanup/actor-names.ts";
 import type { HintedHandoff } from "./hinted-handoff.ts";
 import type { Memory } from "./memory.ts";
 import type { OperationLog } from "./operation-log.ts";
@@ -9,5 +9,5 @@ export interface CoordinatorOptions extends PartOptions {
   readonly operations: OperationLog;
   readonly hints: HintedHandoff;
   readonly memory: Memory;
-  readonly writer: Pick<Actor, "name">;
+  readonly writer: Pick<ActorNames, "nameFor">;
 }

@@ -8,7 +8,7 @@
  * The coordinator of an operation is one of the owners. For a write, it must not be an owner that is being refilled
  * after it lost its disk: that node might use a dot again, and the other replicas would take the new write for an old
  * one. If no owner can be reached and the request is sloppy, the node that the client spoke to coordinates. That is
- * safe, because it keeps every key that it has ever written, and dots need nothing more.
+ * safe, because it holds all writes of the key that it has made under the name that it uses (./actor).
  *
  * Source: DeCandia et al. 2007, "Dynamo: Amazon's Highly Available Key-value Store", §4.5 to 5.
  */
@@ -344,8 +344,7 @@ export class Coordinator implements ReplicationPart {
       return;
     }
     // If the two nodes have different rings for a moment and this one does not own the key, it coordinates
-    // nevertheless. That is safe, because it keeps every key that it has ever written. But its own copy then does not
-    // count.
+    // nevertheless. That is as safe as for a sloppy request. But its own copy then does not count.
     const { quorum } = checked;
     const isSloppy = this.#isSloppy(request);
     this.#coordinate(fx, { request, about, quorum, placement, isSloppy, replyTo: from, since: fx.now });

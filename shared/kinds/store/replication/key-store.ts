@@ -1,9 +1,8 @@
 /**
  * The keys of this node. All changes go through this module, and each makes a log entry and an event.
  *
- * A key stays here when the node does not own it any more: a coordinator must know every write of a key for which it
- * ever used a dot, because its next dot would hide them otherwise (see shared/clock/dotted). A key is removed only when
- * it is deleted everywhere and all members agree (see replication/purge).
+ * A key is removed in two cases: it is deleted everywhere and all members agree (./purge), or the node does not own it
+ * and all owners have it (./cleanup).
  *
  * The conflict strategy of a key decides how it is written, merged and read. The hybrid clock is here because it
  * follows from the stored data: it takes in the stamp of every new version, and after a restart the stamps of all
@@ -14,6 +13,8 @@ import { above, compareTimes, HybridClock, type Stamp, stampOf } from "../../../
 import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
 import type { About } from "../../../node/types.ts";
+import type { Mutation } from "../../../node/tables/types.ts";
+import { ExtraCopies } from "./cleanup/extra-copies.ts";
 import type { ReplicationEffects } from "./effects.ts";
 import { PurgedTombstones } from "./purged-tombstones.ts";
 import type { ConflictStrategy } from "./settings.ts";
@@ -33,7 +34,7 @@ export interface Provenance {
 }
 
 /**
- * Called for each key whose state has just changed, with the time. The state is `absentKey` when the key was purged.
+ * Called for each key whose state has just changed, with the time. The state is `absentKey` when the key was removed.
  */
 export type KeyWatcher = (key: Key, state: KeyState, at: TimeMs) => void;
 
@@ -49,6 +50,10 @@ interface KeyStoreOptions {
   readonly tombstones?: boolean;
   /** The writes that all members agreed to purge in earlier lives. */
   readonly forgotten?: Iterable<readonly [Key, PurgedKey]>;
+  /** The cluster's number of replicas. */
+  readonly n?: number;
+  /** The log entry that has stored a key in an earlier life. */
+  readonly provenanceOf?: ((key: Key) => Mutation["from"]) | undefined;
 }
 
 export class KeyStore {
@@ -61,17 +66,28 @@ export class KeyStore {
   readonly #replacementWatchers: ReplacementWatcher[] = [];
   readonly #conflicts = new Set<Key>();
   readonly #tombstones: boolean;
+  readonly #extra: ExtraCopies;
 
   constructor(
     entries: Iterable<readonly [Key, KeyState]>,
-    { conflicts = {}, wall = Infinity, tombstones = true, forgotten = [] }: KeyStoreOptions = {},
+    {
+      conflicts = {},
+      wall = Infinity,
+      tombstones = true,
+      forgotten = [],
+      n = Infinity,
+      provenanceOf,
+    }: KeyStoreOptions = {},
   ) {
     this.#purged = new PurgedTombstones(forgotten);
     for (const stamp of this.#purged.stamps()) this.#clock.met(stamp, wall);
     this.#tombstones = tombstones;
     this.#keys = new Map(entries);
     this.#strategies = new Strategies(conflicts);
+    this.#extra = new ExtraCopies(n);
     for (const [key, state] of this.#keys) {
+      const from = provenanceOf?.(key);
+      if (from !== undefined) this.#extra.logged(key, from);
       this.#noteConflict(key, state);
       for (const version of state.versions) this.#clock.met(stampOf(version), wall);
     }
@@ -111,6 +127,11 @@ export class KeyStore {
     return this.#keys.get(key) ?? absentKey;
   }
 
+  /** The replicas of a key, if a client has asked for more than N. */
+  extraReplicas(key: Key): readonly NodeId[] | undefined {
+    return this.#extra.of(key);
+  }
+
   /** The watcher is called in the step that changes a key, so its own changes are durable together with that. */
   watch(watcher: KeyWatcher): void {
     this.#watchers.push(watcher);
@@ -124,9 +145,20 @@ export class KeyStore {
   purge(fx: ReplicationEffects, key: Key): void {
     const { context, versions } = this.get(key);
     this.#purged.add(fx, key, context, latestOf(versions));
+    fx.record({ kind: "dropped", key });
+    this.#remove(fx, key);
+  }
+
+  /** Removes a key that its owners have, and remembers nothing of it. */
+  cleanUp(fx: ReplicationEffects, key: Key, from: Required<Omit<Provenance, "op">>): void {
+    fx.append({ ...from, op: "cleanup", key, state: absentKey });
+    this.#remove(fx, key);
+  }
+
+  #remove(fx: ReplicationEffects, key: Key): void {
     this.#keys.delete(key);
     this.#conflicts.delete(key);
-    fx.record({ kind: "dropped", key });
+    this.#extra.forget(key);
     this.#changed(key, absentKey, fx.now);
   }
 
@@ -206,11 +238,19 @@ export class KeyStore {
       for (const version of this.#losses.found(before, state))
         this.#discarded(fx, key, about, version, state);
     }
-    const { op, origin, replicas, term = 0 } = from;
+    const { op, origin, term = 0 } = from;
+    const replicas = this.#extra.logged(key, from);
     fx.append({ term, op, key, state, origin, replicas });
     for (const watcher of this.#replacementWatchers) watcher(key, before, state, from);
     this.#changed(key, state, fx.now);
     if (!this.#tombstones && state.versions.every(({ value }) => value === null)) this.purge(fx, key);
+  }
+
+  /** Makes another log entry for the present state of a key, with these replicas. */
+  logAgain(fx: ReplicationEffects, key: Key, replicas: readonly NodeId[]): void {
+    const state = this.get(key);
+    const origin = state.versions.at(-1)?.dot.node ?? replicas[0]!;
+    this.replace(fx, key, state, { op: "internal", key }, { op: "anti-entropy", origin, replicas });
   }
 
   #discarded(fx: ReplicationEffects, key: Key, about: About, lost: Version, { versions }: KeyState): void {

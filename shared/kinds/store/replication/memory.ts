@@ -21,10 +21,16 @@ import type { ClientRequest, OperationError, OperationOutcome } from "./types.ts
  */
 export type MemoryLevel = "free" | "no-writes" | "no-copies" | "no-keys";
 
-const remedy = "delete data, or restart it with a larger heap (NODE_OPTIONS=--max-old-space-size=MEGABYTES).";
+export interface MemoryReport {
+  readonly level: MemoryLevel;
+  /** A sentence that says what fills the memory. */
+  readonly contents: string;
+  /** Sentences that say how to make room. They have no number that keeps changing. */
+  readonly advice: string;
+}
 
 export class Memory {
-  level: MemoryLevel = "free";
+  report: MemoryReport = { level: "free", contents: "", advice: "" };
   readonly #node: NodeId;
   readonly #store: KeyStore;
 
@@ -34,19 +40,20 @@ export class Memory {
   }
 
   get takesCopies(): boolean {
-    return this.level === "free" || this.level === "no-writes";
+    return this.report.level === "free" || this.report.level === "no-writes";
   }
 
   get waitsFor(): readonly string[] {
     return this.takesCopies
       ? []
-      : [`${this.#node} waits for memory to store the copies of other nodes: ${remedy}`];
+      : [`${this.#node} waits for memory to store the copies of other nodes. ${this.report.advice}`];
   }
 
   /** The answer to a client that wants to add data; null while there is room. */
   get refusal(): OperationError | null {
-    if (this.level === "free") return null;
-    return refusal("out_of_memory", `${this.#node} has no memory for more data: ${remedy}`);
+    const { level, contents, advice } = this.report;
+    if (level === "free") return null;
+    return refusal("out_of_memory", `${this.#node} has no memory for more data. ${contents} ${advice}`);
   }
 
   /** Null when the request may be carried out. */
@@ -63,7 +70,7 @@ export class Memory {
   }
 
   #hasRoomFor(key: Key): boolean {
-    return this.level !== "no-keys" || this.#store.all.has(key);
+    return this.report.level !== "no-keys" || this.#store.all.has(key);
   }
 }
 

@@ -68,15 +68,10 @@ export function timedOut(
 export function success(
   pending: Pending,
   state: KeyState,
-  {
-    node: coordinator,
-    store,
-    operations,
-    writer,
-  }: Pick<CoordinatorOptions, "node" | "store" | "operations" | "writer">,
+  { node: coordinator, store, operations }: Pick<CoordinatorOptions, "node" | "store" | "operations">,
   clock: VectorClock,
 ): OperationOutcome {
-  const { request, placement, hash } = pending;
+  const { request, placement, hash, writer } = pending;
   const { op, key } = request;
   const result: Mutable<OperationResult> = {
     op,
@@ -91,7 +86,7 @@ export function success(
     hash,
   };
   if (isMerged(store.strategyOf(key))) result.values = store.behaviour(key).values(state);
-  if (writer.name !== coordinator) result.writer = writer.name;
+  if (writer !== null && writer !== coordinator) result.writer = writer;
   if (request.consistency === "causal") {
     result.session = sessionAfter(request.session ?? {}, key, state);
     if (isCut(result.session)) result.isSessionCut = true;

@@ -66,6 +66,8 @@ export interface Pending extends OperationStart {
   hash: string;
   /** For a write: true when an earlier attempt with the same token was already carried out. */
   repeated: boolean;
+  /** For a write: the name in its dot. */
+  writer: NodeId | null;
 }
 
 export const openPending = (
@@ -91,6 +93,7 @@ export const openPending = (
   state: absentKey,
   hash: "",
   repeated: false,
+  writer: null,
   resumeWrite: start.resumeWrite,
 });
 

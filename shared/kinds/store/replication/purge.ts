@@ -43,11 +43,9 @@
  * two phases Golding 1992, "Weak-consistency group communication and membership" (a log is purged of what all have
  * acknowledged).
  */
-import { bytesToHex } from "@noble/hashes/utils.js";
-import type { KeyState } from "../../../clock/dotted.ts";
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
 import { internal } from "../../../node/outbox.ts";
-import { digestBytes, digestOf } from "../merkle/digest.ts";
+import { digestText } from "../merkle/digest.ts";
 import type { KeyDigest } from "./anti-entropy/messages.ts";
 import type { ReplicationEffects } from "./effects.ts";
 import type { PartOptions, ReplicationPart } from "./part.ts";
@@ -85,6 +83,8 @@ export interface PurgeOptions extends PartOptions {
   readonly hasHint: (key: Key) => boolean;
   readonly missed: MissedPurges;
   readonly now: TimeMs;
+  /** How long earlier lives have held the tombstone of a key. When absent, 0. */
+  readonly ageOf?: (key: Key) => TimeMs;
 }
 
 export class TombstonePurge implements ReplicationPart {
@@ -111,7 +111,7 @@ export class TombstonePurge implements ReplicationPart {
     const { store, view, config, now } = options;
     this.#options = options;
     this.#lifetime = config.tombstoneLifetime;
-    this.#candidates = new Candidates(store.all, view.ring.nodes, this.#lifetime, now);
+    this.#candidates = new Candidates(store.all, view.ring.nodes, this.#lifetime, now, options.ageOf);
     store.watch((key, state, at) => this.#candidates.changed(key, state, at));
   }
 
@@ -120,6 +120,15 @@ export class TombstonePurge implements ReplicationPart {
     if (this.#batch !== null) return this.#batch.deadline;
     if (this.#round !== null) return this.#nextAt;
     return Math.max(this.#nextAt, this.#candidates.next + this.#margin());
+  }
+
+  get hasCandidates(): boolean {
+    return this.#candidates.next < Infinity;
+  }
+
+  /** True when the key, or an entry of its context, will be purged once it is old enough. */
+  isCandidate(key: Key): boolean {
+    return this.#candidates.due(key) !== null;
   }
 
   /** Must be called when the view's ring has changed, because a node that left may have clock entries. */
@@ -262,9 +271,7 @@ export class TombstonePurge implements ReplicationPart {
     return items
       .filter(([key, digest]) => {
         if (this.#options.hasHint(key)) return false;
-        if (!this.#options.store.all.has(key)) return true;
-        const due = this.#candidates.due(key);
-        return due !== null && due <= fx.now && this.#isStill(key, digest);
+        return !this.#options.store.all.has(key) || this.#isDue(fx, key, digest);
       })
       .map(([key]) => key);
   }
@@ -276,7 +283,7 @@ export class TombstonePurge implements ReplicationPart {
     items: readonly KeyDigest[],
   ): void {
     if (!this.#areMembers(members)) return;
-    const keys = items.filter(([key, digest]) => this.#isStill(key, digest)).map(([key]) => key);
+    const keys = items.filter(([key, digest]) => this.#isDue(fx, key, digest)).map(([key]) => key);
     if (items.length > keys.length) fx.rare.reached("a key changed before it was forgotten");
     if (keys.length === 0) return;
     this.#options.missed.recordPurge(fx);
@@ -316,9 +323,10 @@ export class TombstonePurge implements ReplicationPart {
     sendCatchUp(fx, this.#options.store, from, keys);
   }
 
-  #isStill(key: Key, digest: string): boolean {
-    const { store } = this.#options;
-    return store.all.has(key) && digestText(key, store.get(key)) === digest;
+  /** True when this node has held exactly this state for long enough. */
+  #isDue({ now }: ReplicationEffects, key: Key, digest: string): boolean {
+    const due = this.#candidates.due(key);
+    return due !== null && due <= now && digestText(key, this.#options.store.get(key)) === digest;
   }
 
   #isOther(key: Key, digest: string): boolean {
@@ -337,8 +345,5 @@ export class TombstonePurge implements ReplicationPart {
     return areAllAlive && missed.wouldReachDecommissioned(config);
   }
 }
-
-const digestText = (key: Key, state: KeyState) =>
-  bytesToHex(digestOf(key, state).hash.subarray(0, digestBytes));
 
 const purgeKindOf = (kind: PurgeMessage["kind"]): PurgeKind => (kind.startsWith("REAP") ? "reap" : "prune");

@@ -59,6 +59,9 @@ const allSettings = z.strictObject({
   tombstoneLifetime: settingDuration.describe(
     "A tombstone is not deleted before this age, and not within a day if the key has writes with a token.",
   ),
+  autoCleanup: z
+    .boolean()
+    .describe("A node drops the keys that it no longer owns by itself, once all their owners have them."),
   consistency: consistencySchema.describe(
     "The consistency of requests that name none: for all keys, or by key prefix. The longest matching prefix counts.",
   ),
@@ -79,6 +82,7 @@ export const replicationDefaults: ReplicationSettings = {
   conflicts: {},
   tombstones: true,
   tombstoneLifetime: 24 * 3_600_000,
+  autoCleanup: false,
   consistency: "eventual",
   raft: {},
 };

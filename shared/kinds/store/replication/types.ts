@@ -145,9 +145,9 @@ export interface LogEntry {
   readonly index: number;
   /** The epoch of the topology; 0 when there is none. */
   readonly term: number;
-  readonly op: DataOperation | "repair" | "handover" | "hint" | "anti-entropy" | "prune";
+  readonly op: DataOperation | "repair" | "handover" | "hint" | "anti-entropy" | "prune" | "cleanup";
   readonly key: Key;
-  /** The key's whole state after this entry, so that a replay only replaces states. */
+  /** The key's whole state after this entry, so that a replay only replaces states. A cleanup leaves none. */
   readonly state: KeyState;
   /** The node that coordinated the write. */
   readonly origin: NodeId;
@@ -183,6 +183,10 @@ export type ReplicationRecord =
   | { readonly kind: "forgotten"; readonly key: Key; readonly row: PurgedKey | null }
   /** The name under which this node writes from now on. */
   | { readonly kind: "writer"; readonly name: NodeId }
+  /** The names that replace it after a cleanup; null when none do. */
+  | { readonly kind: "actors"; readonly names: readonly ActorName[] | null }
+  /** Replaces what is known about the age of tombstones. */
+  | { readonly kind: "ages"; readonly ages: readonly LogAge[] }
   /** Replaces the notes about deletions that were purged without absent nodes. */
   | { readonly kind: "missed"; readonly state: MissedState }
   /** This node has announced that its data is lost. */
@@ -265,6 +269,22 @@ export interface PurgedKey {
   readonly at: number;
   readonly tick: number;
 }
+
+/** All that decides which nodes own a key. */
+export interface Ownership {
+  readonly nodes: readonly NodeId[];
+  readonly virtualNodes: number;
+  readonly n: number;
+}
+
+export interface ActorName {
+  readonly name: NodeId;
+  /** The name is only for the keys that the node owns under this. When absent, it is for all keys. */
+  readonly limit?: Ownership;
+}
+
+/** The node has run for at least `age` since it wrote the log entries up to `index`. */
+export type LogAge = readonly [index: number, age: TimeMs];
 
 export interface MissedState {
   /** For each node, the version of its record when something was last purged without it. */

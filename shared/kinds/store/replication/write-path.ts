@@ -64,7 +64,8 @@ export class WritePath {
       answer(fx, write, refused(write));
       return;
     }
-    const written = writeVersion(fx, this.#options.store, this.#options.writer.name, request);
+    write.writer = this.#options.writer.nameFor(fx, request.key);
+    const written = writeVersion(fx, this.#options.store, write.writer, request);
     if ("error" in written) {
       answer(fx, write, { ok: false, error: { ...written.error, replicas: placement.owners } });
       return;

@@ -71,6 +71,8 @@ interface Change {
   /** Null when the row was deleted. A row may also be null itself, so check `gone`. */
   readonly row: Row;
   readonly gone?: true;
+  /** The row is gone only from this node, which does not own its key any more. The key was not deleted. */
+  readonly cleanup?: true;
   /** For replicated rows: the node that coordinated the write. */
   readonly origin?: NodeId;
 }
@@ -180,5 +182,6 @@ function compacted(after: Position, next: Position): SubscriptionError {
 function changeOf({ module, table, key, row, from }: Mutation): Change {
   const change =
     row === undefined ? { module, table, key, row: null, gone: true as const } : { module, table, key, row };
+  if (from?.op === "cleanup") return { ...change, cleanup: true };
   return from === undefined ? change : { ...change, origin: from.origin };
 }

@@ -105,6 +105,7 @@ class Folded {
       this.#left(event, this.copies.get(event.node) ?? []);
     else if (event.name === "handover") this.#handedOver(event);
     else if (event.name === "reaped") this.#reaped(event);
+    else if (event.name === "cleaned-up") this.#hold(event, event.node, []);
     else if (event.name === "discarded") this.#discarded(event);
     else this.#hint(event);
   }

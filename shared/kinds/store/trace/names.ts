@@ -100,6 +100,10 @@ export const storeEvents = {
   },
   /** op internal: tombstones that every member has agreed to forget. */
   reaped: { keys: texts },
+  /** op internal: this node has dropped its copies of keys that it does not own. All `owners` have confirmed theirs. */
+  "cleaned-up": { keys: texts, owners: texts },
+  /** op internal: this node writes the keys that it may have cleaned up under another name, so that it hides no write. */
+  "new-actor": { name: text },
   /** op internal: entries of nodes that left for good were taken out of clocks and contexts. */
   pruned: {
     nodes: texts,

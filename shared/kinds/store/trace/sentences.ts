@@ -61,6 +61,10 @@ function localSentence(event: RecordedEvent, eventLog: EventLog): string | null 
       return `The ring moves for ${detail.about ?? "a node"} (${detail.kind ?? "a change"}): ${node} is ${detail.phase ?? "on the way"}.`;
     case "reaped":
       return `${node} forgot the tombstones of ${keysOf(detail)}: every member had agreed.`;
+    case "cleaned-up":
+      return `${node} cleaned up ${keysOf(detail)}: it is not an owner, and all owners have confirmed their copies.`;
+    case "new-actor":
+      return `${node} writes as ${detail.name ?? "a new actor"} where it may have cleaned up its own earlier writes.`;
     case "pruned":
       return `${node} took ${(detail.nodes ?? []).join(", ")} out of its clocks: they left for good.`;
     case "may-be-lost":

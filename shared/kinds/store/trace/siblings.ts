@@ -45,7 +45,7 @@ export function foldSiblings(state: SiblingsState, event: RecordedEvent): void {
     if (name === "conflict") hold(state, key, node, { dots, at, event: id });
     else if (name === "stored" && (detailOf(event, "stored").siblings ?? 1) <= 1) release(state, key, node);
     else if (name === "overtaken" && dots.length <= 1) release(state, key, node);
-  } else if (name === "reaped" || name === "handover") {
+  } else if (name === "reaped" || name === "cleaned-up" || name === "handover") {
     // If keys that were handed over are in conflict, the node reports that in its next event.
     for (const each of detailOf(event, name).keys ?? []) release(state, each as Key, node);
   } else if (listsAllKeys(event)) {

@@ -5,7 +5,7 @@
  * message only ends the exchange, and a message that comes twice is answered twice.
  */
 import type { VectorClock } from "../../../../clock/vector-clock.ts";
-import type { Key } from "../../../../ids.ts";
+import type { Key, NodeId } from "../../../../ids.ts";
 import type { KeyItem } from "../types.ts";
 
 /** Fields of all messages of an exchange. */
@@ -16,6 +16,8 @@ interface ExchangeHeader {
   readonly step: number;
   /** Size of the message without this field, as JSON. */
   readonly bytes: number;
+  /** In a cleanup: the fingerprint of the sender's records of the ring. Earlier releases leave this out. */
+  readonly cleanup?: string;
 }
 
 /** A key and the digest of its state in hex. The digest is "" when the node does not hold the key. */
@@ -72,6 +74,16 @@ export type AntiEntropyMessage =
   /** The comparison is not possible now, because the rings differ. */
   | (ExchangeHeader & { readonly kind: "DECLINE"; readonly reason: "ring" })
   /** Keys that the sender holds and the receiver owns, with the writes that the sender has seen. */
-  | (ExchangeHeader & { readonly kind: "OFFER"; readonly keys: readonly (readonly [Key, VectorClock])[] })
+  | (ExchangeHeader & {
+      readonly kind: "OFFER";
+      readonly keys: readonly (readonly [Key, VectorClock])[];
+      /** In a cleanup: the digests of their states. */
+      readonly digests?: readonly string[];
+    })
   /** The offered keys for which the receiver lacks a write. */
-  | (ExchangeHeader & { readonly kind: "WANTED"; readonly keys: readonly Key[] });
+  | (ExchangeHeader & {
+      readonly kind: "WANTED";
+      readonly keys: readonly Key[];
+      /** In a cleanup: the keys of which a client wants a copy on the asking node, with all their replicas. */
+      readonly extra?: readonly (readonly [Key, readonly NodeId[]])[];
+    });

@@ -5,7 +5,7 @@
  * the only copies of an acknowledged write may be on nodes that do not own the key, and owners compare only with each
  * other. So each such key is offered to an owner, together with the writes of it that are known here. The owner asks
  * for the writes that it lacks. Then the key is left alone until it changes or the ring changes again. The copies stay
- * where they are.
+ * until a cleanup, which needs all owners (../cleanup).
  */
 import type { KeyState } from "../../../../clock/dotted.ts";
 import { descends } from "../../../../clock/vector-clock.ts";
@@ -66,6 +66,10 @@ export class Strays {
     let checked = 0;
     for (const key of this.#waiting) {
       if (items.size >= batchKeysMax || (checked += 1) > 10 * batchKeysMax) break;
+      if (!store.all.has(key)) {
+        this.#waiting.delete(key);
+        continue;
+      }
       const { owners, pending } = view.placement(key, config.n);
       // A joining node gets the key from its owners, so it does not have to offer anything.
       const found = pending.includes(node) ? undefined : owners.find((each) => isReachable(view, node, each));
@@ -106,7 +110,8 @@ export class Strays {
     } else if (message.kind === "REPAIRED" && message.step === 2) {
       // Newer writes of the owner are not needed here, because the owner has everything now.
       for (const key of offer.items.keys()) this.#settled(offer, key);
-      accept(fx, this.#options, from, message.items);
+      const held = message.items.filter(([key]) => this.#options.store.all.has(key));
+      accept(fx, this.#options, from, held);
       this.#done(fx);
     }
   }

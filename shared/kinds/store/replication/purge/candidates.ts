@@ -6,18 +6,13 @@
  * stays for a day at least: a retry would otherwise be carried out again, because nothing else remembers its token.
  *
  * The list follows the store change by change. All keys are gone through only at the start and, in slices, when a node
- * has left. Times belong to this life of the node. How long an earlier life held a state is not known, so it does not
- * count.
+ * has left. A tombstone begins with the age that it had reached in earlier lives (./ages).
  */
-import { type KeyState, idempotencyWindow } from "../../../../clock/dotted.ts";
+import { type KeyState, idempotencyWindow, isDeleted } from "../../../../clock/dotted.ts";
 import type { Key, TimeMs } from "../../../../ids.ts";
 import { hasDeparted } from "./departed.ts";
 
 export type PurgeKind = "reap" | "prune";
-
-/** True when only tombstones of the key are left. */
-const isDeleted = ({ versions }: KeyState) =>
-  versions.length > 0 && versions.every(({ value }) => value === null);
 
 export class Candidates {
   readonly #lifetime: TimeMs;
@@ -37,10 +32,17 @@ export class Candidates {
     members: readonly string[],
     lifetime: TimeMs,
     now: TimeMs,
+    ageOf: (key: Key) => TimeMs = () => 0,
   ) {
     this.#lifetime = lifetime;
     this.#members = new Set(members);
-    for (const [key, state] of keys) this.changed(key, state, now);
+    const found: { key: Key; state: KeyState; age: TimeMs }[] = [];
+    for (const [key, state] of keys) {
+      const purgeKind = this.purgeKind(state);
+      if (purgeKind !== null) found.push({ key, state, age: purgeKind === "reap" ? ageOf(key) : 0 });
+    }
+    for (const { key, state, age } of found.sort((a, b) => b.age - a.age))
+      this.changed(key, state, now - age);
   }
 
   get isSearching(): boolean {

@@ -36,6 +36,11 @@ export function lostKeys(inTime: readonly RecordedEvent[], w: number): ReadonlyS
     } else if (name === "handover") {
       for (const copies of writes.values())
         if (copies.now.has(detail.from ?? "") && detail.keys?.includes(copies.key)) add(copies, node);
+    } else if (name === "cleaned-up") {
+      // The owners count instead, whether they have stored the write or not. So a wrong cleanup excuses nothing.
+      for (const copies of writes.values())
+        if (detail.keys?.includes(copies.key) && copies.now.delete(node))
+          for (const owner of detail.owners ?? []) add(copies, owner);
     } else if (node === labLane && isEmptying(event)) {
       for (const { now } of writes.values()) now.delete(holderOf(event));
       if (name === "node-removed") removed.add(holderOf(event));

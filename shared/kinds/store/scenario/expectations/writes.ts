@@ -85,6 +85,11 @@ class Holdings {
     this.#nodes.delete(node);
   }
 
+  dropped({ node, clock }: RecordedEvent, key: string): void {
+    const held = this.#nodes.get(node)?.get(key);
+    held?.push({ since: clock?.[node] ?? 0, context: emptyClock });
+  }
+
   /** The context of the key when the node's own counter was `at`. */
   of(node: NodeId, key: string, at = Infinity): VectorClock {
     const held = this.#nodes.get(node)?.get(key);
@@ -109,6 +114,7 @@ const tracedWrites = perSubject(({ inTime }: Subject): WrittenVersion[] => {
     if (type !== "local") continue;
     if (name === "start" && detailOf(event, "start").keys === 0) holdings.lost(node);
     if (name === "handover") addHanded(holdings, event);
+    for (const each of detailOf(event, "cleaned-up").keys ?? []) holdings.dropped(event, each);
     const dot = name === "stored" ? fieldOf(event, "dot") : undefined;
     if (dot === undefined || key === undefined) continue;
     const { node: writer, counter } = parseDot(dot);

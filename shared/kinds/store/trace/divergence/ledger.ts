@@ -246,8 +246,8 @@ export class Ledger {
     if (key !== undefined) {
       if (name === "stored" || name === "overtaken") this.#stored(event, key);
       else if (name === "hint-kept") this.#miss(event, key, detail.target as NodeId);
-    } else if (name === "handover" || name === "reaped") {
-      const held = name === "reaped" ? "" : undefined;
+    } else if (name === "handover" || name === "reaped" || name === "cleaned-up") {
+      const held = name === "handover" ? undefined : "";
       for (const each of detail.keys ?? []) this.#change({ event, key: each as Key, by: "other", held });
     } else if (listsAllKeys(event)) this.#recovered(event);
     else if (name === "old-data" && detail.became === "taken back") this.#takenBack(event);

@@ -44,6 +44,7 @@ export const storeOutliner: Outliner = {
     "renamed",
     "handover",
     "reaped",
+    "cleaned-up",
     "old-data",
     "move",
     "hint-kept",

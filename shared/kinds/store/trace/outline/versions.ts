@@ -95,6 +95,8 @@ export class Versions implements Watcher {
         return replacing(state, [detail.dot ?? ""], (write) => isAmong(write, [detail.was ?? ""]));
       case "discarded":
         return { ...state, writes: state.writes.map((write) => discarded(write, detail)) };
+      case "cleaned-up":
+        return holding(state, node, none);
       case "reaped": {
         const writes = state.writes.filter((write) => !isAmong(write, versionsIn(state, node)));
         return holding({ ...state, writes }, node, none);

@@ -54,6 +54,11 @@ const plan = fc.oneof(
       { maxLength: 2 },
     ),
   }),
+  fc.record({
+    kind: fc.constant("actors" as const),
+    names: fc.option(fc.array(fc.record({ name: target }))),
+  }),
+  fc.record({ kind: fc.constant("ages" as const), ages: fc.array(fc.tuple(fc.nat(9), fc.nat(9))) }),
   fc.record({ kind: fc.constant("writer" as const), name: target }),
   fc.record({
     kind: fc.constant("missed" as const),
@@ -86,7 +91,15 @@ const plan = fc.oneof(
 );
 const nothingSent = { vector: {}, lamport: 0, delivered: {}, ahead: {}, sent: 0, position: 0, ordered: 0 };
 
-const comparable = ({ keys, hints, tables = [], quarantined, forgotten, ...rest }: Restored) => ({
+const comparable = ({
+  keys,
+  hints,
+  tables = [],
+  quarantined,
+  forgotten,
+  provenanceOf: _,
+  ...rest
+}: Restored) => ({
   ...rest,
   missed: rest.missed ?? null,
   writer: rest.writer ?? null,
@@ -176,6 +189,7 @@ function stored(disk: Restored, records: readonly Saved[], clock: VectorClock): 
   const rows = new Map(Array.from(disk.tables ?? [], (row) => [rowName(row), row]));
   let aside = disk.quarantined === undefined ? null : new Map(disk.quarantined);
   let { incarnation, members, topology, logIndex, broadcast, rebuild = false, missed, writer = null } = disk;
+  let { actors, ages } = disk;
   const forgotten = new Map(disk.forgotten);
   for (const record of records) {
     if (record.kind === "entry") {
@@ -189,6 +203,8 @@ function stored(disk: Restored, records: readonly Saved[], clock: VectorClock): 
     else if (record.kind === "broadcast") broadcast = record.state;
     else if (record.kind === "missed") missed = record.state;
     else if (record.kind === "writer") writer = record.name;
+    else if (record.kind === "actors") actors = record.names ?? undefined;
+    else if (record.kind === "ages") ({ ages } = record);
     else if (record.kind === "forgotten") {
       if (record.row === null) forgotten.delete(record.key);
       else forgotten.set(record.key, record.row);
@@ -221,6 +237,8 @@ function stored(disk: Restored, records: readonly Saved[], clock: VectorClock): 
     rebuild,
     missed,
     writer,
+    actors,
+    ages,
     forgotten,
     ...(aside === null ? {} : { quarantined: aside }),
   };

@@ -15,7 +15,7 @@ function started(nodes = 3, quorum = { n: 3, r: 2, w: 2 }) {
   const cluster = new Cluster(quorum);
   cluster.startAll(nodes);
   const setLevel = (node: string, level: MemoryLevel) =>
-    cluster.input(node, { kind: "command", command: { kind: "memory", level } });
+    cluster.input(node, { kind: "command", command: { kind: "memory", level, contents: "", advice: "" } });
   return { cluster, setLevel };
 }
 

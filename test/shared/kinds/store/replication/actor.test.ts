@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { KeyState } from "../../../../../shared/clock/dotted.ts";
 import { asKey, asNodeId } from "../../../../../shared/ids.ts";
 import { KeyStore } from "../../../../../shared/kinds/store/replication/key-store.ts";
-import { Actor } from "../../../../../shared/kinds/store/replication/actor.ts";
+import { Actor, type ActorOptions } from "../../../../../shared/kinds/store/replication/actor.ts";
 import { writeVersion } from "../../../../../shared/kinds/store/replication/writing.ts";
 import { Effects, request } from "./effects.ts";
 
@@ -17,13 +17,18 @@ const earlier: KeyState = {
   versions: [{ dot: { node, counter: 181 }, value: "earlier", at: 0 }],
 };
 
-function emptyNode() {
+function emptyNode(names?: ActorOptions["names"]) {
   const fx = new Effects(node);
   const store = new KeyStore([], { wall: 0 });
-  const writer = new Actor({ node, store, restored: null, unique: 7, counter: 0 });
+  const writer = new Actor({ node, store, restored: null, names, unique: 7, counter: 0 });
   return {
     write(value: string) {
-      const written = writeVersion(fx, store, writer.name, request("put", { key, value, context: {} }));
+      const written = writeVersion(
+        fx,
+        store,
+        writer.names.nameFor(fx, key),
+        request("put", { key, value, context: {} }),
+      );
       if ("error" in written) throw new Error(written.error.message);
       store.replace(fx, key, written.state, { op: "put" }, { op: "put", origin: node, replicas: [] });
     },
@@ -46,6 +51,15 @@ describe("a node that hears of its lost disk", () => {
       ["A", "earlier"],
       [newName, "new"],
     ]);
+  });
+
+  it("repeats its writes under each name that a cleanup had left it", () => {
+    const limit = { nodes: [asNodeId("B")], n: 1, virtualNodes: 1 };
+    const a = emptyNode([{ name: node, limit }, { name: asNodeId("A._0000003") }]);
+    a.write("new");
+    expect(a.read()).toContainEqual(["A._0000003", "new"]);
+    a.forgot();
+    expect(a.read()).toContainEqual([newName, "new"]);
   });
 
   it("does not repeat an earlier write that it got as a copy", () => {

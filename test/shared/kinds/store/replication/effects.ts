@@ -137,7 +137,7 @@ export function coordinatorOfA(
     operations,
     hints,
     memory: new Memory(a, store),
-    writer: { name: a },
+    writer: { nameFor: () => a },
   });
   return { coordinator, fx: new Effects(a), store, operations, statuses, view, hints, moves };
 }

@@ -1,0 +1,69 @@
+/** Cleanup on command: whole replicas, virtual time. Its races are in test/promises/scenarios/cleanup. */
+import { expect, it } from "vitest";
+import { asKey } from "../../../../../shared/ids.ts";
+import { Cluster } from "./cluster.ts";
+
+const old = ["node-1", "node-2", "node-3"];
+const added = ["node-4", "node-5", "node-6"];
+const keysUpTo = (count: number) => Array.from({ length: count }, (_, index) => asKey(`k${index}`));
+
+const command = (cluster: Cluster, node: string, kind: "cleanup" | "cancel-cleanup") =>
+  cluster.input(node, { kind: "command", command: { kind } });
+
+function cleanUp(cluster: Cluster, node: string) {
+  command(cluster, node, "cleanup");
+  cluster.runUntil(() => cluster.replica(node).cleanup.status === "idle", 10_000);
+  return cluster.replica(node).cleanup;
+}
+
+/** One node with all keys, and a second that has taken its share. */
+function grownToTwo(keys: number): Cluster {
+  const cluster = new Cluster({ n: 1, r: 1, w: 1 });
+  cluster.startAll(1);
+  for (const key of keysUpTo(keys)) cluster.ask("node-1", { op: "put", key, value: "v" });
+  cluster.start("node-2", ["node-1"]);
+  cluster.settle(2);
+  return cluster;
+}
+
+it.each([false, true])(
+  "deleted keys come back from former owners only before their cleanup: %s",
+  (isCleaned) => {
+    const keys = keysUpTo(60);
+    const cluster = new Cluster();
+    cluster.startAll(3);
+    for (const key of keys) cluster.ask("node-1", { op: "put", key, value: "v" });
+    for (const node of added) cluster.start(node, ["node-1"]);
+    cluster.settle(6);
+    for (const key of keys) cluster.ask("node-1", { op: "delete", key, quorum: { w: 3 } });
+    if (isCleaned) for (const node of old) cleanUp(cluster, node);
+    for (const node of added) cluster.kill(node);
+    for (const node of added) cluster.evict("node-1", node);
+    cluster.settle(3);
+    for (const key of keys) cluster.ask("node-1", { op: "get", key, quorum: { r: 3 } });
+    const back = keys.filter((key) => Object.values(cluster.values(key)).flat().includes("v"));
+    expect(back.length === 0).toBe(isCleaned);
+  },
+);
+
+it("waits for its command, can be cancelled, and goes on with what is left", () => {
+  const cluster = grownToTwo(1_100);
+  cluster.run(10_000);
+  const replica = cluster.replica("node-1");
+  const moved = cluster.replica("node-2").keys.size;
+  expect(replica.cleanup).toMatchObject({ status: "idle", unowned: { keys: moved }, dropped: 0 });
+  command(cluster, "node-1", "cleanup");
+  cluster.runUntil(() => replica.cleanup.dropped > 0, 1_000);
+  command(cluster, "node-1", "cancel-cleanup");
+  cluster.run(1_000);
+  expect(replica.cleanup).toMatchObject({ status: "idle", unowned: { keys: moved - 100 }, dropped: 100 });
+  expect(cleanUp(cluster, "node-1")).toMatchObject({ unowned: { keys: 0 }, dropped: moved });
+  expect(replica.keys.size).toBe(1_100 - moved);
+});
+
+it("names an owner that does not answer, and keeps its keys", () => {
+  const cluster = grownToTwo(10);
+  cluster.lose("WANTED", "node-1");
+  expect([...cleanUp(cluster, "node-1").obstacles]).toEqual([["node-2", "no_answer"]]);
+  expect(cluster.replica("node-1").keys.size).toBe(10);
+});
