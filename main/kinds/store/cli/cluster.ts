@@ -1,4 +1,4 @@
-/** `lightcone cluster`: shows the members of a running cluster, and takes them out. */
+/** `lightcone cluster`: shows the members of a running cluster, takes them out, and cleans them up. */
 import { Argument, Command } from "commander";
 import { addCredentialFlags, type CredentialFlags, readCredentials } from "../../../http/credentials.ts";
 import { NodeClient } from "../../../http/node-client.ts";
@@ -9,9 +9,10 @@ import { refuse } from "../../../cli/refuse.ts";
 import { timeLimit } from "../../../cli/typed-values.ts";
 import { Failure, Progress, type Report } from "./cluster/asking.ts";
 import { decommission, evict, rejoin } from "./cluster/changes.ts";
+import { cleanup } from "./cluster/cleanup.ts";
 import { status } from "./cluster/status.ts";
 
-const actions = ["status", "decommission", "rejoin", "evict"] as const;
+const actions = ["status", "decommission", "rejoin", "evict", "cleanup"] as const;
 type Action = (typeof actions)[number];
 
 interface Flags extends CredentialFlags {
@@ -26,7 +27,7 @@ export function clusterCommand(): Command {
     .addArgument(new Argument("<action>", "what to do").choices(actions))
     .argument(
       "[id]",
-      "for evict: the node that is gone; for decommission and rejoin: the node that --url must lead to",
+      "for evict: the node that is gone; for cleanup: the only node to clean up; for decommission and rejoin: the node that --url must lead to",
     )
     .option(
       "--url <address>",
@@ -62,21 +63,24 @@ status        lists the members, and says what keeps the cluster from being heal
 decommission  lets the node at --url hand over its keys. It then stays out of the cluster, also after a restart.
 rejoin        lets a decommissioned node join again.
 evict         takes out a node that will not come back. The others make new copies of its keys.
+cleanup       lets each member drop the keys that it no longer owns, once all their owners have them.
 
 Each waits for its end, and is safe to repeat. Ctrl+C ends only the waiting.
 Exit codes: 0 healthy or done, 1 not healthy, not possible now, failed or not done in time,
 2 the node cannot be reached, or refuses the token.
+A full node is not healthy, but status still ends with 0, so that a script can go on to restart it.
 
 Examples:
   lightcone cluster status --wait 2m
   lightcone cluster decommission --url localhost:8084
   lightcone cluster evict node-3
+  lightcone cluster cleanup
   kubectl exec lightcone-3 -- lightcone cluster decommission`;
 
 function mistakeIn(action: Action, id: string | undefined, { force }: Flags): string | null {
   if (action === "evict" && id === undefined) return "evict needs the id of a node";
   if (action === "status" && id !== undefined) return "status takes no id: name the node to ask with --url";
-  return force && (action === "status" || action === "rejoin")
+  return force && action !== "decommission" && action !== "evict"
     ? "--force is only for decommission and evict"
     : null;
 }
@@ -96,6 +100,8 @@ async function carryOut(
       return decommission(client, id, isForced, progress);
     case "rejoin":
       return rejoin(client, id, progress);
+    case "cleanup":
+      return cleanup(client, id, progress);
     case "evict":
       return evict(client, id!, isForced, progress);
   }

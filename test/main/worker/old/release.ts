@@ -10,6 +10,8 @@ import { unzipSync } from "fflate";
 export const release = "139d98c";
 /** Version 0.4.0. */
 export const previousRelease = "7ee12689";
+/** Version 0.6.0, the last one without cleanup. */
+export const releaseWithoutCleanup = "ed20a1aa";
 
 export const archiveOf = (commit: string): string => join(import.meta.dirname, `node-${commit}.zip`);
 

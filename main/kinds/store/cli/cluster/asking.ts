@@ -14,6 +14,9 @@ export interface Report {
 /** The node was asked, and the action was refused, has failed, or is not done in time. */
 export class Failure extends Error {}
 
+/** The node is of an earlier version, or of another kind. */
+export class UnknownRoute extends Error {}
+
 /** The node runs, but cannot answer yet. */
 class Replaying extends Error {}
 
@@ -33,7 +36,7 @@ export async function ask<Body>(
   if (typeof message !== "string")
     throw new Error(`The server at ${client.url} is not a Lightcone node: check the address.`);
   if (message.startsWith("There is nothing at")) {
-    throw new Error(
+    throw new UnknownRoute(
       `The node at ${client.url} does not know ${path}: it is of an earlier version, or of another kind than the store.`,
     );
   }
@@ -46,7 +49,7 @@ const absenceMs = 60_000;
 /** Where lines cannot replace each other, there is at most one in this time. */
 const lineEveryMs = 2_000;
 
-const isAbsence = (error: unknown): error is Error =>
+export const isAbsence = (error: unknown): error is Error =>
   error instanceof Replaying ||
   (error instanceof CallError && ["unreachable", "broken", "timed_out"].includes(error.kind));
 
@@ -63,8 +66,8 @@ export class Progress {
     return performance.now() >= this.#latest;
   }
 
-  /** Asks until `step` gives a report. Until then, it gives a sentence about the progress. */
-  async follow(step: () => Promise<Report | string>): Promise<Report> {
+  /** Asks until `step` gives a result. Until then, it gives a sentence about the progress. */
+  async follow<Result extends object = Report>(step: () => Promise<Result | string>): Promise<Result> {
     for (let answeredAt = performance.now(); ; await sleep(pollMs)) {
       try {
         const found = await step();

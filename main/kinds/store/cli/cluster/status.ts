@@ -1,4 +1,4 @@
-/** `lightcone cluster status`: the cluster as one node sees it, and what each member says about its readiness. */
+/** `lightcone cluster status`: the cluster as one node sees it, and what each member says about its readiness and memory. */
 import { parseJson } from "../../../../../shared/text/json.ts";
 import { listed } from "../../../../../shared/text/listed.ts";
 import { plural } from "../../../../../shared/text/phrases.ts";
@@ -7,13 +7,13 @@ import { aligned } from "../../../../../shared/text/layout.ts";
 import type { raftStatus } from "../../worker/raft-view.ts";
 import type { gossipMembers, status as nodeStatus, topology } from "../../worker/views.ts";
 import { ask, type Progress, type Report } from "./asking.ts";
+import { awaitedCleanup, fullNodes, memoryText, nearlyFullNodes, type Room } from "./room.ts";
 
 export type Topology = ReturnType<typeof topology>;
 export type Members = ReturnType<typeof gossipMembers>;
 type NodeStatus = ReturnType<typeof nodeStatus>;
 
-interface Member {
-  readonly node_id: string;
+interface Member extends Room {
   readonly address: string;
   readonly status: string;
   /** Its phase on the ring; null when it has none yet. */
@@ -28,8 +28,10 @@ const probeMs = 2_000;
 export const status = (client: NodeClient, progress: Progress): Promise<Report> =>
   progress.follow(async () => {
     const result = await look(client);
-    if (!result.healthy && !progress.isOver) return result.problems[0]!;
-    return { result, lines: linesOf(result), isGood: result.healthy };
+    // Scripts wait for this command before each restart, and a full node needs one.
+    const isGood = result.problems.length === fullNodes(result.members).length;
+    if (!isGood && !progress.isOver) return result.problems[0]!;
+    return { result, lines: linesOf(result), isGood };
   });
 
 async function look(client: NodeClient) {
@@ -44,8 +46,9 @@ async function look(client: NodeClient) {
       .map((member) => ({ ...member, phase: ring.nodes[member.node_id]?.phase ?? null }))
       .filter(({ status, phase }) => status !== "left" || (phase ?? "left") !== "left")
       .map(async ({ node_id, address, status, phase }): Promise<Member> => {
-        const readiness = await readinessOf(node_id === ring.node_id ? client : client.at(address));
-        return { node_id, address, status, phase, ...readiness };
+        const own = node_id === ring.node_id ? client : client.at(address);
+        const [readiness, room] = await Promise.all([readinessOf(own), roomOf(own, node_id)]);
+        return { node_id, address, status, phase, ...readiness, ...room };
       }),
   );
   const groups = raft.groups.map(({ group, leader, voters }) => ({
@@ -64,6 +67,7 @@ async function look(client: NodeClient) {
       .map(({ group }) => `Raft group ${group} has no leader.`),
   ];
   if (problems.length === 0 && !ring.settled) problems.push("Not all nodes know the newest ring yet.");
+  problems.push(...fullNodes(members));
   const { node_id, epoch, may_be_lost = [] } = ring;
   return {
     node_id,
@@ -74,6 +78,8 @@ async function look(client: NodeClient) {
     problems,
     warnings: [
       ...missingReplicas(members.length, quorum),
+      ...nearlyFullNodes(members),
+      ...awaitedCleanup(members),
       ...groups.flatMap(({ group, voters, left_voters }) =>
         left_voters.map(
           (voter) =>
@@ -85,15 +91,29 @@ async function look(client: NodeClient) {
   };
 }
 
-async function readinessOf(client: NodeClient): Promise<Pick<Member, "ready" | "reasons">> {
+/** A member that cannot be asked gives no status and no fields. */
+async function probe<Body>(
+  client: NodeClient,
+  path: string,
+): Promise<{ status?: number; body: Partial<Body> }> {
   try {
-    const answer = await client.request({ path: "/readyz", timeoutMs: probeMs });
-    const { reasons = [] } = (parseJson(answer.body.toString()) ?? {}) as { reasons?: string[] };
-    return { ready: answer.status === 200 || (answer.status === 503 ? false : null), reasons };
+    const { status, body } = await client.request({ path, timeoutMs: probeMs });
+    return { status, body: (parseJson(body.toString()) ?? {}) as Partial<Body> };
   } catch (error) {
-    if (error instanceof CallError) return { ready: null, reasons: [] };
+    if (error instanceof CallError) return { body: {} };
     throw error;
   }
+}
+
+async function readinessOf(client: NodeClient): Promise<Pick<Member, "ready" | "reasons">> {
+  const { status, body } = await probe<{ reasons: string[] }>(client, "/readyz");
+  return { ready: status === 200 || (status === 503 ? false : null), reasons: body.reasons ?? [] };
+}
+
+async function roomOf(client: NodeClient, node: string): Promise<Omit<Room, "node_id">> {
+  const { body } = await probe<NodeStatus>(client, "/api/v1/status");
+  const { memory = null, keys_awaiting_cleanup = null } = body.node_id === node ? body : {};
+  return { memory, keys_awaiting_cleanup };
 }
 
 function problemsOf(
@@ -121,16 +141,17 @@ const missingReplicas = (size: number, { n }: NodeStatus["quorum"]): string[] =>
 
 function linesOf(result: Awaited<ReturnType<typeof look>>): string[] {
   const { node_id: node, members, raft_groups: groups, problems } = result;
-  const rows = members.map(({ node_id, address, status, phase, ready }) => [
-    node_id,
+  const rows = members.map(({ address, status, phase, ready, ...room }) => [
+    room.node_id,
     address,
     status,
     phase ?? "none",
     ready === null ? "unknown" : ready ? "yes" : "no",
+    memoryText(room),
   ]);
   return [
     `${node} knows ${plural(members.length, "member")}:`,
-    ...aligned([["NODE", "ADDRESS", "STATUS", "RING", "READY"], ...rows]),
+    ...aligned([["NODE", "ADDRESS", "STATUS", "RING", "READY", "MEMORY"], ...rows]),
     ...groups.flatMap(({ group, leader, voters, left_voters: left }) => {
       const present = voters.filter((voter) => !left.includes(voter));
       return leader === null

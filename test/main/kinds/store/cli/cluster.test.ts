@@ -1,15 +1,14 @@
 /** `lightcone cluster` against real nodes. The cases share one cluster, and each goes on where the last has ended. */
-import { execFile } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { guideText, sectionOf, shellLines } from "../../../../docs/guides/guide.ts";
 import { paste } from "../../../../docs/paste.ts";
 import { itRunsItsBlocks } from "../../../../docs/runs-its-blocks.ts";
-import { cliEntry } from "../../../../entries.ts";
 import { bearer, tokenOf, writeTokens } from "../../../worker/access/tokens.ts";
 import { metricOf } from "../../../worker/balanced-load.ts";
 import { eventually, freePort, TestCluster, type TestNode } from "../../../worker/cluster.ts";
+import { clusterCommand as lightcone } from "./cluster-command.ts";
 
 const cluster = new TestCluster();
 const settings = { flags: ["--on-terminate=stay", "--shutdown-delay=0", "--n=2", "--r=1", "--w=2"] };
@@ -23,15 +22,6 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.end());
 
-/** As in the node's container, where its variables say which port it has. */
-const lightcone = ({ port }: Pick<TestNode, "port">, ...args: string[]) =>
-  new Promise<{ code: number; stdout: string; stderr: string }>((resolve) => {
-    const env = { ...process.env, LIGHTCONE_PORT: String(port) };
-    execFile(process.execPath, [cliEntry, "cluster", ...args], { env }, (error, stdout, stderr) =>
-      resolve({ code: Number(error?.code ?? 0), stdout, stderr }),
-    );
-  });
-
 const keysAt = async (node: TestNode) => (await node.request("GET", "/api/v1/status")).body["keys"];
 const statusOf = async (node: TestNode) => (await node.request("GET", "/api/v1/decommission")).body["status"];
 
@@ -43,7 +33,7 @@ it("lists the members, and refuses what would be a mistake", async () => {
     lightcone(one, "decommission", "node-3"),
   ]);
   expect(status.code).toBe(0);
-  expect(status.stdout).toMatch(/node-3 +127\S+ +alive +serving +yes\nThe cluster is healthy\.\n$/);
+  expect(status.stdout).toMatch(/node-3 +127\S+ +alive +serving +yes +0 %\nThe cluster is healthy\.\n$/);
   expect(nobody).toMatchObject({ code: 2, stderr: expect.stringMatching(/^No node answers at/) });
   expect(alive).toMatchObject({ code: 1, stderr: expect.stringMatching(/^node-2 is alive, not dead/) });
   expect(other).toMatchObject({ code: 1, stderr: expect.stringContaining("is node-1, not node-3") });
