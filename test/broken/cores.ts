@@ -5,6 +5,7 @@
  * Where a storm would need many seeds, the rule has a scenario of its own in ./scenarios, which takes away whatever else
  * would mend what the broken rule spoils.
  */
+import { cleanupCores } from "./cores/cleanup.ts";
 import { lastingCores } from "./cores/lasting.ts";
 import { memberCores } from "./cores/members.ts";
 import { raftCores } from "./cores/raft.ts";
@@ -20,6 +21,7 @@ export const brokenCores: readonly BrokenCore[] = [
   ...replicaCores,
   ...memberCores,
   ...lastingCores,
+  ...cleanupCores,
   ...raftCores,
   ...snapshotCores,
 ];
