@@ -14,7 +14,7 @@ import { bytesOf } from "../../shared/contract/tidy.ts";
 import { isAlgorithmFile } from "../../shared/text/code-file.ts";
 import { messageOf, plural } from "../../shared/text/phrases.ts";
 import { bytesText } from "../../shared/text/size.ts";
-import { clusterFlags, flagsAgainstJoin, terminalFlag } from "../electron/flag-names.ts";
+import { clusterFlags, flagsAgainstJoin, scriptFlag, terminalFlag } from "../electron/flag-names.ts";
 import { desktopObstacle, electronBinary, fetchElectron, launchElectron } from "../electron/locate.ts";
 import { drawMsMax, watchWindow, type WindowOutcome } from "../electron/watch-window.ts";
 import { addCredentialFlags, type CredentialFlags } from "../http/credentials.ts";
@@ -398,6 +398,7 @@ function startingFlags(flags: LabFlags): string[] {
   return [
     ...(flags.hasCluster ? cluster : []),
     `--pace=${paceOf(flags)}`,
+    ...(flags.open ? [] : [scriptFlag]),
     `--load=${loadOf(flags) ?? usualLoad[paceOf(flags)]}`,
     ...Object.entries(flags.merge).map(([name, path]) => `--merge=${name}=${path}`),
     ...flags.module.map((path) => `--module=${resolve(path)}`),
@@ -425,6 +426,7 @@ async function runInBrowser(flags: LabFlags, version: string): Promise<void> {
     preset: flags.preset,
     clientsAt: flags.clientsAt,
     consistency: flags.consistency,
+    autoCleanup: flags.open,
     pace: paceOf(flags),
     opsPerSecond: loadOf(flags),
     merges: flags.merge,

@@ -15,7 +15,7 @@ import { systemHost } from "./system/host.ts";
 /** For a kind that has nothing but a core. */
 const plainHost: KindHost = {
   backend: (settings, from) => new WorkerBackend(settings, from),
-  recordFormat: 2,
+  recordFormat: () => 2,
 };
 
 const hosts: readonly (readonly [isOfKind: (kind: string) => boolean, KindHost])[] = [

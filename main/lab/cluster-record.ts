@@ -19,10 +19,11 @@ import { hostOf } from "../kinds/hosts.ts";
 
 const recordName = "cluster.json";
 /**
- * Format 2 names a kind of node, format 3 has code files, a program or settings of the log, and format 4 a system. A
- * cluster is written in the lowest format that can describe it, so that earlier versions can resume it.
+ * Format 2 names a kind of node, format 3 has code files, a program or settings of the log, format 4 a system, and
+ * format 5 the setting `autoCleanup`. A cluster is written in the lowest format that can describe it, so that earlier
+ * versions can resume it.
  */
-export const clusterFormatMax = 4;
+export const clusterFormatMax = 5;
 
 const recordSchema = z.object({
   /** Same as the name of the folder. A copy under another name belongs to the user. */
@@ -60,7 +61,7 @@ export function codeFilesOfRecord({
 function formatOf(record: ClusterRecord): number {
   const names = [record.settings, ...record.roster.nodes].flatMap(({ storage }) => Object.keys(storage));
   const hasMore = codeFilesOfRecord(record).length > 0 || names.some((name) => !(name in storageDefaults));
-  return Math.max(hostOf(record.settings).recordFormat, hasMore ? 3 : 1);
+  return Math.max(hostOf(record.settings).recordFormat(record.settings), hasMore ? 3 : 1);
 }
 
 /** Durable on return. */

@@ -48,6 +48,8 @@ export interface LabOptions extends Pick<
   readonly dataDir: string;
   /** Of the first cluster; eventual when absent. */
   readonly consistency?: string | undefined;
+  /** Whether the nodes of the first cluster clean up by themselves, if they are the store's. */
+  readonly autoCleanup?: boolean | undefined;
   /** Operations per second of a light load. When absent, the usual load of the pace; when 0, none. */
   readonly opsPerSecond?: number | undefined;
   /** Pace until somebody changes it; real speed when absent. */
@@ -115,8 +117,12 @@ function firstCluster({
   preset,
   clientsAt,
   consistency = "eventual",
+  autoCleanup,
 }: LabOptions): CommandParams<"cluster.new"> {
-  const replication = consistency === "eventual" ? {} : { consistency };
+  const replication = {
+    ...(consistency !== "eventual" && { consistency }),
+    ...(autoCleanup === true && (kind ?? "store") === "store" && { autoCleanup }),
+  };
   // The user has named the file.
   return {
     nodes,

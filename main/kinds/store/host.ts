@@ -8,7 +8,7 @@ export const storeHost: KindHost = {
     if (settings.kind === undefined) return new StoreBackend(settings, from);
     throw badInput('The settings of the store name no "kind": leave that field out.');
   },
-  recordFormat: 1,
+  recordFormat: (settings) => (settings.kind === undefined && "autoCleanup" in settings.replication ? 5 : 1),
   scenarioSettings: storeSettingsOf,
   codeFiles: (settings) => (settings.kind === undefined && settings.modules) || [],
 };

@@ -27,7 +27,7 @@ export function addClusterOnDemand(lab: SiteLab): void {
     const { lab: state, run } = labStore.getState();
     if (isStarting || !isShown() || state?.isSimulated) return;
     isStarting = true;
-    await run("cluster.new", { nodes: 5, preset: "lab" });
+    await run("cluster.new", { nodes: 5, preset: "lab", replication: { autoCleanup: true } });
     isStarting = false;
   }
 

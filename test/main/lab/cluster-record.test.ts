@@ -33,7 +33,7 @@ it("a record that names a kind is never taken for one of the store", () => {
 });
 
 it("a record of a later format is refused", () => {
-  expect(read(5, settings)).toMatch(/A newer Lightcone/);
+  expect(read(6, settings)).toMatch(/A newer Lightcone/);
 });
 
 const system = {

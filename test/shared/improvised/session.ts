@@ -171,7 +171,7 @@ export async function improvise(seed: number): Promise<Session> {
   const pace = draw.chance(0.7) ? "slow" : "real";
   const lab = new DrivenLab(pace, seed);
   const nodes = draw.chance(0.7) ? draw.between(3, 6) : draw.between(7, 16);
-  await lab.call("cluster.new", { nodes, preset: "lab" });
+  await lab.call("cluster.new", { nodes, preset: "lab", replication: { autoCleanup: true } });
   const user = new User(lab, draw);
   let node = "node-1";
   for (let left = draw.between(12, 30); left > 0; left--) {

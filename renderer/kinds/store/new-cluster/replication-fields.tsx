@@ -40,6 +40,11 @@ export function ReplicationFields(props: {
           checked={fields.hints}
           onChange={(hints) => set({ hints })}
         />
+        <Toggle
+          label="Automatic cleanup: a node drops the keys that it no longer owns"
+          checked={fields.autoCleanup}
+          onChange={(autoCleanup) => set({ autoCleanup })}
+        />
         <div className={styles["pair"]}>
           <SelectField
             label="Read repair"

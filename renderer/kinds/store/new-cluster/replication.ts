@@ -20,6 +20,7 @@ export interface ReplicationForm {
   readonly voters: string;
   readonly sloppy: boolean;
   readonly hints: boolean;
+  readonly autoCleanup: boolean;
   readonly readRepair: ReplicationSettings["readRepair"];
   /** Seconds as typed text. */
   readonly antiEntropy: string;
@@ -34,6 +35,7 @@ export const firstReplication: ReplicationForm = {
   voters: String(usualVoters),
   sloppy: replicationDefaults.sloppy,
   hints: replicationDefaults.hints,
+  autoCleanup: true,
   readRepair: replicationDefaults.readRepair,
   antiEntropy: String(replicationDefaults.antiEntropyInterval / secondMs),
   conflicts: [],
@@ -59,9 +61,9 @@ export function replicationProblem({
 /** Only the settings that differ from the defaults. */
 export function settingsFrom(form: ReplicationForm): Partial<ReplicationSettings> {
   const antiEntropyInterval = Number(form.antiEntropy) * secondMs;
-  const { sloppy, hints, readRepair, conflicts } = form;
+  const { sloppy, hints, autoCleanup, readRepair, conflicts } = form;
   const voters = Number(form.voters);
-  const wanted = { sloppy, hints, readRepair, antiEntropyInterval };
+  const wanted = { sloppy, hints, autoCleanup, readRepair, antiEntropyInterval };
   const differing = Object.entries(wanted).filter(
     ([name, value]) => value !== replicationDefaults[name as keyof typeof wanted],
   );

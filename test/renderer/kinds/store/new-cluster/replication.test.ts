@@ -7,13 +7,14 @@ import {
 
 describe("the replication part of a new cluster", () => {
   it("sends nothing while all is as usual", () => {
-    expect(settingsFrom(firstReplication)).toEqual({});
+    expect(settingsFrom(firstReplication)).toEqual({ autoCleanup: true });
     expect(replicationProblem(firstReplication)).toBeNull();
   });
 
   it("sends what differs, times in milliseconds, strategies by prefix", () => {
     const form = {
       ...firstReplication,
+      autoCleanup: false,
       sloppy: true,
       antiEntropy: "2.5",
       conflicts: [
