@@ -60,6 +60,7 @@ export function changeKinds(change: KindChange): ChangedKind {
     if (isNewBase) setAllAside(fresh.snapshots);
     if (to.base !== "memory") writeSnapshot(change, fresh.snapshots);
     if (isNewLog) opened = fresh.source.setAside(position);
+    opened.log.setVersions(change.versions);
     lines.push(...opened.lines);
     settle();
     if (isNewLog) {

@@ -427,3 +427,12 @@ describe("after SIGKILL", () => {
     expect(readTraceAfter(join(dir, "none"), 1, 0)).toEqual([]);
   });
 });
+
+it("rows that are written after the kind of log has changed are not migrated again", () => {
+  const account = { module: "bank", table: "accounts", key: "ann", row: { balance: 1, opened: null } };
+  openStore({ log: "sqlite" }).close();
+  const store = openStore({ log: "file" });
+  store.commit({ ...nothing, transactions: [{ clock: {}, at: 1, mutations: [account] }] });
+  store.close();
+  expect(openStore({ log: "file" }).tables.row("bank", "accounts", "ann")).toEqual(account.row);
+});
