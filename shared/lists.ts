@@ -3,3 +3,18 @@
  * engines compile a loop well only when all lists that reach it are stored in the same way.
  */
 export const none: readonly never[] = [{}].slice(1) as never[];
+
+/**
+ * Index of the first item for which `isBefore` is false. `isBefore` must be true up to some item, and false from there
+ * on.
+ */
+export function lowerBound<Item>(items: readonly Item[], isBefore: (item: Item) => boolean): number {
+  let low = 0;
+  let high = items.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (isBefore(items[middle]!)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

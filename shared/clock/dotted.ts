@@ -86,9 +86,25 @@ export interface KeyState {
 export const absentKey: KeyState = { context: Object.freeze({}), versions: none };
 
 export const isSeen = (dot: Dot, context: VectorClock) => dot.counter <= (context[dot.node] ?? 0);
-export const sameDot = (a: Dot, b: Dot) => a.node === b.node && a.counter === b.counter;
-export const isAmong = (dot: Dot, versions: readonly Version[]) =>
-  versions.some((other) => sameDot(dot, other.dot));
+export const sameDot = (a: Dot, b: Dot) => a.counter === b.counter && a.node === b.node;
+export const isAmong = (dot: Dot, items: readonly { readonly dot: Dot }[]) =>
+  items.some((other) => sameDot(dot, other.dot));
+
+/** Up to this length, searching a list is faster than indexing it. */
+const searchedMax = 8;
+
+/** Like {@link isAmong}, for many questions: each takes constant time. */
+export function amongDotsOf(items: readonly { readonly dot: Dot }[]): (dot: Dot) => boolean {
+  if (items.length <= searchedMax) return (dot) => isAmong(dot, items);
+  const counters = new Map<NodeId, Set<number>>();
+  for (const { dot } of items) {
+    const ofNode = counters.get(dot.node);
+    if (ofNode === undefined) counters.set(dot.node, new Set([dot.counter]));
+    else ofNode.add(dot.counter);
+  }
+  return ({ node, counter }) => counters.get(node)?.has(counter) === true;
+}
+
 /** By node, then by counter. */
 const compareDots = (a: Dot, b: Dot) => (a.node < b.node ? -1 : a.node > b.node ? 1 : a.counter - b.counter);
 /** The order of the versions of a key. */
@@ -121,20 +137,22 @@ export function write(state: KeyState, version: Version, context: VectorClock): 
 export function sync(a: KeyState, b: KeyState): KeyState {
   if (a === b || covers(a, b)) return a;
   if (covers(b, a)) return b;
-  const kept = a.versions.filter((mine) => survives(mine, b));
+  const kept = a.versions.filter(survivesIn(b));
   const gained = gainedVersions(a, b);
   const marks = joinMarks(a.marks, b.marks);
   return stateOf(merge(a.context, b.context), [...kept, ...gained].sort(byDot), marks);
 }
 
-/** True unless `other` knows that the version was overwritten. */
-const survives = ({ dot }: Version, other: KeyState): boolean =>
-  !isSeen(dot, other.context) || isAmong(dot, other.versions);
+/** A test that is true unless `other` knows that the version was overwritten. */
+function survivesIn(other: KeyState): (version: Version) => boolean {
+  const isKept = amongDotsOf(other.versions);
+  return ({ dot }) => !isSeen(dot, other.context) || isKept(dot);
+}
 
 /** True when `b` adds nothing to `a`. */
 const covers = (a: KeyState, b: KeyState): boolean =>
   descends(a.context, b.context) &&
-  a.versions.every((version) => survives(version, b)) &&
+  a.versions.every(survivesIn(b)) &&
   joinMarks(a.marks, b.marks) === a.marks;
 
 /**
@@ -173,7 +191,8 @@ export const idempotencyWindow: TimeMs = 24 * 3_600_000;
 export const marksMin = 16;
 export const marksMax = 2_000;
 
-const byAge = (a: IdempotencyRecord, b: IdempotencyRecord) =>
+/** The order of the marks of a key. */
+export const byAge = (a: IdempotencyRecord, b: IdempotencyRecord) =>
   a.at - b.at || (a.tick ?? 0) - (b.tick ?? 0) || byDot(a, b);
 
 /** The marks that are remembered, from a list sorted by age. It depends only on the marks, so all replicas agree. */
@@ -183,12 +202,11 @@ function remembered(marks: readonly IdempotencyRecord[]): readonly IdempotencyRe
   let first = Math.max(0, marks.length - marksMax);
   while (first < marks.length - marksMin && marks[first]!.at < oldest) first += 1;
   if (first === 0) return marks;
-  const duplicates = duplicateTokens(marks);
-  const kept = marks
-    .slice(0, first)
-    .filter(({ token }) => duplicates.has(token))
-    .slice(-marksMax);
-  return kept.length === first ? marks : [...kept, ...marks.slice(first)];
+  const old = marks.slice(0, first);
+  const tokens = new Set(old.map(({ token }) => token));
+  const duplicates = duplicateTokens(marks.filter(({ token }) => tokens.has(token)));
+  const kept = old.filter(({ token }) => duplicates.has(token)).slice(-marksMax);
+  return kept.length === first ? marks : kept.concat(marks.slice(first));
 }
 
 function duplicateTokens(marks: readonly IdempotencyRecord[]): ReadonlySet<string> {
@@ -223,15 +241,29 @@ export function joinMarks(
 ): readonly IdempotencyRecord[] | undefined {
   if (b === undefined || a === b) return a;
   if (a === undefined) return b;
-  // Two replicas nearly always have the same marks, except for the newest.
-  let common = 0;
-  while (common < a.length && common < b.length && sameDot(a[common]!.dot, b[common]!.dot)) common += 1;
-  if (common === b.length) return a;
-  const known = new Set(a.slice(common).map(({ dot }) => formatDot(dot)));
-  const added = b.slice(common).filter(({ dot }) => !known.has(formatDot(dot)));
+  const added = gainedMarks(a, b);
   if (added.length === 0) return a;
-  const newest = remembered([...a, ...added].sort(byAge));
+  const newest = remembered(a.concat(added).sort(byAge));
   return newest.length === a.length && newest.every((mark, index) => mark === a[index]) ? a : newest;
+}
+
+/** The marks of `b` whose dots `a` lacks. Two replicas nearly always differ only in their oldest and newest marks. */
+function gainedMarks(
+  a: readonly IdempotencyRecord[],
+  b: readonly IdempotencyRecord[],
+): readonly IdempotencyRecord[] {
+  const unmatched: IdempotencyRecord[] = [];
+  let next = 0;
+  for (const mark of b) {
+    while (next < a.length && a[next]!.dot.counter !== mark.dot.counter && byAge(a[next]!, mark) < 0)
+      next += 1;
+    if (next < a.length && sameDot(a[next]!.dot, mark.dot)) next += 1;
+    else unmatched.push(mark);
+  }
+  if (unmatched.length === 0) return unmatched;
+  // A node that lost its disk may have used a dot again, with another stamp.
+  const isKnown = unmatched.length <= searchedMax ? (dot: Dot) => isAmong(dot, a) : amongDotsOf(a);
+  return unmatched.filter(({ dot }) => !isKnown(dot));
 }
 
 /** The versions of `after` that `before` had never seen. */
@@ -264,15 +296,13 @@ export const liveValues = (state: KeyState): readonly string[] =>
  */
 export function deduplicatedVersions({ versions, marks }: KeyState): readonly Version[] {
   if (marks === undefined || versions.length < 2) return versions;
-  const distinct = versions.filter((version) => {
-    const token = marks.find(({ dot }) => sameDot(dot, version.dot))?.token;
-    return !marks.some(
-      ({ dot, token: other }) =>
-        other === token &&
-        !sameDot(dot, version.dot) &&
-        (!isAmong(dot, versions) || compareDots(dot, version.dot) > 0),
-    );
-  });
+  const isPresent = amongDotsOf(versions);
+  const tokens = new Set(marks.filter(({ dot }) => isPresent(dot)).map(({ token }) => token));
+  const repeats = findDuplicates(marks.filter(({ token }) => tokens.has(token))).flatMap((writes) =>
+    writes.every(({ dot }) => isPresent(dot)) ? writes.slice(0, -1) : writes,
+  );
+  const isRepeat = amongDotsOf(repeats);
+  const distinct = versions.filter(({ dot }) => !isRepeat(dot));
   return distinct.length === 0 ? versions : distinct;
 }
 

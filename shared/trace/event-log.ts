@@ -13,6 +13,7 @@
  * Guarantees: `all` is in the order of ids, and each lane is in program order (life, then seq), whatever the order of
  * arrival. An event that is added twice is kept once.
  */
+import { lowerBound } from "../lists.ts";
 import type { MessageId, NodeId, TimeMs } from "../ids.ts";
 import { labLane, type EventOperation, type RecordedEvent } from "./event.ts";
 import { typed } from "./typed.ts";
@@ -50,20 +51,7 @@ export function programOrder(a: RecordedEvent, b: RecordedEvent): number {
 export const timeOrder = (a: Moment, b: Moment): number => a.at - b.at || a.id - b.id;
 export type Moment = Pick<RecordedEvent, "at" | "id">;
 
-/**
- * Index of the first item for which `isBefore` is false. `isBefore` must be true up to some item, and false from there
- * on.
- */
-export function lowerBound<Item>(items: readonly Item[], isBefore: (item: Item) => boolean): number {
-  let low = 0;
-  let high = items.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (isBefore(items[middle]!)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+export { lowerBound };
 
 /** Inserts into a sorted list; a push when the item belongs at the end. Returns its index. */
 export function insertSorted<Item>(items: Item[], item: Item, order: (a: Item, b: Item) => number): number {

@@ -223,7 +223,7 @@ export class KeyStore {
       for (const version of gained) {
         fx.local("stored", withOp(about, version.value), () => {
           const all = dotsOf();
-          return { dot: all[state.versions.indexOf(version)]!, siblings: all.length, dots: all };
+          return { dot: formatDot(version.dot), siblings: all.length, dots: all };
         });
       }
     }
@@ -232,7 +232,7 @@ export class KeyStore {
     }
     if (gained.length > 0 && state.versions.length > 1 && keepsSiblings(strategy)) {
       fx.rare.reached("a conflict stored");
-      fx.local("conflict", { ...withOp(about, gained[0]!.value), key }, { dots: dotsOf() });
+      fx.local("conflict", { ...withOp(about, gained[0]!.value), key }, () => ({ dots: dotsOf() }));
     }
     if (strategy === "last-write-wins") {
       for (const version of this.#losses.found(before, state))

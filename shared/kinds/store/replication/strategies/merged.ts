@@ -72,8 +72,8 @@ export function merged<Known>(kind: Kind<Known>): Behaviour {
           parts.push(known);
         }
       }
-      const distinct = deduplicatedVersions(state);
-      const asTheyAre = others.filter((version) => distinct.includes(version)).map(({ value }) => value!);
+      const distinct = new Set(others.length === 0 ? others : deduplicatedVersions(state));
+      const asTheyAre = others.filter((version) => distinct.has(version)).map(({ value }) => value!);
       if (readable.every(({ value }) => value === null)) return asTheyAre;
       const isDeleted = readable.some(({ value }) => value === null);
       const value = kind.read(parts, isDeleted, findDuplicates(state.marks));

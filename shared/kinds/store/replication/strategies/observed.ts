@@ -19,6 +19,7 @@
 import { type Dot, isSeen, type Version } from "../../../../clock/dotted.ts";
 import { merge, type VectorClock } from "../../../../clock/vector-clock.ts";
 import type { TimeMs } from "../../../../ids.ts";
+import { lowerBound } from "../../../../lists.ts";
 import { compareText } from "../../../../text/canonical.ts";
 
 /** An item with its tag: it was the index-th item that the event with this counter of this node added. */
@@ -48,15 +49,31 @@ export const dotOf = ([node, counter]: Item<unknown>) => ({ node, counter }) as 
 export const compareTags = (a: Item<unknown>, b: Item<unknown>) =>
   compareText(a[0], b[0]) || a[1] - b[1] || a[2] - b[2];
 
-/** Merges the items of all these versions by their tags. */
+/**
+ * Merges the items of all these versions by their tags. An item stays when every version whose writer had seen it still
+ * has it. Both sorts of version are counted, so that no item is compared with each version.
+ */
 export function joined<Payload>(all: readonly Facts<Payload>[]): Item<Payload>[] {
   if (all.length === 1) return [...all[0]!.items];
-  const tags = all.map(({ items }) => new Set(items.map(tagOf)));
-  const stands = (item: Item<Payload>) =>
-    all.every(({ seen }, index) => tags[index]!.has(tagOf(item)) || !isSeen(dotOf(item), seen));
-  const found = new Map<string, Item<Payload>>();
-  for (const { items } of all) for (const item of items) if (stands(item)) found.set(tagOf(item), item);
-  return [...found.values()].sort(compareTags);
+  const found = new Map<string, { readonly item: Item<Payload>; readonly keptBy: number }>();
+  for (const { items, seen } of all) {
+    for (const [tag, item] of new Map(items.map((each) => [tagOf(each), each]))) {
+      const keptBy = (found.get(tag)?.keptBy ?? 0) + Number(isSeen(dotOf(item), seen));
+      found.set(tag, { item, keptBy });
+    }
+  }
+  const seenBy = countOfSeeing(all.map(({ seen }) => seen));
+  return [...found.values()]
+    .filter(({ item, keptBy }) => keptBy === seenBy(dotOf(item)))
+    .map(({ item }) => item)
+    .sort(compareTags);
+}
+
+/** Returns a function that says how many of the contexts cover a dot. */
+function countOfSeeing(contexts: readonly VectorClock[]): (dot: Dot) => number {
+  const entries = contexts.flatMap((context) => Object.entries(context)).sort((a, b) => b[1] - a[1]);
+  const highestFirst = Map.groupBy(entries, ([node]) => node);
+  return ({ node, counter }) => lowerBound(highestFirst.get(node) ?? [], ([, seen]) => seen >= counter);
 }
 
 /** The items that a client with `context` had seen. Null when the context is older than the remembered removals. */
