@@ -11,6 +11,7 @@ import { NamesakeError } from "../../../worker/peers/namesake.ts";
 import type { DataLimit } from "./data-limit.ts";
 import { handleData } from "./data-routes.ts";
 import { addFastPath } from "./fast-path/fast-path.ts";
+import { ManySiblings } from "./notices/many-siblings.ts";
 import { Notices } from "./notices/notices.ts";
 import { OneWay } from "./notices/one-way.ts";
 import { storeRoutes } from "./routes.ts";
@@ -27,7 +28,7 @@ export function extendStore(parts: NodeParts, own: StoreParts): Extension {
   const { options, schema } = own;
   const { notice } = own.callbacks;
   const service = serviceOf(parts, own);
-  const { host, seeds, messenger, replication } = service;
+  const { host, seeds, messenger, replication, dataLimit } = service;
   const { replica } = service.subject;
   const strategies = options.replication.conflicts ?? {};
   const oneWay = new OneWay(node, address, notice);
@@ -42,7 +43,7 @@ export function extendStore(parts: NodeParts, own: StoreParts): Extension {
   /** The first step restores the members of the last life, which are not news. */
   let hasStarted = false;
   return {
-    ...stepHooks(parts, replica, service.dataLimit),
+    ...stepHooks(parts, replica, dataLimit, new ManySiblings(notice, now)),
     ...leaveAdvice(replica),
     api: {
       readiness: replica,
@@ -98,6 +99,7 @@ function stepHooks(
   { node, storage: { store } }: NodeParts,
   replica: Replica,
   dataLimit: DataLimit,
+  manySiblings: ManySiblings,
 ): HostHooks {
   dataLimit.add(store.tables.rowsBeside([]));
   store.onReplaced((row) => dataLimit.remove(row));
@@ -107,6 +109,7 @@ function stepHooks(
       return report && { kind: "memory", ...report };
     },
     afterStep({ mutations }) {
+      manySiblings.observe(mutations);
       if (mutations.length > 0) dataLimit.add(mutations);
       return replica.namesakeAt === null ? null : new NamesakeError(node, replica.namesakeAt);
     },
