@@ -17,6 +17,7 @@
  * Recover from fsync Failures?").
  */
 import { merge, type VectorClock } from "../../shared/clock/vector-clock.ts";
+import { withDeltas } from "../../shared/node/tables/deltas.ts";
 import type { Tables } from "../../shared/node/tables/tables.ts";
 import type { Committed, Mutation, Position, Transaction } from "../../shared/node/tables/types.ts";
 import type { Disk } from "../../shared/node/types.ts";
@@ -102,6 +103,7 @@ export class NodeStore {
   readonly #snapshotter: Snapshotter;
   readonly #listeners: (() => void)[] = [];
   #replaced: (row: Mutation) => void = () => undefined;
+  #staysWhole: (mutation: Mutation) => boolean = () => false;
   /** Clock of the newest transaction. */
   #clock: VectorClock;
   /** Id of the log, since this life began. */
@@ -229,8 +231,9 @@ export class NodeStore {
     const { transactions, events, clock } = batch;
     if (transactions.length === 0 && events.length === 0 && clock === null) return this.assertInPlace();
     this.#write(() => {
-      if (this.source.kind === "sqlite") this.#commitTogether(batch);
-      else this.#commitApart(batch);
+      const logged = { ...batch, transactions: this.#prepareForLog(transactions) };
+      if (this.source.kind === "sqlite") this.#commitTogether(logged);
+      else this.#commitApart(logged);
     });
     this.#committed(transactions);
   }
@@ -251,8 +254,9 @@ export class NodeStore {
     }
     this.#attempt(() => {
       this.#kept?.assertUntouched();
+      const logged = this.#prepareForLog(transactions);
       this.#sql.transact(false, () => {
-        log.put(transactions);
+        log.put(logged);
         this.#keepBeside(batch);
       });
     });
@@ -322,6 +326,11 @@ export class NodeStore {
     this.#replaced = listener;
   }
 
+  /** Sets the one test for rows that must be logged whole, and not as deltas. */
+  logWhole(test: (mutation: Mutation) => boolean): void {
+    this.#staysWhole = test;
+  }
+
   /** Timestamps that the node certainly used, according to its log and trace: needed when its clock cannot be read. */
   knownClocks(): VectorClock[] {
     return [this.#clock, this.#trace.newestClock(), this.#clockNote.read()].filter((clock) => clock !== null);
@@ -362,6 +371,14 @@ export class NodeStore {
     this.counts.commits += 1;
     if (this.#durability(transactions) === "synced") this.counts.flushes += 1;
     if (transactions.length > 0) this.#apply(transactions);
+  }
+
+  /** Replaces long rows by deltas. Before the first of them, the log records the versions that have deltas. */
+  #prepareForLog(transactions: readonly Transaction[]): readonly Transaction[] {
+    const { modules, versionsWithDeltas } = this.#options.schema;
+    const logged = withDeltas(transactions, this.tables, modules, this.#staysWhole);
+    if (logged !== transactions) this.log.setVersions(versionsWithDeltas);
+    return logged;
   }
 
   /** Commits the batch as one transaction of node.db. */

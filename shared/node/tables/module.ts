@@ -70,6 +70,22 @@ export interface ModuleOrigin {
   readonly digest: string;
 }
 
+/** @internal How the log holds a module's long rows; see ./deltas. */
+interface RowDeltas {
+  /**
+   * The version that a log records before its first delta, so that earlier releases refuse it. It means the module's own
+   * version with deltas, so no later shape of the rows may have this number.
+   */
+  readonly version: number;
+  /** Whether the row may be worth a delta. It is asked of every row that is written. */
+  isLong(mutation: Mutation): boolean;
+  isDelta(mutation: Mutation): boolean;
+  /** Gets two long rows. Returns the delta, or the mutation itself. */
+  shorten(before: Row, mutation: Mutation): Mutation;
+  /** The inverse of `shorten`. After a gap in a salvaged log, `before` is an older row, or none. */
+  expand(before: Row | undefined, delta: Mutation): Mutation;
+}
+
 /** Tables, the reducers that change them, and the queries that read them. */
 export interface Module {
   readonly name: string;
@@ -84,6 +100,8 @@ export interface Module {
   readonly deleting?: readonly string[];
   /** @internal One sentence for modules whose reducers cannot be called: the reason, and what to do instead. */
   readonly closed?: string;
+  /** @internal Only a built-in module may have them. */
+  readonly deltas?: RowDeltas;
   /** @internal Only a user's module has it. */
   readonly origin?: ModuleOrigin;
   /**

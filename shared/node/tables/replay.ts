@@ -70,6 +70,15 @@ export class Replay {
 
   #put(written: Mutation, read: readonly Mutation[]): void {
     if (read.length !== 1 || read[0] !== written) this.counts.migrated += 1;
-    for (const mutation of read) this.tables.apply(mutation);
+    for (const mutation of read) this.tables.apply(this.#whole(mutation));
+  }
+
+  /** See ./deltas. */
+  #whole(mutation: Mutation): Mutation {
+    const { module, table, key } = mutation;
+    const deltas = this.#schema.modules.get(module)?.deltas;
+    return deltas?.isDelta(mutation)
+      ? deltas.expand(this.tables.row(module, table, key), mutation)
+      : mutation;
   }
 }

@@ -43,6 +43,8 @@ export function checkModules(modules: readonly Module[]): ReadonlyMap<string, Mo
     if (byName.has(name)) throw new RangeError(`There are two modules named ${name}.`);
     if (!Number.isSafeInteger(version) || version < 1)
       throw new RangeError(`Module ${name} has the version ${version}: versions are whole numbers from 1.`);
+    if (module.deltas !== undefined && module.deltas.version <= version)
+      throw new RangeError(`The deltas of module ${name} need a version above ${version}.`);
     const first = version - migrations.length + 1;
     if (first < 2 && migrations.length > 0)
       throw new RangeError(`Module ${name} has more migrations than versions.`);
@@ -61,6 +63,8 @@ type Plan = readonly Migration[] | null;
 export class Schema {
   /** The versions under which this program writes, for the log and the heads of snapshots. */
   readonly versions: SchemaVersions;
+  /** The versions of a log that has deltas (./deltas). */
+  readonly versionsWithDeltas: SchemaVersions;
   /** By name. */
   readonly modules: ReadonlyMap<string, Module>;
   #of: SchemaVersions | null | undefined;
@@ -70,6 +74,9 @@ export class Schema {
     this.modules = checkModules(modules);
     this.versions = Object.fromEntries(
       Array.from(this.modules.values(), ({ name, version }) => [name, version]),
+    );
+    this.versionsWithDeltas = Object.fromEntries(
+      modules.map(({ name, version, deltas }) => [name, deltas?.version ?? version]),
     );
   }
 
@@ -102,14 +109,15 @@ export class Schema {
       );
     }
     const { version, migrations, origin } = module;
-    if (written === version) return null;
+    const newest = module.deltas?.version ?? version;
+    if (written === version || written === newest) return null;
     const from = written ?? 1;
     const rows = `The rows of module ${name} are of version ${from}`;
     if (from > version) {
       throw new SchemaError(
         "newer",
         origin === undefined
-          ? `${rows}, and this node reads versions up to ${version}: start it with the Lightcone that wrote them, or a newer one.`
+          ? `${rows}, and this node reads versions up to ${newest}: start it with the Lightcone that wrote them, or a newer one.`
           : `${rows}, and ${origin.file} has version ${version}: use the version that wrote them, or a newer one.`,
       );
     }

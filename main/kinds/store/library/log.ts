@@ -3,6 +3,8 @@ import { existsSync } from "node:fs";
 import { setImmediate } from "node:timers/promises";
 import { emptyClock } from "../../../../shared/clock/vector-clock.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
+import { kv } from "../../../../shared/kinds/store/tables/modules/core.ts";
+import { WholeRows } from "../../../../shared/node/tables/deltas.ts";
 import type { Committed, Mutation, SchemaVersions } from "../../../../shared/node/tables/types.ts";
 import { problemOfKey, problemOfRow } from "../../../../shared/kinds/store/tables/rows.ts";
 import { closing } from "../../../files/with-file.ts";
@@ -119,7 +121,11 @@ function locked(folder: string): DirectoryLock {
 export async function readLog(path: string): Promise<Committed[]> {
   return closing(await openForReading(targetAt(path)), ({ scan }) => {
     refuseDamaged(scan, scan.first - 1);
-    return [...scan.sound()];
+    const whole = new WholeRows(kv);
+    return Array.from(scan.sound(), (each) => ({
+      ...each,
+      mutations: each.mutations.map((mutation) => whole.next(mutation)),
+    }));
   });
 }
 

@@ -35,6 +35,7 @@ export function extendStore(parts: NodeParts, own: StoreParts): Extension {
   const notices = new Notices(node, notice);
   const subscriptions = new SubscriptionFeed(storage.store, schema.modules);
   storage.store.onCommitted(() => subscriptions.committed());
+  storage.store.logWhole((mutation) => subscriptions.isWatched(mutation));
   const closeFastPath = addFastPath(parts.server, service, parts.guard);
   const polling = setInterval(() => {
     notices.poll(replica, now());

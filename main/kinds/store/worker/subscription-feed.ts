@@ -23,7 +23,7 @@ import {
   Subscription,
   resubscribeAdvice,
 } from "../../../../shared/kinds/store/tables/subscriptions.ts";
-import type { Committed, Position } from "../../../../shared/node/tables/types.ts";
+import type { Committed, Mutation, Position } from "../../../../shared/node/tables/types.ts";
 import { parseJson } from "../../../../shared/text/json.ts";
 import { LogError } from "../../../storage/log/transaction-log.ts";
 import type { Grant } from "../../../worker/access/rights.ts";
@@ -80,6 +80,11 @@ export class SubscriptionFeed {
     });
   }
 
+  /** Whether a subscriber will get this change. It may not know the row before, so the log must not have a delta. */
+  isWatched(mutation: Mutation): boolean {
+    return this.#readers.values().some((reader) => reader.watches(mutation));
+  }
+
   /** Call it when more can be sent than before. */
   committed(): void {
     for (const reader of this.#readers) reader.pump();
@@ -110,6 +115,10 @@ class Reader {
     if (message.kind === "unsubscribe") this.#unsubscribe(message.id);
     else this.#subscribe(message);
     this.pump();
+  }
+
+  watches(mutation: Mutation): boolean {
+    return this.#watched.values().some(({ subscription }) => subscription.concerns(mutation));
   }
 
   /** Sends everything new, until the subscriber accepts no more; goes on by itself when it does again. */

@@ -23,6 +23,7 @@
 import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import { isInRange, type KeyRange } from "./key-range.ts";
+import { WholeRows } from "../../../node/tables/deltas.ts";
 import { namesOf, type Module } from "../../../node/tables/module.ts";
 import type { Committed, Mutation, Position, Row } from "../../../node/tables/types.ts";
 
@@ -95,11 +96,16 @@ export type Next =
 
 const nothing: Next = { kind: "nothing" };
 
+/** A subscription remembers so many long rows, to apply the deltas of the log to them. */
+const longRowsMax = 16;
+
 export class Subscription {
   readonly #request: SubscriptionRequest;
+  readonly #whole: WholeRows;
   #after: Position;
 
-  constructor(request: SubscriptionRequest, after: Position) {
+  constructor(request: SubscriptionRequest, after: Position, module: Module) {
+    this.#whole = new WholeRows(module, longRowsMax);
     this.#request = request;
     this.#after = after;
   }
@@ -118,12 +124,14 @@ export class Subscription {
     if (position <= this.#after) return nothing;
     if (position > this.#after + 1) return { kind: "error", error: compacted(this.#after, position) };
     this.#after = position;
-    const changes = mutations.filter((mutation) => this.#concerns(mutation)).map(changeOf);
+    const changes = mutations
+      .filter((mutation) => this.concerns(mutation))
+      .map((mutation) => changeOf(this.#whole.next(mutation)));
     if (changes.length === 0) return nothing;
     return { kind: "commit", delivery: { position, at, clock, changes } };
   }
 
-  #concerns({ module, table, key }: Mutation): boolean {
+  concerns({ module, table, key }: Mutation): boolean {
     const { module: watched, table: only, keys } = this.#request;
     if (module !== watched || (only !== undefined && table !== only)) return false;
     return keys === undefined || isInRange(key, keys);
@@ -167,7 +175,7 @@ export function subscribe(
       message: `Position ${after} lies beyond the log, which ends at ${last}: it is not the log that position is from. ${resubscribeAdvice}`,
     };
   }
-  return after + 1 < first ? compacted(after, first) : new Subscription(request, after);
+  return after + 1 < first ? compacted(after, first) : new Subscription(request, after, module);
 }
 
 /** Advice for clients that cannot continue from their position. */

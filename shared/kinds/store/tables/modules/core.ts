@@ -3,6 +3,7 @@
  * reducers to call. shared/kinds/store/replica/durable lists the records that they come from.
  */
 import type { Module } from "../../../../node/tables/module.ts";
+import { kvDeltas } from "./kv-deltas.ts";
 
 export const kv: Module = {
   name: "kv",
@@ -12,6 +13,7 @@ export const kv: Module = {
   reducers: {},
   queries: {},
   migrations: [],
+  deltas: kvDeltas,
   closed:
     "The rows of kv change by replication only: write with PUT or DELETE /api/v1/data/{key}, on any node of the cluster.",
 };
