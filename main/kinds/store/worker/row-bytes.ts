@@ -8,6 +8,8 @@ const rowOverhead = 400;
 const keyOverhead = 500;
 /** A version with its dot. */
 const versionOverhead = 200;
+/** An idempotency record with its dot. */
+const markOverhead = 276;
 const objectOverhead = 48;
 const fieldOverhead = 16;
 const contextEntryBytes = 40;
@@ -31,7 +33,9 @@ export const keyBytes = (key: string, state: KeyState): number =>
 
 /** Every put comes here on every replica, so the usual fields are not walked. */
 function stateBytes({ context, versions, marks }: KeyState): number {
-  let bytes = keyOverhead + contextEntryBytes * Object.keys(context).length + valueBytes(marks);
+  let bytes = keyOverhead + contextEntryBytes * Object.keys(context).length;
+  if (marks !== undefined)
+    for (const { token, dot } of marks) bytes += markOverhead + token.length + dot.node.length;
   for (const { value, facts, after } of versions)
     bytes += versionOverhead + valueBytes(value) + valueBytes(facts) + valueBytes(after);
   return bytes;
