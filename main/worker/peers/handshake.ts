@@ -19,6 +19,7 @@ import { z } from "zod";
 import { isNodeId, type NodeId } from "../../../shared/ids.ts";
 import { type Agreement, agreement, disagreement } from "../../../shared/node/agreement.ts";
 import type { CompactForms } from "./compact/envelopes.ts";
+import type { MessageDeltas } from "./deltas.ts";
 
 /**
  * Nodes with another version are refused in the handshake, so raising it rules out an upgrade node by node. A new kind
@@ -45,6 +46,8 @@ export interface Identity {
   readonly differences?: Readonly<Record<string, string>> | undefined;
   /** The compact messages that the node reads and writes. Only their number is sent. */
   readonly forms?: CompactForms;
+  /** The deltas that the node reads and writes. Only their format is sent. */
+  readonly deltas?: MessageDeltas;
 }
 
 const nonce = z.string().regex(/^[0-9a-f]{64}$/);
@@ -62,6 +65,8 @@ const introduction = z.object({
   nonce,
   /** How many forms of compact messages the node can read. Not `forms`: earlier releases mean another encoding by that. */
   jsonForms: z.number().int().default(0),
+  /** The format of the deltas that the node can read (./deltas); 0 for none. */
+  deltas: z.number().int().default(0),
   /** Whether the node confirms what it receives (./incoming). Earlier releases do not. */
   confirms: z.boolean().default(false),
   /** The node's wall clock, in milliseconds (./clock-skew). Earlier releases do not send it. */
@@ -93,11 +98,12 @@ export const sameName = (node: NodeId) => `it calls itself ${node}, and so does 
 export const wasMyself = "this node reached itself";
 
 export function introduce(me: Identity): Introduction {
-  const { node, address, cluster, instance, forms } = me;
+  const { node, address, cluster, instance, forms, deltas } = me;
   return {
     protocol: protocolVersion,
     nonce: randomBytes(32).toString("hex"),
     jsonForms: forms?.kinds.length ?? 0,
+    deltas: deltas?.format ?? 0,
     confirms: true,
     time: Date.now(),
     node,

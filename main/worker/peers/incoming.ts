@@ -9,6 +9,7 @@ import { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { isVectorClock } from "../../../shared/clock/vector-clock.ts";
 import { ItemReader } from "./compact/items.ts";
+import { recoded } from "./deltas.ts";
 import type { Envelope } from "../../../shared/node/types.ts";
 import { encodeFrame, FrameDecoder } from "./frames.ts";
 import {
@@ -50,6 +51,7 @@ export function acceptPeer(socket: Duplex, head: Buffer, remote: string, owner: 
   const challenge = introduce(me);
   let decoder = new FrameDecoder(handshakeFrameBytesMax);
   const items = new ItemReader();
+  const expand = me.deltas?.reader();
   let hello: Introduction | null = null;
   let proved: string | null = null;
   let confirming: NodeJS.Timeout | undefined;
@@ -71,7 +73,7 @@ export function acceptPeer(socket: Duplex, head: Buffer, remote: string, owner: 
       for (const envelope of envelopes) {
         if (!isEnvelopeOf(envelope, proved))
           throw new HandshakeError("it sent a malformed message, or one of another node");
-        owner.received(envelope);
+        owner.received(recoded(envelope, expand));
       }
     } else if (hello === null) {
       // Before the introduction is read, because a refusal of that would tell a stranger about the cluster.

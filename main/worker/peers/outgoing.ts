@@ -15,7 +15,8 @@ import { connect, type Socket } from "node:net";
 import type { MessageId, NodeId } from "../../../shared/ids.ts";
 import { parseAddress } from "./address.ts";
 import { ItemWriter } from "./compact/items.ts";
-import type { OutgoingMessage } from "../../../shared/node/types.ts";
+import { type Recode, recoded } from "./deltas.ts";
+import type { Envelope, OutgoingMessage } from "../../../shared/node/types.ts";
 import { encodeFrame, encodeJsonFrame, encodeShortFrame, FrameDecoder, FrameError } from "./frames.ts";
 import {
   checkProof,
@@ -108,6 +109,8 @@ export class Outgoing {
   #items = new ItemWriter();
   /** How many forms of compact messages the peer can read. */
   #forms = 0;
+  /** Undefined when the peer reads no deltas. */
+  #shorten: Recode | undefined;
   #redialAt = 0;
   /** True from a dial that no machine has answered in time, until one answers. No message waits meanwhile. */
   #isOutOfReach = false;
@@ -268,6 +271,7 @@ export class Outgoing {
       this.#items = new ItemWriter();
       this.#forms = challenge.jsonForms;
       this.#peer = challenge;
+      this.#beginDeltas();
       this.#ready(challenge.node);
     };
     const onData = (chunk: Buffer) => {
@@ -310,13 +314,20 @@ export class Outgoing {
     }
     if (this.#items.isFull) this.#frameItems();
     if (!this.#owner.identity.forms?.write(this.#items, message.envelope, this.#forms)) {
-      const frame = frameOf(message);
+      const frame = frameOf(recoded(message.envelope, this.#shorten));
+      if (frame === null) this.#beginDeltas();
       // The message is at fault and not the peer, so the peer must not be suspected for it.
       if (frame === null) return this.#owner.failed(this, [message]);
       this.#frameItems();
       this.#add(frame);
     }
     this.#unflushed.push(message);
+  }
+
+  /** Later messages refer to none before them. */
+  #beginDeltas(): void {
+    const { deltas } = this.#owner.identity;
+    this.#shorten = deltas?.format === this.#peer!.deltas ? deltas.writer() : undefined;
   }
 
   /** Another node answers here. Unless this is its own address, the name may soon lead to the right one. */
@@ -356,6 +367,7 @@ export class Outgoing {
     this.#socket = null;
     this.#frames = [];
     this.#items.take();
+    this.#shorten = undefined;
     this.#queue = [];
     this.#unflushed = [];
     return perhaps;
@@ -382,9 +394,9 @@ export class Outgoing {
 }
 
 /** Returns null for a message that is too large for a frame: many large siblings of one key, for example. */
-function frameOf(message: OutgoingMessage): Buffer | null {
+function frameOf(envelope: Envelope): Buffer | null {
   try {
-    return encodeShortFrame(message.envelope);
+    return encodeShortFrame(envelope);
   } catch (error) {
     if (error instanceof FrameError) return null;
     throw error;

@@ -16,6 +16,7 @@ import { dataBytesMax } from "./data-limit.ts";
 import { extendStore } from "./extension.ts";
 import { MergeFileError } from "./merges/merge-function.ts";
 import { Merges } from "./merges/merges.ts";
+import { deltas } from "./message-deltas.ts";
 import { isCounted } from "./node-metrics.ts";
 import { hasLine } from "./notices/event-lines.ts";
 import { membershipOf, parseStoreOptions, replicationOf, type StoreOptions } from "./options.ts";
@@ -59,7 +60,7 @@ async function open(options: StoreOptions, callbacks: NodeCallbacks): Promise<Ad
     settings,
     peers: seeds.map((address) => ({ node: null, address })),
     layout,
-    handshake: { agreement: store.agreement(settings), differences: store.differences, forms },
+    handshake: { agreement: store.agreement(settings), differences: store.differences, forms, deltas },
     isSolitary: !gossip,
     feedPaths: [subscribePath],
     isSeen: (name, op) => isCounted(name, op) || hasLine(name),

@@ -4,6 +4,8 @@ import { once } from "node:events";
 import { createServer, type Server, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { deltas } from "../../../../main/kinds/store/worker/message-deltas.ts";
+import { markedState } from "../../../shared/clock/marks.ts";
 import { frameBytesMax } from "../../../../main/worker/peers/frames.ts";
 import { acceptPeer } from "../../../../main/worker/peers/incoming.ts";
 import { Outgoing } from "../../../../main/worker/peers/outgoing.ts";
@@ -17,11 +19,14 @@ const identity = (node: string) => ({
   address: `${node}:1`,
   cluster: "lightcone",
   instance: node,
+  deltas,
 });
 
 let server: Server;
 let sockets: Socket[];
 let received: string[];
+let lastBody: unknown;
+let lastBytes: number;
 let connection: Outgoing;
 let lost: string[];
 let unreachable: string[][];
@@ -32,7 +37,10 @@ beforeEach(async () => {
   const owner = {
     identity: identity("two"),
     secret,
-    received: (envelope: Envelope) => void received.push(envelope.id),
+    received: (envelope: Envelope) => {
+      received.push(envelope.id);
+      lastBody = envelope.body;
+    },
     stranger: () => undefined,
   };
   server = createServer((socket) => {
@@ -54,7 +62,7 @@ beforeEach(async () => {
       unreachable.push([...undelivered]);
     },
     refused: () => undefined,
-    wrote: () => undefined,
+    wrote: (bytes) => void (lastBytes = bytes),
   });
 });
 
@@ -85,6 +93,29 @@ it("a message too large for a frame is lost, and says nothing of the peer: one k
   expect(received).toEqual(["small", "next"]);
   expect(lost).toEqual(["large"]);
   expect(unreachable).toEqual([]);
+});
+
+it("only new marks are sent, and they arrive whole also after a lost message and on a new connection", async () => {
+  const send = (puts: number, request = "r") => {
+    const { to, envelope } = message(String(puts), "");
+    const body = { kind: "READ_REPLY", request, key: "k", state: markedState(puts) };
+    connection.send({ to, envelope: { ...envelope, body } });
+    connection.flush();
+    return body;
+  };
+  const bytesOf = async (puts: number) => {
+    const body = send(puts);
+    await eventually("the message", () => received.includes(String(puts)));
+    expect(lastBody).toEqual(body);
+    return lastBytes;
+  };
+  expect(await bytesOf(2_000)).toBeGreaterThan(5_000);
+  expect(await bytesOf(2_001)).toBeLessThan(500);
+  send(2_002, "x".repeat(frameBytesMax));
+  await bytesOf(2_003);
+  connection.drop();
+  await bytesOf(2_004);
+  expect(await bytesOf(2_005)).toBeLessThan(500);
 });
 
 it("compact and whole messages of one turn arrive in their order", async () => {
