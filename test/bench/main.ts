@@ -11,6 +11,7 @@ import { clockSave, clockSaveBatch, clockSize } from "./clocks.ts";
 import { explore } from "./explore.ts";
 import { exploreBesideSpin } from "./explore-spin.ts";
 import { faults } from "./faults.ts";
+import { hotIdempotent, hotSiblings } from "./hot-key.ts";
 import { huntAlgorithm, huntBesideRelease, huntPublished } from "./hunt.ts";
 import { fourHours, liveMinute, liveTenMinutes } from "./feeding.ts";
 import { importGrowth } from "./import.ts";
@@ -45,6 +46,8 @@ const benches: Record<string, () => Promise<void>> = {
   "strong-put-64": strongPut64,
   "strong-put-1": strongPut1,
   "strong-get-64": strongGet64,
+  "hot-idempotent": hotIdempotent,
+  "hot-siblings": hotSiblings,
   "raft-core": raftCore,
   "raft-failover": failover,
   "raft-split-votes": splitVotes,
