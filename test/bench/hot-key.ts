@@ -70,10 +70,11 @@ export function hotIdempotent(): Promise<void> {
   });
 }
 
+const blind = (state: KeyState, node: string, counter: number) =>
+  write(state, { dot: { node: asNodeId(node), counter }, value, at: counter }, {});
+
 /** The time to merge and read two states with so many common siblings, and one of their own each. */
 function mergeMs(siblings: number): number {
-  const blind = (state: KeyState, node: string, counter: number) =>
-    write(state, { dot: { node: asNodeId(node), counter }, value, at: counter }, {});
   let common = absentKey;
   for (let n = 1; n <= siblings; n++) common = blind(common, `node-${n % 3}`, n);
   const [a, b] = ["node-1", "node-2"].map((node) => blind(structuredClone(common), node, siblings + 1));

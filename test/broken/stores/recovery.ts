@@ -160,8 +160,8 @@ export const recoveryStores: readonly BrokenStore[] = [
     edits: [
       store(
         "node-store",
-        '    this.#write(() => {\n      if (this.source.kind === "sqlite")',
-        '    if (transactions.length > 0) this.#apply(transactions);\n    this.#write(() => {\n      if (this.source.kind === "sqlite")',
+        "    this.#write(() => {\n      const logged",
+        "    if (transactions.length > 0) this.#apply(transactions);\n    this.#write(() => {\n      const logged",
       ),
       store(
         "node-store",

@@ -120,8 +120,8 @@ export const runtimeStores: readonly BrokenStore[] = [
     edits: [
       of(
         "subscriptions",
-        "    this.#after = position;\n    const changes = mutations.filter((mutation) => this.#concerns(mutation)).map(changeOf);\n    if (changes.length === 0) return nothing;",
-        "    const changes = mutations.filter((mutation) => this.#concerns(mutation)).map(changeOf);\n    if (changes.length === 0) return nothing;\n    this.#after = position;",
+        "this.#after = position;",
+        "if (mutations.some((mutation) => this.concerns(mutation))) this.#after = position;",
       ),
     ],
     foundBy: at("subscriptions"),
