@@ -9,6 +9,8 @@ import { median, report } from "./report.ts";
 const value = "x".repeat(100);
 const flags = ["--request-timeout=20s"];
 const tickMs = 10;
+/** So many clients write the past of a key. */
+const fillingClients = 10;
 
 type Sort = "plain" | "idempotent" | "siblings";
 
@@ -44,7 +46,7 @@ async function costOf(
   count: number,
 ) {
   const totals = () => Promise.all(ports.map((port, index) => totalsOf(port, pids[index]!)));
-  await put(ports, sort, past);
+  await Promise.all(Array.from({ length: fillingClients }, () => put(ports, sort, past / fillingClients)));
   const before = await totals();
   await put(ports, sort, count);
   const after = await totals();
@@ -57,8 +59,8 @@ async function costOf(
 
 export function hotIdempotent(): Promise<void> {
   return withCluster(3, flags, async (ports, pids) => {
-    const plain = await costOf(ports, pids, "plain", 1_000, 600);
-    const idempotent = await costOf(ports, pids, "idempotent", 2_000, 600);
+    const plain = await costOf(ports, pids, "plain", 1_000, 300);
+    const idempotent = await costOf(ports, pids, "idempotent", 2_000, 300);
     report({
       bench: "hot-idempotent",
       value: idempotent.writtenBytes / plain.writtenBytes,
@@ -89,7 +91,7 @@ function mergeMs(siblings: number): number {
 /** A linear merge of ten times the siblings takes ten times as long, and a quadratic one a hundred times. */
 export async function hotSiblings(): Promise<void> {
   const [mergeOf4000Ms, mergeOf400Ms] = [mergeMs(4_000), mergeMs(400)];
-  const putAt1200 = await withCluster(3, flags, (ports, pids) => costOf(ports, pids, "siblings", 1_100, 200));
+  const putAt1200 = await withCluster(3, flags, (ports, pids) => costOf(ports, pids, "siblings", 1_170, 60));
   report({
     bench: "hot-siblings",
     value: mergeOf4000Ms / mergeOf400Ms,
