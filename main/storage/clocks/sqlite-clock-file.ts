@@ -12,6 +12,8 @@ export function openSqliteClockFile(file: string): VectorClockStore {
   try {
     makeDirectory(dirname(file));
     database = new Database(file);
+    // Without this, a flush on macOS leaves the bytes in the drive's own cache.
+    database.pragma("fullfsync = ON");
     database.pragma("journal_mode = WAL");
     database.pragma("synchronous = FULL");
     return new OwningStore(database);
