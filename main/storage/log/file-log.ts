@@ -145,6 +145,12 @@ export class FileLog implements TransactionLog {
     return readSegments(this.#options.disk, after, (position) => this.#with(position));
   }
 
+  bytesBefore(position: Position): number {
+    this.#status.assertOpen();
+    const kept = this.#segments.findLastIndex(({ head }) => head.first <= position);
+    return this.#segments.slice(0, Math.max(0, kept)).reduce((sum, { head }) => sum + head.bytes, 0);
+  }
+
   dropBefore(position: Position): Position {
     this.#status.assertOpen();
     try {

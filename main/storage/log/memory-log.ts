@@ -104,6 +104,12 @@ class MemoryLog implements TransactionLog {
     if (!sameVersions(versions, this.versions)) this.#memory.versions.add(this.last, { ...versions });
   }
 
+  bytesBefore(position: Position): number {
+    this.#status.assertOpen();
+    const records = this.#memory.records.slice(0, Math.max(0, position - this.first));
+    return records.reduce((sum, { length }) => sum + length, 0);
+  }
+
   dropBefore(position: Position): Position {
     this.#status.assertOpen();
     const first = Math.min(position, this.last + 1);

@@ -137,6 +137,11 @@ export class SqliteLog implements TransactionLog {
     return readRows(this.#statements, this.#salt, after, this);
   }
 
+  bytesBefore(position: Position): number {
+    this.#status.assertOpen();
+    return this.#statements.bytesBefore.get(Math.min(position, this.#last + 1))!.bytes;
+  }
+
   dropBefore(position: Position): Position {
     this.#status.assertOpen();
     const first = Math.min(position, this.#last + 1);

@@ -53,6 +53,8 @@ export interface TransactionLog {
    * new `first`. Throws LogError "io" when something could not be dropped: the log goes on, and the call may be repeated.
    */
   dropBefore(position: Position): Position;
+  /** By how much `dropBefore` would lower `bytes`. */
+  bytesBefore(position: Position): number;
   /** Any later call fails with "closed". Closing twice does no harm. */
   close(): void;
 }

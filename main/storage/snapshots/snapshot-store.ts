@@ -70,6 +70,11 @@ export interface SnapshotStore {
   /** Keeps the newest `count` sound ones and drops the others. */
   prune(count: number): void;
   /**
+   * For a store in which `prune` takes long: does the same, and yields whenever it has deleted about `sliceBytes`. The
+   * old snapshots are no longer listed from the first step on. The caller may stop at any step.
+   */
+  pruning?(count: number, sliceBytes: number): Generator<void>;
+  /**
    * Keeps the snapshot under another name, durably; it is no longer listed. Returns that name. Throws SnapshotError
    * "missing".
    */

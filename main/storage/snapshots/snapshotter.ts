@@ -12,7 +12,8 @@
  *
  * The log is dropped up to the oldest snapshot that is kept, not to the newest: if the newest turns out to be damaged,
  * the one before it and the log lead to the same rows. Nothing is dropped until there are as many snapshots as are to
- * be kept. A long log is dropped in slices too, because SQLite needs a second to delete 400,000 rows.
+ * be kept. Old snapshots and the log are deleted in slices too. All slices grow with what was committed since the last
+ * one, so that they keep up with any load.
  *
  * A snapshot that fails, on a full disk for example, leaves nothing behind and is retried later. Until then the log is
  * longer, but nothing is lost.
@@ -23,6 +24,7 @@ import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
 import type { Picture, Tables } from "../../../shared/node/tables/tables.ts";
 import type { Position, SchemaVersions } from "../../../shared/node/tables/types.ts";
+import { dropping } from "../log/dropping.ts";
 import type { TransactionLog } from "../log/transaction-log.ts";
 import {
   SnapshotError,
@@ -48,7 +50,7 @@ export interface SnapshotterOptions {
   readonly keep?: number;
   /** True when the snapshots are in memory and disappear before the log does: then nothing is dropped from the log. */
   readonly isLogKept?: boolean;
-  /** About so many of the newest bytes of the log stay, also if the snapshots cover them. */
+  /** At least so many of the newest bytes of the log stay, also if the snapshots cover them. */
   readonly retainedBytes?: number | undefined;
   /** No snapshot is taken before the log has grown by this. */
   readonly logBytesMin?: number | undefined;
@@ -69,15 +71,17 @@ const sliceMs = 1.5;
 const retryMsDefault = 10_000;
 const retryMsMax = 3_600_000;
 /** Number of rows taken from the picture between two looks at the clock. */
-const rowsAtOnce = 64;
-const droppedAtOnce = 2_000;
+const rowsAtOnce = 4;
+/** A slice that must keep up with the log takes up to this many rows, however long they are. */
+const rowsUnderLoad = 64;
+const droppedAtOnceBytes = 8 * 1024 * 1024;
 
 interface Running {
   readonly position: Position;
   readonly writer: SnapshotWriter;
   readonly picture: Picture;
-  /** Size of the log at the moment of the picture. */
-  readonly logBytes: number;
+  /** Size of the log at the moment of the picture, without what was dropped since. */
+  logBytes: number;
   rows: number;
   readonly done: Promise<SnapshotInfo>;
   readonly resolve: (info: SnapshotInfo) => void;
@@ -87,8 +91,10 @@ interface Running {
 export class Snapshotter {
   readonly #options: SnapshotterOptions;
   #running: Running | null = null;
-  /** The part of the log that is still to be dropped. */
-  #dropping: { from: Position; readonly before: Position } | null = null;
+  /** The rest of the deletion that follows a snapshot. */
+  #dropping: Generator<void> | null = null;
+  /** Size of the log at the last slice. */
+  #seenBytes = 0;
   #next: NodeJS.Immediate | undefined;
   /** Number of bytes of the log that a snapshot covers. */
   #coveredBytes: number;
@@ -164,6 +170,7 @@ export class Snapshotter {
       const head = { position, clock: clock(), at: now(), versions, index: picture.index };
       const writer = snapshots.begin(head);
       this.#running = { position, writer, picture, logBytes: log.bytes, rows: 0, done, resolve, reject };
+      this.#seenBytes = log.bytes;
       this.#goOn();
     } catch (error) {
       picture.close();
@@ -176,13 +183,21 @@ export class Snapshotter {
   #goOn(): void {
     clearImmediate(this.#next);
     if (this.#isPaused) return;
-    if (this.#running !== null) this.#next = setImmediate(() => this.#slice());
-    else if (this.#dropping !== null) this.#next = setImmediate(() => this.#dropSlice());
+    // Deleting comes first, so that the next snapshot can use the room.
+    if (this.#dropping !== null) this.#next = setImmediate(() => this.#dropSlice());
+    else if (this.#running !== null) this.#next = setImmediate(() => this.#slice());
   }
 
   #slice(): void {
     const running = this.#running!;
     const until = performance.now() + sliceMs;
+    const { log } = this.#options;
+    const due = {
+      bytes: running.writer.plainBytes + log.bytes - this.#seenBytes,
+      rows: running.rows + rowsUnderLoad,
+    };
+    const isBehind = () => running.writer.plainBytes < due.bytes && running.rows < due.rows;
+    this.#seenBytes = log.bytes;
     try {
       do {
         const rows = running.picture.take(rowsAtOnce);
@@ -192,7 +207,7 @@ export class Snapshotter {
         }
         running.writer.add(rows);
         running.rows += rows.length;
-      } while (performance.now() < until);
+      } while (performance.now() < until || isBehind());
       this.#goOn();
     } catch (error) {
       this.#fail(error);
@@ -207,40 +222,36 @@ export class Snapshotter {
     this.#notBefore = 0;
     this.#lastBytes = Math.max(info.bytes, running.writer.plainBytes / 2);
     this.#coveredBytes = running.logBytes;
-    this.#drop();
+    this.#dropping = this.#drop();
+    this.#dropSlice();
     running.resolve(info);
   }
 
   /** Drops the snapshots and log entries that no start needs any more. */
-  #drop(): void {
+  *#drop(): Generator<void> {
     const { snapshots, log, keep = keepDefault, isLogKept = false, retainedBytes = 0 } = this.#options;
-    try {
-      snapshots.prune(keep);
-      const kept = snapshots.list();
-      if (kept.length < keep || isLogKept) return;
-      if (retainedBytes > 0 && log.bytes <= retainedBytes) return;
-      // All transactions are taken to be of the same length.
-      const retained = retainedBytes === 0 ? 0 : Math.ceil((log.count * retainedBytes) / log.bytes);
-      this.#dropping = { from: log.first, before: Math.min(kept.at(-1)!.position, log.last - retained) + 1 };
-      this.#dropSlice();
-    } catch (error) {
-      this.#notDropped(error);
-    }
+    if (snapshots.pruning === undefined) snapshots.prune(keep);
+    else yield* snapshots.pruning(keep, droppedAtOnceBytes);
+    const kept = snapshots.list();
+    if (kept.length < keep || isLogKept) return;
+    yield* dropping(log, kept.at(-1)!.position + 1, retainedBytes, droppedAtOnceBytes);
   }
 
   #dropSlice(): void {
     const { log } = this.#options;
-    const dropping = this.#dropping!;
-    dropping.from = Math.min(dropping.from + droppedAtOnce, dropping.before);
-    if (dropping.from === dropping.before) this.#dropping = null;
+    const { bytes } = log;
+    // Each byte of log leaves up to a byte of snapshot to delete too, and a step may be only half full.
+    let steps = 1 + Math.floor((4 * (bytes - this.#seenBytes)) / droppedAtOnceBytes);
     try {
-      const { bytes } = log;
-      log.dropBefore(dropping.from);
-      this.#coveredBytes = Math.max(0, this.#coveredBytes - (bytes - log.bytes));
-      this.#goOn();
+      do if (this.#dropping!.next().done === true) this.#dropping = null;
+      while (this.#dropping !== null && --steps > 0);
     } catch (error) {
       this.#notDropped(error);
     }
+    this.#seenBytes = log.bytes;
+    this.#coveredBytes = Math.max(0, this.#coveredBytes - (bytes - log.bytes));
+    if (this.#running !== null) this.#running.logBytes -= bytes - log.bytes;
+    this.#goOn();
   }
 
   #notDropped(error: unknown): void {

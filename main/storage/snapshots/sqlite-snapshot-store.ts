@@ -4,7 +4,7 @@
  * Frames are committed one by one between the node's own commits, without a flush, so that no commit of the node waits
  * for more than one frame. At the end, one flushed commit marks the snapshot complete. SQLite's write-ahead log keeps
  * commits in order, so the frames are durable when the mark is. A snapshot without a mark was left by a crash, and is
- * removed when the store is opened.
+ * removed when the store is opened. An old snapshot goes the same way back: first its mark, then its frames in slices.
  *
  * The write-ahead log is shared with everything else in the database. After a failed write or flush it may have a hole,
  * and nothing after a hole can be promised. So the owner of the database is told by `onBroken`, and must stop.
@@ -34,6 +34,7 @@ import {
   type SnapshotStore,
 } from "./snapshot-store.ts";
 import { hasTable } from "../has-table.ts";
+import { finished } from "../steps.ts";
 
 export interface SqliteSnapshotOptions {
   /** Must be in WAL mode. The caller owns it and closes it. */
@@ -69,6 +70,8 @@ const full = 2;
 export class SqliteSnapshotStore extends FramedStore implements SnapshotStore {
   readonly #options: SqliteSnapshotOptions;
   readonly #isThere: boolean;
+  /** Old snapshots whose frames are still to be deleted. */
+  readonly #unmarked = new Set<Found>();
 
   /** Throws SnapshotError "foreign", "newer_format" or "io", with no snapshot changed. */
   constructor(options: SqliteSnapshotOptions) {
@@ -91,17 +94,40 @@ export class SqliteSnapshotStore extends FramedStore implements SnapshotStore {
   }
 
   prune(count: number): void {
+    finished(this.pruning(count, Infinity));
+  }
+
+  *pruning(count: number, sliceBytes: number): Generator<void> {
+    const { database } = this.#options;
+    const sentence = "Old snapshots cannot be removed";
+    for (const old of this.#olderThan(count)) {
+      this.#write(sentence, () =>
+        database.exec(`UPDATE snapshots SET state = 'writing' WHERE id = ${old.id}`),
+      );
+      this.#unmarked.add(old);
+    }
+    for (const old of this.#unmarked) {
+      const drop = database.prepare("DELETE FROM snapshot_frames WHERE snapshot = ? AND at < ?");
+      for (let end = sliceBytes; end < old.bytes; end += sliceBytes) {
+        this.#write(sentence, () => drop.run(old.id, end));
+        yield;
+        // Another call has finished the work, and a new snapshot may have this id by now.
+        if (!this.#unmarked.has(old)) return;
+      }
+      this.#write(sentence, () => this.#remove(`id = ${old.id}`));
+      this.#unmarked.delete(old);
+    }
+  }
+
+  /** The sound snapshots but the newest `count`. */
+  #olderThan(count: number): Found[] {
     const oldest = this.list()[count - 1];
-    if (oldest === undefined && count > 0) return;
+    if (oldest === undefined && count > 0) return [];
     const damaged = new Set(this.damaged().map(({ name }) => name));
-    const old = this.#complete().filter(
+    return this.#complete().filter(
       ({ position }) =>
         (oldest === undefined || position < oldest.position) && !damaged.has(this.#nameOf(position)),
     );
-    if (old.length === 0) return;
-    this.#write("Old snapshots cannot be removed", () => {
-      this.#remove(`id IN (${old.map(({ id }) => id).join()})`);
-    });
   }
 
   setAside(name: string): string {

@@ -142,6 +142,20 @@ export const snapshotStores: readonly BrokenStore[] = [
     breaks: "with EIO leaves nothing; whether the database can still be trusted: told true",
   },
   {
+    name: "sqlite-pruned-while-listed",
+    rule: "a snapshot loses its mark before its first frame",
+    edits: [of("sqlite-snapshot-store", "SET state = 'writing' WHERE", "SET state = state WHERE")],
+    foundBy: at("sqlite-snapshot-store"),
+    breaks: "is deleted in slices, and a crash after any of them leaves no damage",
+  },
+  {
+    name: "retention-ignored",
+    rule: "as much of the log stays as is to be retained",
+    edits: [{ file: "main/storage/log/dropping.ts", find: "if (bytes > spare) return;", put: "" }],
+    foundBy: at("snapshotter"),
+    breaks: "holds when short transactions follow long ones",
+  },
+  {
     name: "prune-drops-sound",
     rule: "a damaged snapshot does not count as one of those that are kept",
     edits: [
@@ -217,7 +231,7 @@ export const snapshotStores: readonly BrokenStore[] = [
   {
     name: "log-dropped-to-newest",
     rule: "the log is kept back to the oldest snapshot that is kept",
-    edits: [of("snapshotter", "Math.min(kept.at(-1)!.position,", "Math.min(kept[0]!.position,")],
+    edits: [of("snapshotter", "kept.at(-1)!.position + 1,", "kept[0]!.position + 1,")],
     foundBy: at("snapshotter"),
     breaks: "is followed by a drop of the log in slices, which wait during a pause",
   },

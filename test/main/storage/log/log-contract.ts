@@ -166,6 +166,15 @@ export function logContract(name: string, make: () => LogUnderTest): void {
       if (first > 1) expect(kindOf(() => log.read(first - 2))).toBe("compacted");
     });
 
+    it("knows how many bytes a drop will free", () => {
+      for (let n = 0; n < 400; n++) log.append([transactionOf(n)], "written");
+      for (const position of [0, 1, 2, 300, 100, 999]) {
+        const left = log.bytes - log.bytesBefore(position);
+        log.dropBefore(position);
+        expect(log.bytes).toBe(left);
+      }
+    });
+
     it("can drop everything and goes on counting", () => {
       log.append([transactionOf(1), transactionOf(2)], "synced");
       log.setVersions({ kv: 3 });

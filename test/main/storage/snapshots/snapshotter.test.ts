@@ -122,6 +122,15 @@ describe("a snapshot that is asked for", () => {
     await expect.poll(() => log.first).toBe(20_001);
   });
 
+  it("is followed by slices that are short in bytes too", async () => {
+    for (let n = 0; n < 20; n += 1) commit(1, "key", "x".repeat(1_000_000));
+    await snapshotter.take();
+    commit(1);
+    await snapshotter.take();
+    expect(log.first).toBeLessThan(10);
+    await expect.poll(() => log.first).toBe(21);
+  });
+
   it("waits while the node is paused, so that its files can be copied", async () => {
     commit(20_000);
     snapshotter.pause();
@@ -325,6 +334,14 @@ describe("a retention", () => {
     const { bytes } = log;
     await afterSnapshots(bytes);
     expect(log.bytes / bytes).toBeCloseTo(1, 1);
+  });
+
+  it("holds when short transactions follow long ones", async () => {
+    begin({ logBytesMin: Infinity });
+    commit(100, "key", "x".repeat(10_000));
+    await afterSnapshots(500_000);
+    expect(log.bytes).toBeGreaterThanOrEqual(500_000);
+    expect(log.bytes).toBeLessThan(511_000);
   });
 
   it("that is too small keeps what the older snapshot needs", async () => {

@@ -101,6 +101,22 @@ describe("a crash at any commit", () => {
   });
 });
 
+it("an old snapshot is deleted in slices, and a crash after any of them leaves no damage", () => {
+  write(open(), 9, rows);
+  const frames = count("snapshot_frames");
+  const left = new Set<number>();
+  for (let slices = 1; !left.has(frames); slices += 1) {
+    write(open(), 5, rows);
+    const steps = open().pruning(1, 200);
+    for (let step = 0; step < slices; step += 1) steps.next();
+    left.add(count("snapshot_frames"));
+    const store = open();
+    expect([store.list().length, store.damaged(), count("snapshot_frames")]).toEqual([1, [], frames]);
+    expect([...store.open(9).rows()]).toEqual(rows);
+  }
+  expect(left.size).toBeGreaterThan(2);
+});
+
 describe("an operation that fails", () => {
   it.each([
     ["EIO", true],
