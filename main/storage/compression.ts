@@ -25,11 +25,14 @@ export function compress(bytes: Uint8Array): Buffer | null {
 
 /**
  * Throws when the bytes are damaged, or come to more than `bytesMax`. For bytes that were cut off, Node 22 returns the
- * beginning instead, so the caller's parser must notice a missing end.
+ * beginning instead, so the caller's parser must notice a missing end. `expectedBytes` saves joining the result from
+ * pieces.
  */
-export function decompress(bytes: Uint8Array, bytesMax: number): Buffer {
+export function decompress(bytes: Uint8Array, bytesMax: number, expectedBytes = 0): Buffer {
   return zstdDecompressSync(bytes, {
     maxOutputLength: bytesMax,
+    // When a piece is filled to its last byte, Node makes another.
+    chunkSize: Math.max(constants.Z_DEFAULT_CHUNK, expectedBytes + 1),
     params: { [constants.ZSTD_d_windowLogMax]: windowLogMax },
   });
 }

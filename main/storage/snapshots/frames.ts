@@ -234,7 +234,8 @@ export function* readRows(read: ReadBytes, size: number, head: DecodedHead): Gen
       return;
     }
     if (frame.kind !== kinds.rows) throw damaged(start, "a record of an unknown kind");
-    const list = unpackRows(frame.plainBytes > 0 ? decompress(frame.body, frame.plainBytes) : frame.body);
+    const { body, plainBytes } = frame;
+    const list = unpackRows(plainBytes > 0 ? decompress(body, plainBytes, plainBytes) : body);
     if (list.length !== frame.rows) throw damaged(start, `a record of ${frame.rows} rows has ${list.length}`);
     rows += list.length;
     frames += 1;

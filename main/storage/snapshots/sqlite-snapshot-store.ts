@@ -48,14 +48,19 @@ export interface SqliteSnapshotOptions {
   readonly readOnly?: boolean;
 }
 
-/** `at` is the offset of the frame's first byte in the snapshot. */
+/**
+ * `at` is the offset of the frame's first byte in the snapshot.
+ *
+ * Releases up to 0.6.0 made `snapshot_frames` WITHOUT ROWID. The same statements work on both, but there a search reads
+ * each frame that it passes in full. So many frames are read after one search.
+ */
 const schema = `
 CREATE TABLE IF NOT EXISTS snapshots (
   id INTEGER PRIMARY KEY, position INTEGER NOT NULL, state TEXT NOT NULL, bytes INTEGER NOT NULL DEFAULT 0
 );
 CREATE TABLE IF NOT EXISTS snapshot_frames (
   snapshot INTEGER NOT NULL, at INTEGER NOT NULL, frame BLOB NOT NULL, PRIMARY KEY (snapshot, at)
-) WITHOUT ROWID;
+);
 `;
 
 interface Found {
@@ -64,6 +69,12 @@ interface Found {
   readonly bytes: number;
 }
 
+interface Frame {
+  readonly at: number;
+  readonly frame: Buffer;
+}
+
+const readAheadBytes = 4 * 1024 * 1024;
 const normal = 1;
 const full = 2;
 
@@ -89,8 +100,9 @@ export class SqliteSnapshotStore extends FramedStore implements SnapshotStore {
     this.assertOpen();
     const found = this.#complete().find((one) => one.position === position);
     if (found === undefined) throw missing(String(position));
-    const bytes = this.#bytes(found);
-    return snapshotOf(infoOf(bytes, this.#options.owner), () => bytes);
+    return snapshotOf(infoOf(this.#bytes(found), this.#options.owner), () =>
+      this.#bytes(found, readAheadBytes),
+    );
   }
 
   prune(count: number): void {
@@ -169,15 +181,24 @@ export class SqliteSnapshotStore extends FramedStore implements SnapshotStore {
     return { sound, damaged };
   }
 
-  #bytes({ id, position, bytes }: Found): Bytes {
-    const frames = this.#options.database.prepare<[number, number], { at: number; frame: Buffer }>(
+  #bytes({ id, position, bytes }: Found, aheadBytes = 0): Bytes {
+    const { database } = this.#options;
+    const range = database.prepare<[number, number, number], Frame>(
+      "SELECT at, frame FROM snapshot_frames WHERE snapshot = ? AND at >= ? AND at < ? ORDER BY at LIMIT 256",
+    );
+    const frames = database.prepare<[number, number], Frame>(
       "SELECT at, frame FROM snapshot_frames WHERE snapshot = ? AND at <= ? ORDER BY at DESC LIMIT 1",
     );
+    let ahead: Frame[] = [];
+    const frameAt = (offset: number) => {
+      if (aheadBytes > 0 && ahead[0]?.at !== offset) ahead = range.all(id, offset, offset + aheadBytes);
+      return ahead[0]?.at === offset ? ahead.shift() : frames.get(id, offset);
+    };
     // A frame is requested in pieces: first its head, then the rest.
-    let last: { at: number; frame: Buffer } | undefined;
+    let last: Frame | undefined;
     const read = (offset: number, length: number): Buffer => {
       if (last === undefined || offset < last.at || offset >= last.at + last.frame.length)
-        last = frames.get(id, offset);
+        last = frameAt(offset);
       return last?.frame.subarray(offset - last.at, offset - last.at + length) ?? Buffer.alloc(0);
     };
     return { name: this.#nameOf(position), size: bytes, read };
