@@ -9,6 +9,8 @@ export interface DataLayout {
   /** A directory that another kind has written is refused. */
   readonly kind: string;
   readonly schema: Schema;
+  /** Estimates the heap that a row takes in a running node, rather too high than too low. 0 for a deleted row. */
+  readonly rowBytes?: (row: Mutation) => number;
   /** Absent when nodes of this kind cannot refill each other. The recovery mode `rebuild` then refuses. */
   readonly refill?: RefillRules | undefined;
   /**

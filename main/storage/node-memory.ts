@@ -9,6 +9,7 @@ import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { DataLayout } from "./data-layout.ts";
 import { assertWhole } from "./database-damage.ts";
 import type { FaultyDisk } from "./disk/faulty-disk.ts";
+import { type HeapRoom, LoadMeter } from "./heap/load-meter.ts";
 import type { LogSource, TransactionLog } from "./log/transaction-log.ts";
 import { forgetReached, readReached } from "./log-witness.ts";
 import { nodeFormatVersion } from "./node-database.ts";
@@ -42,6 +43,8 @@ export interface MemoryOptions extends DataLayout {
   readonly recovery: RecoveryMode;
   readonly disk: FaultyDisk;
   readonly now: () => TimeMs;
+  /** Without it, everything is loaded whatever its size. */
+  readonly heap?: HeapRoom;
 }
 
 export interface Memory {
@@ -50,6 +53,8 @@ export interface Memory {
   /** Where new snapshots go. */
   readonly snapshots: SnapshotStore;
   readonly tables: Tables;
+  /** The highest estimated size that the rows have had since the snapshot that was read. */
+  readonly peakBytes: number;
   /** All that the node had seen when its last life ended, as far as the log says. */
   readonly clock: VectorClock;
   /** Nothing may be dropped from the log, because no snapshot on the disk replaces it. */
@@ -91,7 +96,9 @@ export function* openingMemory(
   const old = storesOf(from ?? to, context);
   const { recovery: mode, schema, refill, now } = options;
   const assertWritable = () => assertWhole(sql.database);
-  const found = yield* recovery({ ...old, mode, schema, refill, now, assertWritable });
+  const meter = new LoadMeter({ ...old, schema }, options.heap, options.rowBytes);
+  const recovered = yield* recovery({ ...old, mode, schema, refill, now, assertWritable }, meter);
+  const found = { ...recovered, peakBytes: meter.peakBytes };
   if (from?.log === "memory" && meta.get("life") !== undefined) lines.push(goneSentence);
   if (from === null || isSame(from, to)) {
     if (stored === null) put(to)();
@@ -106,7 +113,7 @@ function memoryOf(
   options: MemoryOptions,
   context: StoreContext,
   kinds: StartKinds,
-  found: Recovered & Stores,
+  found: Recovered & Stores & Pick<Memory, "peakBytes">,
   before: readonly string[],
 ): Memory {
   const isApart = options.snapshots === "memory" && kinds.base !== "memory";

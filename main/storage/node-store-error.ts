@@ -13,6 +13,8 @@ export type NodeStoreErrorKind =
   /** Another process uses the directory. */
   | "locked"
   | "damaged"
+  /** The data is sound, but does not fit the heap. */
+  | "too_large"
   /** A commit failed: its data is not durable, and the store accepts nothing more. */
   | "commit_failed"
   /** The committed data lies in files that the next start will not find. */

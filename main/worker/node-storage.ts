@@ -9,6 +9,8 @@ import { RealDisk } from "../storage/disk/real-disk.ts";
 import { NodeStore } from "../storage/node-store.ts";
 import type { RecoveryProgress } from "../storage/recovery/recovered.ts";
 import type { Notice } from "../terminal/notices.ts";
+import { heapBytesMax } from "./limits/heap.ts";
+import { heapRoom } from "./limits/heap-at-start.ts";
 import { importClockPlugIn, type NodeClocks, openClocks, startClock } from "./node-clocks.ts";
 import type { NodeOptions } from "./options.ts";
 import type { DataLayout } from "../storage/data-layout.ts";
@@ -50,7 +52,8 @@ export async function openNodeStorage(
   const settings = { dataDir, node, cluster, log, snapshots, sync, recovery, disk, now, report };
   const { logDir, segmentSize: segmentBytes, logRetention: retainedBytes } = options;
   const ofLog = { logDir, segmentBytes, retainedBytes };
-  const store = await NodeStore.open({ ...settings, ...ofLog, ...layout }, replaying).catch(
+  const heap = heapRoom(heapBytesMax(), dataDir, report);
+  const store = await NodeStore.open({ ...settings, ...ofLog, ...layout, heap }, replaying).catch(
     async (error: unknown) => {
       await plugIn?.kill();
       throw error;

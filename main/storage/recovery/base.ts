@@ -3,7 +3,7 @@ import { emptyClock, merge, type VectorClock } from "../../../shared/clock/vecto
 import { Replay } from "../../../shared/node/tables/replay.ts";
 import type { Schema } from "../../../shared/node/tables/schema.ts";
 import { Tables } from "../../../shared/node/tables/tables.ts";
-import type { Position } from "../../../shared/node/tables/types.ts";
+import type { Mutation, Position } from "../../../shared/node/tables/types.ts";
 import {
   type DamagedSnapshot,
   SnapshotError,
@@ -11,7 +11,6 @@ import {
   type SnapshotStore,
 } from "../snapshots/snapshot-store.ts";
 import { progressOf, type RecoveryProgress } from "./recovered.ts";
-import { slicesOf } from "../steps.ts";
 
 export interface Base {
   readonly replay: Replay;
@@ -28,32 +27,50 @@ export interface Base {
   readonly broken: readonly DamagedSnapshot[];
 }
 
+/** Takes the rows that a start reads. */
+export interface Loader {
+  /** Returns the function that fills these empty tables. */
+  into(tables: Tables): (mutation: Mutation) => void;
+  /** Asked after each row and transaction. Returns steps that must run before the next one, and may throw. */
+  check(): Generator<unknown> | null;
+}
+
 /** Few, because each may hold megabytes. */
 const rowsAtOnce = 50;
 
 /** Throws SnapshotError for anything but damage, and SchemaError. */
-export function* readBase(snapshots: SnapshotStore, schema: Schema): Generator<RecoveryProgress, Base> {
+export function* readBase(
+  snapshots: SnapshotStore,
+  schema: Schema,
+  loader?: Loader,
+): Generator<RecoveryProgress, Base> {
   const broken = [...snapshots.damaged()];
   let clock = emptyClock;
   let index = 0;
   const infos = snapshots.list();
   const newest = infos[0] ?? null;
+  const replayFrom = (position: Position) => {
+    const tables = new Tables(index);
+    return new Replay(tables, schema, position, loader?.into(tables));
+  };
   for (const info of infos) {
     const { position, name } = info;
     clock = merge(clock, info.clock);
     index = Math.max(index, info.index);
-    const replay = new Replay(new Tables(index), schema, position);
+    const replay = replayFrom(position);
     try {
-      for (const rows of slicesOf(snapshots.open(position).rows(), rowsAtOnce)) {
-        replay.rows(rows, info.versions);
-        yield progressOf(replay);
+      for (const row of snapshots.open(position).rows()) {
+        replay.rows([row], info.versions);
+        for (const _ of loader?.check() ?? []) yield progressOf(replay);
+        if (replay.counts.rows % rowsAtOnce === 0) yield progressOf(replay);
       }
+      yield progressOf(replay);
       return { replay, info, position, newest, clock, index, broken };
     } catch (error) {
       if (!(error instanceof SnapshotError) || error.kind !== "damaged") throw error;
       broken.push({ name, message: error.message });
     }
   }
-  const replay = new Replay(new Tables(index), schema, 0);
+  const replay = replayFrom(0);
   return { replay, info: null, position: 0, newest, clock, index, broken };
 }

@@ -21,7 +21,7 @@ import { SchemaError } from "../../../shared/node/tables/schema.ts";
 import type { Position } from "../../../shared/node/tables/types.ts";
 import type { Damage, LogScan, LogSource } from "../log/transaction-log.ts";
 import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
-import { type Base, readBase } from "./base.ts";
+import { type Base, type Loader, readBase } from "./base.ts";
 import {
   progressOf,
   type Recovered,
@@ -47,14 +47,14 @@ export function recover(options: RecoverOptions): Recovered {
 }
 
 /** Recovers in small steps, so that the host can answer in between that it is replaying. */
-export function* recovery(options: RecoverOptions): Generator<RecoveryProgress, Recovered> {
+export function* recovery(options: RecoverOptions, loader?: Loader): Generator<RecoveryProgress, Recovered> {
   const { source, snapshots, schema } = options;
-  const base = yield* readBase(snapshots, schema);
+  const base = yield* readBase(snapshots, schema, loader);
   if (base.info?.replacesLog === true) {
     const old = source.scan(base.position);
     if (isGivenUp(base, old)) return finishSettling(options, base, old);
   }
-  const { scan, clock, refused } = yield* replayLog(source, base);
+  const { scan, clock, refused } = yield* replayLog(source, base, loader);
   assertWritable(options, base, scan);
   const damage = damageBehind(base, scan);
   if (damage.length > 0) return yield* settle(options, yield* readBase(snapshots, schema), scan, damage);
@@ -88,7 +88,7 @@ interface Replayed {
  * Applies the transactions after the position, up to the first that is missing or cannot be read. All of them are
  * checked.
  */
-function* replayLog(source: LogSource, base: Base): Generator<RecoveryProgress, Replayed> {
+function* replayLog(source: LogSource, base: Base, loader?: Loader): Generator<RecoveryProgress, Replayed> {
   const { replay } = base;
   const found = source.scanThrough(base.position);
   let { clock } = base;
@@ -106,6 +106,7 @@ function* replayLog(source: LogSource, base: Base): Generator<RecoveryProgress, 
       continue;
     }
     clock = descends(transaction.clock, clock) ? transaction.clock : merge(clock, transaction.clock);
+    for (const _ of loader?.check() ?? []) yield progressOf(replay);
     if (replay.counts.transactions % transactionsAtOnce === 0) yield progressOf(replay);
   }
 }

@@ -14,11 +14,18 @@ export class Replay {
   /** Numbers of what was applied so far. `migrated`: mutations that were written under an older version. */
   readonly counts = { rows: 0, transactions: 0, mutations: 0, migrated: 0 };
   readonly #schema: Schema;
+  readonly #load: (mutation: Mutation) => void;
   #position: Position;
   #replaying = true;
 
-  /** `position`: the position of the snapshot, or 0 without a snapshot. */
-  constructor(tables: Tables, schema: Schema, position: Position) {
+  /** `position`: the position of the snapshot, or 0 without a snapshot. `load` puts a mutation into the tables. */
+  constructor(
+    tables: Tables,
+    schema: Schema,
+    position: Position,
+    load = (mutation: Mutation) => tables.apply(mutation),
+  ) {
+    this.#load = load;
     this.tables = tables;
     this.#schema = schema;
     this.#position = position;
@@ -70,7 +77,7 @@ export class Replay {
 
   #put(written: Mutation, read: readonly Mutation[]): void {
     if (read.length !== 1 || read[0] !== written) this.counts.migrated += 1;
-    for (const mutation of read) this.tables.apply(this.#whole(mutation));
+    for (const mutation of read) this.#load(this.#whole(mutation));
   }
 
   /** See ./deltas. */

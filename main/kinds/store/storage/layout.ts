@@ -14,7 +14,7 @@ export function storeLayout(
   node: NodeId,
   seeds: readonly string[],
   modules = builtInModules,
-): Required<DataLayout> {
+): Required<Omit<DataLayout, "rowBytes">> {
   const schema = new Schema(modules);
   return {
     kind: "store",

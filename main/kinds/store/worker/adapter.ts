@@ -20,7 +20,7 @@ import { deltas } from "./message-deltas.ts";
 import { isCounted } from "./node-metrics.ts";
 import { hasLine } from "./notices/event-lines.ts";
 import { membershipOf, parseStoreOptions, replicationOf, type StoreOptions } from "./options.ts";
-import { keyBytes } from "./row-bytes.ts";
+import { keyBytes, rowBytes } from "./row-bytes.ts";
 import { subscribePath } from "./subscription-query.ts";
 
 /** `given` holds the flags that were typed, which win over a cluster file. Rejects with OptionsError. */
@@ -59,7 +59,7 @@ async function open(options: StoreOptions, callbacks: NodeCallbacks): Promise<Ad
     kind: store,
     settings,
     peers: seeds.map((address) => ({ node: null, address })),
-    layout,
+    layout: { ...layout, rowBytes },
     handshake: { agreement: store.agreement(settings), differences: store.differences, forms, deltas },
     isSolitary: !gossip,
     feedPaths: [subscribePath],
