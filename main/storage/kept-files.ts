@@ -54,6 +54,8 @@ export class KeptFiles {
   #modifiedAt = 0;
   #bytes = 0;
   #walBytes = 0;
+  /** The size to which a checkpoint will cut the file; Infinity when none will. */
+  #shortBytes = Infinity;
 
   /** Call it when all files are in place and the database is open in WAL mode. */
   constructor(dataDir: string, database: Database.Database, names: KeptNames) {
@@ -93,11 +95,17 @@ export class KeptFiles {
     this.#assertWalLength();
     this.#changes = this.#changed.get()!;
     if (fstatSync(this.#file).mtimeMs === this.#modifiedAt) return;
-    // SQLite may have moved commits into the file, which keeps the beginning and never makes the file shorter.
-    const [before, bytes] = [this.#header, this.#bytes];
+    // SQLite may have moved commits into the file, which keeps the beginning and shortens it only after a VACUUM.
+    const [before, bytes] = [this.#header, Math.min(this.#bytes, this.#shortBytes)];
     this.#note();
     const isOurs = before.subarray(0, lastingBytes).equals(this.#header.subarray(0, lastingBytes));
     if (!isOurs || this.#bytes < bytes) throw overwritten(this.#database.name);
+  }
+
+  /** This process has rewritten the database, which has this size now. The file may follow later. */
+  shortened(bytes: number): void {
+    this.#note();
+    this.#shortBytes = this.#bytes > bytes ? bytes : Infinity;
   }
 
   /** Call it after the database is closed. */
@@ -124,6 +132,7 @@ export class KeptFiles {
     this.#checkpoint = this.#index.checkpoint;
     const { mtimeMs, size } = fstatSync(this.#file);
     this.#modifiedAt = mtimeMs;
+    if (size < this.#bytes) this.#shortBytes = Infinity;
     this.#bytes = size;
     this.#header = this.#readHeader();
   }

@@ -39,12 +39,15 @@ import type { RecoveryProgress } from "./recovery/recovered.ts";
 import { isFull } from "./refused-access.ts";
 import { rescue } from "./rescue.ts";
 import { setAsideDirectory } from "./set-aside.ts";
+import { copiedBytesMax, vacuum } from "./shrinking/vacuum.ts";
 import { assertRestored } from "./unfinished-restore.ts";
 import { readKinds } from "./node-kinds.ts";
 
 export interface OpeningOptions extends MemoryOptions, TraceLimits, Pick<LogPlaceOptions, "logDir"> {
   /** Full size of one segment when the log is kept in files. */
   readonly segmentBytes?: number | undefined;
+  /** Receives a sentence about each problem that the store survived. */
+  readonly report: (line: string) => void;
 }
 
 export interface OpenedNode {
@@ -126,7 +129,9 @@ function* open(options: OpeningOptions, lock: DirectoryLock): Generator<Recovery
     const context = { sql, disk, dataDir, owner, now, segmentBytes, onBroken, onShort, keepWal };
     const memory = yield* openingMemory(options, sql, format, context, reached);
     growLog(database);
+    const shortened = vacuum(sql, copiedBytesMax.starting, options.report);
     const kept = memory.source.kind === "memory" ? null : new KeptFiles(dataDir, database, disk.kept);
+    if (shortened !== null) kept?.shortened(shortened);
     return { lock, sql, meta, clocks, trace, memory, reached, kept, broken };
   } catch (error) {
     // A database that this start has made names it as the owner, and would keep the rightful one out.

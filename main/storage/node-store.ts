@@ -21,6 +21,7 @@ import { withDeltas } from "../../shared/node/tables/deltas.ts";
 import type { Tables } from "../../shared/node/tables/tables.ts";
 import type { Committed, Mutation, Position, Transaction } from "../../shared/node/tables/types.ts";
 import type { Disk } from "../../shared/node/types.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
 import { ClockNote } from "./clock-note.ts";
 import { type MeasuredClockStore, measured } from "./clocks/measured.ts";
@@ -39,6 +40,8 @@ import type { NodeTrace } from "./node-trace.ts";
 import { isFull, remedyFor } from "./refused-access.ts";
 import type { ReachedFile } from "./reached-file.ts";
 import type { RecoveryProgress } from "./recovery/recovered.ts";
+import { peakOfFiles, shrinkCheckIntervalMs, ShrinkWatch } from "./shrinking/shrink-watch.ts";
+import { copiedBytesMax, isVacuumDue, vacuum } from "./shrinking/vacuum.ts";
 import type { SnapshotInfo, SnapshotStore } from "./snapshots/snapshot-store.ts";
 import { type SnapshotProgress, Snapshotter } from "./snapshots/snapshotter.ts";
 import { finished, inTurns } from "./steps.ts";
@@ -56,11 +59,9 @@ export interface Batch {
 }
 
 export interface NodeStoreOptions extends OpeningOptions {
-  /** Receives a sentence about each problem that the store survived. */
-  readonly report: (line: string) => void;
   /** No snapshot is taken automatically before the log has grown by this many bytes. */
   readonly snapshotLogBytesMin?: number;
-  /** About so much of the log is kept although no start needs it. Infinity keeps all. */
+  /** At least so much of the log is kept although no start needs it. Infinity keeps all. */
   readonly retainedBytes?: number | undefined;
   /** How long a commit waits while another program holds the write lock of node.db. */
   readonly lockWaitMs?: number;
@@ -101,6 +102,13 @@ export class NodeStore {
   /** Null when the log is in memory, where nobody can remove it. */
   readonly #kept: KeptFiles | null;
   readonly #snapshotter: Snapshotter;
+  /** The most data that the start has held. */
+  readonly #peakBytes: number;
+  /** The data has shrunk, and the trace has not been trimmed since. */
+  #hasShrunk = false;
+  #shrinkChecks: NodeJS.Timeout | undefined;
+  /** The commit that waits for the disk. */
+  #flushing: Promise<void> | undefined;
   readonly #listeners: (() => void)[] = [];
   #replaced: (row: Mutation) => void = () => undefined;
   #staysWhole: (mutation: Mutation) => boolean = () => false;
@@ -137,6 +145,7 @@ export class NodeStore {
     this.#witness = this.source.kind === "file" ? new LogWitness(this.#meta, this.log) : null;
     this.#reached = this.source.kind === "sqlite" ? opened.reached : null;
     this.#kept = opened.kept;
+    this.#peakBytes = memory.peakBytes;
     this.#sql.waitForLocks(options.lockWaitMs ?? lockWaitMsDefault, options.report);
     this.#ownClocks = opened.clocks;
     this.#clockNote = new ClockNote(options.dataDir);
@@ -260,7 +269,7 @@ export class NodeStore {
         this.#keepBeside(batch);
       });
     });
-    return this.#flush(log, transactions, isIdle);
+    return (this.#flushing = this.#flush(log, transactions, isIdle));
   }
 
   /**
@@ -300,6 +309,20 @@ export class NodeStore {
    */
   snapshot(): Promise<SnapshotInfo> {
     return this.#snapshotter.take();
+  }
+
+  /** From now on, the files shrink when the data has. `dataBytes` tells the sum of `rowBytes`. Call it once. */
+  shrinkWith(dataBytes: () => number, intervalMs = shrinkCheckIntervalMs): void {
+    const ofFiles = peakOfFiles(this.snapshots.list(), this.log, this.#options.retainedBytes);
+    const renew = () => {
+      this.#hasShrunk = true;
+      return this.#snapshotter.renew(() => this.#advance());
+    };
+    const watch = new ShrinkWatch(dataBytes, Math.max(this.#peakBytes, ofFiles), renew);
+    this.onCommitted(() => watch.committed());
+    this.#shrinkChecks = setInterval(() => {
+      if (!this.#snapshotter.isPaused) void watch.check();
+    }, intervalMs).unref();
   }
 
   /** Progress of the snapshot that is being written; null when there is none. */
@@ -358,6 +381,7 @@ export class NodeStore {
     } catch (error) {
       failure = { error };
     }
+    this.#flushing = undefined;
     this.#attempt(() => {
       if (failure !== null) throw failure.error;
       log.flushed();
@@ -497,7 +521,43 @@ export class NodeStore {
       logBytesMin,
       retainedBytes,
       clock: () => this.#clock,
+      afterDrop: () => this.#shrinkDatabase(),
     });
+  }
+
+  /** Moves the log on by a transaction that changes nothing, unless a commit is under way. */
+  #advance(): Promise<void> | undefined {
+    if (this.#flushing !== undefined) return this.#flushing;
+    const transactions = [{ clock: this.#clock, at: this.#options.now(), mutations: [] }];
+    this.#inBackground(() => this.commit({ transactions, events: [], operations: [], clock: null }));
+    return undefined;
+  }
+
+  *#shrinkDatabase(): Generator<void> {
+    for (const trim of this.#hasShrunk ? this.#trace.trimming() : []) {
+      this.#inBackground(() => this.#write(() => this.#sql.transact(false, trim)));
+      yield;
+    }
+    this.#hasShrunk = false;
+    if (!isVacuumDue(this.#sql.database, copiedBytesMax.serving)) return;
+    yield;
+    // The next snapshot will free more, and then lead here again.
+    if (this.snapshotting !== null) return;
+    this.#inBackground(() =>
+      this.#write(() => {
+        const bytes = vacuum(this.#sql, copiedBytesMax.serving, this.#options.report);
+        if (bytes !== null) this.#kept?.shortened(bytes);
+      }),
+    );
+  }
+
+  /** Nobody waits for this write. A failure has closed the store, which the host learns at its next call. */
+  #inBackground(write: () => void): void {
+    try {
+      write();
+    } catch (error) {
+      this.#options.report(messageOf(error));
+    }
   }
 
   /** Another store's write to node.db failed, so nothing that follows can be promised either. */
@@ -510,6 +570,7 @@ export class NodeStore {
 
   #end(state: "closed" | "failed"): void {
     this.#state = state;
+    clearInterval(this.#shrinkChecks);
     this.#reached?.close();
     this.#clockNote.close();
     this.#snapshotter.close();

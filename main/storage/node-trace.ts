@@ -17,6 +17,8 @@ export interface TraceLimits {
   readonly operationsMax?: number;
 }
 
+const trimmedAtOnce = 100;
+
 export class NodeTrace {
   /** Reads events of a life after a given seq: at least those of the next commit, and about `limit` at most. */
   readonly eventsAfter: TraceReader;
@@ -54,6 +56,24 @@ export class NodeTrace {
     }
   }
 
+  /**
+   * Yields the slices of a deletion, each for a transaction of the caller. It removes the commits that have no events,
+   * and only operations that no start would load. They can take far more room than the data of an emptied node.
+   */
+  *trimming(): Generator<() => void> {
+    const { firstId, operations: newestFirst, trim } = this.#statements;
+    let end = 0;
+    let count = 0;
+    for (const { id, operations } of newestFirst.iterate()) {
+      count += unpackList(operations).length;
+      if (count < this.#operationsMax) continue;
+      end = id;
+      break;
+    }
+    for (let from = firstId.get() ?? end; from < end; from += trimmedAtOnce)
+      yield () => void trim.run(from, Math.min(end, from + trimmedAtOnce));
+  }
+
   /** Stamp of the newest event in the last commit that has one; null when none has. */
   newestClock(): VectorClock | null {
     const newest = this.#statements.newest.get();
@@ -84,12 +104,16 @@ function prepare(database: Database.Database) {
     prune: database.prepare<[number]>(
       "DELETE FROM trace WHERE id < (SELECT id FROM trace WHERE total > ? ORDER BY id LIMIT 1)",
     ),
+    firstId: database.prepare<[], number | null>("SELECT min(id) FROM trace").pluck(),
+    trim: database.prepare<[number, number]>(
+      "DELETE FROM trace WHERE id >= ? AND id < ? AND life = 0 AND last_seq = 0",
+    ),
     oldest: database.prepare<[], { total: number }>("SELECT total FROM trace ORDER BY id LIMIT 1"),
     newest: database.prepare<[], { total: number; life: number; first: number }>(
       "SELECT total, life, first_seq AS first FROM trace ORDER BY id DESC LIMIT 1",
     ),
-    operations: database.prepare<[], { operations: Buffer }>(
-      "SELECT operations FROM trace WHERE operations IS NOT NULL ORDER BY id DESC",
+    operations: database.prepare<[], { id: number; operations: Buffer }>(
+      "SELECT id, operations FROM trace WHERE operations IS NOT NULL ORDER BY id DESC",
     ),
   };
 }

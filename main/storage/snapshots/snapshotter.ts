@@ -46,6 +46,8 @@ export interface SnapshotterOptions {
   readonly now: () => TimeMs;
   /** Receives a sentence about each snapshot that failed. */
   readonly report: (line: string) => void;
+  /** Further steps, which run when all that a new snapshot has made needless is deleted. */
+  readonly afterDrop?: () => Generator<void>;
   /** Number of snapshots that are kept. */
   readonly keep?: number;
   /** True when the snapshots are in memory and disappear before the log does: then nothing is dropped from the log. */
@@ -142,6 +144,23 @@ export class Snapshotter {
     }
   }
 
+  /**
+   * Replaces all snapshots that are kept, and so the log between them. Each needs a position of its own: `advance` must
+   * commit something. Rejects like `take`, or with what `advance` throws.
+   */
+  async renew(advance: () => Promise<void> | void): Promise<void> {
+    const { log, keep = keepDefault } = this.#options;
+    let { position } = await this.take();
+    for (let taken = 1; taken < keep; taken += 1) {
+      if (log.last === position) await advance();
+      ({ position } = await this.take());
+    }
+  }
+
+  get isPaused(): boolean {
+    return this.#isPaused;
+  }
+
   /** Stops writing until `resume`. */
   pause(): void {
     this.#isPaused = true;
@@ -235,6 +254,7 @@ export class Snapshotter {
     const kept = snapshots.list();
     if (kept.length < keep || isLogKept) return;
     yield* dropping(log, kept.at(-1)!.position + 1, retainedBytes, droppedAtOnceBytes);
+    yield* this.#options.afterDrop?.() ?? [];
   }
 
   #dropSlice(): void {

@@ -34,6 +34,19 @@ export const keptStores: readonly BrokenStore[] = [
     breaks: "the directory vanishes while the flush is under way",
   },
   {
+    name: "vacuum-taken-for-overwriting",
+    rule: "A file that the node itself has made shorter was not written over",
+    edits: [
+      {
+        file: "main/storage/kept-files.ts",
+        find: "Math.min(this.#bytes, this.#shortBytes)",
+        put: "this.#bytes",
+      },
+    ],
+    foundBy: "test/main/storage/shrinking/shrinking.test.ts",
+    breaks: "goes on when a reader delays the shortening of the file",
+  },
+  {
     name: "trusts-a-young-folder",
     rule: "A folder that changed a moment ago is looked through each time",
     edits: [

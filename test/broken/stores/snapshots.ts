@@ -149,6 +149,19 @@ export const snapshotStores: readonly BrokenStore[] = [
     breaks: "is deleted in slices, and a crash after any of them leaves no damage",
   },
   {
+    name: "advances-during-flush",
+    rule: "nothing is committed for a snapshot's sake while another commit waits for the disk",
+    edits: [
+      {
+        file: "main/storage/node-store.ts",
+        find: "if (this.#flushing !== undefined) return this.#flushing;",
+        put: "",
+      },
+    ],
+    foundBy: "test/main/storage/shrinking/shrinking.test.ts",
+    breaks: "waits for a commit that waits for the disk",
+  },
+  {
     name: "retention-ignored",
     rule: "as much of the log stays as is to be retained",
     edits: [{ file: "main/storage/log/dropping.ts", find: "if (bytes > spare) return;", put: "" }],

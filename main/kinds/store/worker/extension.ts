@@ -60,6 +60,7 @@ export function extendStore(parts: NodeParts, own: StoreParts): Extension {
     labView: async () => (await import("./lab-view.ts")).storeLabView(replica, options),
     started() {
       hasStarted = true;
+      storage.store.shrinkWith(() => dataLimit.bytes);
       const { lines, recoveryMs } = storage;
       host.emit(recoveredEvent({ lines, ms: Math.round(recoveryMs), keys: replica.keys, strategies }, now()));
     },
