@@ -29,3 +29,17 @@ function valueBytes(value: unknown): number {
   for (const item of items) bytes += valueBytes(item);
   return bytes;
 }
+
+/** V8's pages are larger on some other processors. */
+const pageBytes = ["x64", "arm64"].includes(process.arch) ? 256 * 1024 : 0;
+
+/**
+ * A second lower bound, for the texts that waste most: only two of them fit a page. Longer ones get pages of their own
+ * size. It cannot be added to the first, because other objects may fill the gaps.
+ */
+export function pagedBytes(value: unknown): number {
+  if (typeof value === "object" && value !== null)
+    return Object.values(value).reduce<number>((sum, item) => sum + pagedBytes(item), 0);
+  const bytes = valueBytes(value);
+  return bytes > pageBytes / 3 && bytes <= pageBytes / 2 ? pageBytes / 2 : 0;
+}

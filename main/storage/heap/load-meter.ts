@@ -11,12 +11,14 @@ import type { Tables } from "../../../shared/node/tables/tables.ts";
 import type { Mutation } from "../../../shared/node/tables/types.ts";
 import { type Loader, readBase } from "../recovery/base.ts";
 import type { RecoverOptions } from "../recovery/recovered.ts";
-import { leastBytes } from "./least-bytes.ts";
+import { leastBytes, pagedBytes } from "./least-bytes.ts";
 import { RowSizes } from "./row-sizes.ts";
 
 /** The heap that the rows take at their peak. */
 export interface HeapNeed {
+  /** Two lower bounds (./least-bytes). */
   readonly leastBytes: number;
+  readonly pagedBytes: number;
   /** Rather too high than too low. */
   readonly estimatedBytes: number;
 }
@@ -64,14 +66,16 @@ export class LoadMeter implements Loader {
   *#survey(room: HeapRoom): Generator<unknown> {
     const { source, snapshots, schema } = this.#stored;
     // One for each snapshot that is tried: a damaged one is loaded up to its damage.
-    const attempts: { least: RowSizes; estimated: RowSizes }[] = [];
+    const attempts: Record<keyof HeapNeed, RowSizes>[] = [];
     const into = () => {
-      const [least, estimated] = [new RowSizes(leastBytes), new RowSizes(this.#rowBytes)];
-      attempts.push({ least, estimated });
-      return (mutation: Mutation) => {
-        least.apply(mutation);
-        estimated.apply(mutation);
+      const attempt = {
+        leastBytes: new RowSizes(leastBytes),
+        pagedBytes: new RowSizes(({ row }) => pagedBytes(row)),
+        estimatedBytes: new RowSizes(this.#rowBytes),
       };
+      attempts.push(attempt);
+      const all = Object.values(attempt);
+      return (mutation: Mutation) => all.forEach((sizes) => sizes.apply(mutation));
     };
     try {
       const { replay, position } = yield* readBase(snapshots, schema, { into, check: () => null });
@@ -84,9 +88,11 @@ export class LoadMeter implements Loader {
       // The start stops loading at the same row, and decides what that means.
       if (!(error instanceof SchemaError)) throw error;
     }
+    const peak = (name: keyof HeapNeed) => Math.max(...attempts.map((attempt) => attempt[name].peak));
     room.judge({
-      leastBytes: Math.max(...attempts.map(({ least }) => least.peak)),
-      estimatedBytes: Math.max(...attempts.map(({ estimated }) => estimated.peak)),
+      leastBytes: peak("leastBytes"),
+      pagedBytes: peak("pagedBytes"),
+      estimatedBytes: peak("estimatedBytes"),
     });
   }
 }

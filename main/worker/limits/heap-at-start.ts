@@ -20,12 +20,12 @@ const roundedToMebibytes = 32;
 export function heapRoom(heapBytes: number, dataDir: string, warn: (line: string) => void): HeapRoom {
   return {
     safeBytes: safeShare * Math.max(heapBytes - ownBytes.most, heapBytes / 4),
-    judge({ leastBytes, estimatedBytes }) {
+    judge({ leastBytes, pagedBytes, estimatedBytes }) {
       const needed = (ownBytes.most + heapPerByte * Math.max(leastBytes, estimatedBytes)) / mebibyte;
       const size = Math.ceil(needed / roundedToMebibytes) * roundedToMebibytes;
       const sentence = (verb: string) =>
         `The data in ${dataDir} ${verb} fit the heap of ${sizeText(heapBytes)}: start the node with a heap of ${size} MiB (${largerHeap(size)}).`;
-      if (ownBytes.least + leastBytes > heapBytes)
+      if (Math.max(ownBytes.least + leastBytes, pagedBytes) > heapBytes)
         throw new NodeStoreError("too_large", `${sentence("does not")} The data was not changed.`);
       warn(`${sentence("may not")} The node tries to load it anyway.`);
     },
