@@ -296,13 +296,28 @@ function packRow({ module, table, key, row, from }: Mutation): string {
 
 const joinRows = (packed: readonly string[]): Buffer => Buffer.from(`[${packed.join()}]`);
 
+const sharedListsMax = 16;
+
 /** Reads what `joinRows` made. */
 function unpackRows(body: Buffer): Mutation[] {
-  return (JSON.parse(body.toString()) as PackedRow[]).map(unpackRow);
+  const rows = JSON.parse(body.toString()) as PackedRow[];
+  // Rows stay in memory with their provenance, so they share equal lists.
+  const lists: (readonly NodeId[])[] = [];
+  const shared = (list: readonly NodeId[]) => {
+    const known = lists.find(
+      (one) => one.length === list.length && one.every((node, at) => node === list[at]),
+    );
+    if (known === undefined && lists.length < sharedListsMax) lists.push(list);
+    return known ?? list;
+  };
+  return rows.map((row) => unpackRow(row, shared));
 }
 
-function unpackRow([module, table, key, row, index, term, op, origin, replicas]: PackedRow): Mutation {
+function unpackRow(
+  [module, table, key, row, index, term, op, origin, replicas]: PackedRow,
+  shared: (list: readonly NodeId[]) => readonly NodeId[],
+): Mutation {
   if (index === undefined) return { module, table, key, row };
-  const from = { index, term: term!, op: op!, origin: origin!, replicas: replicas! };
+  const from = { index, term: term!, op: op!, origin: origin!, replicas: shared(replicas!) };
   return { module, table, key, row, from };
 }
