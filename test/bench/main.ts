@@ -8,6 +8,7 @@ import { checkMillion } from "./check-million.ts";
 import { checkPorcupine } from "./check-porcupine.ts";
 import { checkPublic } from "./check-public.ts";
 import { clockSave, clockSaveBatch, clockSize } from "./clocks.ts";
+import { largeValues, smallKeys } from "./data/data.ts";
 import { explore } from "./explore.ts";
 import { exploreBesideSpin } from "./explore-spin.ts";
 import { faults } from "./faults.ts";
@@ -109,6 +110,8 @@ const longBenches: Record<string, () => Promise<void>> = {
   proofs,
   "check-million": checkMillion,
   "explore-spin": exploreBesideSpin,
+  "data-200k": smallKeys,
+  "data-1gb": largeValues,
   "size-keys": sizeOfStore,
   "size-nodes": sizeOfCluster,
   "calm-10min": calm,
