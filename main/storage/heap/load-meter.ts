@@ -56,14 +56,14 @@ export class LoadMeter implements Loader {
     };
   }
 
-  check(): Generator<unknown> | null {
+  check(): Generator | null {
     const room = this.#room;
     if (room === undefined || this.peakBytes <= room.safeBytes) return null;
     this.#room = undefined;
     return this.#survey(room);
   }
 
-  *#survey(room: HeapRoom): Generator<unknown> {
+  *#survey(room: HeapRoom): Generator {
     const { source, snapshots, schema } = this.#stored;
     // One for each snapshot that is tried: a damaged one is loaded up to its damage.
     const attempts: Record<keyof HeapNeed, RowSizes>[] = [];

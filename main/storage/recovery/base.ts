@@ -32,7 +32,7 @@ export interface Loader {
   /** Returns the function that fills these empty tables. */
   into(tables: Tables): (mutation: Mutation) => void;
   /** Asked after each row and transaction. Returns steps that must run before the next one, and may throw. */
-  check(): Generator<unknown> | null;
+  check(): Generator | null;
 }
 
 /** Few, because each may hold megabytes. */

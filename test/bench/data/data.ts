@@ -20,6 +20,7 @@ interface Data {
 
 const scaled = (keys: number) => Math.round(keys * Number(process.env["SCALE"] ?? 1));
 const pathOf = (n: number) => `/api/v1/data/user:${n}`;
+const base64 = (plain: string) => Buffer.from(plain).toString("base64");
 const atMost = (result: Omit<Result, "better">) => report({ ...result, better: "lower" });
 
 function withServers(use: (node: Server, etcd: Server | null) => Promise<void>): Promise<void> {
@@ -36,7 +37,6 @@ function withServers(use: (node: Server, etcd: Server | null) => Promise<void>):
 /** Fills both at once. Returns the node's reading, and what a key costs it. */
 async function fill(node: Server, etcd: Server | null, { keys, valueBytes, clients, batch }: Data) {
   const value = () => randomBytes(0.75 * valueBytes).toString("base64");
-  const base64 = (plain: string) => Buffer.from(plain).toString("base64");
   const put = (n: number) => ({ request_put: { key: base64(`user:${n}`), value: base64(value()) } });
   await Promise.all([node.start({ isProbed: true }), etcd?.start()]);
   const empty = await node.read();

@@ -3,6 +3,7 @@ import { randomBytes } from "node:crypto";
 import { cpSync, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setImmediate as turn } from "node:timers/promises";
 import Database from "better-sqlite3";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { FaultyDisk } from "../../../../main/storage/disk/faulty-disk.ts";
@@ -31,8 +32,9 @@ afterEach(() => {
   rmSync(root, { recursive: true, maxRetries: 5 });
 });
 
+const report = (line: string) => void lines.push(line);
+
 function open(given: Partial<NodeStoreOptions> = {}): NodeStore {
-  const report = (line: string) => void lines.push(line);
   const usual = { report, recovery: "strict", snapshotLogBytesMin: Infinity, segmentBytes: 2 ** 20 } as const;
   opened.push(new NodeStore(storeOptions(dir, { ...usual, ...given })));
   return opened.at(-1)!;
@@ -189,7 +191,6 @@ it("loses nothing when the power goes at any turn of the event loop", async () =
     cpSync(before, dir, { recursive: true });
     const disk = new FaultyDisk(new RealDisk());
     const store = watch(open({ disk }));
-    const turn = () => new Promise((resolve) => setImmediate(resolve));
     while (store.snapshotting === null) await turn();
     for (let n = 0; n < turns; n += 1) await turn();
     isDone = folderBytes() < smallBytes;
