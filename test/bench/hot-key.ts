@@ -3,11 +3,12 @@ import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { absentKey, type KeyState, liveVersions, sync, write } from "../../shared/clock/dotted.ts";
 import { asNodeId } from "../../shared/ids.ts";
+import { patient } from "../main/worker/cluster.ts";
 import { withCluster } from "./processes.ts";
 import { median, report } from "./report.ts";
 
 const value = "x".repeat(100);
-const flags = ["--request-timeout=20s"];
+const flags = [patient, "--request-timeout=20s"];
 const tickMs = 10;
 /** So many clients write the past of a key. */
 const fillingClients = 10;
@@ -75,15 +76,17 @@ export function hotIdempotent(): Promise<void> {
 const blind = (state: KeyState, node: string, counter: number) =>
   write(state, { dot: { node: asNodeId(node), counter }, value, at: counter }, {});
 
-/** The time to merge and read two states with so many common siblings, and one of their own each. */
+/** The processor time to merge and read two states with so many common siblings, and one of their own each. */
 function mergeMs(siblings: number): number {
   let common = absentKey;
   for (let n = 1; n <= siblings; n++) common = blind(common, `node-${n % 3}`, n);
   const [a, b] = ["node-1", "node-2"].map((node) => blind(structuredClone(common), node, siblings + 1));
-  const times = Array.from({ length: 200 }, () => {
-    const start = performance.now();
-    liveVersions(sync(a!, b!));
-    return performance.now() - start;
+  const merges = 80_000 / siblings;
+  const times = Array.from({ length: 5 }, () => {
+    const start = process.cpuUsage();
+    for (let n = 0; n < merges; n++) liveVersions(sync(a!, b!));
+    const { user, system } = process.cpuUsage(start);
+    return (user + system) / 1_000 / merges;
   });
   return Number(median(times).toPrecision(3));
 }
