@@ -18,13 +18,16 @@ import { locateCode } from "./locate-code.ts";
 /** A scenario has at most 2^20 characters of at most four bytes each. */
 const bytesMax = 4 * 2 ** 20;
 
+/** Throws TextError. */
+export const readScenarioText = (file: string, name: string): string => readText(file, { bytesMax, name });
+
 /**
  * `name` is the file's name in messages. Throws TextError or ScenarioError with one sentence, which has that name and,
  * if known, the line. In the result, files of code have their full paths. A scenario that `isRecorded` is read for
  * its recording, so it may lack its system file.
  */
 export function readScenario(file: string, name: string = file, isRecorded = false): ScenarioText {
-  return scenarioIn(readText(file, { bytesMax, name }), name, dirname(file), isRecorded);
+  return scenarioIn(readScenarioText(file, name), name, dirname(file), isRecorded);
 }
 
 /**

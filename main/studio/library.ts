@@ -8,12 +8,13 @@ import { setImmediate } from "node:timers/promises";
 import { badInput } from "../../shared/contract/errors.ts";
 import { type LoadedScenario, openedId, scenarioInfoOf } from "../../shared/contract/runs.ts";
 import type { ScenarioInfo } from "../../shared/contract/studio.ts";
+import { parseCover } from "../../shared/scenario/cover.ts";
 import { systemFileAdvice } from "../../shared/scenario/recognise.ts";
 import { isSystemFile } from "../../shared/text/code-file.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { userPath } from "../files/path.ts";
 import { locateCode } from "../scenario/locate-code.ts";
-import { readScenario, recogniseScenario } from "../scenario/read-scenario.ts";
+import { readScenario, readScenarioText, recogniseScenario } from "../scenario/read-scenario.ts";
 import { hasRecording } from "../scenario/recorded-lesson.ts";
 
 const ending = /\.ya?ml$/;
@@ -23,11 +24,14 @@ const noFolder =
 export class Library {
   /** Files in later folders hide earlier ones of the same name. */
   readonly #folders: readonly string[];
+  readonly #shipped: string | undefined;
   readonly #opened = new Map<string, LoadedScenario>();
   readonly #known = new Map<string, { readonly stamp: string; readonly info: ScenarioInfo }>();
 
-  constructor(folders: readonly string[]) {
-    this.#folders = folders;
+  /** The files in `shipped` come before those of `folders`. They are known to be sound, so `list` reads only their covers. */
+  constructor(folders: readonly string[], shipped?: string) {
+    this.#folders = shipped === undefined ? folders : [shipped, ...folders];
+    this.#shipped = shipped;
   }
 
   /** Parses new files one at a time, so that `list` is quick. A busy lab would hold up the messages of programs. */
@@ -100,8 +104,15 @@ export class Library {
     const known = this.#known.get(path);
     // The commands of a system file may have changed without the scenario.
     if (known?.stamp !== stamp || known.info.codeFiles?.some(isSystemFile) === true)
-      this.#known.set(path, { stamp, info: scenarioInfoOf(loadFile(id, path)) });
+      this.#known.set(path, { stamp, info: scenarioInfoOf(this.#coverOf(id, path) ?? loadFile(id, path)) });
     return this.#known.get(path)!.info;
+  }
+
+  #coverOf(id: string, path: string): LoadedScenario | null {
+    if (this.#shipped === undefined || path !== join(this.#shipped, basename(path))) return null;
+    const text = readScenarioText(path, basename(path));
+    const scenario = parseCover(text);
+    return scenario && { id, path, text, scenario, ...(hasRecording(path) && { isRecorded: true }) };
   }
 
   #paths(): Map<string, string> {

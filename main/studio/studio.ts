@@ -25,7 +25,7 @@ export interface StudioOptions {
 
 export function studio(options: StudioOptions): StudioMaker {
   return (tools: StudioTools): Studio => {
-    const library = new Library([options.scenarios, join(tools.dataDir, "scenarios")]);
+    const library = new Library([join(tools.dataDir, "scenarios")], options.scenarios);
     const allowed = new AllowedCode();
     /** Without its programs, the studio has lost the scenarios that come with Lightcone too. */
     const load = (scenario: string, allowCode: readonly string[] | undefined, world = "simulated") => {

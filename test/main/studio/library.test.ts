@@ -4,6 +4,7 @@ import { join, resolve } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { Library } from "../../../main/studio/library.ts";
 import { codeFilesOf } from "../../../shared/scenario/code-files.ts";
+import { temporaryDir } from "../lab/temporary.ts";
 
 it("parses a file once, and again when it has changed", () => {
   const folder = mkdtempSync(join(tmpdir(), "lightcone-library-"));
@@ -38,4 +39,29 @@ it("says why the system file of a scenario from a browser is not found", () => {
   const library = new Library(["/own"]);
   expect(() => library.open("a.yaml", bytes)).toThrow(/no such file\. A browser does not tell .* full path/);
   expect(() => library.open("a.yaml", bytes, "/course/a.yaml")).toThrow(/no such file\.$/);
+});
+
+it("lists the shipped scenarios by their covers as by their whole files", () => {
+  const shipped = join(import.meta.dirname, "../../../assets/scenarios");
+  expect(new Library([], shipped).list()).toEqual(new Library([shipped]).list());
+});
+
+it.each([
+  ["a mistake", "cluster: { nodes: many }\n"],
+  ["code", "cluster: { nodes: 1, storage: { clocks: s.js } }\n"],
+  ["captions and no proof", "cluster: { nodes: 1 }\nsteps:\n  - { do: { note: a }, caption: A note. }\n"],
+  ["an alias into its steps", "cluster: { nodes: 1 }\nsteps:\n  - do: { note: &a b }\nabout: *a\n"],
+])("reads all of a shipped file with %s", (_, text) => {
+  const folder = temporaryDir();
+  writeFileSync(join(folder, "a.yaml"), `name: a\n${text}`);
+  expect(new Library([], folder).list()).toEqual(new Library([folder]).list());
+});
+
+it("reads the steps of a shipped file only to play it, and those of the user's at once", () => {
+  const [shipped, own] = [temporaryDir(), temporaryDir()];
+  for (const path of [join(shipped, "a.yaml"), join(own, "b.yaml")])
+    writeFileSync(path, "name: a\nsteps:\n  - do: { kil: A }\ncluster: { nodes: [A] }\n");
+  const library = new Library([own], shipped);
+  expect(library.list()).toMatchObject([{ error: null }, { error: expect.stringContaining("b.yaml:3") }]);
+  expect(() => library.load("a")).toThrow("a.yaml:3");
 });
