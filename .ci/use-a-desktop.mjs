@@ -1,4 +1,4 @@
-// node use-a-desktop.mjs RECORDING PROGRAM …
+// node main/node.mjs .ci/use-a-desktop.mjs RECORDING PROGRAM …
 // Starts a desktop application, sees its window, opens a recording by a second start as a double click does, and then
 // plays a scenario on real processes in its lab.
 import { spawn, spawnSync } from "node:child_process";
@@ -6,39 +6,24 @@ import { once } from "node:events";
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setTimeout as wait } from "node:timers/promises";
-import { chromium } from "playwright-core";
 import { connect } from "../dist/client/index.js";
+import { until, windowAt } from "../test/smoke/electron-window.ts";
 
 const [recording, program, ...words] = process.argv.slice(2);
 const dataDir = mkdtempSync(join(tmpdir(), "lightcone-desktop-"));
 const start = (more) => spawn(program, [...words, `--data-dir=${dataDir}`, more], { stdio: "inherit" });
 const port = 29_222;
 
-/** Resolves to the first result of `look` that is neither empty nor an error. */
-async function until(what, look) {
-  let cause;
-  for (const latest = Date.now() + 120_000; Date.now() < latest; await wait(250)) {
-    const found = await look().catch((error) => void (cause = error));
-    if (!found) continue;
-    console.log(`${program}: ${what}`);
-    return found;
-  }
-  throw new Error(`${program}: waited in vain until ${what}.`, { cause });
-}
-
+console.log(`Trying the window of ${program}`);
 const application = start(`--remote-debugging-port=${port}`);
 const ended = once(application, "exit");
 try {
-  const browser = await until("the window is open", () =>
-    chromium.connectOverCDP(`http://127.0.0.1:${port}`),
-  );
-  const shown = async (look) => browser.contexts()[0].pages()[0].evaluate(look);
-  await until("it shows a cluster", () => shown(() => document.body.innerText.includes("node-5")));
+  const page = await windowAt(port);
+  await until("it shows a cluster", () => page.evaluate(() => document.body.innerText.includes("node-5")));
 
   await once(start(recording), "exit");
   await until("it shows the recording", () =>
-    shown(() => globalThis["__lightcone"].events().some(({ name }) => name === "step")),
+    page.evaluate(() => globalThis["__lightcone"].events().some(({ name }) => name === "step")),
   );
 
   // A second start must not have taken away the files that new nodes need.

@@ -9,7 +9,7 @@ import { appendFileSync, copyFileSync, existsSync, mkdirSync, mkdtempSync, rmSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
-import { chromium, type Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { terminalFlag } from "../../main/electron/flag-names.ts";
 import { desktopObstacle, fetchElectron, launchElectron } from "../../main/electron/locate.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
@@ -17,23 +17,13 @@ import { launchBrowser } from "../browser.ts";
 import { liveSign } from "../renderer/shell/ways.ts";
 import build from "../setup.ts";
 import { withShownLab } from "../shown-lab.ts";
+import { limitMs, until, windowAt } from "./electron-window.ts";
 
 const out = join(import.meta.dirname, "../../out/smoke");
 const nodes = 5;
-const limitMs = 120_000;
 const debuggingPort = 29_223;
 
 const note = (line: string): void => appendFileSync(join(out, "window.log"), `${line}\n`);
-
-/** Resolves with the first result of `look` that is neither undefined nor an error. */
-async function until<Found>(what: string, look: () => Promise<Found | undefined>): Promise<Found> {
-  let cause: unknown;
-  for (const latest = Date.now() + limitMs; Date.now() < latest; await wait(250)) {
-    const found = await look().catch((error: unknown) => void (cause = error));
-    if (found !== undefined) return found;
-  }
-  throw new Error(`Waited in vain until ${what}.`, { cause });
-}
 
 async function seeLiveNodes(page: Page): Promise<void> {
   page.setDefaultTimeout(limitMs);
@@ -43,7 +33,7 @@ async function seeLiveNodes(page: Page): Promise<void> {
     await liveSign(page, nodes).waitFor();
     await until(`${nodes} nodes run`, async () => {
       const running = 'window.__lightcone.lab().nodes.filter((node) => node.status === "running").length';
-      return (await page.evaluate(running)) === nodes || undefined;
+      return (await page.evaluate(running)) === nodes;
     });
     await page.locator(`[data-part="cluster"] [data-node="node-${nodes}"]`).waitFor();
     note(`${nodes} nodes run.`);
@@ -61,10 +51,7 @@ async function inDesktop(): Promise<void> {
   const child = launchElectron(flags);
   const ended = once(child, "exit");
   try {
-    const browser = await until("Electron answers", () =>
-      chromium.connectOverCDP(`http://127.0.0.1:${debuggingPort}`),
-    );
-    await seeLiveNodes(await until("a window opens", async () => browser.contexts()[0]?.pages()[0]));
+    await seeLiveNodes(await windowAt(debuggingPort));
   } finally {
     if (child.connected) child.disconnect();
     await Promise.race([ended, wait(limitMs / 4, null, { ref: false })]);
