@@ -1,7 +1,7 @@
-/** `lightcone cluster` against real nodes. The cases share one cluster, and each goes on where the last has ended. */
+/** `lightcone cluster` against real nodes. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it } from "vitest";
 import { guideText, sectionOf, shellLines } from "../../../../docs/guides/guide.ts";
 import { paste } from "../../../../docs/paste.ts";
 import { itRunsItsBlocks } from "../../../../docs/runs-its-blocks.ts";
@@ -10,17 +10,18 @@ import { metricOf } from "../../../worker/balanced-load.ts";
 import { eventually, freePort, TestCluster, type TestNode } from "../../../worker/cluster.ts";
 import { clusterCommand as lightcone } from "./cluster-command.ts";
 
-const cluster = new TestCluster();
+let cluster: TestCluster;
 const settings = { flags: ["--on-terminate=stay", "--shutdown-delay=0", "--n=2", "--r=1", "--w=2"] };
 const keys = Array.from({ length: 20 }, (_, index) => `key-${index}`);
 let one: TestNode, two: TestNode, three: TestNode;
 
-beforeAll(async () => {
+beforeEach(async () => {
+  cluster = new TestCluster();
   [one, two, three] = (await cluster.startMany(3, settings)) as [TestNode, TestNode, TestNode];
   await Promise.all([one, two, three].map((node) => node.untilReady()));
   await Promise.all(keys.map((key) => one.put(key, key)));
 });
-afterAll(() => cluster.end());
+afterEach(() => cluster.end());
 
 const keysAt = async (node: TestNode) => (await node.request("GET", "/api/v1/status")).body["keys"];
 const statusOf = async (node: TestNode) => (await node.request("GET", "/api/v1/decommission")).body["status"];
@@ -39,7 +40,7 @@ it("lists the members, and refuses what would be a mistake", async () => {
   expect(other).toMatchObject({ code: 1, stderr: expect.stringContaining("is node-1, not node-3") });
 });
 
-it("decommissions a node, which stays alive and out of the cluster, also after a restart", async () => {
+it("decommissions a node, which stays out after a restart, and brings no deleted key back when it rejoins", async () => {
   const { code, stdout } = await lightcone(three, "decommission", "--json");
   expect([code, JSON.parse(stdout)]).toEqual([0, { node_id: "node-3", status: "decommissioned" }]);
   expect([await keysAt(one), await keysAt(two)]).toEqual([keys.length, keys.length]);
@@ -62,9 +63,7 @@ it("decommissions a node, which stays alive and out of the cluster, also after a
     status: 409,
     body: { error: { message: expect.stringMatching(/^Without node-2, 1 node would serve/) } },
   });
-});
 
-it("lets it rejoin with its old data, which brings no deleted key back", async () => {
   await Promise.all(keys.slice(10).map((key) => one.request("DELETE", `/api/v1/data/${key}`)));
   expect(await lightcone(three, "rejoin")).toMatchObject({
     code: 0,

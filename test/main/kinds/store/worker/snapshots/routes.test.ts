@@ -1,23 +1,25 @@
-/** Cluster snapshots over HTTP and by the command, on real processes. The tests build on each other. */
+/** Cluster snapshots over HTTP and by the command, on real processes. */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, get } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeEach, describe, expect, it } from "vitest";
 import type { RestoreProgress, SnapshotSummary } from "../../../../../../shared/contract/snapshots.ts";
 import { createRandom } from "../../../../../../shared/random.ts";
 import { cliEntry } from "../../../../../entries.ts";
 import { type Answer, eventually, patient, TestCluster, type TestNode } from "../../../../worker/cluster.ts";
 
-const cluster = new TestCluster();
+let cluster = new TestCluster();
 const conflicts = { "count:": "counter", "set:": "set", "max:": "max", "last:": "last-write-wins" };
 const settings = (more: object): string =>
   `--replication=${JSON.stringify({ conflicts, consistency: { "s:": "strong" }, ...more })}`;
 const flags = [patient, settings({ raft: { splits: ["s:m"], electionTimeout: "500ms" } })];
 const alone = ["--n=1", "--r=1", "--w=1"];
-const backup = join(cluster.root, "backup");
+/** A test that changes the data or the snapshots sets this, so that the next one gets a new cluster. */
+let isSpent = true;
+let backup: string;
 let nodes: [TestNode, TestNode, TestNode];
 let id: string;
 
@@ -89,7 +91,11 @@ async function read(node: TestNode): Promise<Record<string, unknown>> {
 
 const versionAt = async (node: TestNode) => (await node.get("s:a")).body["version"] as number;
 
-beforeAll(async () => {
+beforeEach(async () => {
+  if (!isSpent) return rmSync(backup, { recursive: true, force: true });
+  await cluster.end();
+  cluster = new TestCluster();
+  backup = join(cluster.root, "backup");
   nodes = (await cluster.startMany(3, { flags })) as typeof nodes;
   await write(first);
   await add("old");
@@ -102,6 +108,7 @@ beforeAll(async () => {
   ({ id } = await take());
   await write(second);
   await Promise.all([add("old"), add("new")]);
+  isSpent = false;
 });
 afterAll(() => cluster.end());
 
@@ -139,6 +146,7 @@ describe("a cluster snapshot", () => {
   });
 
   it("restores every kind of key, changes nothing the second time, and can be undone", async () => {
+    isSpent = true;
     const { body } = await ask("POST", "/restore?id=1", nodes[1]);
     expect(body).toMatchObject({ phase: "done", written: 13 });
     expect(await read(nodes[2])).toEqual(atFirst);
@@ -148,6 +156,7 @@ describe("a cluster snapshot", () => {
   });
 
   it("is restored by one node at a time", async () => {
+    isSpent = true;
     const answers = await Promise.all(nodes.map((node) => ask("POST", "/restore?id=1", node)));
     expect(
       answers.filter((answer) => errorOf(answer).includes("is already restoring")).length,
@@ -155,6 +164,7 @@ describe("a cluster snapshot", () => {
   });
 
   it("is complete when a cancelled restore is repeated", async () => {
+    isSpent = true;
     const keys = Array.from({ length: 150 }, (_, index) => `count:${index}`);
     await Promise.all(keys.map((key) => nodes[0].put(key, "1")));
     const taken = await take();
@@ -173,7 +183,7 @@ describe("a cluster snapshot", () => {
 });
 
 describe("lightcone cluster-snapshot", () => {
-  let single: TestNode;
+  const collect = async () => expect(await command(nodes[1], "collect", "1", "--out", backup)).toMatch(/^0 /);
 
   it.skipIf(process.platform === "win32").for(["SIGINT", "SIGTERM"] as const)(
     "leaves no part when %s ends a stalled collect",
@@ -201,8 +211,8 @@ describe("lightcone cluster-snapshot", () => {
   );
 
   it("collects all parts, and restores them into a cluster of another size with other groups", async () => {
-    expect(await command(nodes[1], "collect", "1", "--out", backup)).toMatch(/^0 /);
-    single = await cluster.start("single", { flags: [...alone, settings({})] });
+    await collect();
+    const single = await cluster.start("single", { flags: [...alone, settings({})] });
     expect(await command(single, "restore", backup)).toContain(
       `0 Snapshot ${id} is restored, with 11 changes.`,
     );
@@ -219,6 +229,7 @@ describe("lightcone cluster-snapshot", () => {
   });
 
   it("restores into a larger cluster that goes on serving its clients", async ({ onTestFinished }) => {
+    await collect();
     const larger = new TestCluster();
     onTestFinished(() => larger.end());
     const four = await larger.startMany(4, { flags });
@@ -232,6 +243,9 @@ describe("lightcone cluster-snapshot", () => {
   });
 
   it("refuses a manifest that no longer lists a part, and an upload of other bytes", async () => {
+    await collect();
+    const single = await cluster.start("uploaded", { flags: [...alone, settings({})] });
+    expect(await command(single, "restore", backup)).toMatch(/^0 /);
     const copy = join(cluster.root, "altered");
     cpSync(backup, copy, { recursive: true });
     const manifest = JSON.parse(readFileSync(join(copy, "manifest.json"), "utf8")) as { parts: unknown[] };
@@ -249,6 +263,7 @@ describe("lightcone cluster-snapshot", () => {
   });
 
   it("changes nothing when a conflict strategy cannot hold the values", async () => {
+    await collect();
     const node = await cluster.start("other", {
       flags: [...alone, settings({ conflicts: { "": "last-write-wins" } })],
     });
@@ -261,7 +276,7 @@ describe("lightcone cluster-snapshot", () => {
 
 describe("with a dead node", () => {
   it("a snapshot is taken and restored without it, and the node stores no late part", async () => {
-    await write(second);
+    isSpent = true;
     await nodes[2].signal("SIGKILL");
     expect(errorOf(await ask("POST", "/restore?id=1"))).toContain("is missing: node-3 does not answer");
     const taken = await take();
