@@ -735,6 +735,7 @@ export type CommandParams = {
             | undefined;
           tombstones?: boolean | undefined;
           tombstoneLifetime?: string | number | undefined;
+          autoCleanup?: boolean | undefined;
           consistency?: "eventual" | "strong" | Record<string, "eventual" | "strong"> | undefined;
           raft?:
             | {

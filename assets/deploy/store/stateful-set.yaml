@@ -42,7 +42,7 @@ spec:
             matchLabels: { app.kubernetes.io/name: lightcone, app.kubernetes.io/component: node }
       containers:
         - name: node
-          image: lightcone:0.6.0
+          image: lightcone:0.7.0
           args: [node]
           env:
             - name: NAMESPACE
@@ -51,6 +51,8 @@ spec:
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
             - name: LIGHTCONE_ADVERTISE
               value: $(LIGHTCONE_NODE_ID).lightcone.$(NAMESPACE).svc:8081
+            - name: LIGHTCONE_AUTO_CLEANUP
+              value: "true"
             - name: LIGHTCONE_SEED_NODE
               value: "lightcone-0.lightcone.$(NAMESPACE).svc:8081,\
                 lightcone-1.lightcone.$(NAMESPACE).svc:8081,\
