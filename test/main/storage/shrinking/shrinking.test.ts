@@ -1,5 +1,5 @@
 /** The files of a node's store follow its data down, and lose nothing on the way. */
-import { randomBytes } from "node:crypto";
+import { createHash } from "node:crypto";
 import { cpSync, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -48,7 +48,7 @@ const batch = (key: string, row?: string) => ({
 });
 
 async function fill(store: NodeStore): Promise<NodeStore> {
-  const value = randomBytes(750_000).toString("base64");
+  const value = createHash("shake128", { outputLength: 750_000 }).digest("base64");
   store.commit(batch("kept", "value"));
   for (const key of keys) store.commit(batch(key, value));
   await store.snapshot();
