@@ -1,4 +1,4 @@
-/** The first start of a checkout, and those after a change: whole builds, whatever happens on the way. */
+/** The first start of a checkout, and those after a change: complete builds, whatever happens on the way. */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import {
@@ -59,19 +59,31 @@ function started(
 }
 const building = "Building Lightcone (a few seconds, only after a change) …\n";
 
+/** Settings of Vite that copy the finished build. test/packaging/npm-package.test.ts builds from the sources. */
+const copyingConfig = `
+import { cpSync } from "node:fs";
+const built = ${JSON.stringify(join(root, "dist"))};
+export default ({ mode }) => ({
+  build: { ssr: "main/closed-terminal.mjs" },
+  plugins: [{ name: "copy", writeBundle: ({ dir }) => cpSync(built + "/" + mode, dir, { recursive: true }) }],
+});`;
+
 describe("a checkout", () => {
   it("that was copied with its build is not built again", () => {
     expect(started()).toEqual({ status: 0, stdout: `${version}\n`, stderr: "" });
   });
 
-  it("whose build lacks files is built again, though a start is killed on the way and two more come at once", async () => {
+  it("is built again after a change, and when files are missing, though a start is killed on the way and two more come at once", async () => {
+    writeFileSync(join(checkout, "vite.config.ts"), copyingConfig);
+    expect(started()).toEqual({ status: 0, stdout: `${version}\n`, stderr: building });
+
     for (const file of globSync("main/*.js", { cwd: dist })) {
       if (file !== "main/cli.js") rmSync(join(dist, file));
     }
     writeFileSync(join(dist, "main", "notes.txt"), "mine");
     const killed = spawn(process.execPath, [start, "--version"], { stdio: ["ignore", "ignore", "pipe"] });
     const ended = once(killed, "close");
-    await expect.poll(() => readdirSync(dist).some((name) => name.startsWith("unfinished-"))).toBe(true);
+    await expect.poll(() => globSync("unfinished-*/preload", { cwd: dist })).not.toEqual([]);
     killed.kill("SIGKILL");
     await ended;
     const outcomes = [1, 2].map(async () => {

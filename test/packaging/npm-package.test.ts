@@ -182,20 +182,22 @@ describe("the package of npm", () => {
     expect(
       typeErrors(
         `${start}const { nodes } = await lab.call("lab.state");\nconst id: string = nodes[0]!.id;\nid;`,
+        `${start}await lab.call("node.kill");`,
+        exampleOfDocs,
       ),
-    ).toBe("");
-    expect(typeErrors(`${start}await lab.call("node.kill");`)).toMatch(/Expected 2 arguments/);
-    expect(typeErrors(exampleOfDocs)).toBe("");
+    ).toEqual(["", expect.stringMatching(/Expected 2 arguments/), ""]);
   });
 
   it("has types for an algorithm and for a module", () => {
-    expect(typeErrors(exampleAlgorithm)).toBe("");
-    expect(typeErrors(exampleAlgorithm.replace('"OK", {}', '"OKAY", {}'))).toMatch(/"OKAY"/);
+    expect(typeErrors(exampleAlgorithm, exampleAlgorithm.replace('"OK", {}', '"OKAY", {}'))).toEqual([
+      "",
+      expect.stringMatching(/"OKAY"/),
+    ]);
     const module = `import type { Module } from "lightcone/log";\n${stock.replace(/;\n$/, " satisfies Module;")}`;
-    expect(typeErrors(module)).toBe("");
-    expect(typeErrors(module.replace('count: "integer"', 'count: "integer?"'))).toMatch(
-      /'count' is possibly/,
-    );
+    expect(typeErrors(module, module.replace('count: "integer"', 'count: "integer?"'))).toEqual([
+      "",
+      expect.stringMatching(/'count' is possibly/),
+    ]);
   });
 });
 
@@ -215,7 +217,7 @@ describe.each(library)("$name of the package", ({ name }) => {
   });
 
   it("has types for these examples", () => {
-    for (const { program } of examples) expect(typeErrors(program)).toBe("");
+    expect(typeErrors(...examples.map(({ program }) => program)).join("")).toBe("");
   });
 });
 
@@ -227,18 +229,35 @@ describe("lightcone/test of the package", () => {
   it("has types for these examples, and refuses a wrong step", () => {
     const runner =
       "declare function test(name: string, limits: object, run: (t: { signal: AbortSignal }) => unknown): void;";
-    const typed = (text: string) => typeErrors(text.replace(/^import \{ test \}.*/m, runner));
-    for (const text of examplesOfTesting()) expect(typed(text)).toBe("");
-    expect(typed(examplesOfTesting()[0]!.replace('heal("all")', 'heal("some")'))).toMatch(/"some"/);
+    const examples = examplesOfTesting().map((text) => text.replace(/^import \{ test \}.*/m, runner));
+    const [ofWrong, ...ofExamples] = typeErrors(
+      examples[0]!.replace('heal("all")', 'heal("some")'),
+      ...examples,
+    );
+    expect(ofExamples.join("")).toBe("");
+    expect(ofWrong).toMatch(/"some"/);
   });
 });
 
-/** What strict TypeScript says about a program in the project, and about the package's own declaration files. */
-function typeErrors(text: string): string {
-  const tsc = [join(root, "node_modules", "typescript", "bin", "tsc"), "typed.ts", "--noEmit"];
+/**
+ * What strict TypeScript says about each of these programs in the project. What it says about anything else, such as
+ * the package's own declaration files, is added to each.
+ */
+function typeErrors(...programs: readonly string[]): string[] {
+  const files = programs.map((_, index) => `typed-${index}.ts`);
+  for (const [index, file] of files.entries()) writeFileSync(join(project, file), programs[index]!);
+  const tsc = [
+    join(root, "node_modules", "typescript", "bin", "tsc"),
+    ...files,
+    "--noEmit",
+    "--skipDefaultLibCheck",
+  ];
   const strict = ["--strict", "--exactOptionalPropertyTypes", "--module", "nodenext", "--target", "es2022"];
-  writeFileSync(join(project, "typed.ts"), text);
-  return spawnSync(process.execPath, [...tsc, ...strict], { cwd: project, encoding: "utf8" }).stdout;
+  const { stdout } = spawnSync(process.execPath, [...tsc, ...strict], { cwd: project, encoding: "utf8" });
+  const errors = stdout.split(/^(?=\S)/m);
+  return files.map((file) =>
+    errors.filter((error) => error.startsWith(file) || !error.startsWith("typed-")).join(""),
+  );
 }
 
 /** Each `js` block in the entry's section of docs/library.md, with the `text` block that follows it. */
