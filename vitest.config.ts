@@ -2,7 +2,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { configDefaults, defineConfig } from "vitest/config";
 import { packedFiles } from "./main/transfer/packed-plugin.ts";
-import { loadedByNode } from "./test/loaded-by-node.ts";
+import { builtWithoutElectron, loadedByNode } from "./test/loaded-by-node.ts";
 import { projectsOf } from "./test/projects.ts";
 import { ShortReporter } from "./test/reporter.ts";
 import { filesOf } from "./test/suites.ts";
@@ -18,7 +18,7 @@ export default defineConfig({
     setupFiles: ["test/fixed-seed.ts"],
     // Every process and thread that a test starts uses the bytecode of the earlier ones, whatever its TMPDIR is.
     env: { NODE_COMPILE_CACHE: join(tmpdir(), "node-compile-cache") },
-    server: { deps: { external: [loadedByNode] } },
+    server: { deps: { external: [loadedByNode, builtWithoutElectron] } },
     // These limits end what hangs; a slow machine is not to meet them. What waits within a test names itself first.
     testTimeout: 180_000,
     hookTimeout: 180_000,

@@ -11,3 +11,6 @@ const sharedFolder = join(import.meta.dirname, "../shared").replaceAll("\\", "/"
 export const loadedByNode = new RegExp(
   `^${RegExp.escape(sharedFolder)}/(?!pictures/handouts/|text/sha256\\.ts).*\\.ts$`,
 );
+
+/** Vitest would take seconds to transform the built desktop host. It needs only the two files that import Electron, to mock it. */
+export const builtWithoutElectron = /\/dist\/main\/(?!electron\.js|application-)[^/]+\.js$/;

@@ -5,7 +5,7 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { afterAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { connect } from "../../../main/client/main.ts";
 import { eventually } from "../../eventually.ts";
 import type { CommandName, CommandParams, CommandResults } from "../../../shared/contract/contract.ts";
@@ -43,7 +43,7 @@ export function clusterFlagsIn(folder: string): string[] {
   return ["--nodes=3", "--pace=real", `--merge=longest=${file}`];
 }
 
-/** `more`: tests that only one of them can pass; they come before the end. */
+/** `more`: tests that only one of them can pass. */
 export function desktopSuite<Kind extends Application>(
   name: string,
   start: () => Promise<Kind>,
@@ -52,9 +52,19 @@ export function desktopSuite<Kind extends Application>(
   describe(name, () => {
     let application: Kind;
     let page: Page;
-    beforeAll(async () => {
+    let isStarted = false;
+    // The tests share one application, until one of them quits it.
+    beforeEach(async () => {
+      if (isStarted) return;
+      await application?.clean();
       application = await start();
       ({ page } = application);
+      isStarted = true;
+      await liveSign(page, 3).waitFor();
+      await eventually(async () => {
+        const { nodes } = await call("lab.state", {});
+        expect(nodes.map(({ status }) => status)).toEqual(["running", "running", "running"]);
+      });
     });
     afterAll(() => application?.clean());
 
@@ -174,17 +184,16 @@ export function desktopSuite<Kind extends Application>(
 
     more(() => application);
 
-    it("ends its nodes, which are processes of their own, when it quits", async () => {
+    it("ends its nodes when it quits, and starts again on the slides of a recording, without a cluster until it is asked", async () => {
       const { session } = await call("scenario.record", { scenario: "01-happens-before", seed: 1 });
       await call("session.export", { session, path: lessonFile() });
       const { nodes } = await call("lab.state", {});
       const pids = nodes.map((node) => node.pid!);
       expect(pids.filter(isRunning)).toHaveLength(3);
+      isStarted = false;
       await application.quit();
       await eventually(() => expect(pids.filter(isRunning)).toEqual([]));
-    });
 
-    it("starts with a lesson's recording, on its slides and without a cluster, and can start one", async () => {
       page = await application.startWith(lessonFile());
       await page.locator('[data-part="spoken"]').waitFor({ state: "attached" });
       expect((await call("lab.state", {})).nodes).toEqual([]);
