@@ -3,30 +3,37 @@ import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { freePort } from "../../main/worker/cluster.ts";
 import { Axe } from "../shell/axe.ts";
-import { RealWindow } from "../shell/real-window.ts";
+import { useRealWindow } from "../shell/real-window.ts";
 import { liveSign, statusInCluster } from "../shell/ways.ts";
 import { labelOf, writeOf } from "../timeline/story/by-hand.ts";
-import { type ByHand, startByHand } from "./by-hand.ts";
+import { type ByHand, joinInWindow, startByHand } from "./by-hand.ts";
 
-const real = new RealWindow(2, { hasLessons: false });
-let outside: ByHand;
+const real = useRealWindow(1, { hasLessons: false });
 const control = (name: string) =>
   real.page.getByRole("region", { name: "Lab controls" }).getByRole("button", { name, exact: true });
 const sees = (text: string | RegExp) => real.page.getByText(text).first().waitFor();
 
-beforeAll(async () => {
-  [outside] = await Promise.all([startByHand(), real.start()]);
-  await real.open();
-});
-afterAll(async () => {
-  await real.end();
-  await outside?.end();
-});
+async function startOutside(): Promise<ByHand> {
+  const outside = await startByHand();
+  onTestFinished(() => outside.end());
+  return outside;
+}
 
-// Each case goes on where the one before has ended.
+async function joinOutside(): Promise<ByHand> {
+  const outside = await startOutside();
+  await joinInWindow(real.page, outside.nodes[0].address);
+  // A write through a node is recorded only once the lab is connected to that node.
+  await expect
+    .poll(() => real.page.evaluate("window.__lightcone.lab().nodes.map(({ status }) => status)"))
+    .toEqual(["running", "running", "running"]);
+  await real.panel("merkle").getByText("The 30 keys that both own are equal.").waitFor();
+  await real.idle();
+  return outside;
+}
+
 describe("a joined cluster", () => {
   it("is not joined when the dialog is cancelled while it connects", async () => {
     const { page, running } = real;
@@ -52,6 +59,7 @@ describe("a joined cluster", () => {
   });
 
   it("is joined in a dialog that says what is wrong, and keeps the token out of the page", async () => {
+    const outside = await startOutside();
     const { page } = real;
     const dialog = page.getByRole("dialog", { name: "Join a cluster" });
     await liveSign(page).click();
@@ -88,6 +96,7 @@ describe("a joined cluster", () => {
   });
 
   it("shows the data from before, and follows a write of another client", async () => {
+    const outside = await joinOutside();
     await real.panel("merkle").getByText("The 30 keys that both own are equal.").waitFor();
     await outside.nodes[2].put("cart", "milk");
     await writeOf(real.page, "milk").waitFor();
@@ -96,7 +105,8 @@ describe("a joined cluster", () => {
     await labelOf(real.page, "x").first().waitFor();
   });
 
-  it("has controls that say why they cannot work, before they are used", async () => {
+  it("has controls that say why they cannot work, and asks before a card writes into it", async () => {
+    const outside = await joinOutside();
     const { page } = real;
     const { refusals } = (await real.running.state()).joined!;
     for (const name of ["Kill", "Pause", "Restart", "Partition", "Heal"])
@@ -116,10 +126,8 @@ describe("a joined cluster", () => {
     await page.keyboard.type("Add a node");
     await page.getByRole("option", { name: refusals["node.add"]! }).first().waitFor();
     await page.keyboard.press("Escape");
-  });
+    await page.getByRole("dialog").waitFor({ state: "detached" });
 
-  it("asks before a card writes into it", async () => {
-    const { page } = real;
     await real.command("Write a value and follow it");
     await page.getByRole("button", { name: "Write lightcone-card/drink = tea" }).click();
     await page.getByText("Write into the joined cluster?").waitFor();
@@ -128,7 +136,10 @@ describe("a joined cluster", () => {
     expect((await outside.nodes[0].get("lightcone-card/drink")).status).toBe(404);
   });
 
-  it("draws a node that the lab cannot reach as a gap, until the node has sent what was missed", async () => {
+  it("draws a node that the lab cannot reach as a gap until it has caught up, and as not known in the Merkle diff", async () => {
+    const outside = await joinOutside();
+    await outside.nodes[2].put("cart", "milk", undefined, "?w=3");
+    await writeOf(real.page, "milk").waitFor();
     const { page } = real;
     const gap = real.panel("timeline").getByText(/^not recorded/);
     outside.gate.shut();
@@ -145,11 +156,7 @@ describe("a joined cluster", () => {
     ).toBe(0);
     outside.gate.open();
     await gap.first().waitFor({ state: "detached" });
-    expect(real.complaints).toEqual([]);
-  });
 
-  it("does not show the last value of a node that the lab cannot reach in the Merkle diff", async () => {
-    const { page } = real;
     await real.enlarge("merkle");
     await page.getByLabel("Replica", { exact: true }).selectOption("node-1");
     await page.getByLabel("against", { exact: true }).selectOption("node-2");
@@ -160,6 +167,7 @@ describe("a joined cluster", () => {
   });
 
   it("does not call writes possible when the lab reaches no node", async () => {
+    const outside = await joinOutside();
     await real.page.getByRole("button", { name: /^Joined/ }).click();
     await sees("Possible. They change real data.");
     await Promise.all(outside.nodes.map((node) => node.signal("SIGKILL")));

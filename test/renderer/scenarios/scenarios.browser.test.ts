@@ -2,13 +2,14 @@
 import { copyFileSync, cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it } from "vitest";
 import { findLedgers, writeMerged } from "../../../main/hunt/merged-folder.ts";
 import { openFiles } from "../../../main/sessions/open-files.ts";
 import { addressShowing } from "../../../main/web/running.ts";
 import type { HuntFailure } from "../../../shared/contract/studio.ts";
 import { commandText } from "../../../shared/text/command-text.ts";
 import { exampleAlgorithm, exampleBlock } from "../../docs/example-algorithm.ts";
+import { textOfFile } from "../../docs/guides/guide.ts";
 import type { RunningLab } from "../../main/lab/running-lab.ts";
 import { temporaryDir } from "../../main/lab/temporary.ts";
 import { storeWith } from "../../main/plug-ins/stores.ts";
@@ -44,15 +45,13 @@ describe("scenarios in the window", () => {
   const { complaints, idle, button, panel } = real;
   let page: Page;
   let running: RunningLab;
-  beforeAll(() => {
+  beforeEach(() => {
     const folder = join(real.running.dataDir, "scenarios");
     mkdirSync(folder);
     copyFileSync(join(import.meta.dirname, "without-slides.yaml"), join(folder, "without-slides.yaml"));
     writeFileSync(join(folder, "twice.yaml"), twice);
     writeFileSync(join(folder, "patient.yaml"), patient);
     writeFileSync(join(folder, "misspelt.yaml"), misspelt);
-  });
-  beforeEach(() => {
     ({ page, running } = real);
   });
 
@@ -210,6 +209,22 @@ describe("scenarios in the window", () => {
     await page.keyboard.press("l");
     await button("Back to live").click();
     await panel("ring").waitFor();
+  });
+
+  it("forgets the mistake of a lesson when it is dropped again, and keeps its messages off the slide's buttons", async () => {
+    const lesson = /```yaml\n(.*?)```/s.exec(textOfFile("docs/writing-lessons.md"))![1]!;
+    const drop = (text: string) => dropFile(page, "mine.yaml", Buffer.from(text));
+    const mistake = page.getByText(/"captoin" is not a field/);
+    await drop(lesson.replace("caption:", "captoin:"));
+    await mistake.first().waitFor();
+    await drop(lesson);
+    const next = page.getByRole("button", { name: "Next slide" });
+    await next.waitFor();
+    await expect.poll(() => mistake.count()).toBe(0);
+    await drop("name: [");
+    const message = page.getByRole("listitem").filter({ hasText: "not well-formed YAML" });
+    const [box, below] = [(await message.boundingBox())!, (await next.boundingBox())!];
+    expect(box.y + box.height).toBeLessThanOrEqual(below.y);
   });
 
   it("says what is wrong in a file, and where one's own go", async () => {

@@ -7,7 +7,7 @@ import type { RunningLab } from "../../main/lab/running-lab.ts";
 import { useRealWindow } from "../shell/real-window.ts";
 
 describe("recordings in the window", () => {
-  const real = useRealWindow(3, { hasLessons: false });
+  const real = useRealWindow(2, { hasLessons: false });
   const { complaints, idle, button, panel } = real;
   let page: Page;
   let running: RunningLab;

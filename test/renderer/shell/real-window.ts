@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach } from "vitest";
+import type { LabOptions } from "../../../main/lab/lab.ts";
 import { studio } from "../../../main/studio/studio.ts";
 import { startWebHost, type WebHost } from "../../../main/web/host.ts";
 import type { LabService } from "../../../shared/contract/server.ts";
@@ -27,10 +28,15 @@ const root = join(import.meta.dirname, "../../..");
 const rendererDir = join(root, "dist/renderer");
 const lessons = join(root, "assets/scenarios");
 
-export interface LabChoice {
+interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface LabChoice extends Pick<LabOptions, "storage"> {
   /** A system file. Without one, the nodes are the store's. */
   readonly system?: string;
-  /** False spares the lab the seconds in which it reads all lessons for the palette. */
+  /** False spares the lab and the palette the list of all lessons. */
   readonly hasLessons?: boolean;
 }
 
@@ -53,16 +59,25 @@ export class RealWindow {
   }
 
   async start(): Promise<void> {
-    const { system, hasLessons = true } = this.#choice;
+    await this.startLab();
+    await this.startBrowser();
+  }
+
+  async startLab(nodes = this.#nodes): Promise<void> {
+    const { system, hasLessons = true, ...options } = this.#choice;
     const scenarios = hasLessons ? lessons : join(lessons, "none");
     this.running = await RunningLab.start({
-      nodes: this.#nodes,
+      ...options,
+      nodes,
       ...(system !== undefined && { kind: system }),
       studio: studio({ scenarios, workerEntry, huntWorkerEntry, version: "0.0.0" }),
     });
     if (system === undefined)
-      await this.running.untilAlive(Array.from({ length: this.#nodes }, (_, index) => `node-${index + 1}`));
-    await this.startBrowser();
+      await this.running.untilAlive(Array.from({ length: nodes }, (_, index) => `node-${index + 1}`));
+  }
+
+  async startSimulatedLab(): Promise<void> {
+    this.running = await RunningSimulatedLab.of(this.#nodes);
   }
 
   async startBrowser(): Promise<void> {
@@ -92,13 +107,18 @@ export class RealWindow {
     await this.running?.close();
   }
 
-  async closePages(): Promise<void> {
+  async endLab(): Promise<void> {
+    await this.#closePages();
+    await this.running.close();
+  }
+
+  async #closePages(): Promise<void> {
     for (const page of this.#context.pages()) if (page !== this.#keeper) await page.close();
   }
 
   /** The page finds nothing that an earlier one has stored. */
-  async open(size = { width: 1280, height: 800 }, nodes = this.#nodes): Promise<void> {
-    await this.closePages();
+  async open(size: Size = { width: 1280, height: 800 }): Promise<void> {
+    await this.#closePages();
     await this.#keeper.evaluate(() => localStorage.clear());
     this.complaints.length = 0;
     this.page = await this.#context.newPage();
@@ -109,7 +129,7 @@ export class RealWindow {
     this.page.on("pageerror", (error) => this.complaints.push(String(error)));
     await this.page.goto(this.host.url);
     await this.panel("timeline").waitFor();
-    await this.live(nodes).waitFor();
+    await this.live((await this.running.state()).nodes.length).waitFor();
     await this.idle();
   }
 
@@ -127,33 +147,26 @@ export class RealWindow {
   readonly showDetail = (detail: Detail) => showDetail(this.page, detail);
 }
 
-/** For views that need processes or files. One lab for all tests of a file, and a fresh page for each of them. */
-export function useRealWindow(nodes?: number, choice?: LabChoice): RealWindow {
-  const real = new RealWindow(nodes, choice);
-  beforeAll(() => real.start());
+/** One browser for all tests of a file. Each test has a fresh lab and a fresh page. */
+function useWindow(real: RealWindow, startLab: () => Promise<void>, size?: Size): RealWindow {
+  beforeAll(() => real.startBrowser());
   afterAll(() => real.end());
-  beforeEach(async () => {
-    await real.open();
-    return async () => {
-      await real.closePages();
-      await real.running.call("partition.heal", { all: true });
-    };
+  beforeEach(async ({ onTestFinished }) => {
+    await startLab();
+    onTestFinished(() => real.endLab());
+    await real.open(size);
   });
   return real;
 }
 
-/** For all other views. A fresh simulated cluster and a fresh page for each test. */
-export function useSimulatedWindow(nodes = 3, size?: { width: number; height: number }): RealWindow {
+/** For views that need processes or files. Each test starts its nodes, so ask for few. */
+export function useRealWindow(nodes?: number, choice?: LabChoice, size?: Size): RealWindow {
+  const real = new RealWindow(nodes, choice);
+  return useWindow(real, () => real.startLab(), size);
+}
+
+/** For all other views. */
+export function useSimulatedWindow(nodes = 3, size?: Size): RealWindow {
   const real = new RealWindow(nodes);
-  beforeAll(() => real.startBrowser());
-  afterAll(() => real.end());
-  beforeEach(async () => {
-    real.running = await RunningSimulatedLab.of(nodes);
-    await real.open(size);
-    return async () => {
-      await real.closePages();
-      await real.running.close();
-    };
-  });
-  return real;
+  return useWindow(real, () => real.startSimulatedLab(), size);
 }

@@ -1,5 +1,5 @@
 /** The place Sketch, by keys and pointer, under the real host's content security policy. */
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { stampsOf, stampText } from "../../../shared/pictures/sketch/clocks.ts";
 import { exerciseOf } from "../../../shared/pictures/sketch/exercise.ts";
 import { parseSketch } from "../../../shared/pictures/sketch/parse.ts";
@@ -22,10 +22,8 @@ const isPlace = (name: string) => /\/place-[\w-]+\.js$/.test(name);
 const sentence = () => diagram().getByRole("status").textContent();
 const written = async () => (await lines()).filter((line) => line !== "");
 
-beforeAll(async () => {
-  await real.start();
-  await real.open({ width: 1440, height: 640 });
-});
+beforeAll(() => real.start());
+beforeEach(() => real.open({ width: 1440, height: 640 }));
 afterAll(() => real.end());
 afterEach(() => {
   expect(real.complaints.splice(0)).toEqual([]);
@@ -66,7 +64,7 @@ describe("from an empty editor to a PDF", () => {
 });
 
 describe("the editor", () => {
-  beforeAll(() => place.enter());
+  beforeEach(() => place.enter());
 
   it("takes the window's keys as text, completes names by Tab only, and keeps the text over a reload", async () => {
     await place.paste("Alice -> Bob: hello ...\n");
@@ -115,7 +113,7 @@ describe("the editor", () => {
 });
 
 describe("the picture", () => {
-  beforeAll(() => place.enter());
+  beforeEach(() => place.enter());
 
   it("shows cones and relations by pointer and by keys, and ties events to their lines", async () => {
     await place.paste(crossing);

@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { beforeAll, beforeEach, expect, it } from "vitest";
+import { beforeEach, expect, it } from "vitest";
 import { Axe } from "../shell/axe.ts";
 import { useRealWindow } from "../shell/real-window.ts";
 import { goOnTo, playLesson, slideIn } from "./ways.ts";
@@ -46,16 +46,14 @@ const [first, second] = [
   { lesson: 92, name: "A wrong label" },
 ];
 
-const real = useRealWindow(1);
+const real = useRealWindow(1, { hasLessons: false });
 const { button } = real;
 let page: Page;
-beforeAll(() => {
+beforeEach(async () => {
   const folder = join(real.running.dataDir, "scenarios");
   mkdirSync(folder);
   writeFileSync(join(folder, "one.yaml"), lessonOf(first.lesson, first.name, "m1"));
   writeFileSync(join(folder, "wrong.yaml"), lessonOf(second.lesson, second.name, "m2"));
-});
-beforeEach(async () => {
   ({ page } = real);
   await playLesson(page, first);
 });

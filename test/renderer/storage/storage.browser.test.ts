@@ -1,25 +1,16 @@
 /** A node's disk in the window, over real nodes: records broken, starts watched, faults made and healed. */
 import type { Page } from "playwright-core";
-import { beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it } from "vitest";
 import { eventually, type RunningLab } from "../../main/lab/running-lab.ts";
 import { useRealWindow } from "../shell/real-window.ts";
 
 const nodes = ["node-1", "node-2", "node-3"];
 
 describe("a node's storage in the window", () => {
-  const real = useRealWindow(3, { hasLessons: false });
+  const real = useRealWindow(3, { hasLessons: false, storage: { log: "file", snapshots: "file" } });
   const { complaints, idle, button, panel } = real;
   let page: Page;
   let running: RunningLab;
-  // One cluster for all: each test leaves its nodes running, but for the last two.
-  beforeAll(async () => {
-    await real.running.call("cluster.new", {
-      nodes: 3,
-      preset: "lab",
-      storage: { log: "file", snapshots: "file" },
-    });
-    await real.running.untilAlive(nodes);
-  });
   beforeEach(() => {
     ({ page, running } = real);
   });

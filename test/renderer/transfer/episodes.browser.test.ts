@@ -28,7 +28,6 @@ async function downloaded(): Promise<string> {
 
 it("exports the ticked rows, a row alone as Mermaid, and a page that opens on its episodes", async () => {
   const conflict = "Conflict in seat:12A: 2 siblings";
-  await real.running.call("cluster.new", { nodes: 3, preset: "lab", load: 0 });
   await real.running.call("data.put", { node: "node-1", key: "cart", value: "bread", w: 3 });
   const seat = { key: "seat:12A", w: 3 };
   const { context } = await real.running.call("data.put", { ...seat, node: "node-1", value: "free" });

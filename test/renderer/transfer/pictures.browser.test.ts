@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator } from "playwright-core";
-import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { tinyLesson } from "../../main/transfer/lesson.ts";
 import { lettersOf, readers } from "../../shared/pictures/handouts/contents.ts";
 import { lostValueFile } from "../kinds/program/lost-value.ts";
@@ -12,11 +12,9 @@ import { dropFile } from "./ways.ts";
 
 const real = new RealWindow(5, { hasLessons: false });
 
-beforeAll(async () => {
-  await real.start();
-  await real.open({ width: 1440, height: 900 });
-  await writeOnBothSides(real.page);
-});
+const size = { width: 1440, height: 900 };
+
+beforeAll(() => real.startBrowser());
 afterAll(() => real.end());
 afterEach(() => expect(real.complaints).toEqual([]));
 
@@ -99,50 +97,69 @@ async function expectSaved(
   }
 }
 
-it("the story has its key, its newest writes, the selected clocks and the cut", async () => {
-  await expectSaved("story", "the timeline", pictureOf(real.page).locator("svg"), [
-    "key cart",
-    "write eggs",
-    "⟨1,0,0,0,2⟩",
-    "network cut",
-  ]);
+async function expectWordsSaved(name: string, named: string, words: readonly string[]): Promise<void> {
+  const { letters } = await readers.pdf(keep(`${name}.pdf`, await saved(named, "PDF")));
+  for (const each of words) expect(letters).toContain(lettersOf(each, "pdf"));
+}
+
+describe("of a live cluster", () => {
+  beforeAll(async () => {
+    await real.startLab();
+    await real.open(size);
+    await writeOnBothSides(real.page);
+    return () => real.endLab();
+  });
+  // The tests only look at the cluster. Each begins with the two concurrent writes selected.
+  beforeEach(async () => {
+    await real.showDetail("story");
+    await writeOf(real.page, "milk").click();
+    await writeOf(real.page, "eggs").click({ modifiers: ["Shift"] });
+  });
+
+  it("the story has its key, its newest writes, the selected clocks and the cut", async () => {
+    await expectSaved("story", "the timeline", pictureOf(real.page).locator("svg"), [
+      "key cart",
+      "write eggs",
+      "⟨1,0,0,0,2⟩",
+      "network cut",
+    ]);
+  });
+
+  it.each(["messages", "everything"] as const)("the level %s has its light cone", async (detail) => {
+    await writeOf(real.page, "milk").click();
+    await real.showDetail(detail);
+    await expectSaved(detail, "the timeline", pictureOf(real.page), ["node-5", "Dashed: future"]);
+  });
+
+  it.each([
+    ["ring", "the ring", ["cart", "Share of the ring"]],
+    ["merkle", "the Merkle diff", ["cart", " against "]],
+  ])("the view %s is saved with the words around its drawing", async (id, named, words) => {
+    await real.enlarge(id);
+    await expectSaved(id, named, real.page.locator(`[data-picture="${id}"]`).last(), words);
+    await real.button(`Shrink ${named}`).click();
+  });
+
+  it("the submenu, by mouse, saves a small view, in light colours under the dark theme", async () => {
+    const { page } = real;
+    await real.command("Theme: dark");
+    await real.button("Export").click();
+    await page.getByRole("menuitem", { name: "Save the ring" }).click();
+    const item = page.getByRole("menuitem", { name: "Save the ring as SVG" });
+    await item.waitFor();
+    const { x, y, width, height } = (await item.boundingBox())!;
+    // A submenu stays open only for a pointer that moves towards it, so the pointer must not jump.
+    await page.mouse.move(x + width / 2, y + height / 2, { steps: 8 });
+    const [download] = await Promise.all([page.waitForEvent("download"), item.click()]);
+    const svg = readFileSync(await download.path(), "utf8");
+    expect(svg).toContain("#2b6cb3");
+    expect(svg).not.toContain("#12171f");
+    expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");
+    await real.command("Theme: light");
+  });
 });
 
-it.each(["messages", "everything"] as const)("the level %s has its light cone", async (detail) => {
-  await real.showDetail("story");
-  await writeOf(real.page, "milk").click();
-  await real.showDetail(detail);
-  await expectSaved(detail, "the timeline", pictureOf(real.page), ["node-5", "Dashed: future"]);
-});
-
-it.each([
-  ["ring", "the ring", ["cart", "Share of the ring"]],
-  ["merkle", "the Merkle diff", ["cart", " against "]],
-])("the view %s is saved with the words around its drawing", async (id, named, words) => {
-  await real.enlarge(id);
-  await expectSaved(id, named, real.page.locator(`[data-picture="${id}"]`).last(), words);
-  await real.button(`Shrink ${named}`).click();
-});
-
-it("the submenu, by mouse, saves a small view, in light colours under the dark theme", async () => {
-  const { page } = real;
-  await real.command("Theme: dark");
-  await real.button("Export").click();
-  await page.getByRole("menuitem", { name: "Save the ring" }).click();
-  const item = page.getByRole("menuitem", { name: "Save the ring as SVG" });
-  await item.waitFor();
-  const { x, y, width, height } = (await item.boundingBox())!;
-  // A submenu stays open only for a pointer that moves towards it, so the pointer must not jump.
-  await page.mouse.move(x + width / 2, y + height / 2, { steps: 8 });
-  const [download] = await Promise.all([page.waitForEvent("download"), item.click()]);
-  const svg = readFileSync(await download.path(), "utf8");
-  expect(svg).toContain("#2b6cb3");
-  expect(svg).not.toContain("#12171f");
-  expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");
-  await real.command("Theme: light");
-});
-
-it("a slide has the cone of its selected event", async () => {
+async function openSlide(): Promise<void> {
   const { page } = real;
   await dropFile(page, "tiny.yaml", Buffer.from(tinyLesson));
   await page.locator('[data-kind="scene"]').waitFor();
@@ -150,37 +167,46 @@ it("a slide has the cone of its selected event", async () => {
     await page.keyboard.press("PageDown");
     await page.locator(`[data-slide="${slide}"]`).waitFor();
   }
-  await page.locator('[data-slide] path[data-target*="event"][d*="A"]').last().dispatchEvent("click");
-  await expectSaved("slide", "this slide", page.locator("[data-slide] > svg"), ["past"]);
-});
-
-async function expectWordsSaved(name: string, named: string, words: readonly string[]): Promise<void> {
-  const { letters } = await readers.pdf(keep(`${name}.pdf`, await saved(named, "PDF")));
-  for (const each of words) expect(letters).toContain(lettersOf(each, "pdf"));
 }
 
-it("a what-if is saved in the place of its slide", async () => {
-  const { page } = real;
-  await page.getByRole("button", { name: /^What if/ }).click();
-  await page.getByRole("menuitem", { name: "A", exact: true }).click();
-  await page.getByRole("menuitem", { name: "Crash it at the start" }).press("Enter");
-  await page.locator("[data-slide]").getByText("What if A crashes").waitFor();
-  await expectWordsSaved(
-    "what-if",
-    "this slide",
-    await page.locator("[data-slide] > svg text").allTextContents(),
-  );
-});
+describe("of a dropped file", () => {
+  beforeEach(async () => {
+    await real.startLab(1);
+    await real.open(size);
+    return () => real.endLab();
+  });
 
-it("a proof is saved in the place of the timeline", async () => {
-  await dropFile(real.page, "session.lightcone", lostValueFile("session.lightcone"));
-  const proof = real.page.getByLabel("Why the run failed");
-  await proof.getByRole("list", { name: "Steps" }).waitFor();
-  await expectWordsSaved("proof", "the timeline", [await proof.locator("header p").innerText(), "lost"]);
-  // The cross of the lost message, whose strokes are 8 pixels wide and high, lies at the end of its dashed line.
-  const { marks } = await readers.svg(await saved("the timeline", "SVG"));
-  const [, , x = 0, y = 0] = marks.find(({ look }) => look.endsWith("dashed"))!.edges;
-  expect(marks.map(({ edges }) => edges)).toContainEqual(
-    [x - 4, y - 4, x + 4, y + 4].map((edge) => expect.closeTo(edge, 0)),
-  );
+  it("a slide has the cone of its selected event", async () => {
+    const { page } = real;
+    await openSlide();
+    await page.locator('[data-slide] path[data-target*="event"][d*="A"]').last().dispatchEvent("click");
+    await expectSaved("slide", "this slide", page.locator("[data-slide] > svg"), ["past"]);
+  });
+
+  it("a what-if is saved in the place of its slide", async () => {
+    await openSlide();
+    const { page } = real;
+    await page.getByRole("button", { name: /^What if/ }).click();
+    await page.getByRole("menuitem", { name: "A", exact: true }).click();
+    await page.getByRole("menuitem", { name: "Crash it at the start" }).press("Enter");
+    await page.locator("[data-slide]").getByText("What if A crashes").waitFor();
+    await expectWordsSaved(
+      "what-if",
+      "this slide",
+      await page.locator("[data-slide] > svg text").allTextContents(),
+    );
+  });
+
+  it("a proof is saved in the place of the timeline", async () => {
+    await dropFile(real.page, "session.lightcone", lostValueFile("session.lightcone"));
+    const proof = real.page.getByLabel("Why the run failed");
+    await proof.getByRole("list", { name: "Steps" }).waitFor();
+    await expectWordsSaved("proof", "the timeline", [await proof.locator("header p").innerText(), "lost"]);
+    // The cross of the lost message, whose strokes are 8 pixels wide and high, lies at the end of its dashed line.
+    const { marks } = await readers.svg(await saved("the timeline", "SVG"));
+    const [, , x = 0, y = 0] = marks.find(({ look }) => look.endsWith("dashed"))!.edges;
+    expect(marks.map(({ edges }) => edges)).toContainEqual(
+      [x - 4, y - 4, x + 4, y + 4].map((edge) => expect.closeTo(edge, 0)),
+    );
+  });
 });

@@ -16,7 +16,7 @@ import { useRealWindow } from "../shell/real-window.ts";
 import { openView, showDetail } from "../shell/ways.ts";
 import { dropFile } from "./ways.ts";
 
-const real = useRealWindow();
+const real = useRealWindow(1, { hasLessons: false });
 const dir = mkdtempSync(join(tmpdir(), "lightcone-transfer-test-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
@@ -173,7 +173,7 @@ it("hands the trace of the running cluster to a page that answers like Perfetto"
     real.page.waitForEvent("popup"),
     real.button("Open in Perfetto").click(),
   ]);
-  expect(await (await viewer.waitForFunction("window.trace")).jsonValue()).toContain("node-started node-3");
+  expect(await (await viewer.waitForFunction("window.trace")).jsonValue()).toContain("node-started node-1");
 });
 
 it("offers to save a scenario with the background load", async () => {
@@ -181,6 +181,7 @@ it("offers to save a scenario with the background load", async () => {
   await real.running.call("load.set", { running: true, opsPerSecond: 10 });
   await expect.poll(async () => (await real.running.state()).load.ok, { timeout: 30_000 }).toBeGreaterThan(2);
   await real.running.call("load.set", { running: false });
+  await real.live(3).waitFor();
   await real.idle();
   await chooseInMenu(real.page, "Save what I did as a scenario");
   const offer = real.page.getByRole("button", { name: "Save with the load" });
@@ -194,6 +195,7 @@ it("offers to save a scenario with the background load", async () => {
 it("saves what was done by hand as a scenario, plays it when it is dropped, and names the line of a mistake", async () => {
   const save = () => chooseInMenu(real.page, "Save what I did as a scenario");
   await real.running.call("cluster.new", { nodes: 3, preset: "lab" });
+  await real.live(3).waitFor();
   await real.idle();
   await save();
   await real.page.getByText("write a key, kill a node or cut the network").first().waitFor();

@@ -9,8 +9,7 @@ const ofOtherKinds =
   /slow motion|\bdisk|clock|wipe|gracefully|add a node|remove|merkle|raft|belie|\bkeys?\b/i;
 
 describe("a program in the window", () => {
-  // Every cluster here has two nodes, because a fresh page waits for that number.
-  const real = useRealWindow(2, { hasLessons: false });
+  const real = useRealWindow(1, { hasLessons: false });
   const { button, panel, complaints } = real;
   const bar = () => real.page.getByRole("region", { name: "Lab controls" });
   const inBar = (name: string) => bar().getByRole("button", { name, exact: true });

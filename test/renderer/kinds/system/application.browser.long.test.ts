@@ -11,7 +11,7 @@ describe.skipIf(isServerMissing("postgres"))("two instances in front of PostgreS
 
   it("loses an answer from the palette, and marks it", { timeout: 180_000 }, async () => {
     await real.start();
-    await real.open(undefined, 3);
+    await real.open();
     await real.panel("inspector").getByRole("heading", { name: "db is the primary" }).waitFor();
     await real.running.call("node.call", { node: "app-2", request: { kind: "add" } });
     await real.command("Lose the next answer of db to a write");

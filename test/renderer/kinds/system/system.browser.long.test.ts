@@ -9,7 +9,6 @@ import { liveSign } from "../../shell/ways.ts";
 const ofOtherKinds = /slow motion|clock|break a disk|add a node|remove|merkle|raft|belie/i;
 
 describe("real servers in the window", () => {
-  // Every cluster here has two nodes, because a fresh page waits for that number.
   const real = useRealWindow(2);
   const { button, panel, complaints } = real;
   const bar = () => real.page.getByRole("region", { name: "Lab controls" });

@@ -1,17 +1,15 @@
 /** Step by hand, by clicks and keys, in a real browser over the real lab. */
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
-import { RealWindow } from "../../../shell/real-window.ts";
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { useRealWindow } from "../../../shell/real-window.ts";
 import { dropFile } from "../../../transfer/ways.ts";
 import { inProcess } from "../../../../command/in-process.ts";
+import { temporaryDir } from "../../../../main/lab/temporary.ts";
 import { click, forgetfulAcceptor, openByHand, takeDiskAway } from "./by-hand.ts";
 
-const real = new RealWindow(1);
-const folder = mkdtempSync(join(tmpdir(), "lightcone-by-hand-"));
-const saved = join(folder, "paxos-by-hand.yaml");
-
+const real = useRealWindow(1, { hasLessons: false }, { width: 1440, height: 860 });
+let folder: string;
 const lightcone = (...words: string[]) => inProcess(words, { cwd: folder });
 const properties = () => real.page.getByRole("list", { name: "Properties" }).innerText();
 const steps = () => real.page.getByRole("region", { name: "Steps" });
@@ -31,22 +29,27 @@ async function openScenario(path: string): Promise<void> {
   await (await chooser).setFiles(path);
 }
 
-beforeAll(async () => {
-  await real.start();
-  await real.open({ width: 1440, height: 860 });
-});
-afterAll(async () => {
-  await real.end();
-  rmSync(folder, { recursive: true, force: true });
+async function save(): Promise<string> {
+  const saved = join(folder, "paxos-by-hand.yaml");
+  const download = real.page.waitForEvent("download");
+  await click(real.page, "Save as scenario");
+  expect((await download).suggestedFilename()).toBe("paxos-by-hand.yaml");
+  await (await download).saveAs(saved);
+
+  return saved;
+}
+
+beforeEach(async () => {
+  folder = temporaryDir();
+  await openByHand(real.page, "Paxos");
+  await takeDiskAway(real.page);
+  await click(real.page, ...forgetfulAcceptor);
 });
 afterEach(() => {
   expect(real.complaints.splice(0)).toEqual([]);
 });
 
-it("breaks Paxos without a disk by clicks, and goes back", async () => {
-  await openByHand(real.page, "Paxos");
-  await takeDiskAway(real.page);
-  await click(real.page, ...forgetfulAcceptor);
+it("breaks Paxos without a disk by clicks, goes back, and does not break it with the disk", async () => {
   expect(await properties()).toContain("“one value is chosen” is broken");
   expect(await drawnWords()).toEqual(expect.arrayContaining(["propose milk", "chose milk", "chose eggs"]));
 
@@ -57,29 +60,31 @@ it("breaks Paxos without a disk by clicks, and goes back", async () => {
   await expect.poll(drawnWords).toContain("drop ACCEPTED");
   await click(real.page, "Forward");
   expect(await properties()).toContain("is broken");
-});
 
-it("saves a scenario that the simulator finds violated, and that real processes refuse", async () => {
-  const download = real.page.waitForEvent("download");
-  await click(real.page, "Save as scenario");
-  expect((await download).suggestedFilename()).toBe("paxos-by-hand.yaml");
-  await (await download).saveAs(saved);
-
-  expect(lightcone("simulate", saved)).toMatchObject({
-    status: 1,
-    stdout: expect.stringContaining('"one value is chosen" is false'),
-  });
-  expect(lightcone("run", saved).stderr).toContain("cannot be played on real processes");
-  expect(readdirSync(join(folder, "run-paxos-by-hand-1"))).toContain("verdict.json");
-});
-
-it("does not break Paxos by the same choices with the disk, and judges the end when it has been let run", async () => {
   await real.page.getByRole("button", { name: /^Back to: .*disk/ }).click();
   await real.idle();
   expect(await currentStep()).toBe("12 deliver ACCEPTED B → C");
   expect(await properties()).toContain("“one value is chosen” holds so far");
   await click(real.page, "Let it run");
   expect(await properties()).toMatch(/chosen” holds\s+“every proposer knows” holds$/);
+});
+
+it("saves a scenario that the command and the Lab find violated, and that real processes refuse", async () => {
+  const saved = await save();
+  expect(lightcone("simulate", saved)).toMatchObject({
+    status: 1,
+    stdout: expect.stringContaining('"one value is chosen" is false'),
+  });
+  expect(lightcone("run", saved).stderr).toContain("cannot be played on real processes");
+  expect(readdirSync(join(folder, "run-paxos-by-hand-1"))).toContain("verdict.json");
+
+  await real.goTo("Lab");
+  await dropFile(real.page, "paxos-by-hand.yaml", readFileSync(saved));
+  await expect
+    .poll(() => real.page.evaluate("window.__lightcone.lab().studio.run?.verdict?.verdict"), {
+      timeout: 60_000,
+    })
+    .toBe("violated");
 });
 
 it("is used by keys alone, also in lecture mode", async () => {
@@ -92,10 +97,11 @@ it("is used by keys alone, also in lecture mode", async () => {
     "4 deliver PREPARE A → B",
   ]);
   await click(real.page, "Bring them back");
-  expect(await steps().getByRole("button").count()).toBe(14);
+  expect(await steps().getByRole("button").count()).toBe(1 + forgetfulAcceptor.length);
 });
 
-it("opens the saved scenario with its algorithm and its assumptions, to step on", async () => {
+it("opens the saved scenario to step on, and keeps the later steps when an edit makes one impossible", async () => {
+  const saved = await save();
   await openByHand(real.page, "Ricart-Agrawala");
   const wrong = join(folder, "wrong.yaml");
   writeFileSync(wrong, readFileSync(saved, "utf8").replace("PROMISE", "PROMISED"));
@@ -109,9 +115,7 @@ it("opens the saved scenario with its algorithm and its assumptions, to step on"
   await real.page.getByText("is broken").first().waitFor();
   await click(real.page, "Deliver CHOSEN A → B");
   expect(await currentStep()).toBe("13 deliver CHOSEN A → B");
-});
 
-it("keeps the later steps when an edit makes one impossible", async () => {
   await click(real.page, "paxos.ts");
   const code = readFileSync(join(import.meta.dirname, "../../../../../assets/algorithms/paxos.ts"), "utf8");
   const paste = async (text: string) => {
@@ -127,14 +131,4 @@ it("keeps the later steps when an edit makes one impossible", async () => {
   ]);
   await paste(code);
   expect(await currentStep()).toBe("13 deliver CHOSEN A → B");
-});
-
-it("plays the saved scenario in the Lab, like any other", async () => {
-  await real.goTo("Lab");
-  await dropFile(real.page, "paxos-by-hand.yaml", readFileSync(saved));
-  await expect
-    .poll(() => real.page.evaluate("window.__lightcone.lab().studio.run?.verdict?.verdict"), {
-      timeout: 60_000,
-    })
-    .toBe("violated");
 });

@@ -9,7 +9,7 @@ import { brokenLock, brokenLockSession } from "./broken-lock.ts";
 const ofStore = /\bring\b|merkle|raft|belie|gossip|quorum|sibling|replica|\bkeys?\b|\bload\b/i;
 
 describe("an algorithm in the window", () => {
-  const real = useRealWindow(3, { hasLessons: false });
+  const real = useRealWindow(1, { hasLessons: false });
   const { button, panel, complaints } = real;
   const label = (text: string) => labelOf(real.page, text).first();
   const row = (name: string) => panel("states").getByRole("row", { name: new RegExp(`^${name}`) });
