@@ -10,7 +10,7 @@ import { dropFile } from "../../../transfer/ways.ts";
 import { AlgorithmPlace } from "./place.ts";
 import { counter, forgetful } from "./samples.ts";
 
-const real = useRealWindow(1);
+const real = useRealWindow(1, { hasLessons: false });
 const folder = mkdtempSync(join(tmpdir(), "lightcone-algorithm-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
