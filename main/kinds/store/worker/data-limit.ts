@@ -66,6 +66,10 @@ export class DataLimit {
     this.#notice = notice;
   }
 
+  get bytes(): number {
+    return this.#bytes;
+  }
+
   get use(): MemoryUse {
     const { liveBytes, tombstoneBytes } = this.#replica.cleanup.unowned;
     const { live, tombstones, hints, metadata } = this.#rows;
