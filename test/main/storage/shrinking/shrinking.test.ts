@@ -1,11 +1,11 @@
 /** The files of a node's store follow its data down, and lose nothing on the way. */
-import { createHash } from "node:crypto";
 import { cpSync, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setImmediate as turn } from "node:timers/promises";
 import Database from "better-sqlite3";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { noise } from "../../../noise.ts";
 import { FaultyDisk } from "../../../../main/storage/disk/faulty-disk.ts";
 import { RealDisk } from "../../../../main/storage/disk/real-disk.ts";
 import { leastBytes } from "../../../../main/storage/heap/least-bytes.ts";
@@ -48,7 +48,7 @@ const batch = (key: string, row?: string) => ({
 });
 
 async function fill(store: NodeStore): Promise<NodeStore> {
-  const value = createHash("shake128", { outputLength: 750_000 }).digest("base64");
+  const value = noise(750_000).toString("base64");
   store.commit(batch("kept", "value"));
   for (const key of keys) store.commit(batch(key, value));
   await store.snapshot();

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import type { FromLab } from "../../../../main/worker/labs/protocol.ts";
 import { restingLink } from "../../../../shared/contract/state.ts";
@@ -208,7 +208,7 @@ describe("a refused request", () => {
 });
 
 describe("a new tokens file", () => {
-  it("counts at once: for new tokens, open connections and open feeds", async () => {
+  it("counts at once, also for open connections and feeds, but not while it is missing or has a mistake", async () => {
     const removed = [await open("/ws", "guest"), await open("/api/v1/subscribe?module=bank", "guest")];
     const closed = Promise.all(removed.map(async (feed) => (await once(feed, "close")).join(" ")));
     const kept = await open("/ws", "demoted");
@@ -231,9 +231,7 @@ describe("a new tokens file", () => {
     await event;
     kept.terminate();
     socket.destroy();
-  });
 
-  it("with a mistake, or none at all, keeps the previous tokens until it is mended", async () => {
     writeFileSync(file, `other read ${tokenOf("other")}\nlate wrte ${tokenOf("late")}\n`);
     await says(
       `The previous access tokens stay in force. Line 2 of the tokens file ${file} has an unknown right`,
@@ -273,10 +271,12 @@ describe("a token that may only read", () => {
     };
   }
 
-  beforeAll(async () => {
-    const flag = writeTokens(join(cluster.root, "other-tokens"), usual);
+  beforeEach(async ({ onTestFinished }) => {
+    const own = new TestCluster();
+    onTestFinished(() => own.end());
+    const flag = writeTokens(join(own.root, "tokens"), usual);
     const flags = [flag, "--n=1", "--r=1", "--w=1", "--allow-faults", "--cluster=other"];
-    store = await cluster.start("read-only", { flags, env });
+    store = await own.start("read-only", { flags, env });
     await store.untilReady();
   });
 

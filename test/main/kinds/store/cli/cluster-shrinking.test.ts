@@ -29,7 +29,7 @@ it("lets only as many simultaneous decommissions begin as the replication factor
   for (const node of nodes.filter((_, index) => answers[index]!.status === 200))
     expect(lightcone(node, "decommission").status).toBe(0);
   const staying = nodes.find((_, index) => answers[index]!.status === 409)!;
-  expect(lightcone(staying, "status", "--wait=1m").stdout).toMatch(/yes\nThe cluster is healthy\.\n$/);
+  expect(lightcone(staying, "status", "--wait=1m").stdout).toMatch(/yes +0 %\nThe cluster is healthy\.\n$/);
   expect((await staying.get("k")).body["value"]).toBe("v");
 });
 
