@@ -98,7 +98,7 @@ async function probe<Body>(
 ): Promise<{ status?: number; body: Partial<Body> }> {
   try {
     const { status, body } = await client.request({ path, timeoutMs: probeMs });
-    return { status, body: (parseJson(body.toString()) ?? {}) as Partial<Body> };
+    return { status, body: parseJson(body.toString()) ?? {} };
   } catch (error) {
     if (error instanceof CallError) return { body: {} };
     throw error;

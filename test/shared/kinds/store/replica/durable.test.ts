@@ -91,16 +91,9 @@ const plan = fc.oneof(
 );
 const nothingSent = { vector: {}, lamport: 0, delivered: {}, ahead: {}, sent: 0, position: 0, ordered: 0 };
 
-const comparable = ({
-  keys,
-  hints,
-  tables = [],
-  quarantined,
-  forgotten,
-  provenanceOf: _,
-  ...rest
-}: Restored) => ({
+const comparable = ({ keys, hints, tables = [], quarantined, forgotten, ...rest }: Restored) => ({
   ...rest,
+  provenanceOf: undefined,
   missed: rest.missed ?? null,
   writer: rest.writer ?? null,
   forgotten: new Map(forgotten),

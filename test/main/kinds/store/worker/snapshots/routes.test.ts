@@ -182,9 +182,9 @@ describe("a cluster snapshot", () => {
   });
 });
 
-describe("lightcone cluster-snapshot", () => {
-  const collect = async () => expect(await command(nodes[1], "collect", "1", "--out", backup)).toMatch(/^0 /);
+const collect = async () => expect(await command(nodes[1], "collect", "1", "--out", backup)).toMatch(/^0 /);
 
+describe("lightcone cluster-snapshot", () => {
   it.skipIf(process.platform === "win32").for(["SIGINT", "SIGTERM"] as const)(
     "leaves no part when %s ends a stalled collect",
     async (signal, { onTestFinished }) => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { asKey, asNodeId } from "../../../../../../shared/ids.ts";
 import { ActorNames } from "../../../../../../shared/kinds/store/replication/cleanup/actor-names.ts";
@@ -49,10 +49,9 @@ it("no key is written under a name whose writes of it were dropped", () => {
     standsIn: fc.boolean(),
   });
   fc.assert(
-    fc.property(
-      fc.array(stage, { maxLength: 12 }),
-      (stages) => void expect(() => play(stages)).not.toThrow(),
-    ),
+    fc.property(fc.array(stage, { maxLength: 12 }), (stages) => {
+      expect(() => play(stages)).not.toThrow();
+    }),
   );
 });
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { asNodeId } from "../../../../../../shared/ids.ts";
 import { TombstoneAges } from "../../../../../../shared/kinds/store/replication/purge/ages.ts";
