@@ -27,7 +27,8 @@
  *
  * Not covered: requests with R + W ≤ N; two moves that begin so closely together that neither node has heard of the
  * other when it enters (see ./driver); a leave that ends after the whole rebuild of the returned node, because the node
- * that carries it out heard nothing meanwhile; the loss of more nodes than a quorum may miss.
+ * that carries it out heard nothing meanwhile; the loss of more nodes than a quorum may miss; a join that one side of
+ * a partition gives up (./rebalancer) while the node enters on the other.
  *
  * Source: Ongaro, Ousterhout 2014, "In Search of an Understandable Consensus Algorithm", §6 (joint majorities);
  * Cassandra's pending ranges (CASSANDRA-833), which count the same way.
