@@ -404,7 +404,10 @@ export class Rebalancer implements ReplicationPart {
       const since = this.#orphans.get(about);
       if (since !== undefined && since > fx.now) continue;
       this.#orphans.set(about, fx.now + config.requestTimeout);
-      if (since !== undefined && this.#isFirst) this.#adopt(fx, record);
+      if (since === undefined) continue;
+      if (this.#isFirst) this.#adopt(fx, record);
+      // The leave may have ended without this node, and then nobody has a reason to tell it.
+      else if (status === "left" && by === about) for (const other of audience()) this.#broadcast.ask(other);
     }
   }
 
