@@ -110,7 +110,7 @@ export class DataLimit {
   }
 
   #count(row: Mutation, bytes: number): void {
-    if (bytes === 0) return;
+    if (bytes === 0 || isExempt(row)) return;
     this.#bytes += bytes;
     this.#rows[partOf(row)] += bytes;
   }
@@ -120,6 +120,10 @@ export class DataLimit {
     this.#notice(`${stage.meaning}. ${describeContents(this.use)}${stage.from > 0 ? ` ${this.advice}` : ""}`);
   }
 }
+
+/** These two rows are small. They do not count, so that data that fits an earlier release still fits. */
+const isExempt = ({ module, key }: Mutation): boolean =>
+  module === "node" && (key === "ages" || key === "actors");
 
 /** Strong keys, their Raft logs and the tables of modules are live data. */
 function partOf({ module, table, row }: Mutation): Exclude<MemoryPart, "awaiting_cleanup"> {

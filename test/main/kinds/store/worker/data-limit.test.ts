@@ -35,6 +35,13 @@ it("hints are named with the node that they wait for", () => {
   expect(advice).toContain("The hints are for node-3, and expire after 3 h.");
 });
 
+it("the ages of tombstones take no room from the data", () => {
+  const limit = filledBy("delete");
+  const { bytes } = limit;
+  limit.add([mutationOf({ kind: "ages", ages: [[1, 60_000]] })]);
+  expect(limit.bytes).toBe(bytes);
+});
+
 it("the core is told only what is new", () => {
   const limit = filledBy("put");
   expect(limit.check()).toMatchObject({ level: "no-keys", advice: expect.stringMatching(/^Delete data/) });
