@@ -5,6 +5,9 @@
  * long as it copies the pages in use, so the caller says how many bytes that may be. Incremental vacuum would not
  * block, but it adds pages to commits, searches the list of free pages for each one, and cannot be switched on in an
  * existing file.
+ *
+ * The checkpoint after it blocks while the file system frees the rest, which can take a second for each gigabyte. SQLite
+ * cannot do that in steps, and truncating its open file from outside would put the data at risk.
  */
 import type Database from "better-sqlite3";
 import { growLog } from "../node-database.ts";
