@@ -45,13 +45,19 @@ export async function cleanup(
       `${asked} knows no member ${id}. Its members are ${listed(members.map(({ node_id }) => node_id))}.`,
     );
   const outcomes: Outcome[] = [];
+  /** A node goes on with its run when this command ends, but nobody begins those of the members after it. */
+  const failWithRest = (error: unknown): never => {
+    const rest = chosen.slice(outcomes.length + 1).map(({ node_id }) => node_id);
+    if (!(error instanceof Failure) || !progress.isOver || rest.length === 0) throw error;
+    throw new Failure(`${error.message} The cleanup of ${listed(rest)} has not begun: repeat the command.`);
+  };
   for (const { node_id: node, address, status } of chosen) {
     const own = node === asked ? client : client.at(address);
     const first = status === "dead" ? describeObstacle(node, "dead") : await firstView(own, node);
     outcomes.push(
       typeof first === "string"
         ? { node_id: node, keys_cleaned_up: 0, keys_awaiting_cleanup: null, problems: [first] }
-        : await cleanUpNode(own, first, progress),
+        : await cleanUpNode(own, first, progress).catch(failWithRest),
     );
   }
   const problems = new Set(outcomes.flatMap((outcome) => outcome.problems));

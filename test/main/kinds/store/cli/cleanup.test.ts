@@ -174,3 +174,28 @@ it("keeps the keys of a dead owner and says so, and --auto-cleanup drops them wh
   const nodes = await Promise.all([first, second].map((node) => cluster.restart(node, automatic)));
   await expect.poll(() => misplaced(nodes, keys, 1)).toEqual([]);
 });
+
+it("names the members that --wait left no time for, and DELETE ends the run that goes on", async () => {
+  const settings = { flags: [patient, ...oneCopy], control: true };
+  const first = await cluster.start("node-1", settings);
+  await first.untilReady();
+  await Promise.all(keys.map((key) => first.put(key, key)));
+  const second = await join("node-2", first, settings);
+  const moved = keys.filter((key) => ownersAmong([first, second], key, 1).includes("node-2"));
+  const ask = (method: string) => first.request(method, "/api/v1/cleanup");
+  const idle = {
+    status: 200,
+    body: { status: "idle", keys_awaiting_cleanup: moved.length, keys_cleaned_up: 0, unconfirmed: [] },
+  };
+  await expect.poll(() => ask("GET")).toMatchObject(idle);
+  first.tell({ kind: "rules", rules: [{ id: 1, rule: { do: "drop", message: "OFFER" }, seen: {} }] });
+  await first.fence();
+
+  expect(await clusterCommand(first, "cleanup", "--wait=1ms")).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/ keys\. The cleanup of node-2 has not begun: repeat the command\.\n$/),
+  });
+  expect((await ask("GET")).body["status"]).toBe("running");
+  expect(await ask("DELETE")).toMatchObject(idle);
+  expect(await keysAt(first)).toHaveLength(keys.length);
+});
