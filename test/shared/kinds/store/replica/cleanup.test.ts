@@ -67,3 +67,17 @@ it("names an owner that does not answer, and keeps its keys", () => {
   expect([...cleanUp(cluster, "node-1").obstacles]).toEqual([["node-2", "no_answer"]]);
   expect(cluster.replica("node-1").keys.size).toBe(10);
 });
+
+it("takes no answer of an earlier version for a confirmation", () => {
+  const cluster = grownToTwo(10);
+  const owner = cluster.replica("node-2");
+  const step = owner.step.bind(owner);
+  // An earlier version does not know the field, and answers as it does in anti-entropy.
+  owner.step = (input, now) => {
+    if (input.kind === "message") Reflect.deleteProperty(input.envelope.body, "cleanup");
+    return step(input, now);
+  };
+  const { obstacles } = cleanUp(cluster, "node-1");
+  expect(cluster.replica("node-1").keys.size).toBe(10);
+  expect([...obstacles]).toEqual([["node-2", "earlier_version"]]);
+});

@@ -17,19 +17,27 @@ interface Story {
   readonly wiped?: boolean;
   /** B, who hands the key over, gets the first write only afterwards. */
   readonly late?: boolean;
+  /** This node cleans up this key before B sends, or before C takes the handover and writes. */
+  readonly cleanup?: readonly [node: string, key: string, before: "sending" | "writing"];
 }
 
 /** A's write was acknowledged; at the end C's is there alone, whose client was told nothing. */
-function verdictOn({ by, wiped = false, late = false }: Story): string {
+function verdictOn({ by, wiped = false, late = false, cleanup }: Story): string {
   const trace = new ApplicationTrace();
   const stored = (node: string, dot: string) =>
     trace.local(node, "stored", { op: "put", key: "k" as never, detail: { dot, siblings: 1, dots: [dot] } });
+  const cleanUpBefore = (moment: string) => {
+    if (cleanup?.[2] === moment)
+      trace.local(cleanup[0], "cleaned-up", { detail: { keys: [cleanup[1]], owners: ["A"] } });
+  };
   stored("A", "A:1");
   if (!late) stored("B", "A:1");
   if (by === "a copy") stored("C", "A:1");
+  cleanUpBefore("sending");
   trace.send("B", "C", "keys", { name: "HANDOVER" });
   if (late) stored("B", "A:1");
   trace.receive("C", "keys");
+  cleanUpBefore("writing");
   if (by === "a handover") trace.local("C", "handover", { detail: { from: "B", keys: ["other", "k"] } });
   if (wiped) trace.restart("C", "keep");
   stored("C", "C:9");
@@ -50,6 +58,17 @@ describe("a write that nobody was answered", () => {
   it("excuses what its coordinator had been handed, as the giver had it then", () => {
     expect(verdictOn({ by: "a handover" })).toBe("holds");
     expect(verdictOn({ by: "a handover", late: true })).toBe("violated");
+  });
+
+  it("excuses nothing that its coordinator or the giver had cleaned up", () => {
+    expect(verdictOn({ by: "a copy", cleanup: ["C", "k", "writing"] })).toBe("violated");
+    expect(verdictOn({ by: "a handover", cleanup: ["B", "k", "sending"] })).toBe("violated");
+  });
+
+  it("excuses what a cleanup has left, and what was sent before one", () => {
+    expect(verdictOn({ by: "a copy", cleanup: ["C", "other", "writing"] })).toBe("holds");
+    expect(verdictOn({ by: "a copy", cleanup: ["B", "k", "writing"] })).toBe("holds");
+    expect(verdictOn({ by: "a handover", cleanup: ["B", "k", "writing"] })).toBe("holds");
   });
 
   it("excuses nothing that was lost with a disk", () => {
