@@ -1,10 +1,12 @@
 /** The files of a node's store follow its data down, and lose nothing on the way. */
+import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setImmediate as turn } from "node:timers/promises";
 import Database from "better-sqlite3";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { wasKilled } from "../../../killed.ts";
 import { noise } from "../../../noise.ts";
 import { FaultyDisk } from "../../../../main/storage/disk/faulty-disk.ts";
 import { RealDisk } from "../../../../main/storage/disk/real-disk.ts";
@@ -153,6 +155,24 @@ it("gives free pages back at a start", () => {
   const store = open();
   expect(folderBytes()).toBeLessThan(smallBytes);
   expectToGoOn(store);
+});
+
+it.each(["during", "after", "after the checkpoint of"])("loses nothing to SIGKILL %s a VACUUM", (moment) => {
+  const first = open();
+  // More than the write-ahead log has room for, so that the VACUUM makes it grow.
+  const value = noise(600_000).toString("base64");
+  for (const key of keys) first.commit(batch(key, value));
+  first.close();
+  bloat();
+  const size = () => statSync(join(dir, "node.db")).size;
+  const before = size();
+  const script = join(import.meta.dirname, "dies-in-vacuum.ts");
+  const { status, signal, stderr } = spawnSync(process.execPath, [script, dir, moment], { encoding: "utf8" });
+  expect([wasKilled({ code: status, signal }), stderr]).toEqual([true, ""]);
+  const next = open();
+  expect([next.tables.digest(), next.isUnusual, lines]).toEqual([first.tables.digest(), false, []]);
+  expect(size()).toBeLessThan(before / 2);
+  expectToGoOn(next);
 });
 
 it("goes on when a reader delays the shortening of the file", () => {
