@@ -263,26 +263,35 @@ describe("lightcone lab with files", () => {
 const loadOf = (lab: LabCommand): unknown =>
   (JSON.parse(lab.call("lab.state").stdout) as { load: unknown }).load;
 
-describe("the load of lightcone lab", () => {
+function hasAutoCleanup(lab: LabCommand): boolean {
+  const { cluster } = JSON.parse(lab.call("lab.state").stdout) as { cluster: { name: string } };
+  const record = readFileSync(join(lab.dataDir, "nodes", cluster.name, "cluster.json"), "utf8");
+  return record.includes('"autoCleanup": true');
+}
+
+describe("the load and the cleanup of lightcone lab", () => {
   it.each([
     [[], { running: true, opsPerSecond: 4 }],
     [["--load", "0"], { running: false }],
     [["--load", "2.5"], { running: true, opsPerSecond: 2.5 }],
-  ])("with --no-open and %j is %j", async (flags, load) => {
+  ])("with --no-open and %j are %j and off", async (flags, load) => {
     const lab = new LabCommand(temporaryDir(), ["--nodes", "1", ...flags]);
     await lab.running();
     expect(loadOf(lab)).toMatchObject(load);
+    expect(hasAutoCleanup(lab)).toBe(false);
   });
 
   it.skipIf(skipped(process.platform !== "linux", "every other system would open a browser"))(
-    "does not run for a person, nor in a new cluster",
+    "are off and on for a person, and both off in a script's new cluster",
     async () => {
       const { DISPLAY: _x, WAYLAND_DISPLAY: _wayland, ...env } = process.env;
       const lab = new LabCommand(temporaryDir(), ["--nodes", "1"], [process.execPath, start], env);
       await lab.running();
       expect(loadOf(lab)).toMatchObject({ running: false });
+      expect(hasAutoCleanup(lab)).toBe(true);
       expect(lab.call("cluster.new", '{"nodes": 1, "preset": "lab"}').status).toBe(0);
       expect(loadOf(lab)).toMatchObject({ running: false, ok: 0 });
+      expect(hasAutoCleanup(lab)).toBe(false);
     },
   );
 });

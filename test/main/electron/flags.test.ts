@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { labCommand } from "../../../main/cli/lab.ts";
+import { scriptFlag } from "../../../main/electron/flag-names.ts";
 import { readFlags } from "../../../main/electron/flags.ts";
 
 it("the desktop application takes a kind of node with its settings, and adds none of the store's", () => {
@@ -37,4 +38,9 @@ it("drops no flag of lightcone lab without a word", () => {
     }
   });
   expect(dropped.map(({ long }) => long)).toEqual([]);
+});
+
+it("cleanup is automatic, unless the lab was started for a script", () => {
+  expect(readFlags([], "data")).toMatchObject({ autoCleanup: true });
+  expect(readFlags([scriptFlag], "data")).toMatchObject({ autoCleanup: false });
 });

@@ -1,11 +1,11 @@
 /** Clusters that are taken up again by a later lab, also when the one before was killed. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import type { NodeState } from "../../../shared/contract/contract.ts";
 import { workerEntry } from "../../entries.ts";
 import { skipped } from "../../skipped.ts";
@@ -72,6 +72,26 @@ describe("a cluster of an earlier lab", () => {
     );
     await second.close();
   });
+
+  it.each([
+    [true, 5],
+    [false, 1],
+  ])(
+    "keeps autoCleanup %s from format %i, whatever the later lab would choose",
+    async (autoCleanup, format) => {
+      const dataDir = temporaryDir();
+      const first = await RunningLab.start({ dataDir, nodes: 1, autoCleanup });
+      const record = join(dataDir, "nodes", (await first.state()).cluster.name, "cluster.json");
+      await first.lab.close();
+      expect(JSON.parse(readFileSync(record, "utf8"))).toMatchObject({ format });
+
+      const second = await RunningLab.start({ dataDir, resume: true, autoCleanup: !autoCleanup });
+      onTestFinished(() => second.lab.close());
+      const { detail } = (await second.acts("cluster"))[0]!;
+      expect(JSON.stringify(detail).includes('"autoCleanup":true')).toBe(autoCleanup);
+      expect(JSON.parse(readFileSync(record, "utf8"))).toMatchObject({ format });
+    },
+  );
 
   it.skipIf(skipped(process.platform === "win32", "Windows has no such signals"))(
     "is resumed after the lab was killed, with a paused node, at once and on other ports",
