@@ -40,7 +40,7 @@ it("the model of one seat finds the race, and passes the correct service", () =>
     .replace(/check: [^]*/, `${block("model:")}});`);
   shell("lightcone new workload seats");
   writeFileSync(join(cwd, "seats/mine.ts"), workload);
-  const race = block("name: No seat").replace("for: 1s", "for: 1s, minOperations: 100");
+  const race = block("name: No seat");
   for (const [status, scenario] of [race.replace(", settings: { bug: race }", ""), race].entries()) {
     writeFileSync(join(cwd, "seats/race.yaml"), scenario);
     const end = shell("lightcone run seats/race.yaml --allow-code");
