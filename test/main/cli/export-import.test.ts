@@ -22,11 +22,11 @@ copyFileSync(
 );
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
-const lightcone = (words: string) =>
+const lightcone = (words: string, cwd = dir) =>
   new Promise<{ code: unknown; stdout: string; stderr: string }>((resolve) => {
     // With little memory, the limits of an import are reached soon.
     const args = ["--max-old-space-size=128", "--max-semi-space-size=4", cliEntry, ...words.split(" ")];
-    execFile(process.execPath, args, { cwd: dir }, (error, stdout, stderr) =>
+    execFile(process.execPath, args, { cwd }, (error, stdout, stderr) =>
       resolve({ code: error?.code ?? 0, stdout, stderr }),
     );
   });
@@ -74,18 +74,20 @@ describe.concurrent("lightcone", () => {
   });
 
   it("takes the format from the name of the output, and replaces a file only when it is told to and has succeeded", async () => {
-    await lightcone("import commit.log --output commit.lightcone");
-    writeFileSync(join(dir, "out.puml"), "mine");
+    // The commands of the other tests have their temporary files in `dir` meanwhile.
+    const cwd = mkdtempSync(join(dir, "own-"));
+    await lightcone("import ../commit.log --output commit.lightcone", cwd);
+    writeFileSync(join(cwd, "out.puml"), "mine");
     const words = "export commit.lightcone --output";
-    expect(await lightcone(`${words} out.puml`)).toEqual(refusal("replace it with --force"));
-    expect(await lightcone(`${words} out.puml --force --key none`)).toEqual(
+    expect(await lightcone(`${words} out.puml`, cwd)).toEqual(refusal("replace it with --force"));
+    expect(await lightcone(`${words} out.puml --force --key none`, cwd)).toEqual(
       refusal("No event of this session fits"),
     );
-    expect(readFileSync(join(dir, "out.puml"), "utf8")).toBe("mine");
-    expect(await lightcone(`${words} commit.lightcone --force`)).toEqual(refusal("is the input"));
-    await lightcone(`${words} out.puml --force`);
-    expect(readFileSync(join(dir, "out.puml"), "utf8")).toContain("rnote over n0 : Commit in Zürich");
-    expect(readdirSync(dir).filter((name) => name.startsWith("."))).toEqual([]);
+    expect(readFileSync(join(cwd, "out.puml"), "utf8")).toBe("mine");
+    expect(await lightcone(`${words} commit.lightcone --force`, cwd)).toEqual(refusal("is the input"));
+    await lightcone(`${words} out.puml --force`, cwd);
+    expect(readFileSync(join(cwd, "out.puml"), "utf8")).toContain("rnote over n0 : Commit in Zürich");
+    expect(readdirSync(cwd).filter((name) => name.startsWith("."))).toEqual([]);
   });
 
   it("leaves a page after a violation and names it; the next sound run removes it", async () => {
