@@ -17,7 +17,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { skipped } from "../skipped.ts";
 
 const root = join(import.meta.dirname, "..", "..");
@@ -106,8 +106,8 @@ describe.skipIf(skipped(process.platform === "win32", "folders are not closed by
   () => {
     /** Root may write anywhere: then somebody else starts it. */
     const somebody = process.getuid?.() === 0 ? { uid: 65_534 } : {};
-    beforeAll(() => chmodSync(dist, 0o555));
-    afterAll(() => chmodSync(dist, 0o755));
+    beforeEach(() => chmodSync(dist, 0o555));
+    afterEach(() => chmodSync(dist, 0o755));
 
     it("starts as it was built, and says so when it has changed since", () => {
       expect(started(somebody)).toEqual({ status: 0, stdout: `${version}\n`, stderr: "" });

@@ -2,7 +2,7 @@
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeEach, describe, expect, it } from "vitest";
 import { SessionFile } from "../../../main/sessions/file.ts";
 import { asKey } from "../../../shared/ids.ts";
 import { eventsOf } from "../lab/events.ts";
@@ -10,7 +10,8 @@ import { inProcess, startedAnew } from "../../command/in-process.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-cli-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true, maxRetries: 5 }));
-mkdirSync(join(dir, "sessions"));
+beforeEach(() => void mkdirSync(join(dir, "sessions")));
+afterEach(() => rmSync(join(dir, "sessions"), { recursive: true, maxRetries: 5 }));
 
 function lightcone(...args: string[]) {
   const { status, stdout, stderr } = inProcess(args);

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { join, matchesGlob } from "node:path";
 import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { studio } from "../../../main/studio/studio.ts";
 import type { Spot } from "../../../renderer/base/commands.ts";
 import { kinds } from "../../../renderer/base/kind-views.ts";
@@ -17,6 +17,7 @@ import { RunningLab } from "../lab/running-lab.ts";
 import * as electron from "./double/electron.ts";
 import { choose, Menu, menus, offered } from "./double/menu.ts";
 import { type OpenDesktop, openDesktop } from "./open-desktop.ts";
+import { sharedSetup } from "../../shared-setup.ts";
 
 vi.mock("electron", () => import("./double/electron.ts"));
 
@@ -34,23 +35,25 @@ let desktop: OpenDesktop;
 let page: Page;
 const errors: string[] = [];
 
-beforeAll(async () => {
-  const scenarios = join(root, "assets", "scenarios");
-  const huntWorkerEntry = join(root, "dist", "main", "hunt-worker.js");
-  [browser, lab] = await Promise.all([
-    launchBrowser(),
-    RunningLab.start({ studio: studio({ scenarios, workerEntry, huntWorkerEntry, version: "0.0.0" }) }),
-  ]);
-  desktop = await openDesktop(browser, lab.lab, { rendererDir: join(root, "dist", "renderer") });
-  ({ page } = desktop);
-  page.on("pageerror", ({ message }) => errors.push(message));
-  await liveSign(page, 3).waitFor();
-});
-afterAll(async () => {
-  await desktop.close();
-  await Promise.all([lab.close(), browser.close()]);
-  expect(errors).toEqual([]);
-});
+const setup = sharedSetup(
+  async () => {
+    const scenarios = join(root, "assets", "scenarios");
+    const huntWorkerEntry = join(root, "dist", "main", "hunt-worker.js");
+    [browser, lab] = await Promise.all([
+      launchBrowser(),
+      RunningLab.start({ studio: studio({ scenarios, workerEntry, huntWorkerEntry, version: "0.0.0" }) }),
+    ]);
+    desktop = await openDesktop(browser, lab.lab, { rendererDir: join(root, "dist", "renderer") });
+    ({ page } = desktop);
+    page.on("pageerror", ({ message }) => errors.push(message));
+    await liveSign(page, 3).waitFor();
+  },
+  async () => {
+    await desktop.close();
+    await Promise.all([lab.close(), browser.close()]);
+    expect(errors).toEqual([]);
+  },
+);
 
 const bar = () => Menu.getApplicationMenu()!;
 
@@ -72,6 +75,7 @@ const isPresenting = () => page.evaluate(() => document.fullscreenElement !== nu
 
 describe("the menu bar", () => {
   it("shows keys, and greys out and ticks items as the commands are", async () => {
+    await setup.fresh();
     await expectItem("node.kill", { keys: "K", enabled: false });
     await choose("select.node-2");
     await expectItem("node.kill", { label: expect.stringContaining("node-2"), enabled: true });
@@ -109,7 +113,9 @@ describe("the menu bar", () => {
     }
   });
 
-  it("lets a key act once, and takes none from a text field", async () => {
+  it("lets a key act once, and leaves a text field its keys and a context menu", async () => {
+    await choose("select.node-2");
+    await expectItem("panel.inspector", { checked: true });
     await page.keyboard.press("ControlOrMeta+I");
     await expectItem("panel.inspector", { checked: false });
     await page.keyboard.press("ControlOrMeta+I");
@@ -122,9 +128,7 @@ describe("the menu bar", () => {
     expect(shown("undo"), "Undo is that of the text").toBeNull();
     expect(shown("panel.inspector")).toMatchObject({ checked: true });
     expect(await lab.node("node-2")).toMatchObject({ status: "running" });
-  });
 
-  it("gives a text field a context menu", async () => {
     await page.locator("input:focus").click({ button: "right" });
     await expect.poll(() => menus.popups).toHaveLength(1);
     const roles = menus.popups[0]!.items.flatMap(({ options }) => options.role ?? []);
@@ -140,7 +144,7 @@ describe("the menu bar", () => {
     await offered("node.add");
   });
 
-  it("saves each file of Sketch through the system's dialog, and says nothing after Cancel", async () => {
+  it("saves through the system's dialog, says nothing after Cancel, and lists a session among the recent files", async () => {
     page.on("download", (download) => errors.push(`${download.suggestedFilename()} was downloaded`));
     await choose("place.sketch");
     await choose("sketch.example");
@@ -155,9 +159,7 @@ describe("the menu bar", () => {
       expect(existsSync(path), id).toBe(true);
     }
     await choose("place.lab");
-  });
 
-  it("lists a saved session among the recent files", async () => {
     electron.dialogs.savePath = join(desktop.dataDir, "Q&A.lightcone");
     await choose("session.export");
     await expectItem("recent.0", { label: `Q&&A.lightcone — ${desktop.dataDir}` });
@@ -193,7 +195,7 @@ describe("lecture mode", () => {
     await expect.poll(electron.currentWindow().isFullScreen).toBe(false);
   });
 
-  it("goes to the display that is chosen, and comes back", async () => {
+  it("goes to the chosen display and back, and puts slides on the projector and notes on the laptop", async () => {
     const window = electron.currentWindow();
     const home = window.bounds;
     window.maximize();
@@ -207,12 +209,9 @@ describe("lecture mode", () => {
     await choose("lecture");
     await expect.poll(() => window.bounds).toEqual(home);
     expect(window.isMaximized()).toBe(true);
-  });
 
-  it("puts the slides on the projector and the notes on the laptop", async () => {
-    const window = electron.currentWindow();
-    const home = window.bounds;
     await choose("place.sketch");
+    await choose("sketch.example");
     await choose("sketch.present");
     await offered("slide.next");
     await choose("slide.notes");
@@ -221,11 +220,13 @@ describe("lecture mode", () => {
     await choose("slide.escape");
     await expect.poll(() => window.bounds).toEqual(home);
     expect(electron.allWindows()).toHaveLength(1);
+    await choose("place.lab");
   });
 });
 
 describe("closing", () => {
-  it("asks for the cluster unless that is switched off, and always for a hunt", async () => {
+  it("asks for the cluster unless that is switched off, always for a hunt, only once, and not after a signal", async () => {
+    setup.spoil();
     const window = electron.currentWindow();
     window.close();
     await expect
@@ -240,9 +241,7 @@ describe("closing", () => {
     await choose("quit");
     await expect.poll(() => electron.dialogs.messages[1]).toMatch(/A hunt is running/);
     expect([window.isDestroyed(), desktop.closings()]).toEqual([false, 0]);
-  });
 
-  it("asks once, and a signal does not wait for the answer", async () => {
     electron.dialogs.answers.push("(away)");
     electron.currentWindow().close();
     electron.currentWindow().close();

@@ -1,11 +1,13 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, expect, it } from "vitest";
+import { afterAll, afterEach, expect, it } from "vitest";
 import { folderKinds, kindOfFolder, markFolder, markName } from "../../../main/files/mark.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-mark-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
+
+afterEach(() => rmSync(join(dir, markName), { force: true }));
 
 it("is told by the mark alone", () => {
   expect(kindOfFolder(dir)).toBeNull();

@@ -1,11 +1,12 @@
 /** The same commands give the same answers, refusals, states and recorded acts on real and on simulated nodes. */
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import type { LabConnection } from "../../../shared/contract/contract.ts";
 import type { ClusterState } from "../../../shared/lab/simulated/cluster.ts";
 import { Readiness } from "../../../shared/kinds/store/lab/readiness.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { eventually, RunningLab } from "./running-lab.ts";
 import { DrivenLab } from "../../shared/lab/simulated/driven-lab.ts";
+import { sharedSetup } from "../../shared-setup.ts";
 
 interface Subject {
   call: LabConnection["call"];
@@ -32,8 +33,10 @@ const refusal = (answer: Promise<unknown>) =>
 
 describe.each(Object.keys(subjects))("a %s lab", (kind) => {
   let lab: Subject;
-  beforeAll(async () => void (lab = await subjects[kind]!()));
-  afterAll(() => lab.close?.());
+  const setup = sharedSetup(
+    async () => void (lab = await subjects[kind]!()),
+    () => lab.close?.(),
+  );
 
   const statuses = async () => (await lab.state()).nodes.map(({ status }) => status);
   const valuesAt = async (node: string, key: string, r: number) =>
@@ -54,6 +57,7 @@ describe.each(Object.keys(subjects))("a %s lab", (kind) => {
     });
 
   it("is ready for a first write, and records how the client asked", async () => {
+    await setup.fresh();
     const request = { node: "node-1", key: "cart", value: "bread", w: 3, token: "first" };
     const answer = await lab.call("data.put", request);
     expect(answer).toMatchObject({
@@ -203,9 +207,11 @@ describe.each(Object.keys(subjects))("a %s lab", (kind) => {
     await lab.call("node.remove", { node: "node-4" });
     await expectActs("node-added", "node-started", "stop", "exited", "node-removed");
     expect((await lab.state()).links).toHaveLength(6);
+    await untilReady();
   });
 
   it("runs a load that is marked as one", async () => {
+    setup.spoil();
     await lab.call("load.set", { running: true, opsPerSecond: 100 });
     await lab.until(async () => {
       expect((await lab.state()).load.ok).toBeGreaterThan(5);

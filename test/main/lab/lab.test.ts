@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { createServer } from "node:net";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { beforeEach, describe, expect, it } from "vitest";
 import { readTraceAfter } from "../../../main/storage/trace-blobs.ts";
 import type { LabState } from "../../../shared/contract/contract.ts";
 import { bands } from "../../../shared/trace/bands.ts";
@@ -9,15 +9,29 @@ import type { PieceStart } from "../../../shared/trace/keyframes.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { aliveAt, eventually, isRunning, RunningLab } from "./running-lab.ts";
+import { sharedSetup } from "../../shared-setup.ts";
 
 const three = ["node-1", "node-2", "node-3"];
 
 describe("a cluster of three real nodes", () => {
   let lab: RunningLab;
-  beforeAll(async () => {
-    lab = await RunningLab.start();
-  });
-  afterAll(() => lab.close());
+  const setup = sharedSetup(
+    async () => {
+      lab = await RunningLab.start();
+    },
+    () => lab.close(),
+  );
+
+  beforeEach(() => lab.untilAlive(three));
+
+  /** What was pushed of the present session. */
+  const pushed = () =>
+    lab.pushed.slice(
+      Math.max(
+        0,
+        lab.pushed.findLastIndex(({ id }) => id === 1),
+      ),
+    );
 
   /** Every recorded life of every lane is 1, 2, 3 … without gap or repetition. */
   async function expectNoGaps(): Promise<void> {
@@ -39,17 +53,8 @@ describe("a cluster of three real nodes", () => {
     });
   }
 
-  it("runs as separate processes that find each other", async () => {
-    const { nodes, cluster, session } = await lab.state();
-    expect(nodes.map(({ id, status }) => `${id} ${status}`)).toEqual(three.map((id) => `${id} running`));
-    expect(new Set(nodes.map(({ pid }) => pid)).size).toBe(3);
-    for (const { pid } of nodes) expect(isRunning(pid!)).toBe(true);
-    expect(cluster).toMatchObject({ preset: "lab", n: 3, r: 2, w: 2, virtualNodes: 150 });
-    expect(session.recording).toBe(true);
-    await lab.untilAlive(three);
-  });
-
   it("records the cluster first, and each node's own start", async () => {
+    await setup.fresh();
     for (const id of three) expect((await startOf(id)).detail).toMatchObject({ clock: "new" });
     const events = await lab.recorded();
     expect(events[0]).toMatchObject({ id: 1, node: "lab", name: "cluster", detail: { nodes: three, n: 3 } });
@@ -61,6 +66,16 @@ describe("a cluster of three real nodes", () => {
         detail: { pid: await lab.pidOf(id), life: start!.life },
       });
     }
+  });
+
+  it("runs as separate processes that find each other", async () => {
+    const { nodes, cluster, session } = await lab.state();
+    expect(nodes.map(({ id, status }) => `${id} ${status}`)).toEqual(three.map((id) => `${id} running`));
+    expect(new Set(nodes.map(({ pid }) => pid)).size).toBe(3);
+    for (const { pid } of nodes) expect(isRunning(pid!)).toBe(true);
+    expect(cluster).toMatchObject({ preset: "lab", n: 3, r: 2, w: 2, virtualNodes: 150 });
+    expect(session.recording).toBe(true);
+    await lab.untilAlive(three);
   });
 
   it("puts through one node and gets through another", async () => {
@@ -87,11 +102,11 @@ describe("a cluster of three real nodes", () => {
   it("pushes exactly what it records", async () => {
     await lab.call("note", { text: "Here." });
     const recorded = await lab.recorded();
-    await eventually(() => expect(lab.pushed.length).toBeGreaterThanOrEqual(recorded.length));
-    expect(lab.pushed.slice(-1)[0]!.id).toBe(lab.pushed.length + lab.pushed[0]!.id - 1);
-    const first = lab.pushed[0]!.id;
+    await eventually(() => expect(pushed().length).toBeGreaterThanOrEqual(recorded.length));
+    expect(pushed().slice(-1)[0]!.id).toBe(pushed().length + pushed()[0]!.id - 1);
+    const first = pushed()[0]!.id;
     const shared = recorded.filter((event) => event.id >= first);
-    expect(lab.pushed.slice(0, shared.length)).toEqual(shared);
+    expect(pushed().slice(0, shared.length)).toEqual(shared);
     await expectNoGaps();
   });
 
@@ -101,8 +116,8 @@ describe("a cluster of three real nodes", () => {
     expect(isRunning(before.pid!)).toBe(false);
     expect(await lab.node("node-2")).toMatchObject({ status: "killed", pid: null, error: null });
     const events = await lab.recorded();
-    const kill = events.findIndex((event) => event.name === "kill");
-    const exited = events.findIndex((event) => event.name === "exited");
+    const kill = events.findLastIndex((event) => event.name === "kill");
+    const exited = events.findLastIndex((event) => event.name === "exited");
     expect(events[exited]!.detail).toEqual({ node: "node-2", code: null, signal: "SIGKILL", expected: true });
     expect(exited).toBeGreaterThan(kill);
     const written = readTraceAfter(before.dataDir, before.life!, 0);
@@ -308,11 +323,12 @@ describe("a cluster of three real nodes", () => {
   });
 
   it("grows by a node and shrinks again without restarting the others", async () => {
+    const started = new Set((await lab.acts("node-started")).map(({ detail }) => detail!["node"]));
     const { node } = await lab.call("node.add", {});
-    expect(node).toBe("node-4");
+    expect(node).toBe(`node-${started.size + 1}`);
     await lab.untilAlive([...three, node]);
     expect((await lab.state()).links).toHaveLength(12);
-    expect(await lab.call("undo", {})).toMatchObject({ undone: "Remove node-4" });
+    expect(await lab.call("undo", {})).toMatchObject({ undone: `Remove ${node}` });
     expect((await lab.state()).nodes.map(({ id }) => id)).toEqual(three);
     await lab.untilAlive(three);
     expect((await lab.acts("node-removed")).at(-1)!.detail).toEqual({ node });
@@ -325,7 +341,7 @@ describe("a cluster of three real nodes", () => {
     await lab.call("node.kill", { node });
     await lab.call("node.remove", { node });
     const left = () => {
-      const beliefs = lab.pushed.filter(
+      const beliefs = pushed().filter(
         (event) =>
           event.name === "member" && event.detail!["about"] === node && event.detail!["status"] === "left",
       );
@@ -472,6 +488,7 @@ describe("a cluster of three real nodes", () => {
   });
 
   it("starts a new cluster in a session of its own; the old one stays to be read", async () => {
+    setup.spoil();
     const before = await lab.state();
     const recorded = await lab.recorded();
     // R + W may be N or less: reads that miss writes are worth looking at.

@@ -1,9 +1,10 @@
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { Pacer, travelFrom } from "../../../shared/lab/pacer.ts";
 import { restingLink } from "../../../shared/contract/state.ts";
 import { text } from "../../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { eventually, RunningLab } from "./running-lab.ts";
+import { sharedSetup } from "../../shared-setup.ts";
 
 const names = ["node-1", "node-2", "node-3"];
 
@@ -53,12 +54,14 @@ describe("slow motion", () => {
   let running: RunningLab;
   /** The cluster forms at real speed, where a slow machine may make a node suspect one that is still starting. */
   let formedAt: number;
-  beforeAll(async () => {
-    running = await RunningLab.start({ pace: "slow" });
-    await running.untilAlive(names);
-    formedAt = performance.timeOrigin + performance.now();
-  });
-  afterAll(() => running.close());
+  const setup = sharedSetup(
+    async () => {
+      running = await RunningLab.start({ pace: "slow" });
+      await running.untilAlive(names);
+      formedAt = performance.timeOrigin + performance.now();
+    },
+    () => running.close(),
+  );
 
   /** Writes, and returns how long each message took that was sent meanwhile. */
   async function waysOfWrite(node: string, slowest = 0): Promise<number[]> {
@@ -101,6 +104,7 @@ describe("slow motion", () => {
   });
 
   it("holds for a node that is started again, and faults act on top of it", async () => {
+    setup.spoil();
     await running.call("node.restart", { node: "node-2" });
     await running.untilAlive(names);
     await running.call("link.set", {

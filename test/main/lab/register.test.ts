@@ -1,13 +1,14 @@
 /** A kind of node other than the store, as real processes in the lab. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { HandEvents } from "../../../shared/scenario/from-session/hand-events.ts";
 import { savedScenario } from "../../../shared/scenario/from-session/saved-scenario.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { backendFor } from "../../../main/kinds/hosts.ts";
 import { workerEntry } from "../../entries.ts";
 import { eventually, RunningLab } from "./running-lab.ts";
+import { sharedSetup } from "../../shared-setup.ts";
 
 const valuesOf = async (lab: RunningLab, node: string, key: string) =>
   (await lab.call("data.get", { node, key })).values.map(({ value }) => value);
@@ -17,8 +18,10 @@ const ownValueOf = async (lab: RunningLab, node: string, key: string) =>
 
 describe("a cluster of registers", () => {
   let lab: RunningLab;
-  beforeAll(async () => void (lab = await RunningLab.start({ kind: "register" })));
-  afterAll(() => lab.close());
+  const setup = sharedSetup(
+    async () => void (lab = await RunningLab.start({ kind: "register" })),
+    () => lab.close(),
+  );
 
   it("names its kind in the state and in the recording", async () => {
     const kind = {
@@ -89,6 +92,7 @@ describe("a cluster of registers", () => {
   });
 
   it("answers in slow motion, where a request takes longer than the store would wait", async () => {
+    setup.spoil();
     await lab.call("pace.set", { pace: "slow" });
     const { latencyMs } = await lab.call("data.put", { node: "node-1", key: "c", value: "1" });
     expect(latencyMs).toBeGreaterThan(4 * 330);

@@ -1,13 +1,16 @@
 /** What a recording says of the network is what the lab says of it, whatever was done in whatever order. */
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import type { CommandName, CommandParams } from "../../../shared/contract/contract.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
 import { RunningLab } from "./running-lab.ts";
+import { sharedSetup } from "../../shared-setup.ts";
 
 let lab: RunningLab;
-beforeAll(async () => void (lab = await RunningLab.start({ nodes: 4 })));
-afterAll(() => lab.close());
+const setup = sharedSetup(
+  async () => void (lab = await RunningLab.start({ nodes: 4 })),
+  () => lab.close(),
+);
 
 const step = <Name extends CommandName>(name: Name, params: CommandParams<Name>) => ({
   name,
@@ -64,6 +67,7 @@ it("every partition can be taken back, the last one first", async () => {
 });
 
 it("a partition around a node that is removed is none", async () => {
+  setup.spoil();
   await lab.call("partition.make", { kind: "isolate", node: "node-3" });
   await lab.call("node.remove", { node: "node-3" });
   expect((await lab.state()).partition).toBeNull();

@@ -74,14 +74,16 @@ describe("the real lab over a WebSocket", () => {
   });
 
   it("sends a session as a file and takes the same file back in", async () => {
-    const saved = await window.call("session.save", { name: "Two nodes left" });
+    await window.call("data.put", { node: "node-1", key: "saved", value: "milk" });
+    await eventually(() => expect(running.pushed.some(({ key }) => key === "saved")).toBe(true));
+    const saved = await window.call("session.save", { name: "So far" });
     const answer = await fetchFile(`/sessions/${encodeURIComponent(saved.id)}`);
     expect(answer.status).toBe(200);
     const bytes = Buffer.from(await answer.arrayBuffer());
     expect(bytes.subarray(0, 15).toString()).toBe("SQLite format 3");
     const imported = await (await fetchFile("/sessions/again", { method: "POST", body: bytes })).json();
     const page = await window.call("events.page", { session: imported.id, after: 0, limit: 20_000 });
-    expect(page.events.filter((event) => event.key === "cart").length).toBeGreaterThan(0);
+    expect(page.events.filter((event) => event.key === "saved").length).toBeGreaterThan(0);
     const cut = await fetchFile("/sessions/cut", { method: "POST", body: bytes.subarray(0, 1000) });
     expect([cut.status, (await cut.json()).code]).toEqual([400, "bad_session_file"]);
   });

@@ -212,6 +212,7 @@ describe("a cluster whose disks are broken on purpose", () => {
   });
 
   it("says what to do where nothing can be broken", async () => {
+    const damages = await lab.acts("damage");
     await lab.call("node.kill", { node: "node-2" });
     const { dataDir } = await lab.node("node-2");
     const size = readFileSync(join(dataDir, "node.db")).length;
@@ -232,7 +233,7 @@ describe("a cluster whose disks are broken on purpose", () => {
     await expect(lab.lab.dispatch("disk.copy", { node: "node-2", label: "../x" })).rejects.toMatchObject({
       code: "bad_input",
     });
-    expect(await lab.acts("damage")).toHaveLength(2);
+    expect(await lab.acts("damage")).toEqual(damages);
     await lab.call("node.restart", { node: "node-2" });
     await lab.untilAlive(three);
   });

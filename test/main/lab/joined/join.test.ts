@@ -1,9 +1,9 @@
-/** A lab joins three real nodes whose clocks are ten minutes apart. The cases share them, and run in order. */
+/** A lab joins three real nodes whose clocks are ten minutes apart. The cases share them. */
 import { readdirSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import Database from "better-sqlite3";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { verdictOfFile } from "../../cli/file-verdict.ts";
 import { checkSessionFile } from "../../../../main/cli/storage/check-session.ts";
 import { backendFor } from "../../../../main/kinds/hosts.ts";
@@ -18,9 +18,10 @@ import { bearer, tokenOf, writeTokens } from "../../worker/access/tokens.ts";
 import { freePort, patient, TestCluster, type TestNode } from "../../worker/cluster.ts";
 import { unpackRelease } from "../../worker/old/release.ts";
 import { clockAhead, forward, Watcher } from "./watched.ts";
+import { sharedSetup } from "../../../shared-setup.ts";
 
-const cluster = new TestCluster();
-const lab = new Watcher();
+let cluster: TestCluster;
+let lab: Watcher;
 const token = tokenOf("admin");
 const allRunning = { "node-1": "running", "node-2": "running", "node-3": "running" };
 const offsets = [600_000, -600_000, 0];
@@ -32,39 +33,44 @@ const ask = (node: TestNode, path: string) => node.request("GET", path, undefine
 const refusal = (addresses: string[], given?: string) =>
   lab.refusal("cluster.join", { addresses, token: given });
 
-beforeAll(async () => {
-  const tokens = writeTokens(join(cluster.root, "tokens"), { admin: "write,operate", viewer: "read" });
-  const ports = [await freePort(), await freePort(), await freePort()];
-  nodes = ports.map((port, index) =>
-    cluster.spawn(`node-${index + 1}`, port, {
-      flags: [
-        tokens,
-        patient,
-        "--allow-faults",
-        ...(index === 0 ? [] : [`--seed-node=127.0.0.1:${ports[0]}`]),
-      ],
-      env: clockAhead(offsets[index]!),
-    }),
-  );
-  await Promise.all(nodes.map((node) => node.ready()));
-  for (const node of nodes)
-    await eventually(async () =>
-      expect(Object.keys((await ask(node, "/api/v1/ring")).body["nodes"]!)).toHaveLength(3),
+const setup = sharedSetup(
+  async () => {
+    cluster = new TestCluster();
+    lab = new Watcher();
+    const tokens = writeTokens(join(cluster.root, "tokens"), { admin: "write,operate", viewer: "read" });
+    const ports = [await freePort(), await freePort(), await freePort()];
+    nodes = ports.map((port, index) =>
+      cluster.spawn(`node-${index + 1}`, port, {
+        flags: [
+          tokens,
+          patient,
+          "--allow-faults",
+          ...(index === 0 ? [] : [`--seed-node=127.0.0.1:${ports[0]}`]),
+        ],
+        env: clockAhead(offsets[index]!),
+      }),
     );
-  await nodes[0]!.request("PUT", "/api/v1/data/old", { value: "earlier" }, bearer("admin"));
-  tunnel = await forward(ports[0]!);
-});
-
-afterAll(async () => {
-  await lab.close();
-  tunnel.close();
-  await cluster.end();
-});
+    await Promise.all(nodes.map((node) => node.ready()));
+    for (const node of nodes)
+      await eventually(async () =>
+        expect(Object.keys((await ask(node, "/api/v1/ring")).body["nodes"]!)).toHaveLength(3),
+      );
+    await nodes[0]!.request("PUT", "/api/v1/data/old", { value: "earlier" }, bearer("admin"));
+    tunnel = await forward(ports[0]!);
+    await lab.call("cluster.join", { addresses: [tunnel.address], token });
+    await lab.until(allRunning);
+  },
+  async () => {
+    await lab.close();
+    tunnel.close();
+    await cluster.end();
+  },
+);
 
 describe("with one address", () => {
   it("the lab finds all nodes, starts nothing, and names the clocks that are far off", async () => {
-    await lab.call("cluster.join", { addresses: [tunnel.address], token });
-    await lab.until(allRunning);
+    await setup.fresh();
+
     const state = await lab.state();
     expect(state).toMatchObject({
       pace: "real",
@@ -82,7 +88,7 @@ describe("with one address", () => {
     expect(await lab.call("cluster.list", {})).toEqual({ clusters: [] });
   });
 
-  it("data, storage, comparisons, Raft, snapshots and the load work with the token", async () => {
+  it("data, storage, comparisons, Raft, snapshots and the load work with the token, and are recorded in the lab's time", async () => {
     const { values, context } = await lab.call("data.get", { node: "node-2", key: "old" });
     expect(values).toMatchObject([{ value: "earlier" }]);
     await lab.call("data.put", { node: "node-3", key: "old", value: "later", context });
@@ -96,9 +102,7 @@ describe("with one address", () => {
     await lab.call("load.set", { running: true, opsPerSecond: 100 });
     await eventually(async () => expect((await lab.state()).load.ok).toBeGreaterThan(30));
     await lab.call("load.set", { running: false });
-  });
 
-  it("no receipt is before its send, and all times are the lab's", async () => {
     await lab.expectOrder(150);
     expect(Math.max(...lab.events.map(({ at }) => at))).toBeLessThanOrEqual(now());
     expect(lab.events.filter(({ name }) => name === "gap")).toEqual([]);
@@ -122,7 +126,7 @@ describe("with one address", () => {
     expect(await lab.refusal("disk.fault", { node: "node-1", fault: { kind: "power-cut" } })).toMatch(
       /would end the node/,
     );
-    const meeting = await meet({ addresses: [tunnel.address], token });
+    const meeting = await meet({ addresses: [nodes[0]!.address], token });
     const backend = backendFor(meeting.settings, new JoinedNodes(meeting));
     const scenario = parseScenario(
       "name: x\ncluster: { nodes: 3 }\nsteps: [{ do: { pause: node-1 } }]",
@@ -131,14 +135,12 @@ describe("with one address", () => {
     expect(() => checkScenario(backend, scenario, 1)).toThrow("cannot be played on a joined cluster");
   });
 
-  it("a partition and a pause take effect", async () => {
+  it("a partition and a pause end when the connection breaks, and the lab finds the node at its own address", async () => {
     await lab.call("partition.make", { kind: "isolate", node: "node-1" });
     await eventually(() => expect(lab.events.find(({ type }) => type === "lost")).toBeDefined());
     await lab.call("node.pause", { node: "node-1" });
     await lab.until({ ...allRunning, "node-1": "paused" });
-  });
 
-  it("they end when the connection breaks, and the lab finds the node at its own address", async () => {
     tunnel.cut();
     await eventually(() =>
       expect(lab.actsOn("node-1").slice(-5)).toEqual([
@@ -219,20 +221,47 @@ describe("bad input is one sentence, and the cluster goes on", () => {
   });
 });
 
+it("a token that may only read can watch, and a new cluster then leaves the nodes running", async () => {
+  await lab.call("data.put", { node: "node-2", key: "watched", value: "v" });
+  const viewer = new Watcher();
+  onTestFinished(() => viewer.close());
+  await viewer.call("cluster.join", { addresses: [nodes[1]!.address], token: tokenOf("viewer") });
+  await viewer.until(allRunning);
+  const state = await viewer.state();
+  expect(await viewer.call("data.get", { node: "node-3", key: "watched" })).toMatchObject({
+    values: [{ value: "v" }],
+  });
+  expect(await viewer.refusal("data.put", { node: "node-3", key: "k", value: "v" })).toBe(
+    refusalIn(state, "data.put"),
+  );
+  expect([refusalIn(state, "load.set"), refusalIn(state, "snapshot.take")]).toEqual([
+    expect.stringContaining('lacks the right "write"'),
+    expect.stringContaining('lacks the right "operate"'),
+  ]);
+  expect(await viewer.refusal("node.pause", { node: "node-2" })).toMatch(/allows no faults|right operate/);
+
+  await viewer.call("cluster.new", { nodes: 1, kind: "register" });
+  const own = await viewer.state();
+  expect([own.joined, own.pace]).toEqual([undefined, "slow"]);
+  expect(await viewer.refusal("cluster.join", { addresses: [own.nodes[0]!.address] })).toMatch(
+    /the lab's own/,
+  );
+  for (const node of nodes) expect((await ask(node, "/api/v1/data/old")).status).toBe(200);
+});
+
 describe("when the first node is killed", () => {
-  it("it is unreachable, and the lab goes on with the others", async () => {
+  it("the lab goes on, finds its next life at a new address, and exports the gap and no token", async () => {
+    setup.spoil();
     await nodes[0]!.signal("SIGKILL");
     await lab.until({ ...allRunning, "node-1": "unreachable" });
-    const sentence = refusalIn(await lab.state(), "data.get", "node-1");
-    expect(sentence).toMatch(/no connection to node-1/);
-    expect(await lab.refusal("data.get", { node: "node-1", key: "k" })).toBe(sentence);
+    const absence = refusalIn(await lab.state(), "data.get", "node-1");
+    expect(absence).toMatch(/no connection to node-1/);
+    expect(await lab.refusal("data.get", { node: "node-1", key: "k" })).toBe(absence);
     await lab.call("data.put", { node: "node-2", key: "without", value: "v" });
     await eventually(() =>
       expect(lab.events.find(({ name, key }) => name === "reply" && key === "without")).toBeDefined(),
     );
-  });
 
-  it("its next life is found at a new address, after a gap", async () => {
     const flags = [
       `--tokens-file=${join(cluster.root, "tokens")}`,
       patient,
@@ -254,11 +283,7 @@ describe("when the first node is killed", () => {
     expect(await lab.refusal("partition.make", { kind: "halves" })).toBe(
       `Faults of the network need every running node. ${sentence}`,
     );
-  });
-});
 
-describe("afterwards", () => {
-  it("the recording opens and exports with its gap, and holds no token", async () => {
     const { session } = await lab.state();
     await lab.call("cluster.join", { addresses: [nodes[1]!.address], token: tokenOf("viewer") });
     const path = join(lab.dataDir, "exported.lightcone");
@@ -281,31 +306,5 @@ describe("afterwards", () => {
         text.includes("token-of"),
       ),
     ).toEqual([]);
-  });
-
-  it("a token that may only read can watch", async () => {
-    await lab.until(allRunning);
-    const state = await lab.state();
-    expect(await lab.call("data.get", { node: "node-3", key: "old" })).toMatchObject({
-      values: [{ value: "later" }],
-    });
-    expect(await lab.refusal("data.put", { node: "node-3", key: "k", value: "v" })).toBe(
-      refusalIn(state, "data.put"),
-    );
-    expect([refusalIn(state, "load.set"), refusalIn(state, "snapshot.take")]).toEqual([
-      expect.stringContaining('lacks the right "write"'),
-      expect.stringContaining('lacks the right "operate"'),
-    ]);
-    expect(await lab.refusal("node.pause", { node: "node-2" })).toMatch(/allows no faults|right operate/);
-  });
-
-  it("a new cluster leaves the nodes running, and has the lab's own pace", async () => {
-    await lab.call("cluster.new", { nodes: 1, kind: "register" });
-    const state = await lab.state();
-    expect([state.joined, state.pace]).toEqual([undefined, "slow"]);
-    expect(await lab.refusal("cluster.join", { addresses: [state.nodes[0]!.address] })).toMatch(
-      /the lab's own/,
-    );
-    for (const node of nodes) expect((await ask(node, "/api/v1/data/old")).status).toBe(200);
   });
 });

@@ -69,7 +69,13 @@ beforeAll(async () => {
     async () => (await nodes[0].request("PUT", "/api/v1/data/a", { value: "1" }, admin)).status === 200,
   );
 });
-afterAll(() => cluster.end());
+afterAll(async () => {
+  try {
+    expectCleanRemains();
+  } finally {
+    await cluster.end();
+  }
+});
 
 it("answers, errors, events and metrics have none", async () => {
   const [node] = nodes;
@@ -165,7 +171,7 @@ it("a lab that joins has none in its output, state, recording and exports", asyn
   await ended;
   expectClean("the lab's output", output);
 
-  // The next test searches these files.
+  // These files are searched after the last test.
   const [session] = globSync(join(dataDir, "sessions", "*.lightcone"));
   for (const name of ["events.jsonl", "page.html", "steps.yaml"]) {
     const exported = await lightcone(["export", session!, `--output=${join(cluster.root, name)}`]);
@@ -174,11 +180,16 @@ it("a lab that joins has none in its output, state, recording and exports", asyn
   expect(readFileSync(join(cluster.root, "events.jsonl"), "utf8")).toContain("plain to see");
 });
 
-it("logs, command lines and stored files have none", async () => {
+it("the report of a bad tokens file has none", async () => {
   writeFileSync(tokensFile, `admin ${tokenOf("admin")} read\n`);
   await eventually("the bad tokens file to be reported", () =>
     nodes.every(({ stderr }) => stderr.includes("stay in force")),
   );
+  for (const { id, stderr } of nodes) expectClean(`the log of ${id}`, stderr);
+});
+
+/** Searches the logs, command lines and stored files that all tests have left. */
+function expectCleanRemains(): void {
   for (const {
     id,
     process: { pid },
@@ -194,4 +205,4 @@ it("logs, command lines and stored files have none", async () => {
     .filter((path) => !path.startsWith(vault) && statSync(path).isFile() && statSync(path).size > 0);
   expect(files).toContain(join(nodes[0].dataDir, "node.db"));
   for (const path of files) expectClean(path, readFileSync(path));
-});
+}

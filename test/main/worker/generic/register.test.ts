@@ -1,23 +1,26 @@
 /** The register as real processes: the node process with a kind that is not the store. */
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { readTraceAfter } from "../../../../main/storage/trace-blobs.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
 import { restingLink } from "../../../../shared/contract/state.ts";
 import { eventually, freePort, type NodeSettings, TestCluster, type TestNode } from "../cluster.ts";
+import { sharedSetup } from "../../../shared-setup.ts";
 
 const ids = ["A", "B", "C"];
 let cluster: TestCluster;
 let settings: NodeSettings;
 let nodes: TestNode[];
 
-beforeAll(async () => {
-  cluster = new TestCluster();
-  const ports = [await freePort(), await freePort(), await freePort()];
-  const flags = ids.map((id, at) => `--peer=${id}=127.0.0.1:${ports[at]}`);
-  settings = { kind: "register", control: true, flags };
-  nodes = await Promise.all(ids.map((id, at) => cluster.spawn(id, ports[at]!, settings).ready()));
-});
-afterAll(() => cluster.end());
+const setup = sharedSetup(
+  async () => {
+    cluster = new TestCluster();
+    const ports = [await freePort(), await freePort(), await freePort()];
+    const flags = ids.map((id, at) => `--peer=${id}=127.0.0.1:${ports[at]}`);
+    settings = { kind: "register", control: true, flags };
+    nodes = await Promise.all(ids.map((id, at) => cluster.spawn(id, ports[at]!, settings).ready()));
+  },
+  () => cluster.end(),
+);
 
 const stateAt = async (node: TestNode, key: string) =>
   (await node.request("POST", "/api/v1/request", { kind: "state", key })).body["result"];
@@ -116,6 +119,7 @@ it("keeps acknowledged writes, its clock and its trace when all nodes get SIGKIL
 });
 
 it("acknowledges nothing when its disk fails, and ends with 0 when it is asked to", async () => {
+  setup.spoil();
   const [a, b] = nodes as [TestNode, TestNode];
   a.tell({ kind: "disk", fault: { kind: "fail", operation: "sync", nth: 1, lasts: "always" } });
   await a.fence();

@@ -9,7 +9,8 @@ import { sendRaw } from "../raw.ts";
 const mebibyte = 2 ** 20;
 const head = "PUT /api/v1/data/k HTTP/1.1\r\nHost: localhost\r\n";
 
-const asking = (bytes: number) => `${head}Content-Length: ${bytes}\r\nExpect: 100-continue\r\n\r\n`;
+const asking = (bytes: number) =>
+  `${head.replace("/k ", "/asked ")}Content-Length: ${bytes}\r\nExpect: 100-continue\r\n\r\n`;
 
 let cluster: TestCluster;
 let node: TestNode;

@@ -1,23 +1,34 @@
 /** Faults of a joined lab on real nodes: who may make them, and how they end. */
 import { join } from "node:path";
-import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
+import { afterEach, expect, it } from "vitest";
 import { restingLink } from "../../../../shared/contract/state.ts";
 import { labKindOf } from "../../../../shared/kinds/labs.ts";
 import type { Stamp } from "../../../../shared/kinds/store/broadcast/types.ts";
 import { tokenOf, writeTokens } from "../access/tokens.ts";
 import { eventually, patient, TestCluster, type TestNode } from "../cluster.ts";
 import { closeLabs, cutTo, relayTo, TestLab } from "./test-lab.ts";
+import { sharedSetup } from "../../../shared-setup.ts";
 
-const cluster = new TestCluster();
+let cluster: TestCluster;
 let one: TestNode;
 let two: TestNode;
 
-beforeAll(async () => {
-  const flags = [patient, "--allow-faults", "--n=2", "--r=1", "--w=2", '--disk-fault={"kind":"slow","ms":1}'];
-  [one, two] = (await cluster.startMany(2, { flags })) as [TestNode, TestNode];
-});
+const setup = sharedSetup(
+  async () => {
+    cluster = new TestCluster();
+    const flags = [
+      patient,
+      "--allow-faults",
+      "--n=2",
+      "--r=1",
+      "--w=2",
+      '--disk-fault={"kind":"slow","ms":1}',
+    ];
+    [one, two] = (await cluster.startMany(2, { flags })) as [TestNode, TestNode];
+  },
+  () => cluster.end(),
+);
 afterEach(closeLabs);
-afterAll(() => cluster.end());
 
 const joinWhenFree = async (address: string) => {
   const lab = await TestLab.join(address);
@@ -150,6 +161,7 @@ it("needs the right operate, and ends the faults when the token loses it or is r
 });
 
 it("ends the faults when it is asked to end, so that its leave gets through", async () => {
+  setup.spoil();
   const lab = await joinWhenFree(two.address);
   await lab.tell(cutTo("node-1"), labKindOf(lab.connection.settings).timers!.slow);
   expect((await two.leave()).code).toBe(0);

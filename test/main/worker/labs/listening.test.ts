@@ -1,5 +1,5 @@
 /** Labs join real nodes that were started by hand, and listen to them. */
-import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
+import { afterEach, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import packageJson from "../../../../package.json" with { type: "json" };
 import { asKey, asNodeId } from "../../../../shared/ids.ts";
@@ -14,17 +14,23 @@ import { placementIn } from "../../../../shared/kinds/store/trace/divergence/pla
 import { eventually, freePort, patient, TestCluster, type TestNode } from "../cluster.ts";
 import { unpackRelease } from "../old/release.ts";
 import { closeLabs, cutTo, relayTo, TestLab } from "./test-lab.ts";
+import { sharedSetup } from "../../../shared-setup.ts";
 
-const cluster = new TestCluster();
+let cluster: TestCluster;
 let nodes: TestNode[];
 let one: TestNode;
 
-beforeAll(async () => {
-  nodes = await cluster.startMany(3, { flags: [patient] });
-  one = nodes[0]!;
-});
+const setup = sharedSetup(
+  async () => {
+    cluster = new TestCluster();
+    // A lab that joins during an election finds no leader.
+    const steadyLeader = '--replication={"raft": {"electionTimeout": "3s"}}';
+    nodes = await cluster.startMany(3, { flags: [patient, steadyLeader] });
+    one = nodes[0]!;
+  },
+  () => cluster.end(),
+);
 afterEach(closeLabs);
-afterAll(() => cluster.end());
 
 /** A session with only what the nodes said of their present state, so that no later event can mend it. */
 function historyOf(labs: readonly TestLab[], names: readonly string[]): EventLog {
@@ -49,28 +55,8 @@ function historyOf(labs: readonly TestLab[], names: readonly string[]): EventLog
   return eventLog;
 }
 
-it("says who it is, and its clock is found", async () => {
-  const { connection } = await TestLab.join(one.address);
-  expect(connection.hello).toMatchObject({
-    node: "node-1",
-    address: one.address,
-    cluster: "lightcone",
-    version: packageJson.version,
-    nodeKind: "store",
-    features: expect.arrayContaining(["ring", "raft"]),
-    members: nodes.slice(1).map(({ id, address }) => ({ node: id, address })),
-    rights: ["read", "write", "operate"],
-  });
-  expect(connection.settings).toMatchObject({
-    preset: "lab",
-    quorum: { n: 3, r: 2, w: 2 },
-    virtualNodes: 150,
-  });
-  // Both processes read one wall clock at their starts.
-  expect(Math.abs(connection.clockOffset.ms)).toBeLessThan(connection.clockOffset.errorMs + 1_000);
-});
-
 it("tells a late lab its present state, from which the views are right", async () => {
+  await setup.fresh();
   await eventually(
     "a strong write",
     async () => (await one.put("s", "1", undefined, "?consistency=strong")).status === 200,
@@ -104,6 +90,27 @@ it("tells a late lab its present state, from which the views are right", async (
   const leader = model.raft.members.findLast(({ role }) => role === "leader")!;
   expect(leader.newest.map(({ text }) => text)).toContain("put s = 1");
   expect(leader.matches.length).toBeGreaterThan(0);
+});
+
+it("says who it is, and its clock is found", async () => {
+  const { connection } = await TestLab.join(one.address);
+  expect(connection.hello).toMatchObject({
+    node: "node-1",
+    address: one.address,
+    cluster: "lightcone",
+    version: packageJson.version,
+    nodeKind: "store",
+    features: expect.arrayContaining(["ring", "raft"]),
+    members: nodes.slice(1).map(({ id, address }) => ({ node: id, address })),
+    rights: ["read", "write", "operate"],
+  });
+  expect(connection.settings).toMatchObject({
+    preset: "lab",
+    quorum: { n: 3, r: 2, w: 2 },
+    virtualNodes: 150,
+  });
+  // Both processes read one wall clock at their starts.
+  expect(Math.abs(connection.clockOffset.ms)).toBeLessThan(connection.clockOffset.errorMs + 1_000);
 });
 
 it("gives both ends of a message, with stamps, and how the client asked", async () => {

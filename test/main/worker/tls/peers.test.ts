@@ -1,7 +1,7 @@
 /** Real nodes with TLS between them: who gets in, and what the others are told. */
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { peerPath, peerUpgrade } from "../../../../main/worker/peers/handshake.ts";
 import { encodeFrame } from "../../../../main/worker/peers/frames.ts";
 import { type Issued, TestAuthority, trust } from "../../../certificates.ts";
@@ -18,6 +18,11 @@ let second: TestNode;
 beforeAll(async () => {
   trust(authority.ca);
   [seed, second] = (await cluster.startMany(2, { flags: good.flags })) as [TestNode, TestNode];
+});
+beforeEach(async () => {
+  if (second.process.exitCode === null) return;
+  second = await cluster.restart(second, { flags: [...good.flags, `--seed-node=${seed.address}`] });
+  await cluster.allAlive([seed, second]);
 });
 afterAll(() => cluster.end());
 

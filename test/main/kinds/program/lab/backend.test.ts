@@ -1,10 +1,11 @@
 /** Real programs on the host: their start, their messages, and the lab's faults. */
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { asNodeId } from "../../../../../shared/ids.ts";
 import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { sentenceOf } from "../../../../../shared/trace/sentences.ts";
 import { eventually } from "../../../../eventually.ts";
 import { flawsOf, ProgramCluster } from "./cluster.ts";
+import { sharedSetup } from "../../../../shared-setup.ts";
 
 const bodiesOf = (lines: readonly string[]) =>
   lines.map((line) => (JSON.parse(line) as { body: unknown }).body);
@@ -12,19 +13,30 @@ const bodiesOf = (lines: readonly string[]) =>
 describe("three nodes without latency", () => {
   let cluster: ProgramCluster;
   const tapped = { sent: [] as string[], received: [] as string[], log: [] as string[] };
-  beforeAll(async () => {
-    cluster = await ProgramCluster.start(
-      { workload: "broadcast", topology: "line" },
-      {
-        nodes: 3,
-        isRun: true,
-        onSend: (line) => tapped.sent.push(line),
-        onReceive: (line) => tapped.received.push(line),
-        onLog: (node, lines) => tapped.log.push(`${node}: ${lines}`),
-      },
-    );
-  });
-  afterAll(() => cluster.close());
+  const setup = sharedSetup(
+    async () => {
+      cluster = await ProgramCluster.start(
+        { workload: "broadcast", topology: "line" },
+        {
+          nodes: 3,
+          isRun: true,
+          onSend: (line) => tapped.sent.push(line),
+          onReceive: (line) => tapped.received.push(line),
+          onLog: (node, lines) => tapped.log.push(`${node}: ${lines}`),
+        },
+      );
+    },
+    async () => {
+      // Whatever the tests have done, the recording is valid, and nothing was worth a warning.
+      try {
+        await cluster.lab.recordAll();
+        expect(flawsOf(cluster.events)).toEqual([]);
+        expect([...cluster.notices, ...cluster.backend.counts!.misbehaviours]).toEqual([]);
+      } finally {
+        await cluster.close();
+      }
+    },
+  );
   const arrived = (node: string, type: string, count = 1) =>
     eventually(async () => {
       const lines = await cluster.seen(node, type);
@@ -37,6 +49,7 @@ describe("three nodes without latency", () => {
     );
 
   it("get init and then their topology, from clients of their own", async () => {
+    await setup.fresh();
     expect(cluster.backend.counts).toMatchObject({
       clients: { sent: 12, received: 12 },
       servers: { sent: 0 },
@@ -141,8 +154,12 @@ describe("three nodes without latency", () => {
       'require("fs").writeFileSync("/dev/stderr", "\\x1b[31mred\\x1b[0m \\x1b]0;title\\x07\\r\\n")',
     );
     const text = "red \\u001b]0;title\\u0007";
-    await eventually(async () => expect(await cluster.recorded("log")).toMatchObject([{ detail: { text } }]));
-    expect(tapped.log).toEqual([`n2: ${text}`]);
+    await eventually(async () =>
+      expect((await cluster.recorded("log")).filter(({ node }) => node === "n2")).toMatchObject([
+        { detail: { text } },
+      ]),
+    );
+    expect(tapped.log.filter((line) => line.startsWith("n2"))).toEqual([`n2: ${text}`]);
     expect((await cluster.backend.view("n2")).log).toEqual([text]);
     expect(cluster.backend.stderrOf("n2")).toBe(`${text}\n`);
   });
@@ -188,12 +205,6 @@ describe("three nodes without latency", () => {
         expect.arrayContaining(["n0 started.", "n0 logged: no config"]),
       );
     });
-  });
-
-  it("the recording is valid, and nothing was worth a warning", async () => {
-    await cluster.lab.recordAll();
-    expect(flawsOf(cluster.events)).toEqual([]);
-    expect([...cluster.notices, ...cluster.backend.counts!.misbehaviours]).toEqual([]);
   });
 });
 

@@ -1,7 +1,7 @@
 /** A user's program as a live cluster of real processes: requests, load, faults, and when it may run. */
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { commandOf } from "../../../../../main/kinds/program/lab/command.ts";
 import type { CommandName } from "../../../../../shared/contract/contract.ts";
 import { commandText } from "../../../../../shared/text/command-text.ts";
@@ -10,31 +10,26 @@ import { outlineOf } from "../../../../../shared/trace/outline/outline.ts";
 import { eventually, isRunning, RunningLab } from "../../../lab/running-lab.ts";
 import { temporaryDir } from "../../../lab/temporary.ts";
 import { broadcastCommand, editableProgram } from "./live-programs.ts";
+import { sharedSetup } from "../../../../shared-setup.ts";
 
 describe("a live cluster of programs", () => {
   let lab: RunningLab;
   const settings = { command: broadcastCommand, workload: "broadcast", topology: "total" };
-  beforeAll(async () => void (lab = await RunningLab.start({ kind: "program", settings, pace: "slow" })));
-  afterAll(() => lab.close());
+  const setup = sharedSetup(
+    async () => void (lab = await RunningLab.start({ kind: "program", settings, pace: "slow" })),
+    () => lab.close(),
+  );
   const ask = (node: string, kind: string, fields = {}) =>
     lab.call("node.call", { node, request: { kind, ...fields } });
   const read = async (node: string) => (await ask(node, "read")).result as number[];
 
-  it("runs at real speed, and completes a request that has only its kind", async () => {
+  it("completes requests, undoes faults, and has a load whose values differ from those by hand", async () => {
+    await setup.fresh();
     expect(await lab.state()).toMatchObject({ pace: "real", program: { requests: ["broadcast", "read"] } });
     expect(await ask("n0", "broadcast")).toEqual({ result: null, sent: { kind: "broadcast", message: 0 } });
     await eventually(async () => expect(await read("n2")).toEqual([0]));
     await expect(ask("n0", "unheard-of")).rejects.toThrow("no handler for unheard-of");
-  });
 
-  it("has no connections to reset, and no bandwidth", async () => {
-    const refused = { code: "refused", message: expect.stringMatching(/^Only real servers/) as string };
-    await expect(lab.call("link.reset", {})).rejects.toMatchObject(refused);
-    const slow = { from: "n0", to: "n1", settings: { bandwidth: 1_000 } };
-    await expect(lab.call("link.set", slow)).rejects.toMatchObject(refused);
-  });
-
-  it("is partitioned, paused and killed, and undo takes each back", async () => {
     await lab.call("partition.make", { kind: "isolate", node: "n2" });
     await ask("n0", "broadcast", { message: 3 });
     await eventually(async () => expect(await read("n1")).toContain(3));
@@ -47,9 +42,7 @@ describe("a live cluster of programs", () => {
       await lab.call("undo", {});
       expect((await read("n1")).includes(0)).toBe(fault === "node.pause");
     }
-  });
 
-  it("has a load whose values differ from those by hand", async () => {
     await lab.call("load.set", { running: true, opsPerSecond: 200 });
     await ask("n1", "broadcast");
     await eventually(async () => expect((await lab.state()).load.ok).toBeGreaterThan(40));
@@ -63,6 +56,14 @@ describe("a live cluster of programs", () => {
     const { rows } = outlineOf(EventLog.of(await lab.recorded()));
     expect(rows[0]).toMatchObject({ title: "broadcast 0, at n0", outcome: "ok" });
     expect(rows.slice(-2).map(({ kind }) => kind)).toEqual(["load", "request"]);
+  });
+
+  it("has no connections to reset, and no bandwidth", async () => {
+    if ((await lab.state()).nodes.length === 1) await setup.fresh();
+    const refused = { code: "refused", message: expect.stringMatching(/^Only real servers/) as string };
+    await expect(lab.call("link.reset", {})).rejects.toMatchObject(refused);
+    const slow = { from: "n0", to: "n1", settings: { bandwidth: 1_000 } };
+    await expect(lab.call("link.set", slow)).rejects.toMatchObject(refused);
   });
 
   it.each<[CommandName, object, string]>([
@@ -117,6 +118,7 @@ describe("a live cluster of programs", () => {
   });
 
   it("leaves the lab's pace to the next cluster", async () => {
+    setup.spoil();
     await lab.call("cluster.new", { kind: "register", nodes: 1 });
     expect((await lab.state()).pace).toBe("slow");
   });

@@ -2,15 +2,22 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { eventually } from "../../../../eventually.ts";
 import { temporaryDir } from "../../../lab/temporary.ts";
 import { flawsOf, ProgramCluster } from "./cluster.ts";
+import { sharedSetup } from "../../../../shared-setup.ts";
 
 describe("a bad line is counted, recorded once and told once, and the node goes on", () => {
   let cluster: ProgramCluster;
-  beforeAll(async () => void (cluster = await ProgramCluster.start()));
-  afterAll(() => cluster.close());
+  const setup = sharedSetup(
+    async () => {
+      cluster = await ProgramCluster.start();
+      // After this, the client waits for no reply to its first request.
+      await cluster.do("n0", "return 1");
+    },
+    () => cluster.close(),
+  );
 
   it.each([
     [
@@ -61,6 +68,7 @@ describe("a bad line is counted, recorded once and told once, and the node goes 
   });
 
   it("a crash is fatal, and its sentence quotes the error above the stack", async () => {
+    setup.spoil();
     await cluster.do("n0", 'setImmediate(() => { throw new TypeError("no peers") })');
     await eventually(() => expect(cluster.state("n0").status).toBe("failed"));
     const { text } = cluster.misbehaviour("ended")!;

@@ -1,21 +1,25 @@
 /** Comparisons on command, and clusters that replicate otherwise than usual. */
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { eventually, RunningLab } from "../../../lab/running-lab.ts";
+import { sharedSetup } from "../../../../shared-setup.ts";
 
 describe("merkle.compare", () => {
   let running: RunningLab;
-  beforeAll(async () => {
-    running = await RunningLab.start();
-    await running.call("cluster.new", {
-      nodes: 3,
-      preset: "lab",
-      replication: { antiEntropyInterval: 0, conflicts: { "n:": "max" } },
-    });
-    await running.untilAlive(["node-1", "node-2", "node-3"]);
-  });
-  afterAll(() => running?.close());
+  const setup = sharedSetup(
+    async () => {
+      running = await RunningLab.start();
+      await running.call("cluster.new", {
+        nodes: 3,
+        preset: "lab",
+        replication: { antiEntropyInterval: 0, conflicts: { "n:": "max" } },
+      });
+      await running.untilAlive(["node-1", "node-2", "node-3"]);
+    },
+    () => running?.close(),
+  );
 
   it("begins the exchange that it names, and its end is recorded", async () => {
+    await setup.fresh();
     const { exchange } = await running.call("merkle.compare", { from: "node-1", to: "node-3" });
     expect(exchange).toEqual(expect.any(String));
     await eventually(async () => {
@@ -26,14 +30,6 @@ describe("merkle.compare", () => {
       });
       expect(own.find(({ name }) => name === "exchange-ended")?.detail).toMatchObject({ outcome: "equal" });
     });
-  });
-
-  it("refuses a node with itself, one that is not there and one that does not run", async () => {
-    const compare = (from: string, to: string) => running.call("merkle.compare", { from, to });
-    await expect(compare("node-1", "node-1")).rejects.toMatchObject({ code: "bad_input" });
-    await expect(compare("node-1", "node-9")).rejects.toMatchObject({ code: "unknown_node" });
-    await running.call("node.kill", { node: "node-2" });
-    await expect(compare("node-2", "node-1")).rejects.toMatchObject({ code: "wrong_state" });
   });
 
   it("runs in a cluster whose settings the session tells, and its nodes keep to", async () => {
@@ -47,5 +43,14 @@ describe("merkle.compare", () => {
       const { shown } = await running.call("data.get", { node: "node-1", key: "n:1" });
       expect(shown).toEqual(["7"]);
     });
+  });
+
+  it("refuses a node with itself, one that is not there and one that does not run", async () => {
+    setup.spoil();
+    const compare = (from: string, to: string) => running.call("merkle.compare", { from, to });
+    await expect(compare("node-1", "node-1")).rejects.toMatchObject({ code: "bad_input" });
+    await expect(compare("node-1", "node-9")).rejects.toMatchObject({ code: "unknown_node" });
+    await running.call("node.kill", { node: "node-2" });
+    await expect(compare("node-2", "node-1")).rejects.toMatchObject({ code: "wrong_state" });
   });
 });

@@ -1,16 +1,19 @@
 /** Reducers, queries and tables over HTTP. */
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { TestCluster, type TestNode } from "../../../worker/cluster.ts";
+import { sharedSetup } from "../../../../shared-setup.ts";
 
 const alone = { flags: ["--n=1", "--r=1", "--w=1"] };
 
 let cluster: TestCluster;
 let node: TestNode;
-beforeAll(async () => {
-  cluster = new TestCluster();
-  node = await cluster.start("node-1", alone);
-});
-afterAll(() => cluster.end());
+const setup = sharedSetup(
+  async () => {
+    cluster = new TestCluster();
+    node = await cluster.start("node-1", alone);
+  },
+  () => cluster.end(),
+);
 
 const call = (module: string, reducer: string, args?: unknown) =>
   node.request("POST", `/api/v1/call/${module}/${reducer}`, args);
@@ -87,11 +90,14 @@ describe("the rows of a table", () => {
 });
 
 it("what a single node acknowledged is there after SIGKILL, and the sum of the bank never changes", async () => {
+  setup.spoil();
+  for (const account of ["carl", "dora"])
+    expect((await call("bank", "open", { account, balance: 50 })).status).toBe(200);
   const { body } = await ask("bank", "sum");
   for (let round = 0; round < 3; round += 1) {
     const transfers = Array.from({ length: 20 }, (_, index) =>
       call("bank", "transfer", {
-        ...(index % 2 === 0 ? { from: "anna", to: "berta" } : { from: "berta", to: "anna" }),
+        ...(index % 2 === 0 ? { from: "carl", to: "dora" } : { from: "dora", to: "carl" }),
         amount: 1,
       }).catch(() => undefined),
     );

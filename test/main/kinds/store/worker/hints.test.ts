@@ -1,17 +1,20 @@
 /** Writes kept for a node that is down, as its cluster shows them, and what becomes of them. */
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { eventually, patient, TestCluster, type TestNode } from "../../../worker/cluster.ts";
+import { sharedSetup } from "../../../../shared-setup.ts";
 
 /** A hint is sent again no sooner than a request is given up. */
 const flags = [patient, "--request-timeout=3000"];
 
 let cluster: TestCluster;
 let nodes: TestNode[];
-beforeAll(async () => {
-  cluster = new TestCluster();
-  nodes = await cluster.startMany(3, { flags });
-});
-afterAll(() => cluster.end());
+const setup = sharedSetup(
+  async () => {
+    cluster = new TestCluster();
+    nodes = await cluster.startMany(3, { flags });
+  },
+  () => cluster.end(),
+);
 
 const body = async (node: TestNode, path: string) => (await node.request("GET", path)).body;
 const metric = async (node: TestNode, name: string) => {
@@ -23,6 +26,7 @@ const metric = async (node: TestNode, name: string) => {
 };
 
 it("a write for a node that is down waits beside, is counted, and is there when the node is back", async () => {
+  await setup.fresh();
   const [first, , gone] = nodes as [TestNode, TestNode, TestNode];
   expect(await body(first, "/api/v1/hints")).toEqual({ node_id: "node-1", total_keys: 0, hints: [] });
   await gone.signal("SIGKILL");

@@ -52,7 +52,7 @@ async function walk(node: TestNode, prefix = ""): Promise<[string, string][]> {
 }
 
 describe("GET /api/v1/merkle-tree and POST /api/v1/anti-entropy", () => {
-  it("show two trees that differ, and make them equal", async () => {
+  it("show two trees that differ, make them equal, and compare one hash the next time", async () => {
     const [one, two] = nodes as [TestNode, TestNode];
     const before = await Promise.all([one, two].map(rangesOf));
     expect(before.flat().reduce((sum, { keys }) => sum + keys, 0)).toBe(count);
@@ -74,17 +74,15 @@ describe("GET /api/v1/merkle-tree and POST /api/v1/anti-entropy", () => {
     expect(after[0]![0]).toMatchObject({ range: "node-1,node-2", keys: count });
     expect(new Map(await walk(one))).toEqual(new Map(await walk(two)));
     expect(await nodeOf(one, "")).toMatchObject({ hash: after[0]![0]!.root, is_leaf: false });
-  });
 
-  it("compare one hash the next time, with whoever is next", async () => {
-    const two = nodes[1]!;
+    // Without a peer, it compares with whoever is next.
     const { body } = await two.request("POST", "/api/v1/anti-entropy");
-    const ended = await eventually("the comparison to end", () =>
+    const next = await eventually("the comparison to end", () =>
       two.events.find(
         ({ name, detail }) => name === "exchange-ended" && detail?.["exchange"] === body["exchange"],
       ),
     );
-    expect(ended.detail).toMatchObject({ peer: "node-1", outcome: "equal", hashes: 1, keys: [] });
+    expect(next.detail).toMatchObject({ peer: "node-1", outcome: "equal", hashes: 1, keys: [] });
   });
 
   it.each([

@@ -1,11 +1,12 @@
 /** A Raft group with a member of the release in ../../../worker/old: both must have the same keys and versions after every entry. */
 import { cpSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { eventually, patient, TestCluster, type TestNode } from "../../../worker/cluster.ts";
 import { unpackRelease } from "../../../worker/old/release.ts";
+import { sharedSetup } from "../../../../shared-setup.ts";
 
-const cluster = new TestCluster();
+let cluster: TestCluster;
 const flags = [
   patient,
   "--n=1",
@@ -26,14 +27,17 @@ const read = async (node: TestNode, key: string) => {
 const named = (node: TestNode, method: string, body?: object) =>
   node.request(method, "/api/v1/data/k", body, { "Idempotency-Key": "one" });
 
-beforeAll(async () => {
-  entry = unpackRelease(cluster.root);
-  present = await cluster.start("present", { flags });
-  await present.put("k", "founded");
-  old = await cluster.start("old", { flags: [...flags, `--seed-node=${present.address}`], entry });
-  await eventually("the old node to be a member", async () => (await old.get("k")).status === 200);
-});
-afterAll(() => cluster.end());
+const setup = sharedSetup(
+  async () => {
+    cluster = new TestCluster();
+    entry = unpackRelease(cluster.root);
+    present = await cluster.start("present", { flags });
+    await present.put("k", "founded");
+    old = await cluster.start("old", { flags: [...flags, `--seed-node=${present.address}`], entry });
+    await eventually("the old node to be a member", async () => (await old.get("k")).status === 200);
+  },
+  () => cluster.end(),
+);
 
 it("another write under a known name changes the key on no member", async () => {
   const { version } = (await named(old, "PUT", { value: "first" })).body;
@@ -45,6 +49,7 @@ it("another write under a known name changes the key on no member", async () => 
 });
 
 it("a snapshot of the release is restored above its versions, but only when no member is old", async () => {
+  setup.spoil();
   const source = await cluster.start("source", { flags, entry });
   await Promise.all(Array.from({ length: 40 }, () => source.put("lock", "ann")));
   const { version } = await read(source, "lock");

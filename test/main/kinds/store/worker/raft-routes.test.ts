@@ -1,10 +1,11 @@
 /** Strong consistency over HTTP, on three real processes. */
 import { rmSync } from "node:fs";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import type { raftStatus } from "../../../../../main/kinds/store/worker/raft-view.ts";
 import { eventually, patient, TestCluster, type TestNode } from "../../../worker/cluster.ts";
+import { sharedSetup } from "../../../../shared-setup.ts";
 
-const cluster = new TestCluster();
+let cluster: TestCluster;
 const raft = { splits: ["s:x"], keptEntries: 4, electionTimeout: "500ms" };
 const flags = [patient, `--replication=${JSON.stringify({ consistency: { "s:": "strong" }, raft })}`];
 let nodes: TestNode[];
@@ -31,11 +32,14 @@ const allVote = () =>
     );
   });
 
-beforeAll(async () => {
-  nodes = await cluster.startMany(3, { flags });
-  await allVote();
-});
-afterAll(() => cluster.end());
+const setup = sharedSetup(
+  async () => {
+    cluster = new TestCluster();
+    nodes = await cluster.startMany(3, { flags });
+    await allVote();
+  },
+  () => cluster.end(),
+);
 
 describe("strong keys", () => {
   it("are written through one node and read through every other", async () => {
@@ -148,6 +152,7 @@ it("moves the own tables of each node into the replicated ones", async () => {
 });
 
 it("keeps every acknowledged write when all nodes are killed under load and one loses its disk", async () => {
+  setup.spoil();
   await nodes[0]!.put("s:large", large.value);
   const acknowledged: string[] = [];
   const writers = nodes.map(async (node) => {

@@ -1,66 +1,70 @@
 /** Real servers behind the lab's interface: set-up, order of processes, clients, roles, logs and faults. */
 import { existsSync, statSync } from "node:fs";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { eventually } from "../../../../eventually.ts";
 import { flawsOf } from "../../program/lab/cluster.ts";
 import { driven, puppet, shell, SystemCluster } from "./cluster.ts";
+import { sharedSetup } from "../../../../shared-setup.ts";
 
 const dials = (port: string) =>
   `await fetch("http://" + ${JSON.stringify(port)}, { method: "POST", body: "return 1", headers: { connection: "close" } });`;
 
 describe.skipIf(process.platform === "win32")("a cluster of two servers", () => {
   let cluster: SystemCluster;
-  beforeAll(async () => {
-    cluster = await SystemCluster.start(
-      {
-        ...driven,
-        nodes: ["A", "B"],
-        ports: { main: { "between-nodes": "tcp" }, side: {} },
-        setup: [
-          { ...shell("cat early - >> made"), stdin: " then {node}" },
-          {
-            run: ["{lightcone.node}", "-e", dials("{first.main.advertise}")],
-            except: ["first"],
-            needs: ["first"],
-          },
-        ],
-        files: [
-          { path: "early", text: "early", "before-setup": true },
-          { path: "conf/name", text: "{node}" },
-        ],
-        processes: {
-          side: {
-            ...puppet(dials("{main.listen}"), "side"),
-            listens: ["side"],
-            after: ["server"],
-            only: ["A"],
-          },
-          server: {
-            ...puppet(`globalThis.role = "follower"; console.log("plain"); console.error("12:00 became follower now");
+  const setup = sharedSetup(
+    async () => {
+      cluster = await SystemCluster.start(
+        {
+          ...driven,
+          nodes: ["A", "B"],
+          ports: { main: { "between-nodes": "tcp" }, side: {} },
+          setup: [
+            { ...shell("cat early - >> made"), stdin: " then {node}" },
+            {
+              run: ["{lightcone.node}", "-e", dials("{first.main.advertise}")],
+              except: ["first"],
+              needs: ["first"],
+            },
+          ],
+          files: [
+            { path: "early", text: "early", "before-setup": true },
+            { path: "conf/name", text: "{node}" },
+          ],
+          processes: {
+            side: {
+              ...puppet(dials("{main.listen}"), "side"),
+              listens: ["side"],
+              after: ["server"],
+              only: ["A"],
+            },
+            server: {
+              ...puppet(`globalThis.role = "follower"; console.log("plain"); console.error("12:00 became follower now");
               process.on("SIGINT", () => { require("fs").writeFileSync("flushed", ""); process.exit(3); });`),
-            listens: ["main"],
-            stop: "SIGINT",
+              listens: ["main"],
+              stop: "SIGINT",
+            },
           },
+          ready: [{ ...shell("echo x >> asked; cat asked"), prints: "x\\nx" }],
+          log: { show: "became \\w+" },
         },
-        ready: [{ ...shell("echo x >> asked; cat asked"), prints: "x\\nx" }],
-        log: { show: "became \\w+" },
-      },
-      { isRun: true },
-    );
-  });
-  afterAll(async () => {
-    const { folder } = cluster.view("A");
-    await cluster.close();
-    expect(existsSync(folder)).toBe(false);
-    expect(flawsOf(cluster.events)).toEqual([]);
-    expect(cluster.backend.misbehaviours).toEqual([]);
-  });
+        { isRun: true },
+      );
+    },
+    async () => {
+      const { folder } = cluster.view("A");
+      await cluster.close();
+      expect(existsSync(folder)).toBe(false);
+      expect(flawsOf(cluster.events)).toEqual([]);
+      expect(cluster.backend.misbehaviours).toEqual([]);
+    },
+  );
   const rolesOf = async (node: string) =>
     (await cluster.recorded("role"))
       .filter((each) => each.node === node)
       .map(({ detail }) => detail!["role"]);
 
   it("is set up in order, and a set-up command counts as its node", async () => {
+    await setup.fresh();
     expect([cluster.state("A").status, cluster.state("B").status]).toEqual(["running", "running"]);
     expect(["made", "conf/name", "asked"].map((path) => cluster.read("B", path))).toEqual([
       "early then B",
@@ -132,6 +136,7 @@ describe.skipIf(process.platform === "win32")("a cluster of two servers", () => 
   });
 
   it("records each change of a role, and a paused node keeps its own", async () => {
+    await eventually(() => expect(cluster.view("A").role).toBe("follower"));
     await cluster.do("A", 'globalThis.role = "leader"');
     await eventually(() => expect(cluster.view("A").role).toBe("leader"));
     await cluster.lab.faults.pause("A");
@@ -144,6 +149,7 @@ describe.skipIf(process.platform === "win32")("a cluster of two servers", () => 
   });
 
   it("ends the clients of a killed node, and keeps its folder and ports", async () => {
+    await eventually(() => expect(cluster.view("B").role).toBe("follower"));
     const { addresses } = cluster.view("B");
     await cluster.do("B", 'require("fs").writeFileSync("conf/name", "rewritten")');
     const waiting = cluster.backend.invoke("B", "c2", { f: "do", value: "await new Promise(() => {})" });
@@ -164,6 +170,8 @@ describe.skipIf(process.platform === "win32")("a cluster of two servers", () => 
   });
 
   it("stops with the process's own signal, and is set up anew after a wipe", async () => {
+    setup.spoil();
+    await cluster.do("B", 'require("fs").writeFileSync("conf/name", "rewritten")');
     await cluster.lab.faults.stop("B");
     expect([cluster.state("B").status, cluster.read("B", "flushed")]).toEqual(["stopped", ""]);
     await cluster.lab.faults.wipe("B");

@@ -2,7 +2,7 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { afterAll, describe, expect, it, onTestFinished } from "vitest";
 import { verdictOfFile } from "../../../cli/file-verdict.ts";
 import { openLab } from "../../../../../main/lab/lab.ts";
 import type { CommandName } from "../../../../../shared/contract/contract.ts";
@@ -12,18 +12,17 @@ import { workerEntry } from "../../../../entries.ts";
 import { eventually, RunningLab } from "../../../lab/running-lab.ts";
 import { temporaryDir } from "../../../lab/temporary.ts";
 import { editableSystem, notInstalled } from "./live-systems.ts";
+import { sharedSetup } from "../../../../shared-setup.ts";
 
 describe("a live cluster of real servers", () => {
   const folder = mkdtempSync(join(tmpdir(), "lightcone-live-"));
   const { path, edit, editDriver } = editableSystem({}, folder);
+  afterAll(() => rmSync(folder, { recursive: true }));
   let lab: RunningLab;
-  beforeAll(
+  const setup = sharedSetup(
     async () => void (lab = await RunningLab.start({ kind: path, nodes: 2, clientsAt: "B", pace: "slow" })),
+    () => lab.close(),
   );
-  afterAll(async () => {
-    await lab.close();
-    rmSync(folder, { recursive: true });
-  });
   const ask = (node: string, kind: string) => lab.call("node.call", { node, request: { kind } });
   const check = async (model: string) =>
     verdictOfFile((await lab.state()).session.path, { model, time: 60_000, memory: 2 ** 28 });
@@ -33,6 +32,8 @@ describe("a live cluster of real servers", () => {
   };
 
   it("runs at real speed, completes a request, and has a history that can be checked", async () => {
+    await setup.fresh();
+
     expect(await lab.state()).toMatchObject({ pace: "real", cluster: { system: { name: "Puppets" } } });
     expect((await ask("A", "put")).sent).toEqual({ kind: "put", key: "k", value: "1" });
     expect((await lab.call("data.get", { node: "A", key: "k" })).values).toMatchObject([{ value: "1" }]);
@@ -46,6 +47,7 @@ describe("a live cluster of real servers", () => {
   });
 
   it("has a load on a key of its own", async () => {
+    await lab.call("data.put", { node: "A", key: "k", value: "1" });
     await lab.call("load.set", { running: true, opsPerSecond: 200 });
     await eventually(async () => expect((await lab.state()).load.ok).toBeGreaterThan(6));
     await lab.call("load.set", { running: false });
@@ -53,6 +55,8 @@ describe("a live cluster of real servers", () => {
   });
 
   it("holds the bytes of a client outside, until it has another location", async () => {
+    // A resumed cluster may have lost the location.
+    if ((await lab.state()).system?.clientsAt !== "B") await setup.fresh();
     const { system } = await lab.state();
     expect(system?.clientsAt).toBe("B");
     await lab.call("partition.make", { kind: "isolate", node: "B" });

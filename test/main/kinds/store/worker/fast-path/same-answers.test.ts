@@ -32,6 +32,7 @@ it.each([
   ["GET", "/absent%20key", ""],
   ["DELETE", "", ""],
 ])("%s %s %j", async (method, rest, body) => {
+  if (method !== "PUT") for (const key of ["k1", "k2"]) await node.put(key, "v");
   const fast = await sendRaw(node, request(method, `k1${rest}`, body, ""));
   const usual = await sendRaw(node, request(method, `k2${rest}`, body, "Content-Encoding: identity\r\n"));
   expect(fast).toMatch(/^HTTP\/1.1 (200|404|412) /);

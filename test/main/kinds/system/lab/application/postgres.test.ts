@@ -13,11 +13,12 @@ describe.skipIf(isServerMissing("postgres"))("an application in front of Postgre
       nodes: ["app-1", "app-2", "db"],
       clientNodes: ["app-1", "app-2"],
     });
+    const others = await numbersAt(cluster, "app-2");
     expect(await add(cluster, "app-2", 1)).toMatchObject({ ok: true });
     await cluster.lab.faults.kill("app-1");
     await cluster.lab.faults.wipe("app-1");
     await cluster.lab.faults.restart("app-1", "keep");
-    await expect.poll(() => numbersAt(cluster, "app-1"), { timeout: 20_000 }).toEqual([1]);
+    await expect.poll(() => numbersAt(cluster, "app-1"), { timeout: 20_000 }).toEqual([1, ...others]);
     expect([cluster.view("app-1").role, cluster.view("db").role]).toEqual([null, "primary"]);
     expect(await cluster.backend.invoke("db", "client", { f: "get", key: "k" })).toMatchObject({ ok: true });
     expect(() => cluster.backend.invoke("app-1", "client", { f: "promote" })).toThrow(
