@@ -434,6 +434,7 @@ const allowed: Record<string, readonly string[]> = {
   "shared/kinds/store/tables": ["shared/node"],
   "shared/kinds/store/membership": ["shared/node", "shared/trace"],
   "shared/kinds/store/replication": [
+    "shared/trace/names.ts",
     "shared/trace/traced-value.ts",
     "shared/node",
     "shared/kinds/store/ring",

@@ -217,6 +217,7 @@ export class ClusterMaker {
       workloadOf: (hosted) => host.workload?.(hosted),
       watchOf: (hosted) => host.watch?.(ofKind, hosted),
       title: titleOf(record),
+      isResumed: record.startedAt !== record.begunAt,
       onRoster: (roster) => this.#noting(() => this.#clusters.noteRoster(record.name, roster)),
       onRenewed: (before, after) => this.#noting(() => this.#clusters.sessionCopied(before, after)),
       onRecorded: (events) => onRecorded(cluster.recorder.file.meta.id, events),

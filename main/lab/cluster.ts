@@ -57,6 +57,7 @@ export interface ClusterOptions {
   readonly onRoster?: (roster: Roster) => void;
   /** The session `before` ended early, and the recording continues in `after`. */
   readonly onRenewed?: (before: string, after: string) => void;
+  readonly isResumed?: boolean;
   readonly onRecorded: (events: RecordedEvent[]) => void;
   readonly onNotice: (level: "info" | "warning" | "error", text: string) => void;
 }
@@ -124,7 +125,7 @@ export class Cluster implements LabCluster {
         options.onRenewed?.(file.meta.id, next.file.meta.id);
         return next;
       },
-      introduce: () => this.#introduce(),
+      introduce: () => this.#introduce(true),
       readTrace: (node, life, after) => this.#readTrace(node, life, after),
     });
     this.supervisor = new Supervisor({
@@ -234,7 +235,7 @@ export class Cluster implements LabCluster {
    * Records the state with which a session begins: the nodes of the cluster, and how they are when the session begins
    * in the middle.
    */
-  #introduce(): void {
+  #introduce(isResumed = this.#options.isResumed): void {
     const { name, clockStore, storage = {} } = this.settings;
     const nodes = this.supervisor.all();
     const { source } = this.backend;
@@ -243,6 +244,7 @@ export class Cluster implements LabCluster {
       ...this.backend.kind.recorded,
       nodes: nodes.map((node) => node.id),
       clockStore,
+      ...(isResumed && { resumed: true }),
       ...(Object.keys(storage).length > 0 && { storage }),
       ...(source.role === "finder" && { joined: source.addresses }),
     });

@@ -8,13 +8,13 @@ const keysMax = 5_000;
 /** The same for long keys: the event must fit into one message to a lab. */
 const charactersMax = 1_000_000;
 
-/** As many of the rows as an event lists. Each is a key, followed by its versions. */
-export function firstHeld<Row extends readonly string[]>(rows: Iterable<Row>): Row[] {
+/** As many of the rows as an event lists. Each is a key, followed by its versions. `share` is their part of the characters. */
+export function firstHeld<Row extends readonly string[]>(rows: Iterable<Row>, share = 1): Row[] {
   const held: Row[] = [];
   let characters = 0;
   for (const row of rows) {
     for (const text of row) characters += text.length;
-    if (held.length === keysMax || characters > charactersMax) break;
+    if (held.length >= keysMax || characters > share * charactersMax) break;
     held.push(row);
   }
   return held;

@@ -23,14 +23,52 @@ const memberStatuses = ["alive", "suspect", "dead", "left"] as const;
 export type MemberStatus = (typeof memberStatuses)[number];
 export const memberStatus = oneOf(...memberStatuses);
 
-const holdings = {
+const storeReasons = [
+  "read repair",
+  "hinted handoff",
+  "anti-entropy",
+  "catch-up",
+  "rename",
+  "quarantine",
+] as const;
+export type StoreReason = (typeof storeReasons)[number];
+
+/** How a node of the store has changed its copy of one key. */
+export const copyChange = {
+  /** Absent for a client's write. */
+  reason: optional(oneOf(...storeReasons)),
+  /** The node keeps no tombstones, and has forgotten the key at once. */
+  purged: mark,
+};
+
+export const holdings = {
   /** Everything that the node holds now: each key, followed by the dots of its versions. */
   held: optional(list(texts)),
+  /** Each version as key, dot and value. A tombstone has no value. Some may be left out. */
+  heldValues: optional(list(texts)),
+  /** The same for long values, which are cut. */
+  longValues: optional(list(texts)),
+  /** Each key, followed by the entries of its context that are not dots of its versions. */
+  seen: optional(list(texts)),
   /** The keys among them that are in conflict. */
   conflicts: optional(texts),
   /** Number of keys that `held` leaves out. */
   more: optional(number),
 };
+
+/** For each Raft group: its keys and their values, after the entry `index`. It is 0 when the log is lost. */
+const strongKeys = optional(
+  list(
+    object({
+      group: number,
+      charter: text,
+      member: text,
+      index: number,
+      values: list(texts),
+      isWhole: boolean,
+    }),
+  ),
+);
 
 /** Emitted by nodes. */
 export const nodeEvents = {
@@ -42,12 +80,21 @@ export const nodeEvents = {
     keys: optional(number),
     clockStore: optional(text),
   },
-  /** The node has loaded its data from the disk: what was read, and what was done about damage, one sentence each. */
+  /**
+   * The node has loaded its data from the disk: what was read, and what was done about damage, one sentence each. `held`
+   * has up to 5,000 keys, each followed by its dots, and `more` counts the rest. `heldValues` has versions as key, dot and
+   * value, with no value for a tombstone. `longValues` has the beginnings of long ones. Both may leave some out. `seen`
+   * has the rest of each key's context.
+   */
   recovered: {
     lines: texts,
     /** Duration in milliseconds. */
     ms: number,
     ...holdings,
+    strongKeys,
+    /** Each hint as its target, its key and its dots. `moreHints` counts those that are left out. */
+    heldHints: optional(list(texts)),
+    moreHints: optional(number),
   },
   /**
    * The node's state, for a lab that has missed events (./present.ts). `onRing` are the nodes of the store that own
@@ -55,11 +102,10 @@ export const nodeEvents = {
    */
   present: {
     ...holdings,
+    strongKeys,
     address: text,
     clockStore: text,
     keys: optional(number),
-    /** Versions of `held` with short values, each as key, dot and value. A tombstone has no value. Some may be left out. */
-    heldValues: optional(list(texts)),
     epoch: optional(number),
     onRing: optional(texts),
     offRing: optional(texts),
@@ -100,11 +146,14 @@ export const nodeEvents = {
   /**
    * op put or delete: a replica made a version durable. `dots` are all versions that a node of the store has of the key
    * now. Other kinds name a `version`, as "counter:writer", and so do their messages that carry one.
+   * `reason` is absent for a client's write, and otherwise one of "read repair", "hinted handoff", "anti-entropy",
+   * "catch-up", "rename" and "quarantine". `purged`: the node keeps no tombstones, and has forgotten the key at once.
    */
   stored: {
     dot: optional(text),
     siblings: optional(number),
     dots: optional(texts),
+    ...copyChange,
     version: optional(text),
     value: optional(text),
   },
@@ -176,6 +225,8 @@ export const labEvents = {
     clockStore: optional(text),
     /** Present when the lab's nodes are simulated. */
     simulated: mark,
+    /** Present when the nodes are older than the session, so that they may hold data. */
+    resumed: mark,
     /** Present when the lab did not start the nodes: the addresses at which it has joined them. */
     joined: optional(texts),
     /** Settings of storage that were chosen. */

@@ -20,3 +20,9 @@ export function tracedValue(value: string): string {
   const digest = sha256Hex(value);
   return `${value.slice(0, shownChars).toWellFormed()}… (${value.length} characters, SHA-256 ${digest})`;
 }
+
+/** The same without a digest, for lists of so many values that hashing them would take seconds. */
+export const valueBeginning = (value: string): string =>
+  isTracedWhole(value)
+    ? value
+    : `${value.slice(0, tracedValueMax).toWellFormed()}… (${value.length} characters)`;

@@ -30,7 +30,6 @@ export function extendStore(parts: NodeParts, own: StoreParts): Extension {
   const service = serviceOf(parts, own);
   const { host, seeds, messenger, replication, dataLimit } = service;
   const { replica } = service.subject;
-  const strategies = options.replication.conflicts ?? {};
   const oneWay = new OneWay(node, address, notice);
   const notices = new Notices(node, notice);
   const subscriptions = new SubscriptionFeed(storage.store, schema.modules);
@@ -62,7 +61,7 @@ export function extendStore(parts: NodeParts, own: StoreParts): Extension {
       hasStarted = true;
       storage.store.shrinkWith(() => dataLimit.bytes);
       const { lines, recoveryMs } = storage;
-      host.emit(recoveredEvent({ lines, ms: Math.round(recoveryMs), keys: replica.keys, strategies }, now()));
+      host.emit(recoveredEvent(replica, lines, Math.round(recoveryMs), now()));
     },
     emitted(event) {
       replication.observe(event);

@@ -25,7 +25,7 @@ export function storeLabView(replica: Replica, options: StoreOptions): LabView {
       replica
         .members()
         .flatMap(({ node, address, status }) => (node === nodeId ? [] : { node, address, status })),
-    presentDetail: () => presentDetail(replica, replication.conflicts ?? {}),
+    presentDetail: () => presentDetail(replica),
     restated: (at) => restatedEvents(replica, at),
   };
 }

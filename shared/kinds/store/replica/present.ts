@@ -1,47 +1,31 @@
 /** The present state of a node of the store, as events (shared/trace/present.ts). Reading it changes nothing. */
 import { formatDot } from "../../../clock/dotted.ts";
 import type { TimeMs } from "../../../ids.ts";
-import { firstHeld } from "../../../node/recovered-event.ts";
 import type { Emitted } from "../../../node/types.ts";
-import { number } from "../../../trace/detail.ts";
 import type { Detail, EventOperation } from "../../../trace/event.ts";
-import { isTracedWhole } from "../../../trace/traced-value.ts";
 import { isCounted } from "../replication/rebalance/records.ts";
-import type { ReplicationSettings } from "../replication/settings.ts";
 import type { Hint } from "../replication/types.ts";
 import { nodeOfMember, originOf } from "../strong/charter.ts";
 import { tracedEntry, tracedLog, tracedRole } from "../strong/describe.ts";
 import type { Group } from "../strong/group.ts";
-import { heldDetail } from "./recovered-event.ts";
+import { heldDetail, hintsMax } from "./recovered-event.ts";
 import type { Replica } from "./replica.ts";
 
 /** As many as the Raft view shows. */
 const entriesMax = 48;
-const hintsMax = 500;
 
 type Fact = Pick<Emitted, "op" | "name" | "key"> & { readonly detail: Detail };
 
 /** The store's part of the detail of the event "present". */
-export function presentDetail(replica: Replica, strategies: ReplicationSettings["conflicts"]): Detail {
+export function presentDetail(replica: Replica): Detail {
   const { epoch, nodes } = replica.topology;
-  const held = heldDetail(replica.keys, strategies);
   return {
     keys: replica.keys.size,
-    ...held,
-    heldValues: firstHeld(shortValues(replica, replica.keys.size - (number(held["more"]) ?? 0))),
+    ...heldDetail(replica),
     epoch,
     onRing: nodes.filter(isCounted).map(({ node }) => node),
     offRing: nodes.filter((record) => !isCounted(record)).map(({ node }) => node),
   };
-}
-
-/** The rows of `heldValues` for the node's first keys. */
-function* shortValues({ keys }: Replica, count: number): Generator<string[]> {
-  for (const [key, { versions }] of keys.entries().take(count))
-    for (const { dot, value } of versions) {
-      if (value === null) yield [key, formatDot(dot)];
-      else if (isTracedWhole(value)) yield [key, formatDot(dot), value];
-    }
 }
 
 /** The events that follow "present". */

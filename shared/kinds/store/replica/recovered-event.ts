@@ -5,38 +5,55 @@
  * was restored, after damaged data was removed, or in a session that begins later than its cluster. So each start
  * reports its versions.
  */
-import { formatDot, type KeyState } from "../../../clock/dotted.ts";
-import type { Key, TimeMs } from "../../../ids.ts";
-import { keepsSiblings, Strategies } from "../replication/strategies/behaviours.ts";
-import type { ReplicationSettings } from "../replication/settings.ts";
-import type { Detail } from "../../../trace/event.ts";
-import type { Emitted } from "../../../node/types.ts";
+import type { TimeMs } from "../../../ids.ts";
 import { firstHeld, recoveredEvent as plainEvent } from "../../../node/recovered-event.ts";
+import type { Emitted } from "../../../node/types.ts";
+import type { Detail } from "../../../trace/event.ts";
+import { valueBeginning } from "../../../trace/traced-value.ts";
+import { heldRow, listKeys } from "../replication/listing.ts";
+import { Strategies } from "../replication/strategies/behaviours.ts";
+import { originOf } from "../strong/charter.ts";
+import type { Versioned } from "../strong/operations.ts";
+import type { Replica } from "./replica.ts";
 
-interface Recovered {
-  /** One sentence for each thing that was read or done about damage. */
-  readonly lines: readonly string[];
-  readonly ms: number;
-  readonly keys: ReadonlyMap<Key, KeyState>;
-  readonly strategies: ReplicationSettings["conflicts"];
+export const hintsMax = 500;
+
+/** `lines`: one sentence for each thing that was read or done about damage. The host puts it into the node's lane. */
+export function recoveredEvent(replica: Replica, lines: readonly string[], ms: number, at: TimeMs): Emitted {
+  const hints = replica.allHints();
+  const heldHints = hints
+    .slice(0, hintsMax)
+    .map(({ target, key, state }) => [target, ...heldRow(key, state)]);
+  const more = hints.length > hintsMax && { moreHints: hints.length - hintsMax };
+  return plainEvent({ lines: [...lines], ms, ...heldDetail(replica), heldHints, ...more }, at);
 }
 
-/** The host must put the event into the node's lane. */
-export function recoveredEvent({ lines, ms, keys, strategies }: Recovered, at: TimeMs): Emitted {
-  return plainEvent({ lines: [...lines], ms, ...heldDetail(keys, strategies) }, at);
-}
-
-/** The details that list the versions that a node holds now. */
-export function heldDetail(keys: Recovered["keys"], strategies: Recovered["strategies"]): Detail {
-  const known = new Strategies(strategies ?? {});
-  const rows = keys
-    .entries()
-    .map(([key, { versions }]) => [key, ...versions.map(({ dot }) => formatDot(dot))] as const);
-  const held = firstHeld(rows);
-  const conflicts = held.filter(([key, ...dots]) => dots.length > 1 && keepsSiblings(known.of(key)));
+/** The details that list the keys that a node holds now. */
+export function heldDetail(replica: Replica): Detail {
+  const strategies = new Strategies(replica.replication.conflicts);
+  const strongKeys = listStrongKeys(replica);
   return {
-    held,
-    ...(conflicts.length > 0 && { conflicts: conflicts.map(([key]) => key) }),
-    ...(keys.size > held.length && { more: keys.size - held.length }),
+    ...listKeys(replica.keys, strategies, replica.allHints().slice(0, hintsMax)),
+    ...(strongKeys.length > 0 && { strongKeys }),
   };
+}
+
+function listStrongKeys({ strong: { charter, groups } }: Replica): Detail[] {
+  return groups.map(({ number: group, machine, raft }) => {
+    let isWhole = false;
+    function* rows(): Generator<string[]> {
+      for (const { key, row } of machine.tables.rows("strong", "keys"))
+        yield [key, valueBeginning((row as unknown as Versioned).value!)];
+      isWhole = true;
+    }
+    const values = firstHeld(rows(), 0.3 / groups.length);
+    return {
+      group,
+      charter: originOf(charter!, group)!,
+      member: raft.self,
+      index: raft.log.commit,
+      values,
+      isWhole,
+    };
+  });
 }

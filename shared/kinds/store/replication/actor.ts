@@ -129,6 +129,12 @@ export class Actor {
       const written = store.behaviour(key).write(state, version, emptyClock);
       if (!("code" in written)) state = written;
     }
-    store.replace(fx, key, state, { op: "internal", key }, { op: "repair", origin: node, replicas: [] });
+    store.replace(
+      fx,
+      key,
+      state,
+      { op: "internal", key },
+      { op: "repair", origin: node, replicas: [], reason: "rename" },
+    );
   }
 }

@@ -23,7 +23,6 @@
 import type { KeyState } from "../../../clock/dotted.ts";
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
-import { internal } from "../../../node/outbox.ts";
 import { digestText } from "../merkle/digest.ts";
 import { hashOfHashes } from "../merkle/tree.ts";
 import type { AntiEntropyMessage } from "./anti-entropy/messages.ts";
@@ -240,12 +239,9 @@ export class Cleanup {
     const keys = [...items.keys()].filter((key) => store.get(key) === items.get(key));
     if (keys.length === 0) return;
     fx.rare.reached("keys cleaned up");
-    fx.local("cleaned-up", internal, { keys, owners });
     const { nodes, virtualNodes } = placements.ring;
-    for (const key of keys) {
-      names.dropped(fx, key, store.get(key), { nodes, virtualNodes, n: config.n });
-      store.cleanUp(fx, key, { term: records.epoch, origin: node, replicas: owners });
-    }
+    for (const key of keys) names.dropped(fx, key, store.get(key), { nodes, virtualNodes, n: config.n });
+    store.cleanUp(fx, keys, { term: records.epoch, origin: node, replicas: owners });
     this.#dropped += keys.length;
   }
 }

@@ -7,7 +7,9 @@ import type { ReplicationMessage } from "./messages.ts";
 import type { LogEntry, OperationLogItem, OperationOutcome, ReplicationRecord } from "./types.ts";
 
 /** The detail of an event: names and shapes as in shared/kinds/store/trace/names. */
-type EventDetail = Readonly<Record<string, string | number | boolean | readonly string[]>>;
+type EventDetail = Readonly<
+  Record<string, string | number | boolean | readonly (string | readonly string[])[]>
+>;
 
 /**
  * The functions of the replica that replication uses. The replica stamps and traces events, and passes the rest on to

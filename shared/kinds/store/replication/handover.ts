@@ -228,17 +228,10 @@ export class Handover implements ReplicationPart {
     const { store, view, config } = this.#options;
     const gained = items.flatMap(([key, theirs]) => {
       const state = store.merge(key, store.get(key), theirs);
-      return state === store.get(key) ? [] : [{ key, state }];
+      return state === store.get(key) ? [] : [[key, state] as const];
     });
     this.received += gained.length;
-    if (gained.length > 0) {
-      fx.local("handover", internal, { from, keys: gained.map(({ key }) => key) });
-      for (const { key, state } of gained) {
-        const origin = state.versions.at(-1)?.dot.node ?? from;
-        const replicas = view.placement(key, config.n).owners;
-        store.replace(fx, key, state, internal, { op: "handover", origin, replicas });
-      }
-    }
+    if (gained.length > 0) store.takeOver(fx, from, gained, (key) => view.placement(key, config.n).owners);
     if (items.length > gained.length) fx.rare.reached("a key handed over that was known already");
     fx.send(from, { kind: "HANDOVER_ACK", batch }, internal);
   }

@@ -12,15 +12,18 @@ import { absentKey, formatDot, gainedVersions, type KeyState, type Version } fro
 import { above, compareTimes, HybridClock, type Stamp, stampOf } from "../../../clock/hybrid.ts";
 import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
+import { internal } from "../../../node/outbox.ts";
 import type { About } from "../../../node/types.ts";
 import type { Mutation } from "../../../node/tables/types.ts";
 import { ExtraCopies } from "./cleanup/extra-copies.ts";
 import type { ReplicationEffects } from "./effects.ts";
+import { heldRow, listKeys } from "./listing.ts";
 import { PurgedTombstones } from "./purged-tombstones.ts";
 import type { ConflictStrategy } from "./settings.ts";
 import type { Behaviour } from "./strategies/behaviour.ts";
 import { behaviourOf, keepsSiblings, Strategies } from "./strategies/behaviours.ts";
 import { Losses } from "./strategies/last-write-wins.ts";
+import type { StoreReason } from "../../../trace/names.ts";
 import { isTracedWhole } from "../../../trace/traced-value.ts";
 import type { LogEntry, PurgedKey } from "./types.ts";
 
@@ -31,7 +34,15 @@ export interface Provenance {
   readonly replicas: readonly NodeId[];
   /** Epoch of the placement under which the write was made; 0 when absent. */
   readonly term?: number;
+  /** For the event, where `op` does not say it. */
+  readonly reason?: StoreReason;
 }
+
+const reasons: Partial<Record<Provenance["op"], StoreReason>> = {
+  repair: "read repair",
+  hint: "hinted handoff",
+  "anti-entropy": "anti-entropy",
+};
 
 /**
  * Called for each key whose state has just changed, with the time. The state is `absentKey` when the key was removed.
@@ -141,18 +152,30 @@ export class KeyStore {
     this.#replacementWatchers.push(watcher);
   }
 
-  /** Removes a key and its log entries. Only for keys that every member has agreed to purge. */
-  purge(fx: ReplicationEffects, key: Key): void {
+  /** Removes keys and their log entries. Only for keys that every member has agreed to purge. */
+  reap(fx: ReplicationEffects, keys: readonly Key[]): void {
+    fx.local("reaped", internal, { keys });
+    for (const key of keys) this.#purge(fx, key);
+  }
+
+  #purge(fx: ReplicationEffects, key: Key): void {
     const { context, versions } = this.get(key);
     this.#purged.add(fx, key, context, latestOf(versions));
     fx.record({ kind: "dropped", key });
     this.#remove(fx, key);
   }
 
-  /** Removes a key that its owners have, and remembers nothing of it. */
-  cleanUp(fx: ReplicationEffects, key: Key, from: Required<Omit<Provenance, "op">>): void {
-    fx.append({ ...from, op: "cleanup", key, state: absentKey });
-    this.#remove(fx, key);
+  /** Removes keys that their owners have, and remembers nothing of them. */
+  cleanUp(
+    fx: ReplicationEffects,
+    keys: readonly Key[],
+    from: Pick<LogEntry, "term" | "origin" | "replicas">,
+  ): void {
+    fx.local("cleaned-up", internal, { keys, owners: from.replicas });
+    for (const key of keys) {
+      fx.append({ ...from, op: "cleanup", key, state: absentKey });
+      this.#remove(fx, key);
+    }
   }
 
   #remove(fx: ReplicationEffects, key: Key): void {
@@ -171,13 +194,21 @@ export class KeyStore {
     return taken;
   }
 
-  /** Takes back a state that is still on the disk, unless the key was written since. */
-  takeBack(fx: ReplicationEffects, key: Key, stored: KeyState): void {
+  /** Takes back states that are still on the disk. A key that was written since is merged. */
+  takeBack(fx: ReplicationEffects, keys: ReadonlyMap<Key, KeyState>): void {
+    fx.local("old-data", internal, () => {
+      const unwritten = new Map(keys.entries().filter(([key]) => !this.#keys.has(key)));
+      return { keys: keys.size, became: "taken back", ...listKeys(unwritten, this.#strategies) };
+    });
+    for (const [key, state] of keys) this.#takeBack(fx, key, state);
+  }
+
+  #takeBack(fx: ReplicationEffects, key: Key, stored: KeyState): void {
     for (const version of stored.versions) this.#clock.met(stampOf(version), fx.wall);
     const known = this.#keys.get(key);
     if (known !== undefined) {
       const origin = known.versions.at(-1)!.dot.node;
-      const from = { op: "repair", origin, replicas: [] } as const;
+      const from = { op: "repair", origin, replicas: [], reason: "quarantine" } as const;
       return this.replace(fx, key, this.merge(key, known, stored), { op: "internal" }, from);
     }
     this.#keys.set(key, stored);
@@ -218,17 +249,21 @@ export class KeyStore {
     for (const version of gained) this.#clock.met(stampOf(version), fx.wall);
     let dots: string[] | undefined;
     const dotsOf = () => (dots ??= state.versions.map(({ dot }) => formatDot(dot)));
+    const reason = from.reason ?? reasons[from.op];
+    const isPurged = this.#isPurgedAtOnce(state);
+    const why = isPurged ? { ...(reason && { reason }), purged: true } : reason && { reason };
     // A handover moves many keys at once and has its own event.
     if (from.op !== "handover") {
       for (const version of gained) {
-        fx.local("stored", withOp(about, version.value), () => {
+        fx.local("stored", withOp(about.key === undefined ? { ...about, key } : about, version.value), () => {
           const all = dotsOf();
-          return { dot: formatDot(version.dot), siblings: all.length, dots: all };
+          const detail = { dot: formatDot(version.dot), siblings: all.length, dots: all };
+          return why ? { ...detail, ...why } : detail;
         });
       }
     }
     if (gained.length === 0 && state.versions.length < before.versions.length && from.op !== "handover") {
-      fx.local("overtaken", { ...about, op: "put", key }, { dots: dotsOf() });
+      fx.local("overtaken", { ...about, op: "put", key }, { dots: dotsOf(), ...why });
     }
     if (gained.length > 0 && state.versions.length > 1 && keepsSiblings(strategy)) {
       fx.rare.reached("a conflict stored");
@@ -243,7 +278,29 @@ export class KeyStore {
     fx.append({ term, op, key, state, origin, replicas });
     for (const watcher of this.#replacementWatchers) watcher(key, before, state, from);
     this.#changed(key, state, fx.now);
-    if (!this.#tombstones && state.versions.every(({ value }) => value === null)) this.purge(fx, key);
+    if (isPurged) this.#purge(fx, key);
+  }
+
+  /** Replaces the states of keys that `from` has handed over, with one event for all. */
+  takeOver(
+    fx: ReplicationEffects,
+    from: NodeId,
+    items: readonly (readonly [Key, KeyState])[],
+    ownersOf: (key: Key) => readonly NodeId[],
+  ): void {
+    fx.local("handover", internal, () => ({
+      from,
+      keys: items.map(([key]) => key),
+      held: items.map(([key, state]) => heldRow(key, this.#isPurgedAtOnce(state) ? absentKey : state)),
+    }));
+    for (const [key, state] of items) {
+      const origin = state.versions.at(-1)?.dot.node ?? from;
+      this.replace(fx, key, state, internal, { op: "handover", origin, replicas: ownersOf(key) });
+    }
+  }
+
+  #isPurgedAtOnce({ versions }: KeyState): boolean {
+    return !this.#tombstones && versions.every(({ value }) => value === null);
   }
 
   /** Makes another log entry for the present state of a key, with these replicas. */

@@ -296,9 +296,7 @@ export class TombstonePurge implements ReplicationPart {
     const reaped = keys.filter(
       (key) => this.#candidates.purgeKind(store.get(key)) === "reap" && !hasHint(key),
     );
-    if (reaped.length === 0) return;
-    fx.local("reaped", internal, { keys: reaped });
-    for (const key of reaped) store.purge(fx, key);
+    if (reaped.length > 0) store.reap(fx, reaped);
   }
 
   #prune(fx: ReplicationEffects, keys: readonly Key[]): void {

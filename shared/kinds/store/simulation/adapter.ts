@@ -49,11 +49,7 @@ export const storeAdapter = ({ gossip, replication }: Cluster, own: readonly Mod
     own.length === 0 ? settings : (...given) => ({ ...settings(...given), modules: withUserModules(own) }),
   ...(gossip && { isSettled: (host) => replicaOf(host).isSettled }),
   isReady: (host, nodes) => !gossip || seesAllAlive(host, nodes),
-  recovered: (host, lines, at) =>
-    recoveredEvent(
-      { lines, ms: 0, keys: replicaOf(host).keys, strategies: replication?.conflicts ?? {} },
-      at,
-    ),
+  recovered: (host, lines, at) => recoveredEvent(replicaOf(host), lines, 0, at),
   translate,
   ...(hasStoppedTimers(replication?.raft) && { ordinaryTimers }),
 });

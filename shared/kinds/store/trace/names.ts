@@ -1,5 +1,5 @@
 /** The events of the store, with the fields of their `detail`. Those of Raft are in ./raft-names.ts. */
-import { memberStatus } from "../../../trace/names.ts";
+import { copyChange, holdings, memberStatus } from "../../../trace/names.ts";
 import {
   boolean,
   json,
@@ -58,6 +58,7 @@ export const storeEvents = {
   overtaken: {
     /** The dots of the remaining versions. */
     dots: texts,
+    ...copyChange,
   },
   /** op put or delete: storing made two or more concurrent versions stand side by side. `dots` as "node:counter". */
   conflict: { dots: texts },
@@ -97,6 +98,8 @@ export const storeEvents = {
     epoch: number,
     keys: optional(number),
     waitingFor: optional(texts),
+    /** Whether `about` owns keys now, as far as this node knows. */
+    isOnRing: optional(boolean),
   },
   /** op internal: tombstones that every member has agreed to forget. */
   reaped: { keys: texts },
@@ -112,17 +115,17 @@ export const storeEvents = {
   },
   /**
    * op internal: this node was away while deletions were forgotten. `became` says what happened to this many old keys:
-   * they were set aside, dropped, or taken back.
+   * they were set aside, dropped, or taken back. Then it lists those that it has not stored again meanwhile.
    */
-  "old-data": { keys: number, became: text },
+  "old-data": { keys: number, became: text, ...holdings },
   /** op internal: these nodes were removed or lost their data. Writes that only they had acknowledged are gone. */
   "may-be-lost": { nodes: texts },
   /** op internal: the write of a node that had lost its memory got a new dot, under the node's new name. */
   renamed: { dot: text, was: text },
   /** op internal: a client's call of a reducer was carried out or refused here. `changed` is the number of rows. */
   reducer: { module: text, reducer: text, ok: boolean, changed: optional(number), error: optional(text) },
-  /** op internal: this node has got keys from `from`, which leaves. */
-  handover: { from: text, keys: texts },
+  /** op internal: this node has got keys from `from`. `held` has each of them, followed by the dots that it has now. */
+  handover: { from: text, keys: texts, held: holdings.held },
   /**
    * The node set its data apart for the snapshot with this epoch. `from` sent the message that it handles next, or is
    * null when the epoch came from the node's Raft log. `keys` is the number of its eventual keys.

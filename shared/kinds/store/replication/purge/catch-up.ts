@@ -29,6 +29,11 @@ export function mergeCatchUp(
     if (state === known || !store.all.has(key)) continue;
     fx.rare.reached("a former owner caught up");
     const replicas = view.placement(key, config.n).owners;
-    store.replace(fx, key, state, internal, { op: "anti-entropy", origin: from, replicas });
+    store.replace(fx, key, state, internal, {
+      op: "anti-entropy",
+      origin: from,
+      replicas,
+      reason: "catch-up",
+    });
   }
 }

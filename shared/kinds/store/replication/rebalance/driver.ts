@@ -221,7 +221,7 @@ export class MoveDriver {
     if (progress.phase === phase && progress.waitingFor?.join() === waitingFor.join()) return;
     const keys = progress.about === node ? { keys: handover.received } : {};
     move.progress = { ...progress, phase, epoch: records.epoch, ...keys, waitingFor };
-    fx.local("move", internal, { ...move.progress });
+    fx.local("move", internal, { ...move.progress, isOnRing: isCounted(records.get(progress.about)!) });
   }
 
   /**
@@ -235,6 +235,8 @@ export class MoveDriver {
     const epoch = (move.endedAt ??= records.epoch);
     if (isOwn && !audience().every((other) => this.#options.broadcast.knows(other, epoch))) return;
     this.#moves.delete(about);
-    this.#trace(fx, move, isOwn ? "done" : "given up");
+    // A node that is stopped while it joins leaves without having owned a key.
+    const isAbandoned = move.progress.kind === "join" && !isCounted(records.get(about)!);
+    this.#trace(fx, move, isOwn && !isAbandoned ? "done" : "given up");
   }
 }

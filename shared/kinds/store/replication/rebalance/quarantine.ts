@@ -71,8 +71,7 @@ export class Quarantine {
   /** Takes the data back, because no other node has any. */
   restore(fx: ReplicationEffects): void {
     if (!this.#isMarked) return;
-    this.#trace(fx, "taken back");
-    for (const [key, state] of this.#keys) this.#store.takeBack(fx, key, state);
+    this.#store.takeBack(fx, this.#keys);
     this.#clear(fx);
   }
 

@@ -15,7 +15,7 @@ function started(): Cluster {
 const restated = (cluster: Cluster, name: string) =>
   restatedEvents(cluster.replica("node-1"), cluster.now).filter((event) => event.name === name);
 
-it("has the ring, each short value, and each tombstone without a value", () => {
+it("has the ring, each value or its beginning, and each tombstone without a value", () => {
   const cluster = started();
   const put = (key: string, value: string) => cluster.ask("node-1", { op: "put", key: asKey(key), value });
   put(cart, "milk");
@@ -23,12 +23,13 @@ it("has the ring, each short value, and each tombstone without a value", () => {
   put(lamp, "on");
   cluster.ask("node-1", { op: "delete", key: lamp });
   const dot = expect.stringMatching(/^node-1:\d+$/);
-  expect(presentDetail(cluster.replica("node-1"), {})).toMatchObject({
+  expect(presentDetail(cluster.replica("node-1"))).toMatchObject({
     keys: 3,
     heldValues: [
       [cart, dot, "milk"],
       [lamp, dot],
     ],
+    longValues: [["book", dot, `${"x".repeat(200)}… (100000 characters)`]],
     onRing: ["node-1", "node-2", "node-3"],
     offRing: [],
   });

@@ -276,7 +276,7 @@ describe("the deleted thing", () => {
     household.converge(key);
     household.write(b, key, null);
     household.converge(key, [a, b]);
-    for (const node of [a, b]) household.home(node).store.purge(household.home(node).fx, key);
+    for (const node of [a, b]) household.home(node).store.reap(household.home(node).fx, [key]);
     household.converge(key);
     expect(live(household, a)).toEqual(["red"]);
   });

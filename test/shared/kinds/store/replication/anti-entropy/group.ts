@@ -157,7 +157,7 @@ export class Group {
 
   forget(node: string, key: string): void {
     const machine = this.#machine(node);
-    machine.store.purge(this.#effects(machine), asKey(key));
+    machine.store.reap(this.#effects(machine), [asKey(key)]);
   }
 
   compare(node: string, peer: string | null): string {
