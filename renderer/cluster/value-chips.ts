@@ -34,7 +34,9 @@ export function chipsOf(node: NodeId, copies: KeyCopies, owners: readonly NodeId
       hints,
     ),
   ];
-  return chips.length === 0 && owners.includes(node) && writes.size > 0 ? [nothing] : chips;
+  return chips.length === 0 && owners.includes(node) && (writes.size > 0 || copies.newest.length > 0)
+    ? [nothing]
+    : chips;
 }
 
 /** `hints` is empty for a node's own versions. */
@@ -53,11 +55,12 @@ function versionChips(copies: KeyCopies, held: readonly string[], hints: KeyCopi
     return [{ kind: "count", text: `${dots.length} values`, tone: toneOf(dots.at(-1)!), ...kept(dots) }];
   return dots.map((dot): ValueChip => {
     const write = contentOf(copies, dot);
-    return write?.op === "delete"
+    if (write === undefined) return { ...nothing, text: "not known", ...kept([dot]) };
+    return write.op === "delete"
       ? { kind: "deleted", text: "deleted", tone: toneOf(dot), ...kept([dot]) }
       : {
           kind: "value",
-          text: valueLabel(write?.value ?? null, Infinity),
+          text: valueLabel(write.value, Infinity),
           tone: toneOf(dot),
           ...kept([dot]),
         };

@@ -48,8 +48,8 @@ export function KeyList(props: { readonly model: SessionModel; readonly isLive: 
       )}
       <ul>
         {names.slice(0, rowsMax).map((key) => {
-          const { op, at, node: last, siblings } = model.keys.get(key)!;
-          const isConflict = siblings > 1 || model.conflicts.has(key);
+          const { op, at, node: last } = model.keys.get(key)!;
+          const conflict = model.conflicts.get(key);
           return (
             <li key={key}>
               <button
@@ -62,7 +62,9 @@ export function KeyList(props: { readonly model: SessionModel; readonly isLive: 
                 }}
               >
                 <code>{key}</code>
-                {isConflict && <span className={styles["conflict"]}>{Math.max(2, siblings)} siblings</span>}
+                {conflict && (
+                  <span className={styles["conflict"]}>{Math.max(2, conflict.dots.length)} siblings</span>
+                )}
                 <span className={styles["last"]}>
                   {op.toUpperCase()} on {last}, {agoText(model.at - at)} ago
                 </span>

@@ -11,7 +11,8 @@ import { isSupported } from "../base/features.ts";
 import { labStore } from "../base/store.ts";
 import type { Operation, Failure, WriteMode } from "./answers.ts";
 import { modelAt } from "../../shared/trace/model.ts";
-import { kindOfKey } from "./key-kind.ts";
+import { asKey } from "../../shared/ids.ts";
+import { kindOfKey } from "../../shared/trace/key-kind.ts";
 
 /** Settings of a request. For empty fields, the cluster's settings apply. */
 export interface Asked {
@@ -157,7 +158,7 @@ export function consistencyOf(key: string): { consistency: Asked["consistency"];
   const { eventLog } = labStore.getState();
   const model = modelAt(eventLog, null);
   const isStrong = (consistency: string) => readerFor(model.cluster).isStrong(model, key, consistency);
-  const kind = chosenFor === key ? null : kindOfKey(eventLog, key);
+  const kind = chosenFor === key ? null : kindOfKey(eventLog, asKey(key));
   const consistency =
     kind === null || isStrong(kind) === isStrong(asked.consistency) ? asked.consistency : kind;
   return { consistency, isStrong: isStrong(consistency) };

@@ -3,7 +3,7 @@ import { listed } from "../../shared/text/listed.ts";
 import { endsOf, linksOf } from "../../shared/trace/fault-labels.ts";
 import type { Fault } from "../../shared/trace/faults.ts";
 import type { ModelNode } from "../../shared/trace/fold.ts";
-import type { ModelNodeStatus } from "../../shared/trace/processes.ts";
+import { isDown, type ModelNodeStatus } from "../../shared/trace/processes.ts";
 
 const statusSentences: Readonly<Record<ModelNodeStatus, string>> = {
   starting: "It is starting.",
@@ -17,6 +17,12 @@ const statusSentences: Readonly<Record<ModelNodeStatus, string>> = {
   removed: "It was removed from the cluster.",
 };
 
+const diskSentences = {
+  wipe: "It is down, and its disk is empty.",
+  "old-disk": "It is down, and has an older copy of its disk. Its next start shows what is on it.",
+  damage: "It is down, and a file of it was damaged. Its next start shows what is left.",
+} as const;
+
 /** More nodes than this are counted instead of named. */
 const namedMax = 3;
 const some = (nodes: readonly string[]): string =>
@@ -24,7 +30,7 @@ const some = (nodes: readonly string[]): string =>
 
 /** `faults` are those that concern the node. `own`: what its kind says in place of the sentence for its status. */
 export function nodeSentence(
-  { node, status, clockLost }: ModelNode,
+  { node, status, clockLost, disk }: ModelNode,
   faults: readonly Fault[],
   own: string | null,
 ): string {
@@ -33,7 +39,9 @@ export function nodeSentence(
   const parts = [
     status === "running" && clockLost
       ? "It runs without the clock it had: its stamps repeat."
-      : (own ?? statusSentences[status]),
+      : disk && isDown(status) && (disk === "wipe" || status !== "failed")
+        ? diskSentences[disk]
+        : (own ?? statusSentences[status]),
     ...reachSentences(node, faults),
     has("impaired") && "Some of its links are slow or unreliable.",
     has("disk") && diskSentence(faults),

@@ -4,7 +4,7 @@ import type { NodeId } from "../../shared/ids.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import { listed } from "../../shared/text/listed.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { type Content, contentOf, type KeyCopies } from "../../shared/trace/versions.ts";
+import { type Content, contentOf, contentText, type KeyCopies } from "../../shared/trace/versions.ts";
 import { abbreviateAll } from "../../shared/text/abbreviate.ts";
 import type { ShownKey } from "../base/shown-key.ts";
 
@@ -24,16 +24,17 @@ export function keyState(eventLog: EventLog, { copies, owners, isStrong }: Shown
   const toneOf = valueTones(copies);
   const holdings = copies.copies.map(({ node, versions, isUnknown }) => ({
     node,
-    values: versions.map(({ dot }) => ({ id: dot, text: textOf(contentOf(copies, dot)), tone: toneOf(dot) })),
+    values: versions.map(({ dot }) => ({
+      id: dot,
+      text: contentText(contentOf(copies, dot)),
+      tone: toneOf(dot),
+    })),
     note:
       isUnknown === true ? "not known" : owners.length === 0 || owners.includes(node) ? null : "not an owner",
   }));
   const sentence = isStrong ? strongSentence(copies) : sentenceOf(eventLog, copies, owners);
   return { sentence, holdings, isConflict: copies.newest.length > 1 };
 }
-
-const textOf = (write: Content | undefined): string =>
-  write?.op === "delete" ? "deleted" : write?.value === "" ? "(empty)" : (write?.value ?? "a value");
 
 const lengthMax = 48;
 
@@ -44,10 +45,15 @@ function namerOf(all: KeyCopies): (write: Content | undefined) => string {
     ...[...all.losses, ...all.copies.flatMap(({ versions }) => versions)].map(({ dot }) => dot),
   ];
   const short = abbreviateAll(
-    dots.map((dot) => textOf(contentOf(all, dot))),
+    dots.map((dot) => contentText(contentOf(all, dot))),
     lengthMax,
   );
-  return (write) => (write?.op === "delete" ? "a deletion" : `“${short.get(textOf(write))}”`);
+  return (write) =>
+    write === undefined
+      ? "a version that is not recorded"
+      : write.op === "delete"
+        ? "a deletion"
+        : `“${short.get(contentText(write))}”`;
 }
 
 function strongSentence(all: KeyCopies): string {
@@ -66,13 +72,18 @@ function sentenceOf(eventLog: EventLog, all: KeyCopies, owners: readonly NodeId[
       newest.length === 0 ? "" : `Its newest recorded version is ${named(contentOf(all, newest[0]!))}. `;
     return `${known}The recording does not show what ${listed(unknown)} ${unknown.length === 1 ? "holds" : "hold"}.`;
   }
+  const holders = copies.filter(({ versions }) => versions.length > 0).map(({ node }) => node);
+  if (newest.length === 0 && holders.length > 0)
+    return `Its newest version is gone. ${listed(holders)} still ${holders.length === 1 ? "has" : "have"} an older one.`;
   if (newest.length === 0)
-    return writes.size === 0 ? "It has not been written yet." : "No replica holds it any more.";
+    return writes.size === 0 && all.reported === undefined
+      ? "It has not been written yet."
+      : "No replica holds it any more.";
   if (newest.length > 1) {
     const concurrent = [...writes.values()].filter(({ dot }) => newest.includes(dot));
     const [a, b] = concurrent.map(({ stored }) => eventLog.event(stored));
     const cause = a === undefined || b === undefined ? null : whyApart(eventLog, a, b);
-    if (concurrent.length !== 2)
+    if (concurrent.length !== 2 || newest.length !== 2)
       return `It has ${newest.length} concurrent versions: none of their writes had seen the others.`;
     const why =
       cause === null ? "Neither write had seen the other." : `${cause}, so neither write had seen the other.`;
@@ -84,6 +95,11 @@ function sentenceOf(eventLog: EventLog, all: KeyCopies, owners: readonly NodeId[
     .map(({ node }) => node);
   const lost = losses.filter(({ by }) => by === newest[0]).map(({ dot }) => named(contentOf(all, dot)));
   const discarded = lost.length === 0 ? "" : ` Last write wins discarded ${listed(lost)}.`;
+  const outdated = copies
+    .filter(({ node, versions }) => versions.length > 1 && owners.includes(node))
+    .map(({ node }) => node);
+  if (behind.length === 0 && outdated.length > 0)
+    return `Its newest version is ${value}. On ${listed(outdated)}, a replaced one still stands beside it.`;
   if (behind.length === 0) return `Its replicas agree on ${value}.${discarded}`;
   return `Its newest version is ${value}. ${listed(behind)} ${behind.length === 1 ? "does" : "do"} not have it.${discarded}`;
 }

@@ -8,6 +8,7 @@ import type { Key, NodeId, TimeMs } from "../ids.ts";
 import type { DataOperation } from "../node/types.ts";
 import { type Cluster, clusterOf } from "./cluster.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
+import { reportedGroups } from "./holdings.ts";
 import type { MemberStatus } from "./names.ts";
 import { foldNetwork, type ModelPartition, type NetworkState } from "./network.ts";
 import { isPresent } from "./present.ts";
@@ -59,7 +60,7 @@ export function foldCommon(state: CommonState, event: RecordedEvent): void {
   }
   if (event.node === labLane) foldLab(state, event);
   else if (op === "put" || op === "get" || op === "delete") foldData(state, event, op);
-  else if (isPresent(event)) foldPresent(state, event);
+  else if (isPresent(event) || event.name === "recovered") foldListing(state, event);
   else if (op === "membership" && event.name === "member") foldMember(state, event);
 }
 
@@ -69,7 +70,12 @@ function factsOf(event: RecordedEvent): Partial<ModelNode> {
   if (name === "node-added") return { address: detail.address ?? "" };
   if (name === "connected") return { address: detail.address ?? "", life: detail.life ?? null };
   if (name === "node-started")
-    return { pid: detail.pid ?? null, life: detail.life ?? null, clockStore: detail.clockStore ?? null };
+    return {
+      pid: detail.pid ?? null,
+      life: detail.life ?? null,
+      clockStore: detail.clockStore ?? null,
+      disk: null,
+    };
   if (event.node === labLane) return {};
   if (name === "stop") return { failure: detail.failure ?? null };
   const { address = "", clockStore = null, clock } = detailOf(event, "start");
@@ -82,6 +88,11 @@ function foldLab(state: CommonState, event: RecordedEvent): void {
     case "cluster":
       state.cluster = clusterOf(event);
       for (const node of detail.nodes ?? []) change(state, node as NodeId, {});
+      return;
+    case "wipe":
+    case "old-disk":
+    case "damage":
+      if (state.nodes.has(detail.node as NodeId)) change(state, detail.node as NodeId, { disk: name });
       return;
     case "gap":
       return forgetBeliefs(state, detail.node as NodeId, detail.to ?? event.at);
@@ -109,14 +120,15 @@ function forgetBeliefs({ beliefs }: CommonState, observer: NodeId, until: TimeMs
   beliefs.set(observer, new Map(known));
 }
 
-/** The node restates its beliefs next. */
-function foldPresent(state: CommonState, event: RecordedEvent): void {
+function foldListing({ beliefs, keys }: CommonState, event: RecordedEvent): void {
   const { node, at, id } = event;
-  state.beliefs.delete(node);
-  for (const [key, ...dots] of detailOf(event, "present").held ?? []) {
-    if (key !== undefined && !state.keys.has(key as Key))
-      state.keys.set(key as Key, { op: "found", at, node, event: id, siblings: dots.length });
-  }
+  // The node restates its beliefs next.
+  if (isPresent(event)) beliefs.delete(node);
+  const found = (key: Key, siblings: number) =>
+    keys.has(key) || keys.set(key, { op: "found", at, node, event: id, siblings });
+  for (const [key, ...dots] of detailOf(event, "recovered", "present").held ?? [])
+    if (key !== undefined) found(key as Key, dots.length);
+  for (const { values } of reportedGroups(event)) for (const key of values.keys()) found(key, 0);
 }
 
 function foldMember(state: CommonState, event: RecordedEvent): void {
@@ -164,6 +176,7 @@ function change(state: CommonState, node: NodeId, part: Partial<ModelNode>): voi
     clockStore: null,
     clockLost: false,
     failure: null,
+    disk: null,
   };
   state.nodes.set(node, { ...before, ...part });
 }
@@ -180,6 +193,8 @@ export interface ModelNode {
   readonly clockLost: boolean;
   /** Why its leave failed and what to do, as the node reported it. Null from its next start on. */
   readonly failure: string | null;
+  /** The last thing that the lab has done to its files. Null from its next start on. */
+  readonly disk?: "wipe" | "old-disk" | "damage" | null;
 }
 
 /** What one node believes about another. Kinds with the feature `membership` report it in events `member`. */
@@ -190,7 +205,7 @@ export interface Belief {
 }
 
 interface ModelKey {
-  /** "found": a node had the key when a lab joined it, and no operation on it is recorded. */
+  /** "found": a node had the key when the session began, and no operation on it is recorded. */
   readonly op: DataOperation | "found";
   readonly at: TimeMs;
   readonly node: NodeId;

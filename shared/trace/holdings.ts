@@ -20,7 +20,17 @@ export const listsAllKeys = (event: RecordedEvent) =>
 
 /** These list thousands of keys and are asked about each, so they are checked once. */
 const heldIn = memoise((event: RecordedEvent) => detailOf(event, "recovered", "present"));
-const valuesIn = memoise((event: RecordedEvent) => detailOf(event, "present").heldValues ?? []);
+const rowsIn = memoise((event: RecordedEvent) => {
+  const { heldValues = [], longValues = [], seen = [] } = detailOf(event, "recovered", "present", "old-data");
+  return {
+    values: Map.groupBy([...heldValues, ...longValues], ([key]) => key),
+    seen: Map.groupBy(seen, ([key]) => key),
+  };
+});
+
+/** Whether the event may change any key of the node without naming it in `key` or `keys`. */
+export const changesAllKeys = (event: RecordedEvent): boolean =>
+  isEmptying(event) || listsAllKeys(event) || event.name === "old-disk" || event.name === "old-data";
 
 /** The node to which such an event applies. */
 export const holderOf = (event: RecordedEvent): NodeId =>
@@ -34,7 +44,17 @@ export function recoveredDots(event: RecordedEvent, key: Key): readonly string[]
 
 /** The versions of `key` whose values the node reports, each with its dot. The value of a tombstone is null. */
 export function reportedValues(event: RecordedEvent, key: Key): [dot: string, value: string | null][] {
-  return valuesIn(event)
-    .filter((row) => row[0] === key)
-    .map(([, dot = "", value = null]) => [dot, value]);
+  return (rowsIn(event).values.get(key) ?? []).map(([, dot = "", value = null]) => [dot, value]);
 }
+
+/** The writes of `key` that the node has seen beside its versions, as "node:counter". */
+export const reportedContext = (event: RecordedEvent, key: Key): readonly string[] =>
+  rowsIn(event).seen.get(key)?.[0]?.slice(1) ?? [];
+
+/** The strong keys that the node reports with their values, for each Raft group. */
+export const reportedGroups = memoise((event: RecordedEvent) =>
+  (heldIn(event).strongKeys ?? []).map(({ values = [], ...group }) => ({
+    ...group,
+    values: new Map(values.map(([key = "", value = ""]) => [key as Key, value])),
+  })),
+);

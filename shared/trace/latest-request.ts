@@ -5,10 +5,11 @@ import { memoise } from "../memoise.ts";
 import { listOf } from "./event-list.ts";
 import type { RecordedEvent } from "./event.ts";
 import { type EventLog, lowerBound } from "./event-log.ts";
+import { kindOfKey } from "./key-kind.ts";
 import { modelAt } from "./model.ts";
 import { beginsStrong, isRequest, requestOf } from "./requests.ts";
 import { noSubject, type Subject } from "./subject.ts";
-import { eventsOfKey, eventsOfRequest } from "./subjects.ts";
+import { eventsOfRequest } from "./subjects.ts";
 import { detailOf } from "./typed.ts";
 
 const arrives = ({ name, type, key }: RecordedEvent): boolean =>
@@ -60,12 +61,10 @@ export function subjectOfEvent(eventLog: EventLog, event: RecordedEvent): Subjec
   return { key: event.key ?? arrival?.key ?? null, isStrong, request, span: null };
 }
 
-/** A key that is only named is strong if its latest write was. Without a write, its latest read or the settings decide. */
+/** The settings decide the kind of a key that is not known yet. */
 export function subjectOfKey(eventLog: EventLog, key: Key): Subject {
-  const events = eventsOfKey(eventLog, key);
-  const latest = events.findLast((event) => arrives(event) && event.op !== "get") ?? events.findLast(arrives);
-  const isStrong = latest
-    ? beginsStrong(latest)
-    : readerOf(eventLog).isStrong(modelAt(eventLog, null), key, "");
+  const kind = kindOfKey(eventLog, key);
+  const isStrong =
+    kind === null ? readerOf(eventLog).isStrong(modelAt(eventLog, null), key, "") : kind === "strong";
   return { ...noSubject, key, isStrong };
 }

@@ -7,7 +7,7 @@ import type { Key, MessageId, NodeId } from "../ids.ts";
 import { type Density, DensityCount } from "./density.ts";
 import { texts } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
-import { isEmptying, listsAllKeys } from "./holdings.ts";
+import { changesAllKeys } from "./holdings.ts";
 import { Keyframes } from "./keyframes.ts";
 import { OutlineFold } from "./outline/fold.ts";
 import type { OutlineUpdate } from "./outline/revisions.ts";
@@ -39,7 +39,7 @@ export class SessionIndex {
     if (events[0] !== undefined) (this.#outline ??= new OutlineFold(events[0])).take(events);
     for (const event of events) {
       this.#count.take(event);
-      if (isEmptying(event) || listsAllKeys(event)) this.#holdings.push(event.id);
+      if (changesAllKeys(event)) this.#holdings.push(event.id);
       if (event.name === "HANDOVER") this.#carry(event);
       if (event.type !== "local") continue;
       const [{ key }, keys] = [event, fieldOf(event, "keys")];
@@ -100,9 +100,9 @@ export class SessionIndex {
   }
 }
 
-/** The newest events of a key before `before`, and the changes of all holdings since the first of them. */
+/** The newest events of a key before `before`, and the changes of all holdings. A key may be older than the session. */
 export function idsOfKey(ofKey: readonly number[], holdings: readonly number[], before: number): number[] {
   const own = ofKey.filter((id) => id < before).slice(-ofKeyMax);
-  const since = holdings.filter((id) => id < before && id >= (own[0] ?? before));
+  const since = holdings.filter((id) => id < before && (own.length < ofKeyMax || id >= own[0]!));
   return [...new Set([...own, ...since])].sort((a, b) => a - b);
 }

@@ -16,7 +16,7 @@ import { oncePer } from "../memoise.ts";
 import { texts } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
 import { Following, type EventLog, insertSorted, joined, timeOrder } from "./event-log.ts";
-import { isEmptying, listsAllKeys } from "./holdings.ts";
+import { changesAllKeys, listsAllKeys } from "./holdings.ts";
 import { detailOf, fieldOf } from "./typed.ts";
 
 const none: readonly RecordedEvent[] = Object.freeze([]);
@@ -86,7 +86,7 @@ class Subjects {
     if (exchange !== undefined) add(exchanges, exchange, event);
     const { about } = detailOf(event, "member");
     if (about !== undefined) add(members, about, event);
-    if (isEmptying(event) || listsAllKeys(event)) add(holdings, "", event);
+    if (changesAllKeys(event)) add(holdings, "", event);
     const named = fieldOf(event, "keys");
     if (named === undefined) return;
     for (const key of new Set(texts(named))) {
@@ -135,6 +135,12 @@ export const eventsOfMember = (eventLog: EventLog, node: NodeId) =>
 
 /** Events that changed everything a node holds at once (see holdings.ts), in the order of time. */
 export const holdingsOf = (eventLog: EventLog) => subjectsOf(eventLog).indexes.holdings.get("") ?? none;
+
+/** Those among them that list all keys of a node, with the earlier ones that were given for this key. */
+export const listingsFor = (eventLog: EventLog, key: Key): readonly RecordedEvent[] => [
+  ...eventsOfKey(eventLog, key).filter(listsAllKeys),
+  ...holdingsOf(eventLog).filter(listsAllKeys),
+];
 
 /** Merges two lists in the order of time. */
 export function inTime(a: readonly RecordedEvent[], b: readonly RecordedEvent[]): readonly RecordedEvent[] {

@@ -1,6 +1,6 @@
 /**
  * The versions of one key on the nodes, as the events up to a moment show them. A node reports each version that it
- * adopts with the event "stored". The store, whose nodes may hold several at once, has its own fold (store/copies.ts).
+ * adopts with the event "stored". The store, whose nodes may hold several at once, has its own (store/trace/replicas).
  */
 import type { Key, NodeId, TimeMs } from "../ids.ts";
 import { text } from "./detail.ts";
@@ -34,12 +34,12 @@ export interface Copy {
   readonly versions: readonly { readonly dot: string; readonly at: TimeMs; readonly event: number }[];
   /** The newest versions that this copy lacks. */
   readonly missing: readonly string[];
-  /** Present when the copy may have changed while the lab did not hear its node. Both lists are empty then. */
+  /** Present when the recording does not tell the copy. Both lists are empty then. */
   readonly isUnknown?: true;
 }
 
 /** What brought a version to a replica. */
-export type Carrier = "write" | "hint" | "read repair" | "comparison" | "log" | "other";
+export type Carrier = "write" | "hint" | "read repair" | "comparison" | "handover" | "log" | "other";
 
 export interface KeptHint {
   readonly holder: NodeId;
@@ -63,7 +63,7 @@ export interface Loss {
 export interface KeyCopies {
   /** By dot, in the order of time. */
   readonly writes: ReadonlyMap<string, Write>;
-  /** By dot: what nodes have reported to a lab that joined them. The recording may lack these writes. */
+  /** By dot: what nodes have listed of versions whose writes the recording lacks. */
   readonly reported?: ReadonlyMap<string, Content>;
   /** Every node that has, or should have, versions of the key, sorted by name. */
   readonly copies: readonly Copy[];
@@ -71,7 +71,7 @@ export interface KeyCopies {
   readonly newest: readonly string[];
   readonly hints: readonly KeptHint[];
   readonly losses: readonly Loss[];
-  /** In a joined cluster: all nodes of which the recording does not show what they hold, owners or not. */
+  /** All nodes of which the recording does not show what they hold, owners or not. */
   readonly unknownAt?: readonly NodeId[];
 }
 
@@ -90,7 +90,12 @@ export function copiesOf({ stored, ...rest }: KeyVersions, owners: readonly Node
   const copies = [...new Set([...owners, ...stored.keys()])].sort(naturalOrder).flatMap((node): Copy[] => {
     const versions = stored.get(node)?.at(-1)?.versions ?? [];
     const missing = rest.newest.filter((dot) => !versions.some((version) => version.dot === dot));
-    return versions.length > 0 || owners.includes(node) ? [{ node, versions, missing }] : [];
+    if (versions.length === 0 && !owners.includes(node)) return [];
+    return [
+      rest.unknownAt?.includes(node)
+        ? { node, versions: [], missing: [], isUnknown: true }
+        : { node, versions, missing },
+    ];
   });
   return { ...rest, copies };
 }
@@ -100,6 +105,16 @@ export const contentOf = (
   { writes, reported }: Pick<KeyCopies, "writes" | "reported">,
   dot: string,
 ): Content | undefined => reported?.get(dot) ?? writes.get(dot);
+
+/** A version in the window's words. Without its content, it may be a value or a tombstone. */
+export function contentText(content: Content | undefined): string {
+  if (content === undefined) return "not known";
+  return content.op === "delete"
+    ? "deleted"
+    : content.value === ""
+      ? "(empty)"
+      : (content.value ?? "a value");
+}
 
 /** The version that an event stores, or that a message carries. */
 export const versionOf = (event: RecordedEvent): string | null => text(fieldOf(event, "version"));

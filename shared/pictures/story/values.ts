@@ -5,7 +5,7 @@ import { type EventLog, lowerBound, timeOrder } from "../../trace/event-log.ts";
 import { readerOf } from "../../kinds/readers.ts";
 import { requestOf } from "../../trace/requests.ts";
 import { detailOf, typed } from "../../trace/typed.ts";
-import { contentOf, copiesOf, versionOf } from "../../trace/versions.ts";
+import { contentOf, contentText, copiesOf, versionOf } from "../../trace/versions.ts";
 import { tonesInTurn, valueTones } from "./tones.ts";
 import type { Value } from "./types.ts";
 import { type Shortener, shortenerOf, valueLabel } from "./labels.ts";
@@ -69,7 +69,7 @@ export function storedValues(
       const write = contentOf(copies, dot);
       const { digest = null } = detailOf(eventLog.event(copies.writes.get(dot)?.request ?? 0), "request");
       const label =
-        write?.op === "delete" ? "deleted" : valueLabel(write?.value ?? digest, shortenerOf(eventLog));
+        write?.op === "put" ? valueLabel(write.value ?? digest, shortenerOf(eventLog)) : contentText(write);
       values.set(dot, {
         id: dot,
         text: label,
@@ -116,7 +116,7 @@ export function storedValues(
   };
 }
 
-/** A handover names no version, so the copies before and after it tell what it brought. */
+/** The copies before and after a handover tell what it brought. */
 function gainedAt(own: readonly Change[], event: RecordedEvent): Value | null {
   const index = own.findIndex((change) => change.event === event);
   return own[index]?.values.findLast((value) => own[index - 1]?.values.includes(value) !== true) ?? null;

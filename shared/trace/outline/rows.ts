@@ -55,10 +55,12 @@ const draftOf = (row: OutlineRow, parent?: string): Draft => ({
 export const areSame = <Item>(a: readonly Item[], b: readonly Item[]): boolean =>
   a.length === b.length && a.every((item, index) => item === b[index]);
 
-/** A loss has the time of the fault that caused it, and stands after it. */
+/** A loss has the time of the fault that caused it, and a conflict may have that of its write. */
+const isEffect = ({ kind }: OutlineRow): boolean => kind === "loss" || kind === "conflict";
+
 const rowOrder = (a: OutlineRow, b: OutlineRow): number =>
   a.at - b.at ||
-  Number(a.kind === "loss") - Number(b.kind === "loss") ||
+  Number(isEffect(a)) - Number(isEffect(b)) ||
   a.events[0]! - b.events[0]! ||
   (a.id < b.id ? -1 : 1);
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { chipsOf } from "../../../renderer/cluster/value-chips.ts";
 import { asKey, asNodeId, asRequestId, type NodeId } from "../../../shared/ids.ts";
-import { dottedCopiesAt } from "../../../shared/kinds/store/trace/copies.ts";
+import { dottedCopiesAt } from "../../../shared/kinds/store/trace/replicas/key-history.ts";
 import { recorded, TraceBuilder } from "../../shared/trace/events.ts";
 
 const [a, b, c, d] = ["A", "B", "C", "D"].map(asNodeId) as [NodeId, NodeId, NodeId, NodeId];

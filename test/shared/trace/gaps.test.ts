@@ -16,7 +16,7 @@ import { gapLabels, gapSentence, gapsDuring } from "../../../shared/trace/gaps.t
 import { copiesAt } from "../../../shared/trace/key-copies.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
 import { sentenceOf } from "../../../shared/trace/sentences.ts";
-import { ledgerOf } from "../../../shared/kinds/store/trace/divergence/ledger.ts";
+import { ledgerOf } from "../../../shared/kinds/store/trace/replicas/ledger.ts";
 import { exported } from "../formats/export/sessions.ts";
 import { drawn, storyOfKeys, textsIn } from "../pictures/story/draw-story.ts";
 import { played } from "../explain/causes/played.ts";

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { formatDot } from "../../../shared/clock/dotted.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import { replicaAt } from "../simulation/lab.ts";
-import { dottedCopiesAt } from "../../../shared/kinds/store/trace/copies.ts";
+import { dottedCopiesAt } from "../../../shared/kinds/store/trace/replicas/key-history.ts";
 import { sweep } from "../../sweep.ts";
 import { recorded } from "./events.ts";
 import { Driver, nodes } from "./simulated.ts";

@@ -9,7 +9,7 @@ import type { Machine } from "../../../shared/simulation/machines.ts";
 import { bands, bandsUntil } from "../../../shared/trace/bands.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
 import { pairsOf, proofOf } from "../../../shared/kinds/store/trace/conflict.ts";
-import { dottedCopiesAt } from "../../../shared/kinds/store/trace/copies.ts";
+import { dottedCopiesAt } from "../../../shared/kinds/store/trace/replicas/key-history.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { flowOf } from "../../../shared/kinds/store/trace/flow.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";

@@ -5,7 +5,7 @@ import { storedValues } from "../../../shared/pictures/story/values.ts";
 import type { Detail, EventOperation, RecordedEvent } from "../../../shared/trace/event.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
-import { dottedVersionsAt } from "../../../shared/kinds/store/trace/copies.ts";
+import { dottedVersionsAt } from "../../../shared/kinds/store/trace/replicas/key-history.ts";
 import { placementIn } from "../../../shared/kinds/store/trace/divergence/placement.ts";
 
 const said: [node: string, op: EventOperation, name: string, detail: Detail, key?: string][] = [
@@ -44,6 +44,6 @@ it("replaces the ring, the beliefs, the copies and the hints", () => {
 
 it("gives the lanes the values from before the join, and claims no write of them", () => {
   const [held] = storedValues(eventLog, asKey("y"), null, null).changes.get(asNodeId("B"))!;
-  expect(held!.values.map(({ text }) => text)).toEqual(["milk", "deleted", "a value"]);
+  expect(held!.values.map(({ text }) => text)).toEqual(["milk", "deleted", "not known"]);
   expect(dottedVersionsAt(eventLog, asKey("y"), null).writes.size).toBe(0);
 });

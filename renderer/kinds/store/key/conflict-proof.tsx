@@ -5,7 +5,7 @@ import { eventsIn, Inquiry, type ShownSentence } from "../../../../shared/explai
 import { momentOf } from "../../../../shared/explain/causes/moment.ts";
 import { asKey } from "../../../../shared/ids.ts";
 import { pairsOf, proofOf } from "../../../../shared/kinds/store/trace/conflict.ts";
-import { dottedCopiesAt } from "../../../../shared/kinds/store/trace/copies.ts";
+import { dottedCopiesAt } from "../../../../shared/kinds/store/trace/replicas/key-history.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { describeVersion } from "../../../../shared/trace/describe-version.ts";
 import { useAskedWhy } from "../../../base/chosen-key.ts";

@@ -1,7 +1,13 @@
 import { CircleCheck, GitFork, TriangleAlert } from "lucide-react";
 import type { NodeId } from "../../../../shared/ids.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
-import { type Content, contentOf, type Copy, type KeyCopies } from "../../../../shared/trace/versions.ts";
+import {
+  type Content,
+  contentOf,
+  contentText,
+  type Copy,
+  type KeyCopies,
+} from "../../../../shared/trace/versions.ts";
 import { useFeature } from "../../../base/features.ts";
 import { select, selectEvent } from "../../../base/store.ts";
 import { cx } from "../../../base/ui/cx.ts";
@@ -92,13 +98,7 @@ function VersionChip(props: {
       onClick={props.onClick}
     >
       <Sign op={isTombstone ? "delete" : "put"} plain />
-      <span className={styles["value"]}>
-        {isTombstone
-          ? "deleted"
-          : (write?.value ?? "a value") === ""
-            ? "(empty)"
-            : (write?.value ?? "a value")}
-      </span>
+      <span className={styles["value"]}>{contentText(write)}</span>
       <code>{dot}</code>
     </button>
   );

@@ -4,7 +4,7 @@ import { formatIndex } from "../../../../shared/kinds/store/trace/raft/state.ts"
 import {
   type StrongVersion,
   versionAt,
-  strongVersions,
+  knownStrongVersions,
 } from "../../../../shared/kinds/store/trace/raft/versions.ts";
 import { asKey } from "../../../../shared/ids.ts";
 import { selectEvent } from "../../../base/store.ts";
@@ -19,7 +19,7 @@ const listedMax = 12;
 export function StrongCopies(props: { readonly model: SessionModel; readonly keyName: string }) {
   const { model, keyName } = props;
   const versions = useAtCursor(
-    ({ eventLog, cursor }) => strongVersions(eventLog, asKey(keyName), cursor),
+    ({ eventLog, cursor }) => knownStrongVersions(eventLog, asKey(keyName), cursor),
     [model, keyName],
   );
   const group = groupsOf(model).find(({ number }) => number === groupOfKey(model.raft, keyName));

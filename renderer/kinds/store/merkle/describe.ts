@@ -63,7 +63,8 @@ const carriers: Readonly<Record<Carrier, readonly [one: string, many: string]>> 
   comparison: ["a comparison", "comparison"],
   write: ["a new write", "new writes"],
   log: ["the log", "the log"],
-  other: ["a handover", "handover"],
+  handover: ["a handover", "a handover"],
+  other: ["another change", "other changes"],
 };
 
 /** What repaired one key, or several. */

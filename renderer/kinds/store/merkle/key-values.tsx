@@ -3,7 +3,7 @@ import { MoveHorizontal, MoveLeft, MoveRight } from "lucide-react";
 import { useMemo } from "react";
 import type { Focus } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
 import type { Key, TimeMs } from "../../../../shared/ids.ts";
-import { dottedCopiesAt } from "../../../../shared/kinds/store/trace/copies.ts";
+import { dottedCopiesAt } from "../../../../shared/kinds/store/trace/replicas/key-history.ts";
 import { lowerBound } from "../../../../shared/trace/event-log.ts";
 import { eventsOfKey, holdingsOf } from "../../../../shared/trace/subjects.ts";
 import type { KeyCopies } from "../../../../shared/trace/versions.ts";

@@ -18,6 +18,7 @@ import { type MerkleExchange, foundIn, treesAfter } from "../../../../shared/kin
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
 import type { Repair } from "../../../../shared/kinds/store/trace/divergence/repair.ts";
+import { refillOf } from "../../../../shared/kinds/store/trace/owners.ts";
 import { listed } from "../../../../shared/text/listed.ts";
 import { pairName } from "../../../base/nodes.ts";
 import { groupedCount, plural } from "../../../base/format.ts";
@@ -72,7 +73,7 @@ function describeRepair({ diff, by }: Repair): [string, string] {
   const count = diff.differing.length;
   return [
     `${differingShare(diff)} differed.`,
-    `Repaired by ${listed(by.map((each) => describeCarrier(each, count)))}.`,
+    `${by.includes("handover") ? "Refilled" : "Repaired"} by ${listed(by.map((each) => describeCarrier(each, count)))}.`,
   ];
 }
 
@@ -121,6 +122,10 @@ export function obstacleOf(model: SessionModel, pair: Pair): { why: string; help
 
 function adviceFor({ pair, differing }: PairDiff, { model, canAct }: Setting): string {
   const obstacle = obstacleOf(model, pair);
+  const wiped = pair.find((node) => model.nodes.get(node)?.disk === "wipe");
+  const refilled = pair.find((node) => refillOf(model, node) === "under way");
+  if (wiped !== undefined) return `The disk of ${wiped} is empty.`;
+  if (obstacle === null && refilled !== undefined) return `A handover refills ${refilled}.`;
   if (obstacle === null) return `A comparison will find ${differing.length === 1 ? "it" : "them"}.`;
   return canAct ? `${obstacle.help} to see the repair.` : `${obstacle.why}.`;
 }

@@ -1,7 +1,7 @@
 /** The box at the end of the way: the key and the values of both nodes, shortened only as far as the room demands. */
 import type { Key } from "../../../../shared/ids.ts";
 import type { Focus } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
-import { dotsOf, ledgerOf } from "../../../../shared/kinds/store/trace/divergence/ledger.ts";
+import { dotsOf, ledgerOf } from "../../../../shared/kinds/store/trace/replicas/ledger.ts";
 import { valueLabel } from "../../../../shared/pictures/story/labels.ts";
 import { type ValueTone, valueTones } from "../../../../shared/pictures/story/tones.ts";
 import { abbreviateAll } from "../../../../shared/text/abbreviate.ts";
@@ -57,7 +57,9 @@ export function comparedIn(
   const both = diff.pair.map((node) => {
     const held = ledgerOf(eventLog).heldAt(key, node, at);
     if (held !== null) return dotsOf(held);
-    const traced = then.copies.find((copy) => copy.node === node)?.versions.map(({ dot }) => dot);
+    const traced = then.copies
+      .find((copy) => copy.node === node && !copy.isUnknown)
+      ?.versions.map(({ dot }) => dot);
     // In a joined cluster, the last recorded copy may have changed in a gap.
     return isKeyComplete(eventLog, key) && !isJoined(eventLog) ? (traced ?? null) : null;
   });

@@ -3,7 +3,7 @@ import { asNodeId, type NodeId } from "../../../../shared/ids.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import { lowerBound } from "../../../../shared/trace/event-log.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
-import type { ModelMove } from "../../../../shared/kinds/store/trace/fold.ts";
+import type { ModelMove } from "../../../../shared/kinds/store/trace/owners.ts";
 import { detailOf } from "../../../../shared/trace/typed.ts";
 
 export interface RingChange {

@@ -4,7 +4,7 @@ import { useMemo, useState } from "react";
 import type { Key } from "../../../../shared/ids.ts";
 import type { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
-import type { Replication } from "../../../../shared/kinds/store/trace/fold.ts";
+import type { Replication } from "../../../../shared/kinds/store/trace/owners.ts";
 import { Button } from "../../../base/ui/button.tsx";
 import { isHalted, shownNodes } from "../../../base/nodes.ts";
 import { openKey } from "../../../base/chosen-key.ts";

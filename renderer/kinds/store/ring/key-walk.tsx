@@ -4,7 +4,7 @@ import { Fragment } from "react";
 import { asKey } from "../../../../shared/ids.ts";
 import type { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
-import type { Replication } from "../../../../shared/kinds/store/trace/fold.ts";
+import type { Replication } from "../../../../shared/kinds/store/trace/owners.ts";
 import { cx } from "../../../base/ui/cx.ts";
 import { isHalted, shownNodes } from "../../../base/nodes.ts";
 import { nodesLabel } from "../../../../shared/trace/fault-labels.ts";

@@ -1,7 +1,7 @@
 /** How many keys a join or leave moves: on the ring only the share of one node, with a modulus nearly all. */
 import { useMemo } from "react";
 import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
-import type { Replication } from "../../../../shared/kinds/store/trace/fold.ts";
+import type { Replication } from "../../../../shared/kinds/store/trace/owners.ts";
 import { groupedCount, plural } from "../../../base/format.ts";
 import { previewOf } from "./preview.ts";
 import { useRingColours } from "./ring-drawing.tsx";

@@ -6,7 +6,7 @@ import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import { describeRange, groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import { nodeOf } from "../../../../shared/kinds/store/trace/raft/state.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
-import type { Replication } from "../../../../shared/kinds/store/trace/fold.ts";
+import type { Replication } from "../../../../shared/kinds/store/trace/owners.ts";
 import { ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
 import { shownNodes } from "../../../base/nodes.ts";
 import { labStore, useLab, select } from "../../../base/store.ts";

@@ -2,7 +2,7 @@
 import { CircleDashed } from "lucide-react";
 import { useId, useState } from "react";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
-import type { Replication } from "../../../../shared/kinds/store/trace/fold.ts";
+import type { Replication } from "../../../../shared/kinds/store/trace/owners.ts";
 import { ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
 import { shownNodes } from "../../../base/nodes.ts";
 import { usePointed } from "../../../base/pointed.ts";

@@ -5,7 +5,7 @@ import type { RingChange } from "./change.ts";
 import { type Move, type WalkStep, movesBetween, walk } from "../../../../shared/kinds/store/ring/arcs.ts";
 import { ringKeyOf } from "../../../../shared/kinds/store/strong/charter.ts";
 import { groupOfKey, groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
-import type { Replication } from "../../../../shared/kinds/store/trace/fold.ts";
+import type { Replication } from "../../../../shared/kinds/store/trace/owners.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
 import type { Key } from "../../../../shared/ids.ts";
 import { memoise } from "../../../../shared/memoise.ts";

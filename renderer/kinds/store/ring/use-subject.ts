@@ -3,7 +3,7 @@ import { useMemo, useState } from "react";
 import type { Key } from "../../../../shared/ids.ts";
 import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
-import type { Replication } from "../../../../shared/kinds/store/trace/fold.ts";
+import type { Replication } from "../../../../shared/kinds/store/trace/owners.ts";
 import { useSubject } from "../../../base/subject.ts";
 import { usePointed } from "../../../base/pointed.ts";
 import { useLab, selectedEvent } from "../../../base/store.ts";

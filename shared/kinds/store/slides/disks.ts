@@ -5,7 +5,7 @@ import type { DisksOptions } from "../scenario/schema/figures.ts";
 import { tonesInTurn } from "../../../pictures/story/tones.ts";
 import { valueLabel } from "../../../pictures/story/labels.ts";
 import { listed } from "../../../text/listed.ts";
-import { keyPast } from "../trace/copies.ts";
+import { keyPast } from "../trace/replicas/key-history.ts";
 import type { Shot } from "../../../pictures/slides/shot.ts";
 import type { Figure } from "../../../pictures/slides/types.ts";
 import { type Bands, bandsOf } from "./disks/bands.ts";

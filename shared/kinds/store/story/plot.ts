@@ -1,14 +1,14 @@
 /** Chooses what the story of the store tells besides its keys: what applications do, elections and suspicions. */
 import { memoise } from "../../../memoise.ts";
 import type { Plot, Search } from "../../../pictures/story/chosen.ts";
-import { isForeign } from "../../../pictures/story/steps.ts";
+import { isForeign, stepOf } from "../../../pictures/story/steps.ts";
 import { bands } from "../../../trace/bands.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isWritten } from "../../../trace/imported.ts";
 import { beginsStrong, requestOf } from "../../../trace/requests.ts";
-import { eventsOfRequest } from "../../../trace/subjects.ts";
+import { eventsOfKey, eventsOfRequest } from "../../../trace/subjects.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { campaignOf, isFollowing, stepsDown } from "./campaigns.ts";
 import { awaitedMessages, winningVotes } from "./majorities.ts";
@@ -60,6 +60,16 @@ export const storePlot = (eventLog: EventLog, { take }: Search): Plot => ({
 export const isTold = (event: RecordedEvent): boolean =>
   event.op !== "membership" && (isWritten(event) || !reports.has(event.name));
 
+/** Both ends of the message that has delivered hints. It names no key, and its receiver may have had the write already. */
+function handoffBefore(eventLog: EventLog, delivered: RecordedEvent): RecordedEvent[] {
+  if (delivered.name !== "hints-delivered") return [];
+  const sendOf = (receive: RecordedEvent | undefined) => receive?.message && eventLog.send(receive.message);
+  const ack = sendOf(stepOf(eventLog, delivered)[0]);
+  const receive = ack && stepOf(eventLog, ack)[0];
+  const send = receive && sendOf(receive);
+  return send && receive.name === "HINTS" ? [send, receive] : [];
+}
+
 export function storeContext(
   eventLog: EventLog,
   { keys, isStrong, span, beliefs, take, showsMajorities, isThorough }: Search,
@@ -87,6 +97,11 @@ export function storeContext(
       ? take(followings()).filter((event) => stepsDown(eventLog, event))
       : []),
     ...majorities,
+    ...(isThorough === true && isStrong !== true
+      ? keys
+          .flatMap((key) => take(eventsOfKey(eventLog, key)))
+          .flatMap((event) => handoffBefore(eventLog, event))
+      : []),
     // A snapshot names no key, but it brings the value to a node that lacks the log.
     ...(isStrong === true && keys.length > 0 ? take(snapshots()) : []),
     ...(hasBeliefs ? take(doubts()).filter(({ at }) => at >= brokenFrom) : []),

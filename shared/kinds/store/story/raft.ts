@@ -4,13 +4,13 @@ import { memoise } from "../../../memoise.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
-import { holderOf } from "../../../trace/holdings.ts";
+import { holderOf, isEmptying } from "../../../trace/holdings.ts";
 import { modelAt } from "../../../trace/model.ts";
 import { beginsStrong, isRequest } from "../../../trace/requests.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import { groupOfKey } from "../trace/raft/groups.ts";
 import { changesRole, roleSpans } from "../trace/raft/role-spans.ts";
-import { strongVersions } from "../trace/raft/versions.ts";
+import { knownStrongVersions, versionAt } from "../trace/raft/versions.ts";
 import { eventsOfKey, eventsOfRequest, holdingsOf, inTime } from "../../../trace/subjects.ts";
 import { shortenerOf, valueLabel } from "../../../pictures/story/labels.ts";
 import { tonesInTurn } from "../../../pictures/story/tones.ts";
@@ -29,21 +29,13 @@ export function isOfStrongKey(eventLog: EventLog, event: RecordedEvent): boolean
   return event.op === "consensus" || beginsStrong(request ?? event);
 }
 
-/** Where nobody says which of the two keys of a name is meant, it is the one that was written last, or else read. */
-export function isUsedAsStrong(eventLog: EventLog, key: Key): boolean {
-  const events = eventsOfKey(eventLog, key);
-  const request =
-    events.findLast((event) => isRequest(event) && event.op !== "get") ?? events.findLast(isRequest);
-  return request !== undefined && beginsStrong(request);
-}
-
 export function strongValues(
   eventLog: EventLog,
   key: Key,
   until: TimeMs | null,
   newFrom: RecordedEvent | null,
 ): Values {
-  const versions = strongVersions(eventLog, key, until);
+  const versions = knownStrongVersions(eventLog, key, until);
   const written = new Map<RequestId, Value>();
   const coloured =
     newFrom === null ? versions.slice(-1) : versions.filter(({ event }) => timeOrder(newFrom, event) < 0);
@@ -60,16 +52,17 @@ export function strongValues(
   };
   const applied = eventsOfKey(eventLog, key).filter((event) => at(event) !== null);
   // A start or a snapshot replaces the whole log. The node then holds what is committed in the new one.
-  const group = fieldOf(versions[0]?.event, "group");
+  const group =
+    versions[0] && (fieldOf(versions[0].event, "group") ?? groupOfKey(modelAt(eventLog, null).raft, key));
   const replaced = logsIn(eventLog)().filter((log) => detailOf(log, "raft-log").group === group);
   const heldAfter = (event: RecordedEvent): Value | null => {
     if (event.name !== "raft-log") return at(event);
-    const { charter = null, commit = 0, base = 0 } = detailOf(event, "raft-log");
-    const version = versions.findLast((each) => each.index <= (each.charter === charter ? commit : base));
+    const { member: name = "", charter = "", commit = 0, base = 0 } = detailOf(event, "raft-log");
+    const version = versionAt({ node: event.node, name, charter, commit, base }, versions);
     return (version && written.get(version.request)) ?? null;
   };
   const changes = new Map<NodeId, Change[]>();
-  const wipes = holdingsOf(eventLog).filter(({ node }) => node === labLane);
+  const wipes = holdingsOf(eventLog).filter((event) => event.node === labLane && isEmptying(event));
   const all = inTime(inTime(applied, replaced), wipes).filter((event) => event.at <= (until ?? Infinity));
   for (const [node, events] of Map.groupBy(all, holderOf))
     changes.set(

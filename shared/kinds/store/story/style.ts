@@ -1,4 +1,5 @@
 /** The style of the store's stories. Imports and sketches have it too, because they name no kind. */
+import { kindOfKey } from "../../../trace/key-kind.ts";
 import { messageLabel, readValues } from "../../../pictures/story/labels.ts";
 import { type Ends, plainStyle, type StoryStyle } from "../../../pictures/story/style.ts";
 import type { Arrow } from "../../../pictures/story/types.ts";
@@ -12,7 +13,7 @@ import { fieldOf } from "../../../trace/typed.ts";
 import { campaignLabel } from "./campaigns.ts";
 import { explanationOf } from "./explanations.ts";
 import { isTold, storeContext, storePlot } from "./plot.ts";
-import { isOfStrongKey, isUsedAsStrong, roleBands, strongValues } from "./raft.ts";
+import { isOfStrongKey, roleBands, strongValues } from "./raft.ts";
 import { raftStates } from "./states.ts";
 import { countedAnswers } from "./counted-answers.ts";
 
@@ -58,7 +59,7 @@ export const storeStyle: StoryStyle = {
       : meaning;
   },
   isOfStrongKey,
-  copies: (eventLog, key, until, newFrom, isStrong = isUsedAsStrong(eventLog, key)) => ({
+  copies: (eventLog, key, until, newFrom, isStrong = kindOfKey(eventLog, key) === "strong") => ({
     ...(isStrong ? strongValues : storedValues)(eventLog, key, until, newFrom),
     isStrong,
   }),

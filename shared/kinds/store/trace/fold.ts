@@ -1,44 +1,17 @@
 /** The store's part of a session's state: its settings, Raft groups, siblings, discarded writes and moves. */
-import type { Key, NodeId, TimeMs } from "../../../ids.ts";
+import type { Key, NodeId } from "../../../ids.ts";
 import { isStore, startsCluster } from "../../../trace/cluster.ts";
 import { isRecord, text } from "../../../trace/detail.ts";
 import type { Detail, RecordedEvent } from "../../../trace/event.ts";
 import type { CommonState, ModelNode } from "../../../trace/fold.ts";
 import { isPresent } from "../../../trace/present.ts";
 import type { Loss } from "../../../trace/versions.ts";
-import { lossOf } from "./copies.ts";
+import { lossOf } from "./replicas/key-history.ts";
+import { type ModelMove, ownershipIn, type Replication } from "./owners.ts";
 import { foldRaft, noRaft, numberIn, type RaftState } from "./raft/state.ts";
-import { conflictsOf, foldSiblings, type ModelConflict, type SiblingsState } from "./siblings.ts";
+import { conflictsOf, foldSiblings, type ModelConflict, type SiblingsState } from "./replicas/conflicts.ts";
 import { changesRole } from "./raft/role-spans.ts";
 import { type DetailOf, detailOf } from "../../../trace/typed.ts";
-
-export interface Replication {
-  readonly n: number;
-  readonly r: number;
-  readonly w: number;
-  readonly virtualNodes: number;
-  /** Conflict strategies by key prefix, except for the default one. */
-  readonly conflicts: Readonly<Record<string, string>>;
-  /** "strong" or "eventual" by key prefix, for requests that do not say. */
-  readonly consistency: Readonly<Record<string, string>>;
-  /** The nodes with which the session began. Absent from the keyframes of older sessions. */
-  readonly founders?: readonly string[];
-}
-
-/** What one node reports about a move of the ring for a node that joins or leaves. */
-export interface ModelMove {
-  readonly node: NodeId;
-  readonly about: NodeId;
-  /** "join", "leave", or another word that the node uses. */
-  readonly kind: string;
-  readonly phase: string;
-  readonly epoch: number;
-  /** Keys that have arrived so far. */
-  readonly keys: number;
-  readonly waitingFor: readonly string[];
-  readonly at: TimeMs;
-  readonly event: number;
-}
 
 interface StoreState extends SiblingsState {
   /** Null unless the session has a cluster of the store. */
@@ -51,7 +24,7 @@ interface StoreState extends SiblingsState {
 }
 
 interface StoreModel extends Readonly<Omit<StoreState, "siblings">> {
-  /** Keys of which at least one replica holds concurrent versions. */
+  /** Keys of which an owner holds siblings. */
   readonly conflicts: ReadonlyMap<Key, ModelConflict>;
 }
 
@@ -78,7 +51,13 @@ function emptyStoreState(): StoreState {
 
 function storeModelOf(state: StoreState, nodes: ReadonlyMap<NodeId, ModelNode>): StoreModel {
   const { replication, raft, losses, moves } = state;
-  return { replication, raft, losses, moves, conflicts: conflictsOf(state, nodes) };
+  return {
+    replication,
+    raft,
+    losses,
+    moves,
+    conflicts: conflictsOf(state, ownershipIn({ replication, moves, nodes })),
+  };
 }
 
 function foldStore(state: StoreState & Pick<CommonState, "cluster">, event: RecordedEvent): void {

@@ -1,11 +1,44 @@
 /** Where the store keeps a key at a moment of a session. */
-import type { Key, NodeId } from "../../../ids.ts";
-import type { SessionModel } from "../../../trace/model.ts";
+import type { Key, NodeId, TimeMs } from "../../../ids.ts";
+import { oncePer } from "../../../memoise.ts";
+import type { CommonModel } from "../../../trace/fold.ts";
 import { isStrongKey } from "../replication/strong-settings.ts";
 import { Ring } from "../ring/ring.ts";
-import type { Replication } from "./fold.ts";
 
-type Placing = Pick<SessionModel, "replication" | "moves">;
+export interface Replication {
+  readonly n: number;
+  readonly r: number;
+  readonly w: number;
+  readonly virtualNodes: number;
+  /** Conflict strategies by key prefix, except for the default one. */
+  readonly conflicts: Readonly<Record<string, string>>;
+  /** "strong" or "eventual" by key prefix, for requests that do not say. */
+  readonly consistency: Readonly<Record<string, string>>;
+  /** The nodes with which the session began. Absent from the keyframes of older sessions. */
+  readonly founders?: readonly string[];
+}
+
+/** What one node reports about a move of the ring for a node that joins or leaves. */
+export interface ModelMove {
+  readonly node: NodeId;
+  readonly about: NodeId;
+  /** "join", "leave", or another word that the node uses. */
+  readonly kind: string;
+  readonly phase: string;
+  readonly epoch: number;
+  /** Keys that have arrived so far. */
+  readonly keys: number;
+  readonly waitingFor: readonly string[];
+  readonly at: TimeMs;
+  readonly event: number;
+}
+
+interface Placing {
+  readonly replication: Replication | null;
+  readonly moves: ReadonlyMap<string, ModelMove>;
+}
+
+type Members = Placing & Pick<CommonModel, "nodes">;
 
 /** A node owns keys from the switch of its join to the switch of its leave. A dead node keeps its place. */
 function onRing({ replication, moves }: Placing, nodes: readonly NodeId[]): readonly NodeId[] {
@@ -20,7 +53,7 @@ function onRing({ replication, moves }: Placing, nodes: readonly NodeId[]): read
 }
 
 /** The nodes that own keys. */
-export const ringNodes = (model: SessionModel): readonly NodeId[] =>
+export const ringNodes = (model: Members): readonly NodeId[] =>
   onRing(
     model,
     [...model.nodes.values()].flatMap(({ node, status }) => (status === "removed" ? [] : node)),
@@ -31,6 +64,28 @@ export function ringOwners(model: Placing, nodes: readonly NodeId[], key: Key): 
   const { n = 0, virtualNodes = 0 } = model.replication ?? {};
   return virtualNodes === 0 ? [] : Ring.of(onRing(model, nodes), virtualNodes).owners(key, n);
 }
+
+const positionsOn = oncePer((_ring: Ring) => new Map<Key, number>());
+
+/** Tells whether a node owns a key, quickly enough for each frame. Without a ring, each node does that has not left. */
+export function ownershipIn(model: Members): (node: NodeId, key: Key) => boolean {
+  const { n = 0, virtualNodes = 0 } = model.replication ?? {};
+  let ring: Ring | undefined;
+  return (node, key) => {
+    if (model.nodes.get(node)?.status === "stopped") return false;
+    if (virtualNodes === 0 || n === 0) return true;
+    ring ??= Ring.of(ringNodes(model), virtualNodes);
+    const positions = positionsOn(ring);
+    if (!positions.has(key)) positions.set(key, ring.position(key));
+    return ring.nodes.length > 0 && ring.ownersAt(positions.get(key)!, n).includes(node);
+  };
+}
+
+/** Whether the node has lost its data and gets it again, or has got it again since it last moved. */
+export const refillOf = ({ moves }: Placing, node: NodeId): "under way" | "done" | null => {
+  const move = moves.get(`${node} ${node}`);
+  return move?.kind !== "rebuild" ? null : move.phase === "done" ? "done" : "under way";
+};
 
 /** Whether Raft keeps the key, unless a request says otherwise. */
 export const isStrongIn = (replication: Replication | null, key: string): boolean =>

@@ -5,11 +5,11 @@ import { cutsIn } from "./cuts.ts";
 import { roleSpans, startsWithLog } from "./raft/role-spans.ts";
 import { raftLabel } from "./raft/sentences.ts";
 import { importedMessage } from "../../../trace/imported.ts";
-import { dottedVersionsAt } from "./copies.ts";
-import { ledgerOf } from "./divergence/ledger.ts";
+import { dottedVersionsAt } from "./replicas/key-history.ts";
+import { ledgerOf } from "./replicas/ledger.ts";
 import { isStrongIn, ringOwners } from "./owners.ts";
 import { describeLedGroups, groupOfKey, groupsOf, isStaleLeaderIn } from "./raft/groups.ts";
-import { strongCopies, strongVersions } from "./raft/versions.ts";
+import { strongCopies, knownStrongVersions } from "./raft/versions.ts";
 import { storeSentence } from "./sentences.ts";
 import { detailOf } from "../../../trace/typed.ts";
 
@@ -55,7 +55,8 @@ export const storeReader: TraceReader = {
       })),
   kept: (eventLog, node, at) => (startsWithLog(eventLog, node, at) ? "Raft log as on disk" : null),
   versionsAt: dottedVersionsAt,
-  strongCopiesAt: (eventLog, { raft }, key, at) => strongCopies(raft, key, strongVersions(eventLog, key, at)),
+  strongCopiesAt: (eventLog, { raft }, key, at) =>
+    strongCopies(raft, key, knownStrongVersions(eventLog, key, at)),
   isStrong: ({ replication }, key, consistency) =>
     replication !== null && (consistency === "" ? isStrongIn(replication, key) : consistency === "strong"),
   ownersOf: ringOwners,

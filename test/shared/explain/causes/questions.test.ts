@@ -9,7 +9,7 @@ import { explainCheck } from "../../../../shared/explain/causes/check.ts";
 import { finish } from "../../../../shared/work.ts";
 import { storeHistoryOf } from "../../../../shared/kinds/store/scenario/client.ts";
 import { keyStoryOf } from "../../../../shared/kinds/store/trace/causes/key-story.ts";
-import { partsOf } from "../../../../shared/kinds/store/trace/copies.ts";
+import { partsOf } from "../../../../shared/kinds/store/trace/replicas/contexts.ts";
 import { recorded } from "../../trace/events.ts";
 import { sweepOver } from "../../../sweep.ts";
 import { played } from "./played.ts";

@@ -135,7 +135,7 @@ function readerOf(diff: SeenDiff, { truth, events, subject, at }: Given): (sente
     [/^Neither holds this key/, () => !held(at).includes(key)],
     [/^They differ in # other/, ([some]) => some === now.length],
     [
-      /^Repaired /,
+      /^(Repaired|Refilled) /,
       (_, text) => Object.entries(carriers).every(([word, name]) => !text.includes(word) || hasCarried(name)),
     ],
     [/^Comparing # hash/, ([hashes]) => hashes === sum(/^COMPARE(_KEYS)?$/, "send")],

@@ -25,7 +25,7 @@ import {
 } from "../../../../renderer/kinds/store/ring/subject.ts";
 import type { Note } from "../../../../renderer/kinds/store/ring/track.ts";
 import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
-import { dottedCopiesAt } from "../../../../shared/kinds/store/trace/copies.ts";
+import { dottedCopiesAt } from "../../../../shared/kinds/store/trace/replicas/key-history.ts";
 import { focusAt } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
 import { ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
 import { groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";

@@ -1,7 +1,7 @@
 /** The moments of one key in a run: writes, copies, replies, faults and starts, each in a column of the figure. */
 import type { Key, NodeId } from "../../../../ids.ts";
 import { stepOf } from "../../../../pictures/story/steps.ts";
-import { keyPast } from "../../trace/copies.ts";
+import { keyPast } from "../../trace/replicas/key-history.ts";
 import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
 import { holderOf } from "../../../../trace/holdings.ts";

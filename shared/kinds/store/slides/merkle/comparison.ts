@@ -3,7 +3,7 @@ import type { Key, NodeId } from "../../../../ids.ts";
 import { Ring } from "../../ring/ring.ts";
 import { valueLabel } from "../../../../pictures/story/labels.ts";
 import { stepOf } from "../../../../pictures/story/steps.ts";
-import { dottedCopiesAt } from "../../trace/copies.ts";
+import { dottedCopiesAt } from "../../trace/replicas/key-history.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import {
   type Branch,

@@ -11,6 +11,7 @@ import { isReply } from "../../../../trace/requests.ts";
 import { eventsOfKey, eventsOfRequest } from "../../../../trace/subjects.ts";
 import { detailOf, isLab } from "../../../../trace/typed.ts";
 import { flowOf } from "../flow.ts";
+import { copiesIn, reportOf } from "../replicas/reports.ts";
 import { describeMisses, nounOf, storesOf } from "./write.ts";
 
 /** `end`: the event that destroyed the last copy. */
@@ -26,11 +27,12 @@ export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: Re
       answer: [describeEnd(inquiry, [], end)],
       sentences: [inquiry.tell(began), inquiry.tell(end)],
     };
-  const copies = eventsOfKey(eventLog, flow.key).filter(
-    (each) => detailOf(each, "stored", "hint-kept").dots?.includes(dot) === true && timeOrder(each, end) < 0,
-  );
+  const copies = eventsOfKey(eventLog, flow.key).filter((each) => {
+    const report = timeOrder(each, end) < 0 ? reportOf(each) : null;
+    return report !== null && copiesIn(report, flow.key).some(({ dots }) => dots?.includes(dot));
+  });
   const firsts = [...Map.groupBy(copies, ({ node }) => node).values()].map(([first]) => first!);
-  // A handover does not name its versions, but the node of the end had a copy in any case.
+  // Old recordings do not name the versions of a handover, but the node of the end had a copy in any case.
   const holders = [...new Set([...firsts.map(({ node }) => node), holderOf(end)])];
   const others = flow.owners.filter((owner) => !holders.includes(owner));
   const misses = describeMisses(inquiry, flow, others, end);
@@ -39,7 +41,9 @@ export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: Re
   const what = typeof value !== "string" ? `The ${nounOf(began)} of ${flow.key}` : `${flow.key} = ${value}`;
   const stored = claiming(
     `${what} was stored ${holders.length < flow.owners.length ? "only " : ""}on ${nodeList(holders)}${answered.length === 1 ? ", and W was 1" : ""}.`,
-    ...firsts.map((each) => is(each, { key: flow.key, mentions: [dot] })),
+    ...firsts.map((each) =>
+      is(each, each.key ? { key: flow.key, mentions: [dot] } : { mentions: [flow.key] }),
+    ),
     {
       kind: "none",
       of: { node: others, name: "stored", key: flow.key, mentions: [dot] },

@@ -5,7 +5,7 @@
 import type { Key } from "../../../../ids.ts";
 import { listed } from "../../../../text/listed.ts";
 import type { Write } from "../../../../trace/versions.ts";
-import { isSeen } from "../copies.ts";
+import { isSeen } from "../replicas/contexts.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
 import { describeVersion } from "../../../../trace/describe-version.ts";

@@ -25,6 +25,8 @@ export function explainRepair(inquiry: Inquiry, rows: readonly OutlineRow[]): Dr
   const [first] = repairs;
   if (first === undefined) return null;
   const followed = repairs.slice(0, followedMax);
+  if (first.gain.name === "cleaned-up" || first.gain.name === "hints-delivered")
+    return explainEnd(inquiry, [...new Set(followed.map(({ gain }) => gain))]);
   const reasons = followed.flatMap(({ gain, key }) =>
     gain.name === "handover" ? moveBehind(inquiry, gain) : lackOf(inquiry, key, gain),
   );
@@ -39,6 +41,15 @@ export function explainRepair(inquiry: Inquiry, rows: readonly OutlineRow[]): Dr
     answer: [...claimedCause(inquiry.eventLog, reasons, first.gain, first.gain.at), got],
     sentences: inquiry.inTime([...reasons, ...followed.map(({ gain }) => inquiry.tell(gain))]),
   };
+}
+
+/** A node has dropped copies or hints, because their owners have them. Its events say so themselves. */
+function explainEnd(inquiry: Inquiry, events: readonly RecordedEvent[]): Draft {
+  const { node, name } = events[0]!;
+  const sentences = events.map((event) => inquiry.tell(event));
+  const question =
+    name === "cleaned-up" ? `Why did ${node} drop its copies?` : `What became of the hints of ${node}?`;
+  return { question, answer: sentences.slice(0, 1), sentences };
 }
 
 /** Keys are handed over to a node that joins or is refilled, or because another one leaves. */

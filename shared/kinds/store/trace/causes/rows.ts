@@ -2,7 +2,6 @@
 import type { Draft, Inquiry } from "../../../../explain/explanation.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import type { OutlineRow } from "../../../../trace/outline/types.ts";
-import { isReply } from "../../../../trace/requests.ts";
 import { keyStoryOf } from "./key-story.ts";
 import { explainLostWrite } from "./lost-write.ts";
 import { explainRepair } from "./repair.ts";
@@ -20,7 +19,6 @@ function explainMiss(inquiry: Inquiry, answer: RecordedEvent, missed: RecordedEv
   if (answer.key === undefined) return null;
   const story = keyStoryOf(inquiry, answer.key);
   const read = story.readOf(answer);
-  const write = story.past.writes.values().find(({ request }) => request === missed.id);
-  const reply = story.events.find((each) => isReply(each) && each.request === missed.request);
-  return read && write && reply ? explainStaleRead(inquiry, read, { write, reply }) : null;
+  const write = story.acknowledged(missed.id);
+  return read && write ? explainStaleRead(inquiry, read, write) : null;
 }

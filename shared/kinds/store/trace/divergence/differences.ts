@@ -11,7 +11,7 @@ import type { RecordedEvent } from "../../../../trace/event.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
 import { eventsOfRequest, exchangeEvents } from "../../../../trace/subjects.ts";
-import { type Change, type StoredDots, type Ledger, ledgerOf } from "./ledger.ts";
+import { type Change, type StoredDots, type Ledger, ledgerOf } from "../replicas/ledger.ts";
 import { isOwnedBy, type Pair, type LeafPosition, type Placement, type Range } from "./placement.ts";
 import { detailOf } from "../../../../trace/typed.ts";
 

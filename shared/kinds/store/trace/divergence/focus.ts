@@ -12,7 +12,7 @@ import type { EventLog } from "../../../../trace/event-log.ts";
 import type { SessionModel } from "../../../../trace/model.ts";
 import { type Difference, type PairDiff, Survey, surveyAt } from "./differences.ts";
 import { justBefore } from "../../../../trace/subject.ts";
-import { type Change, ledgerOf } from "./ledger.ts";
+import { type Change, ledgerOf } from "../replicas/ledger.ts";
 import {
   isOwnedBy,
   isSamePair,
@@ -23,6 +23,7 @@ import {
   placementIn,
 } from "./placement.ts";
 import { fieldOf } from "../../../../trace/typed.ts";
+import { refillOf } from "../owners.ts";
 import { type Repair, repairWith } from "./repair.ts";
 
 export interface Wishes {
@@ -216,7 +217,12 @@ class Chooser {
     const { placement } = this.#survey;
     const { at } = this.#model;
     const ledger = ledgerOf(this.#eventLog);
-    const changes = ledger.mendsBetween(at - stayMs, at).filter(({ key }) => this.#counts(key));
+    // A new owner did not differ from the others: it was no replica yet.
+    const isRepair = ({ by, event }: Change) =>
+      by !== "handover" || refillOf(this.#model, event.node) !== null;
+    const changes = ledger
+      .mendsBetween(at - stayMs, at)
+      .filter((change) => this.#counts(change.key) && isRepair(change));
     const mends = changes
       .slice(-mendsMax)
       .toReversed()

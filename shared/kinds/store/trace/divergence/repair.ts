@@ -7,7 +7,7 @@ import type { EventLog } from "../../../../trace/event-log.ts";
 import type { Carrier } from "../../../../trace/versions.ts";
 import { type PairDiff, Survey, surveyAt } from "./differences.ts";
 import { justBefore } from "../../../../trace/subject.ts";
-import { type Change, ledgerOf } from "./ledger.ts";
+import { type Change, ledgerOf } from "../replicas/ledger.ts";
 import { isOwnedBy, type Pair } from "./placement.ts";
 
 export interface Repair {

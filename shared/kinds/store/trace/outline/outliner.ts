@@ -7,6 +7,7 @@ import { plainOutliner } from "../../../../trace/outline/plain.ts";
 import { keyOutcome, keyTitle } from "../../../../trace/key-requests.ts";
 import { detailOf } from "../../../../trace/typed.ts";
 import { keptApartName } from "../divergence/kept-apart.ts";
+import { reportingEvents } from "../replicas/reports.ts";
 import { conflictWatcher } from "./conflicts.ts";
 import { leaderWatcher } from "./leaders.ts";
 import { Repairs } from "./repairs.ts";
@@ -37,20 +38,10 @@ export const storeOutliner: Outliner = {
   names: new Set([
     ...plainOutliner.names,
     ...carriers,
-    "stored",
-    "overtaken",
-    "conflict",
+    ...reportingEvents,
     "discarded",
     "renamed",
-    "handover",
-    "reaped",
-    "cleaned-up",
-    "old-data",
     "move",
-    "hint-kept",
-    "hints-delivered",
-    "hints-passed",
-    "hints-dropped",
     ...["request", "reply", "log", "append", "apply", "role", "recovery", "violation"].map(
       (name) => `raft-${name}`,
     ),

@@ -1,6 +1,7 @@
 /**
- * The rows of repairs: a replica gets a version by another way than its write. Repairs are folded into one row until the
- * next fault. A pause ends the row too, unless the keys are those of a load, which needs repairs all the time.
+ * The rows of repairs, handovers and cleanups: a replica changes by another way than a write. They are folded into one row
+ * until the next fault or change of members. A pause ends the row too, unless the keys are those of a load, which needs
+ * repairs all the time.
  */
 import type { Key, TimeMs } from "../../../../ids.ts";
 import { plural } from "../../../../text/phrases.ts";
@@ -10,21 +11,18 @@ import { type Copies, keysMax } from "../../../../trace/outline/copies.ts";
 import type { Table } from "../../../../trace/outline/journal.ts";
 import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";
 import { reaching, rowOf } from "../../../../trace/outline/rows.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { detailOf, isLab } from "../../../../trace/typed.ts";
+import { inferReason } from "../replicas/old-recordings.ts";
+import { type CopyReport, type Reason, type Report, reportOf } from "../replicas/reports.ts";
 
 const pauseMs = 10_000;
 /** The span of a repair begins so long before it, to have the message that brought it. */
 const leadMs = 1_000;
 
-const ways: ReadonlyMap<string, string> = new Map([
-  ["HINTS", "hinted handoff"],
-  ["REPAIR", "anti-entropy"],
-  ["REPAIRED", "anti-entropy"],
-  ["CATCH_UP", "anti-entropy"],
-]);
+const repairs: ReadonlySet<Reason> = new Set(["hinted handoff", "anti-entropy", "catch-up"]);
 
 /** Keys that move because a node joins or leaves are handed over, and not repaired. */
-type Heading = "Repair" | "Handover";
+type Heading = "Repair" | "Handover" | "Cleanup" | "Hint delivered";
 
 interface Round {
   readonly id: string;
@@ -41,6 +39,8 @@ export class Repairs implements Watcher {
   /** By node, the latest message that may have repaired it. */
   readonly #received: Table<string, RecordedEvent>;
   readonly #rebuilding: Table<string, boolean>;
+  /** By owner and key: a hint has repaired it since the last one was kept. */
+  readonly #hinted: Table<string, true>;
   readonly #rounds: Table<Heading, Round>;
   /** By heading and key, the round that has counted it. */
   readonly #counted: Table<string, string>;
@@ -50,29 +50,49 @@ export class Repairs implements Watcher {
     this.#copies = copies;
     this.#received = journal.table();
     this.#rebuilding = journal.table();
+    this.#hinted = journal.table();
     this.#rounds = journal.table();
     this.#counted = journal.table();
   }
 
   take(event: RecordedEvent): void {
-    const { node, type, op, name, key, request, at } = event;
-    if (type === "receive" && op === "internal") this.#received.set(node, event);
+    const { node, type, op, name } = event;
+    const report = reportOf(event);
+    if (isLab(event, "node-added", "node-removed")) this.#rounds.deleteIf(() => true);
+    else if (type === "receive" && op === "internal") this.#received.set(node, event);
     else if (name === "move") {
       const { about = "", kind, phase } = detailOf(event, "move");
       if (about === node) this.#rebuilding.set(node, kind === "rebuild" && phase !== "done");
-    } else if (name === "handover") {
-      const heading = this.#rebuilding.get(node) ? "Repair" : "Handover";
-      for (const each of detailOf(event, name).keys ?? []) this.#add(heading, event, each as Key, "handover");
-    } else if ((name === "stored" || name === "overtaken") && key !== undefined) {
-      const received = request === undefined ? this.#received.get(node) : undefined;
-      const way = received?.at === at ? ways.get(received.name) : undefined;
-      if (way !== undefined || this.#parts.requests.of(event)?.asked.op === "get")
-        this.#add("Repair", event, key, way ?? "read repair");
-    }
+    } else if (report !== null && report.reason !== "listing")
+      for (const copy of report.copies) this.#takeCopy(event, this.#reasonOf(event, report), copy);
   }
 
-  #add(heading: Heading, event: RecordedEvent, key: Key, way: string): void {
-    const [{ rows, requests, cluster }, { node, at }] = [this.#parts, event];
+  #reasonOf(event: RecordedEvent, { node, reason }: Report): Reason {
+    const received = this.#received.get(node);
+    return reason === "merge" && received?.at === event.at ? inferReason(event, received) : reason;
+  }
+
+  #takeCopy(event: RecordedEvent, reason: Reason, { key, target }: CopyReport): void {
+    const { node, name } = event;
+    if (reason === "handover")
+      this.#add(this.#rebuilding.get(node) ? "Repair" : "Handover", event, key, reason);
+    else if (reason === "cleanup") this.#add("Cleanup", event, key, reason);
+    else if (repairs.has(reason)) this.#add("Repair", event, key, reason);
+    else if (name === "hints-delivered") {
+      // A hint that has repaired its owner has that row.
+      if (!this.#hinted.get(`${target} ${key}`) && this.#copies.of(key).load === undefined)
+        this.#add("Hint delivered", event, key, "hinted handoff", target);
+    } else if (reason === "hint") this.#hinted.delete(`${target} ${key}`);
+    // The read before a write is a part of that write.
+    else if (reason !== "conflict" && this.#parts.requests.of(event)?.asked.op === "get")
+      this.#add("Repair", event, key, "read repair");
+    if (reason === "hinted handoff" && this.#hinted.all.size < keysMax)
+      this.#hinted.set(`${node} ${key}`, true);
+  }
+
+  #add(heading: Heading, event: RecordedEvent, key: Key, way: string, node = event.node): void {
+    const [{ rows, requests, cluster }, { at }] = [this.#parts, event];
+    const where = heading === "Cleanup" ? "from" : "to";
     // Siblings are stored one by one, in one step.
     const id = `repair-${node}-${at}-${key}`;
     if (rows.has(id)) return;
@@ -84,11 +104,14 @@ export class Repairs implements Watcher {
     this.#rounds.set(heading, { ...round, keys, nodes, last: at });
     rows.change(round.id, (row) => ({
       ...row,
-      title: `${heading}: ${keys === 1 ? key : plural(keys, "key")} to ${nodesLabel(nodes)}`,
+      title: `${heading}: ${keys === 1 ? key : plural(keys, "key")} ${where} ${nodesLabel(nodes)}`,
       subject: { ...reaching(row, at).subject, key: keys === 1 ? key : null },
     }));
     const span = { from: requests.of(event)?.at ?? Math.max(cluster?.at ?? 0, at - leadMs), to: at };
-    rows.add({ ...rowOf("repair", event, `${key} to ${node}`, { key, span }), id, outcome: way }, round.id);
+    rows.add(
+      { ...rowOf("repair", event, `${key} ${where} ${node}`, { key, span }), id, outcome: way },
+      round.id,
+    );
   }
 
   #roundOf(heading: Heading, event: RecordedEvent, key: Key): Round {

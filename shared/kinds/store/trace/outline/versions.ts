@@ -7,7 +7,6 @@
 import { nodeOf } from "../../../../clock/dotted.ts";
 import type { TimeMs } from "../../../../ids.ts";
 import { none } from "../../../../lists.ts";
-import { texts } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
 import {
@@ -21,8 +20,10 @@ import {
 } from "../../../../trace/outline/copies.ts";
 import type { Table } from "../../../../trace/outline/journal.ts";
 import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";
-import { type DetailOf, fieldOf, typed } from "../../../../trace/typed.ts";
-import { isSeen, partsOf, seenOf } from "../copies.ts";
+import { type DetailOf, detailOf, fieldOf } from "../../../../trace/typed.ts";
+import { isSeen, partsOf, seenOf } from "../replicas/contexts.ts";
+import { inferStored } from "../replicas/old-recordings.ts";
+import { type CopyReport, type Report, reportOf } from "../replicas/reports.ts";
 
 /** The place of the keys that a node has set aside. No node has this name. */
 const aside = " aside";
@@ -40,7 +41,7 @@ export class Versions implements Watcher {
   readonly #copies: Copies;
   /** The nodes that have lost their disk or their clock. */
   readonly #forgetful: Table<string, true>;
-  /** What was held when a handover was sent: by its message, and by the node that has received it last. */
+  /** For old recordings, what was held when a handover was sent: by its message, and by its last receiver. */
   readonly #handovers: Table<string, Handover>;
 
   constructor(parts: Parts, copies: Copies) {
@@ -53,68 +54,55 @@ export class Versions implements Watcher {
   take(event: RecordedEvent): void {
     if (event.name === "HANDOVER") return this.#carry(event);
     if (event.type !== "local" || event.name === "request" || event.name === "reply") return;
-    const [{ name, key }, copies] = [event, this.#copies];
+    const [{ name, key }, copies, report] = [event, this.#copies, reportOf(event)];
     if (name === "wipe" || name === "old-disk" || fieldOf(event, "clock") === "lost")
       this.#forgetful.set(holderOf(event), true);
+    // Data in quarantine is not lost yet.
     else if (name === "old-data") copies.changeAll(event, (state) => afterOldData(state, event));
-    else if (event.op !== "consensus")
-      for (const each of key === undefined ? texts(event.detail?.["keys"]) : [key]) {
-        const state = this.#after(event, each, copies.of(each));
-        if (state !== null) copies.set(each, state, event);
-      }
+    // `Copies` takes the listings of all kinds of node.
+    else if (report !== null && report.reason !== "listing")
+      for (const copy of report.copies)
+        copies.set(copy.key, this.#after(copies.of(copy.key), event, report, copy), event);
+    else if (key !== undefined && (name === "renamed" || name === "discarded"))
+      copies.set(key, afterRewrite(copies.of(key), event), event);
   }
 
   pass(now: TimeMs): void {
     this.#handovers.deleteIf(({ at }) => now - at > handoverMsMax);
   }
 
-  /** Null when the event changes no copy. */
-  #after(event: RecordedEvent, key: string, state: KeyState): KeyState | null {
-    const [{ node }, { name, detail }] = [event, typed(event)];
-    switch (name) {
-      case "stored":
-        return this.#stored(state, event, detail);
-      case "overtaken":
-      case "conflict":
-        return this.#merged(state, node, detail.dots ?? none);
-      case "hint-kept":
-        return this.#merged(state, node, detail.dots ?? none, detail.target);
-      case "hints-delivered": {
-        const merged = this.#merged(state, node, versionsIn(state, detail.target ?? ""), detail.target);
-        return holding(merged, node, none, detail.target);
-      }
-      case "hints-passed":
-      case "hints-dropped":
-        return holding(state, node, none, detail.target);
-      case "handover": {
-        const given = versionsIn(this.#handovers.get(node)?.keys.get(key) ?? state, detail.from ?? "");
-        // The event does not say which of them the node keeps, so all count until it does.
-        return holding(state, node, [...new Set([...versionsIn(state, node), ...given])]);
-      }
-      case "renamed":
-        return replacing(state, [detail.dot ?? ""], (write) => isAmong(write, [detail.was ?? ""]));
-      case "discarded":
-        return { ...state, writes: state.writes.map((write) => discarded(write, detail)) };
-      case "cleaned-up":
-        return holding(state, node, none);
-      case "reaped": {
-        const writes = state.writes.filter((write) => !isAmong(write, versionsIn(state, node)));
-        return holding({ ...state, writes }, node, none);
-      }
-      default:
-        return null;
-    }
-  }
-
-  #stored(
+  #after(
     state: KeyState,
     event: RecordedEvent,
-    { dot = "", dots, siblings = 1 }: DetailOf<"stored">,
+    { node, reason }: Report,
+    { key, target, dots }: CopyReport,
   ): KeyState {
+    if (event.name === "stored") return this.#stored(state, event);
+    if (dots === undefined) {
+      const given = versionsIn(
+        this.#handovers.get(node)?.keys.get(key) ?? state,
+        detailOf(event, "handover").from ?? "",
+      );
+      // An old recording does not say which of them the node keeps, so all count until it does.
+      return holding(state, node, [...new Set([...versionsIn(state, node), ...given])]);
+    }
+    if (dots.length > 0) return this.#merged(state, node, dots, target);
+    if (event.name === "hints-delivered")
+      return holding(this.#merged(state, node, versionsIn(state, target!), target), node, none, target);
+    const isPurged = (write: Write) => reason === "purge" && isAmong(write, versionsIn(state, node));
+    return holding(
+      { ...state, writes: state.writes.filter((write) => !isPurged(write)) },
+      node,
+      none,
+      target,
+    );
+  }
+
+  /** A tombstone that is purged at once counts here, because the delete has done what it should. */
+  #stored(state: KeyState, event: RecordedEvent): KeyState {
     const { node, request } = event;
     const before = versionsIn(state, node);
-    // Older sessions have only the number of versions.
-    const after = dots ?? [...before, dot].slice(-Math.max(1, siblings));
+    const { dot = "", dots: after = inferStored(event, before) } = detailOf(event, "stored");
     const hasDot = ({ versions }: Pick<Write, "versions">) => versions.includes(dot);
     if (request === undefined || state.copies.some(hasDot) || nodeOf(partsOf(dot)[0]) !== node)
       return this.#merged(state, node, after);
@@ -147,6 +135,12 @@ export class Versions implements Watcher {
     if (type === "receive")
       this.#handovers.set(node, this.#handovers.get(message) ?? { at, keys: new Map() });
   }
+}
+
+function afterRewrite(state: KeyState, event: RecordedEvent): KeyState {
+  const { dot = "", was = "" } = detailOf(event, "renamed");
+  if (event.name === "renamed") return replacing(state, [dot], (write) => isAmong(write, [was]));
+  return { ...state, writes: state.writes.map((write) => discarded(write, detailOf(event, "discarded"))) };
 }
 
 function discarded(write: Write, { dot, by }: DetailOf<"discarded">): Write {

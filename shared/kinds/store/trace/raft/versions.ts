@@ -3,7 +3,8 @@ import type { Key, RequestId, TimeMs } from "../../../../ids.ts";
 import { text } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { type EventLog, naturalOrder } from "../../../../trace/event-log.ts";
-import { eventsOfKey, eventsOfRequest } from "../../../../trace/subjects.ts";
+import { reportedGroups } from "../../../../trace/holdings.ts";
+import { eventsOfKey, eventsOfRequest, listingsFor } from "../../../../trace/subjects.ts";
 import type { Copy, KeyCopies, Write } from "../../../../trace/versions.ts";
 import { groupOfKey } from "./groups.ts";
 import type { RaftMember, RaftState } from "./state.ts";
@@ -17,6 +18,8 @@ export interface StrongVersion {
   readonly request: RequestId;
   /** The nodes that applied it themselves, and not by a snapshot. */
   readonly nodes: Set<string>;
+  /** The members that began with it and an empty log, because their files were damaged. */
+  readonly keptBy?: readonly string[];
   /** Where it was applied first. */
   readonly event: RecordedEvent;
 }
@@ -49,10 +52,64 @@ export function strongVersions(eventLog: EventLog, key: Key, at: TimeMs | null):
   return [...versions.values()];
 }
 
-export function versionAt(member: RaftMember, versions: readonly StrongVersion[]): StrongVersion | undefined {
+/**
+ * The same, and the versions that nodes have listed without a recorded write, as after a resume. Such a version has the
+ * first index at which it is known, and the event of that listing.
+ */
+export function knownStrongVersions(eventLog: EventLog, key: Key, at: TimeMs | null): StrongVersion[] {
+  const versions = strongVersions(eventLog, key, at);
+  const listings = listingsFor(eventLog, key)
+    .filter((event) => at === null || event.at <= at)
+    .flatMap((event) =>
+      reportedGroups(event).map((listed) => ({ index: 0, charter: "", member: "", ...listed, event })),
+    );
+  const own = listings.find(({ values }) => values.has(key))?.group;
+  const telling = listings.filter(
+    ({ group, values, isWhole }) => group === own && (isWhole || values.has(key)),
+  );
+  for (const { index, charter, member, values, event } of telling.sort(
+    (a, b) => Number(a.index === 0) - Number(b.index === 0) || a.index - b.index,
+  )) {
+    const value = values.get(key) ?? null;
+    const found = {
+      index,
+      charter,
+      value,
+      event,
+      request: `found-${event.id}` as RequestId,
+      nodes: new Set<string>(),
+    };
+    const place = versions.findLastIndex((each) => each.index <= index) + 1;
+    if (index === 0) addKept(versions, found, member);
+    else if (!isSameValue(versions[place - 1]?.value ?? null, value)) versions.splice(place, 0, found);
+  }
+  return versions;
+}
+
+/** Without its log, only the value tells which version a member has. */
+function addKept(versions: StrongVersion[], found: StrongVersion, member: string): void {
+  if (found.value === null) return;
+  const place = versions.findLastIndex(({ value }) => isSameValue(value, found.value));
+  const known = versions[place];
+  if (known === undefined) versions.unshift({ ...found, keptBy: [member] });
+  else versions[place] = { ...known, keptBy: [...(known.keptBy ?? []), member] };
+}
+
+/** Events cut a long value at different lengths. */
+function isSameValue(a: string | null, b: string | null): boolean {
+  if (a === null || b === null || a === b) return a === b;
+  const cut = Math.min(...[a, b].map((value) => value.indexOf("…")).filter((place) => place > 0));
+  return a.slice(0, cut) === b.slice(0, cut);
+}
+
+export function versionAt(
+  member: Pick<RaftMember, "node" | "name" | "charter" | "commit" | "base">,
+  versions: readonly StrongVersion[],
+): StrongVersion | undefined {
+  if (member.commit === 0) return versions.find(({ keptBy }) => keptBy?.includes(member.name));
   // A version from before a recovery can only be in the member's snapshot.
   const newest = versions.findLast(
-    ({ index, charter }) => index <= (charter === member.charter ? member.commit : member.base),
+    ({ index, charter }) => index > 0 && index <= (charter === member.charter ? member.commit : member.base),
   );
   // Where a lesson breaks Raft, nodes apply different writes at one index.
   return versions.findLast(({ index, nodes }) => index === newest?.index && nodes.has(member.node)) ?? newest;

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { arrowHeads, comparedIn } from "../../../../../renderer/kinds/store/merkle/value-box.ts";
 import { asKey } from "../../../../../shared/ids.ts";
-import { dottedCopiesAt } from "../../../../../shared/kinds/store/trace/copies.ts";
+import { dottedCopiesAt } from "../../../../../shared/kinds/store/trace/replicas/key-history.ts";
 import { focusAt } from "../../../../../shared/kinds/store/trace/divergence/focus.ts";
 import { modelAt } from "../../../../../shared/trace/model.ts";
 import { DrivenLab } from "../../../../shared/lab/simulated/driven-lab.ts";

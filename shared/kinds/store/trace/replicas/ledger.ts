@@ -1,17 +1,17 @@
 /**
  * The ledger: which versions each node holds of each key, at any moment, according to the recorded events.
  *
- * trace/copies.ts tells the whole story of one key. Comparing two replicas needs little about every key, several times
- * a second. So each event that changes a copy is filed once, by key and node, and a moment is found by binary search.
+ * ./key-history.ts tells the whole story of one key. Comparing two replicas needs little about every key, several times
+ * a second. So each report is filed once, by key and node, and a moment is found by binary search.
  * The order in which events arrive does not matter.
  *
  * A copy that the events do not tell is unknown, never "nothing": the page may hold only a part of a long session, and
  * a node that starts with many keys does not list them all, and a copy may change in a gap.
  */
 import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
+import { none } from "../../../../lists.ts";
 import { oncePer } from "../../../../memoise.ts";
 import { isJoined } from "../../../../trace/cluster.ts";
-import { dottedCopiesAt } from "../copies.ts";
 import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
 import {
   Following,
@@ -21,11 +21,14 @@ import {
   lowerBound,
   timeOrder,
 } from "../../../../trace/event-log.ts";
-import { holderOf, isEmptying, listsAllKeys } from "../../../../trace/holdings.ts";
+import { holderOf, isEmptying } from "../../../../trace/holdings.ts";
 import { packedIn } from "../../../../trace/state.ts";
 import { justBefore } from "../../../../trace/subject.ts";
-import { detailOf, fieldOf, typed } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 import type { Carrier } from "../../../../trace/versions.ts";
+import { dottedCopiesAt } from "./key-history.ts";
+import { inferReason } from "./old-recordings.ts";
+import { ownCopyIn, type Reason, type Report, reportOf } from "./reports.ts";
 
 /** The dots of a copy, sorted and joined by spaces, so that equal copies are equal texts. Null when unknown. */
 export type StoredDots = string | null;
@@ -36,19 +39,22 @@ export interface Change {
   readonly by: Carrier;
   /** The node whose message brought it, where that is known. */
   readonly from?: NodeId | undefined;
-  /** Undefined for a handover until somebody asks, because its event does not name versions. */
+  /** Undefined until somebody asks, where an old recording does not name the versions. */
   held: StoredDots | undefined;
 }
 
-/** An event that tells of many keys of a node at once. */
-interface Report {
+/** A report about all keys of a node. */
+interface Listing {
   readonly event: RecordedEvent;
-  readonly held: ReadonlyMap<Key, string>;
-  /** Whether the node holds no other keys. */
-  readonly isWhole: boolean;
-  /** True where a gap begins: what was known before may have changed. */
-  readonly isGap: boolean;
+  readonly report: Report;
 }
+
+const carriers: Partial<Record<Reason, Carrier>> = {
+  "hinted handoff": "hint",
+  "read repair": "read repair",
+  "anti-entropy": "comparison",
+  handover: "handover",
+};
 
 interface Entry {
   readonly changes: Map<NodeId, Change[]>;
@@ -80,15 +86,15 @@ export class Ledger {
   readonly #eventLog: EventLog;
   readonly #following: Following;
   readonly #entries = new Map<Key, Entry>();
-  readonly #reports = new Map<NodeId, Report[]>();
-  /** Changes that a hint, a read repair or a comparison made. */
+  readonly #listings = new Map<NodeId, Listing[]>();
+  /** Changes that a hint, a read repair, a comparison or a handover made. */
   #mends: Change[] = [];
   /** By pair, the ends of comparisons that went through both trees. */
   readonly #agreements = new Map<string, { readonly event: RecordedEvent }[]>();
   /** The message that each node is handling. */
   readonly #received = new Map<NodeId, RecordedEvent>();
-  /** The time of the newest report. */
-  #reportedAt: TimeMs = Number.NEGATIVE_INFINITY;
+  /** The time of the newest listing. */
+  #listedAt: TimeMs = Number.NEGATIVE_INFINITY;
   #hasTombstones = true;
   /** For a part of a session: the keys that were stored before it, and the nodes that can hold no others. */
   #earlier = { keyframe: null as Keyframe | null, keys: new Set<Key>(), nodes: new Set<NodeId>() };
@@ -116,13 +122,12 @@ export class Ledger {
 
   heldAt(key: Key, node: NodeId, at: TimeMs): StoredDots {
     const change = this.changeAt(key, node, at);
-    const reports = this.#reports.get(node) ?? [];
-    for (let index = countUntil(reports, at) - 1; index >= 0; index--) {
-      const report = reports[index]!;
-      if (change !== undefined && inTime(report, change) < 0) break;
-      if (report.isGap) return null;
-      const held = report.held.get(key);
-      if (held !== undefined || report.isWhole) return held ?? "";
+    const listings = this.#listings.get(node) ?? [];
+    for (let index = countUntil(listings, at) - 1; index >= 0; index--) {
+      const listing = listings[index]!;
+      if (change !== undefined && inTime(listing, change) < 0) break;
+      const copy = ownCopyIn(listing.report, key);
+      if (copy !== undefined) return copy && joinedDots(copy.dots!);
     }
     if (change !== undefined) return this.#heldAfter(change);
     return this.#earlier.nodes.has(node) && !this.#earlier.keys.has(key) ? "" : null;
@@ -131,7 +136,7 @@ export class Ledger {
   /** `heldAt` for several nodes. It is fast when `nodes` is the same array each time. */
   heldBy(key: Key, nodes: readonly NodeId[], at: TimeMs): readonly StoredDots[] {
     const entry = this.#entries.get(key);
-    const isResting = entry !== undefined && at >= entry.last && at >= this.#reportedAt;
+    const isResting = entry !== undefined && at >= entry.last && at >= this.#listedAt;
     if (isResting && entry.resting?.nodes === nodes) return entry.resting.held;
     const held = nodes.map((node) => this.heldAt(key, node, at));
     if (isResting) entry.resting = { nodes, held };
@@ -169,14 +174,15 @@ export class Ledger {
 
   /** False when the node may hold keys or versions of which the events do not tell. */
   isListed(node: NodeId, at: TimeMs): boolean {
-    return this.#reportAt(node, at)?.isWhole ?? this.#earlier.nodes.has(node);
+    const listing = this.#listingAt(node, at);
+    return listing === undefined ? this.#earlier.nodes.has(node) : listing.report.otherKeys === "none";
   }
 
   /** The end of the newest comparison that left both nodes equal, unless one of them has started again since. */
   agreementAt(a: NodeId, b: NodeId, at: TimeMs): RecordedEvent | undefined {
     const ends = this.#agreements.get(pairName(a, b)) ?? [];
     const end = ends[countUntil(ends, at) - 1];
-    const isOutdated = (node: NodeId) => (this.#reportAt(node, at)?.event.at ?? -Infinity) > end!.event.at;
+    const isOutdated = (node: NodeId) => (this.#listingAt(node, at)?.event.at ?? -Infinity) > end!.event.at;
     return end === undefined || isOutdated(a) || isOutdated(b) ? undefined : end.event;
   }
 
@@ -186,20 +192,21 @@ export class Ledger {
     return this.#mends.slice(start, countUntil(this.#mends, to));
   }
 
-  #reportAt(node: NodeId, at: TimeMs): Report | undefined {
-    const reports = this.#reports.get(node) ?? [];
-    return reports[countUntil(reports, at) - 1];
+  #listingAt(node: NodeId, at: TimeMs): Listing | undefined {
+    const listings = this.#listings.get(node) ?? [];
+    return listings[countUntil(listings, at) - 1];
   }
 
   #heldAfter(change: Change): StoredDots {
     if (change.held !== undefined) return change.held;
     const { node, at } = change.event;
     const copy = dottedCopiesAt(this.#eventLog, change.key, at).copies.find((each) => each.node === node);
-    return (change.held = copy === undefined ? null : joinedDots(copy.versions.map(({ dot }) => dot)));
+    return (change.held =
+      copy === undefined || copy.isUnknown ? null : joinedDots(copy.versions.map(({ dot }) => dot)));
   }
 
   #clear(): void {
-    for (const map of [this.#entries, this.#reports, this.#agreements, this.#received]) map.clear();
+    for (const map of [this.#entries, this.#listings, this.#agreements, this.#received]) map.clear();
     this.#mends = [];
     this.#begin(null);
   }
@@ -227,57 +234,63 @@ export class Ledger {
 
   #file(event: RecordedEvent): void {
     const { node, type, name, key, peer } = event;
-    if (type === "receive") this.#received.set(node, event);
+    const report = reportOf(event);
+    if (report !== null) this.#fileReport(event, report);
+    else if (type === "receive") this.#received.set(node, event);
     else if (type === "lost") {
       if (name === "REPLICATE" && key !== undefined && peer !== undefined) this.#miss(event, key, peer);
-    } else if (type !== "local") return;
-    else if (isEmptying(event)) this.#report(event, new Map(), true);
-    else if (node !== labLane) this.#fileLocal(event);
-    else if (name === "gap" || (name === "disconnected" && detailOf(event, name).ended !== true))
-      this.#report({ ...event, at: detailOf(event, "gap").from ?? event.at }, new Map(), false, true);
-    else if (name === "connected") this.#heardAgain(event);
+    } else if (name === "exchange-ended") this.#compared(event);
+    else if (node !== labLane) return;
+    else if (name === "gap" || (name === "disconnected" && detailOf(event, name).ended !== true)) {
+      const unheard = {
+        node: holderOf(event),
+        reason: "listing",
+        copies: none,
+        otherKeys: "unknown",
+      } as const;
+      this.#list({ ...event, at: detailOf(event, "gap").from ?? event.at }, unheard);
+    } else if (name === "connected") this.#heardAgain(event);
     else if (name === "cluster")
       this.#hasTombstones = detailOf(event, name).replication?.["tombstones"] !== false;
   }
 
-  #fileLocal(event: RecordedEvent): void {
-    const { node, key } = event;
-    const { name, detail } = typed(event);
-    if (key !== undefined) {
-      if (name === "stored" || name === "overtaken") this.#stored(event, key);
-      else if (name === "hint-kept") this.#miss(event, key, detail.target as NodeId);
-    } else if (name === "handover" || name === "reaped" || name === "cleaned-up") {
-      const held = name === "handover" ? undefined : "";
-      for (const each of detail.keys ?? []) this.#change({ event, key: each as Key, by: "other", held });
-    } else if (listsAllKeys(event)) this.#recovered(event);
-    else if (name === "old-data" && detail.became === "taken back") this.#takenBack(event);
-    else if (name === "exchange-ended" && detail.outcome !== "given up") {
-      const ends = listIn(this.#agreements, pairName(node, detail.peer ?? ""));
-      insertSorted(ends, { event }, inTime);
-      this.#touch(event);
+  #fileReport(event: RecordedEvent, report: Report): void {
+    if (report.reason === "conflict") return;
+    if (report.otherKeys !== undefined) return this.#list(event, report);
+    if (event.name === "old-data" && fieldOf(event, "held") === undefined)
+      return this.#takenBack(event, report);
+    const received = this.#received.get(report.node);
+    const reason = report.reason === "merge" ? inferReason(event, received) : report.reason;
+    const by = carriers[reason] ?? (event.request === undefined ? "other" : "write");
+    for (const { key, target, dots } of report.copies) {
+      // Old recordings do not say that a tombstone was purged at once.
+      const isPurged = !this.#hasTombstones && event.op === "delete" && dots?.length === 1;
+      if (target === undefined)
+        this.#change({
+          event,
+          key,
+          by,
+          from: received?.peer,
+          held: isPurged ? "" : dots && joinedDots(dots),
+        });
+      else if (dots!.length > 0) this.#miss(event, key, target);
     }
+  }
+
+  #compared(event: RecordedEvent): void {
+    const { outcome, peer = "" } = detailOf(event, "exchange-ended");
+    if (outcome === "given up") return;
+    insertSorted(listIn(this.#agreements, pairName(event.node, peer)), { event }, inTime);
+    this.#touch(event);
   }
 
   /** The node sends what the lab has missed. If it cannot, an event "gap" says so. */
   #heardAgain(event: RecordedEvent): void {
     const node = holderOf(event);
-    const isOver = ({ event: { name, at } }: Report) => name === "disconnected" && at <= event.at;
-    this.#reports.set(node, this.#reports.get(node)?.filter((report) => !isOver(report)) ?? []);
+    const isOver = ({ event: { name, at } }: Listing) => name === "disconnected" && at <= event.at;
+    this.#listings.set(node, this.#listings.get(node)?.filter((report) => !isOver(report)) ?? []);
     this.#wake();
     this.#touch(event);
-  }
-
-  #stored(event: RecordedEvent, key: Key): void {
-    const { siblings = 1, dot } = detailOf(event, "stored");
-    const isSingle = siblings === 1;
-    // Older sessions name only the new version.
-    const dots = fieldOf(event, "dots") ?? (isSingle ? [dot ?? []].flat() : null);
-    const isForgotten = !this.#hasTombstones && event.op === "delete" && isSingle;
-    const held = isForgotten ? "" : dots === null ? undefined : joinedDots(dots);
-    const received = this.#received.get(event.node);
-    const change = { event, key, by: carrierOf(event, received), from: received?.peer, held };
-    this.#change(change);
-    if (change.by !== "write" && change.by !== "other") insertSorted(this.#mends, change, inTime);
   }
 
   #change(change: Change): void {
@@ -287,10 +300,12 @@ export class Ledger {
     entry.resting = null;
     insertSorted(listIn(changes, change.event.node), change, inTime);
     this.#touch(change.event);
-    // What a handover brought follows from earlier events, and this may be one that came late.
+    if (change.by !== "write" && change.by !== "other") insertSorted(this.#mends, change, inTime);
+    // In old recordings, what a handover brought follows from earlier events, and this may be one that came late.
     for (const list of changes.values()) {
       const newest = list.at(-1)!;
-      if (newest.event.name === "handover" && inTime(newest, change) > 0) newest.held = undefined;
+      if (newest.by === "handover" && inTime(newest, change) > 0 && !newest.event.detail?.["held"])
+        newest.held = undefined;
     }
   }
 
@@ -300,28 +315,21 @@ export class Ledger {
     this.#touch(event);
   }
 
-  #recovered(event: RecordedEvent): void {
-    const { held = [], more } = detailOf(event, "recovered", "present");
-    const copies = new Map(held.map(([key = "", ...dots]) => [key as Key, joinedDots(dots)]));
-    this.#report(event, copies, more === undefined);
-  }
-
-  /** The node had set its keys aside, and takes back those that were not written since. */
-  #takenBack(event: RecordedEvent): void {
+  /** In old recordings, a node does not list the keys that it had set aside and takes back. */
+  #takenBack(event: RecordedEvent, report: Report): void {
     const { node, at } = event;
-    const aside = this.#reports.get(node)?.findLast((report) => report.event.name === "old-data");
-    const copies = new Map<Key, string>();
-    for (const key of aside === undefined ? [] : this.#entries.keys()) {
+    const aside = this.#listings.get(node)?.findLast((listing) => listing.event.name === "old-data");
+    const copies = (aside === undefined ? [] : [...this.#entries.keys()]).flatMap((key) => {
       const held = this.heldAt(key, node, at) || this.heldAt(key, node, justBefore(aside!.event.at));
-      if (held) copies.set(key, held);
-    }
-    this.#report(event, copies, false);
+      return held ? { key, dots: dotsOf(held) } : [];
+    });
+    this.#list(event, { ...report, copies, otherKeys: "unlisted" });
   }
 
-  #report(event: RecordedEvent, held: ReadonlyMap<Key, string>, isWhole: boolean, isGap = false): void {
-    for (const key of held.keys()) this.#entryOf(key);
-    insertSorted(listIn(this.#reports, holderOf(event)), { event, held, isWhole, isGap }, inTime);
-    this.#reportedAt = Math.max(this.#reportedAt, event.at);
+  #list(event: RecordedEvent, report: Report): void {
+    for (const { key } of report.copies) this.#entryOf(key);
+    insertSorted(listIn(this.#listings, report.node), { event, report }, inTime);
+    this.#listedAt = Math.max(this.#listedAt, event.at);
     this.#wake();
     this.#touch(event);
   }
@@ -349,14 +357,6 @@ function listIn<Name, Item>(lists: Map<Name, Item[]>, name: Name): Item[] {
   let list = lists.get(name);
   if (list === undefined) lists.set(name, (list = []));
   return list;
-}
-
-/** A node stores a version in the step in which it receives it, so the last message tells what brought it. */
-function carrierOf({ request }: RecordedEvent, received: RecordedEvent | undefined): Carrier {
-  if (request !== undefined)
-    return received?.request === request && received.op === "get" ? "read repair" : "write";
-  if (received?.name === "HINTS") return "hint";
-  return received?.name === "REPAIR" || received?.name === "REPAIRED" ? "comparison" : "other";
 }
 
 const ledgers = oncePer((eventLog: EventLog) => new Ledger(eventLog));
