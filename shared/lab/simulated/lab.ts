@@ -11,6 +11,7 @@ import { LabError } from "../../contract/errors.ts";
 import type { Handlers } from "../../contract/handlers.ts";
 import type { Pace } from "../../contract/state.ts";
 import type { TimeMs } from "../../ids.ts";
+import type { Machine } from "../../simulation/machines.ts";
 import { messageOf } from "../../text/phrases.ts";
 import { clusterHandlers } from "../commands.ts";
 import { checkCommand } from "../needs.ts";
@@ -54,6 +55,11 @@ export class SimulatedLab {
   /** True while a cluster forms. Nobody wants to wait for that, so a host may advance as fast as it can. */
   get isStarting(): boolean {
     return this.#starting !== null;
+  }
+
+  /** A node's process and disk, to look at. They must not be changed. */
+  machineOf(node: string): Machine {
+    return this.#running().supervisor.get(node).machine;
   }
 
   /** Null before the first cluster. */

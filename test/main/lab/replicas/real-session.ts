@@ -1,0 +1,75 @@
+/** A session on real processes, whose views are compared with the tables that the running nodes serve. */
+import { setTimeout as sleep } from "node:timers/promises";
+import type { NodeState } from "../../../../shared/contract/contract.ts";
+import { type Draw, drawFrom } from "../../../../shared/draw.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
+import { falsehoods } from "../../../shared/improvised/replicas/compare.ts";
+import {
+  clusterFor,
+  drawStep,
+  type Driver,
+  type StepName,
+  stepNames,
+  takeStep,
+} from "../../../shared/improvised/replicas/steps.ts";
+import { type TableRow, truthOf } from "../../../shared/improvised/replicas/truth.ts";
+import { RunningLab } from "../running-lab.ts";
+
+/** Events and tables cannot be read in one moment. So a difference counts when it lasts for this many readings. */
+const readingsMax = 60;
+
+const truthAt = ({ id, address }: NodeState) =>
+  truthOf(id, async (module, table) => {
+    const answer = await fetch(`http://${address}/api/v1/tables/${module}/${table}?limit=1000`);
+    if (!answer.ok) throw new Error(await answer.text());
+    return ((await answer.json()) as { rows: TableRow[] }).rows;
+  });
+
+async function readOnce(lab: RunningLab): Promise<string[]> {
+  const running = (await lab.state()).nodes.filter(({ status }) => status === "running");
+  const truths = await Promise.all(running.map(truthAt));
+  return falsehoods(EventLog.of(await lab.recorded()), truths);
+}
+
+export async function lastingFalsehoods(lab: RunningLab): Promise<string[]> {
+  for (let reading = 1; ; reading++) {
+    // A node may end while it is asked.
+    const found = await readOnce(lab).catch((error: unknown) => [`not read: ${String(error)}`]);
+    if (found.length === 0 || reading === readingsMax) return found;
+    await sleep(100);
+  }
+}
+
+export const takeRealStep = (lab: RunningLab, draw: Draw, name: StepName): Promise<string | null> => {
+  const driver: Driver = {
+    call: (command, params) => lab.call(command, params),
+    nodes: async () => (await lab.state()).nodes,
+  };
+  return takeStep(driver, draw, name);
+};
+
+/** Returns the first falsehoods, and the steps that the lab has carried out. */
+export async function playReal(
+  seed: number,
+  stepCount: number,
+): Promise<{ findings: string[]; done: StepName[] }> {
+  const draw = drawFrom(seed);
+  const lab = await RunningLab.start({ nodes: 1 });
+  const done: StepName[] = [];
+  try {
+    const storage = {
+      log: draw.one(["sqlite", "file"] as const),
+      ...(draw.chance(0.4) && { sync: "off" as const }),
+    };
+    await lab.call("cluster.new", { ...clusterFor(draw, 4), storage });
+    for (let step = 1; step <= stepCount; step++) {
+      const name = drawStep(draw, stepNames);
+      if ((await takeRealStep(lab, draw, name)) === null) done.push(name);
+      const findings = (await lastingFalsehoods(lab)).map((text) => `${text}, after step ${step} (${name})`);
+      if (findings.length > 0) return { findings, done };
+    }
+    return { findings: [], done };
+  } finally {
+    await lab.close();
+  }
+}

@@ -1,0 +1,72 @@
+/** What only real nodes can do to their data: a resume, a restore, an old disk, and a power cut without flushes. */
+import { expect, it, onTestFinished } from "vitest";
+import { shownKey } from "../../../../renderer/base/shown-key.ts";
+import { keyState } from "../../../../renderer/inspector/key-state.ts";
+import { drawFrom } from "../../../../shared/draw.ts";
+import { asKey } from "../../../../shared/ids.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
+import { subjectOfKey } from "../../../../shared/trace/latest-request.ts";
+import { modelAt } from "../../../../shared/trace/model.ts";
+import { eventually, RunningLab } from "../running-lab.ts";
+import { lastingFalsehoods, takeRealStep } from "./real-session.ts";
+
+const node = "node-1";
+
+async function labWithData(sync?: "off"): Promise<RunningLab> {
+  const lab = await RunningLab.start({ nodes: 1 });
+  onTestFinished(() => lab.close());
+  const replication = { hints: false, antiEntropyInterval: 0 };
+  await lab.call("cluster.new", { nodes: 3, preset: "lan", replication, ...(sync && { storage: { sync } }) });
+  await lab.untilAlive(["node-1", "node-2", "node-3"]);
+  for (const key of ["cart", "seat"]) await lab.call("data.put", { node, key, value: "milk", w: 3 });
+  await lab.call("data.delete", { node, key: "seat", w: 3 });
+  // The first election may take longer than a request waits.
+  await eventually(() => lab.call("data.put", { node, key: "lock", value: "bob", consistency: "strong" }));
+  return lab;
+}
+
+it("a resumed session begins with the values, tombstones and strong keys that survived", async () => {
+  const lab = await labWithData();
+  await lab.call("partition.make", { kind: "isolate", node: "node-3" });
+  await lab.call("data.put", { node: "node-2", key: "cart", value: "eggs" });
+  expect(await takeRealStep(lab, drawFrom(1), "cluster.resume")).toBeNull();
+  expect(await lastingFalsehoods(lab)).toEqual([]);
+  const eventLog = EventLog.of(await lab.recorded());
+  const said = (name: string, at: number | null = null) => {
+    const named = { ...subjectOfKey(eventLog, asKey(name)), key: asKey(name) };
+    return keyState(eventLog, shownKey(eventLog, modelAt(eventLog, at), at, named)).sentence;
+  };
+  expect(said("cart")).toBe("Its newest version is “eggs”. node-3 does not have it.");
+  expect(said("seat")).toBe("Its replicas agree on a deletion.");
+  expect(said("lock")).toBe("A strong key: Raft orders its writes. The newest is “bob”.");
+  expect(said("cart", eventLog.first)).toBe(
+    "The recording does not show what node-1, node-2 and node-3 hold.",
+  );
+});
+
+it("a node with a damaged log keeps its strong keys, and a wiped one has none", async () => {
+  const lab = await labWithData();
+  expect(await lastingFalsehoods(lab)).toEqual([]);
+  // Without a majority, no leader replaces what they have.
+  for (const each of ["node-1", "node-2", "node-3"]) await lab.call("node.kill", { node: each });
+  const { file } = (await lab.call("node.storage", { node })).log.segments.at(-1)!;
+  const { records } = await lab.call("node.records", { node, file, limit: 1_000 });
+  const { offset } = records.find(({ key }) => key === "seat")!;
+  await lab.call("disk.damage", { node, damage: { kind: "record", file, offset } });
+  await lab.call("node.wipe", { node: "node-2" });
+  for (const each of [node, "node-2"]) await lab.call("node.restart", { node: each });
+  expect(await lastingFalsehoods(lab)).toEqual([]);
+});
+
+it("the views follow a restore, an old disk and a power cut", async () => {
+  const lab = await labWithData("off");
+  const draw = drawFrom(1);
+  for (const name of ["disk.putBack", "snapshot.restore"] as const) {
+    expect(await takeRealStep(lab, draw, name), name).toBeNull();
+    await lab.untilAlive(["node-1", "node-2", "node-3"]);
+    expect(await lastingFalsehoods(lab), name).toEqual([]);
+  }
+  await lab.call("disk.fault", { node, fault: { kind: "power-cut" } });
+  await lab.call("node.restart", { node });
+  expect(await lastingFalsehoods(lab)).toEqual([]);
+});

@@ -1,0 +1,37 @@
+import { expect, it } from "vitest";
+import { commandSchemas } from "../../../../shared/contract/contract.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
+import { sweep, sweepOver } from "../../../sweep.ts";
+import { falsehoods } from "./compare.ts";
+import { playSimulated, truthsIn } from "./simulated.ts";
+import { steps, withoutStep } from "./steps.ts";
+
+const isExcused = (name: string) => Object.values(withoutStep).some((pattern) => pattern.test(name));
+
+it("each command of the lab has a step, or a reason to have none", () => {
+  expect(Object.keys(commandSchemas).filter((name) => name in steps === isExcused(name))).toEqual([]);
+});
+
+it.each(Array.from({ length: sweep(30, 2) }, (_, index) => index + 1))(
+  "the views show what the nodes hold after each step of session %i",
+  async (seed) => expect((await playSimulated(seed)).findings).toEqual([]),
+);
+
+it("a recording without its handovers is found false", async () => {
+  const { lab } = await playSimulated(4);
+  const eventLog = EventLog.of(lab.recorded().filter(({ name }) => name !== "handover"));
+  const views = falsehoods(eventLog, await truthsIn(lab)).map((text) => text.split(":")[0]);
+  expect(views).toEqual(expect.arrayContaining(["Merkle diff", "timeline", "cluster", "inspector"]));
+});
+
+it.each(sweepOver([4, 7, 15, 24]))(
+  "session %i is also true without the fields that 0.6.0 did not record",
+  async (seed) => {
+    const { lab } = await playSimulated(seed);
+    const old = lab.recorded().map((event) => {
+      const { held: _held, reason: _reason, ...detail } = event.detail ?? {};
+      return ["stored", "overtaken", "handover"].includes(event.name) ? { ...event, detail } : event;
+    });
+    expect(falsehoods(EventLog.of(old), await truthsIn(lab))).toEqual([]);
+  },
+);

@@ -1,0 +1,64 @@
+/** A generated session in the simulator, whose views are compared with the nodes' tables after each step. */
+import { setImmediate } from "node:timers/promises";
+import { drawFrom } from "../../../../shared/draw.ts";
+import { replicaOf } from "../../../../shared/kinds/store/simulation/adapter.ts";
+import type { Tables } from "../../../../shared/node/tables/tables.ts";
+import type { Machine } from "../../../../shared/simulation/machines.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
+import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
+import { falsehoods } from "./compare.ts";
+import { clusterFor, drawStep, type Driver, stepNames, takeStep } from "./steps.ts";
+import { type NodeTruth, truthOf } from "./truth.ts";
+
+const stepCount = 30;
+
+/** The state machines of Raft save their rows a little later, so those are read from the process. */
+function tablesOf({ disk, process }: Machine, module: string): Tables[] {
+  if (module !== "strong" || process === null) return [disk.tables];
+  return replicaOf(process).strong.groups.map(({ machine }) => machine.tables);
+}
+
+const truthAt = (node: string, machine: Machine) =>
+  truthOf(node, async (module, table) =>
+    tablesOf(machine, module).flatMap((tables) => [...tables.rows(module, table)]),
+  );
+
+export function truthsIn(lab: DrivenLab): Promise<NodeTruth[]> {
+  return Promise.all(lab.state().nodes.map(({ id }) => truthAt(id, lab.lab.machineOf(id))));
+}
+
+/** A process is ahead of its events while it commits. */
+async function finishCommits(lab: DrivenLab): Promise<void> {
+  const isCommitting = () =>
+    lab
+      .state()
+      .nodes.some(
+        ({ id, status }) => status === "running" && lab.lab.machineOf(id).process?.isIdle === false,
+      );
+  for (let waited = 0; waited < 500 && isCommitting(); waited++) await lab.pass(10);
+}
+
+export async function playSimulated(seed: number): Promise<{ lab: DrivenLab; findings: string[] }> {
+  const draw = drawFrom(seed);
+  const lab = new DrivenLab(draw.one(["slow", "real"]), seed);
+  const driver: Driver = {
+    call: (name, params) => lab.send(name, params),
+    nodes: async () => lab.state().nodes,
+  };
+  const offered = stepNames.filter((name) => name in lab.lab.handlers);
+  const eventLog = new EventLog();
+  const findings: string[] = [];
+  await lab.call("cluster.new", clusterFor(draw, 6));
+  for (let step = 1; step <= stepCount; step++) {
+    const name = drawStep(draw, offered);
+    void takeStep(driver, draw, name);
+    // A short wait puts the comparison and the next step into the middle of this one.
+    await lab.pass(draw.chance(0.5) ? draw.between(10, 500) : draw.between(500, 3_000));
+    await finishCommits(lab);
+    await setImmediate();
+    eventLog.append(lab.recorded().slice(eventLog.size));
+    for (const text of falsehoods(eventLog, await truthsIn(lab)))
+      findings.push(`${text}, after step ${step} (${name})`);
+  }
+  return { lab, findings };
+}
