@@ -31,13 +31,15 @@ function arrowOf(send: RecordedEvent, { from, to }: Ends, values: Values, key: s
   }
   const isCarried = to.kind !== "write" && send.op !== "consensus" && to.value !== null;
   const value = isCarried ? to.value : carriedBy(send, values);
-  // A repair that changes nothing is not worth a word.
+  // A repair that changes nothing is not worth a word, unless it ends a hint.
   return {
     from,
     to,
     value,
     label:
-      value === null && key !== null && !["TELL", "SNAPSHOT"].includes(send.name) ? null : messageLabel(send),
+      value === null && key !== null && !["TELL", "SNAPSHOT", "HINTS"].includes(send.name)
+        ? null
+        : messageLabel(send),
   };
 }
 

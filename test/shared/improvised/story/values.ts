@@ -40,7 +40,7 @@ function pastOf({ locals, byRequest }: Truth, { key, isStrong }: Subject) {
       texts.set(String(detail.index), writtenBy(String(detail["request"])));
       hold([String(detail.index)]);
     } else if (name === "recovered") hold(detail.held.find(([held]) => held === key)?.slice(1) ?? []);
-    else if (isOfKey && name === "reaped") hold([]);
+    else if (isOfKey && (name === "reaped" || name === "cleaned-up")) hold([]);
     else if (isOfKey && name === "handover")
       hold(
         copies.filter((copy) => [node, detail.from].includes(copy.node)).flatMap(({ ids }) => ids),

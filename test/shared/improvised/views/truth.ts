@@ -163,7 +163,8 @@ export class Truth {
     else if (name === "move") this.#takeMove(at, fields);
     else if (name === "stored" || name === "overtaken") this.#takeStored(event, key, fields);
     else if (name === "handover") for (const each of fields.keys) this.#takeHandover(event, each);
-    else if (name === "reaped") for (const each of fields.keys) this.#hold(event, each, []);
+    else if (name === "reaped" || name === "cleaned-up")
+      for (const each of fields.keys) this.#hold(event, each, []);
     else if (name === "hint-kept") this.#hints.set(`${node} ${fields.target} ${key}`, at, fields.dots);
     else if (name.startsWith("hints-"))
       for (const each of fields.keys) this.#hints.set(`${node} ${fields.target} ${each}`, at, []);
