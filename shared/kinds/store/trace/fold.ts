@@ -117,7 +117,15 @@ function foldRing({ moves }: StoreState, { node, at, id }: RecordedEvent, detail
 }
 
 function foldMove(state: StoreState, event: RecordedEvent): void {
-  const { about, kind = "", phase = "", epoch = 0, keys = 0, waitingFor = [] } = detailOf(event, "move");
+  const {
+    about,
+    kind = "",
+    phase = "",
+    epoch = 0,
+    keys = 0,
+    waitingFor = [],
+    isOnRing,
+  } = detailOf(event, "move");
   if (about === undefined) return;
   const { node, at, id } = event;
   // A node that has lost its disk believes that it is new, until it hears that it still has its place.
@@ -128,6 +136,7 @@ function foldMove(state: StoreState, event: RecordedEvent): void {
     kind,
     phase,
     epoch,
+    ...(isOnRing !== undefined && { isOnRing }),
     keys,
     waitingFor,
     at,

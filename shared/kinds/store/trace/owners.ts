@@ -26,6 +26,8 @@ export interface ModelMove {
   readonly kind: string;
   readonly phase: string;
   readonly epoch: number;
+  /** Whether `about` owns keys. Old recordings have only the phase. */
+  readonly isOnRing?: boolean;
   /** Keys that have arrived so far. */
   readonly keys: number;
   readonly waitingFor: readonly string[];
@@ -47,6 +49,7 @@ function onRing({ replication, moves }: Placing, nodes: readonly NodeId[]): read
   return nodes.filter((node) => {
     const move = newest.get(node);
     if (move === undefined) return replication?.founders?.includes(node) ?? true;
+    if (move.isOnRing !== undefined) return move.isOnRing;
     const hasSwitched = move.phase === "switching" || move.phase === "done";
     return move.kind === "join" ? hasSwitched : move.kind !== "leave" || !hasSwitched;
   });

@@ -17,6 +17,10 @@ it.each(Array.from({ length: sweep(30, 2) }, (_, index) => index + 1))(
   async (seed) => expect((await playSimulated(seed)).findings).toEqual([]),
 );
 
+it("a node stays off the ring when another one gives up evicting it", async () => {
+  expect((await playSimulated(712)).findings).toEqual([]);
+});
+
 it("a recording without its handovers is found false", async () => {
   const { lab } = await playSimulated(4);
   const eventLog = EventLog.of(lab.recorded().filter(({ name }) => name !== "handover"));
