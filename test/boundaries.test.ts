@@ -411,6 +411,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/kinds/store/replica",
   ],
   "shared/kinds/register": ["shared/node", "shared/trace"],
+  "shared/kinds/register/lab": ["shared/contract", "shared/lab", "shared/kinds/register"],
   "shared/kinds/register/slides": ["shared/pictures/slides", "shared/trace"],
   "shared/kinds/algorithm": ["shared/node", "shared/trace", "assets/algorithms"],
   ...Object.fromEntries(

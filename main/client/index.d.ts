@@ -450,10 +450,12 @@ export type CommandName =
   | "merkle.differ"
   | "node.add"
   | "node.call"
+  | "node.findRecord"
   | "node.kill"
   | "node.pause"
   | "node.records"
   | "node.remove"
+  | "node.replay"
   | "node.restart"
   | "node.resume"
   | "node.stop"
@@ -950,6 +952,13 @@ export type CommandParams = {
    * For real servers it is `{ kind, key, value }`: an operation of the driver, from a client at that node.
    */
   "node.call": { node: string; request: { [x: string]: unknown; kind: string } };
+  /** Finds the newest record of a key in a node's log. Like `node.replay`, it may answer "indexing". */
+  "node.findRecord": {
+    node: string;
+    key: string;
+    scope?: string | undefined;
+    step?: { at: number; from: number; to: number; version?: string | undefined } | undefined;
+  };
   /** Ends a node at once, as SIGKILL does. Its data stays. */
   "node.kill": { node: string };
   /** Freezes a node until `node.resume`. */
@@ -963,6 +972,14 @@ export type CommandParams = {
   };
   /** Removes a node from the cluster and from the lab. If it is running, it leaves gracefully first. */
   "node.remove": { node: string };
+  /** Tells a node's data after a position of its log, and at its end. A long log is indexed first: ask again while the answer is "indexing". */
+  "node.replay": {
+    node: string;
+    position?: number | undefined;
+    rows?: { key: string; scope: string }[] | undefined;
+    changes?: { key: string; scope: string; position: number; ordinal: number }[] | undefined;
+    othersAfter?: { key: string; scope: string } | undefined;
+  };
   /** Starts a node. If it is running, it is killed first. `clock: "lose"` starts it without its clock. */
   "node.restart": {
     node: string;
@@ -1194,6 +1211,8 @@ export interface CommandResults
   "node.storage": NodeStorage;
   /** `next` is null after the last record. */
   "node.records": { records: RecordView[]; next: { offset: number; ordinal: number } | null };
+  "node.replay": ReplayedLog | LogIndexing;
+  "node.findRecord": FoundRecord | LogIndexing;
   "disk.copy": { label: string };
   "link.set": Record<string, never>;
   "links.set": Record<string, never>;
@@ -2103,10 +2122,12 @@ export type LabState = {
               | "merkle.differ"
               | "node.add"
               | "node.call"
+              | "node.findRecord"
               | "node.kill"
               | "node.pause"
               | "node.records"
               | "node.remove"
+              | "node.replay"
               | "node.restart"
               | "node.resume"
               | "node.stop"
@@ -2268,10 +2289,12 @@ export type LabState = {
           | "merkle.differ"
           | "node.add"
           | "node.call"
+          | "node.findRecord"
           | "node.kill"
           | "node.pause"
           | "node.records"
           | "node.remove"
+          | "node.replay"
           | "node.restart"
           | "node.resume"
           | "node.stop"
@@ -2822,6 +2845,7 @@ export type StorageView = {
   setAside: { file: string; bytes: number; at: number }[];
   faults: string[];
   recovery: string[];
+  lastStart?: { position: number; isUnusual: boolean } | undefined;
 };
 
 /** A copy of a node's data directory that the lab keeps. */
@@ -2849,7 +2873,69 @@ export type RecordView = {
   term: number;
   index: number;
   problem: string | null;
+  meaning?: RecordMeaning | undefined;
 };
+
+/** `about` completes "3 records about". */
+export type RecordMeaning = DataChange | { readonly kind: "bookkeeping"; readonly about: string };
+
+/** A record that changes data. */
+export interface DataChange extends RowName {
+  readonly kind: "data";
+  /** All siblings after the change. Empty when the row is removed. */
+  readonly values: readonly StoredValue[];
+  /** Present when the row is removed for another reason than a deletion, such as "cleaned up". */
+  readonly removal?: string;
+  /** Where the change came from, such as "copy from node-1". Empty when the record does not say. */
+  readonly source: string;
+}
+
+/** A row of data, as its user knows it. */
+export interface RowName {
+  readonly key: string;
+  /** What tells it from a plain key of that name: "strong", "hint for node-5", or a table. Empty for a plain key. */
+  readonly scope: string;
+}
+
+export interface StoredValue {
+  /** Cut off when it is long. Null for a tombstone. */
+  readonly text: string | null;
+  /** The name of its version, such as a dot. Null where values have no versions. */
+  readonly version: string | null;
+}
+
+export interface ReplayedLog {
+  readonly kind: "replayed";
+  /** The last position that can be read. */
+  readonly last: number;
+  /** The rows that were asked for, in that order. */
+  readonly rows: readonly ReplayedRow[];
+  /** For each of the `changes`, the values of its row just before. Null when they are not known. */
+  readonly before: readonly (readonly StoredValue[] | null)[];
+  /** The number of other rows that the log or its snapshot names. */
+  readonly otherCount: number;
+  /** A page of them, by key. Empty without `othersAfter`. */
+  readonly others: readonly ReplayedRow[];
+  readonly hasMore: boolean;
+}
+
+/** A row at two positions. It is empty where it is absent, and null where damaged or dropped records hide it. */
+export interface ReplayedRow extends RowName {
+  readonly atPosition: readonly StoredValue[] | null;
+  readonly atEnd: readonly StoredValue[] | null;
+}
+
+/** The lab is still indexing the log, and has read so many rows. Ask again. */
+export interface LogIndexing {
+  readonly kind: "indexing";
+  readonly rows: number;
+}
+
+export interface FoundRecord {
+  readonly kind: "found";
+  /** Null when the log has no such record. */
+  readonly place: { readonly file: string; readonly offset: number; readonly ordinal: number } | null;
+}
 
 /** The answer to a data command, whatever the HTTP layer in between called it. */
 export interface DataAnswer {

@@ -23,6 +23,7 @@ import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { now } from "../time.ts";
 import type { DataDir } from "./data-dir.ts";
 import { DiskFaults } from "./disks/faults.ts";
+import { StorageReaders } from "./disks/storage-readers.ts";
 import { NodeFaults } from "./faults.ts";
 import type { ManagedNode } from "./processes/managed-node.ts";
 import { Recorder } from "../sessions/recorder.ts";
@@ -68,6 +69,7 @@ export class Cluster implements LabCluster {
   readonly supervisor: Supervisor;
   readonly faults: NodeFaults;
   readonly disks: DiskFaults;
+  readonly readers: StorageReaders;
   readonly network: Network;
   readonly recorder: Recorder;
   readonly tempo: Tempo;
@@ -141,6 +143,7 @@ export class Cluster implements LabCluster {
       onNotice: options.onNotice,
     });
     this.faults = new NodeFaults(this);
+    this.readers = new StorageReaders(this.supervisor, backend.kind.state.kind);
     this.disks = new DiskFaults(this.supervisor, this.recorder, backend.source);
     this.network = new Network({
       links: this.#links,
@@ -303,6 +306,7 @@ export class Cluster implements LabCluster {
     this.backend.close();
     await this.#watch?.close();
     await this.supervisor.close();
+    this.readers.close();
     await this.recorder.close();
     this.#options.sessions.end(this.recorder.file);
   }

@@ -27,6 +27,8 @@ export interface NodeStorage {
   readonly isUnusual: boolean;
   /** The line about a fault of the user's clock store, which a lab shows too. */
   readonly warning: string | undefined;
+  /** The position at which the log ended after the recovery. */
+  readonly recoveredTo: number;
   /** Duration of the recovery in milliseconds. */
   readonly recoveryMs: number;
   close(): Promise<void>;
@@ -74,6 +76,7 @@ export async function openNodeStorage(
       lines: [...store.lines, ...start.lines],
       isUnusual: store.isUnusual || start.lines.length > 0,
       warning: start.warning,
+      recoveredTo: store.log.last,
       recoveryMs: performance.now() - began,
       close: async () => {
         try {

@@ -24,6 +24,7 @@ import {
   type RecordView,
   storageSettingsSchema,
 } from "./storage.ts";
+import type { FoundRecord, LogIndexing, ReplayedLog } from "./log-contents.ts";
 import {
   clockStoreSchema,
   type ClusterInfo,
@@ -58,6 +59,7 @@ export const clusterNodes = z.union([
 
 const loadRate = z.number().min(0.1).max(1000);
 const empty = z.object({});
+const rowName = z.object({ key: z.string(), scope: z.string() });
 const node = z.object({ node: nodeIdSchema });
 const textSchema = z
   .string()
@@ -210,6 +212,37 @@ export const commandSchemas = {
     /** Returns only records after this offset and ordinal: pass `next` of the previous page. */
     after: z.object({ offset: z.number().int(), ordinal: z.number().int() }).optional(),
     limit: z.number().int().min(1).max(1_000),
+  }),
+  /** Tells a node's data after a position of its log, and at its end. A long log is indexed first: ask again while the answer is "indexing". */
+  "node.replay": z.object({
+    node: nodeIdSchema,
+    /** By default, the end of the log. */
+    position: z.number().int().min(0).optional(),
+    /** The rows to tell, as `meaning` of a record names them. */
+    rows: z.array(rowName).max(1_000).optional(),
+    /** Records whose rows are also told as they were just before. */
+    changes: z
+      .array(rowName.extend({ position: z.number().int(), ordinal: z.number().int() }))
+      .max(1_000)
+      .optional(),
+    /** Also tells a page of the other rows, after this one. An empty key begins with the first. */
+    othersAfter: rowName.optional(),
+  }),
+  /** Finds the newest record of a key in a node's log. Like `node.replay`, it may answer "indexing". */
+  "node.findRecord": z.object({
+    node: nodeIdSchema,
+    key: z.string(),
+    /** As in `meaning` of a record. By default, a plain key. */
+    scope: z.string().optional(),
+    /** Finds the record of one step instead, in any scope: by its time, the range of the node's own clock entry, and perhaps the version that it stores. */
+    step: z
+      .object({
+        at: z.number(),
+        from: z.number().int(),
+        to: z.number().int(),
+        version: z.string().optional(),
+      })
+      .optional(),
   }),
   /** Causes a fault of a running node's disk. "heal" ends all faults. A power cut cannot be undone. */
   "disk.fault": z.object({ node: nodeIdSchema, fault: liveDiskFaultSchema }),
@@ -412,6 +445,8 @@ export interface CommandResults
   "node.storage": NodeStorage;
   /** `next` is null after the last record. */
   "node.records": { records: RecordView[]; next: { offset: number; ordinal: number } | null };
+  "node.replay": ReplayedLog | LogIndexing;
+  "node.findRecord": FoundRecord | LogIndexing;
   "disk.copy": { label: string };
   "link.set": Record<string, never>;
   "links.set": Record<string, never>;

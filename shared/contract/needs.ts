@@ -16,6 +16,8 @@ const features: Partial<Record<CommandName | Group, Ability>> = {
   snapshot: "ring",
   "node.storage": "storage",
   "node.records": "storage",
+  "node.replay": "storage",
+  "node.findRecord": "storage",
 };
 
 /** Why a program's cluster refuses the command with these parameters. Undefined when it does not need Lightcone's host. */

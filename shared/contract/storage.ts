@@ -2,6 +2,7 @@
 import { z } from "zod";
 import { duration } from "../text/duration.ts";
 import { storageSettingsSchema } from "../scenario/schema/storage.ts";
+import type { RecordMeaning } from "./log-contents.ts";
 
 export {
   clockWrappers,
@@ -147,6 +148,8 @@ export const storageViewSchema = z.object({
   faults: z.array(z.string()),
   /** One sentence for each thing that the last start did. */
   recovery: z.array(z.string()),
+  /** Where the log ended after the last start, and whether that start did more than replay. Only a running node knows. */
+  lastStart: z.object({ position: z.number(), isUnusual: z.boolean() }).optional(),
 });
 export type StorageView = z.infer<typeof storageViewSchema>;
 
@@ -190,5 +193,7 @@ const recordViewSchema = z.object({
   index: z.number(),
   /** Null when the record is undamaged. */
   problem: z.string().nullable(),
+  /** What it means to the node's kind. A lab adds it to each sound record of a row. */
+  meaning: z.custom<RecordMeaning>().optional(),
 });
 export type RecordView = z.infer<typeof recordViewSchema>;

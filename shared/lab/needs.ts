@@ -26,7 +26,7 @@ const indirectUses: Readonly<Partial<Record<Use, FaultFamily>>> = {
 /** The commands that need each access. */
 const accessUses: Readonly<Record<Access, readonly Use[]>> = {
   start: ["node.add"],
-  files: ["node.records", "disk.damage", "disk.copy", "disk.putBack"],
+  files: ["node.records", "node.replay", "node.findRecord", "disk.damage", "disk.copy", "disk.putBack"],
   reach: [
     "data.put",
     "data.get",

@@ -6,24 +6,27 @@ import type { Cluster } from "../cluster.ts";
 import type { CommandContext } from "../command-context.ts";
 import { listCopies } from "./copies.ts";
 import { httpRequest, readBody } from "../http.ts";
-import { readRecords } from "./log-records.ts";
-import { readQuarantined, readStorage } from "./storage-files.ts";
+import type { LogIndex } from "./log-index.ts";
+import { readQuarantined } from "./storage-files.ts";
 
 export function diskHandlers({ cluster }: CommandContext) {
   return {
     "node.storage": ({ node }) => storageOf(cluster(), node),
-    "node.records": ({ node: id, file, after, limit }) => {
-      const { dataDir, pid } = cluster().supervisor.get(id);
-      return readRecords({ dataDir, isRunning: pid !== null, file }, after ?? null, limit);
-    },
+    "node.records": (params) => cluster().readers.of(params.node).records(params),
+    "node.replay": (params) => indexOf(cluster(), params.node).ask((history) => history.replay(params)),
+    "node.findRecord": (params) => indexOf(cluster(), params.node).ask((history) => history.find(params)),
     "disk.damage": async ({ node, damage }) => {
-      const { disks, undo } = cluster();
+      const { disks, undo, readers } = cluster();
       const { stands, undo: putRight } = await disks.damage(node, damage);
+      readers.forget(node);
       undo.push({
         label: `Put ${damage.file} of ${node} right`,
         now: `${damage.file} of ${node} is as it was`,
         stands,
-        undo: putRight,
+        undo: async () => {
+          await putRight();
+          readers.forget(node);
+        },
       });
     },
     "disk.copy": async ({ node, label }) => ({ label: await cluster().disks.copy(node, label) }),
@@ -45,8 +48,14 @@ export function diskHandlers({ cluster }: CommandContext) {
   } satisfies Partial<Handlers>;
 }
 
+function indexOf({ supervisor, readers }: Cluster, id: string): LogIndex {
+  if (supervisor.get(id).storage.log === "memory")
+    throw new LabError("refused", `${id} keeps its log in memory, where the lab cannot read it.`);
+  return readers.of(id).index();
+}
+
 /** A running node describes its storage itself. */
-async function storageOf({ supervisor, backend }: Cluster, id: string): Promise<NodeStorage> {
+async function storageOf({ supervisor, backend, readers }: Cluster, id: string): Promise<NodeStorage> {
   const node = supervisor.get(id);
   const ask = async () => {
     const target = { id, client: backend.source.clientOf(id) };
@@ -62,7 +71,7 @@ async function storageOf({ supervisor, backend }: Cluster, id: string): Promise<
   }
   const location = supervisor.locationOf(node);
   const copies = listCopies(node.dataDir);
-  if (node.status !== "running") return { ...readStorage(location), copies };
+  if (node.status !== "running") return { ...readers.of(id).view(), copies };
   // Quarantined tables belong to no store, so the node does not report them.
   return { ...(await ask()), setAside: readQuarantined(location), copies };
 }

@@ -6,11 +6,17 @@ import { badInput, LabError } from "../../../shared/contract/errors.ts";
 import type { RecordView } from "../../../shared/contract/storage.ts";
 import { closing } from "../../files/with-file.ts";
 import { RealDisk } from "../../storage/disk/real-disk.ts";
-import { pageOf, type RecordPlace, segmentRecords, tableRecords } from "../../storage/log/inspect.ts";
+import {
+  type MeaningOf,
+  pageOf,
+  type RecordPlace,
+  segmentRecords,
+  tableRecords,
+} from "../../storage/log/inspect.ts";
 import { logTable } from "../../storage/log/sqlite-tables.ts";
 import { LogError } from "../../storage/log/transaction-log.ts";
 import { databasePath } from "../../storage/node-database.ts";
-import { openQuietly } from "../../storage/quiet-database.ts";
+import { openQuietly, type QuietDatabase } from "../../storage/quiet-database.ts";
 import { pathWithin, type PlannedDamage, planDamage } from "./file-damage.ts";
 
 const segmentName = /^log\/\d{8,15}\.log$/;
@@ -18,10 +24,19 @@ const segmentName = /^log\/\d{8,15}\.log$/;
 const busyMs = 2_000;
 const lookMs = 1_000;
 
-export interface RecordsOf {
+export interface NodeDirectory {
   readonly dataDir: string;
   /** Whether the node's process has the files open. */
   readonly isRunning: boolean;
+  /** Gives a copy of the database that the caller keeps, so that none is made for this reading. */
+  readonly openCopy?: () => QuietDatabase;
+}
+
+export const openDatabaseOf = ({ dataDir, isRunning, openCopy }: NodeDirectory): QuietDatabase =>
+  openCopy?.() ?? openQuietly(databasePath(dataDir), isRunning);
+
+export interface RecordsOf extends NodeDirectory {
+  readonly meaningOf?: MeaningOf;
   /** Name of the segment or table, as in listings of the log. */
   readonly file: string;
 }
@@ -40,19 +55,18 @@ export function readRecords(
 
 /** Passes all records after a place to `read`. They are valid only while it runs. */
 export function withRecords<Result>(
-  { dataDir, isRunning, file }: RecordsOf,
+  of: RecordsOf,
   after: RecordPlace | null,
   read: (records: Iterable<RecordView>) => Result,
 ): Result {
+  const { dataDir, file, meaningOf } = of;
   try {
     if (file !== logTable) {
       const path = pathWithin(dataDir, file);
       if (!segmentName.test(file)) throw badInput(`${file} holds no log: name a segment or ${logTable}.`);
-      return read(segmentRecords(new RealDisk(), path, file, after));
+      return read(segmentRecords(new RealDisk(), path, file, after, meaningOf));
     }
-    return closing(openQuietly(databasePath(dataDir), isRunning), ({ database }) =>
-      read(tableRecords(database, after)),
-    );
+    return closing(openDatabaseOf(of), ({ database }) => read(tableRecords(database, after, meaningOf)));
   } catch (error) {
     throw asLabError(error, file);
   }
@@ -155,7 +169,7 @@ function attempt<Result>(
   }
 }
 
-function asLabError(error: unknown, file: string): LabError {
+export function asLabError(error: unknown, file: string): LabError {
   if (error instanceof LabError) return error;
   if (error instanceof LogError) return new LabError("refused", error.message);
   return new LabError("refused", `${file} cannot be read (${(error as Error).message}).`);

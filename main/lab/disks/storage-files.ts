@@ -21,17 +21,15 @@ import { logFolder } from "../../storage/log/segment-files.ts";
 import { scanTables } from "../../storage/log/sqlite-scan.ts";
 import type { LogOwner, LogScan } from "../../storage/log/transaction-log.ts";
 import { databasePath } from "../../storage/node-database.ts";
-import { openQuietly } from "../../storage/quiet-database.ts";
+import type { QuietDatabase } from "../../storage/quiet-database.ts";
 import { FileSnapshotStore } from "../../storage/snapshots/file-snapshot-store.ts";
 import { SnapshotError, type SnapshotStore } from "../../storage/snapshots/snapshot-store.ts";
 import { SqliteSnapshotStore } from "../../storage/snapshots/sqlite-snapshot-store.ts";
 import { filesSetAside, snapshotViews } from "../../storage/storage-view.ts";
 import { hasTable } from "../../storage/has-table.ts";
+import { type NodeDirectory, openDatabaseOf } from "./log-records.ts";
 
-export interface NodeStorageLocation {
-  readonly dataDir: string;
-  /** Whether a process has the files open. */
-  readonly isRunning: boolean;
+export interface NodeStorageLocation extends NodeDirectory {
   readonly owner: LogOwner;
   readonly storage: StorageSettings;
   readonly clockStore: ClockStoreKind;
@@ -69,14 +67,13 @@ export const readQuarantined = (location: NodeStorageLocation): StorageView["set
 
 /** `database` is null when it does not exist or cannot be read; in the second case `problem` says why. */
 function withDatabase<Result>(
-  { dataDir, isRunning }: NodeStorageLocation,
+  location: NodeStorageLocation,
   read: (database: Database.Database | null, problem: string | null) => Result,
 ): Result {
-  const path = databasePath(dataDir);
-  if (!existsSync(path)) return read(null, null);
-  let quiet: ReturnType<typeof openQuietly>;
+  if (!existsSync(databasePath(location.dataDir))) return read(null, null);
+  let quiet: QuietDatabase;
   try {
-    quiet = openQuietly(path, isRunning);
+    quiet = openDatabaseOf(location);
     quiet.database.prepare("SELECT count(*) FROM sqlite_schema").get();
   } catch (error) {
     return read(null, cannotRead(error));
@@ -136,18 +133,21 @@ const unreadable = (message: string): PartOfLog => ({
   damage: [{ kind: "bad-header", file: "node.db", offset: 0, length: 0, after: 0, before: null, message }],
 });
 
-function snapshotsOf(
+/** Only for reading. Null when the node keeps no snapshots on its disk. */
+export function snapshotStoreOf(
   { dataDir, owner, storage }: NodeStorageLocation,
   database: Database.Database | null,
-): SnapshotViews {
+): SnapshotStore | null {
   const now = Date.now;
-  const store = ((): SnapshotStore | null => {
-    if (storage.snapshots === "file")
-      return new FileSnapshotStore({ disk: new RealDisk(), dataDir, owner, now, readOnly: true });
-    if (storage.snapshots === "sqlite" && database !== null && hasTable(database, "snapshots"))
-      return new SqliteSnapshotStore({ database, owner, readOnly: true });
-    return null;
-  })();
+  if (storage.snapshots === "file")
+    return new FileSnapshotStore({ disk: new RealDisk(), dataDir, owner, now, readOnly: true });
+  if (storage.snapshots === "sqlite" && database !== null && hasTable(database, "snapshots"))
+    return new SqliteSnapshotStore({ database, owner, readOnly: true });
+  return null;
+}
+
+function snapshotsOf(location: NodeStorageLocation, database: Database.Database | null): SnapshotViews {
+  const store = snapshotStoreOf(location, database);
   if (store === null) return [];
   try {
     return snapshotViews(store);

@@ -6,6 +6,8 @@
  * at the first whole transaction found there; if there is none, at the beginning of the file.
  */
 import type Database from "better-sqlite3";
+import type { RecordMeaning } from "../../../shared/contract/log-contents.ts";
+import type { Mutation } from "../../../shared/node/tables/types.ts";
 import type { RecordView } from "../../../shared/contract/storage.ts";
 import { truncated } from "../../../shared/text/phrases.ts";
 import type { Disk } from "../disk/disk.ts";
@@ -31,6 +33,9 @@ export interface RecordPage {
   /** Place from which to request the next page; null at the end. */
   readonly next: RecordPlace | null;
 }
+
+/** Reads a row while it is whole: a view has only its beginning. */
+export type MeaningOf = (mutation: Mutation) => RecordMeaning;
 
 const rowLettersMax = 2_000;
 /** How far before the requested place reading begins. */
@@ -63,12 +68,13 @@ export function* segmentRecords(
   path: string,
   file: string,
   after: RecordPlace | null = null,
+  meaningOf?: MeaningOf,
 ): Generator<RecordView> {
   const bytes = readWhole(disk, path);
   const head = checkHead(bytes, path, null, null);
   const salt = head?.salt ?? saltFound(bytes) ?? 0;
   const start = startBefore(bytes, salt, after?.offset ?? 0);
-  const views = new Views(file);
+  const views = new Views(file, meaningOf);
   if (head === null && start === headBytes)
     yield views.damaged(0, headBytes, 0, "The head of the file is damaged.");
   const walk = new Walk(bytes, salt, start, start === headBytes && head !== null ? head.first - 1 : 0);
@@ -99,10 +105,11 @@ function startBefore(bytes: Buffer, salt: number, offset: number): number {
 export function* tableRecords(
   database: Database.Database,
   after: RecordPlace | null = null,
+  meaningOf?: MeaningOf,
 ): Generator<RecordView> {
   if (!hasLogTables(database)) return;
   const salt = headOf(database, null)?.salt ?? 0;
-  const views = new Views(logTable);
+  const views = new Views(logTable, meaningOf);
   for (const row of rowsAfter(prepareLog(database), (after?.offset ?? 0) - 1)) {
     const { position, records } = row;
     if (recordsIn(row, salt) === 0) {
@@ -123,8 +130,10 @@ export function* tableRecords(
 class Views {
   readonly #file: string;
   readonly #reader = new RecordReader();
+  readonly #meaningOf: MeaningOf | undefined;
 
-  constructor(file: string) {
+  constructor(file: string, meaningOf: MeaningOf | undefined) {
+    this.#meaningOf = meaningOf;
     this.#file = file;
   }
 
@@ -152,7 +161,8 @@ class Views {
   #mutation(bytes: Buffer, at: number, { at: time, clock }: SharedFields): RecordView {
     const place = { ...this.#place(bytes, at), clock, at: time };
     if (typeAt(bytes, at) === recordType.empty) return place;
-    const { module, table, key, row, from } = this.#reader.mutation(bytes, at);
+    const mutation = this.#reader.mutation(bytes, at);
+    const { module, table, key, row, from } = mutation;
     const text = row === undefined ? "" : JSON.stringify(row);
     return {
       ...place,
@@ -164,6 +174,7 @@ class Views {
       replicas: [...(from?.replicas ?? [])],
       term: from?.term ?? 0,
       index: from?.index ?? 0,
+      ...(this.#meaningOf && { meaning: this.#meaningOf(mutation) }),
     };
   }
 

@@ -66,6 +66,7 @@ function storageView({ node, core, storage }: NodeParts, options: NodeOptions): 
     setAside: filesSetAside(dataDir),
     faults: disk.faults(),
     recovery: [...lines],
+    lastStart: { position: storage.recoveredTo, isUnusual: storage.isUnusual },
   };
 }
 

@@ -35,7 +35,7 @@ const settings = z.strictObject({
 const stateRequest = z.strictObject({ kind: z.literal("state"), key: z.string().min(1) });
 
 /** A value with its timestamp: the counter, and the writer to break ties. The value of an absent key is null. */
-type Version = { readonly counter: number; readonly writer: string; readonly value: string | null };
+export type Version = { readonly counter: number; readonly writer: string; readonly value: string | null };
 
 /** Every message names the client's request that it serves. */
 type Message = { readonly about: Required<About> } & (
@@ -180,7 +180,7 @@ const ownVersion = (node: Node<Types>, key: Key): Version =>
 const isNewer = (a: Version, b: Version): boolean =>
   a.counter === b.counter ? a.writer > b.writer : a.counter > b.counter;
 
-const nameOf = ({ counter, writer }: Version): string => `${counter}:${writer}`;
+export const nameOf = ({ counter, writer }: Version): string => `${counter}:${writer}`;
 
 const detailOf = (version: Version): Detail =>
   version.counter === 0

@@ -1,0 +1,169 @@
+/**
+ * An index of a log by row: the values that each row had at each position. An answer costs one search of a B-tree for
+ * each row in it. The index lies in a temporary database, which SQLite moves to the disk when it grows, and deletes.
+ *
+ * A record has the whole value of its row. So a gap in the log hides a row only up to its next record.
+ */
+import Database from "better-sqlite3";
+import type { CommandParams } from "../../../shared/contract/contract.ts";
+import {
+  type DataChange,
+  type FoundRecord,
+  isSameRow,
+  type ReplayedLog,
+  type RowName,
+  stepMsMax,
+  type StoredValue,
+} from "../../../shared/contract/log-contents.ts";
+import type { RecordView } from "../../../shared/contract/storage.ts";
+import type { Position } from "../../../shared/node/tables/types.ts";
+
+/** Nobody else reads it, so its one transaction never ends. The rows of the snapshot have no file. */
+const schema = `
+CREATE TABLE names (key TEXT, scope TEXT, PRIMARY KEY (key, scope)) WITHOUT ROWID;
+CREATE TABLE changes (
+  key TEXT, scope TEXT, position INTEGER, ordinal INTEGER, stored TEXT,
+  file TEXT, offset INTEGER, counter INTEGER, at REAL,
+  PRIMARY KEY (key, scope, position, ordinal)
+) WITHOUT ROWID;
+CREATE INDEX by_counter ON changes (counter) WHERE counter IS NOT NULL;
+BEGIN;
+`;
+
+/** An ordinal behind all records of a transaction. The snapshot's rows have it. */
+const behindAll = 2 ** 32;
+const othersAtOnce = 50;
+
+type Place = NonNullable<FoundRecord["place"]>;
+
+function prepare(database: Database.Database) {
+  database.exec(schema);
+  return {
+    name: database.prepare("INSERT OR IGNORE INTO names VALUES (?, ?)"),
+    change: database.prepare("INSERT OR REPLACE INTO changes VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)"),
+    has: database.prepare("SELECT 1 FROM names WHERE key = ? AND scope = ?"),
+    names: database.prepare<unknown[], RowName>(
+      "SELECT key, scope FROM names WHERE (key, scope) > (?, ?) ORDER BY key, scope LIMIT ?",
+    ),
+    upTo: database.prepare<unknown[], { position: Position; stored: string }>(
+      `SELECT position, stored FROM changes WHERE key = ? AND scope = ? AND (position, ordinal) <= (?, ?)
+       ORDER BY position DESC, ordinal DESC LIMIT 1`,
+    ),
+    newest: database.prepare<unknown[], Place>(
+      `SELECT file, offset, ordinal FROM changes WHERE key = ? AND scope = ? AND position >= ? AND file IS NOT NULL
+       ORDER BY position DESC, ordinal DESC LIMIT 1`,
+    ),
+    ofStep: database.prepare<unknown[], Place>(
+      `SELECT file, offset, ordinal FROM changes INDEXED BY by_counter
+       WHERE counter BETWEEN ? AND ? AND key = ? AND position >= ? AND abs(at - ?) < ${stepMsMax}
+         AND coalesce(stored ->> '$[0].version' = ?, TRUE)
+       ORDER BY counter LIMIT 1`,
+    ),
+  };
+}
+
+export class RowHistory {
+  /** The number of records and snapshot rows that were added. */
+  added = 0;
+  /** The log has dropped the records before this position. */
+  first: Position = 1;
+  readonly #database = new Database("");
+  readonly #sql = prepare(this.#database);
+  readonly #node: string;
+  readonly #gaps: { readonly from: Position; readonly to: Position }[] = [];
+  #newest: RecordView | null = null;
+  #snapshot: Position = 0;
+  #names = 0;
+
+  constructor(node: string) {
+    this.#node = node;
+  }
+
+  /** The record that was added last. */
+  get newest(): RecordView | null {
+    return this.#newest;
+  }
+
+  get last(): Position {
+    return Math.max(this.#newest?.position ?? this.first - 1, this.#snapshot);
+  }
+
+  addSnapshotRow(position: Position, { key, scope, values }: DataChange): void {
+    this.added += 1;
+    this.#names += this.#sql.name.run(key, scope).changes;
+    this.#sql.change.run(key, scope, position, behindAll, JSON.stringify(values), null, null, null, null);
+  }
+
+  /** All rows of the snapshot were added, so any other row was absent at its position. */
+  completeSnapshot(position: Position): void {
+    this.#snapshot = position;
+  }
+
+  /** Takes the records of sound transactions, in the order of the log. */
+  addRecord(record: RecordView): void {
+    const { position, ordinal, file, offset, clock, at, meaning } = record;
+    const expected = (this.#newest?.position ?? 0) + 1;
+    if (position > expected) this.#gaps.push({ from: expected, to: position - 1 });
+    this.#newest = record;
+    this.added += 1;
+    if (meaning?.kind !== "data") return;
+    const { key, scope, values } = meaning;
+    const counter = clock[this.#node] ?? 0;
+    this.#names += this.#sql.name.run(key, scope).changes;
+    this.#sql.change.run(key, scope, position, ordinal, JSON.stringify(values), file, offset, counter, at);
+  }
+
+  replay({
+    position = this.last,
+    rows = [],
+    changes = [],
+    othersAfter,
+  }: CommandParams<"node.replay">): ReplayedLog {
+    const replayed = ({ key, scope }: RowName) => ({
+      key,
+      scope,
+      atPosition: this.#valuesOf({ key, scope }, position),
+      atEnd: this.#valuesOf({ key, scope }, this.last),
+    });
+    const listed =
+      othersAfter === undefined
+        ? []
+        : this.#sql.names.all(othersAfter.key, othersAfter.scope, rows.length + othersAtOnce + 1);
+    const others = listed.filter((name) => !rows.some((row) => isSameRow(row, name)));
+    const known = rows.filter(({ key, scope }) => this.#sql.has.get(key, scope) !== undefined);
+    return {
+      kind: "replayed",
+      last: this.last,
+      rows: rows.map(replayed),
+      before: changes.map((change) => this.#valuesOf(change, change.position, change.ordinal - 1)),
+      otherCount: this.#names - new Set(known.map(({ key, scope }) => `${scope}\n${key}`)).size,
+      others: others.slice(0, othersAtOnce).map(replayed),
+      hasMore: others.length > othersAtOnce,
+    };
+  }
+
+  find({ key, scope = "", step }: CommandParams<"node.findRecord">): FoundRecord {
+    const place =
+      step === undefined
+        ? this.#sql.newest.get(key, scope, this.first)
+        : this.#sql.ofStep.get(step.from, step.to, key, this.first, step.at, step.version ?? null);
+    return { kind: "found", place: place ?? null };
+  }
+
+  close(): void {
+    this.#database.close();
+  }
+
+  /** Null when a record that cannot be read may have changed the row. */
+  #valuesOf({ key, scope }: RowName, position: Position, ordinal = behindAll): StoredValue[] | null {
+    const change = this.#sql.upTo.get(key, scope, position, ordinal);
+    const whole = ordinal === behindAll ? position : position - 1;
+    const knownAt = Math.max(change?.position ?? 0, this.#snapshot <= whole ? this.#snapshot : 0);
+    const unread = { from: (this.#newest?.position ?? 0) + 1, to: Infinity };
+    const isHidden = [...this.#gaps, unread].some(
+      ({ from, to }) => Math.max(from, knownAt + 1) <= Math.min(to, position),
+    );
+    if (isHidden) return null;
+    return change?.position === knownAt ? (JSON.parse(change.stored) as StoredValue[]) : [];
+  }
+}

@@ -1,0 +1,131 @@
+/** The data after each record, read from real files, against the tables of the store that wrote them. */
+import { describe, expect, it, onTestFinished } from "vitest";
+import { planRecordDamage } from "../../../../main/lab/disks/log-records.ts";
+import type { RowHistory } from "../../../../main/lab/disks/row-history.ts";
+import { StorageReader } from "../../../../main/lab/disks/storage-reader.ts";
+import { NodeStore } from "../../../../main/storage/node-store.ts";
+import type { KeyState } from "../../../../shared/clock/dotted.ts";
+import { storageDefaults } from "../../../../shared/contract/storage.ts";
+import { rowReaderOf } from "../../../../shared/kinds/rows.ts";
+import type { LogEntry } from "../../../../shared/kinds/store/replication/types.ts";
+import { entry, node } from "../../storage/entries.ts";
+import { storeOptions, transaction } from "../../storage/store-options.ts";
+import { temporaryDir } from "../temporary.ts";
+
+const rows = ["a", "b", "c"].map((key) => ({ key, scope: "" }));
+
+async function ask<Answer>(
+  reader: StorageReader,
+  question: (history: RowHistory) => Answer,
+): Promise<Answer> {
+  for (;;) {
+    const found = await reader.index().ask((history) => ({ answer: question(history) }));
+    if ("answer" in found) return found.answer;
+  }
+}
+
+const dataAfter = async (reader: StorageReader, position: number) =>
+  (await ask(reader, (history) => history.replay({ node, position, rows }))).rows.map(
+    ({ atPosition }) => atPosition?.map(({ text }) => text).join() ?? "not known",
+  );
+
+describe.each(["sqlite", "file"] as const)("a log in %s", (log) => {
+  function begin() {
+    const dataDir = temporaryDir();
+    const storage = { ...storageDefaults, log, snapshots: log, sync: "off" } as const;
+    const store = new NodeStore(storeOptions(dataDir, { ...storage, segmentBytes: 8_192 }));
+    onTestFinished(() => store.close());
+    const truth = [["", "", ""]];
+    const write = (key: string, changes: Partial<LogEntry> = {}) => {
+      const logged = { ...entry(store.log.last + 1, key), ...changes };
+      const transactions = [{ ...transaction({ kind: "entry", entry: logged }), clock: logged.clock, at: 0 }];
+      store.commit({ transactions, events: [], operations: [], clock: null });
+      truth.push(
+        rows.map(
+          (row) =>
+            (store.tables.row("kv", "keys", row.key) as KeyState | undefined)?.versions[0]?.value ?? "",
+        ),
+      );
+    };
+    const open = (isRunning = true) => {
+      const location = {
+        dataDir,
+        isRunning,
+        owner: { node, cluster: "test" },
+        storage,
+        clockStore: "sqlite",
+      } as const;
+      const reader = new StorageReader(location, rowReaderOf("store"), () => true);
+      onTestFinished(() => reader.close());
+      return reader;
+    };
+    return { dataDir, store, truth, write, open };
+  }
+
+  it("gives the tables after each record while it grows, and is read only once", async () => {
+    const { truth, write, open } = begin();
+    const reader = open();
+    for (let n = 1; n <= 60; n++) {
+      write(rows[n % 3]!.key, n % 7 === 0 ? { op: "cleanup" } : {});
+      for (const position of [n, n >> 1]) expect(await dataAfter(reader, position)).toEqual(truth[position]);
+    }
+    expect(await ask(reader, ({ added }) => added)).toBe(60);
+  });
+
+  it("goes on from a snapshot when its beginning is dropped", async () => {
+    const { store, write, open } = begin();
+    write("a");
+    const reader = open();
+    await dataAfter(reader, 1);
+    for (let n = 2; n <= 60; n++) write("b");
+    await store.snapshot();
+    write("b");
+    expect(store.log.dropBefore(61)).toBeGreaterThan(2);
+    expect(await dataAfter(reader, 1)).toEqual(["not known", "not known", "not known"]);
+    expect(await dataAfter(reader, 60)).toEqual(["v1", "v60", ""]);
+    expect(await dataAfter(reader, 61)).toEqual(["v1", "v61", ""]);
+    const { before } = await ask(reader, (history) =>
+      history.replay({ node, changes: [{ ...rows[1]!, position: 61, ordinal: 0 }] }),
+    );
+    expect(before).toEqual([[{ text: "v60", version: "node-1:60" }]]);
+  });
+
+  it("knows behind a damaged record only the keys that were written again", async () => {
+    const { dataDir, store, write, open } = begin();
+    for (const key of ["a", "c", "b"]) write(key);
+    store.close();
+    const reader = open(false);
+    const { place } = await ask(reader, (history) => history.find({ node, key: "c" }));
+    expect(reader.view()).toBe(reader.view());
+    planRecordDamage({ dataDir, isRunning: false, file: place!.file }, place!.offset).make();
+    reader.close();
+    expect(await dataAfter(reader, 1)).toEqual(["v1", "", ""]);
+    expect(await dataAfter(reader, 3)).toEqual(["not known", "v3", "not known"]);
+  });
+
+  it("has the record of a step, but not of a later life's step with that counter", async () => {
+    const { write, open } = begin();
+    for (const key of ["a", "a", "a"]) write(key);
+    const reader = open();
+    const find = (at: number) =>
+      ask(reader, (history) => history.find({ node, key: "a", step: { at, from: 2, to: 2 } }).place);
+    const { file, offset } = (await find(0))!;
+    expect(reader.records({ node, file, after: { offset, ordinal: -1 }, limit: 1 }).records).toMatchObject([
+      { position: 2, meaning: { values: [{ text: "v2" }] } },
+    ]);
+    expect(await find(60_000)).toBeNull();
+  });
+
+  it("lists the other keys page by page", async () => {
+    const { write, open } = begin();
+    const keys = Array.from({ length: 55 }, (_, n) => `key-${n + 10}`);
+    for (const key of ["a", ...keys]) write(key);
+    const reader = open();
+    const pageAfter = (key: string) =>
+      ask(reader, (history) => history.replay({ node, rows, othersAfter: { key, scope: "" } }));
+    const first = await pageAfter("");
+    const second = await pageAfter(first.others.at(-1)!.key);
+    expect([...first.others, ...second.others].map(({ key }) => key)).toEqual(keys);
+    expect([first.otherCount, first.hasMore, second.hasMore]).toEqual([55, true, false]);
+  });
+});
