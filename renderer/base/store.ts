@@ -68,6 +68,8 @@ export interface Rates {
 export interface LabStore extends Prefs {
   /** "refused": another lab runs at this page's address and does not know the page's token. */
   readonly connected: "connecting" | "open" | "lost" | "refused";
+  /** The connection is open, but the lab has not answered for some seconds. */
+  readonly isLabFrozen: boolean;
   readonly connection: LabConnection | null;
   readonly files: Files | null;
   /** True in an exported page, which has one recording and no lab. */
@@ -241,6 +243,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   ...firstPrefs,
   ...emptyHistory(),
   connected: "connecting",
+  isLabFrozen: false,
   connection: null,
   files: null,
   isPage: false,

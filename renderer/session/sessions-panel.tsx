@@ -27,7 +27,7 @@ function Row(props: {
 }) {
   const { session, cluster, isLive } = props;
   const problem = resumeProblem(session, cluster);
-  const isConnected = useLab((state) => state.connected === "open");
+  const isConnected = useLab((state) => state.connected === "open" && !state.isLabFrozen);
   const hasFiles = useLab((state) => !state.isSite);
   return (
     <tr data-shown={props.isShown}>

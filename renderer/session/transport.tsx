@@ -127,9 +127,12 @@ function Moment() {
       : elapsed((cursor ?? eventLog.last) - eventLog.first, 1);
   });
   const present = useLab(isSimulated) ? "simulated" : "live";
+  const trouble = useLab(({ connected, isLabFrozen }) =>
+    connected === "lost" || connected === "refused" ? "offline" : isLabFrozen ? "no answer" : null,
+  );
   return (
-    <output className={styles["time"]} aria-live="off" data-live={text === null}>
-      {text ?? present}
+    <output className={styles["time"]} aria-live="off" data-live={text === null && trouble === null}>
+      {text ?? trouble ?? present}
     </output>
   );
 }

@@ -1,6 +1,7 @@
-/** Announces conflicts and the warnings about a program or a server in the top bar. Empty while there are none. */
-import { GitFork } from "lucide-react";
+/** Announces a frozen lab, conflicts, and the warnings about a program or a server in the top bar. Empty while there are none. */
+import { GitFork, Unplug } from "lucide-react";
 import { openKey } from "../base/chosen-key.ts";
+import { useLab } from "../base/store.ts";
 import { useSubject } from "../base/subject.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { plural } from "../base/format.ts";
@@ -10,9 +11,19 @@ import styles from "./notices.module.css";
 export function Notices() {
   const { conflicts } = useSteadyModel(500);
   const { key } = useSubject();
+  const isLabFrozen = useLab((state) => state.isLabFrozen);
   return (
     <output>
-      {conflicts.size > 0 && (
+      {isLabFrozen && (
+        <span
+          className={styles["notice"]}
+          title="Its process is paused or very busy. What you see is from before."
+        >
+          <Unplug aria-hidden />
+          The lab does not answer
+        </span>
+      )}
+      {!isLabFrozen && conflicts.size > 0 && (
         <button
           type="button"
           className={styles["notice"]}

@@ -12,6 +12,7 @@ import { pageStorage } from "../base/host/page-storage.ts";
 import { releaseFocusAfterClicks } from "../base/pointer-focus.ts";
 import { loadPrefs, prefsOf, samePrefs, savePrefs } from "../base/prefs.ts";
 import { withPageRuns } from "../base/session/page-runs.ts";
+import { watchLab } from "../base/session/lab-watch.ts";
 import { startSessionLoop } from "../base/session/session-loop.ts";
 import { labStore } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
@@ -38,6 +39,7 @@ export function startWindow(connection: LabConnection, files: Files | null): voi
   const { isPage, isSite } = labStore.getState();
   // These two follow their own addresses.
   if (!isPage && !isSite) followBrowserHistory();
+  if (!isPage && !isSite) watchLab(connection);
   keepSubjectOverReloads();
   keepSlideOverReloads();
   root().render(

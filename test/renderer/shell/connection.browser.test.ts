@@ -31,6 +31,7 @@ it("says that the connection was lost, then that the lab was restarted, and take
   await page.getByText("The connection to the lab was lost.").waitFor();
   await page.getByText("● recording").waitFor({ state: "detached" });
   await real.goTo("Lab");
+  await page.getByText("offline", { exact: true }).waitFor();
   await real.serve(Number(port));
   await page.getByText("The lab was restarted.").waitFor();
   // Nothing but the part behind the # is new, so the browser by itself loads nothing.

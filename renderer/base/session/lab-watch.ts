@@ -1,0 +1,37 @@
+/**
+ * Notices a lab that is frozen while its connection stays open. A quiet lab is asked for its state, because a cluster
+ * without gossip has nothing to say. Ticks are counted instead of time, so a page that has slept blames nobody.
+ */
+import type { LabConnection } from "../../../shared/contract/contract.ts";
+import { labStore } from "../store.ts";
+
+const tickMs = 1_000;
+const askEveryTicks = 2;
+const frozenAfterTicks = 5;
+
+function setFrozen(isLabFrozen: boolean): void {
+  if (labStore.getState().isLabFrozen !== isLabFrozen) labStore.setState({ isLabFrozen });
+}
+
+/** Returns the function that stops watching. */
+export function watchLab(connection: LabConnection): () => void {
+  let quietTicks = 0;
+  let isAsking = false;
+  const heard = () => {
+    quietTicks = 0;
+    setFrozen(false);
+  };
+  const ask = async () => {
+    isAsking = true;
+    const [answer] = await Promise.allSettled([connection.call("lab.state", {})]);
+    isAsking = false;
+    if (answer.status === "fulfilled") heard();
+  };
+  const timer = setInterval(() => {
+    quietTicks = labStore.getState().connected === "open" ? quietTicks + 1 : 0;
+    setFrozen(quietTicks >= frozenAfterTicks);
+    if (quietTicks >= askEveryTicks && !isAsking) void ask();
+  }, tickMs);
+  const stops = [() => clearInterval(timer), connection.on("state", heard), connection.on("events", heard)];
+  return () => stops.forEach((stop) => stop());
+}

@@ -1,0 +1,28 @@
+import { expect, it, onTestFinished, vi } from "vitest";
+import { watchLab } from "../../../../renderer/base/session/lab-watch.ts";
+import { labStore } from "../../../../renderer/base/store.ts";
+import { createFakeLab } from "../../fake-lab.ts";
+
+const isFrozenAfter = async (ms: number) => {
+  await vi.advanceTimersByTimeAsync(ms);
+  return labStore.getState().isLabFrozen;
+};
+
+it("tells a frozen lab from a quiet one, and notices when it goes on", async () => {
+  vi.useFakeTimers();
+  const fake = createFakeLab();
+  labStore.setState({ connected: "open" });
+  const stop = watchLab(fake.connection);
+  onTestFinished(() => {
+    stop();
+    vi.useRealTimers();
+    labStore.setState(labStore.getInitialState(), true);
+  });
+  expect(await isFrozenAfter(20_000)).toBe(false);
+  const answer = Promise.withResolvers<unknown>();
+  fake.answers["lab.state"] = () => answer.promise as never;
+  expect(await isFrozenAfter(4_000)).toBe(false);
+  expect(await isFrozenAfter(1_000)).toBe(true);
+  answer.resolve(fake.state);
+  expect(await isFrozenAfter(0)).toBe(false);
+});
