@@ -131,17 +131,28 @@ const byName = [
   "partition.one-way",
 ];
 
+/** These have no key that would ask for a node, so the palette offers the nodes while none is selected. */
+const byNameUnselected = ["node.stop", "node.restart-without-clock", "node.wipe", "node.remove"];
+
 /** These actions for one node. */
 export function faultsOfNode(node: string): readonly WindowCommand[] {
   const target: Target = { kind: "node", node };
-  const commands = byName.map((id): WindowCommand => ({
+  const named = (id: string): WindowCommand => ({
     ...commandFor(find(target, noLab, id)!),
     id: `${id}.${node}`,
     refusal: (state) => find(target, labOf(state), id)!.refusal ?? null,
     run: () => perform(find(target, labOf(labStore.getState()), id)!),
-  }));
+  });
   return [
-    ...commands,
+    ...byName.map(named),
+    ...byNameUnselected.map((id): WindowCommand => ({
+      ...named(id),
+      id: `unselected.${id}.${node}`,
+      title: (state) => find(target, labOf(state), id)!.title,
+      // The command for the selected node states a refusal once for all.
+      refusal: () => null,
+      enabled: (state) => selectedNode(state) === null && find(target, labOf(state), id)!.problem === null,
+    })),
     {
       id: `select.${node}`,
       title: `Select ${node}`,

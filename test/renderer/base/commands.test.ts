@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
 import {
   findCommand,
+  isEnabled,
   isPresent,
   registerCommands,
   runCommand,
@@ -29,6 +30,11 @@ const first = labStore.getInitialState();
 afterEach(() => labStore.setState(first, true));
 
 const recorded = { mode: { kind: "recorded", session: sessionOf("old", { recording: false }) } } as const;
+
+const wipes = () =>
+  [...faultCommands, ...faultsOfNode("node-1"), ...faultsOfNode("node-2")]
+    .filter((command) => command.id.includes("wipe") && isEnabled(command, labStore.getState()))
+    .map((command) => titleOf(command, labStore.getState()));
 
 describe("the registry of commands", () => {
   it("runs by id, and only what is enabled", () => {
@@ -98,6 +104,13 @@ describe("the registry of commands", () => {
     }
     expect(present.map((command) => command.id)).toContain("session.back-to-live");
     expect(present.map((command) => command.id)).not.toContain("session.save");
+  });
+
+  it("offers to wipe each node while none is selected, and then only that one", () => {
+    labStore.setState({ lab: stateOf(2, sessionOf("live")) });
+    expect(wipes()).toEqual(["Wipe the disk of node-1…", "Wipe the disk of node-2…"]);
+    labStore.getState().select({ kind: "node", node: "node-2" });
+    expect(wipes()).toEqual(["Wipe the disk of node-2…"]);
   });
 
   it("titles say what will happen", () => {
