@@ -43,21 +43,23 @@ export function OutlinePanel({ isBrief }: { readonly isBrief: boolean }) {
       data-part="outline"
       data-brief={isBrief}
     >
-      <h2>What happened</h2>
-      <PageEpisodes />
-      <div className={styles["filters"]}>
-        {(["all", ...offered] as const).map((name) => (
-          <button
-            key={name}
-            type="button"
-            data-filter={name}
-            aria-pressed={name === unfolding.filter}
-            onClick={() => setUnfolding(filtered(name))}
-          >
-            {labels[name]}
-          </button>
-        ))}
+      <div className={styles["top"]}>
+        <h2>What happened</h2>
+        <div className={styles["filters"]}>
+          {(["all", ...offered] as const).map((name) => (
+            <button
+              key={name}
+              type="button"
+              data-filter={name}
+              aria-pressed={name === unfolding.filter}
+              onClick={() => setUnfolding(filtered(name))}
+            >
+              {labels[name]}
+            </button>
+          ))}
+        </div>
       </div>
+      <PageEpisodes />
       <OutlineTree key={unfolding.filter} {...{ rows, unfolding, setUnfolding, isBrief }} />
       {unlisted > 0 && (
         <div className={styles["earlier"]}>

@@ -141,6 +141,9 @@ export function OutlineTree({ rows, unfolding, setUnfolding, isBrief }: Props) {
   );
 }
 
+/** An outcome of more letters gets a line of its own. */
+const besideTitleMax = 11;
+
 /** A row of the outline: its time, its title and its outcome. Long texts wrap, so that no value is cut. */
 const RowHead = memo(({ row }: { readonly row: OutlineRow }) => {
   const { at, title, outcome, rows = [] } = row;
@@ -155,7 +158,11 @@ const RowHead = memo(({ row }: { readonly row: OutlineRow }) => {
           <WholeNames text={title} />
         </span>{" "}
         {outcome !== undefined && (
-          <span className={styles["outcome"]} data-failed={filters.failed(row) || rows.some(filters.failed)}>
+          <span
+            className={styles["outcome"]}
+            data-long={outcome.length > besideTitleMax}
+            data-failed={filters.failed(row) || rows.some(filters.failed)}
+          >
             {outcome}
           </span>
         )}

@@ -7,7 +7,7 @@ import type { LabStore } from "../base/store.ts";
 export const borders = {
   views: { isAcross: true, percent: 39, minPx: 120 },
   log: { isAcross: true, percent: 27, minPx: 120 },
-  view: { isAcross: true, percent: 45, minPx: 120 },
+  view: { isAcross: true, percent: 42, minPx: 120 },
   inspector: { isAcross: false, percent: 22.5, minPx: 240 },
   // In the place Algorithm: the run beside the code, and the verdict below the timeline.
   code: { isAcross: false, percent: 59, minPx: 320 },

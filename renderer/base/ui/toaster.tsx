@@ -23,14 +23,16 @@ function Entry({ toast }: { readonly toast: Toast }) {
       }}
     >
       <Icon className={cx(styles["icon"], styles[toast.level])} aria-hidden />
-      <Radix.Description className={styles["text"]}>
-        <WithCode text={toast.text} />
-      </Radix.Description>
-      {action !== undefined && (
-        <Radix.Action altText={action.label} asChild>
-          <Button onClick={action.run}>{action.label}</Button>
-        </Radix.Action>
-      )}
+      <div className={styles["body"]}>
+        <Radix.Description className={styles["text"]}>
+          <WithCode text={toast.text} />
+        </Radix.Description>
+        {action !== undefined && (
+          <Radix.Action altText={action.label} asChild>
+            <Button onClick={action.run}>{action.label}</Button>
+          </Radix.Action>
+        )}
+      </div>
       <Radix.Close asChild>
         <IconButton icon={X} label="Close" />
       </Radix.Close>

@@ -39,6 +39,8 @@ export interface Given {
   readonly size: Size;
   /** The type shrinks as far as this, if that brings all of a span into sight. */
   readonly emMin?: number;
+  /** The type shrinks as far as this, if that brings all lanes into sight. */
+  readonly emMinForLanes?: number | undefined;
   readonly measure: Measure;
   readonly annotations: Pick<Annotations, "lanes" | "notes">;
   /** Ids of the selected events, and of those that are marked. */
@@ -105,7 +107,25 @@ function notesOf({ annotations, story: { columns, markOf }, until }: Given): Ann
   return annotations.notes.filter(({ at, event }) => markOf.has(event ?? 0) || (from <= at && at <= to));
 }
 
+const hasAllLanes = ({ picture, size }: Scene): boolean =>
+  picture.plot.bottom <= size.height - footHeight * size.em + 1;
+
+/** In multiples of the font size: no lane takes less, with the line of text beside it. */
+const laneHeightMin = 2.6;
+
 export function sceneOf(given: Given): Scene {
+  const usual = laidOut(given);
+  if (hasAllLanes(usual)) return usual;
+  const { size, emMinForLanes = Infinity } = given;
+  const largest = Math.floor(size.height / (usual.picture.rows.length * laneHeightMin + footHeight));
+  for (let em = Math.min(usual.size.em - 1, largest); em >= emMinForLanes; em--) {
+    const smaller = laidOut({ ...given, size: { ...size, em }, emMin: em });
+    if (hasAllLanes(smaller)) return smaller;
+  }
+  return usual;
+}
+
+function laidOut(given: Given): Scene {
   const { story, view, measure, annotations, cursor } = given;
   const order = arranged(story.order, annotations.lanes);
   const lanes = lanesOf(story, order, annotations.lanes);

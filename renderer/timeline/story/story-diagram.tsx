@@ -3,6 +3,7 @@ import { useCallback, useEffect, useMemo, useState } from "react";
 import { growing, latest, momentOf, type View } from "../../../shared/pictures/story/picture/view.ts";
 import { isSameJson } from "../../../shared/text/canonical.ts";
 import { firstSight } from "../../../shared/trace/highlights.ts";
+import { hasBusyClients } from "../../../shared/trace/latest-request.ts";
 import { useByHand } from "../../base/pointed.ts";
 import { useAnnotations } from "../../base/session/annotations.ts";
 import {
@@ -22,6 +23,9 @@ import { measureIn } from "./shapes.tsx";
 import { useShownStory } from "./shown-story.ts";
 import { StoryStage } from "./story-stage.tsx";
 import { useStory } from "./use-story.ts";
+
+/** The size of small print, as a share of the usual one. */
+const smallPrint = 0.87;
 
 /** The view of an imported session until somebody moves it. Any other session opens at its end. */
 function useOpening(): View {
@@ -97,6 +101,8 @@ export function StoryDiagram(level: LevelProps) {
   const [isImport, guessedCones] = [useLab(isImported), useGuessedCones(selected)];
   const { next, choosing } = useByHand();
   const isByHand = choosing !== null;
+  // Among busy clients, the type would change with each request.
+  const mayShrink = !useLab(({ eventLog }) => hasBusyClients(eventLog)) && !isLecture && !isByHand;
   const measure = useMemo(() => measureIn(tokens), [tokens]);
 
   const scene = useMemo(() => {
@@ -115,6 +121,7 @@ export function StoryDiagram(level: LevelProps) {
       view: isByHand && view.kind === "latest" ? growing : view,
       size,
       emMin: tokens.size,
+      emMinForLanes: mayShrink ? Math.round(tokens.size * smallPrint) : undefined,
       measure,
       annotations,
       selected: ids,
@@ -149,6 +156,7 @@ export function StoryDiagram(level: LevelProps) {
     guessedCones,
     next,
     isByHand,
+    mayShrink,
   ]);
 
   return <StoryStage {...level} {...{ element, box, scene, story, about, setView }} />;

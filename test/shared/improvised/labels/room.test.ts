@@ -90,3 +90,16 @@ test("large type shrinks until both writes of a conflict are in sight", async ()
   expect(beyondAt(26)).not.toEqual({ earlier: null, later: null });
   expect(beyondAt(10)).toEqual({ earlier: null, later: null });
 });
+
+test("the type shrinks only if that brings all lanes into sight", async () => {
+  const story = await seatStory(5, 2);
+  const sceneIn = (height: number) =>
+    sceneWith(story, { size: { width: 1050, height, em: 13 }, emMinForLanes: 11 });
+  const shrunk = Array.from({ length: 15 }, (_, step) => sceneIn(200 + 20 * step)).filter(
+    ({ size }) => size.em < 13,
+  );
+  expect(shrunk.length).toBeGreaterThan(0);
+  for (const { picture, size } of shrunk)
+    expect(reachesBelow(picture, size.height - footHeight * size.em)).toBe(false);
+  expect([150, 800].map((height) => sceneIn(height).size.em)).toEqual([13, 13]);
+});
