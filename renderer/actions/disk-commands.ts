@@ -151,17 +151,24 @@ export function storageOfNode(node: string): readonly WindowCommand[] {
   }));
 }
 
+const itemOf = ({ label, group, needsProcess, refusal, run }: DiskAction, status: NodeStatus) => ({
+  label,
+  disabled: needsProcess && status !== "running",
+  problem: refusal(labStore.getState()),
+  danger: group === "power",
+  run: () => void run(),
+});
+
+export const powerCutItem = (node: string, status: NodeStatus) =>
+  itemOf(
+    diskActions(node).find(({ group }) => group === "power")!,
+    status,
+  );
+
 /** The actions on the disk of a node as menu entries, with a line between groups. */
 export function diskEntries(node: string, status: NodeStatus): MenuEntry[] {
-  const actions = diskActions(node);
-  return actions.flatMap(({ label, group, needsProcess, refusal, run }, index): MenuEntry[] => {
-    const item = {
-      label,
-      disabled: needsProcess && status !== "running",
-      problem: refusal(labStore.getState()),
-      danger: group === "power",
-      run: () => void run(),
-    };
-    return index > 0 && actions[index - 1]!.group !== group ? ["separator", item] : [item];
+  return diskActions(node).flatMap((action, index, all): MenuEntry[] => {
+    const item = itemOf(action, status);
+    return index > 0 && all[index - 1]!.group !== action.group ? ["separator", item] : [item];
   });
 }

@@ -70,6 +70,14 @@ interface Parts<Own extends string> {
   /** The inspector while nothing is selected. With either, the cards about keys are absent. */
   readonly Overview?: ComponentType;
   readonly LiveOverview?: ComponentType;
+  /**
+   * What an event other than "stored" writes to the log of its node, if anything. `version` is present when a later step
+   * may write the record, and names the value in it.
+   */
+  readonly storedBy?: (event: RecordedEvent) => {
+    readonly key: string | undefined;
+    readonly version?: string;
+  };
   readonly node?: NodeParts;
   readonly event?: EventParts;
   readonly buttons?: KindButtons;

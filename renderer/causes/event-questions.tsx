@@ -1,5 +1,5 @@
 import { CircleHelp, Route } from "lucide-react";
-import { useMemo } from "react";
+import { type ReactNode, useMemo } from "react";
 import { questionTitles } from "../../shared/explain/causes/question.ts";
 import { questionsAbout } from "../../shared/explain/causes/questions.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
@@ -10,8 +10,14 @@ import { Link } from "../base/ui/event-parts.tsx";
 import { askQuestion, inquiryOf } from "./asking.ts";
 import styles from "./causes.module.css";
 
-/** What can be asked about the selected event. */
-export function EventQuestions({ event }: { readonly event: RecordedEvent }) {
+/** What can be asked about the selected event. `children` are further links. */
+export function EventQuestions({
+  event,
+  children,
+}: {
+  readonly event: RecordedEvent;
+  readonly children?: ReactNode;
+}) {
   const anchor = useLab((state) => state.anchor);
   // The questions change only while the event's own request goes on.
   const progress = useLab(({ eventLog }) => event.request && eventsOfRequest(eventLog, event.request).length);
@@ -36,6 +42,7 @@ export function EventQuestions({ event }: { readonly event: RecordedEvent }) {
           {anchor === event.id ? "Now select the end of the path" : "Begin a path here"}
         </span>
       </Link>
+      {children}
     </div>
   );
 }

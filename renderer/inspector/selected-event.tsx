@@ -1,4 +1,5 @@
 /** Explains the selected event, or compares it with a second one. */
+import { HardDrive } from "lucide-react";
 import { useEffect, useMemo, useReducer } from "react";
 import { guessedInCone } from "../../shared/explain/causes/guesses.ts";
 import { readerOf } from "../../shared/kinds/readers.ts";
@@ -6,11 +7,13 @@ import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { conesWithGaps, gapOf } from "../../shared/trace/gaps.ts";
 import { guessedMessage, guessesOf, isWritten, writtenAt } from "../../shared/trace/imported.ts";
 import { requestOf } from "../../shared/trace/requests.ts";
+import { hasRecord, showRecord, showRecordLabel } from "../actions/show-record.ts";
 import { openKey } from "../base/chosen-key.ts";
 import { duration, plural, timeOfDay } from "../base/format.ts";
 import { kindIn } from "../base/kind-views.ts";
 import { conesOf, select, selectEvent, useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
+import { Link } from "../base/ui/event-parts.tsx";
 import { EventQuestions } from "../causes/event-questions.tsx";
 import { EventDetails, EventHeader } from "../timeline/event-inspector.tsx";
 import { useShownStory } from "../timeline/story/shown-story.ts";
@@ -99,6 +102,7 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
   const causality = useLab((state) => state.causality);
   const cones = useLab(conesOf);
   const story = useShownStory((shown) => shown.story);
+  const isLogged = useLab((state) => hasRecord(state, event));
   const shown = shownEvent(eventLog, story, event);
   const { markSentence, Facts, hidesClock } = kindIn(eventLog).event ?? {};
   const restart = hidesClock ? null : restartOf(eventLog, shown.mark?.lead ?? event);
@@ -123,7 +127,13 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
           {conesWithGaps(eventLog, event).includes("past") && " What lies in a gap is not counted."}
         </ClockTable>
       )}
-      <EventQuestions event={event} />
+      <EventQuestions event={event}>
+        {isLogged && (
+          <Link onClick={() => showRecord(event)}>
+            <HardDrive aria-hidden /> {showRecordLabel}
+          </Link>
+        )}
+      </EventQuestions>
       {shown.mark !== undefined && (!isOpaque || shown.mark.events.length > 1) && (
         <EventList title="Recorded events of this step" events={shown.mark.events} />
       )}

@@ -1,5 +1,4 @@
 /** Describes a node's storage in sentences. */
-import type { NodeStatus } from "../../shared/contract/state.ts";
 import type {
   LogKind,
   NodeStorage,
@@ -8,7 +7,7 @@ import type {
   SnapshotKind,
   SyncPolicy,
 } from "../../shared/contract/storage.ts";
-import { plural } from "../base/format.ts";
+import { isTable } from "./geometry.ts";
 
 interface Option {
   readonly label: string;
@@ -52,32 +51,55 @@ export const syncLabels: Record<SyncPolicy, Option> = {
   off: { label: "When the system likes", text: "A power cut takes acknowledged writes with it." },
 };
 
+/** The last position that survives a power cut. A snapshot is always flushed, even where the log is not. */
+export const flushedTo = (view: NodeStorage): number | null =>
+  view.log.durable === null ? null : Math.max(view.log.durable, startSnapshot(view)?.position ?? 0);
+
 /** Says how much of the log survives a power cut. */
-export function describeDurable({ log, kinds }: NodeStorage): string {
+export function describeDurable(view: NodeStorage): string {
+  const [{ log, kinds }, durable] = [view, flushedTo(view)];
   if (kinds.log === "memory") return "Kept in memory only: a restart loses it.";
-  if (log.last < log.first) return "Nothing has been written yet.";
-  if (log.durable === null) return "Only the running node could tell what was flushed.";
-  if (log.durable >= log.last) return "All of it is durable.";
-  return `Durable up to ${log.durable}; ${plural(log.last - log.durable, "transaction is", "transactions are")} only written.`;
+  if (log.last < log.first) return "Its log is empty.";
+  if (durable === null) return "Only the running node could tell what was flushed.";
+  if (durable >= log.last) return "Every record is flushed, and survives a power cut.";
+  return durable + 1 === log.last
+    ? `Record ${log.last} is not flushed. It survives a kill, but may not survive a power cut.`
+    : `Records ${durable + 1} to ${log.last} are not flushed. They survive a kill, but may not survive a power cut.`;
 }
 
-/** Says what a start would have to do. */
-export function describeReplay({ log, kinds }: NodeStorage): string {
-  if (kinds.log === "memory") return "A start has nothing to replay.";
-  const count = Math.max(0, log.last - Math.max(log.replayFrom, log.first - 1));
-  if (count === 0) return "A start has nothing to replay: the newest snapshot holds everything.";
-  const from = log.replayFrom === 0 ? "from the beginning" : `from the snapshot at ${log.replayFrom}`;
-  return `A start replays ${plural(count, "transaction")}, ${from}.`;
+/** The snapshot that a start loads. One in memory is gone by then. */
+export const startSnapshot = ({ snapshots, kinds, log }: NodeStorage) =>
+  kinds.snapshots === "memory"
+    ? undefined
+    : snapshots.find(({ position, problem }) => problem === null && position === log.replayFrom);
+
+/** Says what a start would have to do. A running node does not read its log, so `records` may show more damage. */
+export function describeReplay(view: NodeStorage, records: readonly RecordView[] = []): string {
+  const { node, log, kinds } = view;
+  const start = `A start of ${node}`;
+  if (kinds.log === "memory") return `${start} has nothing to replay.`;
+  const snapshot = startSnapshot(view);
+  const from = Math.max((snapshot?.position ?? 0) + 1, log.first);
+  const isTorn = ({ file, offset }: RecordView) =>
+    log.damage.some((each) => each.kind === "torn-tail" && each.file === file && each.offset <= offset);
+  const isDamaged =
+    log.damage.some(({ kind, before }) => kind !== "torn-tail" && (before ?? Infinity) > from) ||
+    records.some((record) => record.problem !== null && record.position >= from && !isTorn(record));
+  if (isDamaged) return `${start} will find damage in its log.`;
+  const replay =
+    from > log.last
+      ? "has nothing to replay"
+      : from === log.last
+        ? `replays record ${from}`
+        : `replays records ${from} to ${log.last}`;
+  return snapshot === undefined ? `${start} ${replay}.` : `${start} loads one snapshot, and ${replay}.`;
 }
 
 /** Whether a record survives a power cut. Null when only the running node could tell. */
-export function isDurable({ log, kinds }: NodeStorage, { position }: RecordView): boolean | null {
-  if (kinds.log === "memory") return false;
-  return log.durable === null ? null : position <= log.durable;
-}
-
-export function describeSource(view: NodeStorage, status: NodeStatus): string {
-  return view.source === "live" ? "Live." : `Read from its files: ${view.node} is ${status}.`;
+export function isDurable(view: NodeStorage, { position }: RecordView): boolean | null {
+  if (view.kinds.log === "memory") return false;
+  const durable = flushedTo(view);
+  return durable === null ? null : position <= durable;
 }
 
 /**
@@ -102,19 +124,14 @@ export const typeLabels: Readonly<Record<string, string>> = {
 };
 
 /**
- * A damaged record does not say to which transaction it belongs, so it is named by the undamaged transaction before it.
+ * In a file, a damaged record does not tell its transaction, so it is named by the undamaged one before it.
  */
-export function describePlace({ position, ordinal, type }: RecordView): string {
-  if (type === "damaged") return `behind ${position}`;
+export function describePlace(view: NodeStorage, { position, ordinal, type }: RecordView): string {
+  if (type === "damaged" && !isTable(view)) return `behind ${position}`;
   return ordinal === 0 ? `${position}` : `${position}, part ${ordinal + 1}`;
 }
 
-/** Whether the record is no longer in the log, because it was set aside, dropped or cut off since it was chosen. */
-export function isGone({ log }: NodeStorage, { position }: RecordView): boolean {
-  return position < log.first - 1 || position > log.last + 1;
-}
-
-/** The meaning of a record's sign, for screen readers. */
+/** Whether a record is damaged or flushed, for screen readers. */
 export function describeState(view: NodeStorage, record: RecordView): string {
   const durable = isDurable(view, record);
   return record.problem ?? (durable === null ? "perhaps durable" : durable ? "durable" : "only written");
@@ -130,11 +147,13 @@ export const refusalHelp =
   "Start it again in another mode, put an old copy of its directory back, or wipe its disk: the other nodes keep their copies.";
 
 /** An id for a record that is unique in its log. */
-export const idOf = ({ file, offset, ordinal }: RecordView) => `${file} ${offset} ${ordinal}`;
+export const idOf = ({ file, offset, ordinal }: Pick<RecordView, "file" | "offset" | "ordinal">) =>
+  `${file} ${offset} ${ordinal}`;
 
 export const fileName = (path: string): string => path.split(/[\\/]/).at(-1)!;
 
-const at = (kind: string) => ({ sqlite: "SQLite", file: "files", memory: "memory" })[kind] ?? fileName(kind);
+export const placeOfKind = (kind: string) =>
+  ({ sqlite: "SQLite", file: "files", memory: "memory" })[kind] ?? fileName(kind);
 
 /** "Log in files, snapshots in SQLite, clock in SQLite; flushed at each commit." */
 export function describeKinds({ kinds }: NodeStorage): string {
@@ -143,5 +162,5 @@ export function describeKinds({ kinds }: NodeStorage): string {
     group: "flushed in groups",
     off: "flushed when the system likes",
   }[kinds.sync];
-  return `Log in ${at(kinds.log)}, snapshots in ${at(kinds.snapshots)}, clock in ${at(kinds.clocks)}; ${flush}.`;
+  return `Log in ${placeOfKind(kinds.log)}, snapshots in ${placeOfKind(kinds.snapshots)}, clock in ${placeOfKind(kinds.clocks)}; ${flush}.`;
 }

@@ -14,7 +14,7 @@ import {
   spanOf,
 } from "./geometry.ts";
 import styles from "./log-drawing.module.css";
-import { describeDurable, idOf, isDurable, describeReplay } from "./describe.ts";
+import { idOf, isDurable } from "./describe.ts";
 
 interface DrawingProps {
   readonly view: NodeStorage;
@@ -27,18 +27,15 @@ interface DrawingProps {
 /** The whole log on one line. Below it are the records of the visible page. */
 export function LogDrawing(props: DrawingProps) {
   const [box, size] = useSize<HTMLDivElement>();
-  const { view } = props;
   return (
     <div ref={box} className={styles["drawing"]}>
       {size !== null && size.width > 0 && <Lines {...props} width={size.width} em={size.em} />}
-      <p className={styles["sentence"]}>
-        {describeDurable(view)} {describeReplay(view)}
-      </p>
+      <Legend />
     </div>
   );
 }
 
-/** If the drawing is narrower than this (in em), only the sentence below says from where a start replays. */
+/** If the drawing is narrower than this (in em), only the headline says from where a start replays. */
 const labelled = 44;
 /** Heights in em. */
 const flags = 1.25;
@@ -98,8 +95,6 @@ function describeRecord(view: NodeStorage): string {
   const { segments, damage } = view.log;
   const parts = [
     `Log of ${view.node} in ${plural(segments.length, "segment")}.`,
-    describeDurable(view),
-    describeReplay(view),
     ...damage.map(({ message }) => message),
   ];
   return parts.join(" ");
@@ -307,7 +302,7 @@ const signs = [
 ] as const;
 
 /** Explains the looks of records. */
-export function Legend() {
+function Legend() {
   return (
     <ul className={styles["legend"]} aria-hidden>
       {signs.map(([look, label]) => (

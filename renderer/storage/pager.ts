@@ -9,6 +9,8 @@ import {
   type Page,
   pageAfter,
   pageBefore,
+  pageSize,
+  type RecordPosition,
   withNewer,
 } from "./pages.ts";
 
@@ -34,6 +36,8 @@ export class RecordPager {
   #seen: NodeStorage | null = null;
   #wish = 0;
   #isBusy = false;
+  /** Whether the page that is being read will follow the end. */
+  #willFollow = true;
   readonly #fetchFrom: (file: string) => FetchRecords;
   readonly #changed: (shown: Shown) => void;
 
@@ -50,7 +54,11 @@ export class RecordPager {
     this.#seen = view;
     if (before === null || this.#shown.file === null || !this.#isThere(this.#shown.file)) return this.toEnd();
     if (!isSameFiles(before, view)) return this.reload();
-    if (!this.#shown.follows || isSameLength(before, view)) return undefined;
+    if (isSameLength(before, view)) return undefined;
+    const { follows, page } = this.#shown;
+    // A page that stays still takes new records while it has room.
+    if (!follows) return page.isLast && page.records.length < pageSize ? this.reload() : undefined;
+    if (view.log.last - before.log.last > pageSize) return this.toEnd();
     if (this.#segments.at(-1)?.file !== this.#shown.file) return this.toEnd();
     return this.#show(this.#shown.file, true, (fetch) => withNewer(fetch, this.#shown.page));
   }
@@ -74,6 +82,17 @@ export class RecordPager {
     await this.#show(file, false, async (fetch) => {
       const page = await pageAfter(fetch, before);
       return page.records.length > 0 ? page : pageBefore(fetch, null, this.#extentOf(segment));
+    });
+  }
+
+  /** Shows a record with those before and after it. */
+  async around(place: RecordPosition & { readonly file: string }): Promise<void> {
+    const segment = this.#segments.find(({ file }) => file === place.file);
+    await this.#show(place.file, false, async (fetch) => {
+      const after = await pageAfter(fetch, justBefore(place), pageSize / 2);
+      if (segment === undefined) return after;
+      const before = await pageBefore(fetch, place, this.#extentOf(segment), pageSize / 2);
+      return { ...after, records: [...before.records, ...after.records], isFirst: before.isFirst };
     });
   }
 
@@ -111,6 +130,7 @@ export class RecordPager {
 
   /** Stops following the end, so that the present page stays. */
   stay(): void {
+    this.#willFollow = false;
     if (this.#shown.follows) this.#set({ ...this.#shown, follows: false });
   }
 
@@ -127,15 +147,17 @@ export class RecordPager {
     const view = this.#view;
     const used = view === null ? bytes : usedBytes(view, segment);
     const [from, end] = view !== null && isTable(view) ? [start, last + 1] : [0, used];
-    return { start: from, end, perRecord: (end - from) / Math.max(1, records) };
+    // A running node does not count the records that it has not read, but each transaction has one at least.
+    return { start: from, end, perRecord: (end - from) / Math.max(1, records, last - start + 1) };
   }
 
   async #show(file: string, follows: boolean, read: (fetch: FetchRecords) => Promise<Page>): Promise<void> {
     const wish = ++this.#wish;
     this.#isBusy = true;
+    this.#willFollow = follows;
     try {
       const page = await read(this.#fetchFrom(file));
-      if (wish === this.#wish) this.#set({ file, page, follows, error: null });
+      if (wish === this.#wish) this.#set({ file, page, follows: this.#willFollow, error: null });
     } catch (error) {
       const sentence = messageOf(error);
       if (wish === this.#wish) this.#set({ ...this.#shown, error: sentence });
@@ -165,6 +187,8 @@ export const hasNewer = (shown: Shown, view: NodeStorage) =>
 
 const isSameFiles = (a: NodeStorage, b: NodeStorage) =>
   a.source === b.source &&
+  a.lastStart?.position === b.lastStart?.position &&
+  a.log.last <= b.log.last &&
   a.log.first === b.log.first &&
   JSON.stringify(a.log.damage) === JSON.stringify(b.log.damage);
 

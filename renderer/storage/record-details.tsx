@@ -24,16 +24,16 @@ interface Props {
 export function RecordDetails(props: Props) {
   const { view, record } = props;
   const durable = isDurable(view, record);
-  const name = `Record ${describePlace(record)}`;
+  const name = `Record ${describePlace(view, record)}`;
   return (
     <section className={styles["details"]} aria-label={name}>
       <h3>{name}</h3>
       {record.problem !== null && <p className={styles["problem"]}>{problemOf(view, record)}</p>}
-      {view.kinds.log !== "memory" && <BreakForm {...props} />}
       <dl className={inspector["facts"]}>
         <Fact name="Durable">
           {durable === null ? "only the running node could tell" : durable ? "yes" : "not yet: only written"}
         </Fact>
+        <Fact name="Checksum">{record.problem === null ? "matches" : "does not match, or is missing"}</Fact>
         <Fact name="Type">
           {record.type}
           {typeLabels[record.type] !== undefined && `: ${typeLabels[record.type]}`}
@@ -50,7 +50,7 @@ export function RecordDetails(props: Props) {
         )}
         {record.row !== "" && (
           <Fact name="Row">
-            <code className={styles["row"]}>{record.row}</code>
+            <code>{record.row}</code>
           </Fact>
         )}
         {record.at > 0 && <Circumstances record={record} />}
@@ -59,6 +59,7 @@ export function RecordDetails(props: Props) {
           {bytesText(record.bytes)}
         </Fact>
       </dl>
+      <BreakForm {...props} />
     </section>
   );
 }

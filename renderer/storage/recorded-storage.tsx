@@ -3,14 +3,14 @@ import { asNodeId } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { fieldOf } from "../../shared/trace/typed.ts";
-import { select, selectEvent, useLab } from "../base/store.ts";
+import { selectEvent, useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
-import { Select } from "../base/ui/field.tsx";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { elapsed } from "../base/format.ts";
 import { faultsInForce } from "../actions/disk-faults.ts";
+import { NodeDiscs } from "./node-discs.tsx";
 import styles from "./storage.module.css";
 import { useChosenNode } from "./use-chosen-node.ts";
 
@@ -24,7 +24,7 @@ export function RecordedStorage() {
   const eventLog = useLab((state) => state.eventLog);
   const cursor = useLab((state) => state.cursor);
   const nodes = shownNodes(model).map(({ node }) => node);
-  const node = useChosenNode(nodes);
+  const [node, choose] = useChosenNode(nodes);
   if (node === null)
     return (
       <EmptyState icon={HardDrive} title="What was recorded of the nodes’ disks appears here">
@@ -36,12 +36,7 @@ export function RecordedStorage() {
   return (
     <div className={styles["panel"]}>
       <div className={styles["bar"]}>
-        <Select
-          aria-label="Node"
-          value={node}
-          onValue={(next) => select({ kind: "node", node: next })}
-          options={nodes.map((each) => [each, each])}
-        />
+        <NodeDiscs nodes={nodes} node={node} onChoose={choose} />
         <span className={styles["source"]}>
           The files were not recorded, so the log itself cannot be shown. What was said of them:
         </span>

@@ -31,7 +31,8 @@ function Restart({ node }: { readonly node: NodeState }) {
     const { clockStore, ...storage } = form;
     const clock = keepsClock ? ("keep" as const) : ("lose" as const);
     closeOverlay();
-    openView("storage");
+    const { view, enlarged } = labStore.getState();
+    openView("storage", { isEnlarged: view === "storage" && enlarged === "view" });
     void run("node.restart", { node: node.id, clock, clockStore, storage });
   };
   return (

@@ -5,7 +5,7 @@ import { Button } from "../base/ui/button.tsx";
 import { bytesText, dateText, plural } from "../base/format.ts";
 import { useRefusal } from "../base/joined.ts";
 import styles from "./storage.module.css";
-import { clockText, fileName, snapshotLabels } from "./describe.ts";
+import { clockText, describeKinds, fileName, snapshotLabels } from "./describe.ts";
 
 function Part({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   return (
@@ -19,24 +19,13 @@ function Part({ title, children }: { readonly title: string; readonly children: 
 /** Everything about a node's storage except its log. */
 export function StorageState(props: {
   readonly view: NodeStorage;
-  readonly isStarting: boolean;
   readonly onCopy: () => void;
   readonly onPutBack: (copy: DiskCopy) => void;
 }) {
   const { view } = props;
   return (
     <div className={styles["stateColumn"]}>
-      <Part title="Last start">
-        {props.isStarting && <p className={styles["hint"]}>{view.node} is starting…</p>}
-        {view.recovery.length === 0 && !props.isStarting && (
-          <p className={styles["hint"]}>Nothing to report. What a start finds and repairs is listed here.</p>
-        )}
-        <ol className={styles["lines"]} aria-live="polite">
-          {view.recovery.map((line, index) => (
-            <li key={`${index} ${line}`}>{line}</li>
-          ))}
-        </ol>
-      </Part>
+      <p>{describeKinds(view)}</p>
       <Snapshots view={view} />
       <Clock view={view} />
       <Copies {...props} />

@@ -1,12 +1,32 @@
 import { useState } from "react";
-import { useLab } from "../base/store.ts";
+import { labStore, type LabStore, select, selectedEvent, useLab } from "../base/store.ts";
+import { storesOfSubject } from "./subject.ts";
+
+/** The nodes that the selection or the subject points to, the best first. */
+function pointedNodes(state: LabStore): readonly string[] {
+  if (state.selection?.kind === "node") return [state.selection.node];
+  const storing = storesOfSubject(state).map(({ node }) => node);
+  const event = selectedEvent(state);
+  return event === undefined ? storing : [storing[0] ?? event.node];
+}
 
 /**
- * The node that was selected last, if it is in the list, else the first one. It does not change when a key is selected.
+ * The node whose storage is shown. It changes when the user chooses something that another node has stored, but not
+ * with each new request.
  */
-export function useChosenNode(nodes: readonly string[]): string | null {
-  const selected = useLab(({ selection }) => (selection?.kind === "node" ? selection.node : null));
-  const [kept, setKept] = useState<string | null>(null);
-  if (selected !== null && selected !== kept) setKept(selected);
-  return nodes.find((node) => node === (selected ?? kept)) ?? nodes[0] ?? null;
+export function useChosenNode(nodes: readonly string[]): readonly [string | null, (node: string) => void] {
+  const [selection, subject] = [useLab((state) => state.selection), useLab((state) => state.subject)];
+  const pointed = () => pointedNodes(labStore.getState()).filter((node) => nodes.includes(node));
+  const [kept, setKept] = useState(() => ({ selection, subject, node: pointed()[0] }));
+  const node = nodes.find((each) => each === kept.node) ?? nodes[0];
+  if (kept.selection !== selection || kept.subject !== subject) {
+    const wanted = selection === null && subject === null ? [] : pointed();
+    setKept({ selection, subject, node: wanted.find((each) => each === node) ?? wanted[0] ?? node });
+  }
+  const choose = (next: string) => {
+    setKept({ selection, subject, node: next });
+    // A selected write stays, so that its record can be seen on each node.
+    if (selection?.kind === "node") select({ kind: "node", node: next });
+  };
+  return [node ?? null, choose];
 }

@@ -13,7 +13,7 @@ const filesMs = 4_000;
 const periodOf = (status: NodeState["status"] | undefined) =>
   status === "starting" || status === "stopping" ? startingMs : status === "running" ? liveMs : filesMs;
 
-interface Watched {
+export interface Watched {
   /** Null until the first answer about this node. */
   readonly view: NodeStorage | null;
   /** Why the last request failed. The view is then the previous one. */

@@ -1,5 +1,6 @@
 /** The context menu of the timeline, for an event, a lane or a moment. */
 import { nodeMenu } from "../actions/node-menu.ts";
+import { hasRecord, showRecord, showRecordLabel } from "../actions/show-record.ts";
 import { runCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
 import type { MenuEntry } from "../base/ui/menu.tsx";
@@ -31,6 +32,8 @@ export function entriesFor(at: TimelineTarget | null): readonly MenuEntry[] {
       { label: "Go to the cause", keys: "[", run: run("timeline.cause") },
       { label: "Go to the effect", keys: "]", run: run("timeline.effect") },
     );
+    if (event !== undefined && hasRecord(labStore.getState(), event))
+      moment.push({ label: showRecordLabel, run: () => showRecord(event) });
     if (key !== undefined) moment.push({ label: `Select ${key}`, run: () => select({ kind: "key", key }) });
   }
   if (at?.kind === "node")

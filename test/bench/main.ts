@@ -35,6 +35,7 @@ import { allDemonstrations, simulateFive, simulateForAnHour, thousandMembers } f
 import { firstLesson, siteSize } from "./site.ts";
 import { sizeOfCluster, sizeOfStore, sizeOfValues } from "./size.ts";
 import { shortCommands, startToCluster } from "./start.ts";
+import { storageMillion } from "./storage-view.ts";
 import { systemEtcd, systemLatency } from "./system.ts";
 import { eventToScreen, frames, framesSlow, pageMemory } from "./window.ts";
 import { causes } from "./causes.ts";
@@ -65,6 +66,7 @@ const benches: Record<string, () => Promise<void>> = {
   "recover-5": recoverFive,
   "recover-1m": recoverMillion,
   "recover-tail": recoverTail,
+  "storage-1m": storageMillion,
   "log-append-sync": logAppendSync,
   "log-append-group": logAppendGroup,
   "log-append": logAppend,

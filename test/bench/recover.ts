@@ -17,14 +17,14 @@ import { Schema } from "../../shared/node/tables/schema.ts";
 import type { Transaction } from "../../shared/node/tables/types.ts";
 import { median, report } from "./report.ts";
 
-const owner = { node: asNodeId("node-1"), cluster: "bench" };
+export const owner = { node: asNodeId("node-1"), cluster: "bench" };
 const replicas = ["node-1", "node-2", "node-3"].map(asNodeId);
 const schema = new Schema(builtInModules);
 const disk = new RealDisk();
-const million = 1_000_000;
+export const million = 1_000_000;
 
 /** A write of a small value to a key, as a node of five keeps it. */
-function put(n: number, keys: number): Transaction {
+export function put(n: number, keys: number): Transaction {
   const clock = { "node-1": n, "node-2": 7, "node-3": 9, "node-4": 4, "node-5": 2 };
   const row = {
     context: { "node-1": n },
@@ -78,7 +78,7 @@ function bytesIn(dir: string): number {
   return readdirSync(dir).reduce((sum, name) => sum + statSync(join(dir, name)).size, 0);
 }
 
-async function inDirectory(action: (dataDir: string) => Promise<void>): Promise<void> {
+export async function inDirectory(action: (dataDir: string) => Promise<void>): Promise<void> {
   const dataDir = mkdtempSync(join(tmpdir(), "lightcone-bench-recover-"));
   try {
     await action(dataDir);

@@ -1,4 +1,5 @@
 /** What the store adds to the window. Its view Keys needs only keys, so the register has it too. */
+import { detailOf } from "../../../shared/trace/typed.ts";
 import { commandItem, submenu } from "../../base/commands.ts";
 import type { KindViews } from "../../base/kind-views.ts";
 import { labStore } from "../../base/store.ts";
@@ -96,6 +97,11 @@ export const storeViews: KindViews<Fact> = {
     "speed",
   ],
   nodeMenu: raftMenus,
+  storedBy(event) {
+    if (event.name === "hint-kept") return { key: event.key };
+    const { keys, index } = detailOf(event, "raft-apply");
+    return { key: keys?.[0], ...(index !== undefined && { version: String(index) }) };
+  },
   requestWay: storeWayOf,
   dialogs: { "store.snapshots": SnapshotsDialog, "store.speed": SpeedDialog },
   newCluster: { useForms: useStoreForms },

@@ -149,16 +149,30 @@ const register: Scene = {
 
 const storage: Scene = {
   pictures: ["storage"],
-  flags: ["--nodes=3", "--log=file", "--snapshots=file"],
-  size: [1200, 700],
+  flags: ["--nodes=3"],
+  size: [1366, 720],
   async play({ page, lab, take }) {
-    for (const [key, value] of Object.entries({ colour: "blue", fruit: "kiwi", river: "Rhine" }))
-      await lab.call("data.put", { node: "node-1", key, value, w: 3 });
+    const contexts = new Map<string, Record<string, number>>();
+    for (const [node, key, value] of [
+      ["node-2", "cart", "bread"],
+      ["node-1", "colour", "blue"],
+      ["node-3", "cart", "milk"],
+      ["node-2", "fruit", "kiwi"],
+      ["node-1", "cart", "eggs"],
+    ] as const) {
+      const { context } = await lab.call("data.put", {
+        node,
+        key,
+        value,
+        w: 3,
+        context: contexts.get(key) ?? {},
+      });
+      contexts.set(key, context);
+    }
     await openView(page, "storage");
     await enlarge(page, "storage");
-    await button(page, / fruit kv keys .*, put, /).click();
-    await button(page, "Break it").click();
-    await button(page, /Not what was written/).waitFor();
+    await button(page, / cart = milk /).click();
+    await page.getByRole("row", { name: "cart milk eggs" }).waitFor();
     await take("storage", part(page, "storage"));
   },
 };

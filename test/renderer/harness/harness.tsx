@@ -101,6 +101,8 @@ function answerStorage(
 ) {
   if (name === "node.storage") return storage.view(params.node);
   if (name === "node.records") return storage.records(params.file, params.after ?? null, params.limit);
+  if (name === "node.replay")
+    return { kind: "replayed", last: 0, rows: [], before: [], otherCount: 0, others: [], hasMore: false };
   if (name === "disk.damage" && "offset" in params.damage)
     storage.damage(params.damage.file, params.damage.offset);
   return null;

@@ -95,6 +95,13 @@ function recordAt(position: number, file: string, offset: number, bytes: number)
     replicas: ["node-1", "node-2", "node-3"],
     term: 0,
     index: position,
+    meaning: {
+      kind: "data",
+      key: `user:${position % 24}`,
+      scope: isHint ? "hint for node-3" : "",
+      values: [{ text: `value ${position}`, version: `node-1:${position}` }],
+      source: "copy from node-2",
+    },
     problem: null,
   };
 }

@@ -66,7 +66,10 @@ describe("the register in the window", () => {
 
     await real.command("Select node-1");
     await real.command("Show the storage");
-    await panel("storage").getByText("register rows").first().waitFor();
+    await panel("storage")
+      .getByText(/ = milk$/)
+      .first()
+      .waitFor();
 
     await liveSign(page).click();
     expect(await page.getByRole("menu").innerText()).not.toMatch(ofStore);

@@ -2,12 +2,11 @@ import { describe, expect, it } from "vitest";
 import {
   describeDurable,
   isDurable,
-  isGone,
   problemOf,
   describeReplay,
   describeState,
 } from "../../../renderer/storage/describe.ts";
-import { recordOf, segmentOf, storageOf } from "./sample.ts";
+import { recordOf, segmentOf, storageOf, withSnapshot } from "./sample.ts";
 
 const segments = [segmentOf(1, 1, 40, 4_000)];
 
@@ -15,25 +14,29 @@ const broken = (position: number) => recordOf(position, { problem: "Not what was
 
 describe("a node's storage in words", () => {
   it("tells what is durable and what is only written", () => {
-    expect(describeDurable(storageOf(segments))).toBe("All of it is durable.");
+    expect(describeDurable(storageOf(segments))).toBe("Every record is flushed, and survives a power cut.");
     const behind = storageOf(segments, { durable: 37 });
-    expect(describeDurable(behind)).toBe("Durable up to 37; 3 transactions are only written.");
+    expect(describeDurable(behind)).toContain("Records 38 to 40 are not flushed.");
     expect(describeDurable(storageOf(segments, { durable: 39 }))).toBe(
-      "Durable up to 39; 1 transaction is only written.",
+      "Record 40 is not flushed. It survives a kill, but may not survive a power cut.",
     );
     expect([37, 38].map((position) => isDurable(behind, recordOf(position)))).toEqual([true, false]);
     expect(describeDurable(storageOf(segments, { durable: null }))).toContain("Only the running node");
-    expect(describeDurable(storageOf([]))).toBe("Nothing has been written yet.");
+    expect(describeDurable(storageOf([]))).toBe("Its log is empty.");
   });
 
   it("tells what a start would replay", () => {
-    expect(describeReplay(storageOf(segments))).toBe("A start replays 40 transactions, from the beginning.");
-    expect(describeReplay(storageOf(segments, { replayFrom: 39 }))).toBe(
-      "A start replays 1 transaction, from the snapshot at 39.",
+    const view = storageOf(segments);
+    expect(describeReplay(view)).toBe("A start of node-1 replays records 1 to 40.");
+    const short = withSnapshot(view, 39);
+    expect(describeReplay(short, [broken(7)])).toBe(
+      "A start of node-1 loads one snapshot, and replays record 40.",
     );
-    expect(describeReplay(storageOf(segments, { replayFrom: 40 }))).toContain("nothing to replay");
-    const dropped = storageOf([segmentOf(2, 31, 40, 4_000)], { replayFrom: 35 });
-    expect(describeReplay(dropped)).toContain("5 transactions");
+    expect(describeReplay(view, [broken(7)])).toBe("A start of node-1 will find damage in its log.");
+    expect(describeReplay(withSnapshot(view, 40))).toContain("nothing to replay");
+    expect(describeReplay({ ...short, kinds: { ...view.kinds, snapshots: "memory" } })).toBe(
+      describeReplay(view),
+    );
   });
 
   it("teaches what a log in memory means", () => {
@@ -59,11 +62,5 @@ describe("a node's storage in words", () => {
     expect(describeState(view, recordOf(38, { ordinal: 1 }))).toBe("only written");
     expect(describeState(storageOf(segments, { durable: null }), recordOf(3))).toBe("perhaps durable");
     expect(describeState(view, recordOf(5, { type: "damaged", problem: "Not sound." }))).toBe("Not sound.");
-  });
-
-  it("knows a record of a log that was set aside", () => {
-    const after = storageOf([segmentOf(1, 83, 96, 4_000)]);
-    const gone = [9, 81, 82, 83, 96, 98].map((position) => isGone(after, recordOf(position)));
-    expect(gone).toEqual([true, true, false, false, false, true]);
   });
 });

@@ -53,6 +53,21 @@ const positions = () => {
 };
 
 describe("what is looked at in a log", () => {
+  it("is found in one request although the running node has not counted the records", async () => {
+    files.set(
+      one,
+      Array.from({ length: 5_000 }, (_, index) => recordOf(index + 1)),
+    );
+    await pager.look(storageOf([{ ...segmentOf(1, 1, 5_000, 500_064), records: 0 }]));
+    expect([asked, ...positions()]).toEqual([1, 4_901, 5_000]);
+  });
+
+  it("is what lies around a record that was looked for", async () => {
+    await pager.look(logUntil(400));
+    await pager.around(recordOf(120));
+    expect([shown.follows, ...positions()]).toEqual([false, 70, 169]);
+  });
+
   it("is its end, and stays there while it grows, through a new file too", async () => {
     await pager.look(storageOf([segmentOf(1, 1, 0, 64)], {}));
     expect(shown.page.records).toEqual([]);

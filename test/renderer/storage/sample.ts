@@ -61,3 +61,9 @@ export function storageOf(
     copies: [],
   };
 }
+
+export const withSnapshot = (view: NodeStorage, position: number): NodeStorage => ({
+  ...view,
+  log: { ...view.log, replayFrom: position },
+  snapshots: [{ name: "snapshot", position, at: 0, bytes: 100, rows: 1, problem: null }],
+});

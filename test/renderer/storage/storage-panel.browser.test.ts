@@ -43,21 +43,25 @@ const calls = (command: string) =>
 const button = (name: string | RegExp) => page.getByRole("button", { name });
 const record = (position: number) => button(new RegExp(`^${position} `));
 const details = (position: number) => page.getByRole("region", { name: `Record ${position}`, exact: true });
+const openRecord = async (position: number) => {
+  await record(position).click();
+  await button("Its fields and checksum").click();
+};
 const focused = () => page.evaluate(() => document.activeElement?.textContent ?? "");
 
 describe("the log of a node", () => {
   it("is shown at its end, and what is durable is told from what is only written", async () => {
     await open("records=5000&behind");
     await page.getByText("4901 to 5000 of 5000").waitFor();
-    await page.getByText("Durable up to 4988; 12 transactions are only written.").waitFor();
+    await page.getByText("Records 4989 to 5000 are not flushed.").waitFor();
     await button(/^5000 .*, only written$/).waitFor();
     await button(/^4988 .*, durable$/).waitFor();
-    await page.getByText("A start replays 1 000 transactions, from the snapshot at 4000.").waitFor();
+    await page.getByText("A start of node-1 loads one snapshot, and replays records 4001 to 5000.").waitFor();
   });
 
   it("is walked by keys from record to record, from page to page and from file to file", async () => {
     await open("records=4050");
-    await record(4050).click();
+    await openRecord(4050);
     await details(4050).waitFor();
     await page.keyboard.press("ArrowUp");
     await details(4049).waitFor();
@@ -65,7 +69,7 @@ describe("the log of a node", () => {
     await page.keyboard.press("PageUp");
     await details(4000).waitFor();
     await page.getByText("3901 to 4000 of 4050").waitFor();
-    expect(await focused()).toMatch(/4000 /);
+    await expect.poll(focused).toMatch(/4000 /);
     await page.keyboard.press("ArrowDown");
     await details(4001).waitFor();
     await page.keyboard.press("Home");
@@ -79,6 +83,7 @@ describe("the log of a node", () => {
     await open("records=100000");
     await page.getByText("99901 to 100000 of 100000").waitFor();
     expect(await page.locator("[data-record]").count()).toBe(100);
+    await page.getByRole("radio", { name: "Files" }).click();
     await button("Show the records at a place of the log").click({ position: { x: 400, y: 5 } });
     await page.getByText(/^[34]\d{4} to [34]\d{4} of 100000$/).waitFor();
     await button("Older records").click();
@@ -89,9 +94,8 @@ describe("the log of a node", () => {
 
   it("in memory teaches that a restart loses it, and offers nothing to break", async () => {
     await open("records=200&log=memory");
-    await page.getByText("Kept in memory only: a restart loses it", { exact: true }).waitFor();
-    await record(200).click();
-    await details(200).waitFor();
+    await page.getByText("Kept in memory only: a restart loses it.").waitFor();
+    await page.getByText("There is no file to read or to break.").waitFor();
     await expect.poll(() => button("Break it").count()).toBe(0);
   });
 
@@ -106,7 +110,7 @@ describe("the log of a node", () => {
 describe("a record that is broken", () => {
   it("is asked for with its place, and shown where it lies, with its sentence", async () => {
     await open("records=200");
-    await record(150).click();
+    await openRecord(150);
     await details(150).getByLabel("Byte, 0 to").fill("10");
     await details(150).getByRole("button", { name: "Break it" }).click();
     await page.getByText("node-1 has not noticed: it reads its log when it starts").waitFor();
@@ -120,7 +124,7 @@ describe("a record that is broken", () => {
 
   it("in a table is broken by its place in the table", async () => {
     await open("records=200&log=sqlite");
-    await record(150).click();
+    await openRecord(150);
     await details(150).getByRole("button", { name: "Break it" }).click();
     await expect
       .poll(async () => (await calls("disk.damage"))[0]?.params)
@@ -129,7 +133,7 @@ describe("a record that is broken", () => {
 
   it("changes places with another one of its file", async () => {
     await open("records=200");
-    await record(150).click();
+    await openRecord(150);
     const form = details(150).getByRole("form", { name: "Break this record" });
     await form.getByLabel("How to break it").selectOption("swap");
     const option = form.getByLabel("With record").locator("option", { hasText: /^120 / });
@@ -143,7 +147,7 @@ describe("a record that is broken", () => {
 
 it("is told of a recording as far as it was recorded", async () => {
   await open("recorded");
-  await page.getByLabel("Node", { exact: true }).selectOption("node-2");
+  await page.getByRole("radio", { name: "node-2" }).click();
   await page.getByText("The files were not recorded").waitFor();
   await page.getByText("In force at this moment: each write and flush takes 200 ms longer.").waitFor();
   await button(/The lab broke the disk of node-2/).click();

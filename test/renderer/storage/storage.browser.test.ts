@@ -2,6 +2,7 @@
 import type { Page } from "playwright-core";
 import { beforeEach, describe, expect, it } from "vitest";
 import { eventually, type RunningLab } from "../../main/lab/running-lab.ts";
+import { outlineRow } from "../shell/ways.ts";
 import { useRealWindow } from "../shell/real-window.ts";
 
 const nodes = ["node-1", "node-2", "node-3"];
@@ -21,12 +22,13 @@ describe("a node's storage in the window", () => {
     (await running.recorded()).filter(({ name }) => name === "disk").map(({ detail }) => detail);
   const storage = () => panel("storage");
   const part = (name: string) => storage().getByRole("region", { name, exact: true });
-  const record = (key: string) =>
-    storage().getByRole("button", { name: new RegExp(` ${key} kv keys .*, put, `) });
+  const record = (key: string) => storage().getByRole("button", { name: new RegExp(` ${key} = `) });
+  const choose = (name: string) => storage().getByRole("radio", { name, exact: true }).click();
 
   async function showStorage(node: string): Promise<void> {
     await real.openView("storage");
-    await storage().getByLabel("Node", { exact: true }).selectOption(node);
+    await choose(node);
+    await choose("Files");
     await storage().getByText("Log in files, snapshots in files").waitFor();
   }
 
@@ -41,6 +43,7 @@ describe("a node's storage in the window", () => {
 
   async function breakRecord(key: string): Promise<void> {
     await record(key).first().click();
+    await choose("Record");
     await storage().getByRole("button", { name: "Break it" }).click();
     await storage()
       .getByText(/has not noticed: it reads its log when it starts/)
@@ -61,6 +64,40 @@ describe("a node's storage in the window", () => {
   const valueAt = async (node: string, key: string) =>
     (await running.call("data.get", { node, key, r: 1 })).values.map(({ value }) => value);
 
+  it("follows a write to its record on each node, replays the log, and leads to the timeline and back", async () => {
+    const cart = { node: "node-1", key: "cart", w: 3 };
+    const { context } = await running.call("data.put", { ...cart, value: "milk" });
+    await running.call("data.put", { ...cart, value: "eggs", context });
+    const chosen = (name: string) => storage().getByRole("button", { name, pressed: true });
+    await outlineRow(page, "cart = eggs").waitFor();
+    await outlineRow(page, "cart = milk").click();
+    await real.openView("storage");
+    await chosen("cart = milk written here").waitFor();
+    await choose("node-2");
+    await chosen("cart = milk copy from node-1").waitFor();
+    await part("Its data").getByRole("row", { name: "cart milk eggs" }).waitFor();
+    await part("Its stored vector clock")
+      .getByRole("row", { name: /^at record/ })
+      .waitFor();
+    await storage().getByRole("button", { name: "cart = eggs copy from node-1; replaces milk" }).click();
+    await part("Its data").getByRole("row", { name: "cart eggs eggs" }).waitFor();
+    await storage()
+      .getByRole("button", { name: /in the timeline$/ })
+      .click();
+    await button("Close the storage").click();
+    await button("Show its record in the log").click();
+    await chosen("cart = eggs copy from node-1").waitFor();
+
+    // Its record is written some steps after its entry is applied.
+    await eventually(() =>
+      running.call("data.put", { node: "node-1", key: "lock", value: "bob", consistency: "strong" }),
+    );
+    await storage().getByRole("button", { name: "lock (strong) = bob" }).first().waitFor();
+    await outlineRow(page, "lock = bob").click();
+    await chosen("lock (strong) = bob").waitFor();
+    expect(complaints).toEqual([]);
+  });
+
   it("shows a record broken in place, and its start rebuild it from the other replicas", async () => {
     await writeAll();
     await showStorage("node-2");
@@ -72,6 +109,7 @@ describe("a node's storage in the window", () => {
     await part("Last start")
       .getByText(/is refilled by the other replicas before it serves/)
       .waitFor();
+    await choose("Files");
     await expect.poll(() => part("Set aside").getByRole("listitem").count()).toBeGreaterThan(0);
     await running.untilAlive(nodes);
     await eventually(async () => expect(await valueAt("node-2", "fruit")).toEqual(["kiwi"]));
@@ -139,8 +177,7 @@ describe("a node's storage in the window", () => {
   it("asks before the power is cut, and shows what came back", async () => {
     await writeAll();
     await showStorage("node-3");
-    await storage().getByRole("button", { name: "Disk faults" }).click();
-    await page.getByRole("menuitem", { name: "Cut its power…" }).click();
+    await storage().getByRole("button", { name: "Cut its power…" }).click();
     await page.getByRole("heading", { name: "Cut the power of node-3?" }).waitFor();
     expect(await status("node-3")).toBe("running");
     await button("Cut the power").click();
@@ -177,7 +214,7 @@ describe("a node's storage in the window", () => {
     await dialog.waitFor({ state: "detached" });
     await running.untilAlive(nodes);
     await real.openView("storage");
-    await storage().getByText("Kept in memory only: a restart loses it", { exact: true }).waitFor();
+    await storage().getByText("Kept in memory only: a restart loses it.").waitFor();
     await expect.poll(async () => (await running.node("node-1")).storage.log).toBe("memory");
   });
 });

@@ -1,0 +1,22 @@
+/** Calls about a node's log. They reject instead of showing a notice, because the view says what has failed. */
+import type { LabConnection } from "../../shared/contract/contract.ts";
+import type { FoundRecord, LogIndexing, ReplayedLog } from "../../shared/contract/log-contents.ts";
+import { labStore } from "../base/store.ts";
+
+export const callLab: LabConnection["call"] = (command, params) =>
+  labStore.getState().connection?.call(command, params) ??
+  Promise.reject(new Error("There is no connection to the lab yet."));
+
+/** Asks until the lab has indexed the log. It takes its time over each answer. Null when it is no longer wanted. */
+export async function untilIndexed<Answer extends FoundRecord | ReplayedLog>(
+  ask: () => Promise<Answer | LogIndexing>,
+  isWanted: () => boolean,
+  onProgress?: (rows: number) => void,
+): Promise<Answer | null> {
+  for (;;) {
+    const answer = await ask();
+    if (!isWanted()) return null;
+    if (answer.kind !== "indexing") return answer;
+    onProgress?.(answer.rows);
+  }
+}
