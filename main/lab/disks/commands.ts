@@ -23,8 +23,8 @@ export function diskHandlers({ cluster }: CommandContext) {
         label: `Put ${damage.file} of ${node} right`,
         now: `${damage.file} of ${node} is as it was`,
         stands,
-        undo: async () => {
-          await putRight();
+        undo: () => {
+          putRight();
           readers.forget(node);
         },
       });

@@ -20,6 +20,7 @@ import type { Position } from "../../../shared/node/tables/types.ts";
 
 /** Nobody else reads it, so its one transaction never ends. The rows of the snapshot have no file. */
 const schema = `
+PRAGMA cache_size = -65536;
 CREATE TABLE names (key TEXT, scope TEXT, PRIMARY KEY (key, scope)) WITHOUT ROWID;
 CREATE TABLE changes (
   key TEXT, scope TEXT, position INTEGER, ordinal INTEGER, stored TEXT,

@@ -34,6 +34,7 @@ afterEach(() => {
 const open = async (query: string) => {
   await page.goto(`${server.url}?panel=storage&${query}`);
   await page.locator("[data-ready]").waitFor();
+  await page.getByRole("radio", { name: "node-1" }).click();
 };
 const calls = (command: string) =>
   page.evaluate(
@@ -62,6 +63,7 @@ describe("the log of a node", () => {
   it("is walked by keys from record to record, from page to page and from file to file", async () => {
     await open("records=4050");
     await openRecord(4050);
+    await record(4050).focus();
     await details(4050).waitFor();
     await page.keyboard.press("ArrowUp");
     await details(4049).waitFor();
