@@ -155,6 +155,9 @@ const noPrograms = replacing(/\/program\/scenario\/dialect\.ts$/, "site/no-progr
 /** The place Report and its pictures would take the site over its limit of size. */
 const noReports = replacing(/\/history\/place\.tsx$/, "site/no-reports.ts");
 
+/** The nodes of the site have no files to show. */
+const noFiles = replacing(/\/node-storage\.tsx$/, "site/no-files.ts");
+
 /** The worker runs only algorithms. The page has the other kinds already. */
 const noOtherKinds = [
   noPrograms,
@@ -200,6 +203,7 @@ export const sitePlugins = (root: string): Plugin[] => [
   siteWorker(root),
   noPrograms(root),
   noReports(root),
+  noFiles(root),
   facts(root),
   latinFonts,
   page(root),
