@@ -54,11 +54,11 @@ async function printed(sheet: Sheet, format: SheetFormat, name: string): Promise
   return { files: [{ name: `${name}.${format}`, content }], notes: [] };
 }
 
-/** `name` is any text. */
+/** `name` is that of the file, without its ending. */
 async function saveSheet(shown: Sheet, format: SheetFormat, name: string): Promise<void> {
   try {
     const { sheet, notes } = format === "tikz" ? legibleInTex(shown) : { sheet: shown, notes: [] };
-    const handout = await printed(sheet, format, plainFileName(name));
+    const handout = await printed(sheet, format, name);
     const file = handout.files[0]!;
     save(new Blob([file.content as BlobPart], { type: sheetFormats[format].type }), file.name);
     for (const text of [...notes, ...handout.notes]) showToast({ level: "warning", text });
@@ -68,7 +68,7 @@ async function saveSheet(shown: Sheet, format: SheetFormat, name: string): Promi
 }
 
 interface Picture extends Pick<WindowCommand, "enabled" | "slides" | "needs"> {
-  /** A part of the commands' ids and of the file's name. The timeline has none. */
+  /** A part of the commands' ids and of the file's name. The commands of the timeline have none. */
   readonly id?: string;
   /** Inside a sentence: "the ring". */
   readonly named: string;
@@ -89,6 +89,6 @@ export const pictureCommands = ({ id, named, sheet, ...conditions }: Picture): W
       const shown = sheet();
       if (shown === null)
         showToast({ level: "warning", text: `Show ${named} first, then save its picture.` });
-      else await saveSheet(shown, format, [sessionName(), id].filter(Boolean).join(" "));
+      else await saveSheet(shown, format, `${plainFileName(sessionName())}-${id ?? "timeline"}`);
     },
   }));

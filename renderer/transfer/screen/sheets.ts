@@ -1,9 +1,8 @@
 /** The sheets of what the window shows now: the timeline, a slide, or a view. Each is null while that is not shown. */
 import type { Measure } from "../../../shared/pictures/drawing/shapes.ts";
+import { faultSentences } from "../../../shared/pictures/handouts/diagram/caption.ts";
 import { type Sheet, sheetOf } from "../../../shared/pictures/handouts/sheet.ts";
 import { listed } from "../../../shared/text/listed.ts";
-import { elapsed } from "../../../shared/text/time.ts";
-import { faultsDuring } from "../../../shared/trace/faults.ts";
 import { isUntimed } from "../../../shared/trace/imported.ts";
 import { isSketched, laneName } from "../../../shared/trace/sketched.ts";
 import { minutesText } from "../../base/format.ts";
@@ -28,22 +27,12 @@ const titled = (parts: readonly string[], drawing: Drawing): Sheet =>
 
 const wordsOf = (selector: string): string => document.querySelector(selector)?.textContent ?? "";
 
-const faultLinesMax = 6;
-
-function faultSentences(timeline: TimelineHandle): string[] {
+function faultsInSight(timeline: TimelineHandle): string[] {
   const { eventLog, unfolding, cursor } = labStore.getState();
   const span = timeline.shownSpan();
   if (span === null) return [];
   const to = Math.min(span.to, (unfolding ? cursor : null) ?? span.to);
-  const lines = faultsDuring(eventLog, span.from, to).map(
-    ({ from, faults }) =>
-      `Faults from ${elapsed(from.at - eventLog.first, 1)}: ${faults.join("; ") || "none"}`,
-  );
-  if (lines.length <= faultLinesMax) return lines;
-  return [
-    ...lines.slice(0, faultLinesMax - 1),
-    `The faults change ${lines.length - faultLinesMax + 1} more times.`,
-  ];
+  return faultSentences(eventLog, { from: span.from, to }, (at) => minutesText(at - eventLog.first));
 }
 
 /** A part of the key to the light cone, which lies over the canvas. */
@@ -88,7 +77,7 @@ export function timelineSheet(): Sheet | null {
     ...(hidden.length === 0
       ? []
       : [`Hidden lanes: ${listed(hidden.map((node) => laneName(eventLog, node)))}.`]),
-    ...faultSentences(timeline),
+    ...faultsInSight(timeline),
   ];
   return titled(["Timeline", ...subjectOf(timeline)], { ...drawing, sentences });
 }

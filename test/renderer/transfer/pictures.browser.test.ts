@@ -31,6 +31,8 @@ async function saved(named: string, format: string): Promise<Buffer> {
   const item = (text: string) => page.locator('[role="menuitem"]', { hasText: text }).first();
   if (!["the timeline", "this slide"].includes(named)) await item(`Save ${named}`).press("ArrowRight");
   const [download] = await Promise.all([page.waitForEvent("download"), item(title).press("Enter")]);
+  // Each picture of a session has a name of its own.
+  expect(download.suggestedFilename()).toContain(`-${named.split(" ")[1]!.toLowerCase()}.`);
   return readFileSync(await download.path());
 }
 
