@@ -2,7 +2,7 @@
 import { type Account, accountOf } from "../../explain/episodes/account.ts";
 import type { Episode } from "../../explain/episodes/episodes.ts";
 import { eventsIn, type Inquiry } from "../../explain/explanation.ts";
-import type { NodeId } from "../../ids.ts";
+import type { NodeId, TimeMs } from "../../ids.ts";
 import { listed } from "../../text/listed.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
@@ -10,6 +10,7 @@ import { subjectOfEvent } from "../../trace/latest-request.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { eventsOfRequest } from "../../trace/subjects.ts";
 import { traceAround } from "../../trace/traces.ts";
+import { fieldOf, isLab } from "../../trace/typed.ts";
 import { choose } from "../story/choose.ts";
 import { type Chosen, withOtherEnds } from "../story/chosen.ts";
 import { busyNodes } from "../story/picture/rows.ts";
@@ -36,7 +37,7 @@ function chooseFor(eventLog: EventLog, { example }: Episode, { steps }: Account)
   const keyed = isProof ? named.findLast(({ key }) => key !== undefined) : undefined;
   const subject = keyed === undefined ? example.subject : subjectOfEvent(eventLog, keyed);
   const trace = named[0] && traceAround(eventLog, named[0]);
-  const own = isProof ? [] : [example.subject.span!.from, example.subject.span!.to];
+  const own = isProof ? [] : timesOf(eventLog, example);
   const requestEnds = named
     .flatMap((event) => eventsOfItsRequest(eventLog, event))
     .filter((event) => isRequest(event) || isReply(event));
@@ -60,6 +61,19 @@ function chooseFor(eventLog: EventLog, { example }: Episode, { steps }: Account)
   const from = Math.min(span.from, ...sends.map(({ at }) => at));
   const events = all.events.filter(({ at }) => at >= from);
   return { named, whole: { ...all, from, events } };
+}
+
+/** A removal is the end of its story, which begins when the node is told to stop. What follows is about other nodes. */
+function timesOf(eventLog: EventLog, { events, subject: { span } }: Episode["example"]): TimeMs[] {
+  const removal = eventLog.event(events[0] ?? 0);
+  if (removal === undefined || !isLab(removal, "node-removed")) return [span!.from, span!.to];
+  const order = eventLog.lab.findLast(
+    (act) =>
+      act.id < removal.id &&
+      isLab(act, "stop", "restart", "node-added") &&
+      fieldOf(act, "node") === fieldOf(removal, "node"),
+  );
+  return [order?.name === "stop" ? order.at : span!.from, removal.at];
 }
 
 function eventsOfItsRequest(eventLog: EventLog, event: RecordedEvent): readonly RecordedEvent[] {
