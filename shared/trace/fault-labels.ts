@@ -13,10 +13,12 @@ export function nodesLabel(nodes: readonly string[]): string {
   return nodes.length > namedMax ? `${nodes.length} nodes` : allNodesLabel(nodes);
 }
 
-function allNodesLabel(nodes: readonly string[]): string {
-  const sorted = nodes.toSorted(naturalOrder);
-  if (nodes.length < 2 || !nodes.every((node) => /^node-\d+$/.test(node))) return sorted.join(", ");
-  return `nodes ${sorted.map((node) => node.slice("node-".length)).join(", ")}`;
+const allNodesLabel = (nodes: readonly string[]): string => nodesInOrder(nodes.toSorted(naturalOrder));
+
+/** For nodes whose order matters: "nodes 10, 6, 9". */
+export function nodesInOrder(nodes: readonly string[]): string {
+  if (nodes.length < 2 || !nodes.every((node) => /^node-\d+$/.test(node))) return nodes.join(", ");
+  return `nodes ${nodes.map((node) => node.slice("node-".length)).join(", ")}`;
 }
 
 /** A request fails, and a process crashes. */

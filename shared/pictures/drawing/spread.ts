@@ -32,33 +32,20 @@ export function spread(
     .map((shift, index) => packed[index]! + Math.max(from, Math.min(shift, to - whole)));
 }
 
-/**
- * A distortion of the whole ring after which these turns are at least `gap` apart. Arcs and keys go through it too, so
- * no key is ever drawn on the wrong side of a node.
- */
-export function warpFor(turns: readonly number[], gap: number): (turn: number) => number {
-  const sorted = [...new Set(turns)].sort((a, b) => a - b);
-  if (sorted.length < 2) return (turn) => turn;
-  // The ring is opened in its widest gap.
-  const gaps = sorted.map((turn, index) => (turn - sorted.at(index - 1)! + 1) % 1);
+/** The same on a circle: these ascending turns, at least `gap` apart. The gaps must fit into one turn. */
+export function spreadAround(turns: readonly number[], gap: number): number[] {
+  if (turns.length < 2) return [...turns];
+  // The circle is opened in its widest gap.
+  const gaps = turns.map((turn, index) => turn - (turns[index - 1] ?? turns.at(-1)! - 1));
   const first = gaps.indexOf(Math.max(...gaps));
-  const start = sorted[first]! - gaps[first]! / 2;
-  const real = [...sorted.slice(first), ...sorted.slice(0, first).map((turn) => turn + 1)];
-  const drawn = spread(
-    real,
-    real.map(() => gap),
+  const start = turns[first]! - gaps[first]! / 2;
+  const opened = [...turns.slice(first), ...turns.slice(0, first).map((turn) => turn + 1)];
+  const placed = spread(
+    opened,
+    opened.map(() => gap),
     start,
     start + 1,
   );
-  const [from, to] = [real, drawn].map((stops) => [start, ...stops, start + 1]) as [number[], number[]];
-  return (turn) => {
-    const rounds = Math.floor(turn - start);
-    const within = turn - rounds;
-    const next = Math.max(
-      1,
-      from.findIndex((stop) => stop >= within - 1e-12),
-    );
-    const share = (within - from[next - 1]!) / (from[next]! - from[next - 1]!);
-    return rounds + to[next - 1]! + share * (to[next]! - to[next - 1]!);
-  };
+  const wrapped = turns.length - first;
+  return [...placed.slice(wrapped).map((turn) => turn - 1), ...placed.slice(0, wrapped)];
 }

@@ -259,7 +259,7 @@ describe("ring", () => {
     await page.getByText(/^cart:alice belongs to nodes/).waitFor();
     await page.getByText("Try a join or a leave").click();
     await page.getByLabel("What would move").selectOption("join");
-    await page.getByText("node-6 would take keys from all others.").waitFor();
+    await page.getByText("node-6 would take arcs from all others.").waitFor();
   });
 });
 

@@ -100,7 +100,7 @@ describe("a joined cluster", () => {
     await real.panel("merkle").getByText("The 30 keys that both own are equal.").waitFor();
     await outside.nodes[2].put("cart", "milk");
     await writeOf(real.page, "milk").waitFor();
-    await real.panel("ring").getByText("cart belongs to nodes 1, 2, 3").waitFor();
+    await real.panel("ring").getByText("cart belongs to nodes 2, 1, 3").waitFor();
     await outside.nodes[2].put("item-7", "y");
     await labelOf(real.page, "x").first().waitFor();
   });

@@ -1,8 +1,14 @@
 /** The words of the ring: in its middle, below it and above it. */
 import { groupedCount, plural } from "../../../base/format.ts";
 import { shortName } from "../../../base/nodes.ts";
-import { nodesLabel } from "../../../../shared/trace/fault-labels.ts";
+import { nodesInOrder, nodesLabel } from "../../../../shared/trace/fault-labels.ts";
 import { ownersOn } from "../../../../shared/kinds/store/ring/arcs.ts";
+import {
+  describeChange,
+  partiesOf,
+  progressBars,
+  progressLines,
+} from "../../../../shared/kinds/store/trace/ring/words.ts";
 import { abbreviate } from "../../../../shared/text/abbreviate.ts";
 import { previewOf } from "./preview.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
@@ -22,12 +28,14 @@ export function middleOf({ ring, topic, active, shares }: RingSubject, isCountab
     case "key":
       return [
         ...keyLines(topic.key, topic.others ?? [], "belongs to"),
-        loud(nodesLabel(ownersOn(topic.steps))),
+        loud(ownersLabel(ownersOn(topic.steps))),
       ];
     case "strong":
       return [...keyLines(topic.key, [], "is strong:"), loud("Raft keeps it")];
     case "change":
-      return movedLines(topic, isCountable);
+      return topic.progress === undefined
+        ? movedLines(topic, isCountable)
+        : progressLines(topic.progress).map((text, index) => (index === 0 ? loud(text) : plain(text)));
     case "nodes":
       return active === null
         ? [loud(plural(ring.nodes.length, "node")), plain(`${plural(ring.virtualNodes, "place")} each`)]
@@ -38,6 +46,12 @@ export function middleOf({ ring, topic, active, shares }: RingSubject, isCountab
           ];
   }
 }
+
+const ownersNamedMax = 7;
+
+/** In the order of the walk. */
+const ownersLabel = (owners: readonly string[]) =>
+  owners.length > ownersNamedMax ? plural(owners.length, "node") : nodesInOrder(owners);
 
 /** A long key gets a line of its own. */
 const keyLines = (key: string, others: readonly string[], words: string): Line[] =>
@@ -55,14 +69,8 @@ function sharesOfChange(topic: ChangeTopic): string {
     join: change.isPreview ? ["would be", "get"] : ["becomes", "gets"],
     leave: change.isPreview ? ["is", "has"] : ["was", "had"],
   }[change.kind];
-  return `It ${verbs[0]} the first owner of ${first} of the keys, and ${verbs[1]} a copy of ${any}.`;
-}
-
-function partiesOf({ moves }: ChangeTopic) {
-  return {
-    givers: [...new Set(moves.map(({ node }) => node))],
-    receivers: [...new Set(moves.map(({ receiver }) => receiver))],
-  };
+  const whole = topic.keys.isSample ? "all possible keys" : "the keys";
+  return `It ${verbs[0]} the first owner of ${first} of ${whole}, and ${verbs[1]} a copy of ${any}.`;
 }
 
 /** Made-up keys are counted only where their dots can be counted too. */
@@ -87,33 +95,16 @@ function movedLines(topic: ChangeTopic, isCountable: boolean): Line[] {
   return [loud(count), ...(to === "" ? [verb, from] : [verb + from, to]).map((text) => plain(text.trim()))];
 }
 
-/** "E joins, and takes keys from C only." */
-function changeSentence(topic: ChangeTopic): string {
-  const { kind, node, isPreview } = topic.change;
-  const { givers, receivers } = partiesOf(topic);
-  const others = kind === "join" ? givers : receivers;
-  const isAll =
-    others.length > 1 && others.length === Math.min(topic.before.nodes.length, topic.after.nodes.length);
-  const whom = isAll ? "all others" : `${nodesLabel(others)} only`;
-  // Further copies also come from nodes that give up no arc.
-  const what = isAll || hasOneCopy(topic) ? "keys" : "arcs";
-  if (kind === "join")
-    return isPreview
-      ? `${node} would take ${what} from ${whom}`
-      : `${node} joins, and takes ${what} from ${whom}`;
-  return isPreview
-    ? `The ${what} of ${node} would go to ${whom}`
-    : `${node} leaves, and its ${what} go to ${whom}`;
-}
+const changeSentence = (topic: ChangeTopic) => describeChange(topic, topic.change.isPreview);
 
 /** So many pairs of a holder and an owner fit below the small ring. */
 const pairsMax = 3;
 
 /** "node-4 holds a hint for node-1", or "Hints: on 1 for 5, on 4 for 1". */
-function describeHints(hints: KeyTopic["hints"], isBrief: boolean): string {
+function describeHints(hints: KeyTopic["hints"], down: RingSubject["down"], isBrief: boolean): string {
   const held = [...Map.groupBy(hints, ({ holder }) => holder)].map(
     ([holder, own]) =>
-      `${holder} holds ${own.length === 1 ? "a hint" : "hints"} for ${nodesLabel(own.map(({ target }) => target))}`,
+      `${holder}${down.has(holder) ? ` (${down.get(holder)})` : ""} holds ${own.length === 1 ? "a hint" : "hints"} for ${nodesLabel(own.map(({ target }) => target))}`,
   );
   if (!isBrief || held.length === 1) return held.join("; ");
   if (hints.length > pairsMax) return `${held.length} nodes hold ${hints.length} hints`;
@@ -127,7 +118,7 @@ function troubleOf({ steps, hints }: KeyTopic, down: RingSubject["down"], isBrie
     absent.length === 1 &&
       `Owner ${absent[0]} is ${down.get(absent[0]!)!.replace(/.*failed|crashed/, "down")}`,
     absent.length > 1 && `Owners down: ${nodesLabel(absent)}`,
-    hints.length > 0 && describeHints(hints, isBrief),
+    hints.length > 0 && describeHints(hints, down, isBrief),
   ].filter((part) => part !== false);
   return parts.length === 0 ? null : parts.slice(isBrief ? -1 : 0).join("; ");
 }
@@ -150,7 +141,7 @@ export function captionOf(subject: RingSubject, isMagnified: boolean): string {
   return troubleOf(topic, down, true) ?? `The walk from the key, ${isMagnified ? "magnified" : "clockwise"}`;
 }
 
-/** The two sentences above the large ring, which screen readers get for the small one too. */
+/** The two sentences above the large ring. */
 export function headlineOf(subject: RingSubject): readonly [string, string] {
   const { topic, ring, down } = subject;
   switch (topic.kind) {
@@ -166,7 +157,7 @@ export function headlineOf(subject: RingSubject): readonly [string, string] {
       const rule =
         owners.length === 1 ? "That is the next node" : `They are the next ${owners.length} different nodes`;
       return [
-        `${topic.key} belongs to ${nodesLabel(owners)}.`,
+        `${topic.key} belongs to ${ownersLabel(owners)}.`,
         `${troubleOf(topic, down) ?? `${rule} clockwise`}.`,
       ];
     }
@@ -176,4 +167,11 @@ export function headlineOf(subject: RingSubject): readonly [string, string] {
         `A node has ${plural(ring.virtualNodes, "place")}, and owns the arc that ends at ${ring.virtualNodes === 1 ? "it" : "each"}.`,
       ];
   }
+}
+
+/** The small ring for screen readers. */
+export function spokenOf(subject: RingSubject): string {
+  const { topic } = subject;
+  const bars = topic.kind === "change" && topic.progress !== undefined ? progressBars(topic.progress) : [];
+  return [...headlineOf(subject), ...bars.map(({ name, text }) => `${name}: ${text}.`)].join(" ");
 }

@@ -40,25 +40,6 @@ export function copiesWarning(nodes: number, n: number): string | null {
   return `Each key should have ${n} copies, but ${have}: two copies would lie on one node and be lost together, so only ${nodes} ${nodes === 1 ? "is" : "are"} kept.`;
 }
 
-/** The number of keys for each node: as first owner, and as any owner. */
-export function keysPerNode(
-  keys: readonly Key[],
-  ring: Ring,
-  n: number,
-): ReadonlyMap<string, { readonly first: number; readonly any: number }> {
-  const counts = new Map<string, { first: number; any: number }>(
-    ring.nodes.map((node) => [node, { first: 0, any: 0 }]),
-  );
-  for (const key of keys) {
-    for (const [index, owner] of ring.owners(key, n).entries()) {
-      const count = counts.get(owner)!;
-      count.any += 1;
-      if (index === 0) count.first += 1;
-    }
-  }
-  return counts;
-}
-
 export interface SideVerdict {
   /** The nodes on this side of a partition, or all nodes without a partition. */
   readonly side: readonly string[];

@@ -40,7 +40,9 @@ export function KeyWalk(props: {
               {index > 0 && <ChevronRight aria-hidden className={styles["arrow"]} />}
               <li className={cx(styles["step"], isOwner ? styles["isOwner"] : styles["passed"])}>
                 {isOwner && <b>{owners.indexOf(step.node) + 1}.</b>} {step.node}
-                {isOwner && isHalted(status) && <span className={styles["dead"]}>✕ {status}</span>}
+                {step.role !== "passed" && isHalted(status) && (
+                  <span className={styles["dead"]}>✕ {status}</span>
+                )}
                 {step.role === "stand-in" && <span> holds a hint</span>}
                 {step.role === "passed" && <span> passed over{count > 1 && ` ${count} times`}</span>}
               </li>

@@ -1,12 +1,12 @@
 /** The ring of many places: it is pale, and a lens outside of it magnifies the few places that matter. */
 import type { Size } from "../../../base/ui/use-size.ts";
 import { coarse, type WalkStep, turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
+import type { Band } from "../../../../shared/kinds/store/ring/change.ts";
 import { spread } from "../../../../shared/pictures/drawing/spread.ts";
 import { memoise } from "../../../../shared/memoise.ts";
 import type { RingSubject } from "./subject.ts";
 import {
   ahead,
-  type Band,
   bandsOf,
   changeNotes,
   type Lens,
@@ -46,7 +46,7 @@ export function magnifiedRing(
     centre: { x: width / 2, y: (height + above - below) / 2 },
     ring: { radius, thickness: unit * 0.7, bands, discs: [], walk: null, notes: [] },
     lens: shown === null ? null : lensOf(subject, shown, radius + gap, middle + turned, unit),
-    warp: (turn) => turn + turned,
+    turned,
   };
 }
 
@@ -142,7 +142,13 @@ function lensOf(subject: RingSubject, shown: Magnified, radius: number, middle: 
   const turns = placed.slice(isWalk ? 1 : 0);
   const discs = steps.map((step, i): NodeDisc => {
     const look = isWalk ? stepLook(step, down) : placeLook(step.node, subject);
-    return { ...pointAt(radius, turns[i]!), radius: radii[i]!, node: step.node, look };
+    return {
+      ...pointAt(radius, turns[i]!),
+      radius: radii[i]!,
+      node: step.node,
+      look,
+      isDown: down.has(step.node),
+    };
   });
   const overhang = (unit * (isWalk ? 1.3 : 0.4)) / round;
   const span = { from: middle - half - overhang, to: middle + half + overhang };

@@ -3,6 +3,7 @@ import { useMemo } from "react";
 import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import type { Replication } from "../../../../shared/kinds/store/trace/owners.ts";
 import { groupedCount, plural } from "../../../base/format.ts";
+import { Bar } from "./bar.tsx";
 import { previewOf } from "./preview.ts";
 import { useRingColours } from "./ring-drawing.tsx";
 import type { ChangeTopic } from "./subject.ts";
@@ -30,41 +31,28 @@ export function MovedBars({
       <b>{title}</b>
       <Bar
         name={real === null ? "on the ring" : "on this ring"}
-        share={preview.ring.moved / preview.keys}
+        {...shareOf(preview.ring.moved, preview.keys)}
         colour={colour.strong}
       />
       {real !== null && (
         <Bar
           name={`with ${plural(virtualNodes, "place")} each`}
-          share={real.ring.moved / real.keys}
+          {...shareOf(real.ring.moved, real.keys)}
           colour={colour.strong}
         />
       )}
-      <Bar name="with hash modulo n" share={preview.modulo.moved / preview.keys} colour="var(--lc-text-3)" />
+      <Bar
+        name="with hash modulo n"
+        {...shareOf(preview.modulo.moved, preview.keys)}
+        colour="var(--lc-text-3)"
+      />
       <p className={styles["hint"]}>
         {keys.isSample
-          ? `Counted on ${groupedCount(preview.keys)} sample keys; ${keys.drawn.length} are drawn.`
+          ? `Counted on ${groupedCount(preview.keys)} sample keys${topic.progress ? "" : `; ${keys.drawn.length} are drawn`}.`
           : `Counted on ${plural(preview.keys, "key")} of this session.`}
       </p>
     </section>
   );
 }
 
-function Bar({
-  name,
-  share,
-  colour,
-}: {
-  readonly name: string;
-  readonly share: number;
-  readonly colour: string;
-}) {
-  return (
-    <p className={styles["method"]}>
-      {name} <b>{percent(share)}</b>
-      <span className={styles["track"]}>
-        <span style={{ width: `${share * 100}%`, background: colour }} />
-      </span>
-    </p>
-  );
-}
+const shareOf = (moved: number, keys: number) => ({ share: moved / keys, text: percent(moved / keys) });

@@ -1,4 +1,4 @@
-/** The ring of few places: each has its disc on the ring itself. */
+/** The ring of few places: each has its disc, and the arcs are to scale. */
 import type { Size } from "../../../base/ui/use-size.ts";
 import { turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
 import type { RingSubject } from "./subject.ts";
@@ -17,42 +17,44 @@ import {
   walkOver,
 } from "./track.ts";
 import { percent } from "../../../../shared/text/phrases.ts";
-import { spreadOnRing } from "../../../../shared/kinds/store/layout/ring.ts";
+import { placeDiscs } from "../../../../shared/kinds/store/layout/ring.ts";
 
 export function namedRing(
   subject: RingSubject,
   size: Size,
   unit: number,
-  radius: number,
+  outerRadius: number,
   discRadius: number,
 ): Tracks {
   const { ring, topic, down, shares } = subject;
-  const warp = spreadOnRing(
-    [...ring.points, ...(topic.kind === "key" ? [topic] : [])],
-    radius,
-    discRadius * 3,
-  );
-  const discs = ring.points.map(({ node, position }): NodeDisc => {
+  const turns = ring.points.map(({ position }) => turnOf(position));
+  const { turns: discTurns, ringRadius: radius } = placeDiscs(turns, outerRadius, discRadius);
+  const discs = ring.points.map(({ node, position }, index): NodeDisc => {
     const step = topic.kind === "key" ? topic.steps.find((each) => each.position === position) : undefined;
     const look =
       step !== undefined ? stepLook(step, down) : topic.kind === "key" ? "quiet" : placeLook(node, subject);
-    return { ...pointAt(radius, warp(turnOf(position))), radius: discRadius, node, look };
+    return {
+      ...pointAt(outerRadius, discTurns[index]!),
+      radius: discRadius,
+      node,
+      look,
+      isDown: down.has(node),
+      ...(radius < outerRadius && { pinnedAt: turns[index]! }),
+    };
   });
   const along = { radius, discs };
   const notes: Note[] = [];
   let walk: Track["walk"] = null;
   if (topic.kind === "key") {
-    const key = turnOf(topic.position);
-    const from = warp(key);
+    const from = turnOf(topic.position);
     walk = walkOver(
       topic.steps,
       from,
-      topic.steps.map(({ position }) => warp(key + ahead(topic.position, position))),
+      topic.steps.map(({ position }) => from + ahead(topic.position, position)),
     );
     notes.push(...walkNotes(topic, along, from, down, unit));
   } else if (topic.kind === "change") {
-    const moves = topic.moves.map((move) => ({ ...move, from: warp(move.from), to: warp(move.to) }));
-    notes.push(...changeNotes(topic, along, moves, unit));
+    notes.push(...changeNotes(topic, along, topic.moves, unit));
   } else if (ring.virtualNodes === 1)
     notes.push(
       ...discs.map((disc): Note => ({
@@ -61,12 +63,12 @@ export function namedRing(
         beside: disc,
       })),
     );
-  const bands = bandsOf(subject).map((band) => ({ ...band, from: warp(band.from), to: warp(band.to) }));
+  const bands = bandsOf(subject);
   const centre = { x: size.width / 2, y: size.height / 2 };
   return {
     centre,
     ring: { radius, thickness: discRadius * 0.85, bands, discs, walk, notes },
     lens: null,
-    warp,
+    turned: 0,
   };
 }

@@ -7,10 +7,11 @@ import { useLab } from "../../../base/store.ts";
 import { cx } from "../../../base/ui/cx.ts";
 import type { Size } from "../../../base/ui/use-size.ts";
 import { textWidth } from "../../../cluster/labels.ts";
-import { arcPath, type Lens, type NodeDisc, pointAt, type Track } from "./track.ts";
+import { arcPath, keyDisc, type Lens, type NodeDisc, pointAt, type Track } from "./track.ts";
 import { noteUnits, type Scene } from "./scene.ts";
 import type { RingSubject } from "./subject.ts";
 import { type Line, middleOf } from "./captions.ts";
+import { KeyDot } from "./key-dot.tsx";
 import styles from "./ring-drawing.module.css";
 
 type Colours = (node: string) => Colour;
@@ -48,17 +49,13 @@ export function RingDrawing(props: {
             <Along track={lens} colours={colours} unit={unit} />
           </>
         )}
-        {scene.dots.map(({ x, y, radius, receiver }, index) => (
-          <circle
-            key={index}
-            className={styles["dot"]}
-            data-moves={receiver ?? undefined}
-            cx={x}
-            cy={y}
-            r={radius}
-            style={receiver === null ? undefined : { fill: colours(receiver).strong }}
-          />
-        ))}
+        {scene.dots.map(({ move, ...dot }, index) =>
+          move === null ? (
+            <circle key={index} className={styles["dot"]} cx={dot.x} cy={dot.y} r={dot.radius} />
+          ) : (
+            <KeyDot key={index} {...dot} stage={move.stage} colour={colours(move.receiver).strong} />
+          ),
+        )}
         {scene.crowns.map(({ x, y, group, node }) => (
           <g key={group} className={styles["leader"]} transform={`translate(${x},${y})`}>
             <title>{`Raft group ${group}: ${node ?? "nobody"} leads`}</title>
@@ -99,7 +96,7 @@ export function RingDrawing(props: {
         <Middle
           lines={middleOf(subject, scene.isCountable)}
           colour={joining === null ? undefined : colours(joining).strong}
-          widthMax={2 * (ring.radius - unit * (scene.dots.length > 0 ? 2.6 : 1.1))}
+          widthMax={2 * (ring.radius - unit * (scene.dots.length > 0 ? 2.9 : 1.1))}
           unit={unit}
         />
       </g>
@@ -138,7 +135,7 @@ function Along({
   readonly unit: number;
 }) {
   const { radius, thickness, walk } = track;
-  const key = walk === null ? null : pointAt(radius, walk.from);
+  const key = walk === null ? null : keyDisc(track, walk.from, unit);
   const shapes = Map.groupBy(track.bands, ({ node, isHighlighted }) => `${isHighlighted} ${node}`);
   return (
     <>
@@ -155,6 +152,9 @@ function Along({
           />
         );
       })}
+      {track.discs.map((disc, index) => (
+        <Pin key={index} disc={disc} track={track} colours={colours} />
+      ))}
       {walk !== null && key !== null && (
         <g className={styles["walk"]} strokeWidth={unit * 0.32}>
           <path d={arcPath(walk, radius)} />
@@ -162,7 +162,7 @@ function Along({
             d={arcPath({ from: walk.to, to: walk.beyond }, radius)}
             strokeDasharray={`${unit * 0.25} ${unit * 0.25}`}
           />
-          <circle cx={key.x} cy={key.y} r={unit * 0.45} />
+          <circle cx={key.x} cy={key.y} r={key.radius} />
         </g>
       )}
       {track.discs.map((disc, index) => (
@@ -172,16 +172,35 @@ function Along({
   );
 }
 
+/** The line from a disc outside the ring to its place. */
+function Pin({
+  disc,
+  track,
+  colours,
+}: {
+  readonly disc: NodeDisc;
+  readonly track: Track;
+  readonly colours: Colours;
+}) {
+  const { pinnedAt, node } = disc;
+  if (pinnedAt === undefined) return null;
+  const tick = [-0.5, 0.6].map((side) => pointAt(track.radius + side * track.thickness, pinnedAt));
+  const points = [...tick, disc].map(({ x, y }) => `${x},${y}`);
+  return (
+    <path className={styles["pin"]} d={`M${points.join("L")}`} style={{ stroke: colours(node).strong }} />
+  );
+}
+
 const namedRadiusMin = 6;
 
 function RingPosition({ disc, colours }: { readonly disc: NodeDisc; readonly colours: Colours }) {
-  const { x, y, radius, node, look } = disc;
+  const { x, y, radius, node, look, isDown = false } = disc;
   const name = shortName(node);
   const { strong, soft } = colours(node);
-  const isPale = look === "quiet" || look === "stand-in";
+  const isPale = !isDown && (look === "quiet" || look === "stand-in");
   return (
     <g
-      className={cx(styles["place"], styles[look])}
+      className={cx(styles["place"], styles[look], isDown && styles["down"])}
       data-look={look}
       transform={`translate(${x},${y})`}
       style={{ color: strong }}

@@ -1,13 +1,12 @@
 /** The folded rows beside the large ring: another key, a preview, and the state of keys and moves. */
 import { Plus } from "lucide-react";
-import { useId, useMemo, useState } from "react";
+import { useId, useState } from "react";
 import { asNodeId, type Key } from "../../../../shared/ids.ts";
 import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import { describeRange, groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import { nodeOf } from "../../../../shared/kinds/store/trace/raft/state.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
-import type { Replication } from "../../../../shared/kinds/store/trace/owners.ts";
-import { ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
+import { type Replication, ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
 import { shownNodes } from "../../../base/nodes.ts";
 import { labStore, useLab, select } from "../../../base/store.ts";
 import { Button } from "../../../base/ui/button.tsx";
@@ -18,9 +17,10 @@ import { useRefusal } from "../../../base/joined.ts";
 import { chooseKey, useSubject } from "../../../base/subject.ts";
 import { nextName, type RingChange } from "./change.ts";
 import { HealthPanel } from "./health-panel.tsx";
-import { keysPerNode } from "./health.ts";
 import { KeyWalk } from "./key-walk.tsx";
-import { MovesPanel } from "./moves-panel.tsx";
+import { LoadTable } from "./load-table.tsx";
+import { MovedBars } from "./moved-bars.tsx";
+import { MovingKeys } from "./progress-panel.tsx";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
 import { percent } from "../../../../shared/text/phrases.ts";
 import styles from "./ring.module.css";
@@ -37,9 +37,19 @@ interface FoldsProps {
 
 export function RingFolds(props: FoldsProps) {
   const { model, cluster, subject, followed, seen } = props;
+  const { topic } = subject;
   const real = Ring.of(ringNodes(model), cluster.virtualNodes);
   return (
     <div>
+      {topic.kind === "change" && topic.progress !== undefined && (
+        <Fold title="Keys that move">
+          {topic.progress.moving.length > 0 && <MovingKeys progress={topic.progress} />}
+          <MovedBars topic={topic} cluster={cluster} />
+        </Fold>
+      )}
+      <Fold title="Load on each node">
+        <LoadTable model={model} cluster={cluster} />
+      </Fold>
       <Fold title="Follow a key">
         <KeyField {...props} />
         {followed !== null && (
@@ -54,14 +64,10 @@ export function RingFolds(props: FoldsProps) {
       </Fold>
       <Fold title="Try a join or a leave">
         <PreviewField {...props} />
-        {subject.topic.kind === "change" && <Ways topic={subject.topic} />}
+        {topic.kind === "change" && <Ways topic={topic} />}
       </Fold>
       <Fold title="Keys at risk">
         <HealthPanel model={model} cluster={cluster} ring={real} keys={seen} />
-      </Fold>
-      <Fold title="Keys on each node">
-        <Load model={model} ring={real} n={cluster.n} keys={seen} />
-        <MovesPanel model={model} />
       </Fold>
       {subject.leaders.length > 0 && (
         <Fold title="Raft leaders">
@@ -170,28 +176,6 @@ function Ways({ topic: { preview, change, n } }: { readonly topic: ChangeTopic }
         another node.
       </p>
     </>
-  );
-}
-
-function Load(props: {
-  readonly model: SessionModel;
-  readonly ring: Ring;
-  readonly n: number;
-  readonly keys: readonly Key[];
-}) {
-  const { model, ring, n, keys } = props;
-  const load = useMemo(() => keysPerNode(keys, ring, n), [keys, ring, n]);
-  return (
-    <ul className={styles["rows"]}>
-      {shownNodes(model).map(({ node }) => (
-        <li key={node}>
-          {node}{" "}
-          <span>
-            {plural(load.get(node)?.any ?? 0, "key")}, {plural(model.served.get(node) ?? 0, "request")}
-          </span>
-        </li>
-      ))}
-    </ul>
   );
 }
 

@@ -2,8 +2,7 @@
 import { CircleDashed } from "lucide-react";
 import { useId, useState } from "react";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
-import type { Replication } from "../../../../shared/kinds/store/trace/owners.ts";
-import { ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
+import { type Replication, ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
 import { shownNodes } from "../../../base/nodes.ts";
 import { usePointed } from "../../../base/pointed.ts";
 import { Aloud } from "../../../base/ui/aloud.tsx";
@@ -15,13 +14,15 @@ import { plural } from "../../../base/format.ts";
 import { nextName, type RingChange } from "./change.ts";
 import { MovedBars } from "./moved-bars.tsx";
 import { NodeShares } from "./node-shares.tsx";
+import { OpenMoves } from "./open-moves.tsx";
+import { ProgressPanel } from "./progress-panel.tsx";
 import { RingDrawing } from "./ring-drawing.tsx";
 import { RingFolds } from "./ring-folds.tsx";
 import styles from "./ring.module.css";
 import { sceneOf } from "./scene.ts";
 import type { RingSubject } from "./subject.ts";
 import { useRingSubject } from "./use-subject.ts";
-import { captionOf, headlineOf } from "./captions.ts";
+import { captionOf, headlineOf, spokenOf } from "./captions.ts";
 
 export function RingView({ isLarge = false }: { readonly isLarge?: boolean }) {
   const model = useSteadyModel(250);
@@ -65,16 +66,20 @@ function SmallRing({ model, cluster }: RingProps) {
 function RingFigure({ subject }: { readonly subject: RingSubject }) {
   const [box, size] = useSize<HTMLDivElement>();
   const scene = size === null ? null : sceneOf(subject, size, false);
+  const caption = captionOf(subject, scene?.lens !== null);
   return (
     <figure className={styles["small"]} data-picture="ring">
       <div ref={box} className={styles["drawing"]}>
         {size !== null && scene !== null && <RingDrawing subject={subject} scene={scene} size={size} />}
-        <Aloud>{headlineOf(subject).join(" ")}</Aloud>
+        {scene?.lens && !caption.includes("magnified") && <LensNote />}
+        <Aloud>{spokenOf(subject)}</Aloud>
       </div>
-      <figcaption>{captionOf(subject, scene?.lens !== null)}</figcaption>
+      <figcaption>{caption}</figcaption>
     </figure>
   );
 }
+
+const LensNote = () => <p className={styles["lensNote"]}>Outer arc: magnified, not to scale</p>;
 
 function LargeRing({ model, cluster }: RingProps) {
   // A lesson about a join begins with the ring that can be drawn on a board.
@@ -86,6 +91,8 @@ function LargeRing({ model, cluster }: RingProps) {
   const preview = wanted !== null && isPossible(wanted, model) ? wanted : null;
   const { subject, followed, seen } = useRingSubject(model, cluster, { places, preview, pointed });
   const [box, size] = useSize<HTMLDivElement>();
+  const scene = size === null ? null : sceneOf(subject, size, true);
+  const { topic } = subject;
   const [first, second] = headlineOf(subject);
   return (
     <div className={styles["large"]} data-picture="ring">
@@ -102,16 +109,18 @@ function LargeRing({ model, cluster }: RingProps) {
           {second}
         </p>
         <div ref={box} className={styles["drawing"]}>
-          {size !== null && (
-            <RingDrawing subject={subject} scene={sceneOf(subject, size, true)} size={size} />
-          )}
+          {size !== null && scene !== null && <RingDrawing subject={subject} scene={scene} size={size} />}
+          {scene?.lens && <LensNote />}
         </div>
         <div className={styles["side"]}>
-          {subject.topic.kind === "change" ? (
-            <MovedBars topic={subject.topic} cluster={cluster} />
-          ) : (
+          {topic.kind !== "change" ? (
             <NodeShares subject={subject} onPoint={setPointed} />
+          ) : topic.progress === undefined ? (
+            <MovedBars topic={topic} cluster={cluster} />
+          ) : (
+            <ProgressPanel change={topic.change} progress={topic.progress} />
           )}
+          <OpenMoves model={model} />
           <PlacesSlider places={places} real={cluster.virtualNodes} onChange={setPlaces} />
           <RingFolds {...{ model, cluster, subject, followed, seen, preview }} onPreview={setPreview} />
         </div>

@@ -8,7 +8,12 @@ import { magnifiedRing } from "./magnified-ring.ts";
 import { namedRing } from "./named-ring.ts";
 import type { RingSubject } from "./subject.ts";
 import { type Lens, type NodeDisc, type Note, placeLook, pointAt, type Span, type Track } from "./track.ts";
-import { placeKeys, type Warp } from "../../../../shared/kinds/store/layout/ring.ts";
+import {
+  dotsMax,
+  dotsOfProgress,
+  placeKeys,
+  type RingDot,
+} from "../../../../shared/kinds/store/layout/ring.ts";
 import { percent } from "../../../../shared/text/phrases.ts";
 
 export interface Scene {
@@ -17,8 +22,7 @@ export interface Scene {
   readonly unit: number;
   readonly ring: Track;
   readonly lens: Lens | null;
-  /** `receiver` is the new owner of a key that moves. */
-  readonly dots: readonly (Disc & { readonly receiver: string | null })[];
+  readonly dots: readonly (Disc & Pick<RingDot, "move">)[];
   /** Whether the arc of each dot can be seen, and the view has room to say which keys they are. */
   readonly isCountable: boolean;
   readonly crowns: readonly (Point & RingSubject["leaders"][number])[];
@@ -27,7 +31,6 @@ export interface Scene {
   readonly shares: readonly (NodeDisc & { readonly text: string })[];
 }
 
-const dotsMax = 240;
 /** The size of a note's type, as a share of its height. */
 export const noteUnits = 0.92;
 
@@ -43,14 +46,17 @@ export function sceneOf(subject: RingSubject, size: Size, isLarge: boolean): Sce
     room >= Math.min(unit, em) * 0.8
       ? namedRing(subject, size, unit, radius, Math.min(unit * 1.05, room * 0.85))
       : magnifiedRing(subject, size, unit, isLarge);
-  const { centre, ring, lens, warp } = parts;
+  const { centre, ring, lens, turned } = parts;
 
-  const inner = ring.radius - unit * (lens === null ? 1.7 : 1.3);
+  const areDiscsOnRing = lens === null && ring.radius === radius;
+  const inner = ring.radius - unit * (areDiscsOnRing ? 1.7 : 1.15);
   const crowns = subject.leaders.map((leader) => ({
     ...leader,
-    ...pointAt(lens === null ? inner - unit * 0.5 : ring.radius, warp(turnOf(leader.position))),
+    ...pointAt(lens === null ? inner - unit * 0.5 : ring.radius, turnOf(leader.position) + turned),
   }));
-  const dots = lens === null || isLarge ? dotsOf(subject, inner, unit, warp) : [];
+  // A small ring that has given up room to a lens or to its discs needs the rest for the words in its middle.
+  const hasDots = isLarge || areDiscsOnRing;
+  const dots = hasDots ? placeDots(dotsOf(subject), inner, unit, turned) : [];
   const bounds = { x: width / 2 - centre.x, y: height / 2 - centre.y, width: width - 4, height };
   return {
     centre,
@@ -65,19 +71,29 @@ export function sceneOf(subject: RingSubject, size: Size, isLarge: boolean): Sce
   };
 }
 
-function dotsOf({ dots, topic }: RingSubject, radius: number, unit: number, warp: Warp): Scene["dots"] {
+/** Clockwise. In a what-if, the keys that move are those with a new first owner. */
+function dotsOf({ dots, topic }: RingSubject): RingDot[] {
+  if (topic.kind === "change" && topic.progress !== undefined) return dotsOfProgress(topic.progress);
   const drawn = dots.slice(0, dotsMax).filter((dot) => topic.kind !== "key" || dot !== topic.position);
-  const size = unit * (drawn.length > 60 ? 0.15 : 0.25);
-  drawn.sort((a, b) => a - b);
-  const turns = drawn.map((position) => warp(turnOf(position)));
-  // Few dots keep to one row, which leaves more room for the words in the middle.
-  const places = placeKeys(turns, [0, 0], radius, size * 2.6, drawn.length > 30 ? 3 : 1);
-  return drawn.map((position, index) => {
-    const [old, now] =
-      topic.kind === "change" ? [topic.before, topic.after].map((ring) => ring.ownersAt(position, 1)[0]) : [];
-    const receiver = old === now ? null : (now ?? null);
+  return drawn
+    .sort((a, b) => a - b)
+    .map((position) => {
+      const [old, now] =
+        topic.kind === "change"
+          ? [topic.before, topic.after].map((ring) => ring.ownersAt(position, 1)[0])
+          : [];
+      return { position, move: old === now ? null : { receiver: now!, stage: "moved" } };
+    });
+}
+
+function placeDots(dots: readonly RingDot[], radius: number, unit: number, turned: number): Scene["dots"] {
+  const size = unit * (dots.length > 60 ? 0.15 : 0.25);
+  const turns = dots.map(({ position }) => turnOf(position) + turned);
+  // Few dots keep to two rows, which leaves more room for the words in the middle.
+  const places = placeKeys(turns, [0, 0], radius, size * 2.8, dots.length > 30 ? 3 : 2);
+  return dots.map(({ move }, index) => {
     const [x, y] = places[index]!;
-    return { x, y, radius: receiver === null ? size : size * 1.45, receiver };
+    return { x, y, radius: move === null ? size : size * 1.45, move };
   });
 }
 
@@ -116,7 +132,10 @@ const listedSharesMax = 10;
 
 function sharesBeside(subject: RingSubject, ring: Track, width: number, unit: number): Scene["shares"] {
   const nodes = subject.ring.nodes.toSorted(naturalOrder);
-  const edge = ring.radius + unit * (ring.discs.length > 0 ? 1.2 : 0.6);
+  const edge = Math.max(
+    ring.radius + unit * 0.6,
+    ...ring.discs.map(({ x, y }) => Math.hypot(x, y) + unit * 1.2),
+  );
   const isWanted = subject.topic.kind === "nodes" && ring.notes.length === 0;
   if (!isWanted || nodes.length > listedSharesMax || width / 2 - edge < unit * 4.6) return [];
   const perColumn = Math.ceil(nodes.length / 2);

@@ -2,7 +2,10 @@
 import { statusLabel } from "../../../../shared/trace/fault-labels.ts";
 import type { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import type { RingChange } from "./change.ts";
-import { type Move, type WalkStep, movesBetween, walk } from "../../../../shared/kinds/store/ring/arcs.ts";
+import { type WalkStep, walk } from "../../../../shared/kinds/store/ring/arcs.ts";
+import { type ChangedRing, changedRing } from "../../../../shared/kinds/store/ring/change.ts";
+import { countedKeysMax } from "../../../../shared/kinds/store/trace/ring/counted-keys.ts";
+import type { Progress } from "../../../../shared/kinds/store/trace/ring/progress.ts";
 import { ringKeyOf } from "../../../../shared/kinds/store/strong/charter.ts";
 import { groupOfKey, groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import type { Replication } from "../../../../shared/kinds/store/trace/owners.ts";
@@ -23,16 +26,13 @@ export interface KeyTopic {
   readonly hints: readonly { readonly holder: string; readonly target: string }[];
 }
 
-export interface ChangeTopic {
+export interface ChangeTopic extends ChangedRing {
   readonly kind: "change";
   readonly change: RingChange;
-  readonly before: Ring;
-  readonly after: Ring;
-  readonly moves: readonly Move[];
   readonly keys: CountedKeys;
   readonly preview: Preview;
-  /** The number of copies of each key. */
-  readonly n: number;
+  /** What has become of the stored keys. A what-if has none, and nor has a cluster without keys. */
+  readonly progress?: Progress;
 }
 
 type Topic =
@@ -61,15 +61,12 @@ export interface RingSubject {
   }[];
 }
 
-/** Most keys that are counted. More would have to be hashed again each time and would give the same result. */
-const keysMax = 5_000;
-
 /** The keys that are stored on the ring. Strong keys are not, nor are those that were only read. */
 export const storedKeys = ({ keys }: SessionModel): Key[] =>
   keys
     .keys()
     .filter((key) => keys.get(key)!.siblings > 0)
-    .take(keysMax)
+    .take(countedKeysMax)
     .toArray();
 
 export function keyTopic(
@@ -101,20 +98,15 @@ export function changeTopic(
   positions: readonly number[],
   n: number,
 ): ChangeTopic | null {
-  const [within, without] = [ring.with(change.node), ring.without(change.node)];
-  if (without.nodes.length === 0) return null;
-  const [before, after] = change.kind === "join" ? [without, within] : [within, without];
+  const changed = changedRing(change, ring, n);
+  if (changed === null) return null;
   const keys = keysToCount(positions);
-  const moves = movesBetween(before.points, after.points);
   return {
+    ...changed,
     kind: "change",
     change,
-    before,
-    after,
-    moves,
-    n,
     keys,
-    preview: previewOf(keys.all, before, after, n),
+    preview: previewOf(keys.all, changed.before, changed.after, n),
   };
 }
 
@@ -134,9 +126,12 @@ export function ringSubject(
   topic: Topic,
   { positions, active, isLarge }: Setting,
 ): RingSubject {
-  const ring = topic.kind === "change" ? present.with(topic.change.node) : present;
+  const ring = topic.kind === "change" ? topic.before.with(topic.change.node) : present;
   const shares = sharesOn(ring);
-  const halted = shownNodes(model).filter(({ status }) => isHalted(status));
+  // A node that is added counts as starting until it has joined.
+  const halted = shownNodes(model).filter(
+    ({ node, status }) => isHalted(status) && (status !== "starting" || present.nodes.includes(node)),
+  );
   const groups = groupsOf(model).filter(({ number }) =>
     topic.kind === "strong" ? number === groupOfKey(model.raft, topic.key) : isLarge,
   );

@@ -1,6 +1,6 @@
 /** What is drawn along a circle, for the ring itself and for the lens: arcs, discs, the walk and notes. */
 import { onCircle } from "../../../../shared/pictures/drawing/shapes.ts";
-import type { Point } from "../../../cluster/geometry.ts";
+import { distance, type Point } from "../../../cluster/geometry.ts";
 import { ellipsise, abbreviate } from "../../../../shared/text/abbreviate.ts";
 import type { Disc } from "../../../cluster/labels.ts";
 import {
@@ -12,15 +12,15 @@ import {
 } from "../../../../shared/kinds/store/ring/arcs.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
 import { short } from "../../../../shared/pictures/drawing/path.ts";
-import type { Warp } from "../../../../shared/kinds/store/layout/ring.ts";
-
-export interface Band extends Arc {
-  readonly isHighlighted: boolean;
-}
+import { type Band, bandsOfChange } from "../../../../shared/kinds/store/ring/change.ts";
 
 export interface NodeDisc extends Disc {
   readonly node: string;
   readonly look: "full" | "quiet" | "passed" | "stand-in" | "down";
+  /** Whatever its part in the picture is, a node that does not run is grey. */
+  readonly isDown?: boolean;
+  /** The turn of its place, if the disc stands outside the ring. */
+  readonly pinnedAt?: number;
 }
 
 export interface Note {
@@ -56,7 +56,8 @@ export interface Tracks {
   readonly centre: Point;
   readonly ring: Track;
   readonly lens: Lens | null;
-  readonly warp: Warp;
+  /** How far the whole ring is turned. */
+  readonly turned: number;
 }
 
 /** The point of a circle around the origin. */
@@ -75,12 +76,8 @@ export function arcPath({ from, to }: Span, radius: number): string {
 
 /** The arcs of all nodes. Those that move are loud in the colour of their new owner, and so are those of the active node. */
 export function bandsOf({ ring, topic, active }: RingSubject): Band[] {
-  const arcs = arcsOf(ring.points);
-  if (topic.kind !== "change") return arcs.map((arc) => ({ ...arc, isHighlighted: arc.node === active }));
-  return [
-    ...arcs.filter(({ node }) => node !== topic.change.node).map((arc) => ({ ...arc, isHighlighted: false })),
-    ...topic.moves.map(({ receiver, from, to }) => ({ node: receiver, from, to, isHighlighted: true })),
-  ];
+  if (topic.kind === "change") return bandsOfChange(topic);
+  return arcsOf(ring.points).map((arc) => ({ ...arc, isHighlighted: arc.node === active }));
 }
 
 /** How far clockwise a position lies from another, in turns. */
@@ -100,6 +97,13 @@ export function walkOver(steps: readonly WalkStep[], from: number, turns: readon
 
 type Along = Pick<Track, "radius" | "discs">;
 
+/** The dot of the followed key. Where a disc would cover it, it lies just inside the ring. */
+export function keyDisc({ radius, discs }: Along, turn: number, unit: number): Disc {
+  const size = unit * 0.45;
+  const cover = discs.find((disc) => distance(disc, pointAt(radius, turn)) < disc.radius + size / 2);
+  return { ...pointAt(radius - (cover === undefined ? 0 : cover.radius + size), turn), radius: size };
+}
+
 export function walkNotes(
   { key, others = [] }: KeyTopic,
   along: Along,
@@ -107,12 +111,14 @@ export function walkNotes(
   down: RingSubject["down"],
   unit: number,
 ): Note[] {
-  const beside = { ...pointAt(along.radius, from), radius: unit * 0.45 };
+  const beside = keyDisc(along, from, unit);
   return [
     { text: abbreviate(key, others, 14), shorter: abbreviate(key, others, 7), tone: "key", beside },
     ...along.discs.flatMap((disc): Note[] => {
-      if (disc.look === "down") return [{ text: down.get(disc.node) ?? "", tone: "down", beside: disc }];
-      return disc.look === "stand-in" ? [{ text: "hint", tone: "plain", beside: disc }] : [];
+      const isStandIn = disc.look === "stand-in";
+      if (disc.look === "down" || (isStandIn && down.has(disc.node)))
+        return [{ text: down.get(disc.node) ?? "", tone: "down", beside: disc }];
+      return isStandIn ? [{ text: "hint", tone: "plain", beside: disc }] : [];
     }),
   ];
 }
@@ -122,18 +128,19 @@ const notedMovesMax = 3;
 const owning = (node: string) => `${ellipsise(node, 10)}’s`;
 
 export function changeNotes(
-  { change }: ChangeTopic,
+  { change, progress }: ChangeTopic,
   along: Along,
   moves: readonly Move[],
   unit: number,
 ): Note[] {
   const isJoin = change.kind === "join";
+  const [was, now] = progress?.hasSwitched === false ? ["still", "soon"] : ["was", "now"];
   const own = along.discs.find(({ node }) => node === change.node)!;
   const longest = moves.toSorted((a, b) => b.to - b.from - (a.to - a.from)).slice(0, notedMovesMax);
   return [
     { text: isJoin ? "new" : "leaves", tone: isJoin ? { node: change.node } : "down", beside: own },
     ...longest.map(({ node, receiver, from, to }) => ({
-      text: isJoin ? `was ${owning(node)}` : `now ${owning(receiver)}`,
+      text: isJoin ? `${was} ${owning(node)}` : `${now} ${owning(receiver)}`,
       tone: { node: receiver },
       beside: { ...pointAt(along.radius, (from + to) / 2), radius: unit * 0.6 },
     })),

@@ -3,17 +3,16 @@ import { useMemo, useState } from "react";
 import type { Key } from "../../../../shared/ids.ts";
 import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
-import type { Replication } from "../../../../shared/kinds/store/trace/owners.ts";
 import { useSubject } from "../../../base/subject.ts";
-import { usePointed } from "../../../base/pointed.ts";
-import { useLab, selectedEvent } from "../../../base/store.ts";
+import { useLab } from "../../../base/store.ts";
 import { useCopies } from "../../../cluster/use-copies.ts";
-import { changeAt, type RingChange } from "./change.ts";
-import { ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
-import { eventsOfRequest } from "../../../../shared/trace/subjects.ts";
-import { detailOf } from "../../../../shared/trace/typed.ts";
+import type { RingChange } from "./change.ts";
+import { type Replication, ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
+import { othersOf } from "../../../../shared/kinds/store/trace/ring/changes.ts";
+import { progressOf } from "../../../../shared/kinds/store/trace/ring/progress.ts";
 import { positionsOf } from "./preview.ts";
 import {
+  type ChangeTopic,
   type KeyTopic,
   type RingSubject,
   changeTopic,
@@ -21,6 +20,7 @@ import {
   ringSubject,
   storedKeys,
 } from "./subject.ts";
+import { useChange } from "./use-change.ts";
 
 /** What somebody has asked for with the controls of the large view. */
 export interface Asked {
@@ -48,30 +48,36 @@ export function useRingSubject(model: SessionModel, cluster: Replication, asked:
   const positions = useMemo(() => positionsOf(seen), [seen]);
   const [shown] = useCopies(model, key === null ? [] : [{ key, isStrong }]);
   const ofKey = shown && keyTopic(shown, ring, cluster, seen);
-  const { kind, node, isPreview = false } = useChange(model, asked) ?? {};
-  const changed = useMemo(
-    () => kind && node && changeTopic({ kind, node, isPreview }, ring, positions, cluster.n),
-    [kind, node, isPreview, ring, positions, cluster.n],
-  );
+  const changed = useChangeTopic(model, cluster, asked, positions);
   const setting = { positions, active: asked?.pointed ?? selected, isLarge: asked !== null };
   const subject = ringSubject(model, ring, changed ?? ofKey ?? { kind: "nodes" }, setting);
   return { subject, followed: ofKey?.kind === "key" ? ofKey : null, seen };
 }
 
-/** A chosen key goes before a join or leave. While the views follow the latest request, the later of the two does. */
-function useChange(model: SessionModel, asked: Asked | null): RingChange | null {
+function useChangeTopic(
+  model: SessionModel,
+  { n, virtualNodes }: Replication,
+  asked: Asked | null,
+  positions: readonly number[],
+): ChangeTopic | undefined {
   const eventLog = useLab((state) => state.eventLog);
-  const about = usePointed(({ show }) => (show?.panel === "ring" ? (show.about ?? null) : null));
-  const { key, request } = useSubject();
-  const isChosen = useLab((state) => state.subject !== null || selectedEvent(state)?.key !== undefined);
-  if (asked?.preview) return asked.preview;
-  if (key !== null && isChosen) return null;
-  const taught = about === null ? undefined : model.nodes.get(about);
-  if (taught !== undefined)
-    return { kind: taught.status === "removed" ? "leave" : "join", node: taught.node, isPreview: false };
-  const [arrival] = request === null ? [] : eventsOfRequest(eventLog, request);
-  const after = detailOf(arrival, "request").load === true ? undefined : arrival?.at;
-  return changeAt(eventLog.lab, model, asked === null ? recentMs.small : recentMs.large, after);
+  const latest = useChange(model, asked === null ? recentMs.small : recentMs.large);
+  const recorded = asked?.preview ? undefined : latest;
+  const { kind, node } = asked?.preview ?? recorded ?? {};
+  const isPreview = recorded === undefined;
+  const ring = Ring.of(
+    recorded ? othersOf(eventLog, model, recorded) : ringNodes(model),
+    asked?.places ?? virtualNodes,
+  );
+  const topic = useMemo(
+    () => kind && node && changeTopic({ kind, node, isPreview }, ring, positions, n),
+    [kind, node, isPreview, ring, positions, n],
+  );
+  return useMemo(() => {
+    if (!topic || !recorded || topic.before.virtualNodes !== virtualNodes) return topic ?? undefined;
+    const progress = progressOf(eventLog, model, recorded, topic);
+    return progress.moving.length + progress.staying.length === 0 ? topic : { ...topic, progress };
+  }, [eventLog, model, recorded, topic, virtualNodes]);
 }
 
 /** The same list as long as the keys are the same. */

@@ -2,28 +2,54 @@
  * The layout of the hash ring, for the window, slides and exports: where tokens and keys are drawn. A turn is a share
  * of the full circle, clockwise from the top.
  */
-import { warpFor } from "../../../pictures/drawing/spread.ts";
-import { turnOf } from "../ring/arcs.ts";
+import { spreadAround } from "../../../pictures/drawing/spread.ts";
+import { type KeyStage, type Progress, stageOf } from "../trace/ring/progress.ts";
 import { distance, onCircle, type Point } from "../../../pictures/drawing/shapes.ts";
 
-/** From a turn of the real ring to where it is drawn. */
-export type Warp = (turn: number) => number;
+/** In radii of a disc: the least distance between two discs, and that between the ring and a disc outside it. */
+const [discPitch, discLift] = [2.2, 2.1];
 
-/** The gaps between discs claim at most this share of the ring, so that a long arc still looks longer. */
-const gapsShareMax = 0.9;
-
-/** Moves the discs at these positions `pitch` pixels apart, as far as the ring has room. */
-export function spreadOnRing(
-  discs: readonly { readonly position: number }[],
+/**
+ * The turns of the tokens' discs on a circle of this radius. Arcs are always to scale. So if discs would cover each
+ * other, they move apart, and the ring becomes smaller, to leave room for a line from each disc to its token.
+ */
+export function placeDiscs(
+  turns: readonly number[],
   radius: number,
-  pitch: number,
-): Warp {
-  const turns = discs.map(({ position }) => turnOf(position));
-  return warpFor(turns, Math.min(pitch / (2 * Math.PI * radius), gapsShareMax / turns.length));
+  discRadius: number,
+): { readonly turns: readonly number[]; readonly ringRadius: number } {
+  const gap = Math.asin(Math.min(1, (discRadius * discPitch) / (2 * radius))) / Math.PI;
+  const haveRoom = turns.every((turn, index) => (turns[index + 1] ?? turns[0]! + 1) - turn >= gap);
+  if (haveRoom) return { turns, ringRadius: radius };
+  return {
+    turns: spreadAround(turns, Math.min(gap, 1 / turns.length)),
+    ringRadius: Math.max(radius / 2, radius - discRadius * discLift),
+  };
+}
+
+export interface RingDot {
+  readonly position: number;
+  /** Null for a key that stays. */
+  readonly move: { readonly receiver: string; readonly stage: KeyStage } | null;
+}
+
+export const dotsMax = 240;
+
+/** The keys of a join or leave, clockwise. Of too many, the same share of the moving and the staying ones is drawn. */
+export function dotsOfProgress({ moving, staying }: Progress): RingDot[] {
+  const share = Math.min(1, dotsMax / (moving.length + staying.length));
+  const some = <Item>(items: readonly Item[]) => items.slice(0, Math.ceil(items.length * share));
+  return [
+    ...some(moving).map((key) => ({
+      position: key.position,
+      move: { receiver: key.arrival.node, stage: stageOf(key) },
+    })),
+    ...some(staying).map((position) => ({ position, move: null })),
+  ].sort((a, b) => a.position - b.position);
 }
 
 /**
- * The dots of keys, at turns that are warped and ascending. Each is in the outermost row in which it is `pitch` pixels
+ * The dots of keys, at ascending turns. Each is in the outermost row in which it is `pitch` pixels
  * from the dot before it, or else in the row that has the most room.
  */
 export function placeKeys(

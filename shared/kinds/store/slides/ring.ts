@@ -8,7 +8,7 @@ import { fonts, type ShapeBuilder } from "../../../pictures/drawing/shape-builde
 import { heightOfLines } from "../../../pictures/drawing/text.ts";
 import { barsHeight, drawMoved, drawShares } from "./ring/draw-bars.ts";
 import { drawModulo, describeModulo } from "./ring/draw-modulo.ts";
-import { drawRing } from "./ring/draw-ring.ts";
+import { drawJoin } from "./ring/draw-join.ts";
 import { type Join, joinOf, describeMoved } from "./ring/join.ts";
 import { percent } from "../../../text/phrases.ts";
 
@@ -33,7 +33,7 @@ function drawBeside(builder: ShapeBuilder, join: Join, bars: Bars): void {
   const radius = Math.min(222, height / 2 - 44);
   const [edge, middle] = [(width - 1024) / 2, height / 2];
   const [left, right] = [Math.min(660 + edge, width - 364), Math.min(984 + edge, width - builder.margin)];
-  drawRing(builder, join, [Math.max(radius + 40, left - 378), middle], radius);
+  drawJoin(builder, join, [Math.max(radius + 40, left - 378), middle], radius);
   const top = middle - radius;
   builder.write({ text: rule, font: fonts.loud, fill: "text" }, [left, top], {
     valign: "top",
@@ -49,7 +49,7 @@ function drawAbove(builder: ShapeBuilder, join: Join, bars: Bars): void {
   const [top, bottom] = [heightOfLines(lines) + 8, height - barsHeight[bars]];
   const radius = Math.min(width / 2 - (width < 600 ? 64 : 130), (bottom - top) / 2 - 36);
   builder.write(lines, [margin, 8], { valign: "top" });
-  drawRing(builder, join, [width / 2, (top + bottom) / 2], radius);
+  drawJoin(builder, join, [width / 2, (top + bottom) / 2], radius);
   barDrawers[bars](builder, join, { left: margin, right: width - margin, top: bottom, bottom: height });
 }
 

@@ -30,6 +30,7 @@ import { focusAt } from "../../../../shared/kinds/store/trace/divergence/focus.t
 import { ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
 import { groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import { markedEntries, marksIn } from "../../../../shared/kinds/store/trace/raft/marked.ts";
+import { changesUntil } from "../../../../shared/kinds/store/trace/ring/changes.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { modelAt, type SessionModel } from "../../../../shared/trace/model.ts";
 import type { Subject } from "../../../../shared/trace/subject.ts";
@@ -157,10 +158,12 @@ function seeRing({ eventLog, model, shown }: Moment) {
   if (ring.nodes.length === 0) return null;
   const keys = storedKeys(model);
   const positions = positionsOf(keys);
-  const change = changeAt(eventLog.lab, model, 15_000);
+  const change = changeAt(changesUntil(eventLog, model), model, 15_000);
   const topic = (shown
     ? keyTopic(shown, ring, cluster, keys)
-    : change && changeTopic(change, ring, positions, cluster.n)) ?? { kind: "nodes" };
+    : change && changeTopic({ ...change, isPreview: false }, ring, positions, cluster.n)) ?? {
+    kind: "nodes",
+  };
   const subjectIn = (isLarge: boolean) =>
     ringSubject(model, ring, topic, { positions, active: null, isLarge });
   const walked = (role: string) =>

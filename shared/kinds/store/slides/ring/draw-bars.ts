@@ -5,6 +5,7 @@ import { type ShapeBuilder, fonts } from "../../../../pictures/drawing/shape-bui
 import { type Join, movesByModulo } from "./join.ts";
 import { percent } from "../../../../text/phrases.ts";
 
+export const barPitch = 78;
 export const barsHeight = { moved: 190, shares: 112, none: 0 } as const;
 
 export function drawMoved(
@@ -23,18 +24,32 @@ export function drawMoved(
     { text: "with hash modulo n", count: keys.filter(movesByModulo).length, fill: "text-3" },
   ];
   for (const [index, { text, count, fill }] of bars.entries()) {
-    const [y, share] = [top + 58 + index * 78, count / keys.length];
-    const box = { left, right, top: y + 19, bottom: y + 47 };
-    builder.write({ text, font: fonts.note, fill: "text-2" }, [left, y]);
-    builder.write({ text: percent(share), font: fonts.loud, fill: "text" }, [right, y], { align: "right" });
-    builder.back.push({ kind: "box", box, radius: 4, fill: "surface-3" });
+    const share = count / keys.length;
+    drawBar(
+      builder,
+      { name: text, text: percent(share), share, fill },
+      { left, right, top: top + 58 + index * barPitch },
+    );
+  }
+}
+
+/** A bar below its name and its value, whose middle is at `top`. */
+export function drawBar(
+  builder: ShapeBuilder,
+  { name, text, share, fill }: { name: string; text: string; share: number; fill: string },
+  { left, right, top }: Omit<Box, "bottom">,
+): void {
+  const box = { left, right, top: top + 19, bottom: top + 47 };
+  builder.write({ text: name, font: fonts.note, fill: "text-2" }, [left, top]);
+  builder.write({ text, font: fonts.loud, fill: "text" }, [right, top], { align: "right" });
+  builder.back.push({ kind: "box", box, radius: 4, fill: "surface-3" });
+  if (share > 0)
     builder.lines.push({
       kind: "box",
       box: { ...box, right: left + (right - left) * share },
       radius: 4,
       fill,
     });
-  }
 }
 
 /** One bar, which the nodes divide among them. Below each part stand its node and its share. */

@@ -1,10 +1,13 @@
-/** Draws the ring itself: an arc for each token, the keys as dots inside it, and what the newcomer takes. */
-import { type Arc, arcsOf, movesBetween, turnOf } from "../../ring/arcs.ts";
-import { onCircle, type Point } from "../../../../pictures/drawing/shapes.ts";
-import { aimedAt, type ShapeBuilder, fonts } from "../../../../pictures/drawing/shape-builder.ts";
+/** Draws a ring to scale: its arcs, a disc for each token, and the keys as dots inside it. */
+import type { NodeId } from "../../../../ids.ts";
+import { aimedAt, fonts, type ShapeBuilder } from "../../../../pictures/drawing/shape-builder.ts";
+import { type Look, onCircle, type Point } from "../../../../pictures/drawing/shapes.ts";
 import type { TextRun } from "../../../../pictures/drawing/text.ts";
-import { type Join, describeMoved } from "./join.ts";
-import { placeKeys, spreadOnRing, type Warp } from "../../layout/ring.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import { placeDiscs, placeKeys } from "../../layout/ring.ts";
+import { type Arc, turnOf } from "../../ring/arcs.ts";
+import type { Band } from "../../ring/change.ts";
+import type { Ring } from "../../ring/ring.ts";
 
 /** With more tokens, their discs would cover the arcs. */
 const discsMax = 16;
@@ -12,113 +15,110 @@ const discRadius = 25;
 /** A dot is drawn this far from the one before it, if need be nearer to the centre. */
 const dotPitch = 17;
 
-/** The point at a share of a full turn, at this distance outside the ring. */
-type PointAt = (turn: number, outside?: number) => Point;
+interface Disc {
+  readonly fill: string;
+  readonly event?: RecordedEvent | undefined;
+  /** A word beside it. */
+  readonly note?: TextRun | undefined;
+}
 
-const hasDiscs = ({ after }: Join): boolean => after.points.length <= discsMax;
+/** Circles with one centre, from the back to the front. */
+export type Dot = readonly (Look & { readonly radius: number })[];
 
-/** The newcomer has got nothing, and a node is down. */
-const isStalled = (join: Join): boolean =>
-  join.newcomer !== null && join.down.length > 0 && describeMoved(join) === null;
+export function drawDisc(builder: ShapeBuilder, node: string, centre: Point, { fill, event }: Disc): void {
+  const look = { fill, stroke: "surface", width: 3, ...aimedAt(event) };
+  builder.marks.push({ kind: "circle", centre, radius: discRadius, ...look });
+  const text = node
+    .replace(/^node-/, "")
+    .slice(0, 2)
+    .toWellFormed();
+  builder.write({ text, font: fonts.loud, fill: "on-node" }, centre, { align: "centre", event });
+}
 
-export function drawRing(builder: ShapeBuilder, join: Join, centre: Point, radius: number): void {
-  const warp: Warp = hasDiscs(join)
-    ? spreadOnRing(join.after.points, radius, discRadius * 2.1)
-    : (turn) => turn;
-  const place: PointAt = (turn, outside = 0) => onCircle(centre, radius + outside, warp(turn));
-  for (const arc of arcsOf((isStalled(join) ? join.before : join.after).points)) {
-    const isNew = arc.node === join.newcomer?.node;
-    const half = isNew ? 16 : 11;
-    const points = [...along(arc, place, half), ...along(arc, place, -half).toReversed()];
-    const fill = `${join.toneOf(arc.node)}${isNew ? "" : "-soft"}`;
-    builder.back.push({ kind: "path", points, isClosed: true, fill });
+export function drawDot(builder: ShapeBuilder, dot: Dot, centre: Point, scale = 1): void {
+  for (const circle of dot)
+    builder.marks.push({ ...circle, kind: "circle", centre, radius: circle.radius * scale });
+}
+
+export class RingPainter {
+  /** That of the arcs. */
+  readonly radius: number;
+  readonly #builder: ShapeBuilder;
+  readonly #centre: Point;
+  /** That of the discs. */
+  readonly #outerRadius: number;
+  readonly #tokens: readonly { readonly node: NodeId; readonly turn: number; readonly discTurn: number }[];
+
+  constructor(builder: ShapeBuilder, { points }: Ring, centre: Point, radius: number) {
+    const turns = points.length > discsMax ? [] : points.map(({ position }) => turnOf(position));
+    const placed = placeDiscs(turns, radius, discRadius);
+    this.radius = placed.ringRadius;
+    this.#builder = builder;
+    this.#centre = centre;
+    this.#outerRadius = radius;
+    this.#tokens = turns.map((turn, index) => ({
+      node: points[index]!.node,
+      turn,
+      discTurn: placed.turns[index]!,
+    }));
   }
-  drawKeys(builder, join, centre, radius, warp);
-  if (hasDiscs(join)) drawTokens(builder, join, place);
-  builder.write(centreLabel(join, radius), centre, {
-    align: "centre",
-    width: radius * (radius < 190 ? 1 : 1.2),
-  });
-}
 
-function along(
-  { from, to }: Pick<Arc, "from" | "to">,
-  place: PointAt,
-  outside: number,
-  perTurn = 120,
-): Point[] {
-  const count = Math.max(1, Math.ceil((to - from) * perTurn));
-  return Array.from({ length: count + 1 }, (_, index) =>
-    place(from + ((to - from) * index) / count, outside),
-  );
-}
-
-function drawKeys(
-  builder: ShapeBuilder,
-  { keys, newcomer, toneOf }: Join,
-  centre: Point,
-  radius: number,
-  warp: Warp,
-): void {
-  const scale = Math.min(1, radius / 222);
-  const pitch = dotPitch * scale;
-  const turns = keys.map(({ turn }) => warp(turn));
-  const places = placeKeys(turns, centre, radius - 18 - pitch, pitch);
-  for (const [index, { owner, hasMoved, event }] of keys.entries()) {
-    const fill = newcomer === null ? toneOf(owner) : hasMoved ? toneOf(newcomer.node) : "faint";
-    builder.marks.push({
-      kind: "circle",
-      centre: places[index]!,
-      radius: (hasMoved ? 9 : 6.5) * scale,
-      fill,
-      ...aimedAt(event),
-    });
+  /** The points of an arc, at this distance outside the ring. */
+  along({ from, to }: Pick<Arc, "from" | "to">, outside: number, perTurn = 120): Point[] {
+    const count = Math.max(1, Math.ceil((to - from) * perTurn));
+    return Array.from({ length: count + 1 }, (_, index) =>
+      onCircle(this.#centre, this.radius + outside, from + ((to - from) * index) / count),
+    );
   }
-}
 
-function drawTokens(builder: ShapeBuilder, join: Join, place: PointAt): void {
-  const { before, after, newcomer, down, toneOf } = join;
-  for (const { node, position } of after.points) {
-    const centre = place(turnOf(position));
-    const fill = down.includes(node) ? "faint" : toneOf(node);
-    if (down.includes(node)) {
-      const label = { text: "down", font: fonts.strong, fill: "danger" };
-      const reach = Math.abs(Math.sin(turnOf(position) * 2 * Math.PI)) * (builder.widthOf(label) / 2);
-      builder.write(label, place(turnOf(position), discRadius + 12 + reach), { align: "centre" });
+  drawBands(bands: readonly Band[], toneOf: (node: string) => string): void {
+    for (const band of bands) {
+      const half = band.isHighlighted ? 16 : 11;
+      const points = [...this.along(band, half), ...this.along(band, -half).toReversed()];
+      const fill = `${toneOf(band.node)}${band.isHighlighted ? "" : "-soft"}`;
+      this.#builder.back.push({ kind: "path", points, isClosed: true, fill });
     }
-    const event = node === newcomer?.node ? newcomer.added : undefined;
-    const look = { fill, stroke: "surface", width: 3, ...aimedAt(event) };
-    builder.marks.push({ kind: "circle", centre, radius: discRadius, ...look });
-    const text = node
-      .replace(/^node-/, "")
-      .slice(0, 2)
-      .toWellFormed();
-    builder.write({ text, font: fonts.loud, fill: "on-node" }, centre, { align: "centre", event });
   }
-  if (newcomer === null || after.virtualNodes > 1) return;
-  const [move] = movesBetween(before.points, after.points);
-  if (move === undefined) return;
-  const fill = toneOf(newcomer.node);
-  const outside = (text: string, turn: number, distance: number) => {
-    const label = { text, font: builder.isNarrow ? fonts.strong : fonts.loud, fill };
-    const reach = Math.abs(Math.sin(turn * 2 * Math.PI)) * (builder.widthOf(label) / 2 - 12);
-    builder.write(label, place(turn, distance + reach), { align: "centre", event: newcomer.added });
-  };
-  if (!down.includes(newcomer.node)) outside("new", move.to, discRadius + 22);
-  if (move.to - move.from < 0.15) return;
-  if (builder.width >= 600)
-    outside(`${isStalled(join) ? "still" : "was"} ${move.node}’s`, (move.from + move.to) / 2, 42);
-  if (isStalled(join)) return;
-  const way = along({ from: move.from + 0.04, to: move.to - 0.035 }, place, 0, 60);
-  builder.arrow(way, "on-node", 3.5);
-}
 
-function centreLabel(join: Join, radius: number): TextRun[] {
-  const [moved, isSmall] = [describeMoved(join), radius < 190];
-  const fill = moved === null ? "text-3" : join.toneOf(join.newcomer!.node);
-  const [count, way] = moved ?? [`${join.keys.length} keys`, isStalled(join) ? "none has moved" : ""];
-  return [
-    { text: count, font: isSmall ? fonts.strong : fonts.loudest, fill },
-    { text: way, font: isSmall ? fonts.small : fonts.note, fill },
-  ];
+  /** The turns must be ascending. */
+  drawKeys(keys: readonly { readonly turn: number; readonly dot: Dot }[], scaleMax = 1): void {
+    const scale = Math.min(scaleMax, this.radius / 222);
+    const pitch = dotPitch * scale;
+    const places = placeKeys(
+      keys.map(({ turn }) => turn),
+      this.#centre,
+      this.radius - 18 - pitch,
+      pitch,
+    );
+    for (const [index, { dot }] of keys.entries()) drawDot(this.#builder, dot, places[index]!, scale);
+  }
+
+  drawTokens(discOf: (node: NodeId) => Disc): void {
+    for (const { node, turn, discTurn } of this.#tokens) {
+      const [disc, centre] = [discOf(node), onCircle(this.#centre, this.#outerRadius, discTurn)];
+      if (this.radius < this.#outerRadius) {
+        const tick = [-11, 14].map((outside) => onCircle(this.#centre, this.radius + outside, turn));
+        this.#builder.lines.push({ kind: "path", points: [...tick, centre], stroke: disc.fill, width: 2.5 });
+      }
+      drawDisc(this.#builder, node, centre, disc);
+      if (disc.note !== undefined)
+        this.writeOutside(disc.note, discTurn, discRadius + disc.note.font.size * 0.7, disc.event);
+    }
+  }
+
+  writeOutside(label: TextRun, turn: number, distance: number, event?: RecordedEvent): void {
+    const reach = Math.abs(Math.sin(turn * 2 * Math.PI)) * (this.#builder.widthOf(label) / 2 - 12);
+    const place = onCircle(this.#centre, this.#outerRadius + distance + reach, turn);
+    this.#builder.write(label, place, { align: "centre", event });
+  }
+
+  /** The first line is loud. */
+  writeInside([first = "", ...rest]: readonly string[], fill: string): void {
+    const isSmall = this.radius < 190;
+    const lines = [
+      { text: first, font: isSmall ? fonts.strong : fonts.loudest, fill },
+      ...rest.map((text) => ({ text, font: isSmall ? fonts.small : fonts.note, fill })),
+    ];
+    this.#builder.write(lines, this.#centre, { align: "centre", width: this.radius * (isSmall ? 1 : 1.2) });
+  }
 }

@@ -8,7 +8,7 @@ import { bands } from "../../../../trace/bands.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { ledgerOf } from "../../trace/replicas/ledger.ts";
 
 export interface PlacedKey {
   readonly turn: number;
@@ -39,15 +39,15 @@ export function joinOf({ scenario, eventLog }: Shot): Join {
   const newcomer = added === undefined ? null : { node: holderOf(added), added };
   const after = Ring.of(nodes, virtualNodes);
   const before = newcomer === null ? after : after.without(newcomer.node);
-  const [written, received] = [new Map<Key, RecordedEvent>(), new Map<string, RecordedEvent>()];
-  for (const event of eventLog.all) {
-    if (event.name === "stored" && event.key !== undefined) written.set(event.key, event);
-    if (event.node === newcomer?.node)
-      for (const key of detailOf(event, "handover").keys ?? []) received.set(key, event);
-  }
-  const keys = [...written].map(([key, stored]): PlacedKey => {
+  const ledger = ledgerOf(eventLog);
+  const storing = (key: Key, node: NodeId) => ledger.changeAt(key, node, eventLog.last)?.event;
+  const keys = [...ledger.keys].flatMap((key): PlacedKey | [] => {
+    const [stored] = nodes.flatMap((node) => storing(key, node) ?? []);
+    if (stored === undefined) return [];
     const position = after.position(key);
-    const handover = after.owners(key, 1)[0] === newcomer?.node ? received.get(key) : undefined;
+    const first = after.owners(key, 1)[0]!;
+    const hasArrived = first === newcomer?.node && ledger.heldAt(key, first, eventLog.last) !== "";
+    const handover = hasArrived ? storing(key, first) : undefined;
     return {
       turn: turnOf(position),
       owner: before.owners(key, 1)[0]!,

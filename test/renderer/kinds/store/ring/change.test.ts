@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { changeAt, nextName } from "../../../../../renderer/kinds/store/ring/change.ts";
+import { changesUntil } from "../../../../../shared/kinds/store/trace/ring/changes.ts";
 import { type Detail, labLane } from "../../../../../shared/trace/event.ts";
 import { modelAt } from "../../../../../shared/trace/model.ts";
 import { recorded, TraceBuilder } from "../../../../shared/trace/events.ts";
@@ -20,7 +21,10 @@ describe("the join or leave that the ring shows", () => {
   const leaving = happen("node-3", "move", { about: "node-3", kind: "leave", phase: "receiving" });
   const removed = happen(labLane, "node-removed", { node: "node-3" });
   const { eventLog } = recorded(trace.events);
-  const shown = (at: number, recentMs: number) => changeAt(eventLog.lab, modelAt(eventLog, at), recentMs);
+  const shown = (at: number, recentMs: number) => {
+    const model = modelAt(eventLog, at);
+    return changeAt(changesUntil(eventLog, model), model, recentMs) ?? null;
+  };
 
   it("is the newest one before the cursor, and never the start of the cluster", () => {
     expect(shown(founded, 60_000)).toBeNull();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { copiesWarning, healthOn, keysPerNode } from "../../../../../renderer/kinds/store/ring/health.ts";
+import { copiesWarning, healthOn } from "../../../../../renderer/kinds/store/ring/health.ts";
 import { asKey, asNodeId } from "../../../../../shared/ids.ts";
 import { Ring } from "../../../../../shared/kinds/store/ring/ring.ts";
 
@@ -41,13 +41,5 @@ describe("keys at risk", () => {
     expect(copiesWarning(3, 3)).toBeNull();
     expect(copiesWarning(2, 3)).toMatch(/3 copies, but there are only 2 nodes/);
     expect(copiesWarning(1, 2)).toMatch(/only 1 is kept/);
-  });
-});
-
-describe("load", () => {
-  it("counts each key once as first owner and n times in all", () => {
-    const counts = [...keysPerNode(keys, ring, 3).values()];
-    expect(counts.reduce((sum, { first }) => sum + first, 0)).toBe(keys.length);
-    expect(counts.reduce((sum, { any }) => sum + any, 0)).toBe(keys.length * 3);
   });
 });

@@ -13,7 +13,7 @@ describe("ring and cluster", () => {
     const { page, running, panel } = real;
     await panel("ring").getByText("Each key is kept by every node.").waitFor();
     await running.call("data.put", { node: "node-1", key: "cart", value: "bread", w: 3 });
-    await drawn("ring", "nodes 1, 2, 3").waitFor();
+    await drawn("ring", "nodes 2, 1, 3").waitFor();
     await expect.poll(() => drawn("cluster", "bread").count()).toBe(3);
 
     await running.call("partition.make", { kind: "isolate", node: "node-3" });
@@ -51,14 +51,40 @@ describe("ring and cluster", () => {
     expect([...axe.found, ...real.complaints]).toEqual([]);
   });
 
+  it("show a join that follows the choice of a key, and again for the row of its handover", async () => {
+    const { page, running, panel } = real;
+    // The fourth node becomes an owner of this key.
+    await running.call("data.put", { node: "node-1", key: "basket", value: "milk", w: 3 });
+    await real.enlarge("ring");
+    await page.getByText("Follow a key").click();
+    await panel("ring").getByLabel("Key", { exact: true }).fill("other");
+    await running.call("node.add", {});
+    const progress = page.getByRole("region", { name: "Progress of the join" });
+    await progress.getByText("Keys that have arrived 1 of 1").waitFor();
+    await progress.getByText("Old copies cleaned up 0 of 1").waitFor();
+    await page.getByText("Load on each node").click();
+    await page.getByRole("row", { name: "node-4 1 1 0 0" }).waitFor();
+    await page.getByText("Keys that move").click();
+    const axe = new Axe(real);
+    await axe.look("join", '[data-part="ring"]');
+
+    await page.getByRole("list", { name: "Keys that move" }).getByRole("button").click();
+    await progress.waitFor({ state: "detached" });
+    await page.getByText(/^Handover/).click();
+    await drawn("ring", "has arrived").waitFor();
+    expect([...axe.found, ...real.complaints]).toEqual([]);
+  });
+
   it("show a join and a leave when they happen, and a removed node on no side", async () => {
     const { running, panel } = real;
+    await running.call("data.put", { node: "node-1", key: "cart", value: "milk", w: 3 });
     await running.call("node.add", {});
     await panel("ring")
       .locator("figcaption")
-      .getByText("node-4 joins, and takes keys from all others")
+      .getByText("node-4 joins, and takes arcs from all others")
       .waitFor();
     await drawn("ring", "new").waitFor();
+    await panel("ring").getByText("Arcs have their new owner: yes.").waitFor({ state: "attached" });
     await running.call("node.kill", { node: "node-4" });
     await drawn("cluster", "killed").waitFor();
     await running.call("partition.make", {
@@ -69,7 +95,7 @@ describe("ring and cluster", () => {
     await running.call("node.remove", { node: "node-4" });
     await panel("ring")
       .locator("figcaption")
-      .getByText("node-4 leaves, and its keys go to all others")
+      .getByText("node-4 leaves, and its arcs go to all others")
       .waitFor();
     await panel("cluster").getByText("node-3 cut off").waitFor();
   });

@@ -98,6 +98,34 @@ describe("the picture of the ring", () => {
     fc.assert(property);
   });
 
+  it("gives each node its true share of the circle, however close the places lie", () => {
+    const property = fc.property(anyRing, fc.boolean(), (ring, isLarge) => {
+      const { lens, ring: track } = sceneOf(walking(ring, "cart", 3), isLarge ? large : small, isLarge);
+      for (const node of ring.nodes) {
+        const own = track.bands.filter((band) => band.node === node);
+        const drawn = own.reduce((sum, { from, to }) => sum + to - from, 0);
+        // Arcs that are too thin to be seen are merged.
+        expect(Math.abs(drawn - ring.share(node))).toBeLessThan(lens === null ? 1e-9 : 0.02);
+      }
+    });
+    fc.assert(property);
+  });
+
+  it("names the owners in the order of the walk", () => {
+    expect(headlineOf(walking(numbered(5, 150), "cart", 3))[0]).toBe("cart belongs to nodes 2, 5, 1.");
+  });
+
+  it.each([1, 150])("shows that the holder of a hint is dead, with %i places", (places) => {
+    const ring = numbered(5, places);
+    const holder = ring.owners(asKey("cart"), 4)[3]!;
+    const subject = { ...walking(ring, "cart", 3, [holder]), down: new Map([[holder, "killed"]]) };
+    const scene = sceneOf(subject, large, true);
+    const { discs } = scene.lens ?? scene.ring;
+    expect(discs.filter(({ isDown }) => isDown)).toMatchObject([{ node: holder, look: "stand-in" }]);
+    expect(scene.notes.map(({ text }) => text)).toContain("killed");
+    expect(captionOf(subject, true)).toBe(`${holder} (killed) holds a hint for node-2`);
+  });
+
   it("is magnified only when the places do not fit on the ring", () => {
     expect(sceneOf(walking(numbered(5, 3), "cart", 3), small, false).lens).toBeNull();
     expect(sceneOf(walking(numbered(5, 8), "cart", 3), large, true).lens).toBeNull();
@@ -128,7 +156,7 @@ describe("the picture of the ring", () => {
   it("tells the keys with a new first owner from those that get a copy", () => {
     const subject = changing(numbered(6, 150), "join", "node-6", 3, []);
     expect(headlineOf(subject)[1]).toMatch(
-      /^It becomes the first owner of 13 % of the keys, and gets a copy of 4\d %\.$/,
+      /^It becomes the first owner of 13 % of all possible keys, and gets a copy of 4\d %\.$/,
     );
     expect(middleOf(subject, false)[0]!.text).toBe("new first owner:");
   });
@@ -136,7 +164,7 @@ describe("the picture of the ring", () => {
   it("says how many keys a join moves, and has that many loud dots", () => {
     const subject = changing(Ring.of(["A", "B", "C", "D", "E"].map(asNodeId), 1), "join", "E", 1);
     const { dots, notes } = sceneOf(subject, large, true);
-    const moved = dots.filter(({ receiver }) => receiver === "E").length;
+    const moved = dots.filter(({ move }) => move?.receiver === "E").length;
     expect(middleOf(subject, true).map(({ text }) => text)).toEqual([
       `${moved} of 20 keys`,
       "move from C to E",

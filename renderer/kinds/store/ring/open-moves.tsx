@@ -1,0 +1,25 @@
+/** The joins, leaves and refills that are under way, and the nodes that each waits for. */
+import { nodesLabel } from "../../../../shared/trace/fault-labels.ts";
+import type { SessionModel } from "../../../../shared/trace/model.ts";
+import { selectEvent } from "../../../base/store.ts";
+import { openMoves } from "./change.ts";
+import styles from "./ring.module.css";
+
+const verbs: Readonly<Record<string, string>> = { join: "joins", leave: "leaves", rebuild: "is refilled" };
+
+export function OpenMoves({ model }: { readonly model: SessionModel }) {
+  const moves = new Map(openMoves(model).map((move) => [move.about, move]));
+  if (moves.size === 0) return null;
+  return (
+    <ul className={styles["rows"]} aria-label="Under way">
+      {Array.from(moves.values(), ({ about, kind, waitingFor, event }) => (
+        <li key={about}>
+          <button type="button" onClick={() => selectEvent(event)}>
+            {about} {verbs[kind] ?? kind}
+            {waitingFor.length > 0 && `: waiting for ${nodesLabel(waitingFor)}`}
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
