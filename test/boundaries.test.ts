@@ -161,6 +161,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/pictures/story",
     "shared/pictures/slides",
     "shared/pictures/part",
+    "shared/kinds/illustrations.ts",
     "shared/kinds/messages.ts",
   ],
   "shared/formats/export": [

@@ -8,7 +8,7 @@ import type { Figure } from "../../../pictures/slides/types.ts";
 import { fonts, type ShapeBuilder } from "../../../pictures/drawing/shape-builder.ts";
 import type { TextRun } from "../../../pictures/drawing/text.ts";
 import { type Comparison, comparisonOf, type TreeNode } from "./merkle/comparison.ts";
-import { cardHeight, drawCard } from "./merkle/draw-card.ts";
+import { cardHeight, cardWidth, drawCard } from "./merkle/draw-card.ts";
 import { drawClosed, drawLevels, drawRoot, placesOf } from "./merkle/draw-tree.ts";
 
 const nothing = "No two nodes compare their trees in this run.";
@@ -28,7 +28,7 @@ export function merkleOf({ nth = 1 }: MerkleOptions, shot: Shot): Figure {
   };
 }
 
-function drawComparison(builder: ShapeBuilder, comparison: Comparison): void {
+export function drawComparison(builder: ShapeBuilder, comparison: Comparison): void {
   const { levels, depth, differences } = comparison;
   const { width, height, margin, isNarrow } = builder;
   const left = margin + (isNarrow ? 122 : 224);
@@ -43,19 +43,19 @@ function drawComparison(builder: ShapeBuilder, comparison: Comparison): void {
   if (differences.length === 0) return;
   const found = levels.flatMap((level, index) =>
     level.flatMap(({ key, verdict }, at) =>
-      key !== null && verdict === "differs" ? [places[index]![at]!] : [],
+      verdict === "differs" && differences.some((each) => each.key === key) ? [places[index]![at]!] : [],
     ),
   );
-  const box = cardBox(builder, found, room);
+  const box = cardBox(builder, found, room, cardWidth(builder, comparison) / 2);
   for (const from of found)
     builder.lines.push({ kind: "path", points: [from, [from[0], box.top]], stroke: "danger", width: 4 });
   drawCard(builder, comparison, box, found.length > 0);
 }
 
 /** The card lies below all keys that were found, and else below the middle of the tree. */
-function cardBox({ isNarrow, margin }: ShapeBuilder, found: readonly Point[], room: Box): Box {
+function cardBox({ margin }: ShapeBuilder, found: readonly Point[], room: Box, half: number): Box {
   const xs = found.map(([x]) => x);
-  const [middle, half] = [(room.left + room.right) / 2, isNarrow ? 190 : 250];
+  const middle = (room.left + room.right) / 2;
   const wanted = Math.min(
     Math.max(middle - half, ...xs.map((x) => x + 30 - 2 * half)),
     ...xs.map((x) => x - 30),

@@ -5,7 +5,16 @@ import { describeCluster } from "../../../explain/episodes/summary.ts";
 import { moved, scaled } from "../../drawing/shapes.ts";
 import { type Canvas, type Deck, type Drawn, margin, type Slide } from "../../slides/types.ts";
 import { type Block, Column } from "./column.ts";
-import { asLine, type Choice, fittingDiagram, writeAccount, writeActs, writeOutcome } from "./sections.ts";
+import { writeIllustration } from "./illustration.ts";
+import {
+  asLine,
+  type Choice,
+  fittingDiagram,
+  illustrationFor,
+  writeAccount,
+  writeActs,
+  writeOutcome,
+} from "./sections.ts";
 
 export interface EpisodeDeck extends Deck {
   /** Each with the id of its episode, or with `summaryId`. */
@@ -56,6 +65,9 @@ export function episodeDeck(choice: Choice): EpisodeDeck {
     slideOf(episode.id, asLine(episode.title), (column, heightMax) => {
       const account = accountOf(inquiry, episode);
       writeAccount(column, episode, account);
+      // A slide has room for one picture.
+      const illustration = illustrationFor(inquiry, episode);
+      if (illustration !== null) return writeIllustration(column, illustration);
       const hasRoom = ({ height }: Block) => column.height + diagramGap + height <= heightMax;
       column.add(fittingDiagram({ inquiry, episode, account }, column, hasRoom, diagramSizes), diagramGap);
     });

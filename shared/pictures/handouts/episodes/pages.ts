@@ -10,7 +10,16 @@ import { type Measure, moved } from "../../drawing/shapes.ts";
 import { pixelsPerCm, pointsPerPixel } from "../diagram/sizes.ts";
 import { type Sheet, sheetOf } from "../sheet.ts";
 import { type Block, Column } from "./column.ts";
-import { asLine, type Choice, fittingDiagram, writeAccount, writeActs, writeOutcome } from "./sections.ts";
+import { writeIllustration } from "./illustration.ts";
+import {
+  asLine,
+  type Choice,
+  fittingDiagram,
+  illustrationFor,
+  writeAccount,
+  writeActs,
+  writeOutcome,
+} from "./sections.ts";
 import { counted } from "../../../text/phrases.ts";
 
 export interface Page {
@@ -101,17 +110,20 @@ function episodePage(
   const { inquiry } = choice.episodes;
   const account = accountOf(inquiry, episode);
   const { eventLog } = inquiry;
-  const around = (diagram: Block, stepsMax: number): Column => {
+  const illustration = illustrationFor(inquiry, episode);
+  const around = (diagram: Block | null, stepsMax: number): Column => {
     const column = newColumn();
     column.write("quiet", [choice.title, describeCluster(eventLog), place].filter(Boolean).join(" · "));
     column.write("title", asLine(episode.title));
     writeAccount(column, episode, account);
-    column.add(diagram, diagramGap);
+    if (illustration !== null) writeIllustration(column, illustration);
+    if (diagram !== null) column.add(diagram, diagramGap);
     writeSteps(column, eventLog, account, stepsMax);
     writeTerms(column, eventLog);
     return column;
   };
   const write = ({ stepsMax, sizes }: (typeof episodeLayouts)[number]): Column => {
+    if (illustration?.replacesDiagram === true) return around(null, stepsMax);
     const hasRoom = (diagram: Block) => fitsPage(around(diagram, stepsMax));
     return around(fittingDiagram({ inquiry, episode, account }, newColumn(), hasRoom, sizes), stepsMax);
   };

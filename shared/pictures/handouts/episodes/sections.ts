@@ -3,6 +3,7 @@ import { type Account, accountOf, describeMoment } from "../../../explain/episod
 import type { Episode, Episodes } from "../../../explain/episodes/episodes.ts";
 import { actsOf, describeCounts } from "../../../explain/episodes/summary.ts";
 import type { Inquiry } from "../../../explain/explanation.ts";
+import { illustrationOf } from "../../../kinds/illustrations.ts";
 import { truncated, counted } from "../../../text/phrases.ts";
 import { hasTimes } from "../../../trace/times.ts";
 import { scaled } from "../../drawing/shapes.ts";
@@ -10,6 +11,7 @@ import { episodeSource } from "../../part/episode.ts";
 import { diagramOf } from "../diagram/diagram.ts";
 import { pixelsPerCm } from "../diagram/sizes.ts";
 import { type Block, Column } from "./column.ts";
+import type { Illustration } from "./illustration.ts";
 
 /** A session, and what its user has chosen of it. */
 export interface Choice {
@@ -111,6 +113,14 @@ export function writeAccount(column: Column, { notes }: Episode, { paragraphs }:
   for (const { text } of notes) column.writeNote(text);
 }
 
+function isLoaded({ eventLog }: Inquiry, { at, example }: Episode): boolean {
+  const { from = at, to = at } = example.subject.span ?? {};
+  return !eventLog.isPart || (eventLog.holds(from) && eventLog.holds(to));
+}
+
+export const illustrationFor = (inquiry: Inquiry, episode: Episode): Illustration | null =>
+  isLoaded(inquiry, episode) ? illustrationOf(inquiry.eventLog, episode) : null;
+
 /** A diagram with about so many events. With a `zoom` above 1, it must fit into one row with all its labels. */
 interface Attempt {
   readonly events: number;
@@ -124,9 +134,7 @@ export function fittingDiagram(
   hasRoom: (diagram: Block) => boolean,
   attempts: readonly Attempt[],
 ): Block {
-  const { from = episode.at, to = episode.at } = episode.example.subject.span ?? {};
-  const { eventLog } = inquiry;
-  if (eventLog.isPart && !(eventLog.holds(from) && eventLog.holds(to))) {
+  if (!isLoaded(inquiry, episode)) {
     const notice = new Column(width, measure);
     notice.write("quiet", "The window has not loaded this time. The export has its diagram and its cause.");
     return notice;

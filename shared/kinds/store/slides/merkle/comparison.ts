@@ -1,5 +1,5 @@
 /** One comparison of two Merkle trees in a shot: the levels that its messages have opened, and the keys that differ. */
-import type { Key, NodeId } from "../../../../ids.ts";
+import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
 import { Ring } from "../../ring/ring.ts";
 import { valueLabel } from "../../../../pictures/story/labels.ts";
 import { stepOf } from "../../../../pictures/story/steps.ts";
@@ -79,12 +79,15 @@ export function comparisonOf({ eventLog, whole, other }: Shot, nth: number): Com
     .flatMap(({ key, verdict }) => (verdict === "differs" ? (key ?? []) : []));
   // In a what-if, a repair may arrive although its exchange never ends well.
   const repaired = other === undefined ? (now?.ended?.keys ?? []) : repairedIn(eventLog);
+  const pair = [last.asker, last.peer] as const;
   return {
-    pair: [last.asker, last.peer],
+    pair,
     keys: new Set(stored.map(({ key }) => key)).size,
     levels,
     depth: lastLevels.length,
-    differences: differing.flatMap((key) => differenceOf(eventLog, key as Key, last, repaired)),
+    differences: differing.flatMap((key) =>
+      differenceOf(eventLog, key as Key, pair, last.began.at, repaired.includes(key)),
+    ),
     repeats: now === null ? 0 : repeatsOf(now),
     ended: now?.ended ?? null,
   };
@@ -124,14 +127,16 @@ function levelsOf(exchange: MerkleExchange | null): TreeNode[][] {
   }
 }
 
-function differenceOf(
+/** What two nodes held of a key at a moment. Empty if that was the same. */
+export function differenceOf(
   eventLog: EventLog,
   key: Key,
-  { asker, peer, began }: MerkleExchange,
-  repaired: readonly string[],
+  pair: Comparison["pair"],
+  at: TimeMs,
+  isRepaired: boolean,
 ): Difference[] {
-  const { copies, writes, newest } = dottedCopiesAt(eventLog, key, began.at, [asker, peer]);
-  const sides = [asker, peer].map((node) => copies.find((copy) => copy.node === node)!);
+  const { copies, writes, newest } = dottedCopiesAt(eventLog, key, at, pair);
+  const sides = pair.map((node) => copies.find((copy) => copy.node === node)!);
   const dots = sides.map(({ versions }) => versions.map(({ dot }) => dot));
   if (dots[0]!.join() === dots[1]!.join()) return [];
   const [first = "", second = ""] = dots.map((held) =>
@@ -147,7 +152,7 @@ function differenceOf(
       key,
       values: [first, second],
       newer: isFirstNew === isSecondNew ? null : isFirstNew ? 0 : 1,
-      isRepaired: repaired.includes(key),
+      isRepaired,
       event: eventLog.event(writes.get(newest[0] ?? "")?.stored ?? -1),
     },
   ];

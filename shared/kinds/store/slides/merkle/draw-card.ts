@@ -6,6 +6,17 @@ import type { Comparison, Difference } from "./comparison.ts";
 
 export const cardHeight = 108;
 
+/** Where there is room, the card of a single key grows with its name and its values. */
+export function cardWidth(builder: ShapeBuilder, { differences, pair }: Comparison): number {
+  if (builder.isNarrow) return 380;
+  const widthOf = (text: string) => builder.widthOf({ text, font: fonts.loud });
+  const needed = (differences.length === 1 ? differences : []).flatMap(({ key, values }) => [
+    widthOf(key) + 32,
+    ...values.map((value, side) => 2 * (widthOf(`${pair[side]}: ${value}`) + 74)),
+  ]);
+  return Math.min(Math.max(500, ...needed), builder.width - 2 * builder.margin);
+}
+
 /** `isFound`: the comparison has come down to these keys. */
 export function drawCard(
   builder: ShapeBuilder,

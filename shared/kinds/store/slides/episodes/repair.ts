@@ -1,0 +1,66 @@
+/** The Merkle trees of a repair for an export: those of the repaired node and of another owner, just before it. */
+import type { Key } from "../../../../ids.ts";
+import type { Illustration } from "../../../../pictures/handouts/episodes/illustration.ts";
+import { counted, truncated, withCommas } from "../../../../text/phrases.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { EventLog } from "../../../../trace/event-log.ts";
+import { modelAt } from "../../../../trace/model.ts";
+import { justBefore } from "../../../../trace/subject.ts";
+import { type PairDiff, Survey } from "../../trace/divergence/differences.ts";
+import { ledgerOf } from "../../trace/replicas/ledger.ts";
+import { type Level, levelsOf } from "../../trace/divergence/levels.ts";
+import { pairOf, placementIn } from "../../trace/divergence/placement.ts";
+import { drawComparison } from "../merkle.ts";
+import { type Comparison, differenceOf } from "../merkle/comparison.ts";
+
+/** In pixels: the distance between two levels, and the room for the root and the card. */
+const heights = { level: 100, rest: 214 };
+
+/** `gain`: the event in which a node got the key. Null unless it is an owner, and is known to have differed from another. */
+export function repairIllustration(eventLog: EventLog, gain: RecordedEvent, key: Key): Illustration | null {
+  const change = ledgerOf(eventLog).changeAt(key, gain.node, gain.at);
+  if (change?.event.at !== gain.at) return null;
+  const at = justBefore(gain.at);
+  const placement = placementIn(modelAt(eventLog, at));
+  if (placement === null) return null;
+  const place = placement.of(key);
+  const { owners } = place.range;
+  if (!owners.includes(gain.node)) return null;
+  const survey = new Survey(eventLog, placement, at, true);
+  const differing = owners.filter(
+    (node) => node !== gain.node && survey.keyOf(place, pairOf(node, gain.node)).verdict === "differs",
+  );
+  const other = differing.find((node) => node === change.from) ?? differing[0];
+  if (other === undefined) return null;
+  const diff = survey.diffOf(pairOf(other, gain.node));
+  const levels = drawnLevels(levelsOf(diff, place));
+  const comparison: Comparison = {
+    pair: diff.pair,
+    keys: diff.keys.length,
+    levels,
+    depth: levels.length,
+    differences: differenceOf(eventLog, key, diff.pair, at, false),
+    repeats: 0,
+    ended: null,
+  };
+  const height = heights.rest + heights.level * Math.max(3, levels.length - 1);
+  return { text: describeDiff(diff, key), height, draw: (builder) => drawComparison(builder, comparison) };
+}
+
+const drawnLevels = (levels: readonly Level[]): Comparison["levels"] =>
+  levels.map(({ kind, treeNodes }, depth) =>
+    treeNodes.map(({ name, verdict }) => ({
+      verdict: verdict === "unknown" ? "open" : verdict,
+      parent: levels[depth - 1]?.way ?? 0,
+      key: kind === "keys" ? name : null,
+      event: undefined,
+    })),
+  );
+
+function describeDiff({ pair, keys, differing, unknown, isCounted }: PairDiff, key: Key): string {
+  const count =
+    isCounted && unknown === 0
+      ? `${withCommas(differing.length)} of ${counted(keys.length, "key")} that both own`
+      : `at least ${counted(differing.length, "key")}; not all their keys are known`;
+  return `Just before the repair, ${pair.join(" and ")} differed in ${count}. Their Merkle trees are opened down to ${truncated(key, 40)}.`;
+}

@@ -1,0 +1,81 @@
+/** The ring and the Merkle trees on the exported pages of joins, leaves and repairs. */
+import { describe, expect, it } from "vitest";
+import { episodesIn } from "../../../../../shared/explain/episodes/episodes.ts";
+import { asNodeId } from "../../../../../shared/ids.ts";
+import { episodeDeck } from "../../../../../shared/pictures/handouts/episodes/deck.ts";
+import { pagesOf } from "../../../../../shared/pictures/handouts/episodes/pages.ts";
+import { episodeSource } from "../../../../../shared/pictures/part/episode.ts";
+import { storyOfPart } from "../../../../../shared/pictures/part/story.ts";
+import { Causality } from "../../../../../shared/trace/causality.ts";
+import { EventLog } from "../../../../../shared/trace/event-log.ts";
+import { layoutFlaws, wordsOf } from "../../../improvised/episodes/check.ts";
+import { measure } from "../../../improvised/labels/measure.ts";
+import { onlyComparisons, Watched } from "../trace/divergence/watched.ts";
+import { textsOf } from "./pictures.ts";
+
+function exported(eventLog: EventLog, title: string) {
+  const episodes = episodesIn({ eventLog, causality: new Causality(eventLog) }, []);
+  const episode = episodes.all.find((each) => each.title.startsWith(title))!;
+  const choice = { title: "Test", episodes, ids: [episode.id] };
+  const page = pagesOf(choice, measure)[0]!.draw();
+  expect([...layoutFlaws(page)]).toEqual([]);
+  const slide = textsOf(episodeDeck(choice).slides[0]!.panels()[0]!.figure).join(" ");
+  const { story } = storyOfPart(episodeSource(episodes.inquiry, episode), { eventsMax: 100 });
+  return { story, texts: [wordsOf(page).replaceAll("\u00a0", " "), slide] };
+}
+
+describe("the page and the slide", () => {
+  it("of a join, and of its handover, have the ring with the keys that the new node stores", () => {
+    const watched = Watched.of(["A", "B", "C", "D"]);
+    watched.fill(20);
+    watched.lab.act({ name: "add", value: asNodeId("E") });
+    watched.lab.run(3_000);
+    const { size } = watched.onDisk(asNodeId("E"));
+    for (const text of ["E added", "Handover"].flatMap((title) => exported(watched.eventLog, title).texts)) {
+      expect(text).toContain("E joins, and takes arcs from all others");
+      expect(text).toContain(`${size} of ${size} keys have arrived ${size} old copies left`);
+    }
+  });
+
+  it("of each of two removals in a row are about their own node", () => {
+    const watched = Watched.of(["A", "B", "C", "D", "E", "F"]);
+    watched.fill(20);
+    const leavers = ["E", "F"].map(asNodeId).map((node) => {
+      const { size } = watched.onDisk(node);
+      watched.lab.act({ name: "remove", value: node });
+      watched.lab.run(10);
+      return { node, size };
+    });
+    // A real lab records a removal a moment after the process has ended.
+    const eventLog = EventLog.of(
+      watched.eventLog.all.map((event) =>
+        event.name === "node-removed" ? { ...event, at: event.at + 5 } : event,
+      ),
+    );
+    for (const { node, size } of leavers) {
+      const { texts, story } = exported(eventLog, `${node} removed`);
+      for (const text of texts)
+        expect(text).toMatch(new RegExp(`${node} leaves, .* ${size} of ${size} keys have arrived`));
+      expect(story.faults).toContainEqual(expect.objectContaining({ node, text: "removed" }));
+      expect(story.faults.filter((fault) => "text" in fault && fault.text === "told to stop")).toMatchObject([
+        { node },
+      ]);
+    }
+  });
+
+  it.each(["comparison", "read"])("of a repair by a %s have the two trees, and both values", (way) => {
+    const watched = Watched.of(
+      ["A", "B", "C"],
+      way === "read" ? { hints: false, antiEntropyInterval: 0 } : onlyComparisons,
+    );
+    watched.fill(40);
+    watched.writeWithout("C", ["key-7"]);
+    if (way === "read") watched.lab.get("A", "key-7");
+    else watched.compare("A", "C");
+    watched.lab.run(5_000);
+    for (const text of exported(watched.eventLog, "Repair").texts) {
+      expect(text).toContain("A and C differed in 1 of 40 keys");
+      expect(text).toMatch(/15 of 16 equal.* key-7 A: new C: old/);
+    }
+  });
+});
