@@ -162,7 +162,7 @@ export const stepNames = Object.keys(steps) as StepName[];
 /** Why the other commands need no step. */
 export const withoutStep = {
   "they only read, or copy":
-    /^(lab\.state|kind\.list|system\.describe|cluster\.list|node\.(storage|records)|disk\.copy|raft\.leader|snapshot\.(take|list|verify|collect|delete|progress))$/,
+    /^(lab\.state|kind\.list|system\.describe|cluster\.list|node\.(storage|records|replay|findRecord)|disk\.copy|raft\.leader|snapshot\.(take|list|verify|collect|delete|progress))$/,
   "they are about recordings, or have nodes of their own":
     /^(note$|(session|events|annotations|sql|transfer|algorithm|scenario|hunt|speed)\.)/,
   "they are about another cluster": /^cluster\.(new|join|cancelJoin|delete)$/,
