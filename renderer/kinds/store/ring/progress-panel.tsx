@@ -1,10 +1,6 @@
 /** How far a join or leave has come, and the keys that it moves. */
 import { type Progress, stageOf } from "../../../../shared/kinds/store/trace/ring/progress.ts";
-import {
-  incompleteNote,
-  progressBars,
-  stageLabels,
-} from "../../../../shared/kinds/store/trace/ring/words.ts";
+import { progressBars, progressNotes, stageLabels } from "../../../../shared/kinds/store/trace/ring/words.ts";
 import { naturalOrder } from "../../../../shared/trace/event-log.ts";
 import { groupedCount } from "../../../base/format.ts";
 import { chooseKey } from "../../../base/subject.ts";
@@ -40,7 +36,11 @@ export function ProgressPanel({
           </span>
         ))}
       </p>
-      {!progress.isComplete && <p className={styles["hint"]}>{incompleteNote}</p>}
+      {progressNotes(progress).map((note) => (
+        <p key={note} className={styles["hint"]}>
+          {note}
+        </p>
+      ))}
     </section>
   );
 }

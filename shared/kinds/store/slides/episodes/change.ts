@@ -14,7 +14,7 @@ import { changedRing } from "../../ring/change.ts";
 import { Ring } from "../../ring/ring.ts";
 import { changeBehind, changesUntil, othersOf } from "../../trace/ring/changes.ts";
 import { type Progress, progressOf } from "../../trace/ring/progress.ts";
-import { describeChange, incompleteNote } from "../../trace/ring/words.ts";
+import { describeChange, progressNotes } from "../../trace/ring/words.ts";
 import { changeHeight, drawChange } from "./draw-change.ts";
 
 const keysNamedMax = 8;
@@ -40,7 +40,7 @@ export function changeIllustration(
   const sentences = [
     `${describeChange(changed)}: the highlighted ${percent(share)} of the ring.`,
     ...describeKeys(progress),
-    ...(progress.isComplete ? [] : [incompleteNote]),
+    ...progressNotes(progress),
     `The ring shows the state at ${describeMoment(eventLog, model.at)}.`,
   ];
   return {
@@ -50,9 +50,10 @@ export function changeIllustration(
   };
 }
 
-function describeKeys({ moving, staying }: Progress): string[] {
+function describeKeys({ moving: all, staying }: Progress): string[] {
+  const moving = all.filter(({ arrival }) => !arrival.wasThere);
   if (moving.length === 0) return [];
-  const count = `${withCommas(moving.length)} of ${counted(moving.length + staying.length, "key")}`;
+  const count = `${withCommas(moving.length)} of ${counted(all.length + staying.length, "key")}`;
   const receivers = nodesLabel([...new Set(moving.map(({ arrival }) => arrival.node))]);
   const names =
     moving.length > keysNamedMax ? "" : `: ${listed(moving.map(({ key }) => truncated(key, 40)))}`;

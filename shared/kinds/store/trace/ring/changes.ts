@@ -66,8 +66,13 @@ export function changesUntil(eventLog: EventLog, model: SessionModel): RecordedC
     }
     // A node that has lost its disk believes that it is new, until it hears that it still has its place.
     if (change.kind === "join" && change.endedAt !== null) continue;
-    const { phase } = detailOf(event, "move");
-    if (phase === "switching" || phase === "done" || name === "node-removed") change.switchedAt ??= at;
+    const { phase, isOnRing } = detailOf(event, "move");
+    // Old recordings have only the phase.
+    const hasSwitched =
+      isOnRing === undefined
+        ? phase === "switching" || phase === "done"
+        : isOnRing === (change.kind === "join");
+    if (hasSwitched || name === "node-removed") change.switchedAt ??= at;
     if (phase === "done") change.endedAt ??= at;
     change.lastAt = at;
   }

@@ -19,6 +19,8 @@ import { countedKeys } from "./counted-keys.ts";
 interface Task {
   readonly node: NodeId;
   readonly isDone: boolean | null;
+  /** The new owner still had the key from an earlier time, so nothing is copied. */
+  readonly wasThere?: true;
 }
 
 interface MovingKey {
@@ -52,14 +54,15 @@ export function progressOf(
   const present = Ring.of(ringNodes(model), before.virtualNodes);
 
   const arrivalOf = (key: Key, node: NodeId, owners: readonly NodeId[]): Task => {
+    const earlier = ledger.heldAt(key, node, beganAt);
+    if (earlier && owners.every((owner) => ledger.heldAt(key, owner, until) === earlier))
+      return { node, isDone: true, wasThere: true };
     // A key has arrived for good, also if it is deleted or moves on after the change.
     if (endedAt !== null && ledger.heldAt(key, node, justBefore(endedAt))) return { node, isDone: true };
     const held = ledger.heldAt(key, node, model.at);
     // A node that has owned the key before may still have an outdated copy.
     const isLeftOver =
-      Boolean(held) &&
-      held === ledger.heldAt(key, node, beganAt) &&
-      owners.every((owner) => ledger.heldAt(key, owner, until) !== held);
+      Boolean(held) && held === earlier && owners.every((owner) => ledger.heldAt(key, owner, until) !== held);
     return { node, isDone: !isLeftOver && isStored(held) };
   };
   const cleanupOf = (key: Key, node: NodeId | undefined): Task | null => {
@@ -103,7 +106,7 @@ interface Tally {
 }
 
 export function tallyOf({ moving }: Progress, task: "arrival" | "cleanup"): Tally {
-  const tasks = moving.flatMap((key) => key[task] ?? []);
+  const tasks = moving.flatMap((key) => key[task] ?? []).filter(({ wasThere }) => !wasThere);
   const count = (state: Task["isDone"]) => tasks.filter(({ isDone }) => isDone === state).length;
   return { all: tasks.length, done: count(true), unknown: count(null) };
 }

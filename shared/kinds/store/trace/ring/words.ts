@@ -75,4 +75,13 @@ export const stageLabels: Readonly<Record<KeyStage, string>> = {
   unknown: "not known",
 };
 
-export const incompleteNote = "The nodes may store more keys than are counted here.";
+/** What the counts do not say by themselves. */
+export function progressNotes(progress: Progress): string[] {
+  const there = progress.moving.length - tallyOf(progress, "arrival").all;
+  const { all, done } = tallyOf(progress, "cleanup");
+  return [
+    there > 0 && `The new owners still had ${counted(there, "other key")} from an earlier time.`,
+    progress.hasSwitched && done < all && "A cleanup drops a copy only when all its owners answer.",
+    !progress.isComplete && "The nodes may store more keys than are counted here.",
+  ].filter((note) => note !== false);
+}

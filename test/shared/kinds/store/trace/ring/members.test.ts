@@ -11,7 +11,11 @@ import {
 } from "../../../../../../shared/kinds/store/trace/ring/changes.ts";
 import { loadOf } from "../../../../../../shared/kinds/store/trace/ring/load.ts";
 import { progressOf, stageOf } from "../../../../../../shared/kinds/store/trace/ring/progress.ts";
-import { progressBars, progressLines } from "../../../../../../shared/kinds/store/trace/ring/words.ts";
+import {
+  progressBars,
+  progressLines,
+  progressNotes,
+} from "../../../../../../shared/kinds/store/trace/ring/words.ts";
 import type { FaultAction } from "../../../../../../shared/scenario/run.types.ts";
 import type { EventLog } from "../../../../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../../../../shared/trace/model.ts";
@@ -135,6 +139,20 @@ describe("joins and leaves", () => {
     lab.act({ name: "end-rule", value: "lose" });
     lab.run(10_000);
     expect(progressLines(shownIn(watched.eventLog, 1)!.progress)).toEqual(["1 of 1 key", "has arrived"]);
+  });
+
+  it("do not count a key as copied that its new owner still had", () => {
+    const watched = Watched.of(names("ABC"));
+    watched.fill(20);
+    for (const name of ["add", "remove"] as const) {
+      watched.lab.act({ name, value: asNodeId("D") });
+      watched.lab.run(3_000);
+    }
+    const { progress } = shownIn(watched.eventLog, 1)!;
+    expect(progressLines(progress)).toEqual(["No key", "has to move"]);
+    expect(progressNotes(progress)).toEqual([
+      `The new owners still had ${progress.moving.length} other keys from an earlier time.`,
+    ]);
   });
 
   it("do not include the refill of a wiped disk", () => {
