@@ -5,6 +5,7 @@ export const usedPointer = () => lastInput === "pointer";
 /**
  * Takes the focus from a button after a click with the pointer. So Space and Enter control the window again, and not
  * the last button. For keyboard users, the focus stays where it is.
+ * It also stays in a list that the arrow keys go through.
  */
 export function releaseFocusAfterClicks(): void {
   document.addEventListener("pointerdown", () => void (lastInput = "pointer"), { capture: true });
@@ -12,7 +13,7 @@ export function releaseFocusAfterClicks(): void {
   document.addEventListener("click", ({ detail }) => {
     const { activeElement } = document;
     if (detail === 0 || !(activeElement instanceof HTMLButtonElement)) return;
-    if (activeElement.closest("dialog") === null) activeElement.blur();
+    if (activeElement.closest("dialog, [data-keeps-focus]") === null) activeElement.blur();
   });
 }
 

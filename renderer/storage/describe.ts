@@ -144,7 +144,7 @@ export function clockText(clock: Readonly<Record<string, number>>): string {
 
 /** What a person can do when a start was refused. */
 export const refusalHelp =
-  "Start it again in another mode, put an old copy of its directory back, or wipe its disk: the other nodes keep their copies.";
+  "Start it again. If its files are damaged, choose another mode, put an old copy of its directory back, or wipe its disk: the other nodes keep their copies.";
 
 /** An id for a record that is unique in its log. */
 export const idOf = ({ file, offset, ordinal }: Pick<RecordView, "file" | "offset" | "ordinal">) =>

@@ -37,7 +37,8 @@ export function Headline(props: {
     <div className={styles["headline"]}>
       <h3>{describeReplay(view, records)}</h3>
       <p>
-        {source === "files" && `Read from its files: ${node} is ${status}. `}
+        {source === "files" &&
+          `Read from its files: ${node} is ${status.endsWith("failed") ? "down" : status}. `}
         {describeDurable(view)}
       </p>
       <div aria-live="polite">

@@ -9,10 +9,10 @@ import { Problem } from "../base/ui/form.tsx";
 import { refusalHelp } from "./describe.ts";
 import styles from "./storage.module.css";
 
-/** Undoes the last action. The label uses the lab's own words for it. */
-function UndoButton({ onUndone }: { readonly onUndone: () => void }) {
+/** Undoes the last action if it concerns this node. The label uses the lab's own words for it. */
+function UndoButton({ node, onUndone }: { readonly node: NodeState; readonly onUndone: () => void }) {
   const undo = useLab((state) => state.lab?.undo ?? null);
-  if (undo === null) return null;
+  if (undo === null || !undo.split(" ").includes(node.id)) return null;
   return (
     <Button icon={Undo2} onClick={() => void undoInLab().then(onUndone)}>
       {undoTitle(undo)}
@@ -44,7 +44,7 @@ export function Notices(props: {
             <TriangleAlert aria-hidden className={styles["icon"]} /> <b>{node.error}</b>
           </p>
           <p>{refusalHelp}</p>
-          <UndoButton onUndone={props.onUndone} />
+          <UndoButton node={node} onUndone={props.onUndone} />
         </div>
       )}
       {!hasFailed && <Problem className={styles["problem"]} text={error} />}
@@ -55,7 +55,7 @@ export function Notices(props: {
               ? "It is broken. Start the node and watch what its start does about it."
               : `It is broken, and ${node.id} has not noticed: it reads its log when it starts.`}
           </span>
-          <UndoButton onUndone={props.onUndone} />
+          <UndoButton node={node} onUndone={props.onUndone} />
         </div>
       )}
       {view !== null && view.faults.length > 0 && (

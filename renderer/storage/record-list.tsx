@@ -56,6 +56,7 @@ export function RecordList({ view, records, replayed, followed }: ListProps) {
   return (
     <ul
       ref={list}
+      data-keeps-focus
       className={styles["list"]}
       style={{ "--lc-digits": String(view.log.last).length } as CSSProperties}
     >

@@ -38,6 +38,6 @@ export function bookkeepingTexts(record: RecordView): readonly [string, string] 
 }
 
 export const foldText = (records: readonly RecordView[]): string =>
-  `${plural(records.length, "record")} about ${listed([...new Set(records.map(topicOf))])}`;
+  `${plural(new Set(records.map(({ position }) => position)).size, "record")} about ${listed([...new Set(records.map(topicOf))])}`;
 
 export const rangeText = (from: number, to: number): string => (from >= to ? `${to}` : `${from}–${to}`);

@@ -63,7 +63,7 @@ describe("the log of a node", () => {
   it("is walked by keys from record to record, from page to page and from file to file", async () => {
     await open("records=4050");
     await openRecord(4050);
-    await record(4050).focus();
+    await record(4050).click();
     await details(4050).waitFor();
     await page.keyboard.press("ArrowUp");
     await details(4049).waitFor();
