@@ -66,7 +66,9 @@ export function KeyList(props: { readonly model: SessionModel; readonly isLive: 
                   <span className={styles["conflict"]}>{Math.max(2, conflict.dots.length)} siblings</span>
                 )}
                 <span className={styles["last"]}>
-                  {op.toUpperCase()} on {last}, {agoText(model.at - at)} ago
+                  {op === "found"
+                    ? "from before this session"
+                    : `${op.toUpperCase()} on ${last}, ${agoText(model.at - at)} ago`}
                 </span>
               </button>
             </li>

@@ -9,6 +9,7 @@ import { Panel } from "../base/ui/panel.tsx";
 import { Choice } from "../base/ui/toggle.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
 import type { Part, View, ViewId } from "../base/view.ts";
+import { BackToPresent } from "../session/transport.tsx";
 import styles from "./lab-views.module.css";
 import { shrink } from "./view-commands.ts";
 import { type OpenView, shownAlone } from "./views.ts";
@@ -89,10 +90,12 @@ export function OpenedView({ open, isUsual }: { readonly open: OpenView; readonl
   const { view, parts, part } = open;
   const { id, title, named, Subtitle, Content } = view;
   const isEnlarged = useLab((state) => state.enlarged === "view");
+  const isPast = useLab((state) => state.cursor !== null);
   const { openView, closeView } = labStore.getState();
   const box = useFocusKept(view, isEnlarged);
   const tools = (
     <>
+      {isEnlarged && isPast && <BackToPresent />}
       {part !== undefined && parts.length > 1 && (
         <Choice
           label={`Parts of ${named}`}

@@ -111,9 +111,9 @@ export function StoryStage({
         </svg>
       </div>
       {scene !== null && <StoryFoot {...{ scene, stage, element }} />}
-      {(story.look.isStepwise ? story.marks : story.columns).length === 0 && !isByHand && (
-        <Empty waitsFor={waitsFor} />
-      )}
+      {(story.look.isStepwise ? story.marks : story.columns).length === 0 &&
+        !(story.look.bands === "copies" && story.bands.length > 0) &&
+        !isByHand && <Empty waitsFor={waitsFor} />}
       {hover !== null && box !== null && (
         <Tip hover={hover} isLeft={hover.x > box.width / 2} isAbove={hover.y > box.height / 2} />
       )}

@@ -71,7 +71,9 @@ function Row(props: {
           {versions.map(({ dot, at, event }) => (
             <li key={dot}>
               <VersionChip dot={dot} write={contentOf(copies, dot)} onClick={() => selectEvent(event)} />
-              <span className={styles["when"]}>{agoText(model.at - at)} ago</span>
+              <span className={styles["when"]}>
+                {copies.writes.has(dot) ? `${agoText(model.at - at)} ago` : "written before this session"}
+              </span>
             </li>
           ))}
         </ul>
