@@ -1,14 +1,18 @@
 /** The words for how many replicas stood behind the answer to a request. */
+import { plural } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { beginsStrong } from "../../trace/requests.ts";
 import { detailOf } from "../../trace/typed.ts";
 
 export function quorumLabel(request: RecordedEvent, reply: RecordedEvent): string | null {
-  const { replicas: owners = [] } = detailOf(request, "request");
+  const { replicas: owners = [], options } = detailOf(request, "request");
   const { answered = [], ok } = detailOf(reply, "reply");
   // Only the leader knows who has a strong write. The reply of another node names just the two of them.
   if (beginsStrong(request)) return ok === true && request.op !== "get" ? "committed" : null;
   if (owners.length === 0 || answered.length === 0) return null;
+  // "2 of 2 copies" would hide that the key has further owners.
+  if (ok === true && options?.["n"] === answered.length)
+    return `${plural(answered.length, "copy", "copies")}, asked with N ${answered.length}`;
   // The key may have got more owners while the request was under way.
   const count = answered.length > owners.length ? answered.length : `${answered.length} of ${owners.length}`;
   // A failed write may have copies whose acknowledgements were lost.

@@ -3,7 +3,7 @@ import type { Key, NodeId } from "../../../../ids.ts";
 import { listed } from "../../../../text/listed.ts";
 import { actsOn } from "../../../../explain/causes/acts.ts";
 import { claimedCause, nodeList } from "../../../../explain/causes/cause.ts";
-import { type Draft, inOrder, type Inquiry, is } from "../../../../explain/explanation.ts";
+import { type Draft, inOrder, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { detailOf, isLab } from "../../../../trace/typed.ts";
@@ -69,6 +69,11 @@ function lackOf(inquiry: Inquiry, key: Key, gain: RecordedEvent): Sentence[] {
   );
   const flow = began?.request && flowOf(eventLog, began.request);
   if (!flow) return [];
+  const { options, replicas = [] } = detailOf(flow.began, "request");
+  if (options?.["n"] === replicas.length && !replicas.includes(gain.node)) {
+    const words = `The client asked for N ${replicas.length}, so the write was not sent to ${gain.node}.`;
+    return [say(claiming(words, is(flow.began, { has: { replicas } })), flow.began)];
+  }
   const wipe = actsOn(eventLog, gain.node, gain).findLast(
     (act) => isLab(act, "wipe") && act.at > flow.began.at,
   );
