@@ -3,8 +3,9 @@ import { type ReactNode, useState } from "react";
 import styles from "./fold.module.css";
 
 /** A row at the lower edge would otherwise open out of sight. */
-const reveal = (inside: HTMLElement | null) =>
-  void inside?.parentElement?.scrollIntoView({ block: "nearest" });
+function reveal(inside: HTMLElement | null): void {
+  inside?.parentElement?.scrollIntoView({ block: "nearest" });
+}
 
 /** The children are rendered only while the row is open, so that a closed one costs nothing. */
 export function Fold({ title, children }: { readonly title: string; readonly children: ReactNode }) {

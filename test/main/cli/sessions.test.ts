@@ -10,7 +10,7 @@ import { inProcess, startedAnew } from "../../command/in-process.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-cli-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true, maxRetries: 5 }));
-beforeEach(() => void mkdirSync(join(dir, "sessions")));
+beforeEach(() => mkdirSync(join(dir, "sessions")));
 afterEach(() => rmSync(join(dir, "sessions"), { recursive: true, maxRetries: 5 }));
 
 function lightcone(...args: string[]) {

@@ -49,7 +49,7 @@ function listStrongKeys({ strong: { charter, groups } }: Replica): Detail[] {
     const values = firstHeld(rows(), 0.3 / groups.length);
     return {
       group,
-      charter: originOf(charter!, group)!,
+      charter: originOf(charter, group)!,
       member: raft.self,
       index: raft.log.commit,
       values,

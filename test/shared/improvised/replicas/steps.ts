@@ -144,7 +144,11 @@ export const steps = {
     1,
     async (turn) => {
       await turn.call("load.set", { running: true, opsPerSecond: 10 });
-      await put(turn).finally(() => turn.call("load.set", { running: false }));
+      try {
+        await put(turn);
+      } finally {
+        await turn.call("load.set", { running: false });
+      }
     },
   ],
   "pace.set": [1, ({ call, draw }) => call("pace.set", { pace: draw.one(["slow", "real"]) })],
