@@ -188,6 +188,25 @@ describe("a node's storage in the window", () => {
     await eventually(async () => expect(await valueAt("node-3", "river")).toEqual(["Rhine"]));
   });
 
+  it("says when it is enlarged over the past, and offers no undo for another node", async () => {
+    await writeAll();
+    await showStorage("node-3");
+    await storage()
+      .getByRole("button", { name: /^Enlarge/ })
+      .click();
+    await page.getByRole("treeitem", { name: /write colour/ }).click();
+    await storage().getByRole("button", { name: "Back to the present" }).click();
+    await choose("node-3");
+    await running.call("node.kill", { node: "node-2" });
+    await running.call("disk.fault", { node: "node-3", fault: { kind: "full" } });
+    await storage()
+      .getByRole("alert")
+      .getByText(/^Start it again/)
+      .waitFor();
+    expect((await running.state()).undo).toBe("Restart node-2");
+    expect(await storage().getByRole("button", { name: /^Undo/ }).count()).toBe(0);
+  });
+
   it("keeps a copy of the directory, and puts it back when the node has gone on", async () => {
     await running.call("data.put", { node: "node-1", key: "city", value: "Bern", w: 3 });
     await showStorage("node-2");
