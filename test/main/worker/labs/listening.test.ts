@@ -79,7 +79,7 @@ it("tells a late lab its present state, from which the views are right", async (
   const eventLog = historyOf(labs, ids);
   const model = modelAt(eventLog, null);
   for (const id of ids) expect([...model.beliefs.get(id)!.keys()]).toEqual(ids);
-  expect([...model.keys.keys()].toSorted()).toEqual(["both", "plain"]);
+  expect([...model.keys.keys()].toSorted()).toEqual(["both", "plain", "s"]);
   expect(placementIn(model)!.nodes).toEqual(ids);
   expect(model.conflicts.get(asKey("both"))!.holders.toSorted()).toEqual(ids);
   const held = ledgerOf(eventLog).heldBy(asKey("plain"), ids, Infinity);
