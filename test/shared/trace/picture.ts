@@ -11,6 +11,9 @@ import { Causality } from "../../../shared/trace/causality.ts";
 import { pairsOf, proofOf } from "../../../shared/kinds/store/trace/conflict.ts";
 import { dottedCopiesAt } from "../../../shared/kinds/store/trace/replicas/key-history.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import { isCounted, type TopologyRecord } from "../../../shared/kinds/store/replication/rebalance/records.ts";
+import { Ring } from "../../../shared/kinds/store/ring/ring.ts";
+import type { Replication } from "../../../shared/kinds/store/trace/owners.ts";
 import { flowOf } from "../../../shared/kinds/store/trace/flow.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import { Keyframes } from "../../../shared/trace/keyframes.ts";
@@ -104,7 +107,11 @@ class Picture {
       resting.filter((each) => !starting.some((node) => each.startsWith(node))),
       idle.map((machine) => `${machine.node} ${statusOf(machine)}`),
     );
-    this.#same(`keys in conflict, ${at}`, [...model.conflicts.keys()], conflictsAmong(machines));
+    this.#same(
+      `keys in conflict, ${at}`,
+      [...model.conflicts.keys()],
+      conflictsAmong(machines, model.replication!),
+    );
     this.#beliefs(model, machines, at);
     if ((this.#checks += 1) % lateEvery === 0) this.checkLateComer();
   }
@@ -264,10 +271,28 @@ function statesOf({ disk }: Machine): ReadonlyMap<Key, KeyState> {
   );
 }
 
-function conflictsAmong(machines: readonly Machine[]): Key[] {
+/** The ring of the newest records on any disk. */
+function ringOf(machines: readonly Machine[], virtualNodes: number): Ring {
+  const records = machines.flatMap(
+    ({ disk }) => (disk.tables.row("node", "self", "topology") ?? []) as unknown as TopologyRecord[],
+  );
+  const newest = new Map(
+    records.sort((a, b) => a.version - b.version).map((record) => [record.node, record]),
+  );
+  const members = machines.flatMap(({ node }) => newest.get(node) ?? []).filter(isCounted);
+  return Ring.of(
+    members.map(({ node }) => node),
+    virtualNodes,
+  );
+}
+
+function conflictsAmong(machines: readonly Machine[], { n, virtualNodes }: Replication): Key[] {
+  const ring = ringOf(machines, virtualNodes);
   const replicas = machines.filter(({ status }) => status !== "stopped");
   const keys = replicas.flatMap((machine) =>
-    [...statesOf(machine)].filter(([, { versions }]) => versions.length > 1).map(([key]) => key),
+    [...statesOf(machine)]
+      .filter(([key, { versions }]) => versions.length > 1 && ring.owners(key, n).includes(machine.node))
+      .map(([key]) => key),
   );
   return [...new Set(keys)];
 }
