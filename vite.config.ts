@@ -327,7 +327,7 @@ const builds: Record<string, UserConfig> = {
     base: "./",
     plugins: [react(), licences, sitePlugins(at())],
     resolve: slimFontkit,
-    // The usual names also have a line number, which makes the site 7 kB larger.
+    // The usual names also have a line number, which only makes the site larger.
     css: { modules: { generateScopedName: "_[local]_[hash:base64:4]" } },
     build: {
       outDir: at("dist", "site"),

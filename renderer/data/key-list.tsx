@@ -67,7 +67,7 @@ export function KeyList(props: { readonly model: SessionModel; readonly isLive: 
                 )}
                 <span className={styles["last"]}>
                   {op === "found"
-                    ? "from before this session"
+                    ? "no request recorded"
                     : `${op.toUpperCase()} on ${last}, ${agoText(model.at - at)} ago`}
                 </span>
               </button>

@@ -7,7 +7,7 @@ export const callLab: LabConnection["call"] = (command, params) =>
   labStore.getState().connection?.call(command, params) ??
   Promise.reject(new Error("There is no connection to the lab yet."));
 
-/** Asks until the lab has indexed the log. It takes its time over each answer. Null when it is no longer wanted. */
+/** Asks until the lab has indexed the log. Returns null when the answer is no longer wanted. */
 export async function untilIndexed<Answer extends FoundRecord | ReplayedLog>(
   ask: () => Promise<Answer | LogIndexing>,
   isWanted: () => boolean,

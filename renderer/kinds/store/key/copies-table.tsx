@@ -72,7 +72,7 @@ function Row(props: {
             <li key={dot}>
               <VersionChip dot={dot} write={contentOf(copies, dot)} onClick={() => selectEvent(event)} />
               <span className={styles["when"]}>
-                {copies.writes.has(dot) ? `${agoText(model.at - at)} ago` : "written before this session"}
+                {copies.writes.has(dot) ? `${agoText(model.at - at)} ago` : "age not known"}
               </span>
             </li>
           ))}

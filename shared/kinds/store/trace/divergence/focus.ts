@@ -217,7 +217,7 @@ class Chooser {
     const { placement } = this.#survey;
     const { at } = this.#model;
     const ledger = ledgerOf(this.#eventLog);
-    // A new owner did not differ from the others: it was no replica yet.
+    // A new owner did not differ from the others: it was not a replica yet.
     const isRepair = ({ by, event }: Change) =>
       by !== "handover" || refillOf(this.#model, event.node) !== null;
     const changes = ledger

@@ -27,7 +27,7 @@ async function filled(autoCleanup = false): Promise<DrivenLab> {
 const logOf = (lab: DrivenLab) => EventLog.of(lab.recorded());
 const titlesOf = (lab: DrivenLab) => outlineOf(logOf(lab)).rows.map(({ title }) => title);
 
-it("the siblings of a former owner are no conflict", async () => {
+it("the siblings of a former owner are not a conflict", async () => {
   const lab = await filled();
   for (const key of keys) await lab.call("data.put", { node, key, value: "eggs", context: {}, w: 3 });
   await lab.call("node.add", {});
