@@ -26,7 +26,8 @@ export async function decommission(
   progress: Progress,
 ): Promise<Report> {
   const { node_id: node } = await viewOf(client, id);
-  await ask(client, "POST", decommissionPath, { force });
+  // The request can be repeated, and an earlier one may be ending just now, which takes the node away for a moment.
+  await progress.follow(() => ask<DecommissionView>(client, "POST", decommissionPath, { force }));
   return progress.follow(async () => {
     const view = await viewOf(client, node);
     if (view.status === "decommissioned")

@@ -26,8 +26,14 @@ it("lets only as many simultaneous decommissions begin as the replication factor
   await nodes[0]!.put("k", "v");
   const answers = await Promise.all(nodes.map((node) => node.request("POST", path)));
   expect(answers.map(({ status }) => status).toSorted((a, b) => a - b)).toEqual([200, 200, 409, 409, 409]);
-  for (const node of nodes.filter((_, index) => answers[index]!.status === 200))
+  for (const node of nodes.filter((_, index) => answers[index]!.status === 200)) {
+    // The node closes its port for a moment at the end of its leave.
+    await eventually(
+      "the end of the decommission",
+      async () => (await node.request("GET", path)).body["status"] === "decommissioned",
+    );
     expect(lightcone(node, "decommission").status).toBe(0);
+  }
   const staying = nodes.find((_, index) => answers[index]!.status === 409)!;
   expect(lightcone(staying, "status", "--wait=1m").stdout).toMatch(/yes +0 %\nThe cluster is healthy\.\n$/);
   expect((await staying.get("k")).body["value"]).toBe("v");
