@@ -13,6 +13,7 @@ import type { RecordedEvent } from "../trace/event.ts";
 import { type AlgorithmResults, algorithmSchemas, sourceSchema } from "./algorithm.ts";
 import type { SentError } from "./errors.ts";
 import { type AnnotationResults, annotationSchemas } from "./annotations.ts";
+import { type HandResults, handSchemas, type HandState } from "./hand.ts";
 import type { Source } from "./source.ts";
 import { allowCodeSchema, type StudioResults, studioSchemas, type StudioState } from "./studio.ts";
 import { type TransferResults, transferSchemas } from "./transfer.ts";
@@ -363,6 +364,7 @@ export const commandSchemas = {
   "events.outline": z.object({ session: z.string(), since: z.number().int().min(0).optional() }),
   ...algorithmSchemas,
   ...annotationSchemas,
+  ...handSchemas,
   ...raftSchemas,
   ...snapshotSchemas,
   ...sqlSchemas,
@@ -424,6 +426,7 @@ export interface CommandResults
     Record<NodeCommand, Record<string, never>>,
     AlgorithmResults,
     AnnotationResults,
+    HandResults,
     SnapshotResults,
     SqlResults,
     RaftResults,
@@ -589,6 +592,8 @@ export type LabState = z.infer<typeof labStateSchema> & {
   readonly studio: StudioState;
   /** Present when the nodes are not processes. They have no ports and no files, and `pid` only says whether they run. */
   readonly isSimulated?: true;
+  /** Present when `hand.set` can work on this cluster. It is null while messages and timers go by themselves. */
+  readonly byHand?: HandState | null;
   /** Present when the nodes are a user's program. */
   readonly program?: ProgramState;
   /** Present when the nodes are real servers. */

@@ -355,6 +355,29 @@ export const labEvents = {
   load: { running: boolean, opsPerSecond: number },
   /** Messages travel slowly from now on ("slow"), or as fast as they can ("real"). A session begins at real speed. */
   pace: { pace: text },
+  /** The nodes' timers stand still from now on, and messages wait. Without `on`, they go by themselves again. */
+  "hand-mode": { on: boolean },
+  /**
+   * A waiting message was chosen. `message` is its type, and `messageId` the field `message` of its "send". It was the
+   * `nth` oldest of that type and key on its link.
+   */
+  "hand-choice": {
+    choice: oneOf("deliver", "drop", "duplicate"),
+    messageId: text,
+    message: text,
+    words: text,
+    from: text,
+    to: text,
+    nth: number,
+    key: optional(text),
+    request: optional(text),
+  },
+  /** The lab delivers messages until none waits. */
+  "hand-all": {},
+  /** The nodes' time begins to pass, for at most `ms`. */
+  "hand-pass": { ms: number },
+  /** The nodes' time stands again, after `ms`. `until` is "message", "request", "limit" or "cancel". */
+  "hand-passed": { ms: number, until: oneOf("message", "request", "limit", "cancel") },
   /** A step of a scenario begins. `show` is what its file wants the window to show. */
   step: { number, of: number, words: text, show: optional(json) },
   /** The node was told to compare its keys with those of another. */

@@ -1,0 +1,83 @@
+/** The commands and the state of a cluster whose messages are delivered by hand (../lab/hand). */
+import { z } from "zod";
+
+export const passMsUsual = 30_000;
+export const passMsMax = 3_600_000;
+
+const waitingMessage = z.object({
+  /** The `id` of a message in `byHand.waiting` of the lab's state. */
+  id: z.number().int(),
+});
+
+export const handSchemas = {
+  /**
+   * Stops the nodes' timers and the load, and lets messages wait until they are chosen. With `on: false`, or with
+   * `pace.set`, the waiting messages arrive and time goes on. Only for the store and the register.
+   */
+  "hand.set": z.object({ on: z.boolean() }),
+  /** Hands a waiting message to its receiver. Like the next four, it returns what waits when the nodes have reacted. */
+  "hand.deliver": waitingMessage,
+  /** Loses a waiting message. */
+  "hand.drop": waitingMessage,
+  /** Copies a waiting message, so that it waits twice. */
+  "hand.duplicate": waitingMessage,
+  /** Delivers the oldest message until none waits. One whose receiver is down or cut off is lost. */
+  "hand.deliverAll": z.object({}),
+  /** Lets the nodes' time pass until a new message waits, a request ends, or `ms` are over. By default, 30 s. */
+  "hand.passTime": z.object({ ms: z.number().int().min(1).max(passMsMax).optional() }),
+  /** Ends a `hand.deliverAll` or `hand.passTime` that is under way. */
+  "hand.cancel": z.object({}),
+} as const;
+
+/** What a message says, in the user's terms. */
+export interface MessageContent {
+  /** "copy", "ack", "vote?" */
+  readonly words: string;
+  readonly key?: string;
+  /** The id of the client's request that it serves. */
+  readonly request?: string;
+  /** The values of the key that it carries, with long ones cut. Empty for a key that is absent or deleted. */
+  readonly values?: readonly string[];
+}
+
+export interface WaitingMessage extends MessageContent {
+  /** Never used twice in a cluster. */
+  readonly id: number;
+  /** "a" to "z", then "aa". It stays while the message waits, and is used again later. */
+  readonly label: string;
+  /** The field `message` of its "send" event. The copies of a duplicated message have the same. */
+  readonly messageId: string;
+  /** Its type, such as "REPLICATE". */
+  readonly message: string;
+  readonly from: string;
+  readonly to: string;
+  /** Why it cannot be delivered now. */
+  readonly obstacle: string | null;
+}
+
+export interface HandState {
+  /** The oldest first. */
+  readonly waiting: readonly WaitingMessage[];
+  /** What is under way, and can be cancelled. */
+  readonly busy: "deliverAll" | "passTime" | null;
+  /** How much time the latest `hand.passTime` has let pass so far. */
+  readonly passedMs: number;
+}
+
+export interface PassedTime {
+  readonly ms: number;
+  /** What has stopped the time again. */
+  readonly until: "message" | "request" | "limit" | "cancel";
+}
+
+type StillWaiting = Pick<HandState, "waiting">;
+
+export interface HandResults {
+  "hand.set": StillWaiting;
+  "hand.deliver": StillWaiting;
+  "hand.drop": StillWaiting;
+  "hand.duplicate": StillWaiting;
+  "hand.deliverAll": StillWaiting;
+  "hand.passTime": StillWaiting & PassedTime;
+  "hand.cancel": Record<string, never>;
+}
