@@ -69,6 +69,10 @@ export class OutboxEffects implements ReplicationEffects {
     return this.#out.now;
   }
 
+  get life(): number {
+    return this.#out.life;
+  }
+
   get wall(): TimeMs {
     return this.#out.wall;
   }

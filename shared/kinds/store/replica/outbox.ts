@@ -12,10 +12,12 @@ import type { DurableRecord, MessageBody, ReplicaConfig, Restored } from "./type
 export class StoreOutbox extends Outbox<MessageBody> {
   /** Number of the newest log entry. */
   logIndex: number;
+  readonly life: number;
 
   constructor(config: ReplicaConfig, { clock, logIndex }: Restored, now: TimeMs) {
     super(config, clock ?? emptyClock, now, sentDetail);
     this.logIndex = logIndex;
+    this.life = config.life;
   }
 
   /** Answers a put, get or delete, and emits "reply". */

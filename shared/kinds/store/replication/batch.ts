@@ -50,8 +50,12 @@ export function fitting<Item>(
 export const takeBatch = (keys: Iterable<Key>, store: KeyStore, keysMax: number): KeyItem[] =>
   fitting(keys, (key) => store.get(key), keysMax).map((key) => [key, store.get(key)]);
 
-/** It must differ from the numbers of earlier lives, because their acknowledgements may still arrive. */
-export const nextBatchNumber = (last: number, now: number): number => Math.max(last + 1, Math.floor(now));
+/**
+ * It must differ from the numbers of earlier lives, because their acknowledgements may still arrive. Two lives may
+ * have the same `now`.
+ */
+export const nextBatchNumber = (last: number, { now, life }: Record<"now" | "life", number>): number =>
+  Math.max(last + 1, Math.floor(now), life);
 
 /** The approximate number of bytes of a state in a message. It is rather too high than too low. */
 export function sizeOf({ context, versions, marks = [] }: KeyState): number {

@@ -17,6 +17,8 @@ type EventDetail = Readonly<
  */
 export interface ReplicationEffects {
   readonly now: TimeMs;
+  /** The start time of this life. */
+  readonly life: number;
   /** The time of this node's wall clock. It is only for people, and nothing may be decided by it. */
   readonly wall: TimeMs;
   /** The clock of this node's latest event. */

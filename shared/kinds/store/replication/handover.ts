@@ -217,7 +217,7 @@ export class Handover implements ReplicationPart {
     const { store, config } = this.#options;
     const keysMax = fx.rare.buggify("handover in batches of one key") ? 1 : handoverKeysMax;
     const items = takeBatch(queue.batch?.keys ?? queue.keys, store, keysMax);
-    const number = queue.batch?.number ?? (this.#lastBatch = nextBatchNumber(this.#lastBatch, fx.now));
+    const number = queue.batch?.number ?? (this.#lastBatch = nextBatchNumber(this.#lastBatch, fx));
     const tries = (queue.batch?.tries ?? 0) + 1;
     const retryAt = fx.now + Math.min(tries, backoffMax) * config.requestTimeout;
     queue.batch = { number, keys: items.map(([key]) => key), tries, retryAt };

@@ -221,7 +221,7 @@ export class HintedHandoff implements ReplicationPart {
     if (again.length > 0) fx.rare.reached("hints sent again");
     const hints = again.length > 0 ? again : this.#nextBatch(fx, queue);
     const number =
-      again.length > 0 ? unfinished!.number : (this.#lastBatch = nextBatchNumber(this.#lastBatch, fx.now));
+      again.length > 0 ? unfinished!.number : (this.#lastBatch = nextBatchNumber(this.#lastBatch, fx));
     queue.sendAt = fx.now + (hints.length * 1_000) / this.#config.hintsPerSecond;
     const retryAt = Math.max(queue.sendAt, fx.now + this.#config.requestTimeout);
     queue.batch = { number, to, hints, retryAt };

@@ -267,7 +267,7 @@ export class ReadPath {
     const { id, op, key } = read.request;
     if (!keepsSiblings(store.strategyOf(key))) this.#repairOwnCopy(fx, read, state);
     const found = valueRead(store.behaviour(key).values(state));
-    const item = operations.append(id, op, key, found, fx.clock, fx.now);
+    const item = operations.append(id, op, key, found, fx.clock, fx.wall);
     read.hash = item.hash;
     fx.logged(item);
     answer(fx, read, success(read, state, this.#options, fx.clock));

@@ -162,7 +162,7 @@ export class WritePath {
     const { id, op, key } = request;
     const { owners: replicas, epoch: term } = placement;
     store.replace(fx, key, state, about, { op, origin: node, replicas, term });
-    const item = operations.append(id, op, key, valueWritten(request), fx.clock, fx.now);
+    const item = operations.append(id, op, key, valueWritten(request), fx.clock, fx.wall);
     write.hash = item.hash;
     fx.logged(item);
   }

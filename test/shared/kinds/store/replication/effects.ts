@@ -36,6 +36,7 @@ import type { About } from "../../../../../shared/node/types.ts";
 type EventDetail = Readonly<Record<string, unknown>>;
 
 export class Effects implements ReplicationEffects {
+  readonly life = 0;
   now = 0;
   clock: VectorClock = emptyClock;
   readonly events: { name: string; about: About; detail: Readonly<Record<string, unknown>> }[] = [];

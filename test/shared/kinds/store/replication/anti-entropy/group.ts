@@ -221,6 +221,7 @@ export class Group {
   #effects(machine: Machine): ReplicationEffects {
     const { node } = machine;
     return {
+      life: 0,
       now: this.now,
       wall: this.now,
       clock: emptyClock,
