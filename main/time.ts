@@ -34,3 +34,15 @@ export const now = (): number => origin + zero + performance.now();
 
 /** Environment variables for processes that must use the same time. */
 export const sharedTime: Readonly<Record<string, string>> = { [variable]: String(origin) };
+
+/** This time, with its timers. */
+export const hostTime = {
+  now,
+  after(this: void, ms: number, action: () => void): () => void {
+    const timer = setTimeout(action, ms);
+    return () => clearTimeout(timer);
+  },
+};
+
+/** Has the setting of the nodes' time as JSON (shared/node/node-time.ts). A node needs it before its first step. */
+export const nodeTimeVariable = "LIGHTCONE_NODE_TIME";

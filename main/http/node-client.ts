@@ -10,6 +10,7 @@ import { holdsSecret } from "../files/secrets.ts";
 import { readAuthority } from "./addressed.ts";
 import { certificateFault, isPlainAnswer, type TlsFailure, tlsRules } from "./certificates.ts";
 import type { Credentials } from "./credentials.ts";
+import { hostTime } from "../time.ts";
 
 /**
  * - `address`: the text is not an address.
@@ -55,6 +56,8 @@ export interface NodeRequest {
   readonly body?: string | Buffer | undefined;
   /** For the whole answer; 10 s when absent. */
   readonly timeoutMs?: number;
+  /** The timer of that time-out, if it is not that of this process. */
+  readonly after?: typeof hostTime.after | undefined;
   /** Must fit the scheme. When absent, connections are kept for some seconds; `false` opens one for this request. */
   readonly agent?: Agent | false | undefined;
   /** Ends the request as a broken connection does. */
@@ -142,7 +145,16 @@ export class NodeClient {
   }
 
   #send(
-    { method = "GET", path, headers, body, timeoutMs = answerMs, agent, signal }: NodeRequest,
+    {
+      method = "GET",
+      path,
+      headers,
+      body,
+      timeoutMs = answerMs,
+      after = hostTime.after,
+      agent,
+      signal,
+    }: NodeRequest,
     answered: (answer: NodeAnswer) => void,
     failed: (error: CallError) => void,
   ): ClientRequest {
@@ -165,17 +177,17 @@ export class NodeClient {
       ...(this.isTls && { ...tlsRules, ca, rejectUnauthorized: true }),
     });
     let isSent = false;
-    const timer = setTimeout(() => {
+    const cancel = after(timeoutMs, () => {
       const message = `The node at ${this.url} did not answer within ${timeoutMs / 1_000} s.`;
       failed(new CallError("timed_out", message, !isSent || method === "GET"));
       request.destroy();
-    }, timeoutMs);
+    });
     const broke = (error: Error) => failed(isSent ? this.#broken(method) : this.#unreached(error));
     request.on("socket", (socket) => {
       if (socket.connecting) socket.once(this.isTls ? "secureConnect" : "connect", () => (isSent = true));
       else isSent = true;
     });
-    request.on("close", () => clearTimeout(timer)).on("error", broke);
+    request.on("close", cancel).on("error", broke);
     request.on("response", (response) =>
       readAnswer(response.on("error", broke), (answer) => {
         const denial = this.#denial(answer);

@@ -21,6 +21,7 @@ import type { LiveDiskFault, StorageSettings } from "../../shared/contract/stora
 import type { LabCluster } from "../../shared/lab/cluster.ts";
 import type { LabBackend, LabNode } from "../../shared/lab/types.ts";
 import { joinedObstacles } from "../../shared/lab/needs.ts";
+import type { NodeTime } from "../../shared/node/node-time.ts";
 import type { Proxies } from "../../shared/lab/network/network.ts";
 import type { CallAnswer, ClientCall, FaultAction } from "../../shared/scenario/run.types.ts";
 import type { RecordedEvent, TraceEvent } from "../../shared/trace/event.ts";
@@ -142,6 +143,10 @@ export type KindAction = Extract<FaultAction, { readonly name: "settings" | "com
 export interface NodeBackend extends LabBackend {
   readonly source: NodeStarter | NodeFinder;
   readonly proxies?: Proxies;
+  /** Present when it starts Lightcone's own node program. Its nodes begin with this time, and its time-outs follow it. */
+  readonly time?: NodeTime;
+  /** The number of its requests to this node that are under way. */
+  requestsAt?(node: string): number;
   /** Receives every recorded event, so that `isReady` can decide by what the recording shows. */
   observe(events: readonly RecordedEvent[]): void;
   /** Whether a first request would succeed on the nodes that are running. */

@@ -10,6 +10,8 @@ import type { LabState, NodeState } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { type Pace, restingLink } from "../../shared/contract/state.ts";
 import type { LabCluster } from "../../shared/lab/cluster.ts";
+import type { Hand } from "../../shared/lab/hand/hand.ts";
+import { type Job, runJob } from "../../shared/lab/hand/job.ts";
 import { LinkTable } from "../../shared/lab/network/link-table.ts";
 import { Network } from "../../shared/lab/network/network.ts";
 import { refusalsOf } from "../../shared/lab/needs.ts";
@@ -25,6 +27,7 @@ import type { DataDir } from "./data-dir.ts";
 import { DiskFaults } from "./disks/faults.ts";
 import { StorageReaders } from "./disks/storage-readers.ts";
 import { NodeFaults } from "./faults.ts";
+import { handOf } from "./live-hand.ts";
 import type { ManagedNode } from "./processes/managed-node.ts";
 import { Recorder } from "../sessions/recorder.ts";
 import type { Sessions } from "../sessions/sessions.ts";
@@ -73,6 +76,7 @@ export class Cluster implements LabCluster {
   readonly network: Network;
   readonly recorder: Recorder;
   readonly tempo: Tempo;
+  readonly hand: Hand | null;
   readonly workload: HostedWorkload | undefined;
   readonly undo = new UndoStack();
   readonly #pacer: Pacer;
@@ -137,11 +141,16 @@ export class Cluster implements LabCluster {
       rules: this.#rules,
       recorder: this.recorder,
       onSpawned: () => this.#pacer.sendToAll(),
+      onMessage: (message) => {
+        if (message.kind === "sent") this.hand?.take(message.message);
+        else if (message.kind === "events") this.hand?.observe(message.events);
+      },
       dataDirOf: (node) => dataDir.node(settings.name, node),
       onChange,
       onRoster: options.onRoster ?? (() => undefined),
       onNotice: options.onNotice,
     });
+    this.hand = handOf(this, this.#links, options.onChange);
     this.faults = new NodeFaults(this);
     this.readers = new StorageReaders(this.supervisor, backend.kind.state.kind);
     this.disks = new DiskFaults(this.supervisor, this.recorder, backend.source);
@@ -158,6 +167,7 @@ export class Cluster implements LabCluster {
       pace: options.pace ?? "real",
       opsPerSecond: options.opsPerSecond,
       pacer: this.#pacer,
+      hand: this.hand,
       recorder: this.recorder,
       supervisor: this.supervisor,
       backend,
@@ -225,6 +235,7 @@ export class Cluster implements LabCluster {
       links: this.#links.list(),
       partition: this.#links.partition,
       load: this.tempo.load,
+      ...(this.hand !== null && { byHand: this.hand.state }),
       session: this.recorder.file.info(),
       undo: this.undo.describe(),
       ...this.workload?.state,
@@ -257,6 +268,7 @@ export class Cluster implements LabCluster {
     const { partition } = this.network;
     if (partition !== null) this.recorder.lab("partition", partition);
     if (this.#beat !== null && this.tempo.pace === "slow") this.recorder.lab("pace", { pace: "slow" });
+    if (this.hand?.isOn === true) this.recorder.lab("hand-mode", { on: true });
     const { running, opsPerSecond } = this.tempo.load;
     if (running) this.recorder.lab("load", { running, opsPerSecond });
   }
@@ -267,6 +279,10 @@ export class Cluster implements LabCluster {
     if (clockOffsetMs !== undefined)
       this.recorder.lab("connected", { node, address, life, offsetMs: clockOffsetMs });
     if (status === "paused") this.recorder.lab("pause", { node, ...(pid !== null && { pid }) });
+  }
+
+  run<Result>(job: Job<Result>): Promise<Result> {
+    return new Promise((resolve, reject) => runJob(job, resolve, reject));
   }
 
   /** Resolves when the events of the running nodes so far are in the recording. */
@@ -303,6 +319,7 @@ export class Cluster implements LabCluster {
     if (this.#beat !== null) clearInterval(this.#beat);
     this.#beat = null;
     this.tempo.close();
+    this.hand?.cancel();
     this.backend.close();
     await this.#watch?.close();
     await this.supervisor.close();

@@ -8,10 +8,10 @@ import { LabError } from "../../shared/contract/errors.ts";
 import { NoAnswer, refusalOf } from "../../shared/lab/answers.ts";
 import type { DataRequest } from "../../shared/lab/types.ts";
 import { parseJson } from "../../shared/text/json.ts";
-import { CallError, type NodeClient } from "../http/node-client.ts";
+import { CallError, type NodeClient, type NodeRequest } from "../http/node-client.ts";
 import { answerMsFor } from "../../shared/lab/pacer.ts";
 
-export interface HttpTarget {
+export interface HttpTarget extends Pick<NodeRequest, "after"> {
   readonly id: string;
   readonly client: NodeClient;
 }
@@ -57,7 +57,7 @@ export async function httpRequest(
   };
   const { method, path, answerMs = answerMsFor() } = request;
   const answer = await target.client
-    .request({ method, path, headers, body, timeoutMs: answerMs, agent: agent ?? false })
+    .request({ method, path, headers, body, timeoutMs: answerMs, after: target.after, agent: agent ?? false })
     .catch((error: unknown) =>
       Promise.reject(
         error instanceof CallError

@@ -23,7 +23,7 @@ import { type Handlers, paramsOf } from "../../shared/contract/handlers.ts";
 import type { ClockStoreKind, Pace } from "../../shared/contract/state.ts";
 import type { StorageSettings } from "../../shared/contract/storage.ts";
 import { type KindSettings, kindSettingsFor } from "../../shared/kinds/labs.ts";
-import { checkCommand } from "../../shared/lab/needs.ts";
+import { checkByHand, checkCommand } from "../../shared/lab/needs.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { NodeBackend } from "./backend.ts";
@@ -227,6 +227,7 @@ class RunningLab implements Lab {
     }
     const params = paramsOf(name as CommandName, rawParams);
     if (this.#cluster !== null) checkCommand(this.#cluster.backend, name as CommandName, params as object);
+    if (this.#cluster?.hand?.isOn === true) checkByHand(name as CommandName);
     const handler = this.#handlers[name as CommandName] as (params: unknown) => unknown;
     try {
       return (await handler(params)) ?? {};

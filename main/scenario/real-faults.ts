@@ -1,6 +1,8 @@
 /** Carries out the acts of a scenario on real processes and their network. */
 import { LabError } from "../../shared/contract/errors.ts";
-import { isHandAction, onlySimulated } from "../../shared/kinds/formats.ts";
+import { onlySimulated } from "../../shared/kinds/formats.ts";
+import { playByHand } from "../../shared/lab/hand/steps.ts";
+import { isHandAction } from "../../shared/scenario/schema/by-hand.ts";
 import type { FaultAction } from "../../shared/scenario/run.types.ts";
 import type { Cluster } from "../lab/cluster.ts";
 import type { RealDisks } from "./real-disks.ts";
@@ -12,8 +14,9 @@ function unlessLeaveFailed(error: unknown): void {
 
 /** Resolves when the act has taken effect. Rejects with LabError, with one sentence, when it is not possible. */
 export async function carryOut(cluster: Cluster, disks: RealDisks, action: FaultAction) {
-  const { faults, network, supervisor, recorder } = cluster;
-  if (isHandAction(action)) throw new LabError("refused", onlySimulated);
+  const { faults, network, supervisor, recorder, hand } = cluster;
+  if (isHandAction(action) && hand !== null) return cluster.run(playByHand(hand, action));
+  if (isHandAction(action) || action.name === "fire") throw new LabError("refused", onlySimulated);
   switch (action.name) {
     case "kill":
       return disks.kill(action.value);

@@ -119,6 +119,12 @@ export class Recorder {
     }
   }
 
+  /** Adds an event to the last life of a node that is down. */
+  addToEnded(node: TraceEvent["node"], event: Omit<TraceEvent, "node" | "life" | "seq">): void {
+    const life = Math.max(...(this.#accepted.get(node)?.keys() ?? []));
+    if (life > 0 && !this.#isFull) this.#take({ node, life, seq: this.accepted(node, life) + 1, ...event });
+  }
+
   accepted(node: string, life: number): number {
     return this.#accepted.get(node)?.get(life) ?? 0;
   }

@@ -1,13 +1,19 @@
 /** The handler of control messages: carries out what a lab tells a running node (see control.ts), and reports back. */
 import { isNodeId } from "../../shared/ids.ts";
+import type { HandOrder } from "../../shared/lab/hand/types.ts";
+import { now } from "../time.ts";
 import type { RunningNode } from "./adapter.ts";
 import type { LabToNode, NodeToLab } from "./control.ts";
 import type { ControlLine } from "./control-line.ts";
+import { nodeTime } from "./node-time.ts";
 import { until } from "./stopping.ts";
 import { TraceStream } from "./trace-stream.ts";
 
 /** The messages that make or end a fault. A lab that has joined the node may send these too. */
-export type FaultCommand = Exclude<LabToNode, { readonly kind: "fence" | "dial" | "evict" | "stop" }>;
+export type FaultCommand = Exclude<
+  LabToNode,
+  { readonly kind: "fence" | "dial" | "evict" | "stop" | "hand" }
+>;
 type Fence = Extract<LabToNode, { readonly kind: "fence" }>;
 
 /** Takes the answers to fences and faults. */
@@ -22,6 +28,7 @@ const dialMsMax = 500;
 export function attach({ host, life, peers, storage, core }: RunningNode, line: ControlLine): void {
   const stream = new TraceStream(life, line, storage.store.eventsAfter);
   host.onEvents((events) => stream.push(events));
+  divertIfStopped(peers, line);
   line.send({ kind: "ready", life, pid: process.pid });
   if (storage.warning !== undefined) line.send({ kind: "warning", message: storage.warning });
   const timer = setInterval(() => {
@@ -52,6 +59,8 @@ export function handleControl(
     case "evict":
       if (isNodeId(message.node)) running.host.input({ kind: "evict", node: message.node });
       return;
+    case "hand":
+      return followHand(message.order, running, line);
     case "stop":
       return end(message.leave);
     default:
@@ -59,8 +68,21 @@ export function handleControl(
   }
 }
 
-export function answerFence(fence: Fence, { host }: RunningNode, answers: Answers | undefined): void {
-  void host.flushed().then(() => answers?.send(fence));
+export function answerFence(fence: Fence, { host, core }: RunningNode, answers: Answers | undefined): void {
+  const waits = () => ({ deadline: core.deadline, openRequests: host.openRequests });
+  void host.flushed().then(() => answers?.send(nodeTime.isStopped ? { ...fence, waits: waits() } : fence));
+}
+
+function divertIfStopped(peers: RunningNode["peers"], line: ControlLine | undefined): void {
+  peers.divert(nodeTime.isStopped ? (message) => line?.send({ kind: "sent", message }) : null);
+}
+
+function followHand(order: HandOrder, { host, peers }: RunningNode, line: ControlLine | undefined): void {
+  if (order.kind === "lost") return host.emit({ ...order.event, at: now() });
+  if (order.kind === "input") return peers.take(order.input);
+  nodeTime.set(order.setting);
+  divertIfStopped(peers, line);
+  host.timeChanged();
 }
 
 export function makeFault(message: FaultCommand, running: RunningNode, answers: Answers | undefined): void {

@@ -5,6 +5,8 @@
  */
 import type { LinkCounts } from "../../shared/contract/state.ts";
 import type { LiveDiskFault } from "../../shared/contract/storage.ts";
+import type { HandOrder } from "../../shared/lab/hand/types.ts";
+import type { OutgoingMessage } from "../../shared/node/types.ts";
 import type { LinkFaults } from "../../shared/lab/network/link.ts";
 import type { ActiveRule } from "../../shared/lab/network/rules.ts";
 import type { TraceEvent } from "../../shared/trace/event.ts";
@@ -18,6 +20,8 @@ export type LabToNode =
   /** Message rules. They replace the earlier ones, and messages that only those held leave now. */
   | { readonly kind: "rules"; readonly rules: readonly ActiveRule[] }
   | PaceMessage
+  /** Delivery by hand. */
+  | { readonly kind: "hand"; readonly order: HandOrder }
   /**
    * The cooperative pause, for systems without SIGSTOP: once everything is flushed, no input is handled until "thaw".
    * Answered with "frozen".
@@ -43,6 +47,12 @@ export type LabToNode =
    */
   | { readonly kind: "stop"; readonly leave: boolean };
 
+/** What a node waits for while its time stands. */
+export interface NodeWaits {
+  readonly deadline: number | null;
+  readonly openRequests: number;
+}
+
 export type NodeToLab =
   /** Sent once a second until "ready": the node is alive, but has much to load or to test. */
   | { readonly kind: "starting" }
@@ -52,7 +62,9 @@ export type NodeToLab =
   | { readonly kind: "events"; readonly events: readonly TraceEvent[] }
   /** Counts of the outgoing links, by receiver. Sent once a second, and after each change of links. */
   | { readonly kind: "links"; readonly counts: Readonly<Record<string, LinkCounts>> }
-  | { readonly kind: "fence"; readonly number: number }
+  | { readonly kind: "fence"; readonly number: number; readonly waits?: NodeWaits }
+  /** While the nodes' time stands, the lab keeps their messages. */
+  | { readonly kind: "sent"; readonly message: OutgoingMessage }
   | { readonly kind: "frozen" }
   /**
    * How many messages of this node have matched each counting rule, by the rule's id. Sent before the message leaves.

@@ -24,6 +24,8 @@
  */
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import { asRequestId, type NodeId, type RequestId, type TimeMs } from "../../shared/ids.ts";
+import type { NodeTime } from "../../shared/node/node-time.ts";
+import { Stepper } from "../../shared/node/stepper.ts";
 import type { Transaction } from "../../shared/node/tables/types.ts";
 import type {
   Emitted,
@@ -79,7 +81,7 @@ export interface HostOptions {
   readonly isTraceKept: boolean;
   /** Whether anybody reads the events just now: a client of the live feed, or a lab that has joined. */
   readonly isTraceStreamed: () => boolean;
-  now(): TimeMs;
+  readonly time: NodeTime;
   /** How far the machine's clock was set since the process began. When absent, it was never set. */
   wallCorrection?(): TimeMs;
   /** Called once, when nothing more can be made durable. */
@@ -122,6 +124,7 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
   readonly counts = { clockSaves: 0, clockErrors: 0 };
   readonly flushTimes = new LatencyHistogram();
   readonly #options: HostOptions;
+  readonly #stepper: Stepper;
   readonly #requestPrefix: string;
   readonly #waiting = new Map<RequestId, Answer<Outcome>>();
   /** The waiting requests that are answered with an error when the host fails. */
@@ -135,7 +138,6 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
   #saving = false;
   #stopped = false;
   #failure: string | null = null;
-  #wallCorrection: TimeMs = 0;
   #seq = 0;
   #requests = 0;
   #savedClock: VectorClock | null = null;
@@ -151,6 +153,7 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
 
   constructor(options: HostOptions) {
     this.#options = options;
+    this.#stepper = new Stepper(options.core, options.time);
     this.#requestPrefix = `${options.node}.${options.life.toString(36)}.`;
   }
 
@@ -169,6 +172,11 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
     return (this.#frozen?.length ?? 0) + this.#thawed.length;
   }
 
+  /** The number of requests that the core has not answered yet. */
+  get openRequests(): number {
+    return this.#waiting.size;
+  }
+
   /** Returns undefined unless the host is frozen; then a promise that resolves with the thaw. */
   awake(): Promise<void> | undefined {
     if (this.#frozen === null) return undefined;
@@ -181,15 +189,17 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
       this.#frozen.push(input);
       return;
     }
-    const { core } = this.#options;
-    const correction = this.#options.wallCorrection?.() ?? 0;
-    if (correction !== this.#wallCorrection) {
-      this.#wallCorrection = correction;
-      this.#collect(core.step({ kind: "wall-set", correction }, this.#options.now()));
-    }
+    const correction = this.#options.wallCorrection?.();
     const command = this.hooks.beforeStep?.() ?? null;
-    if (command !== null) this.#collect(core.step({ kind: "command", command }, this.#options.now()));
-    this.#collect(core.step(input, this.#options.now()));
+    if (command !== null) this.#collect(this.#stepper.step({ kind: "command", command }, correction));
+    this.#collect(this.#stepper.step(input, correction));
+  }
+
+  /** Call it when the nodes' time has a new setting. */
+  timeChanged(): void {
+    clearTimeout(this.#timer);
+    this.#timerAt = null;
+    this.#schedule();
   }
 
   command(command: Command): void {
@@ -300,7 +310,7 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
     this.#dirty = true;
     const { mutations } = output;
     if (mutations.length > 0)
-      turn.transactions.push({ clock: core.clock, at: this.#options.now(), mutations });
+      turn.transactions.push({ clock: core.clock, at: this.#options.time.host.now(), mutations });
     turn.isClaimed ||= output.isClaimed;
     for (const message of output.messages) turn.messages.push(message);
     for (const reply of output.replies) {
@@ -359,7 +369,7 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
   /** Raft collects the requests of a turn, and asks for a tick to send them together. It must not wait for a timer. */
   #tickIfDue(): void {
     const { deadline } = this.#options.core;
-    if (this.#frozen === null && deadline !== null && deadline <= this.#options.now())
+    if (this.#frozen === null && deadline !== null && deadline <= this.#options.time.now())
       this.input({ kind: "tick" });
   }
 
@@ -465,9 +475,12 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
   #arm(): void {
     const { deadline } = this.#options.core;
     if (deadline === null || (this.#timerAt !== null && this.#timerAt <= deadline)) return;
+    const { time } = this.#options;
+    const at = time.reachedAt(deadline);
+    if (at === null) return;
     clearTimeout(this.#timer);
     this.#timerAt = deadline;
-    const wait = Math.min(Math.max(0, Math.ceil(deadline - this.#options.now())), timerMsMax);
+    const wait = Math.min(Math.max(0, Math.ceil(at - time.host.now())), timerMsMax);
     this.#timer = setTimeout(() => {
       this.#timerAt = null;
       this.input({ kind: "tick" });

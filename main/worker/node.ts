@@ -23,6 +23,7 @@ import { LabFeed } from "./labs/feed.ts";
 import { labPath } from "./labs/terms.ts";
 import { ConnectionLimit } from "./limits/connections.ts";
 import { type NodeStorage, openNodeStorage } from "./node-storage.ts";
+import { nodeTime } from "./node-time.ts";
 import type { NodeOptions } from "./options.ts";
 import { formatAddress, parseAddress } from "./peers/address.ts";
 import type { Identity } from "./peers/handshake.ts";
@@ -137,7 +138,7 @@ function assemble(start: Start): StartedNode {
   const core = adapter.kind.create(
     { ...context, seed: randomInt(2 ** 47), clockStore: options.clockStore, tracesOptions },
     store.found(storage.clock),
-    now(),
+    nodeTime.now(),
   );
   const peers = new Peers(
     peersOwner(start, () => running),
@@ -153,7 +154,7 @@ function assemble(start: Start): StartedNode {
     groupMs: options.sync === "group" ? groupMs : 0,
     isTraceKept,
     isTraceStreamed,
-    now,
+    time: nodeTime,
     wallCorrection,
     failed: callbacks.failed,
   });

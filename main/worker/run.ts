@@ -29,6 +29,7 @@ import { ControlLine } from "./control-line.ts";
 import { onInterrupts } from "./interrupts.ts";
 import { NamesakeError } from "./peers/namesake.ts";
 import { type StartedNode, startNode } from "./node.ts";
+import { inheritNodeTime } from "./node-time.ts";
 import { type NodeOptions, OptionsError } from "./options.ts";
 import { describeCrash } from "./prepare-process.ts";
 import { ListenError } from "./http/server.ts";
@@ -73,7 +74,8 @@ class NodeProcess {
   }
 
   start(): void {
-    const { onTerminate } = this.#setup.options;
+    const { onTerminate, controlFd } = this.#setup.options;
+    if (controlFd !== null) inheritNodeTime();
     onInterrupts(
       ["SIGINT", "SIGTERM"],
       () => this.#ask(onTerminate),

@@ -14,7 +14,9 @@ import { variablePrefix } from "../terminal/environment.ts";
 import { OptionsError } from "./options.ts";
 
 /** Variables of the product that are not flags of a node. */
-const others = ["SECRET", "TOKEN", "SHARD", "TIME_ORIGIN", "CHROMIUM"].map((name) => variablePrefix + name);
+const others = ["SECRET", "TOKEN", "SHARD", "TIME_ORIGIN", "NODE_TIME", "CHROMIUM"].map(
+  (name) => variablePrefix + name,
+);
 
 /** Kubernetes sets such variables for each service whose name begins with "lightcone", `LIGHTCONE_PORT` among them. */
 const isServiceLink = (name: string, value: string): boolean =>

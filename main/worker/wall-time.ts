@@ -4,6 +4,7 @@
  * right too.
  */
 import { now } from "../time.ts";
+import { nodeTime } from "./node-time.ts";
 
 /** A smaller difference is ignored: clocks are adjusted like this all the time, and a moment must keep its text. */
 const toleranceMs = 500;
@@ -17,9 +18,14 @@ export function wallCorrection(): number {
   return correction;
 }
 
-/** `at` is a time of this process, as `now()` returns it. */
-export const wallTime = (at: number) => new Date(at + wallCorrection()).toISOString();
+const textOf = (at: number) => new Date(at + wallCorrection()).toISOString();
 
-export const startedAt = () => wallTime(now() - performance.now());
+/** `at` is a time of the core. While that lags, the result is as far from the present as it is for the core. */
+export function wallTime(at: number): string {
+  const present = now();
+  return textOf(at + (present - nodeTime.now(present)));
+}
+
+export const startedAt = () => textOf(now() - performance.now());
 
 export const uptimeMs = () => performance.now();

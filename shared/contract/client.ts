@@ -5,6 +5,7 @@
  * - Every call ends: with its answer, with its time-out, or with the loss of the connection.
  * - Starting and ending processes takes as long as the machine needs. Such a call times out only when the host has sent
  *   nothing at all for that long.
+ * - While messages are delivered by hand, a call that waits for the nodes does not time out.
  * - If a call never left, it certainly had no effect, and its error is definite. If it left and got no answer, the
  *   error is not definite.
  * - A call before the first connection waits for it. A call after a loss is refused at once, because the person then
@@ -57,6 +58,8 @@ const lasting: readonly CommandName[] = [
   "node.stop",
 ];
 
+const waitsForNodes = /^(data|hand|raft|sql)\.|^node\.(call|stop|remove)$|^undo$/;
+
 const nothing = () => {};
 
 export function createConnection(channel: FrameChannel, options: ConnectionOptions): LabConnection {
@@ -68,6 +71,9 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
   let lastId = 0;
   /** Frames that came from the host. */
   let received = 0;
+  let isByHand = false;
+  /** The value of `received` when delivery by hand has last ended. */
+  let handEnded = 0;
 
   function settle(id: number): PendingCall | undefined {
     const call = pending.get(id);
@@ -84,6 +90,10 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
     received += 1;
     if (!isHostFrame(frame)) return;
     if ("event" in frame) {
+      if (frame.event === "state") {
+        if (isByHand) handEnded = received;
+        isByHand = (frame.payload as LabEvents["state"] | null)?.byHand != null;
+      }
       for (const listener of listeners.get(frame.event) ?? []) listener(frame.payload as never);
     } else if ("error" in frame) settle(frame.id)?.reject(rebuildError(frame.error));
     else settle(frame.id)?.resolve(frame.result);
@@ -113,6 +123,7 @@ export function createConnection(channel: FrameChannel, options: ConnectionOptio
         const before = received;
         cancelTimeout = options.schedule(timeoutMs, () => {
           if (received > before && lasting.includes(command)) return wait();
+          if ((isByHand || handEnded > before) && waitsForNodes.test(command)) return wait();
           pending.delete(frame.id);
           const message = `The lab did not answer "${command}" within ${timeoutMs / 1000} s. It may still carry it out.`;
           reject(new LabError("timed_out", message, state === "connecting"));

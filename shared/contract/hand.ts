@@ -12,7 +12,8 @@ const waitingMessage = z.object({
 export const handSchemas = {
   /**
    * Stops the nodes' timers and the load, and lets messages wait until they are chosen. With `on: false`, or with
-   * `pace.set`, the waiting messages arrive and time goes on. Only for the store and the register.
+   * `pace.set`, the waiting messages arrive and time goes on. Only for the store and the register. While the mode is on,
+   * `on: true` returns what waits after the requests so far.
    */
   "hand.set": z.object({ on: z.boolean() }),
   /** Hands a waiting message to its receiver. Like the next four, it returns what waits when the nodes have reacted. */

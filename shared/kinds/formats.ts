@@ -8,7 +8,7 @@ import { programFormat } from "./program/scenario/format.ts";
 import { storeFormat } from "./store/scenario/format.ts";
 import { systemFormat } from "./system/scenario/format.ts";
 
-export { isHandAction, onlySimulated } from "./algorithm/scenario/by-hand.ts";
+export { onlySimulated } from "./algorithm/scenario/by-hand.ts";
 export type { AlgorithmInfo, LoadedAlgorithm } from "./algorithm/types.ts";
 export type {
   StoreAnswer as KindAnswer,

@@ -4,6 +4,8 @@
  */
 import type { LabEvents } from "../contract/contract.ts";
 import type { LiveDiskFault } from "../contract/storage.ts";
+import type { Hand } from "./hand/hand.ts";
+import type { Job } from "./hand/job.ts";
 import type { Network } from "./network/network.ts";
 import type { Tempo } from "./tempo.ts";
 import type { LabBackend, LabFaults, LabRecorder, LabSupervisor, LabWorkload } from "./types.ts";
@@ -17,10 +19,14 @@ export interface LabCluster {
   readonly disks: { break(id: string, fault: LiveDiskFault): Promise<void> };
   readonly network: Network;
   readonly tempo: Tempo;
+  /** Null when its messages cannot be delivered by hand. */
+  readonly hand: Hand | null;
   readonly recorder: LabRecorder;
   readonly undo: UndoStack;
   /** Shows a message to the people who watch the lab. */
   readonly notify: (level: LabEvents["notice"]["level"], text: string) => void;
+  /** Runs a job of the hand. Rejects with LabError. */
+  run<Result>(job: Job<Result>): Promise<Result>;
   /** Rejects with LabError when the context belongs to another cluster. */
   expectKnown(context: Readonly<Record<string, number>>): Promise<void>;
 }

@@ -3,6 +3,7 @@ import { type Handlers, parsedOrRefused } from "../contract/handlers.ts";
 import { plural } from "../text/phrases.ts";
 import { kindHandlers, listKinds } from "../kinds/labs.ts";
 import type { LabCluster } from "./cluster.ts";
+import { handHandlers } from "./hand-commands.ts";
 import { checkOptions } from "./needs.ts";
 import { networkHandlers } from "./network/network-commands.ts";
 import { runningNode } from "./node-checks.ts";
@@ -17,6 +18,7 @@ export function clusterHandlers(cluster: () => LabCluster) {
     ...faults,
     ...kindHandlers(cluster, faults),
     ...tempoHandlers(cluster),
+    ...handHandlers(cluster),
     ...dataHandlers(cluster),
     "kind.list": () => ({ kinds: listKinds() }),
     note: ({ text }) => {
@@ -47,7 +49,8 @@ function tempoHandlers(cluster: () => LabCluster) {
       });
     },
     "pace.set": async ({ pace }) => {
-      const { tempo, undo } = cluster();
+      const { tempo, undo, hand } = cluster();
+      if (hand?.isOn === true) await cluster().run(hand.set(false));
       const before = tempo.pace;
       if (pace === before) return;
       const setting = tempo.setPace(pace);
@@ -55,7 +58,7 @@ function tempoHandlers(cluster: () => LabCluster) {
         ...(before === "slow"
           ? { label: "Go back to slow motion", now: "the cluster runs in slow motion again" }
           : { label: "Go back to real speed", now: "the cluster runs at real speed again" }),
-        stands: () => tempo.pace === pace,
+        stands: () => tempo.pace === pace && hand?.isOn !== true,
         undo: () => tempo.setPace(before),
       });
       await setting;

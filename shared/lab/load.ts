@@ -31,6 +31,8 @@ export interface LoadState {
 
 export interface LoadOptions extends Sender {
   readonly workload?: LabWorkload | undefined;
+  /** The load rests while messages are delivered by hand. */
+  readonly hand?: { readonly isOn: boolean } | null;
   /** Returns random numbers in [0, 1). */
   readonly random: () => number;
   /** Calls `beat` at this interval, until the returned function is called. */
@@ -75,9 +77,9 @@ export class Load {
   }
 
   async #operate(): Promise<void> {
-    const { supervisor, workload } = this.#options;
+    const { supervisor, workload, hand } = this.#options;
     const targets = supervisor.all().filter(({ status }) => status === "running");
-    if (targets.length === 0 || this.#inFlight >= inFlightMax) return;
+    if (targets.length === 0 || this.#inFlight >= inFlightMax || hand?.isOn === true) return;
     this.#inFlight += 1;
     try {
       const { id } = this.#draw.one(targets);

@@ -82,6 +82,15 @@ export function checkCommand(backend: LabBackend, command: CommandName, params: 
   if (accessUses.reach.includes(command)) refuse(lackedNeed(backend, command, command, node ?? from));
 }
 
+/** These send many requests of their own, and wait for each. */
+const needingTime: readonly CommandName[] = ["merkle.differ", "snapshot.take", "snapshot.restore"];
+
+/** Throws LabError when the command cannot work while messages are delivered by hand. */
+export function checkByHand(command: CommandName): void {
+  if (needingTime.includes(command))
+    refuse("This needs messages that go by themselves: switch to real speed or slow motion first.");
+}
+
 /** The sentences of `checkCommand`: for the whole cluster, or those that only this node adds. */
 export function refusalsOf(backend: LabBackend, node?: string): Refusals {
   const commands = (node === undefined ? Object.keys(commandSchemas) : accessUses.reach) as CommandName[];

@@ -34,6 +34,8 @@ export type Feature = keyof typeof featureNames;
 const grantedBy = {
   /** The lab can make up requests. */
   load: ["keys", "program", "driver"],
+  /** Steps can choose between waiting messages. */
+  choices: ["algorithm", "keys"],
   /** Lightcone does not host the node's code. */
   foreign: ["program", "system"],
   // Of real servers, the system file says how far these four go, and their dialect checks that.

@@ -4,6 +4,7 @@ import { kindFormat } from "../kinds/formats.ts";
 import { describeMatch } from "./expectations/describe-match.ts";
 import { quoted } from "./phrases.ts";
 import type { Action, Condition, Step } from "./schema.ts";
+import { describeHandAction, isHandAction } from "./schema/by-hand.ts";
 
 /** Most actions in the text of a step. */
 const actsMax = 3;
@@ -20,6 +21,7 @@ export function describeStep({ do: actions, repeat }: Step): string {
 /** Describes one action: "put "v" under k at A". */
 export function describeAction(action: Action): string {
   if (isFault(action)) return describeFault(action);
+  if (isHandAction(action)) return describeHandAction(action);
   switch (action.name) {
     case "put": {
       const { node, key, value } = action.value;

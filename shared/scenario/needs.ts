@@ -38,8 +38,9 @@ export const actionNeeds: Needs<ActionName> = {
   ...byFault(({ needs }) => needs),
   ...needing(["requests"], ["put", "get", "delete", "fill", "get-all"]),
   ...needing([], ["call", "snapshot", "note"]),
-  pace: ["keys"],
-  ...needing(["algorithm"], ["act", "crash", "betray", "deliver", "drop", "duplicate", "fire", "release"]),
+  ...needing(["keys"], ["pace", "hold", "deliver-all", "pass-time"]),
+  ...needing(["choices"], ["deliver", "drop", "duplicate", "release"]),
+  ...needing(["algorithm"], ["act", "crash", "betray", "fire"]),
   ...needing(["ring"], ["compare", "settings"]),
   ...needing(["broadcast"], ["local", "tell", "broadcast", "mint"]),
   ...needing(

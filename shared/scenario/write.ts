@@ -154,6 +154,7 @@ function valueSource(action: Action): unknown {
     case "clock":
       return timed(action.value, { drift: 0 });
     case "flap":
+    case "pass-time":
     case "kill-leader":
     case "pause-leader":
     case "isolate-leader":

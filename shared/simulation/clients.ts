@@ -6,12 +6,15 @@ import type { NodeId, RequestId } from "../ids.ts";
 import { answerMsFor } from "../lab/pacer.ts";
 import { failed, harmless } from "../scenario/client-answers.ts";
 import type { CallAnswer, ClientCall } from "../scenario/run.types.ts";
+import type { NodeTime } from "../node/node-time.ts";
 import type { Outcome, Tagged } from "../node/types.ts";
 import type { Caller, SimulatedHost } from "./host.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
 export interface ClientsOptions {
   readonly time: VirtualTime;
+  /** When present, time-outs stand still with it. */
+  readonly nodeTime?: NodeTime | undefined;
   /** Returns random numbers in [0, 1). */
   readonly random: () => number;
   readonly hasLatency: boolean;
@@ -83,6 +86,7 @@ class Connection<Answer> implements Caller<Answer> {
   readonly #node: NodeId;
   /** Null when the client has its answer, so that the timer of the time-out keeps nothing of the request alive. */
   #visit: Visit<Answer> | null;
+  #cancelTimeOut: (() => void) | null = null;
 
   constructor(options: ClientsOptions, node: NodeId, visit: Visit<Answer>) {
     this.#options = options;
@@ -105,9 +109,11 @@ class Connection<Answer> implements Caller<Answer> {
   }
 
   timeOutAfter(us: number): void {
-    this.#options.time.after(us, () =>
-      this.#close()?.failed("timed_out", `${this.#node} did not answer within ${us / 1e6} s.`, false),
-    );
+    const { time, nodeTime } = this.#options;
+    const timeOut = () =>
+      this.#close()?.failed("timed_out", `${this.#node} did not answer within ${us / 1e6} s.`, false);
+    if (nodeTime === undefined) time.after(us, timeOut);
+    else this.#cancelTimeOut = nodeTime.after(us / 1_000, timeOut);
   }
 
   #unreachable(message: string, definite: boolean): void {
@@ -119,6 +125,7 @@ class Connection<Answer> implements Caller<Answer> {
   #close(): Visit<Answer> | null {
     const visit = this.#visit;
     this.#visit = null;
+    this.#cancelTimeOut?.();
     return visit;
   }
 }

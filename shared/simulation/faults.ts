@@ -5,7 +5,9 @@
 import { LabError } from "../contract/errors.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { NodeId } from "../ids.ts";
-import { isHandAction } from "../kinds/formats.ts";
+import { runJob } from "../lab/hand/job.ts";
+import { playByHand } from "../lab/hand/steps.ts";
+import { isHandAction } from "../scenario/schema/by-hand.ts";
 import type { FaultAction } from "../scenario/run.types.ts";
 import type { Machine } from "./machines.ts";
 import { simulatedAddress } from "./network.ts";
@@ -33,8 +35,14 @@ export class Faults {
   }
 
   #act(action: FaultAction, done: Done): void {
-    const { machines, hand } = this.#world;
-    if (isHandAction(action))
+    const { machines, hand, liveHand } = this.#world;
+    if (isHandAction(action) && liveHand !== null)
+      return runJob(
+        playByHand(liveHand.hand, action),
+        () => done(),
+        ({ message }) => done(message),
+      );
+    if (isHandAction(action) || action.name === "fire")
       return hand === null ? done("The scenario is not by hand.") : hand.act(action, done);
     switch (action.name) {
       case "restart":

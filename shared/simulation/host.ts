@@ -28,11 +28,15 @@ import type {
   Reply,
   Tagged,
 } from "../node/types.ts";
+import type { NodeTime } from "../node/node-time.ts";
+import { Stepper } from "../node/stepper.ts";
 import type { SimulatedDisk } from "./disk.ts";
 import { usOf, type VirtualTime } from "./virtual-time.ts";
 
 export interface HostOwner {
   readonly time: VirtualTime;
+  /** Present when the nodes' time can be stopped. */
+  readonly nodeTime?: NodeTime | undefined;
   /** These events are durable. They are the next ones in the host's lane, in order. */
   emitted(host: SimulatedHost, events: readonly Emitted[]): void;
   send(host: SimulatedHost, message: OutgoingMessage): void;
@@ -84,6 +88,7 @@ export class SimulatedHost {
   repliesEarly = false;
   readonly #owner: HostOwner;
   readonly #time: VirtualTime;
+  readonly #stepper: Stepper | undefined;
   readonly #disk: SimulatedDisk;
   readonly #requestPrefix: string;
   readonly #replies = new Map<RequestId, Caller<Outcome>>();
@@ -105,7 +110,8 @@ export class SimulatedHost {
     this.life = context.life;
     this.#requestPrefix = `${this.node}.${this.life.toString(36)}.`;
     this.kind = kind;
-    this.core = kind.create(context, found, owner.time.now);
+    this.core = kind.create(context, found, owner.nodeTime?.now() ?? owner.time.now);
+    this.#stepper = owner.nodeTime && new Stepper(this.core, owner.nodeTime);
     this.agreement = kind.agreement(context.settings);
     this.#disk = disk;
     this.#owner = owner;
@@ -194,17 +200,19 @@ export class SimulatedHost {
   }
 
   #step(input: NodeInput): NodeOutput {
-    return this.core.step(input, this.#time.now);
+    return this.#stepper?.step(input) ?? this.core.step(input, this.#time.now);
   }
 
   #tickIfDue(): NodeOutput[] {
     const { deadline } = this.core;
-    return deadline !== null && deadline <= this.#time.now ? [this.#step(tick)] : [];
+    return deadline !== null && deadline <= (this.#owner.nodeTime?.now() ?? this.#time.now)
+      ? [this.#step(tick)]
+      : [];
   }
 
   /** Ends the turn with these outputs: makes them durable and then sends them. */
   #commit(outputs: readonly NodeOutput[]): void {
-    this.#arm();
+    this.arm();
     let mutations = 0;
     let isEmpty = true;
     for (const output of outputs) {
@@ -288,10 +296,12 @@ export class SimulatedHost {
   }
 
   /** Sets the timer to the core's deadline. It may already be set to an earlier time. */
-  #arm(): void {
+  arm(): void {
     const { deadline } = this.core;
-    if (deadline === null) return;
-    const us = Math.max(this.#time.us, usOf(deadline));
+    const { nodeTime } = this.#owner;
+    const at = deadline === null || nodeTime === undefined ? deadline : nodeTime.reachedAt(deadline);
+    if (at === null) return;
+    const us = Math.max(this.#time.us, usOf(at));
     if (this.#timerUs === null || us < this.#timerUs) this.#setTimer(us);
   }
 

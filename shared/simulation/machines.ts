@@ -46,7 +46,7 @@ interface MachinesOwner {
   processResumed(host: SimulatedHost): void;
 }
 
-export interface MachinesOptions {
+export interface MachinesOptions extends Pick<HostOwner, "nodeTime"> {
   readonly cluster: Cluster;
   readonly adapter: KindAdapter;
   readonly time: VirtualTime;
@@ -70,6 +70,7 @@ const killed = { code: null, signal: "SIGKILL", expected: true };
 
 export class Machines implements HostOwner {
   readonly time: VirtualTime;
+  readonly nodeTime: HostOwner["nodeTime"];
   readonly #options: MachinesOptions;
   readonly #machines = new Map<NodeId, Machine>();
   readonly #processes: () => number;
@@ -84,6 +85,7 @@ export class Machines implements HostOwner {
   constructor(options: MachinesOptions) {
     this.#options = options;
     this.time = options.time;
+    this.nodeTime = options.nodeTime;
     this.#processes = options.streams.open("processes");
   }
 

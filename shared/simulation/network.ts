@@ -10,6 +10,7 @@
  * sender still runs. Messages are immutable, so they are not copied.
  */
 import type { NodeId } from "../ids.ts";
+import type { Hand } from "../lab/hand/hand.ts";
 import { Link, type LinkFaults, type LossReason, noCounts } from "../lab/network/link.ts";
 import { type ActiveRule, pass, RuleSet } from "../lab/network/rules.ts";
 import type { OutgoingMessage } from "../node/types.ts";
@@ -33,6 +34,8 @@ export interface NetworkOptions {
   readonly running: (node: NodeId) => SimulatedHost | undefined;
   /** See `NodeKind.hasReliableLinks`. */
   readonly isReliable?: boolean;
+  /** While it is on, it gets each message that has passed the faults of its link, without a delay. */
+  readonly hand?: Hand | undefined;
 }
 
 /** A link at rest takes this long, and up to a tenth more at random. */
@@ -73,8 +76,7 @@ class SimulatedLink extends Link<Sent> {
   }
 
   protected override carry(sent: Sent, arrivalUs: number): void {
-    const sentUs = this.#time.us;
-    this.#time.at(arrivalUs, () => this.network.arrive(this, sent, sentUs));
+    this.network.carry(this, sent, arrivalUs);
   }
 
   protected override cut(): void {
@@ -91,6 +93,8 @@ export class SimulatedNetwork {
   waitsInSender = false;
   /** The arrivals that wait for the end of their sender's pause. */
   readonly #stalled = new Map<SimulatedHost, (() => void)[]>();
+  /** The arrivals of the messages under way. They are only kept for a hand. */
+  readonly #underWay = new Set<() => void>();
   readonly #options: NetworkOptions;
   readonly #time: VirtualTime;
   readonly #nodes = new Map<string, NodeId>();
@@ -184,6 +188,26 @@ export class SimulatedNetwork {
     }
   }
 
+  carry(link: SimulatedLink, sent: Sent, arrivalUs: number): void {
+    const { hand } = this.#options;
+    const sentUs = this.#time.us;
+    const arrive = () => this.arrive(link, sent, sentUs);
+    if (hand === undefined) return this.#time.at(arrivalUs, arrive);
+    if (hand.isOn) {
+      this.endTravel();
+      return hand.take(sent.message);
+    }
+    this.#underWay.add(arrive);
+    this.#time.at(arrivalUs, () => {
+      if (this.#underWay.delete(arrive)) arrive();
+    });
+  }
+
+  /** The messages under way reach the hand now. */
+  endTravel(): void {
+    for (const arrive of this.#underWay) if (this.#underWay.delete(arrive)) arrive();
+  }
+
   /** A message has arrived at the other end of its link. */
   arrive(link: SimulatedLink, arrival: Sent, sentUs: number): void {
     const { host } = arrival;
@@ -197,6 +221,7 @@ export class SimulatedNetwork {
       link.drop(arrival, "blocked");
       return;
     }
+    if (this.#options.hand?.isOn === true) return this.#options.hand.take(arrival.message);
     const target = this.#options.running(link.to);
     if (link.isReliable) return this.#arriveReliably(link, arrival, target);
     if (target === undefined || (link.connectedTo !== null && link.connectedTo !== target.life)) {

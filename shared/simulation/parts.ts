@@ -6,6 +6,7 @@ import type { Network } from "../lab/network/network.ts";
 import type { Action } from "../scenario/schema.ts";
 import type { Detail } from "../trace/event.ts";
 import type { DiskImage } from "./disk.ts";
+import type { LiveHand } from "./live-hand.ts";
 import type { Machines } from "./machines.ts";
 import type { SimulatedNetwork } from "./network.ts";
 
@@ -14,8 +15,10 @@ export interface WorldParts {
   readonly network: SimulatedNetwork;
   readonly links: LinkTable;
   readonly networkFaults: Network;
-  /** Null unless the scenario is by hand. */
+  /** Null unless the scenario is that of an algorithm by hand. */
   readonly hand: Hand | null;
+  /** Null unless the messages of a store or register may be held. */
+  readonly liveHand: LiveHand | null;
   /** The disk of a node as it was saved under this label. */
   image(label: string, node: NodeId): DiskImage | undefined;
   /** Calls `done` when every node follows the pace. */

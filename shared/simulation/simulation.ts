@@ -79,6 +79,7 @@ export class Simulation {
       modules: options.modules,
       network: scenario.network,
       byHand: scenario.byHand,
+      mayHold: scenario.steps.some((step) => step.do.some(({ name }) => name === "hold")),
       exact: scenario.exact,
       whatIf: scenario.whatIf,
       unstaged: scenario.unstaged,

@@ -21,6 +21,8 @@ import type { KindAdapter } from "./adapter.ts";
 import { Clients } from "./clients.ts";
 import type { DiskImage } from "./disk.ts";
 import { Faults } from "./faults.ts";
+import { handKindOf } from "../kinds/hands.ts";
+import { LiveHand } from "./live-hand.ts";
 import { Machines } from "./machines.ts";
 import { simulatedAddress, SimulatedNetwork } from "./network.ts";
 import type { Streams } from "./streams.ts";
@@ -50,6 +52,8 @@ export interface WorldOptions {
   readonly modules?: readonly Module[] | undefined;
   readonly network: Scenario["network"];
   readonly byHand?: Scenario["byHand"];
+  /** True when the scenario has the action `hold`. */
+  readonly mayHold?: boolean;
   readonly exact?: Scenario["exact"];
   readonly whatIf?: Scenario["whatIf"];
   readonly unstaged?: Scenario["unstaged"];
@@ -79,6 +83,7 @@ export class World implements WorldParts {
   readonly networkFaults: Network;
   readonly clients: Clients;
   readonly hand: Hand | null;
+  readonly liveHand: LiveHand | null;
   readonly #options: WorldOptions;
   readonly #adapter: KindAdapter;
   readonly #faults: Faults;
@@ -95,7 +100,13 @@ export class World implements WorldParts {
     const { streams, cluster } = options;
     const adapter = (this.#adapter = adapterOf(cluster, options.algorithm, options.modules));
     const running = (node: NodeId) => this.machines.running(node);
+    const handKind =
+      options.mayHold === true || options.lab !== undefined ? handKindOf(cluster.kind) : undefined;
+    this.liveHand =
+      handKind === undefined ? null : new LiveHand(this, handKind, () => options.lab?.networkChanged());
+    const { hand, time: nodeTime } = this.liveHand ?? {};
     this.machines = new Machines({
+      nodeTime,
       cluster,
       adapter,
       time,
@@ -110,6 +121,7 @@ export class World implements WorldParts {
         emitted: (host, events) => {
           options.recorded(host.node, host.life, host.seq + 1, events);
           host.seq += events.length;
+          hand?.observe(events);
           this.#whatIfs?.emitted(host, events);
         },
         intercepts: (host, envelope) => this.#whatIfs?.intercepts(host, envelope) ?? false,
@@ -120,6 +132,7 @@ export class World implements WorldParts {
         processStarted: (host) => {
           this.network.started(host);
           this.hand?.started(host);
+          this.liveHand?.started(host);
           this.#unstaging?.started(host.node);
           this.#pace?.sendToAll();
           options.lab?.started(host.node, host.life);
@@ -135,7 +148,7 @@ export class World implements WorldParts {
     const settings = { ...restingLink, ...withoutAbsent(options.network ?? {}) };
     const rules = new RuleTable();
     const isReliable = adapter.kind.hasReliableLinks?.(adapter.settings(cluster, true)) ?? false;
-    this.network = new SimulatedNetwork({ time, streams, settings, running, isReliable });
+    this.network = new SimulatedNetwork({ time, streams, settings, running, isReliable, hand });
     this.links = new LinkTable(settings, {
       nodes: cluster.nodes,
       onSet: (from, to, faults) => this.network.link(from as NodeId, to as NodeId).change(faults),
@@ -152,6 +165,7 @@ export class World implements WorldParts {
       },
     });
     this.clients = new Clients({
+      nodeTime,
       time,
       random: streams.open("clients"),
       hasLatency: options.exact === undefined,

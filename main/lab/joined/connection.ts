@@ -35,7 +35,7 @@ import { type ClockOffset, OffsetEstimate } from "./clock-offset.ts";
 export type JoinedMessage = Exclude<FromNode, { readonly kind: "hello" | "pong" | "goodbye" }>;
 
 /** Stopping and evicting cannot be taken back, so a joined lab cannot ask for them. */
-export type JoinedOrder = Exclude<LabToNode, { readonly kind: "stop" | "evict" }>;
+export type JoinedOrder = Exclude<LabToNode, { readonly kind: "stop" | "evict" | "hand" }>;
 
 export interface Closing {
   /**

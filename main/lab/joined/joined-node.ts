@@ -87,7 +87,8 @@ export class JoinedNode {
     const send = (message: LabToNode) => {
       if (message.kind === "fence")
         this.#fence(connection, () => this.#around.listener.onMessage(this.id, message));
-      else if (message.kind !== "stop" && message.kind !== "evict") connection.send(message);
+      else if (message.kind !== "stop" && message.kind !== "evict" && message.kind !== "hand")
+        connection.send(message);
     };
     return {
       send,

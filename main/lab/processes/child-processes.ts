@@ -2,10 +2,11 @@
 import { LabError } from "../../../shared/contract/errors.ts";
 import { storageFlags } from "../../../shared/contract/storage.ts";
 import { faultFamilies } from "../../../shared/faults/row.ts";
+import type { NodeTime } from "../../../shared/node/node-time.ts";
 import { isCodeFile } from "../../../shared/text/code-file.ts";
 import { NodeClient } from "../../http/node-client.ts";
 import { readTraceAfter } from "../../storage/trace-blobs.ts";
-import { sharedTime } from "../../time.ts";
+import { nodeTimeVariable, sharedTime } from "../../time.ts";
 import type { NodeLaunch, NodeListener, NodeProcess, NodeSetup, NodeStarter } from "../backend.ts";
 import { loseClock, newestLife, wipe } from "../disks/node-files.ts";
 import { logDirOf } from "../disks/outer-log.ts";
@@ -18,13 +19,15 @@ export class ChildProcesses implements NodeStarter {
   readonly readTrace = readTraceAfter;
   readonly newestLife = newestLife;
   readonly #entry: string;
+  readonly #time: NodeTime;
   readonly #kindFlags: (launch: NodeLaunch) => string[];
   readonly #clients = new Map<string, NodeClient>();
   /** Nodes that must delete their clock at their next start, because only they can reach a plug-in's store. */
   readonly #erased = new Set<string>();
 
   /** `entry` is the node program. */
-  constructor(entry: string, kindFlags: (launch: NodeLaunch) => string[]) {
+  constructor(entry: string, kindFlags: (launch: NodeLaunch) => string[], time: NodeTime) {
+    this.#time = time;
     this.#entry = entry;
     this.#kindFlags = kindFlags;
   }
@@ -45,10 +48,8 @@ export class ChildProcesses implements NodeStarter {
       ...diskFaults.map((fault) => `--disk-fault=${JSON.stringify(fault)}`),
       ...this.#kindFlags(launch),
     ];
-    return startProcess(
-      { entry: this.#entry, args, env: { ...sharedTime, LIGHTCONE_SECRET: secret } },
-      listener,
-    );
+    const time = { ...sharedTime, [nodeTimeVariable]: JSON.stringify(this.#time.setting) };
+    return startProcess({ entry: this.#entry, args, env: { ...time, LIGHTCONE_SECRET: secret } }, listener);
   }
 
   clientOf(node: string): NodeClient {

@@ -15,7 +15,7 @@ import type { ClockStoreKind, NodeStatus } from "../../../shared/contract/state.
 import type { LiveDiskFault, StorageSettings } from "../../../shared/contract/storage.ts";
 import { withDiskFault } from "../../../shared/lab/disk-faults.ts";
 import { checkPause, checkResume, checkUp, pidOf, pidToStop } from "../../../shared/lab/node-checks.ts";
-import type { LabToNode, NodeToLab } from "../../worker/control.ts";
+import type { LabToNode, NodeToLab, NodeWaits } from "../../worker/control.ts";
 import type { NodeContact, NodeExit, NodeLine, NodeListener, NodeProcess, NodeSetup } from "../backend.ts";
 import { loopback } from "./ports.ts";
 
@@ -47,6 +47,8 @@ export class ManagedNode implements NodeSetup {
   /** Faults that apply from the start of each future process. */
   lastingFaults: readonly LiveDiskFault[] = [];
   life: number | null = null;
+  /** From its answer to the latest fence. Null unless its time stood then. */
+  waits: NodeWaits | null = null;
   readonly #owner: NodeOwner;
   #status: NodeStatus = "stopped";
   #error: string | null = null;
@@ -116,13 +118,13 @@ export class ManagedNode implements NodeSetup {
    * Resolves when all earlier messages are in force, when the process has ended, or when it has not answered for a
    * while. A node that has announced its crash has ended by then.
    */
-  async fence(kind: "fence" | "dial" = "fence"): Promise<void> {
+  async fence(kind: "fence" | "dial" = "fence", limitMs = fenceMs): Promise<void> {
     this.#fences += 1;
     const number = this.#fences;
     const { promise, resolve } = Promise.withResolvers<void>();
     this.#fenced.set(number, resolve);
     this.send({ kind, number });
-    if (this.#line !== null) await within(fenceMs, promise);
+    if (this.#line !== null) await within(limitMs, promise);
     this.#fenced.delete(number);
     if (this.#intent === "crash") await within(killMs, this.#ended);
   }
@@ -299,6 +301,7 @@ export class ManagedNode implements NodeSetup {
       this.#owner.onReady(this, message.life, message.pid);
       this.#readyOrEnded?.();
     } else if (message.kind === "fence") {
+      this.waits = message.waits ?? null;
       this.#fenced.get(message.number)?.();
     } else if (message.kind === "failed") {
       this.#lastFailure = message.message;
@@ -326,6 +329,7 @@ export class ManagedNode implements NodeSetup {
 
   #setStatus(status: NodeStatus): void {
     this.#status = status;
+    if (status === "paused") for (const resolve of this.#fenced.values()) resolve();
     this.#owner.onChange();
   }
 }

@@ -47,6 +47,8 @@ export interface SupervisorOptions {
   readonly recorder: Recorder;
   /** A node can receive messages from now on. A new process does not serve yet. */
   readonly onSpawned: () => void;
+  /** Gets each message of a node, after the supervisor. */
+  readonly onMessage?: (message: NodeToLab) => void;
   readonly dataDirOf: (node: string) => string;
   readonly onChange: () => void;
   /** Called before a change of the cluster's nodes or of their settings takes effect. */
@@ -320,6 +322,7 @@ export class Supervisor implements NodeOwner {
     if (message.kind === "warning") this.#options.onNotice("warning", message.message);
     if (message.kind === "crashed" && message.mistake !== null)
       this.#options.onNotice("info", `${node.id} has crashed. ${message.mistake}`);
+    this.#options.onMessage?.(message);
   }
 
   onExit(node: ManagedNode, exit: NodeExit, expected: boolean): void {

@@ -11,6 +11,8 @@ import type { LabCluster } from "../../../shared/lab/cluster.ts";
 import { inFlightMax } from "../../../shared/lab/load.ts";
 import type { FaultFamily } from "../../../shared/faults/row.ts";
 import type { DataRequest, LabKind, LabNode, Need } from "../../../shared/lab/types.ts";
+import { NodeTime } from "../../../shared/node/node-time.ts";
+import { hostTime } from "../../time.ts";
 import type { Tagged } from "../../../shared/node/types.ts";
 import { callAnswered, failed } from "../../../shared/scenario/client-answers.ts";
 import type { CallAnswer, ClientCall } from "../../../shared/scenario/run.types.ts";
@@ -44,6 +46,8 @@ export class WorkerBackend implements NodeBackend {
   readonly kind: LabKind;
   readonly source: NodeStarter | NodeFinder;
   readonly faults: readonly FaultFamily[];
+  readonly time?: NodeTime;
+  readonly #requests = new Map<string, number>();
   /** The copy of a user's algorithm. */
   readonly #codeFile: string | undefined;
   /** Only the load keeps its connections open. */
@@ -53,13 +57,19 @@ export class WorkerBackend implements NodeBackend {
   constructor(settings: KindSettings, from: string | NodeFinder) {
     this.kind = labKindOf(settings);
     this.#codeFile = settings.code?.path;
-    this.source =
-      typeof from === "string" ? new ChildProcesses(from, (launch) => this.kindFlags(launch)) : from;
+    if (typeof from === "string") {
+      this.time = new NodeTime(hostTime);
+      this.source = new ChildProcesses(from, (launch) => this.kindFlags(launch), this.time);
+    } else this.source = from;
     this.faults = this.source.faults;
   }
 
   obstacle(need: Need, node?: string): string | null {
     return this.source.obstacle?.(need, node) ?? null;
+  }
+
+  requestsAt(node: string): number {
+    return this.#requests.get(node) ?? 0;
   }
 
   observe(_events: readonly RecordedEvent[]): void {}
@@ -132,6 +142,15 @@ export class WorkerBackend implements NodeBackend {
   protected async send(id: string, request: HttpRequest): Promise<HttpResult> {
     const client = this.source.clientOf(id);
     const agent = this.#loadAgents[client.isTls ? "https" : "http"];
-    return httpRequest({ id, client }, request, request.isLoad === true ? agent : undefined);
+    this.#requests.set(id, this.requestsAt(id) + 1);
+    try {
+      return await httpRequest(
+        { id, client, after: this.time?.after },
+        request,
+        request.isLoad === true ? agent : undefined,
+      );
+    } finally {
+      this.#requests.set(id, this.requestsAt(id) - 1);
+    }
   }
 }

@@ -7,6 +7,7 @@ import { parseBySchema } from "../../../shared/text/settings/shape.ts";
 import { z } from "zod";
 import type { NodeParts } from "../adapter.ts";
 import { type Host, notDurable } from "../host.ts";
+import { nodeTime } from "../node-time.ts";
 import { readJson } from "../http/body.ts";
 import { errorBody, type ErrorCode, HttpError, sendJson, statusOf, type Target } from "../http/http.ts";
 import { bodyBytesMax, checkValue, dataPath, keyIn, operationOf } from "../http/keys.ts";
@@ -59,12 +60,11 @@ function ask(
 ): Promise<{ result: unknown; request_id: RequestId }> {
   return new Promise((resolve, reject) => {
     const late = `The node did not answer within ${timeoutMs} ms; the request may still take effect.`;
-    const timer = setTimeout(
-      () => reject(new HttpError("timed_out", late, [], "timed_out", false)),
-      timeoutMs,
+    const cancel = nodeTime.after(timeoutMs, () =>
+      reject(new HttpError("timed_out", late, [], "timed_out", false)),
     );
     host.call<Outcome>(request, (outcome, id) => {
-      clearTimeout(timer);
+      cancel();
       if (outcome.ok) return resolve({ result: outcome.result ?? null, request_id: id });
       const { code, message, definite } = outcome.error;
       reject(new HttpError(httpCodeOf(code), message, [], code, definite));

@@ -16,7 +16,13 @@ import type { MessageId, NodeId } from "../../../shared/ids.ts";
 import type { LinkFaults, LossReason, Travel } from "../../../shared/lab/network/link.ts";
 import { OutgoingLinks } from "../../../shared/lab/network/outgoing-links.ts";
 import type { ActiveRule } from "../../../shared/lab/network/rules.ts";
-import type { Destination, Envelope, NodeKind, OutgoingMessage } from "../../../shared/node/types.ts";
+import type {
+  Destination,
+  Envelope,
+  NodeInput,
+  NodeKind,
+  OutgoingMessage,
+} from "../../../shared/node/types.ts";
 import { Channel } from "./channel.ts";
 import { describeSkew } from "./clock-skew.ts";
 import { HandshakeError, type Identity, type Introduction, sameName, wasMyself } from "./handshake.ts";
@@ -85,6 +91,7 @@ export class Peers {
   /** Addresses that turned out to be this node's own; a seed may be one. So may a name that is out of date. */
   readonly #own = new Set<string>();
   readonly #repeats = new Repeats();
+  #diverted: ((message: OutgoingMessage) => void) | null = null;
   #hasHungUp = false;
   #closed = false;
 
@@ -201,6 +208,19 @@ export class Peers {
     this.#links.travel = travel;
   }
 
+  /** While it is set, `taker` gets each message that has passed the faults of its link, without a delay. */
+  divert(taker: ((message: OutgoingMessage) => void) | null): void {
+    this.#diverted = taker;
+    this.#links.isInstant = taker !== null;
+    if (taker !== null) this.#links.deliverAll();
+  }
+
+  /** Takes a diverted message of a peer, or the news that one of this node's cannot arrive. */
+  take(input: Extract<NodeInput, { kind: "message" | "unreachable" }>): void {
+    if (input.kind === "message") this.#received(input.envelope);
+    else this.#owner.unreachable(input.to, input.undelivered);
+  }
+
   setRules(rules: readonly ActiveRule[]): void {
     this.#links.setRules(rules);
     this.flush();
@@ -308,6 +328,7 @@ export class Peers {
   }
 
   #write(message: OutgoingMessage): void {
+    if (this.#diverted !== null) return this.#diverted(message);
     const connection = this.#connection(message.to.address);
     connection.send(message);
     this.#touched.add(connection);

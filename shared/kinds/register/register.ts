@@ -38,7 +38,7 @@ const stateRequest = z.strictObject({ kind: z.literal("state"), key: z.string().
 export type Version = { readonly counter: number; readonly writer: string; readonly value: string | null };
 
 /** Every message names the client's request that it serves. */
-type Message = { readonly about: Required<About> } & (
+export type Message = { readonly about: Required<About> } & (
   | { readonly kind: "READ" | "WRITE_ACK" }
   | { readonly kind: "READ_REPLY" | "WRITE"; readonly version: Version }
 );

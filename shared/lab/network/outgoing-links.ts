@@ -31,6 +31,7 @@ export interface LinksOwner<Item> {
 }
 
 class TimedLink<Item> extends Link<Item> {
+  isInstant = false;
   readonly #owner: LinksOwner<Item>;
   /** Ordered by time of arrival. */
   readonly #underWay: { readonly item: Item; readonly arrivalUs: number }[] = [];
@@ -65,6 +66,7 @@ class TimedLink<Item> extends Link<Item> {
 
   protected override carry(item: Item, arrivalUs: number): void {
     if (this.#owner.handOver !== undefined) return this.#owner.handOver(item, arrivalUs / 1_000);
+    if (this.isInstant) return this.#owner.deliver(item);
     const underWay = this.#underWay;
     let index = underWay.length;
     while (index > 0 && underWay[index - 1]!.arrivalUs > arrivalUs) index -= 1;
@@ -102,6 +104,8 @@ class TimedLink<Item> extends Link<Item> {
 export class OutgoingLinks<Item> {
   /** Null at real speed. */
   travel: Travel | null = null;
+  /** True when new messages take no time, whatever the latency of their link. */
+  isInstant = false;
   readonly #owner: LinksOwner<Item>;
   readonly #links = new Map<string, TimedLink<Item>>();
   readonly #rules = new RuleSet<{ readonly to: string; readonly item: Item }>();
@@ -166,6 +170,7 @@ export class OutgoingLinks<Item> {
   #link(to: string): TimedLink<Item> {
     let link = this.#links.get(to);
     if (link === undefined) this.#links.set(to, (link = new TimedLink(this.#owner)));
+    link.isInstant = this.isInstant;
     link.travelMs = this.travel === null ? 0 : (this.travel.to[to] ?? this.travel.otherwise);
     return link;
   }

@@ -7,6 +7,8 @@ import type { Pace } from "../../contract/state.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Emitted } from "../../node/types.ts";
 import type { LabCluster } from "../cluster.ts";
+import type { Hand } from "../hand/hand.ts";
+import { type Job, runJob } from "../hand/job.ts";
 import type { Network } from "../network/network.ts";
 import { Pacer } from "../pacer.ts";
 import { ContextCheck } from "../contexts.ts";
@@ -51,6 +53,7 @@ export class SimulatedCluster implements LabCluster {
   readonly disks: SimulatedFaults;
   readonly network: Network;
   readonly tempo: Tempo;
+  readonly hand: Hand | null;
   readonly backend: LabBackend;
   readonly undo = new UndoStack();
   readonly recorder: LabRecorder = { lab: (name, detail) => this.#world.lab(name, detail as Detail) };
@@ -93,6 +96,7 @@ export class SimulatedCluster implements LabCluster {
     this.faults = this.disks = new SimulatedFaults(parts, settings.world.nodes.length);
     this.backend = settings.backend(parts);
     this.network = world.networkFaults;
+    this.hand = world.liveHand?.hand ?? null;
     this.#pacer = new Pacer({
       timers: this.backend.kind.timers,
       nodes: () => supervisor.all().map(({ id }) => id),
@@ -105,6 +109,7 @@ export class SimulatedCluster implements LabCluster {
       pace: options.pace,
       opsPerSecond: settings.load,
       pacer: this.#pacer,
+      hand: this.hand,
       recorder,
       supervisor,
       backend: this.backend,
@@ -152,11 +157,16 @@ export class SimulatedCluster implements LabCluster {
       links: this.#world.links.list(),
       partition: this.network.partition,
       load: tempo.load,
+      ...(this.hand !== null && { byHand: this.hand.state }),
       undo: this.undo.describe(),
     };
   }
 
   readonly notify: LabCluster["notify"] = (level, text) => this.#options.onNotice({ level, text });
+
+  run<Result>(job: Job<Result>): Promise<Result> {
+    return this.#waits.until((resolve, reject) => runJob(job, resolve, reject));
+  }
 
   async expectKnown(context: Readonly<Record<string, number>>): Promise<void> {
     this.#contexts.expectReached(context);

@@ -14,7 +14,7 @@ import type { TimeMs } from "../../ids.ts";
 import type { Machine } from "../../simulation/machines.ts";
 import { messageOf } from "../../text/phrases.ts";
 import { clusterHandlers } from "../commands.ts";
-import { checkCommand } from "../needs.ts";
+import { checkByHand, checkCommand } from "../needs.ts";
 import { Streams } from "../../simulation/streams.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { type ClusterState, SimulatedCluster } from "./cluster.ts";
@@ -120,6 +120,7 @@ export class SimulatedLab {
       async (params: never) => {
         while (this.#starting !== null) await this.#starting;
         if (this.#cluster !== null) checkCommand(this.#cluster.backend, name as CommandName, params);
+        if (this.#cluster?.hand?.isOn === true) checkByHand(name as CommandName);
         return handler(params);
       },
     ]);

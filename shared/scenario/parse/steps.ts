@@ -1,5 +1,8 @@
 /** Checks whether the steps can be played one after the other. */
-import type { Scenario, Step } from "../schema.ts";
+import type { Action, Scenario, Step } from "../schema.ts";
+import { familyOf } from "../../kinds/formats.ts";
+import { labActions } from "../schema/actions.ts";
+import { isHandAction } from "../schema/by-hand.ts";
 import { formatDuration } from "../phrases.ts";
 import type { Path, Problem } from "../../text/settings/problem.ts";
 import { actionsOf, type Names, undefinedName } from "./names.ts";
@@ -16,6 +19,7 @@ export function stepProblems(scenario: Scenario, names: Names): Problem[] {
         : [],
     ),
     ...orderProblems(scenario),
+    ...holdProblems(scenario),
   ];
 }
 
@@ -43,6 +47,34 @@ function* timeProblems(steps: readonly Step[]): Generator<Problem> {
       return;
     }
   }
+}
+
+const mayWaitForEver = ({ name }: Action, step: Step | undefined): boolean =>
+  !(name in labActions || name === "snapshot" || name === "flap") &&
+  (step?.background !== true || step.do.some(isHandAction));
+
+function* holdProblems(scenario: Scenario): Generator<Problem> {
+  if (!["store", "plain"].includes(familyOf(scenario.cluster))) return;
+  let heldFrom: Path | null = null;
+  for (const { action, path } of actionsOf(scenario)) {
+    if (action.name === "hold") heldFrom = path;
+    else if (isHandAction(action) && heldFrom === null)
+      yield {
+        path,
+        message: `"${action.name}" needs messages that wait: add the step "hold: all" before it`,
+      };
+    else if (action.name === "release") heldFrom = null;
+    else if (heldFrom !== null && mayWaitForEver(action, scenario.steps[path[1] as number]))
+      yield {
+        path,
+        message: `"${action.name}" may wait for messages that are held: give it a step of its own with "background: true"`,
+      };
+  }
+  if (heldFrom !== null)
+    yield {
+      path: heldFrom,
+      message: 'a run cannot end while its timers stand: add the step "release: all" after "hold"',
+    };
 }
 
 /** Checks what an action needs from earlier ones. */

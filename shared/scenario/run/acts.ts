@@ -161,7 +161,8 @@ export class Acts implements Performer {
     cluster.begin(action);
     const id = this.#nextId();
     // A timer may be due much later.
-    const limit = timers.set(action.name === "fire" ? Infinity : timers.now + actLimitMs, () => {
+    const isOpenEnded = action.name === "fire" || action.name === "pass-time";
+    const limit = timers.set(isOpenEnded ? Infinity : timers.now + actLimitMs, () => {
       this.#acts.set(id, () => undefined);
       done(`nothing came of "${describeAction(action)}" within ${formatDuration(actLimitMs)}`);
     });

@@ -2,6 +2,7 @@
 import { z } from "zod";
 import { faultSchemas } from "../../faults/table.ts";
 import { kindFormat } from "../../kinds/formats.ts";
+import { handActions } from "./by-hand.ts";
 import { caller, key, label, oneOf } from "./terms.ts";
 
 const request = { node: caller.node, key, client: caller.client, as: caller.as };
@@ -54,6 +55,7 @@ export const labActions = {
     .describe(
       "Switches the lab's slow motion, with its longer time-outs. With `slow`, a message waits in its sender, so a crash of the sender loses it. With `slow-network`, a simulated message waits in the network, and still arrives.",
     ),
+  ...handActions,
   ...kindFormat.labActions,
 } as const;
 

@@ -9,6 +9,8 @@ import { ClockNote } from "../../../main/storage/clock-note.ts";
 import { MemoryClockStore } from "../../../main/storage/clocks/memory-clock-store.ts";
 import { NodeStore } from "../../../main/storage/node-store.ts";
 import type { VectorClockStore } from "../../../main/storage/clocks/vector-clock-store.ts";
+import { hostTime } from "../../../main/time.ts";
+import { NodeTime } from "../../../shared/node/node-time.ts";
 import { absentKey, write } from "../../../shared/clock/dotted.ts";
 import { asKey, asMessageId, asNodeId, asRequestId } from "../../../shared/ids.ts";
 import { membershipPresets } from "../../../shared/kinds/store/membership/presets.ts";
@@ -84,7 +86,7 @@ function makeHost(clocks: VectorClockStore | null = null, options: Partial<HostO
     isTraceKept: true,
     isTraceStreamed: () => false,
     groupMs: 0,
-    now,
+    time: new NodeTime({ ...hostTime, now }),
     failed: (error) => failures.push(error),
     ...options,
   });

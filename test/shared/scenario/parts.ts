@@ -1,7 +1,7 @@
 /** Every part of the scenario format, with its schema, its needs and an example. The reference is made of them. */
 import { z } from "zod";
 import { type Feature, featuresMeeting, type Requirement } from "../../../shared/node/features.ts";
-import { handActions } from "../../../shared/kinds/algorithm/scenario/by-hand.ts";
+import { handActions } from "../../../shared/scenario/schema/by-hand.ts";
 import * as needs from "../../../shared/scenario/needs.ts";
 import { conditionSchemas, scenarioSchema, stormFaults } from "../../../shared/scenario/schema.ts";
 import { actionSchemas } from "../../../shared/scenario/schema/actions.ts";
@@ -50,10 +50,13 @@ function partsOf<Name extends string>(
       if (kind === "program") return `${head}${usual}${programSettings}${body.replace(steps, "")}`;
       if (kind === "etcd")
         return `${head}${usual}${body.replace(steps, body.includes("expect:") ? "" : "steps:\n")}`;
-      if (kind === "register" || !table[name].includes("algorithm")) return `${head}${usual}${body}`;
+      const isByHand = (name in handActions || name === "fire") && table === (needs.actionNeeds as object);
+      if (isByHand && (kind === "register" || kind === "store"))
+        return `${head}${usual}${steps}  - do: [{ hold: all }, { ${example} }, { hold: all }, { release: all }]`;
+      if (kind === "register" || !table[name].map(usualFeature).includes("algorithm"))
+        return `${head}${usual}${body}`;
       // An algorithm has no keys to read.
       const own = body.replace(steps, body.includes("expect:") ? "" : "steps:\n");
-      const isByHand = name in handActions && table === (needs.actionNeeds as object);
       return `${head}${isByHand ? "byHand: true\n" : ""}${usual}${own}`;
     };
     return {
@@ -84,6 +87,9 @@ const actions = partsOf(
     drop: "{ message: PROMISE, from: B, to: A }",
     duplicate: "{ message: ACCEPT, from: A, to: C, nth: 2 }",
     fire: "{ node: A, timer: prepare }",
+    hold: "all",
+    "deliver-all": "{}",
+    "pass-time": "{ for: 10s }",
     release: "all",
     kill: "A",
     pause: "A",

@@ -9,9 +9,9 @@ import type { Fields, LoadedAlgorithm } from "../types.ts";
 import type { MessageId, NodeId, TimeMs } from "../../../ids.ts";
 import { lostEvent } from "../../../node/lost-event.ts";
 import type { OutgoingMessage } from "../../../node/types.ts";
-import { type ByHand, type HandAction, isByHand } from "../scenario/by-hand.ts";
+import { type ByHand, isByHand } from "../scenario/by-hand.ts";
 import type { Action, Scenario } from "../../../scenario/schema.ts";
-import { listed } from "../../../text/listed.ts";
+import { type HandAction, notWaiting } from "../../../scenario/schema/by-hand.ts";
 import type { SimulatedHost } from "../../../simulation/host.ts";
 import { Streams } from "../../../simulation/streams.ts";
 import { usOf, type VirtualTime } from "../../../simulation/virtual-time.ts";
@@ -168,25 +168,22 @@ export class Hand {
   }
 
   /** Throws a RangeError with one sentence when the action is not possible. */
-  act({ name, value }: HandAction, done: () => void): void {
+  act({ name, value }: HandAction | Action<"fire">, done: () => void): void {
     if (this.#isReleased) throw new RangeError("Nothing waits after a release.");
     if (name === "fire") return this.#fire(value, done);
     if (name === "release") this.#release();
     else if (name === "deliver") this.#deliver(this.#find(value));
     else if (name === "drop") this.#lose(this.#find(value), "hand");
-    else this.#duplicate(this.#find(value));
+    else if (name === "duplicate") this.#duplicate(this.#find(value));
     done();
   }
 
-  #find({ message, from, to, nth = 1 }: Named): Held {
-    const onLink = this.#onLink(from, to);
-    const found = onLink.filter((held) => nameOf(held).message === message)[nth - 1];
-    if (found !== undefined) return found;
-    const others = onLink.map((held) => nameOf(held).message);
-    const instead = others.length === 0 ? "" : `: that link has ${listed(others.slice(0, 8))}`;
-    throw new RangeError(
-      `No ${message}${nth === 1 ? "" : ` number ${nth}`} waits from ${from} to ${to}${instead}.`,
-    );
+  #find(named: Named): Held {
+    const { message, from, to, key, nth = 1 } = named;
+    const found = this.#onLink(from, to).filter((held) => nameOf(held).message === message)[nth - 1];
+    // No message of an algorithm is about a key.
+    if (found !== undefined && key === undefined) return found;
+    throw new RangeError(notWaiting(named, this.#held.map(nameOf)));
   }
 
   #onLink(from: NodeId, to: NodeId): Held[] {

@@ -5,7 +5,7 @@ import type { ActionOf, KindFormat, Texts } from "../../../scenario/format.ts";
 import { plural } from "../../../text/phrases.ts";
 import { algorithmTraits } from "../settings.ts";
 import { shippedAlgorithms } from "../shipped.ts";
-import { byHandField, exactField, handActions, handTexts } from "./by-hand.ts";
+import { byHandField, exactField, timerActions, timerTexts } from "./by-hand.ts";
 import { describeAct } from "./describe.ts";
 import { isAlgorithmFile } from "../../../text/code-file.ts";
 
@@ -64,8 +64,8 @@ export const algorithmFormat = {
   refusals: { call: `"call" is not for algorithms: use "act"` },
   top: { byHand: byHandField, exact: exactField, search: searchField, assumes: assumesField },
   actions,
-  labActions: handActions,
-  actionTexts: { ...actionTexts, ...handTexts },
+  labActions: timerActions,
+  actionTexts: { ...actionTexts, ...timerTexts },
   load: {
     actions: z
       .record(

@@ -5,7 +5,8 @@ import { suggestion } from "../../../text/names.ts";
 import type { Path, Problem } from "../../../text/settings/problem.ts";
 import { allActionsOf, type Names } from "../../../scenario/parse/names.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
-import { isByHand, isHandAction } from "./by-hand.ts";
+import { isHandAction } from "../../../scenario/schema/by-hand.ts";
+import { isByHand } from "./by-hand.ts";
 
 /** Without `info`, the names that only the algorithm's file knows are not checked. */
 export function* codeProblems(
@@ -26,7 +27,7 @@ function* handProblems(scenario: Scenario): Generator<Problem> {
   if (scenario.exact !== undefined)
     yield { path: ["exact"], message: '"exact" is for a scenario by hand: add the line "byHand: true"' };
   for (const { action, path } of allActionsOf(scenario))
-    if (isHandAction(action))
+    if (isHandAction(action) || action.name === "fire")
       yield {
         path,
         message: `"${action.name}" needs messages and timers that wait: add the line "byHand: true"`,

@@ -1,0 +1,70 @@
+/** The steps that choose between waiting messages. */
+import { z } from "zod";
+import { listed } from "../../text/listed.ts";
+import { duration } from "../../text/duration.ts";
+import type { ActionOf } from "../format.ts";
+import { formatDuration } from "../phrases.ts";
+import { key, nodeId } from "./terms.ts";
+
+const waitingMessage = z.strictObject({
+  message: z.string().min(1).max(200).describe("The type of the message."),
+  from: nodeId,
+  to: nodeId,
+  key: key.optional().describe("Counts only the messages about this key."),
+  nth: z
+    .number()
+    .int()
+    .min(1)
+    .optional()
+    .describe("Which one, if several such messages wait. By default 1, the oldest."),
+});
+type Named = z.output<typeof waitingMessage>;
+
+const needs = "Needs `hold` before it, or `byHand` for an algorithm.";
+
+export const handActions = {
+  hold: z
+    .literal("all")
+    .describe(
+      "Stops the timers of a store or register, and lets its messages wait until a step chooses them. A request then needs `background: true`.",
+    ),
+  deliver: waitingMessage.describe(`Hands a waiting message to its receiver. ${needs}`),
+  drop: waitingMessage.describe(`Loses a waiting message. ${needs}`),
+  duplicate: waitingMessage.describe(`Copies a waiting message, so that it waits twice. ${needs}`),
+  "deliver-all": z
+    .strictObject({})
+    .describe("Delivers the oldest message until none waits. Needs `hold` before it."),
+  "pass-time": z
+    .strictObject({ for: duration })
+    .describe(
+      "Lets time pass until a new message waits, a request ends, or this time is over. Needs `hold` before it.",
+    ),
+  release: z
+    .literal("all")
+    .describe(`Ends the waiting: from now on, messages and timers go by themselves. ${needs}`),
+} as const;
+
+export type HandAction = ActionOf<typeof handActions>;
+export const isHandAction = (action: { readonly name: string }): action is HandAction =>
+  action.name in handActions;
+
+export function describeHandAction({ name, value }: HandAction): string {
+  if (name === "hold") return "messages and timers wait";
+  if (name === "release") return "let it run";
+  if (name === "deliver-all") return "deliver all";
+  if (name === "pass-time") return `let up to ${formatDuration(value.for)} pass`;
+  const { message, from, to, nth = 1 } = value;
+  return `${name} ${message} ${from} → ${to}${nth === 1 ? "" : ` (number ${nth})`}`;
+}
+
+/** The sentence for a step whose message is not among those that wait. */
+export function notWaiting(
+  named: Named,
+  waiting: readonly Record<"message" | "from" | "to", string>[],
+): string {
+  const { message, from, to, nth = 1 } = named;
+  const others = waiting.filter((each) => each.from === from && each.to === to).map((each) => each.message);
+  const instead = others.length === 0 ? "" : `: that link has ${listed(others.slice(0, 8))}`;
+  const which = `${nth === 1 ? "" : ` number ${nth}`}${named.key === undefined ? "" : ` about ${named.key}`}`;
+  return `No ${message}${which} waits from ${from} to ${to}${instead}.`;
+}
