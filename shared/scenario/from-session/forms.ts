@@ -4,6 +4,7 @@ import type { RecordedEvent } from "../../trace/event.ts";
 import type { Expectation, Scenario } from "../schema.ts";
 import { batched } from "./batches.ts";
 import type { Clients } from "./clients.ts";
+import { endsHeld, withHolds } from "./deliveries.ts";
 import { deathsSeen, statesSeen } from "./outcomes.ts";
 import { differ, type Requests } from "./requests.ts";
 import { timetable } from "./timetable.ts";
@@ -46,8 +47,17 @@ export function timedForm(parts: Parts): Scenario {
   if (saving.parts !== undefined) return { ...headOf(parts), ...saving.parts(timed, events) };
   const outcomes = outcomesOf(parts, waitsOf(parts, false).watch);
   const expect = outcomes.length > 0 ? outcomes : deathsSeen(events, () => true);
-  return { ...headOf(parts), ...timetable(timed, events), expect };
+  const scenario = { ...headOf(parts), ...timetable(timed, events), expect };
+  if (!hasHold(parts)) return scenario;
+  const keepsTimes =
+    scenario.planned !== undefined || timed.some(({ actions }) => actions[0]!.name === "clock");
+  // The last release changes what the replicas held at the end of the session.
+  const lasting = endsHeld(events) ? expect.filter((each) => !("state" in each)) : expect;
+  return { ...scenario, steps: withHolds(scenario.steps, keepsTimes), expect: lasting };
 }
+
+export const hasHold = ({ timed }: Parts): boolean =>
+  timed.some(({ actions }) => actions[0]!.name === "hold");
 
 const recordingOf = (cluster: Scenario["cluster"]) => dialectOf(cluster).recording?.(cluster);
 
@@ -60,7 +70,7 @@ function headOf(parts: Parts): Pick<Scenario, "name" | "rarePaths" | "cluster" |
     .replace(/^Cluster of /, "What was done on ")
     .slice(0, 100)
     .toWellFormed();
-  const isOnCommand = recordingOf(cluster) !== undefined && mayBeRepairedEarly(parts);
+  const isOnCommand = recordingOf(cluster) !== undefined && (hasHold(parts) || mayBeRepairedEarly(parts));
   const replication = { ...cluster.replication, antiEntropyInterval: 0 };
   return { name, rarePaths: false, cluster: isOnCommand ? { ...cluster, replication } : cluster, label: {} };
 }

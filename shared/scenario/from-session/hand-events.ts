@@ -50,6 +50,8 @@ export class HandEvents {
     if (node === labLane) {
       if (name === "cluster") this.#cluster ??= event;
       this.#hadLoad ||= detailOf(event, "load").running === true;
+      const { request: served } = detailOf(event, "hand-choice");
+      if (served !== undefined && this.#loadRequests.has(served)) return false;
       return name !== "effect" && (this.keepsLoad || detailOf(event, "request-failed").load !== true);
     }
     if (type !== "local") return type === "send" && name === "TELL";

@@ -25,8 +25,9 @@ import { detailOf, fieldOf } from "../../trace/typed.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
 import { requestNotes } from "../../trace/names.ts";
 import { Clients, compareSteps } from "./clients.ts";
+import { beforePassing, deliverySteps } from "./deliveries.ts";
 import { fileOf } from "./file.ts";
-import { type Parts, shortForm, timedForm } from "./forms.ts";
+import { hasHold, type Parts, shortForm, timedForm } from "./forms.ts";
 import type { HandEvents } from "./hand-events.ts";
 import { networkSteps } from "./network.ts";
 import { nodeSteps } from "./nodes.ts";
@@ -56,7 +57,7 @@ const notesMax = 5;
 const knownActs: ReadonlySet<string> = new Set(
   `cluster load pace note node-added node-started node-removed exited restart
   disk disk-copy old-disk damage link partition heal rule end-rule call connected lease-ended property-broken
-  ${requestNotes.join(" ")}`.split(/\s+/),
+  hand-mode hand-choice hand-all hand-pass hand-passed ${requestNotes.join(" ")}`.split(/\s+/),
 );
 const ofTimes =
   "The steps keep their times, because outcomes depend on them. Another seed, or real processes, may give others.";
@@ -82,9 +83,10 @@ export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
     ...nodeSteps(events, warn),
     ...clients.dataSteps(requests.all),
     ...clients.otherSteps(events),
-    ...compareSteps(events, keys.difference(hand.loadKeys)),
+    ...compareSteps(events, keys.difference(hand.loadKeys)).map((step) => beforePassing(step, events)),
+    ...deliverySteps(events),
   ].sort((a, b) => a.at - b.at);
-  if (timed.every(({ actions }) => actions[0]!.name === "note"))
+  if (timed.every(({ actions }) => ["note", "hold", "release"].includes(actions[0]!.name)))
     throw nothingToSave(notes, saving.request ?? "write a key");
   const parts = {
     name: wish.name,
@@ -102,7 +104,7 @@ export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
   const early = broken === null ? [] : [`The replay in the simulator ends early. ${broken}`];
   const isOnCommand =
     scenario.cluster.replication?.antiEntropyInterval !== cluster.replication?.antiEntropyInterval;
-  const hasTimes = scenario.steps[0]?.at !== undefined;
+  const hasTimes = scenario.steps.at(-1)?.at !== undefined;
   const remarks = [...(hasTimes ? [ofTimes] : []), ...(isOnCommand ? [onCommand] : [])];
   return {
     text: fileOf(scenario, [...early, ...differences, ...distinct, ...remarks], unmet),
@@ -171,7 +173,8 @@ function clusterOf({ cluster: event, kept }: HandEvents, { kind }: KindSaving): 
   return Object.keys(replication).length === 0 ? others : cluster;
 }
 
-const keyOf = (event: RecordedEvent) => event.key ?? detailOf(event, "request-sent", "request-failed").key;
+const keyOf = (event: RecordedEvent) =>
+  event.key ?? detailOf(event, "request-sent", "request-failed", "hand-choice").key;
 
 /** The events in the order of time, up to the end of the wish or of the cluster. */
 function chosenEvents(
@@ -248,7 +251,7 @@ function checked(parts: Parts, warn: Warn): Trial {
   }
   const errors = new Map(timed.flatMap(({ request }) => (request?.failure ? [request.failure] : [])));
   const needsTimes = saving.parts !== undefined || scenario.planned !== undefined || hasInterruption(timed);
-  if (needsTimes) return closest(scenario, errors);
+  if (needsTimes || hasHold(parts)) return closest(scenario, errors);
   return (
     steady(shortForm(parts, false), errors) ??
     steady(shortForm(parts, true), errors) ??

@@ -68,7 +68,8 @@ export function closest(scenario: Scenario, errors: Errors): Trial {
     events += next.events;
     if (byDistance(next, best) < 0) best = next;
   }
-  if (best.broken === null) return best;
+  const isByHand = scenario.steps.some((step) => step.do[0]!.name === "hold");
+  if (best.broken === null || isByHand) return best;
   const inOrder = tried(awaitingContexts(best.scenario), errors);
   return inOrder.broken === null ? inOrder : best;
 }

@@ -1,0 +1,48 @@
+/** Delivery by hand on real processes. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { expect, it, onTestFinished } from "vitest";
+import { runScenario } from "../../../main/scenario/real-run.ts";
+import { answerMsFor } from "../../../shared/lab/pacer.ts";
+import { parseScenario } from "../../../shared/scenario/parse.ts";
+import { workerEntry } from "../../entries.ts";
+import { demonstrations } from "../../shared/lab/hand/demonstrations.ts";
+import { handContract } from "../../shared/lab/hand/hand-contract.ts";
+import { Instructor, type Subject } from "../../shared/lab/hand/instructor.ts";
+import { eventually, RunningLab } from "./running-lab.ts";
+
+async function realLab(): Promise<Subject> {
+  const lab = await RunningLab.start({ nodes: 1, pace: "slow" });
+  onTestFinished(() => lab.close());
+  return Object.assign(lab, {
+    send: lab.call.bind(lab),
+    until: eventually,
+    talk: () => sleep(answerMsFor() + 500),
+  });
+}
+
+handContract(realLab);
+
+it("saves a scenario that repeats the order on real processes", async () => {
+  const by = new Instructor(await realLab());
+  await demonstrations["a quorum read goes back in time"]!(by);
+  const { text, notes } = await by.save();
+  expect(notes, text).toEqual([]);
+  const { verdict } = await runScenario({
+    scenario: parseScenario(text, "saved.yaml"),
+    workerEntry,
+    seed: 1,
+    version: "test",
+  });
+  expect(
+    verdict.results.map((result) => result.verdict),
+    text,
+  ).toEqual(["holds", "holds", "holds"]);
+});
+
+it("lets a write survive the SIGKILL of its leader", async () => {
+  const by = new Instructor(await realLab());
+  await demonstrations["a write survives its leader"]!(by);
+  expect((await by.events()).filter(({ name }) => name === "exited")).toMatchObject([
+    { detail: { signal: "SIGKILL" } },
+  ]);
+});

@@ -1,0 +1,53 @@
+/** Delivery by hand in the simulated lab. */
+import { expect, it } from "vitest";
+import { demonstrations } from "./demonstrations.ts";
+import { handContract } from "./hand-contract.ts";
+import { Instructor } from "./instructor.ts";
+import { simulatedLab } from "./simulated.ts";
+
+handContract(simulatedLab);
+
+it.each(Object.keys(demonstrations))("shows %s, and saves a scenario that repeats it", async (name) => {
+  const by = new Instructor(simulatedLab());
+  await demonstrations[name]!(by);
+  const { text, notes } = await by.save();
+  expect(notes, text).toEqual([]);
+});
+
+it("keeps a heartbeat behind a waiting entry, so that the follower campaigns", async () => {
+  const by = new Instructor(simulatedLab());
+  await by.begin();
+  await by.finish(await by.put(1, "bread", { consistency: "strong" }));
+  const leader = Number((await by.lab.call("raft.leader", {})).leader!.node.slice(5));
+  const [follower, other] = [1, 2, 3].filter((each) => each !== leader);
+  await by.put(leader, "milk", { consistency: "strong" });
+  await by.deliver(`entry ${leader}>${follower}`, `stored ${follower}>${leader}`);
+  const { length } = await by.events();
+  await by.pass();
+  const heard = (await by.events())
+    .slice(length)
+    .filter(({ type, name }) => type === "receive" && name === "HEARTBEAT");
+  expect(new Set(heard.map(({ node }) => node))).toEqual(new Set([`node-${follower}`]));
+  expect(await by.waiting()).toContain(`pre-vote? ${other}>${leader}`);
+});
+
+it("lets the wall clocks run on, so that the later write wins", async () => {
+  for (const [first, second] of [
+    [1, 2],
+    [2, 1],
+  ] as const) {
+    const by = new Instructor(simulatedLab());
+    await by.begin({ replication: { conflicts: { "": "last-write-wins" } } });
+    await by.put(first, "earlier");
+    await by.lab.talk();
+    await by.finish(await by.put(second, "later"));
+    expect((await by.finish(await by.get(3))).outcome).toEqual(["later"]);
+  }
+});
+
+it("is not offered for an algorithm", async () => {
+  const lab = simulatedLab();
+  await lab.call("cluster.new", { kind: "paxos" });
+  expect(await lab.state()).not.toHaveProperty("byHand");
+  await expect(lab.call("hand.set", { on: true })).rejects.toThrow("needs a store or a register");
+});
