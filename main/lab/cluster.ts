@@ -9,6 +9,7 @@ import { setTimeout as wait } from "node:timers/promises";
 import type { LabState, NodeState } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { type Pace, restingLink } from "../../shared/contract/state.ts";
+import { asNodeId } from "../../shared/ids.ts";
 import type { LabCluster } from "../../shared/lab/cluster.ts";
 import type { Hand } from "../../shared/lab/hand/hand.ts";
 import { type Job, runJob } from "../../shared/lab/hand/job.ts";
@@ -144,6 +145,9 @@ export class Cluster implements LabCluster {
       onMessage: (message) => {
         if (message.kind === "sent") this.hand?.take(message.message);
         else if (message.kind === "events") this.hand?.observe(message.events);
+      },
+      onExit: ({ id, address }) => {
+        if (!this.#isClosed) this.hand?.ended(asNodeId(id), address);
       },
       dataDirOf: (node) => dataDir.node(settings.name, node),
       onChange,

@@ -169,6 +169,11 @@ export class SimulatedNetwork {
     for (const link of this.#linksTo(host.node)) {
       this.#refuse(link, link.dialling.splice(0), true);
       if (link.connectedTo !== host.life) continue;
+      if (this.#options.hand?.isOn === true) {
+        // The hand tells the sender.
+        link.connectedTo = null;
+        continue;
+      }
       const sender = this.#options.running(link.from);
       if (sender === undefined || link.settings.blocked) continue;
       this.#time.after(link.drawLatencyUs(), () => {

@@ -114,7 +114,8 @@ export class World implements WorldParts {
       rare: options.rare,
       startsAtOnce: options.exact !== undefined,
       repliesEarly: options.repliesEarly ?? false,
-      skipsMessages: options.skipsMessages ?? false,
+      // The hand reads the events of replies.
+      skipsMessages: options.skipsMessages === true && hand === undefined,
       tracesOptions: options.lab !== undefined,
       owner: {
         lab: (name, detail) => this.lab(name, detail),
@@ -140,6 +141,7 @@ export class World implements WorldParts {
         processEnded: (host, diskProblem) => {
           this.network.ended(host);
           this.hand?.ended(host);
+          hand?.ended(host.node, simulatedAddress(host.node));
           options.lab?.ended(host.node, diskProblem);
         },
         processResumed: (host) => this.network.resumed(host),

@@ -49,6 +49,7 @@ export interface SupervisorOptions {
   readonly onSpawned: () => void;
   /** Gets each message of a node, after the supervisor. */
   readonly onMessage?: (message: NodeToLab) => void;
+  readonly onExit?: (node: ManagedNode) => void;
   readonly dataDirOf: (node: string) => string;
   readonly onChange: () => void;
   /** Called before a change of the cluster's nodes or of their settings takes effect. */
@@ -330,6 +331,7 @@ export class Supervisor implements NodeOwner {
     const life = node.life ?? starterOf(backend).newestLife(node.dataDir);
     if (life !== null) recorder.catchUp(node.id, life);
     recorder.lab("exited", { node: node.id, code: exit.code, signal: exit.signal, expected });
+    this.#options.onExit?.(node);
     if (!expected && exit.isReported !== true)
       this.#options.onNotice(node.diskFaults.length > 0 ? "info" : "warning", sentenceOf(node, exit));
     this.#watch();

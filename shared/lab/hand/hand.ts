@@ -11,7 +11,7 @@
 import { LabError } from "../../contract/errors.ts";
 import type { HandState, PassedTime, WaitingMessage } from "../../contract/hand.ts";
 import { withoutAbsent } from "../../fields.ts";
-import type { TimeMs } from "../../ids.ts";
+import type { NodeId, TimeMs } from "../../ids.ts";
 import type { TimeSetting } from "../../node/node-time.ts";
 import type { Emitted, OutgoingMessage } from "../../node/types.ts";
 import type { Job } from "./job.ts";
@@ -73,6 +73,15 @@ export class Hand {
   observe(events: readonly Emitted[]): void {
     if (this.isOn && events.some(({ name }) => this.#cluster.kind.replies.includes(name)))
       this.#endedRequests += 1;
+  }
+
+  /** A process has ended. Its peers notice that by their connections, but they open none while the lab carries the messages. */
+  ended(node: NodeId, address: string): void {
+    if (!this.isOn) return;
+    const input = { kind: "unreachable", to: { node, address }, undelivered: [] } as const;
+    for (const { id, status } of this.#cluster.nodes())
+      if (id !== node && status !== "starting" && !this.#cluster.isCut(id, node))
+        this.#cluster.send(id, { kind: "input", input });
   }
 
   *set(on: boolean): Job {
@@ -151,6 +160,7 @@ export class Hand {
       const until = ending();
       if (until !== null) {
         const passed = { ms: this.#passedMs, until };
+        this.#mailbox.sortAfter(listed);
         this.#cluster.record("hand-passed", passed);
         this.#end();
         return passed;

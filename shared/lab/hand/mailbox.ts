@@ -93,6 +93,15 @@ export class Mailbox {
     return free.length > 0;
   }
 
+  /** Orders the messages after this id by their senders. They left at one moment, so their order was chance. */
+  sortAfter(id: number): void {
+    const first = this.#held.findIndex(({ shown }) => shown.id > id);
+    if (first >= 0)
+      this.#held.push(
+        ...this.#held.splice(first).sort((a, b) => Number(a.from > b.from) - Number(a.from < b.from)),
+      );
+  }
+
   empty(): void {
     while (this.#held.length > 0) this.#pass(this.#held.shift()!);
   }

@@ -197,7 +197,7 @@ function actOf(event: RecordedEvent): Action | null {
  */
 export function compareSteps(events: readonly RecordedEvent[], keys: ReadonlySet<string>): TimedStep[] {
   const repairs = events.filter((event) =>
-    detailOf(event, "exchange-ended").keys?.some((key) => keys.has(key)),
+    detailOf(event, "exchange-ended", "REPAIR").keys?.some((key) => keys.has(key)),
   );
   const repairing = new Set(repairs.map(exchangeOf));
   return events
@@ -212,4 +212,4 @@ export function compareSteps(events: readonly RecordedEvent[], keys: ReadonlySet
 }
 
 const exchangeOf = (event: RecordedEvent) =>
-  `${event.node} ${event.life} ${detailOf(event, "exchange", "exchange-ended").exchange}`;
+  `${event.node} ${event.life} ${detailOf(event, "exchange", "exchange-ended", "REPAIR").exchange}`;

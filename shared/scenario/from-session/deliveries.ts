@@ -8,7 +8,7 @@ import { labActions } from "../schema/actions.ts";
 import { isHandAction } from "../schema/by-hand.ts";
 import type { TimedStep } from "./types.ts";
 
-/** Enough for a request to reach a real node on a busy machine. */
+/** Enough for a request, or the news of a kill, to reach a real node on a busy machine. */
 const requestMs = 250;
 
 /** `events` are in the order of time. */
@@ -61,18 +61,18 @@ export function beforePassing(step: TimedStep, events: readonly RecordedEvent[])
  * are left out unless `keepsTimes`, because only wall clocks notice them.
  */
 export function withHolds(steps: readonly Step[], keepsTimes: boolean): Step[] {
-  let [isHeld, wasHeld, wasRequest] = [false, false, false];
+  let [isHeld, wasHeld, hasSettled] = [false, false, false];
   let lastAt: TimeMs = 0;
   return steps.map((step) => {
     const { at = 0, ...untimed } = step;
     const first = step.do[0]!;
     const isRequest = !(first.name in labActions);
     // A step by hand waits for the nodes by itself.
-    const after = isHeld ? (wasRequest && !isHandAction(first) ? requestMs : 0) : at - lastAt;
+    const after = isHeld ? (hasSettled || isHandAction(first) ? 0 : requestMs) : at - lastAt;
     const time = keepsTimes || !wasHeld ? { at } : after > 0 && { after };
     const isBackground = isRequest && (isHeld || (wasHeld && !keepsTimes));
     isHeld = first.name === "hold" || (isHeld && first.name !== "release");
-    [wasHeld, wasRequest, lastAt] = [wasHeld || isHeld, isRequest, at];
+    [wasHeld, hasSettled, lastAt] = [wasHeld || isHeld, isHandAction(first), at];
     return { ...time, ...untimed, ...(isBackground && { background: true }) };
   });
 }

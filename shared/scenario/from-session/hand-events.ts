@@ -14,6 +14,7 @@ export class HandEvents {
   readonly #loadRequests = new Set<string | undefined>();
   #cluster: RecordedEvent | null = null;
   #hadLoad = false;
+  #isByHand = false;
   #requests = 0;
   readonly keepsLoad: boolean;
   /** More requests would not fit into a scenario file. */
@@ -49,12 +50,14 @@ export class HandEvents {
     const { node, type, op, name, key, request } = event;
     if (node === labLane) {
       if (name === "cluster") this.#cluster ??= event;
+      this.#isByHand = detailOf(event, "hand-mode").on ?? this.#isByHand;
       this.#hadLoad ||= detailOf(event, "load").running === true;
       const { request: served } = detailOf(event, "hand-choice");
       if (served !== undefined && this.#loadRequests.has(served)) return false;
       return name !== "effect" && (this.keepsLoad || detailOf(event, "request-failed").load !== true);
     }
-    if (type !== "local") return type === "send" && name === "TELL";
+    if (type !== "local")
+      return type === "send" && (name === "TELL" || (name === "REPAIR" && this.#isByHand));
     if (this.keepsLoad) return this.#isWithinLimit(event);
     if (name === "request" && request !== undefined && this.#isLoad(event)) {
       this.#loadRequests.add(request);

@@ -22,7 +22,10 @@ interface Machine {
 
 export function nodeSteps(events: readonly RecordedEvent[], warn: Warn): TimedStep[] {
   const reader = new NodeReader(warn);
-  for (const event of events) if (event.node === labLane) reader.see(event);
+  for (const event of events) {
+    if (event.name === "request" || event.name.startsWith("hand-")) reader.keepEndings();
+    if (event.node === labLane) reader.see(event);
+  }
   return [...reader.steps];
 }
 
@@ -49,6 +52,11 @@ class NodeReader {
     }
   }
 
+  /** A node that is down for a request or a delivery must not vanish into a quick restart. */
+  keepEndings(): void {
+    for (const each of this.#machines.values()) if (each.exitedAt !== null) each.ending = [];
+  }
+
   #seeOf(node: NodeId, machine: Machine, event: RecordedEvent) {
     const { at } = event;
     const { name, detail } = typed(event);
@@ -61,8 +69,7 @@ class NodeReader {
         if (name === "stop") machine.ending.at(-1)!.endedAt = Infinity;
         break;
       case "call":
-        // A node that is down for this request must not vanish into a quick restart.
-        for (const each of this.#machines.values()) if (each.exitedAt !== null) each.ending = [];
+        this.keepEndings();
         this.#step(at, { name, value: { node, request: detail.request } } as Action);
         break;
       case "exited":

@@ -107,6 +107,19 @@ describe("a connection", () => {
     expect(await start).toMatchObject({ code: "timed_out", definite: false });
   });
 
+  it("waits for a request while messages are delivered by hand, and once more after that", async () => {
+    const { connection, deliver, setConnected, timers } = openByHand();
+    setConnected(true);
+    const read = errorOf(connection.call("data.get", { node: "node-1", key: "k" }));
+    for (const byHand of [{ waiting: [] }, { waiting: [] }, null]) {
+      deliver({ event: "state", payload: { byHand } });
+      timers.expire();
+      expect(timers.count()).toBe(1);
+    }
+    timers.expire();
+    expect(await read).toMatchObject({ code: "timed_out" });
+  });
+
   it("tells of a failed first attempt only when it was connected before", () => {
     const { connection, setConnected } = openByHand();
     const states: boolean[] = [];

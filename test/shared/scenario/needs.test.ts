@@ -13,7 +13,7 @@ import { parts } from "./parts.ts";
 const possible: Record<keyof typeof parts, string> = {
   clusterSettings: "kind settings nodes clocks storage",
   actions: `put get delete fill get-all call kill pause resume stop restart partition isolate cut flap heal link clog
-    rule end-rule clock snapshot note pace wipe old-disk disk`,
+    rule end-rule clock snapshot note pace wipe old-disk disk hold deliver drop duplicate deliver-all pass-time release`,
   requestOptions: "",
   conditions: "event idle calm",
   loadOptions: "for clients rate minOperations keys prefixes mix stick",

@@ -27,6 +27,9 @@ const steps = `steps:
   - do: [{ snapshot: before }, { snapshot: after }, { rule: { do: hold, message: NONE, name: slow } }]
   - do: { get: { node: A, key: x, as: read } }
 `;
+const heldRead = "  - do: { hold: all }\n  - { background: true, do: { get: { node: A, key: x } } }\n";
+/** The examples name the messages of an algorithm. */
+const ofRead = (example: string) => example.replace(/message: .* }/, "message: READ, from: A, to: B }");
 const cluster = (kind: string) => `cluster:\n  kind: ${kind}\n  nodes: [A, B, C, D]\n`;
 const programSettings = "  settings: { command: [./node.py], workload: broadcast }\n";
 
@@ -52,7 +55,7 @@ function partsOf<Name extends string>(
         return `${head}${usual}${body.replace(steps, body.includes("expect:") ? "" : "steps:\n")}`;
       const isByHand = (name in handActions || name === "fire") && table === (needs.actionNeeds as object);
       if (isByHand && (kind === "register" || kind === "store"))
-        return `${head}${usual}${steps}  - do: [{ hold: all }, { ${example} }, { hold: all }, { release: all }]`;
+        return `${head}${usual}${steps}${heldRead}  - do: [{ ${ofRead(example)} }, { hold: all }, { release: all }]`;
       if (kind === "register" || !table[name].map(usualFeature).includes("algorithm"))
         return `${head}${usual}${body}`;
       // An algorithm has no keys to read.

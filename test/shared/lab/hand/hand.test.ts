@@ -1,6 +1,9 @@
 /** Delivery by hand in the simulated lab. */
 import { expect, it } from "vitest";
+import { parseScenario } from "../../../../shared/scenario/parse.ts";
+import { sweep } from "../../../sweep.ts";
 import { demonstrations } from "./demonstrations.ts";
+import { improvise } from "./generated.ts";
 import { handContract } from "./hand-contract.ts";
 import { Instructor } from "./instructor.ts";
 import { simulatedLab } from "./simulated.ts";
@@ -45,9 +48,40 @@ it("lets the wall clocks run on, so that the later write wins", async () => {
   }
 });
 
+it("stops the time at the end of a request, also in a run that keeps no events of requests", async () => {
+  const by = new Instructor(simulatedLab());
+  await by.begin();
+  await by.get(1);
+  await by.pass(1_000);
+  const later = await by.get(2);
+  await by.pass();
+  await by.deliverAll();
+  expect([later.outcome, (await by.save()).notes]).toEqual([[], []]);
+});
+
 it("is not offered for an algorithm", async () => {
   const lab = simulatedLab();
   await lab.call("cluster.new", { kind: "paxos" });
   expect(await lab.state()).not.toHaveProperty("byHand");
   await expect(lab.call("hand.set", { on: true })).rejects.toThrow("needs a store or a register");
+});
+
+it.each(["eventual", "register"] as const)(
+  "saves generated sessions with %s keys so that each outcome repeats",
+  async (keys) => {
+    for (let seed = 1; seed <= sweep(12, 1); seed++) {
+      const { text, notes } = await (await improvise(simulatedLab(seed), seed, keys, false)).save();
+      expect(notes, text).toEqual([]);
+    }
+  },
+);
+
+it.each([
+  ["{ do: { deliver-all: {} } }", 'add the step "hold: all" before it'],
+  ["{ do: { hold: all } }", 'add the step "release: all"'],
+  ["{ do: [{ hold: all }, { get: { node: A, key: k } }, { release: all }] }", '"background: true"'],
+])("refuses the step %s", (step, advice) => {
+  expect(() => parseScenario(`{ name: x, cluster: { nodes: [A, B, C] }, steps: [${step}] }`, "x")).toThrow(
+    advice,
+  );
 });
