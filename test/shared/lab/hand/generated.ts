@@ -37,7 +37,7 @@ export async function improvise(
       await (draw.chance(0.5) ? by.put(number, `v${step}`, options()) : by.get(number, options()));
     else if (withTime && draw.chance(0.4)) await by.pass(10_000);
     else if (draw.chance(0.5)) await by.deliverAll();
-    else if (draw.chance(0.5)) await lab.call("node.kill", { node });
+    else if (draw.chance(0.6)) await lab.call("node.kill", { node });
     else if (state.partition === null) await lab.call("partition.make", { kind: "isolate", node });
     else await lab.call("partition.heal", {});
   }
