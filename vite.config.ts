@@ -325,7 +325,7 @@ const builds: Record<string, UserConfig> = {
   site: {
     root: at("renderer"),
     base: "./",
-    plugins: [react(), licences, sitePlugins(at())],
+    plugins: [react(), licences, sitePlugins(at(), onlyWhatIsUsed)],
     resolve: slimFontkit,
     // The usual names also have a line number, which only makes the site larger.
     css: { modules: { generateScopedName: "_[local]_[hash:base64:4]" } },
@@ -333,7 +333,7 @@ const builds: Record<string, UserConfig> = {
       outDir: at("dist", "site"),
       emptyOutDir: true,
       target: "es2023",
-      // The page may ask for nothing but its scripts and its style, so fonts and pictures are inside them.
+      // The page may ask for nothing but its scripts, so fonts and pictures are inside them.
       assetsInlineLimit: Infinity,
       cssCodeSplit: false,
       modulePreload: false,

@@ -5,7 +5,7 @@
  * So the site is built as CommonJS, and each file is wrapped in a call that registers it. The loader in the page runs a
  * file when another one requires it, and answers `import()` by adding script elements.
  *
- * Each file is packed with gzip. So the site is less than half as large on the disk, and also on the way from a host
+ * Each file is packed with gzip, the style too. So the site is less than half as large on the disk, and also on the way from a host
  * that does not compress.
  */
 import { gzipSync } from "node:zlib";
@@ -46,6 +46,13 @@ export function scriptOf(file: string, code: string): string {
   return registration(file, `{length:${packed.length},text:"${base116(packed)}"}`);
 }
 
+/** The file for the style. Running it adds the style to the page. */
+export const styleScriptOf = (file: string, style: string): string =>
+  scriptOf(
+    file,
+    `document.head.appendChild(document.createElement("style")).textContent=${JSON.stringify(style)};`,
+  );
+
 /**
  * The script in the page itself. `needs` has, for each file, all files that must be there before it runs. `lesson`
  * is the file that a link to a lesson needs next.
@@ -54,6 +61,7 @@ export const loaderOf = (
   entry: string,
   needs: Readonly<Record<string, readonly string[]>>,
   lesson: string,
+  style: string,
 ): string => `
 const lightconeFiles = {};
 (() => {
@@ -99,7 +107,8 @@ const lightconeFiles = {};
     return modules.get(file).exports;
   }
   const load = (path) => Promise.all(needs[nameOf(path)].map(fetchFile)).then(() => require(path));
-  load(${JSON.stringify(entry)}).catch((error) => {
+  const [style, entry] = ${JSON.stringify([style, entry])};
+  Promise.all([style, ...needs[entry]].map(fetchFile)).then(() => [style, entry].forEach(require)).catch((error) => {
     document.querySelector("#lab p").textContent = "Lightcone could not start. " + error.message + " If that does not help, use a newer browser.";
     throw error;
   });

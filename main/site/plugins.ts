@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { build, type Plugin, type Rolldown } from "vite";
 import manifest from "../../package.json" with { type: "json" };
-import { loaderOf, scriptOf } from "./loader.ts";
+import { loaderOf, scriptOf, styleScriptOf } from "./loader.ts";
 
 /** The modules that renderer/site/built.d.ts declares. Files are parsed here, so that the page only parses the one it plays. */
 async function modulesOf(root: string): Promise<Record<string, Record<string, unknown>>> {
@@ -79,12 +79,12 @@ function withLoads({ code, dynamicImports, imports, fileName }: Rolldown.OutputC
 }
 
 /** Makes classic scripts of the chunks, and returns the loader for them. */
-function wrap(chunks: readonly Rolldown.OutputChunk[]): string {
+function wrap(chunks: readonly Rolldown.OutputChunk[], styleFile: string): string {
   const entry = chunks.find(({ isEntry }) => isEntry)!;
   const lesson = chunks.find(({ name }) => name === "simulator")!;
   for (const chunk of chunks) chunk.code = scriptOf(nameOf(chunk), withLoads(chunk));
   const needs = Object.fromEntries(chunks.map((chunk) => [nameOf(chunk), filesOf(chunk, chunks)]));
-  return loaderOf(nameOf(entry), needs, nameOf(lesson));
+  return loaderOf(nameOf(entry), needs, nameOf(lesson), styleFile);
 }
 
 const page = (root: string): Plugin => ({
@@ -92,9 +92,20 @@ const page = (root: string): Plugin => ({
   generateBundle: {
     order: "post",
     handler(_options, bundle) {
+      const sheet = Object.keys(bundle).find((name) => name.endsWith(".css"))!;
+      const styleFile = `${basename(sheet, ".css")}.js`;
+      const style = Buffer.from((bundle[sheet] as Rolldown.OutputAsset).source).toString();
+      delete bundle[sheet];
+      this.emitFile({
+        type: "asset",
+        fileName: `assets/${styleFile}`,
+        source: styleScriptOf(styleFile, style),
+      });
       const source = pageOf({
-        loader: wrap(Object.values(bundle).filter((file) => file.type === "chunk")),
-        styleFile: Object.keys(bundle).find((name) => name.endsWith(".css"))!,
+        loader: wrap(
+          Object.values(bundle).filter((file) => file.type === "chunk"),
+          styleFile,
+        ),
         icon: readFileSync(join(root, "renderer", "base", "icon.svg"), "utf8"),
       });
       this.emitFile({ type: "asset", fileName: "index.html", source });
@@ -105,17 +116,16 @@ const page = (root: string): Plugin => ({
 
 interface PageParts {
   readonly loader: string;
-  readonly styleFile: string;
   /** The text of an SVG file. */
   readonly icon: string;
 }
 
-/** The one HTML file of the site. Its policy allows the site's own scripts and style, and no other request. */
-function pageOf({ loader, styleFile, icon }: PageParts): string {
+/** The one HTML file of the site. Its policy allows the site's own scripts, and no other request. */
+function pageOf({ loader, icon }: PageParts): string {
   const policy = [
     "default-src 'none'",
     `script-src 'self' blob: 'sha256-${createHash("sha256").update(loader).digest("base64")}'`,
-    "style-src 'self' 'unsafe-inline'",
+    "style-src 'unsafe-inline'",
     "font-src data:",
     "img-src data: blob:",
     "base-uri 'none'",
@@ -132,7 +142,6 @@ function pageOf({ loader, styleFile, icon }: PageParts): string {
 <title>Lightcone</title>
 <link rel="icon" type="image/svg+xml" href="data:image/svg+xml,${encodeURIComponent(icon.trim())}">
 <script>${loader}</script>
-<link rel="stylesheet" href="${styleFile}">
 <div id="lab"><p style="padding: 40vh 2em 0; text-align: center">Opening Lightcone. If this text stays, allow JavaScript for this page.</p></div>
 </html>
 `;
@@ -170,7 +179,7 @@ const noOtherKinds = [
  * Builds the site's Web Worker as one script. A worker cannot load the page's files from a folder on disk, so the
  * page hands it its text.
  */
-const siteWorker = (root: string): Plugin => ({
+const siteWorker = (root: string, treeshake: Rolldown.TreeshakingOptions): Plugin => ({
   name: "site-worker",
   enforce: "pre",
   load: {
@@ -187,6 +196,7 @@ const siteWorker = (root: string): Plugin => ({
           chunkSizeWarningLimit: Infinity,
           rolldownOptions: {
             input: join(root, "renderer", "kinds", "algorithm", "site", "worker.ts"),
+            treeshake,
             output: { format: "iife", strict: true },
           },
         },
@@ -198,9 +208,9 @@ const siteWorker = (root: string): Plugin => ({
   },
 });
 
-/** `root` is the folder of the checkout. */
-export const sitePlugins = (root: string): Plugin[] => [
-  siteWorker(root),
+/** `root` is the folder of the checkout. `treeshake` is that of the page, and holds for the worker too. */
+export const sitePlugins = (root: string, treeshake: Rolldown.TreeshakingOptions): Plugin[] => [
+  siteWorker(root, treeshake),
   noPrograms(root),
   noReports(root),
   noFiles(root),

@@ -28,7 +28,7 @@ const sketchIn = async (page: Page) => (await editor(page).locator(".cm-line").a
 it("is small, and has its licences and no source maps", () => {
   const { site } = visits;
   expect(bytesOf(site)).toBeLessThanOrEqual(siteBytesMax);
-  const others = [...site.sizes.keys()].filter((name) => !/\.(js|css)$/.test(name));
+  const others = [...site.sizes.keys()].filter((name) => !name.endsWith(".js"));
   expect(others.toSorted()).toEqual(["LICENSE.txt", "THIRD-PARTY-LICENSES.txt", "index.html"]);
   const licences = readFileSync(join(site.folder, "THIRD-PARTY-LICENSES.txt"), "utf8");
   for (const name of ["react-dom", "yaml", "sucrase", "@fontsource-variable/inter"])
