@@ -99,8 +99,8 @@ export const storeViews: KindViews<Fact> = {
   nodeMenu: raftMenus,
   storedBy(event) {
     if (event.name === "hint-kept") return { key: event.key };
-    const { keys, index } = detailOf(event, "raft-apply");
-    return { key: keys?.[0], ...(index !== undefined && { version: String(index) }) };
+    const { keys, index, version = index } = detailOf(event, "raft-apply");
+    return { key: keys?.[0], ...(version !== undefined && { version: String(version) }) };
   },
   requestWay: storeWayOf,
   dialogs: { "store.snapshots": SnapshotsDialog, "store.speed": SpeedDialog },

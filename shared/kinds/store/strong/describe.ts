@@ -101,11 +101,17 @@ export function tracedRole(
 export const isOfKey = ({ module, table }: Mutation): boolean => module === "strong" && table === "keys";
 
 export function tracedKeys(
+  index: number,
   changes: readonly Mutation[],
-): Pick<RaftEventDetails["raft-apply"], "keys" | "values"> {
+): Pick<RaftEventDetails["raft-apply"], "keys" | "values" | "version"> {
   const ofKeys = changes.filter(isOfKey);
   const values = ofKeys.map(({ row }) => (row as Versioned | undefined)?.value ?? null);
-  return { keys: ofKeys.map(({ key }) => key), values: values.map((value) => value && short(value)) };
+  const { version = index } = (ofKeys.find(({ row }) => row !== undefined)?.row ?? {}) as Partial<Versioned>;
+  return {
+    keys: ofKeys.map(({ key }) => key),
+    values: values.map((value) => value && short(value)),
+    ...(version !== index && { version }),
+  };
 }
 
 /**

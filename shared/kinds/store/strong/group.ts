@@ -295,7 +295,13 @@ export class Group {
   #noteKeys(index: number, { request }: Command, changes: readonly Mutation[]): void {
     const { fx, charter } = this.#options;
     if (changes.some(isOfKey))
-      fx.note("raft-apply", () => ({ group: this.number, charter, index, request, ...tracedKeys(changes) }));
+      fx.note("raft-apply", () => ({
+        group: this.number,
+        charter,
+        index,
+        request,
+        ...tracedKeys(index, changes),
+      }));
   }
 
   #noteRole(): void {

@@ -77,6 +77,8 @@ export const raftEvents = {
     request: text,
     keys: texts,
     values: list(nullable(text)),
+    /** The version of the new values, where a restore has raised it above `index`. */
+    version: optional(number),
   },
   /** The node found that it had lost something durable, and goes on as a new member. */
   "raft-amnesia": { member: text, why: text },

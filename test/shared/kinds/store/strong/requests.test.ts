@@ -89,6 +89,16 @@ it("raised versions stay with their group through a restart", () => {
   expect(cluster.replica("node-3").strong.groups[0]!.machine.versionOffset).toBe(0);
 });
 
+it("an applied write names its version only where that is not its index", () => {
+  const cluster = StrongCluster.founded(3);
+  const applied = () => cluster.happenings.findLast(({ event }) => event.name === "raft-apply")!.event;
+  cluster.put("node-1", "x", "1");
+  expect(applied()).not.toHaveProperty("detail.version");
+  cluster.order("node-2", { kind: "raise-versions", from: "", above: 1_000 });
+  cluster.put("node-1", "x", "2");
+  expect(applied()).toMatchObject({ detail: { values: ["2"], version: 1_001 } });
+});
+
 it("without a leader, the error names the election timeout", () => {
   const cluster = StrongCluster.founded(3);
   cluster.isolate("node-2");
