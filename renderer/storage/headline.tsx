@@ -2,25 +2,13 @@ import { useState } from "react";
 import type { NodeStatus } from "../../shared/contract/state.ts";
 import type { NodeStorage, RecordView } from "../../shared/contract/storage.ts";
 import { describeDurable, describeReplay } from "./describe.ts";
+import { firstSeen, nextSeen } from "./loss.ts";
 import styles from "./storage.module.css";
 
-/** A start cannot know of records that a power cut has taken whole. The view does, if it has seen them. */
 function useLoss(view: NodeStorage): string | null {
-  const [seen, setSeen] = useState({ view, reached: view.log.last, loss: null as string | null });
-  if (seen.view !== view) {
-    const { last } = view.log;
-    const loss =
-      last < seen.reached
-        ? `Its log had reached record ${seen.reached}, and ${last === 0 ? "was then empty" : `then ended at ${last}`}.`
-        : null;
-    const isNewStart = view.lastStart?.position !== (seen.view.lastStart ?? view.lastStart)?.position;
-    setSeen(
-      view.source === "live"
-        ? { view, reached: last, loss: isNewStart ? null : seen.loss }
-        : { ...seen, view, loss },
-    );
-  }
-  return view.kinds.log === "memory" ? null : seen.loss;
+  const [seen, setSeen] = useState(() => firstSeen(view));
+  if (seen.view !== view) setSeen(nextSeen(seen, view));
+  return seen.loss;
 }
 
 /** What the next start will do, what a power cut would take, and what the last start did. */
