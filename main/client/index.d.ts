@@ -1003,7 +1003,7 @@ export type CommandParams = {
   /** Ends a node gracefully. A node of the store hands over its keys first. */
   "node.stop": { node: string };
   /** Describes a node's storage. If the node does not run, its files are read and not changed. */
-  "node.storage": { node: string };
+  "node.storage": { node: string; early?: boolean | undefined };
   /** Deletes the data directory of a node that is not running. This cannot be undone. */
   "node.wipe": { node: string };
   note: { text: string };
@@ -2231,6 +2231,7 @@ export type LabState = {
     isUnchecked?: boolean | undefined;
   };
   undo: string | null;
+  undoNode?: string | undefined;
 } & {
   readonly studio: StudioState;
   readonly isSimulated?: true;
@@ -2831,6 +2832,7 @@ export type StorageView = {
       message: string;
     }[];
     replayFrom: number;
+    isChecking?: boolean | undefined;
   };
   snapshots: {
     name: string;
@@ -2838,6 +2840,7 @@ export type StorageView = {
     at: number;
     bytes: number;
     rows: number;
+    clock?: Record<string, number> | undefined;
     problem: string | null;
   }[];
   snapshotting: { rows: number; of: number } | null;
@@ -2929,6 +2932,8 @@ export interface ReplayedRow extends RowName {
 export interface LogIndexing {
   readonly kind: "indexing";
   readonly rows: number;
+  /** For `node.replay`: what the newest records alone tell. Older values are null, and other rows are not counted. */
+  readonly recent?: ReplayedLog;
 }
 
 export interface FoundRecord {

@@ -241,7 +241,7 @@ export class Cluster implements LabCluster {
       load: this.tempo.load,
       ...(this.hand !== null && { byHand: this.hand.state }),
       session: this.recorder.file.info(),
-      undo: this.undo.describe(),
+      ...this.undo.describe(),
       ...this.workload?.state,
       ...(source.role === "finder" && {
         joined: { addresses: source.addresses, refusals: refusalsOf(backend) },
@@ -327,7 +327,7 @@ export class Cluster implements LabCluster {
     this.backend.close();
     await this.#watch?.close();
     await this.supervisor.close();
-    this.readers.close();
+    await this.readers.close();
     await this.recorder.close();
     this.#options.sessions.end(this.recorder.file);
   }

@@ -7,6 +7,7 @@
  * a copy of the file and of its write-ahead log is read: after a kill, the last commits are only in that log.
  */
 import { constants, copyFileSync, existsSync, mkdtempSync, rmSync, statSync } from "node:fs";
+import { copyFile, open } from "node:fs/promises";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { scratchDir } from "../files/scratch.ts";
@@ -26,11 +27,48 @@ export function openQuietly(path: string, inUse: boolean): QuietDatabase {
     const database = openToRead(path);
     return { database, close: () => database.close() };
   }
+  const steps = openCopy(path);
+  let step = steps.next();
+  while (step.done !== true) {
+    try {
+      copyFileSync(...step.value, constants.COPYFILE_FICLONE);
+    } catch (error) {
+      steps.throw(error);
+    }
+    step = steps.next();
+  }
+  return step.value;
+}
+
+/** Like `openQuietly` for a database that is not in use. Other work goes on while it is copied or deleted. */
+export async function copyQuietly(path: string): Promise<QuietDatabase> {
+  const steps = openCopy(path);
+  let step = steps.next();
+  while (step.done !== true) {
+    await copyFile(...step.value, constants.COPYFILE_FICLONE).catch((error: unknown) => steps.throw(error));
+    step = steps.next();
+  }
+  const { database, close } = step.value;
+  // Freeing a large file takes long, and falls to whoever closes it last. Windows cannot delete the folder before that.
+  const held = process.platform === "win32" ? null : await open(database.name).catch(() => null);
+  return {
+    database,
+    close() {
+      close();
+      void held?.close();
+    },
+  };
+}
+
+type FileCopy = [from: string, to: string];
+
+/** The caller copies each file that is yielded. */
+function* openCopy(path: string): Generator<FileCopy, QuietDatabase> {
   const dir = mkdtempSync(join(scratchDir(), "lightcone-read-"));
   const drop = () => rmSync(dir, { recursive: true, force: true });
   try {
     const copy = join(dir, "node.db");
-    copyWhole(path, copy);
+    yield* copyWhole(path, copy);
     const database = openToRead(copy);
     return {
       database,
@@ -56,11 +94,11 @@ export function readQuietly<Result>(
 const openToRead = (path: string) =>
   new Database(path, { readonly: true, fileMustExist: true, timeout: 1_000 });
 
-function copyWhole(path: string, copy: string): void {
+function* copyWhole(path: string, copy: string): Generator<FileCopy> {
   for (let left = attemptsMax; left > 0; left--) {
     const before = markOf(path);
     for (const suffix of ["", "-wal"]) {
-      if (existsSync(path + suffix)) copyFileSync(path + suffix, copy + suffix, constants.COPYFILE_FICLONE);
+      if (existsSync(path + suffix)) yield [path + suffix, copy + suffix];
     }
     if (markOf(path) === before) return;
   }

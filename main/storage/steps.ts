@@ -7,6 +7,20 @@ export function finished<Result>(steps: Generator<unknown, Result>): Result {
   }
 }
 
+/** Gives the steps up once they are no longer wanted, and then returns null. Their `finally` blocks run. */
+export function* whileWanted<Result>(
+  steps: Generator<unknown, Result | null>,
+  isWanted: () => boolean,
+): Generator<void, Result | null> {
+  while (isWanted()) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+    yield;
+  }
+  steps.return(null);
+  return null;
+}
+
 /** Cuts the items into slices of `size`. The last slice is shorter, and may be empty. */
 export function* slicesOf<Item>(items: Iterable<Item>, size: number): Generator<Item[]> {
   let slice: Item[] = [];

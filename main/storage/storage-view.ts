@@ -7,9 +7,15 @@ import type { SnapshotStore } from "./snapshots/snapshot-store.ts";
 
 /** The sound snapshots, newest first, then the damaged ones. */
 export const snapshotViews = (store: SnapshotStore): StorageView["snapshots"] => [
-  ...store
-    .list()
-    .map(({ name, position, at, bytes, rows }) => ({ name, position, at, bytes, rows, problem: null })),
+  ...store.list().map(({ name, position, at, bytes, rows, clock }) => ({
+    name,
+    position,
+    at,
+    bytes,
+    rows,
+    clock,
+    problem: null,
+  })),
   ...store
     .damaged()
     .map(({ name, message }) => ({ name, position: 0, at: 0, bytes: 0, rows: 0, problem: message })),

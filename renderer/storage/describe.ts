@@ -86,6 +86,7 @@ export function describeReplay(view: NodeStorage, records: readonly RecordView[]
     log.damage.some(({ kind, before }) => kind !== "torn-tail" && (before ?? Infinity) > from) ||
     records.some((record) => record.problem !== null && record.position >= from && !isTorn(record));
   if (isDamaged) return `${start} will find damage in its log.`;
+  if (log.isChecking === true) return `Checking the older records of ${node} for damage…`;
   const replay =
     from > log.last
       ? "has nothing to replay"

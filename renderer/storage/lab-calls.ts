@@ -11,12 +11,12 @@ export const callLab: LabConnection["call"] = (command, params) =>
 export async function untilIndexed<Answer extends FoundRecord | ReplayedLog>(
   ask: () => Promise<Answer | LogIndexing>,
   isWanted: () => boolean,
-  onProgress?: (rows: number) => void,
+  onProgress?: (progress: LogIndexing) => void,
 ): Promise<Answer | null> {
   for (;;) {
     const answer = await ask();
     if (!isWanted()) return null;
     if (answer.kind !== "indexing") return answer;
-    onProgress?.(answer.rows);
+    onProgress?.(answer);
   }
 }

@@ -44,7 +44,13 @@ export function RecordCells(props: {
   );
 }
 
-export function FoldCells({ line: { records, snapshot } }: { readonly line: FoldLine }) {
+export function FoldCells({
+  node,
+  line: { records, snapshot },
+}: {
+  readonly node: string;
+  readonly line: FoldLine;
+}) {
   const range =
     snapshot === undefined
       ? rangeText(Math.max(1, records[0]!.position), records.at(-1)!.position)
@@ -57,9 +63,12 @@ export function FoldCells({ line: { records, snapshot } }: { readonly line: Fold
         {snapshot === undefined ? foldText(records) : <b>Snapshot</b>}
       </span>{" "}
       {snapshot !== undefined && (
-        <span className={styles["source"]}>
-          {plural(snapshot.rows, "row")}, {bytesText(snapshot.bytes)}
-        </span>
+        <>
+          <span className={styles["source"]}>
+            {plural(snapshot.rows, "row")}, {bytesText(snapshot.bytes)}
+          </span>{" "}
+          <span className={styles["number"]}>{snapshot.clock?.[node]}</span>
+        </>
       )}
     </>
   );

@@ -11,8 +11,8 @@ import styles from "./storage.module.css";
 
 /** Undoes the last action if it concerns this node. The label uses the lab's own words for it. */
 function UndoButton({ node, onUndone }: { readonly node: NodeState; readonly onUndone: () => void }) {
-  const undo = useLab((state) => state.lab?.undo ?? null);
-  if (undo === null || !undo.split(" ").includes(node.id)) return null;
+  const undo = useLab(({ lab }) => (lab?.undoNode === node.id ? lab.undo : null));
+  if (undo === null) return null;
   return (
     <Button icon={Undo2} onClick={() => void undoInLab().then(onUndone)}>
       {undoTitle(undo)}

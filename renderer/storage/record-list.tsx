@@ -88,11 +88,11 @@ export function RecordList({ view, records, replayed, followed }: ListProps) {
             </button>
           ) : takesFocus(line) ? (
             <button type="button" {...stop(line)} aria-expanded={line.isOpen} onClick={() => toggle(line)}>
-              <FoldCells line={line} />
+              <FoldCells node={view.node} line={line} />
             </button>
           ) : (
             <p className={styles["line"]} data-line={line.id}>
-              <FoldCells line={line} />
+              <FoldCells node={view.node} line={line} />
             </p>
           )}
         </li>

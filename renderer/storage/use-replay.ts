@@ -46,9 +46,9 @@ export function useReplay(
     if (!isReadable) return undefined;
     let isWanted = true;
     const tell = (status: string) => isWanted && setReplay({ replayed: null, status });
-    const onProgress = (rows: number) =>
+    const onProgress = (rows: number, recent?: Replayed) =>
       setReplay(({ replayed }) => ({
-        replayed,
+        replayed: recent ?? replayed,
         status: `Reading the log: ${plural(rows, "record")} so far…`,
       }));
     read({ view, records, position, subject, othersAfter }, () => isWanted, onProgress).then(
@@ -65,7 +65,7 @@ export function useReplay(
 async function read(
   asked: Asked,
   isWanted: () => boolean,
-  onProgress: (rows: number) => void,
+  onProgress: (rows: number, recent?: Replayed) => void,
 ): Promise<Replayed | null> {
   const { view, records, position, subject, othersAfter } = asked;
   const ofData = records.flatMap((record) =>
@@ -85,11 +85,17 @@ async function read(
     ordinal: record.ordinal,
   }));
   const params = { node: view.node, position, rows, changes, othersAfter };
-  const log = await untilIndexed(() => callLab("node.replay", params), isWanted, onProgress);
-  if (log === null) return null;
-  const endsInDamage = view.log.damage.some(
-    ({ kind, before }) => kind !== "torn-tail" && (before ?? Infinity) > log.last,
+  const replayedOf = (log: ReplayedLog): Replayed => {
+    const endsInDamage = view.log.damage.some(
+      ({ kind, before }) => kind !== "torn-tail" && (before ?? Infinity) > log.last,
+    );
+    const before = new Map(ofData.map(({ record }, index) => [idOf(record), log.before[index]]));
+    return { log, position, before, isToEnd: log.last >= view.log.last && !endsInDamage };
+  };
+  const log = await untilIndexed(
+    () => callLab("node.replay", params),
+    isWanted,
+    ({ rows: count, recent }) => onProgress(count, recent && replayedOf(recent)),
   );
-  const before = new Map(ofData.map(({ record }, index) => [idOf(record), log.before[index]]));
-  return { log, position, before, isToEnd: log.last >= view.log.last && !endsInDamage };
+  return log && replayedOf(log);
 }

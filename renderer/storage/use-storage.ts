@@ -5,7 +5,7 @@ import { messageOf } from "../../shared/text/phrases.ts";
 import { labStore, useLab } from "../base/store.ts";
 
 const liveMs = 1_000;
-/** Interval in milliseconds while a node starts, because its progress changes quickly. */
+/** Interval in milliseconds while a node starts or its log is being checked. */
 const startingMs = 250;
 /** Interval for a node that does not run. Its files change only when somebody damages them. */
 const filesMs = 4_000;
@@ -36,13 +36,15 @@ export function useStorage(node: string, status: NodeState["status"] | undefined
     const ask = async () => {
       clearTimeout(timer);
       const own = ++newest;
+      let waitMs = periodMs;
       try {
-        const view = await connection.call("node.storage", { node });
+        const view = await connection.call("node.storage", { node, early: true });
+        if (view.log.isChecking === true) waitMs = startingMs;
         if (own === newest) setState((before) => ({ view: steady(before.view, view), error: null }));
       } catch (error) {
         if (own === newest) setState((before) => ({ ...before, error: messageOf(error) }));
       }
-      if (own === newest) timer = setTimeout(() => void ask(), periodMs);
+      if (own === newest) timer = setTimeout(() => void ask(), waitMs);
     };
     askNow.current = () => void ask();
     void ask();

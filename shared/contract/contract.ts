@@ -205,7 +205,11 @@ export const commandSchemas = {
   /** Deletes the data directory of a node that is not running. This cannot be undone. */
   "node.wipe": node,
   /** Describes a node's storage. If the node does not run, its files are read and not changed. */
-  "node.storage": node,
+  "node.storage": z.object({
+    node: nodeIdSchema,
+    /** Answers before a long log is checked to its beginning. Ask again while `log.isChecking` is true. */
+    early: z.boolean().optional(),
+  }),
   /** Lists the records of one file or table of the log in their order. `StorageView.log.segments` has the names. */
   "node.records": z.object({
     node: nodeIdSchema,
@@ -585,6 +589,8 @@ const labStateSchema = z.object({
   session: sessionInfoSchema,
   /** The action that Ctrl+Z would undo, in words; null when there is nothing to undo. */
   undo: z.string().nullable(),
+  /** The node whose process or disk that undo would change. */
+  undoNode: z.string().optional(),
 });
 
 export type LabState = z.infer<typeof labStateSchema> & {

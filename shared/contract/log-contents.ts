@@ -42,6 +42,8 @@ export interface ReplayedRow extends RowName {
 export interface LogIndexing {
   readonly kind: "indexing";
   readonly rows: number;
+  /** For `node.replay`: what the newest records alone tell. Older values are null, and other rows are not counted. */
+  readonly recent?: ReplayedLog;
 }
 
 export interface ReplayedLog {

@@ -118,6 +118,8 @@ export const storageViewSchema = z.object({
     damage: z.array(damageViewSchema),
     /** Position of the newest snapshot, from which a start replays the log. */
     replayFrom: z.number(),
+    /** True while only the end of the log is checked. Damage, bytes and records before it may be left out. */
+    isChecking: z.boolean().optional(),
   }),
   snapshots: z.array(
     z.object({
@@ -126,6 +128,8 @@ export const storageViewSchema = z.object({
       at: z.number(),
       bytes: z.number(),
       rows: z.number(),
+      /** The vector clock that it holds. Absent when its head is damaged. */
+      clock: z.record(z.string(), z.number()).optional(),
       /** Null when no problem was found in the snapshot's head. */
       problem: z.string().nullable(),
     }),

@@ -58,6 +58,7 @@ function offerUndo({ faults, undo, supervisor }: LabCluster, name: FaultWith<"of
   const by = row.undo(node as NodeId).name;
   undo.push({
     ...words,
+    node,
     stands: standing(supervisor, node, status),
     undo: () => (by === "restart" ? faults.restart(node, "keep") : faults[by](node)),
   });
@@ -78,6 +79,7 @@ async function breakDisk(cluster: LabCluster, id: string, fault: LiveDiskFault):
   if (fault.kind === "power-cut") offerUndo(cluster, "kill", id);
   else if (fault.kind !== "heal") {
     undo.push({
+      node: id,
       label: `Heal the disk of ${id}`,
       now: `the newest fault of ${id}’s disk has ended`,
       stands: () => supervisor.statusOf(id) !== undefined && supervisor.get(id).diskFaults.includes(fault),

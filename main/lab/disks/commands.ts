@@ -6,20 +6,20 @@ import type { Cluster } from "../cluster.ts";
 import type { CommandContext } from "../command-context.ts";
 import { listCopies } from "./copies.ts";
 import { httpRequest, readBody } from "../http.ts";
-import type { LogIndex } from "./log-index.ts";
-import { readQuarantined } from "./storage-files.ts";
+import type { StorageReader } from "./storage-reader.ts";
 
 export function diskHandlers({ cluster }: CommandContext) {
   return {
-    "node.storage": ({ node }) => storageOf(cluster(), node),
-    "node.records": (params) => cluster().readers.of(params.node).records(params),
-    "node.replay": (params) => indexOf(cluster(), params.node).ask((history) => history.replay(params)),
-    "node.findRecord": (params) => indexOf(cluster(), params.node).ask((history) => history.find(params)),
+    "node.storage": ({ node, early }) => storageOf(cluster(), node, early),
+    "node.records": (params) => cluster().readers.read(params.node, (reader) => reader.records(params)),
+    "node.replay": (params) => askIndex(cluster(), params.node, (reader) => reader.replay(params)),
+    "node.findRecord": (params) => askIndex(cluster(), params.node, (reader) => reader.find(params)),
     "disk.damage": async ({ node, damage }) => {
       const { disks, undo, readers } = cluster();
       const { stands, undo: putRight } = await disks.damage(node, damage);
       readers.forget(node);
       undo.push({
+        node,
         label: `Put ${damage.file} of ${node} right`,
         now: `${damage.file} of ${node} is as it was`,
         stands,
@@ -35,6 +35,7 @@ export function diskHandlers({ cluster }: CommandContext) {
       const takeBack = await disks.putBack(node, label);
       const { life } = supervisor.get(node);
       undo.push({
+        node,
         label: `Give ${node} its newest disk back`,
         now: `${node} has its newest disk back`,
         // Once a process has run on the old disk, it is no longer the disk that was restored.
@@ -48,14 +49,22 @@ export function diskHandlers({ cluster }: CommandContext) {
   } satisfies Partial<Handlers>;
 }
 
-function indexOf({ supervisor, readers }: Cluster, id: string): LogIndex {
+function askIndex<Answer>(
+  { supervisor, readers }: Cluster,
+  id: string,
+  ask: (reader: StorageReader) => Promise<Answer | null>,
+) {
   if (supervisor.get(id).storage.log === "memory")
     throw new LabError("refused", `${id} keeps its log in memory, where the lab cannot read it.`);
-  return readers.of(id).index();
+  return readers.read(id, ask);
 }
 
 /** A running node describes its storage itself. */
-async function storageOf({ supervisor, backend, readers }: Cluster, id: string): Promise<NodeStorage> {
+async function storageOf(
+  { supervisor, backend, readers }: Cluster,
+  id: string,
+  isEarly?: boolean,
+): Promise<NodeStorage> {
   const node = supervisor.get(id);
   const ask = async () => {
     const target = { id, client: backend.source.clientOf(id) };
@@ -69,9 +78,9 @@ async function storageOf({ supervisor, backend, readers }: Cluster, id: string):
       `${id} is ${node.status}, so it cannot describe its storage: resume it.`,
     );
   }
-  const location = supervisor.locationOf(node);
   const copies = listCopies(node.dataDir);
-  if (node.status !== "running") return { ...readers.of(id).view(), copies };
+  if (node.status !== "running")
+    return { ...(await readers.read(id, (reader) => reader.view(isEarly))), copies };
   // Quarantined tables belong to no store, so the node does not report them.
-  return { ...(await ask()), setAside: readQuarantined(location), copies };
+  return { ...(await ask()), setAside: await readers.read(id, (reader) => reader.setAside()), copies };
 }

@@ -18,44 +18,46 @@ import { headOf } from "../../storage/log/sqlite-scan.ts";
 import { hasLogTables } from "../../storage/log/sqlite-tables.ts";
 import { databasePath } from "../../storage/node-database.ts";
 import { SnapshotError } from "../../storage/snapshots/snapshot-store.ts";
-import { inTurns } from "../../storage/steps.ts";
+import { inTurns, whileWanted } from "../../storage/steps.ts";
 import { asLabError, openDatabaseOf } from "./log-records.ts";
 import { RowHistory } from "./row-history.ts";
-import { type NodeStorageLocation, snapshotStoreOf } from "./storage-files.ts";
+import { beforeEndOfTable, type Extent, type NodeStorageLocation, snapshotStoreOf } from "./storage-files.ts";
 
 const waitMs = 100;
 const transactionTypes = new Set(["put", "delete", "empty"]);
 
 export interface IndexedLog extends NodeStorageLocation {
   readonly meaningOf: MeaningOf;
-  /** False once the node's process has ended or begun. Its files are then let go at once. */
+  /** False once the node's process has ended or begun, or the reader is closed. The files are then let go at once. */
   readonly isCurrent: () => boolean;
 }
 
 interface OpenLog {
   readonly first: Position;
+  recordsAtEnd(): Iterable<RecordView>;
   recordsAfter(record: RecordView | null): Iterable<RecordView>;
 }
 
 export class LogIndex {
   readonly #log: IndexedLog;
+  readonly #extent: Extent;
   #history: RowHistory | null = null;
   /** Where the log began when the history was made. */
   #begunAt: Position = 0;
   #reading: Promise<void> | null = null;
-  #isClosed = false;
 
-  constructor(log: IndexedLog) {
+  constructor(log: IndexedLog, extent: Extent) {
+    this.#extent = extent;
     this.#log = log;
   }
 
   /** Rejects with LabError when the files cannot be read. */
   async ask<Answer>(question: (history: RowHistory) => Answer): Promise<Answer | LogIndexing> {
-    this.#reading ??= inTurns(this.#whileWanted(), () => undefined).finally(() => (this.#reading = null));
+    this.#reading ??= inTurns(this.#read(), () => undefined).finally(() => (this.#reading = null));
     const late = Promise.withResolvers<boolean>();
     const timer = setTimeout(() => late.resolve(false), waitMs);
     try {
-      const isRead = await Promise.race([this.#reading.then(() => this.#isWanted), late.promise]);
+      const isRead = await Promise.race([this.#reading.then(this.#log.isCurrent), late.promise]);
       return isRead && this.#history !== null
         ? question(this.#history)
         : { kind: "indexing", rows: this.#history?.added ?? 0 };
@@ -66,29 +68,17 @@ export class LogIndex {
     }
   }
 
-  close(): void {
-    this.#isClosed = true;
-    this.#forget();
-  }
-
-  get #isWanted(): boolean {
-    return !this.#isClosed && this.#log.isCurrent();
-  }
-
-  #forget(): void {
+  forget(): void {
     this.#history?.close();
     this.#history = null;
   }
 
-  *#whileWanted(): Generator<void, void> {
+  *#read(): Generator<void, void> {
     const opened = existsSync(databasePath(this.#log.dataDir)) ? openDatabaseOf(this.#log) : null;
     try {
-      for (const _ of this.#catchUp(opened?.database ?? null)) {
-        yield;
-        if (!this.#isWanted) return;
-      }
+      yield* whileWanted(this.#catchUp(opened?.database ?? null), this.#log.isCurrent);
     } catch (error) {
-      this.#forget();
+      this.forget();
       throw error;
     } finally {
       opened?.close();
@@ -98,15 +88,16 @@ export class LogIndex {
   *#catchUp(database: Database.Database | null): Generator<void> {
     const log = this.#log.storage.log === "file" ? logInFiles(this.#log) : logInTable(this.#log, database);
     // Once the node has dropped most of what was read, or anything that was not, a snapshot is the better beginning.
-    if (log.first - this.#begunAt > (this.#history?.last ?? 0) + 1 - log.first) this.#forget();
+    if (log.first - this.#begunAt > (this.#history?.last ?? 0) + 1 - log.first) this.forget();
     if (this.#history === null) {
       this.#history = new RowHistory(this.#log.owner.node);
       this.#begunAt = log.first;
-      yield* readSnapshot(this.#log, database, log.first, this.#history);
+      if (this.#extent === "whole") yield* readSnapshot(this.#log, database, log.first, this.#history);
     }
     const history = this.#history;
     history.first = log.first;
-    for (const record of log.recordsAfter(history.newest)) {
+    const isSkipping = this.#extent === "end" && history.newest === null;
+    for (const record of isSkipping ? log.recordsAtEnd() : log.recordsAfter(history.newest)) {
       if (transactionTypes.has(record.type)) history.addRecord(record);
       yield;
     }
@@ -114,9 +105,12 @@ export class LogIndex {
 }
 
 function logInTable({ owner, meaningOf }: IndexedLog, database: Database.Database | null): OpenLog {
-  if (database === null || !hasLogTables(database)) return { first: 1, recordsAfter: () => [] };
+  if (database === null || !hasLogTables(database))
+    return { first: 1, recordsAtEnd: () => [], recordsAfter: () => [] };
   return {
     first: headOf(database, owner)?.first ?? 1,
+    recordsAtEnd: () =>
+      tableRecords(database, { offset: beforeEndOfTable(database, owner) ?? 0, ordinal: -1 }, meaningOf),
     recordsAfter: (record) => tableRecords(database, record, meaningOf),
   };
 }
@@ -124,16 +118,20 @@ function logInTable({ owner, meaningOf }: IndexedLog, database: Database.Databas
 function logInFiles({ dataDir, owner, meaningOf }: IndexedLog): OpenLog {
   const disk = new RealDisk();
   const places = segmentPlaces({ disk, dir: join(dataDir, logFolder), owner, after: null });
+  function* recordsIn(segments: typeof places, after: RecordView | null) {
+    for (const { number, path } of segments) {
+      const file = segmentFile(number);
+      // The node may have dropped it meanwhile.
+      if (existsSync(path))
+        yield* segmentRecords(disk, path, file, file === after?.file ? after : null, meaningOf);
+    }
+  }
   return {
     first: places[0]?.head?.first ?? 1,
-    *recordsAfter(record) {
+    recordsAtEnd: () => recordsIn(places.slice(-1), null),
+    recordsAfter(record) {
       const from = places.findIndex(({ number }) => segmentFile(number) === record?.file);
-      for (const { number, path } of places.slice(Math.max(0, from))) {
-        const file = segmentFile(number);
-        // The node may have dropped it meanwhile.
-        if (existsSync(path))
-          yield* segmentRecords(disk, path, file, file === record?.file ? record : null, meaningOf);
-      }
+      return recordsIn(places.slice(Math.max(0, from)), record);
     },
   };
 }

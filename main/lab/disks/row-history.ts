@@ -27,13 +27,21 @@ CREATE TABLE changes (
   file TEXT, offset INTEGER, counter INTEGER, at REAL,
   PRIMARY KEY (key, scope, position, ordinal)
 ) WITHOUT ROWID;
-CREATE INDEX by_counter ON changes (counter) WHERE counter IS NOT NULL;
 BEGIN;
 `;
 
 /** An ordinal behind all records of a transaction. The snapshot's rows have it. */
 const behindAll = 2 ** 32;
 const othersAtOnce = 50;
+const spanLength = 1_000;
+const recentNamesMax = 50_000;
+
+/** A stretch of the log, with the lowest and the highest clock entry of the node in it. */
+interface Span {
+  readonly first: Position;
+  lowest: number;
+  highest: number;
+}
 
 type Place = NonNullable<FoundRecord["place"]>;
 
@@ -55,10 +63,11 @@ function prepare(database: Database.Database) {
        ORDER BY position DESC, ordinal DESC LIMIT 1`,
     ),
     ofStep: database.prepare<unknown[], Place>(
-      `SELECT file, offset, ordinal FROM changes INDEXED BY by_counter
-       WHERE counter BETWEEN ? AND ? AND key = ? AND position >= ? AND abs(at - ?) < ${stepMsMax}
-         AND coalesce(stored ->> '$[0].version' = ?, TRUE)
-       ORDER BY counter LIMIT 1`,
+      `SELECT file, offset, ordinal FROM changes
+       WHERE key = :key AND scope IN (SELECT scope FROM names WHERE key = :key) AND position BETWEEN :first AND :last
+         AND counter BETWEEN :from AND :to AND abs(at - :at) < ${stepMsMax}
+         AND coalesce(stored ->> '$[0].version' = :version, TRUE)
+       ORDER BY counter, scope, position, ordinal LIMIT 1`,
     ),
   };
 }
@@ -72,6 +81,10 @@ export class RowHistory {
   readonly #sql = prepare(this.#database);
   readonly #node: string;
   readonly #gaps: { readonly from: Position; readonly to: Position }[] = [];
+  /** They narrow the search for a step, at far less cost than a second B-tree. */
+  readonly #spans: Span[] = [];
+  /** The scope of some keys that are in `names`. It saves a statement for most records. */
+  readonly #recentNames = new Map<string, string>();
   #newest: RecordView | null = null;
   #snapshot: Position = 0;
   #names = 0;
@@ -91,7 +104,7 @@ export class RowHistory {
 
   addSnapshotRow(position: Position, { key, scope, values }: DataChange): void {
     this.added += 1;
-    this.#names += this.#sql.name.run(key, scope).changes;
+    this.#addName(key, scope);
     this.#sql.change.run(key, scope, position, behindAll, JSON.stringify(values), null, null, null, null);
   }
 
@@ -110,7 +123,8 @@ export class RowHistory {
     if (meaning?.kind !== "data") return;
     const { key, scope, values } = meaning;
     const counter = clock[this.#node] ?? 0;
-    this.#names += this.#sql.name.run(key, scope).changes;
+    this.#addToSpan(position, counter);
+    this.#addName(key, scope);
     this.#sql.change.run(key, scope, position, ordinal, JSON.stringify(values), file, offset, counter, at);
   }
 
@@ -145,14 +159,38 @@ export class RowHistory {
 
   find({ key, scope = "", step }: CommandParams<"node.findRecord">): FoundRecord {
     const place =
-      step === undefined
-        ? this.#sql.newest.get(key, scope, this.first)
-        : this.#sql.ofStep.get(step.from, step.to, key, this.first, step.at, step.version ?? null);
+      step === undefined ? this.#sql.newest.get(key, scope, this.first) : this.#placeOfStep(key, step);
     return { kind: "found", place: place ?? null };
   }
 
   close(): void {
     this.#database.close();
+  }
+
+  #addName(key: string, scope: string): void {
+    if (this.#recentNames.get(key) === scope) return;
+    if (this.#recentNames.size === recentNamesMax) this.#recentNames.clear();
+    this.#recentNames.set(key, scope);
+    this.#names += this.#sql.name.run(key, scope).changes;
+  }
+
+  #addToSpan(position: Position, counter: number): void {
+    const span = this.#spans.at(-1);
+    if (span === undefined || position >= span.first + spanLength)
+      this.#spans.push({ first: position, lowest: counter, highest: counter });
+    else if (counter > span.highest) span.highest = counter;
+    else if (counter < span.lowest) span.lowest = counter;
+  }
+
+  #placeOfStep(key: string, step: NonNullable<CommandParams<"node.findRecord">["step"]>): Place | undefined {
+    const wanted = { ...step, key, version: step.version ?? null };
+    return this.#spans
+      .values()
+      .filter(({ lowest, highest }) => lowest <= step.to && highest >= step.from)
+      .map(({ first }) =>
+        this.#sql.ofStep.get({ ...wanted, first: Math.max(first, this.first), last: first + spanLength - 1 }),
+      )
+      .find((place) => place !== undefined);
   }
 
   /** Null when a record that cannot be read may have changed the row. */

@@ -16,15 +16,18 @@ import { clockFile, readClockFile } from "../../storage/clocks/clock-file.ts";
 import { decodeStoredClock, readStoredClock } from "../../storage/clocks/stored-clock.ts";
 import { RealDisk } from "../../storage/disk/real-disk.ts";
 import { notedReach } from "../../storage/log-reach.ts";
-import { scanFiles } from "../../storage/log/file-scan.ts";
+import { scanSteps, segmentPlaces } from "../../storage/log/file-scan.ts";
 import { logFolder } from "../../storage/log/segment-files.ts";
-import { scanTables } from "../../storage/log/sqlite-scan.ts";
+import { readable } from "../../storage/log/sqlite-rows.ts";
+import { headOf, scanTableSteps } from "../../storage/log/sqlite-scan.ts";
+import { hasLogTables, prepareLog } from "../../storage/log/sqlite-tables.ts";
 import type { LogOwner, LogScan } from "../../storage/log/transaction-log.ts";
 import { databasePath } from "../../storage/node-database.ts";
 import type { QuietDatabase } from "../../storage/quiet-database.ts";
 import { FileSnapshotStore } from "../../storage/snapshots/file-snapshot-store.ts";
 import { SnapshotError, type SnapshotStore } from "../../storage/snapshots/snapshot-store.ts";
 import { SqliteSnapshotStore } from "../../storage/snapshots/sqlite-snapshot-store.ts";
+import { finished } from "../../storage/steps.ts";
 import { filesSetAside, snapshotViews } from "../../storage/storage-view.ts";
 import { hasTable } from "../../storage/has-table.ts";
 import { type NodeDirectory, openDatabaseOf } from "./log-records.ts";
@@ -39,12 +42,22 @@ type LogView = StorageView["log"];
 type SnapshotViews = StorageView["snapshots"];
 type ClockView = StorageView["clock"];
 
-export function readStorage(location: NodeStorageLocation): StorageView {
-  return withDatabase(location, (database, problem) => {
+/** How much of the log is read. The "end" of a short log is all of it. */
+export type Extent = "whole" | "end";
+
+/** The end of a log in SQLite, in transactions. That of a log in files is its newest segment. */
+const endLength = 2_000;
+
+export const readStorage = (location: NodeStorageLocation): StorageView =>
+  finished(storageSteps(location, "whole"));
+
+/** Reads like `readStorage`, with pauses. */
+export function storageSteps(location: NodeStorageLocation, extent: Extent): Generator<unknown, StorageView> {
+  return withDatabase<StorageView>(location, function* (database, problem) {
     const snapshots = snapshotsOf(location, database);
     const sound = snapshots.filter((one) => one.problem === null);
     const covered = Math.max(0, ...sound.map(({ position }) => position));
-    const log = logOf(location, database, problem, covered);
+    const log = yield* logOf(location, database, problem, covered, extent);
     return {
       node: location.owner.node,
       source: "files",
@@ -53,7 +66,7 @@ export function readStorage(location: NodeStorageLocation): StorageView {
       log: { ...log, replayFrom: covered },
       snapshots,
       clock: clockOf(location, database),
-      setAside: quarantinedIn(location.dataDir, database),
+      setAside: withFilesSetAside(location.dataDir, yield* quarantinedTables(database)),
       faults: [],
       recovery: [],
       snapshotting: null,
@@ -61,28 +74,28 @@ export function readStorage(location: NodeStorageLocation): StorageView {
   });
 }
 
-/** Files and tables that were set aside, newest first. */
-export const readQuarantined = (location: NodeStorageLocation): StorageView["setAside"] =>
-  withDatabase(location, (database) => quarantinedIn(location.dataDir, database));
+/** The logs that were set aside within the database. */
+export const quarantineSteps = (location: NodeStorageLocation): Generator<unknown, StorageView["setAside"]> =>
+  withDatabase(location, quarantinedTables);
 
 /** `database` is null when it does not exist or cannot be read; in the second case `problem` says why. */
-function withDatabase<Result>(
+function* withDatabase<Result>(
   location: NodeStorageLocation,
-  read: (database: Database.Database | null, problem: string | null) => Result,
-): Result {
-  if (!existsSync(databasePath(location.dataDir))) return read(null, null);
+  read: (database: Database.Database | null, problem: string | null) => Generator<unknown, Result>,
+): Generator<unknown, Result> {
+  if (!existsSync(databasePath(location.dataDir))) return yield* read(null, null);
   let quiet: QuietDatabase;
   try {
     quiet = openDatabaseOf(location);
     quiet.database.prepare("SELECT count(*) FROM sqlite_schema").get();
   } catch (error) {
-    return read(null, cannotRead(error));
+    return yield* read(null, cannotRead(error));
   }
   try {
-    return read(quiet.database, null);
+    return yield* read(quiet.database, null);
   } catch (error) {
     if (!(error instanceof SnapshotError) && !(error instanceof Database.SqliteError)) throw error;
-    return read(null, cannotRead(error));
+    return yield* read(null, cannotRead(error));
   } finally {
     quiet.close();
   }
@@ -94,30 +107,48 @@ type PartOfLog = Omit<LogView, "replayFrom">;
 
 const noLog: PartOfLog = { first: 1, last: 0, durable: null, bytes: 0, segments: [], damage: [] };
 
-function logOf(
+function* logOf(
   { dataDir, owner, storage }: NodeStorageLocation,
   database: Database.Database | null,
   problem: string | null,
   covered: Position,
-) {
+  extent: Extent,
+): Generator<unknown, PartOfLog> {
   if (storage.log === "memory") return noLog;
   if (storage.log === "sqlite" && database === null) return problem === null ? noLog : unreadable(problem);
   try {
     const noted = database === null ? null : notedReach(database, dataDir);
     const isMissed = noted !== null && noted.log === storage.log && noted.reached > covered;
     const reached = isMissed ? noted.reached : 0;
-    if (storage.log === "sqlite") return viewOf(scanTables(database!, owner, null, reached));
-    const dir = join(dataDir, logFolder);
-    const scan = scanFiles({ disk: new RealDisk(), dir, owner, after: null, reached });
+    if (storage.log === "sqlite") {
+      const after = extent === "end" ? beforeEndOfTable(database!, owner) : null;
+      return viewOf(yield* scanTableSteps(database!, owner, after, reached), after);
+    }
+    const files = { disk: new RealDisk(), dir: join(dataDir, logFolder), owner, after: null, reached };
+    const heads = extent === "end" ? segmentPlaces(files).flatMap(({ head }) => head ?? []) : [];
+    const after = heads.length > 1 ? heads.at(-1)!.first - 1 : null;
+    const scan = yield* scanSteps({ ...files, after });
     const newest = scan.segments.at(-1);
-    return viewOf(scan, newest === undefined || scan.end === null ? 0 : newest.bytes - scan.end.dataEnd);
+    return viewOf(
+      scan,
+      after,
+      newest === undefined || scan.end === null ? 0 : newest.bytes - scan.end.dataEnd,
+    );
   } catch (error) {
     return unreadable((error as Error).message);
   }
 }
 
+/** The position before the end of a long log. Null for a short one, and where damage hides its length. */
+export function beforeEndOfTable(database: Database.Database, owner: LogOwner): Position | null {
+  if (!hasLogTables(database)) return null;
+  const last = readable(() => prepareLog(database).last.get()!.last);
+  const first = headOf(database, owner)?.first ?? Infinity;
+  return typeof last === "number" && last - endLength >= first ? last - endLength : null;
+}
+
 /** `room` is the free space in the newest segment. It is not counted, as in a running node. */
-function viewOf({ segments, damage, first, last }: LogScan, room = 0): PartOfLog {
+function viewOf({ segments, damage, first, last }: LogScan, after: Position | null, room = 0): PartOfLog {
   return {
     first,
     last,
@@ -125,6 +156,7 @@ function viewOf({ segments, damage, first, last }: LogScan, room = 0): PartOfLog
     bytes: segments.reduce((sum, segment) => sum + segment.bytes, -room),
     segments: [...segments],
     damage: [...damage],
+    ...(after !== null && { isChecking: true }),
   };
 }
 
@@ -188,22 +220,38 @@ function attempt(read: () => Found | null): Found | null {
   }
 }
 
-function quarantinedIn(dataDir: string, database: Database.Database | null): StorageView["setAside"] {
-  return [...filesSetAside(dataDir), ...quarantinedTables(database)].toSorted((a, b) => b.at - a.at);
-}
+/** Newest first. */
+export const withFilesSetAside = (
+  dataDir: string,
+  tables: StorageView["setAside"],
+): StorageView["setAside"] => [...filesSetAside(dataDir), ...tables].toSorted((a, b) => b.at - a.at);
 
 /** Tables of logs that were set aside within the database. Their names hold the time. */
-function quarantinedTables(database: Database.Database | null): StorageView["setAside"] {
+function* quarantinedTables(database: Database.Database | null): Generator<void, StorageView["setAside"]> {
   if (database === null) return [];
   const names = database
     .prepare<[], string>("SELECT name FROM sqlite_schema WHERE name GLOB 'set_aside_*_transaction_log'")
     .pluck()
     .all();
-  return names.map((name) => {
+  const tables: StorageView["setAside"] = [];
+  for (const name of names) {
     const [, year, month, day, hour, minute, second] =
       /_(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d)Z/.exec(name) ?? [];
     const at = Date.parse(`${year}-${month}-${day}T${hour}:${minute}:${second}Z`);
-    const bytes = database.prepare(`SELECT total(length(records)) FROM "${name}"`).pluck().get() as number;
-    return { file: name, bytes, at: Number.isNaN(at) ? 0 : at };
-  });
+    tables.push({ file: name, bytes: yield* bytesOfTable(database, name), at: Number.isNaN(at) ? 0 : at });
+  }
+  return tables;
+}
+
+function* bytesOfTable(database: Database.Database, name: string): Generator<void, number> {
+  const next = database.prepare<[Position], { last: Position | null; bytes: number }>(
+    `SELECT max(position) AS last, total(bytes) AS bytes FROM
+     (SELECT position, length(records) AS bytes FROM "${name}" WHERE position > ? ORDER BY position LIMIT 5000)`,
+  );
+  for (let after = 0, sum = 0; ; yield) {
+    const { last, bytes } = next.get(after)!;
+    // A damaged position may be too large to count on from.
+    if (last === null || last <= after) return sum;
+    [after, sum] = [last, sum + bytes];
+  }
 }

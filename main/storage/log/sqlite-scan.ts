@@ -43,15 +43,25 @@ export function scanTables(
   after: Position | null,
   reached: Position = 0,
 ): LogScan {
+  return finished(scanTableSteps(database, owner, after, reached));
+}
+
+/** Scans like `scanTables`, with a pause after each sound row. */
+export function* scanTableSteps(
+  database: Database.Database,
+  owner: LogOwner | null,
+  after: Position | null,
+  reached: Position,
+): Generator<unknown, LogScan> {
   try {
-    if (database.inTransaction) return finished(soundRowsIn(database, owner, after, reached));
+    if (database.inTransaction) return yield* soundRowsIn(database, owner, after, reached);
     // Reads one state of the database, whatever its node does in the meantime. It is not committed, because that fails
     // once a damaged page was met.
     database.exec("BEGIN");
     try {
-      return finished(soundRowsIn(database, owner, after, reached));
+      return yield* soundRowsIn(database, owner, after, reached);
     } finally {
-      database.exec("ROLLBACK");
+      if (database.open) database.exec("ROLLBACK");
     }
   } catch (error) {
     throw error instanceof LogError ? error : cannotUse(database, error);

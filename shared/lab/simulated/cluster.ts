@@ -158,7 +158,7 @@ export class SimulatedCluster implements LabCluster {
       partition: this.network.partition,
       load: tempo.load,
       ...(this.hand !== null && { byHand: this.hand.state }),
-      undo: this.undo.describe(),
+      ...this.undo.describe(),
     };
   }
 

@@ -130,6 +130,7 @@ function viewOf(props: {
     at: startedAt + position * 40,
     bytes: 48_213,
     rows: 24,
+    clock: { "node-1": position + 12 },
     problem: null,
   });
   return {

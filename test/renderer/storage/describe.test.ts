@@ -64,3 +64,9 @@ describe("a node's storage in words", () => {
     expect(describeState(view, recordOf(5, { type: "damaged", problem: "Not sound." }))).toBe("Not sound.");
   });
 });
+
+it("does not promise a replay while the log is being checked", () => {
+  expect(describeReplay(storageOf(segments, { isChecking: true }))).toBe(
+    "Checking the older records of node-1 for damage…",
+  );
+});

@@ -56,6 +56,7 @@ describe("the log of a node", () => {
     await page.getByText("4901 to 5000 of 5000").waitFor();
     await page.getByText("Records 4989 to 5000 are not flushed.").waitFor();
     await button(/^5000 .*, only written$/).waitFor();
+    await page.getByText(/^1–4000 Snapshot .* 4012$/).waitFor();
     await button(/^4988 .*, durable$/).waitFor();
     await page.getByText("A start of node-1 loads one snapshot, and replays records 4001 to 5000.").waitFor();
   });

@@ -1,4 +1,7 @@
 /** The data after each record, read from real files, against the tables of the store that wrote them. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { setImmediate } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { planRecordDamage } from "../../../../main/lab/disks/log-records.ts";
 import type { RowHistory } from "../../../../main/lab/disks/row-history.ts";
@@ -17,9 +20,10 @@ const rows = ["a", "b", "c"].map((key) => ({ key, scope: "" }));
 async function ask<Answer>(
   reader: StorageReader,
   question: (history: RowHistory) => Answer,
+  extent?: "end",
 ): Promise<Answer> {
   for (;;) {
-    const found = await reader.index().ask((history) => ({ answer: question(history) }));
+    const found = (await reader.ask((history) => ({ answer: question(history) }), extent))!;
     if ("answer" in found) return found.answer;
   }
 }
@@ -96,11 +100,11 @@ describe.each(["sqlite", "file"] as const)("a log in %s", (log) => {
     store.close();
     const reader = open(false);
     const { place } = await ask(reader, (history) => history.find({ node, key: "c" }));
-    expect(reader.view()).toBe(reader.view());
+    expect(await reader.view(true)).toBe(await reader.view());
     planRecordDamage({ dataDir, isRunning: false, file: place!.file }, place!.offset).make();
-    reader.close();
-    expect(await dataAfter(reader, 1)).toEqual(["v1", "", ""]);
-    expect(await dataAfter(reader, 3)).toEqual(["not known", "v3", "not known"]);
+    const next = open(false);
+    expect(await dataAfter(next, 1)).toEqual(["v1", "", ""]);
+    expect(await dataAfter(next, 3)).toEqual(["not known", "v3", "not known"]);
   });
 
   it("has the record of a step, but not of a later life's step with that counter", async () => {
@@ -110,10 +114,56 @@ describe.each(["sqlite", "file"] as const)("a log in %s", (log) => {
     const find = (at: number) =>
       ask(reader, (history) => history.find({ node, key: "a", step: { at, from: 2, to: 2 } }).place);
     const { file, offset } = (await find(0))!;
-    expect(reader.records({ node, file, after: { offset, ordinal: -1 }, limit: 1 }).records).toMatchObject([
-      { position: 2, meaning: { values: [{ text: "v2" }] } },
-    ]);
+    expect(
+      (await reader.records({ node, file, after: { offset, ordinal: -1 }, limit: 1 }))!.records,
+    ).toMatchObject([{ position: 2, meaning: { values: [{ text: "v2" }] } }]);
     expect(await find(60_000)).toBeNull();
+  });
+
+  it("shows its end before the rest is checked, lets other work go on, and gives up when closed", async () => {
+    const { dataDir, store, write, open } = begin();
+    const last = log === "file" ? 100 : 2_100;
+    for (let n = 1; n <= last; n++) write(n === 2 ? "c" : "a");
+    store.close();
+    const sound = open(false);
+    const find = (key: string, step?: { at: number; from: number; to: number }) =>
+      ask(sound, (history) => history.find({ node, key, step }).place!);
+    expect(await find("a", { at: 0, from: last, to: last })).toEqual(await find("a"));
+    const recent = await ask(sound, (history) => history.replay({ node, rows }), "end");
+    expect(recent.rows.map(({ atEnd }) => atEnd)).toMatchObject([[{ text: `v${last}` }], null, null]);
+    const { file, offset } = await find("c");
+    planRecordDamage({ dataDir, isRunning: false, file }, offset).make();
+
+    const reader = open(false);
+    expect((await reader.view(true))!.log).toMatchObject({ first: 1, last, damage: [], isChecking: true });
+    // The whole check has not begun yet, so this turn comes before that of its first pause.
+    expect(await Promise.race([reader.view(), setImmediate("other work")])).toBe("other work");
+    const checked = (await reader.view())!;
+    expect(checked.log).toMatchObject({ first: 1, last, damage: [{ after: 1, before: 3 }] });
+    expect(checked.log).not.toHaveProperty("isChecking");
+    expect(await reader.view(true)).toBe(checked);
+
+    const closed = open(false);
+    await closed.view(true);
+    closed.close();
+    expect(await closed.view()).toBeNull();
+  });
+
+  it("is no longer read from its copy once the directory has changed", async () => {
+    const { dataDir, store, write, open } = begin();
+    write("a");
+    store.close();
+    const reader = open(false);
+    writeFileSync(join(dataDir, "new"), "");
+    expect([await reader.view(), reader.isCurrent]).toEqual([null, false]);
+  });
+
+  it("has the clock of its snapshot", async () => {
+    const { store, write, open } = begin();
+    for (const key of ["a", "b"]) write(key);
+    await store.snapshot();
+    write("c");
+    expect((await open().view())!.snapshots).toMatchObject([{ position: 2, clock: { [node]: 2 } }]);
   });
 
   it("lists the other keys page by page", async () => {
