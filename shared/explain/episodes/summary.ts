@@ -72,8 +72,7 @@ const consequences: ReadonlySet<RowKind> = new Set(["conflict", "stale read", "l
 
 function describeAct(row: OutlineRow): string {
   const means = [...new Set(row.rows?.flatMap(({ outcome }) => outcome ?? []))];
-  if (row.kind === "repair" && means.length > 0 && row.title.startsWith("Repair"))
-    return `${row.title}, by ${listed(means)}`;
+  if (row.upkeep === "repair" && means.length > 0) return `${row.title}, by ${listed(means)}`;
   return row.kind === "demonstration"
     ? `${describeRow(row)} (the lab's own demonstration)`
     : describeRow(row);

@@ -25,6 +25,9 @@ export type RowKind =
 /** A request is "pending" until it is answered, or until its answer can no longer come. */
 export type RequestStatus = "pending" | "ok" | "failed";
 
+/** How copies change without a write. Keys that move because a node joins or leaves are handed over, and not repaired. */
+export type Upkeep = "repair" | "handover" | "cleanup" | "hint";
+
 export interface OutlineRow {
   /** It stays the same while the session grows, and in its recording. */
   readonly id: string;
@@ -36,6 +39,8 @@ export interface OutlineRow {
   readonly outcome?: string;
   /** Only of a request. */
   readonly status?: RequestStatus;
+  /** Only of a row of the kind "repair" that holds others. */
+  readonly upkeep?: Upkeep;
   /** What the views show when the row is chosen. Its span holds the row's causes and its effects. */
   readonly subject: Subject;
   /** Ids of the events that the row stands for. The first is the one to explain. */

@@ -1,6 +1,5 @@
 /** Where the store keeps a key at a moment of a session. */
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
-import { oncePer } from "../../../memoise.ts";
 import type { CommonModel } from "../../../trace/fold.ts";
 import { isStrongKey } from "../replication/strong-settings.ts";
 import { Ring } from "../ring/ring.ts";
@@ -40,7 +39,7 @@ interface Placing {
   readonly moves: ReadonlyMap<string, ModelMove>;
 }
 
-type Members = Placing & Pick<CommonModel, "nodes">;
+export type Members = Placing & Pick<CommonModel, "nodes">;
 
 /** A node owns keys from the switch of its join to the switch of its leave. A dead node keeps its place. */
 function onRing({ replication, moves }: Placing, nodes: readonly NodeId[]): readonly NodeId[] {
@@ -68,27 +67,14 @@ export function ringOwners(model: Placing, nodes: readonly NodeId[], key: Key): 
   return virtualNodes === 0 ? [] : Ring.of(onRing(model, nodes), virtualNodes).owners(key, n);
 }
 
-const positionsOn = oncePer((_ring: Ring) => new Map<Key, number>());
+type Refill = "under way" | "done" | null;
 
-/** Tells whether a node owns a key, quickly enough for each frame. Without a ring, each node does that has not left. */
-export function ownershipIn(model: Members): (node: NodeId, key: Key) => boolean {
-  const { n = 0, virtualNodes = 0 } = model.replication ?? {};
-  let ring: Ring | undefined;
-  return (node, key) => {
-    if (model.nodes.get(node)?.status === "stopped") return false;
-    if (virtualNodes === 0 || n === 0) return true;
-    ring ??= Ring.of(ringNodes(model), virtualNodes);
-    const positions = positionsOn(ring);
-    if (!positions.has(key)) positions.set(key, ring.position(key));
-    return ring.nodes.length > 0 && ring.ownersAt(positions.get(key)!, n).includes(node);
-  };
-}
+/** Whether a node has lost its data and gets it again, or has got it again. `move` is its newest report about itself. */
+export const refillAfter = (move: Partial<Pick<ModelMove, "kind" | "phase">> | undefined): Refill =>
+  move?.kind !== "rebuild" ? null : move.phase === "done" ? "done" : "under way";
 
-/** Whether the node has lost its data and gets it again, or has got it again since it last moved. */
-export const refillOf = ({ moves }: Placing, node: NodeId): "under way" | "done" | null => {
-  const move = moves.get(`${node} ${node}`);
-  return move?.kind !== "rebuild" ? null : move.phase === "done" ? "done" : "under way";
-};
+export const refillOf = ({ moves }: Placing, node: NodeId): Refill =>
+  refillAfter(moves.get(`${node} ${node}`));
 
 /** Whether Raft keeps the key, unless a request says otherwise. */
 export const isStrongIn = (replication: Replication | null, key: string): boolean =>

@@ -257,3 +257,14 @@ it("a load divides its failures by outcome", async () => {
   await lab.pass(5_000);
   expect(answerOf(lab, "load")).toMatch(/^\d+ failed: \d+ with “no quorum”.* Choose one/);
 });
+
+it("a repair names the client's own N, if that kept the write from an owner", async () => {
+  const lab = await started();
+  await lab.call("data.put", { ...write, n: 2 });
+  await lab.call("data.get", { node, key: write.key, r: 3 });
+  await lab.pass(5_000);
+  const repaired = lab.recorded().findLast(({ name }) => name === "stored")!.node;
+  expect(stepsOf(lab, "repair")).toContain(
+    `The client asked for N 2, so the write was not sent to ${repaired}.`,
+  );
+});

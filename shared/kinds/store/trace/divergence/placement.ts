@@ -2,8 +2,7 @@
 import type { Key, NodeId } from "../../../../ids.ts";
 import { Ring } from "../../ring/ring.ts";
 import { naturalOrder } from "../../../../trace/event-log.ts";
-import type { SessionModel } from "../../../../trace/model.ts";
-import { ringNodes } from "../owners.ts";
+import { type Members, ringNodes } from "../owners.ts";
 
 /** Two replicas. */
 export type Pair = readonly [NodeId, NodeId];
@@ -81,7 +80,7 @@ const nameOf = (owners: readonly NodeId[]) => owners.toSorted().join(",");
 const placements = new WeakMap<Ring, Map<number, Placement>>();
 
 /** Null for a session without a ring, such as an imported log. The same object as long as the ring is the same. */
-export function placementIn(model: SessionModel): Placement | null {
+export function placementIn(model: Members): Placement | null {
   const { replication } = model;
   if (replication === null || replication.virtualNodes < 1) return null;
   const names = ringNodes(model);
@@ -91,4 +90,16 @@ export function placementIn(model: SessionModel): Placement | null {
   placements.set(ring, known);
   if (!known.has(replication.n)) known.set(replication.n, new Placement(ring, Math.max(1, replication.n)));
   return known.get(replication.n)!;
+}
+
+/** Tells whether a node owns a key, quickly enough for each frame. Without a ring, each node does that has not left. */
+export function ownershipIn(model: Members): (node: NodeId, key: Key) => boolean {
+  const { n = 0, virtualNodes = 0 } = model.replication ?? {};
+  let placement: Placement | null = null;
+  return (node, key) => {
+    if (model.nodes.get(node)?.status === "stopped") return false;
+    if (virtualNodes === 0 || n === 0) return true;
+    placement ??= placementIn(model);
+    return placement?.of(key).range.owners.includes(node) ?? false;
+  };
 }

@@ -11,7 +11,9 @@ import { type Copies, keysMax } from "../../../../trace/outline/copies.ts";
 import type { Table } from "../../../../trace/outline/journal.ts";
 import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";
 import { reaching, rowOf } from "../../../../trace/outline/rows.ts";
+import type { Upkeep } from "../../../../trace/outline/types.ts";
 import { detailOf, isLab } from "../../../../trace/typed.ts";
+import { refillAfter } from "../owners.ts";
 import { inferReason } from "../replicas/old-recordings.ts";
 import { type CopyReport, type Reason, type Report, reportOf } from "../replicas/reports.ts";
 
@@ -21,8 +23,12 @@ const leadMs = 1_000;
 
 const repairs: ReadonlySet<Reason> = new Set(["hinted handoff", "anti-entropy", "catch-up"]);
 
-/** Keys that move because a node joins or leaves are handed over, and not repaired. */
-type Heading = "Repair" | "Handover" | "Cleanup" | "Hint delivered";
+const headings: Readonly<Record<Upkeep, string>> = {
+  repair: "Repair",
+  handover: "Handover",
+  cleanup: "Cleanup",
+  hint: "Hint delivered",
+};
 
 interface Round {
   readonly id: string;
@@ -41,8 +47,8 @@ export class Repairs implements Watcher {
   readonly #rebuilding: Table<string, boolean>;
   /** By owner and key: a hint has repaired it since the last one was kept. */
   readonly #hinted: Table<string, true>;
-  readonly #rounds: Table<Heading, Round>;
-  /** By heading and key, the round that has counted it. */
+  readonly #rounds: Table<Upkeep, Round>;
+  /** By upkeep and key, the round that has counted it. */
   readonly #counted: Table<string, string>;
 
   constructor(parts: Parts, copies: Copies) {
@@ -61,8 +67,8 @@ export class Repairs implements Watcher {
     if (isLab(event, "node-added", "node-removed")) this.#rounds.deleteIf(() => true);
     else if (type === "receive" && op === "internal") this.#received.set(node, event);
     else if (name === "move") {
-      const { about = "", kind, phase } = detailOf(event, "move");
-      if (about === node) this.#rebuilding.set(node, kind === "rebuild" && phase !== "done");
+      const move = detailOf(event, "move");
+      if (move.about === node) this.#rebuilding.set(node, refillAfter(move) === "under way");
     } else if (report !== null && report.reason !== "listing")
       for (const copy of report.copies) this.#takeCopy(event, this.#reasonOf(event, report), copy);
   }
@@ -75,36 +81,36 @@ export class Repairs implements Watcher {
   #takeCopy(event: RecordedEvent, reason: Reason, { key, target }: CopyReport): void {
     const { node, name } = event;
     if (reason === "handover")
-      this.#add(this.#rebuilding.get(node) ? "Repair" : "Handover", event, key, reason);
-    else if (reason === "cleanup") this.#add("Cleanup", event, key, reason);
-    else if (repairs.has(reason)) this.#add("Repair", event, key, reason);
+      this.#add(this.#rebuilding.get(node) ? "repair" : "handover", event, key, reason);
+    else if (reason === "cleanup") this.#add("cleanup", event, key, reason);
+    else if (repairs.has(reason)) this.#add("repair", event, key, reason);
     else if (name === "hints-delivered") {
       // A hint that has repaired its owner has that row.
       if (!this.#hinted.get(`${target} ${key}`) && this.#copies.of(key).load === undefined)
-        this.#add("Hint delivered", event, key, "hinted handoff", target);
+        this.#add("hint", event, key, "hinted handoff", target);
     } else if (reason === "hint") this.#hinted.delete(`${target} ${key}`);
     // The read before a write is a part of that write.
     else if (reason !== "conflict" && this.#parts.requests.of(event)?.asked.op === "get")
-      this.#add("Repair", event, key, "read repair");
+      this.#add("repair", event, key, "read repair");
     if (reason === "hinted handoff" && this.#hinted.all.size < keysMax)
       this.#hinted.set(`${node} ${key}`, true);
   }
 
-  #add(heading: Heading, event: RecordedEvent, key: Key, way: string, node = event.node): void {
+  #add(upkeep: Upkeep, event: RecordedEvent, key: Key, way: string, node = event.node): void {
     const [{ rows, requests, cluster }, { at }] = [this.#parts, event];
-    const where = heading === "Cleanup" ? "from" : "to";
+    const where = upkeep === "cleanup" ? "from" : "to";
     // Siblings are stored one by one, in one step.
     const id = `repair-${node}-${at}-${key}`;
     if (rows.has(id)) return;
-    const round = this.#roundOf(heading, event, key);
-    const keys = round.keys + Number(this.#counted.get(heading + key) !== round.id);
+    const round = this.#roundOf(upkeep, event, key);
+    const keys = round.keys + Number(this.#counted.get(upkeep + key) !== round.id);
     const nodes = [...new Set([...round.nodes, node])];
     if (this.#counted.all.size >= keysMax) this.#counted.deleteIf(() => true);
-    this.#counted.set(heading + key, round.id);
-    this.#rounds.set(heading, { ...round, keys, nodes, last: at });
+    this.#counted.set(upkeep + key, round.id);
+    this.#rounds.set(upkeep, { ...round, keys, nodes, last: at });
     rows.change(round.id, (row) => ({
       ...row,
-      title: `${heading}: ${keys === 1 ? key : plural(keys, "key")} ${where} ${nodesLabel(nodes)}`,
+      title: `${headings[upkeep]}: ${keys === 1 ? key : plural(keys, "key")} ${where} ${nodesLabel(nodes)}`,
       subject: { ...reaching(row, at).subject, key: keys === 1 ? key : null },
     }));
     const span = { from: requests.of(event)?.at ?? Math.max(cluster?.at ?? 0, at - leadMs), to: at };
@@ -114,11 +120,11 @@ export class Repairs implements Watcher {
     );
   }
 
-  #roundOf(heading: Heading, event: RecordedEvent, key: Key): Round {
-    const [{ rows, faults }, round] = [this.#parts, this.#rounds.get(heading)];
+  #roundOf(upkeep: Upkeep, event: RecordedEvent, key: Key): Round {
+    const [{ rows, faults }, round] = [this.#parts, this.#rounds.get(upkeep)];
     const isOfLoad = this.#copies.of(key).load?.startsWith("load") === true;
     if (round?.faults === faults.count && (isOfLoad || event.at - round.last < pauseMs)) return round;
-    const row = rowOf("repair", event, heading);
+    const row = { ...rowOf("repair", event, headings[upkeep]), upkeep };
     rows.add(row);
     return { id: row.id, faults: faults.count, last: event.at, keys: 0, nodes: [] };
   }

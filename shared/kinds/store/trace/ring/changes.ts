@@ -10,10 +10,11 @@ import type { Mutable } from "../../../../mutable.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { listOf } from "../../../../trace/event-list.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
-import type { SessionModel } from "../../../../trace/model.ts";
+import { modelAt, type SessionModel } from "../../../../trace/model.ts";
+import { justBefore } from "../../../../trace/subject.ts";
 import { detailOf, isLab, isLocal } from "../../../../trace/typed.ts";
 import type { MemberChange } from "../../ring/change.ts";
-import { ringNodes } from "../owners.ts";
+import { refillOf, ringNodes } from "../owners.ts";
 
 export interface RecordedChange extends MemberChange {
   readonly beganAt: TimeMs;
@@ -96,17 +97,11 @@ export function changeBehind(
     const named = namedBy(event);
     return begun.findLast(({ kind, node }) => kind === named?.kind && node === named.node);
   }
-  if (isRefilled(eventLog, event)) return undefined;
+  if (refillOf(modelAt(eventLog, justBefore(event.at)), event.node) === "under way") return undefined;
   const possible = begun.filter(({ kind, node }) => (kind === "join") === (node === event.node));
   const open = possible.filter(({ endedAt }) => (endedAt ?? Infinity) >= event.at);
   const parties = [event.node, detailOf(event, "handover").from];
   return open.findLast(({ node }) => parties.includes(node)) ?? open.at(-1) ?? possible.at(-1);
-}
-
-function isRefilled(eventLog: EventLog, { node, at }: RecordedEvent): boolean {
-  const isOwn = (event: RecordedEvent) => event.at <= at && detailOf(event, "move").about === node;
-  const { kind, phase } = detailOf(eventsIn(eventLog)().findLast(isOwn), "move");
-  return kind === "rebuild" && phase !== "done";
 }
 
 /** The other nodes on the ring when the change switched. Until then, those that are on it now. */
