@@ -11,6 +11,7 @@ import {
 } from "../../../../shared/kinds/store/trace/ring/words.ts";
 import { abbreviate } from "../../../../shared/text/abbreviate.ts";
 import { previewOf } from "./preview.ts";
+import type { Scene } from "./scene.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
 import { percent } from "../../../../shared/text/phrases.ts";
 
@@ -134,7 +135,7 @@ export function captionOf(subject: RingSubject, isMagnified: boolean): string {
   const { topic, active, shares, down } = subject;
   if (topic.kind === "change") return changeSentence(topic);
   if (topic.kind === "nodes")
-    return isMagnified ? "A piece of the ring, magnified" : "A key belongs to the next nodes clockwise";
+    return isMagnified ? "The top block of the ring, magnified" : "A key belongs to the next nodes clockwise";
   if (active !== null) return `${active} is first owner of ${percent(shares.get(active) ?? 0)} of the ring`;
   if (topic.kind === "strong") return "The crown is the leader of a Raft group";
   // The line has room for one part, and the picture marks the owners that are down.
@@ -174,4 +175,20 @@ export function spokenOf(subject: RingSubject): string {
   const { topic } = subject;
   const bars = topic.kind === "change" && topic.progress !== undefined ? progressBars(topic.progress) : [];
   return [...headlineOf(subject), ...bars.map(({ name, text }) => `${name}: ${text}.`)].join(" ");
+}
+
+function describeDots({ topic, hasSampleDots }: RingSubject): string {
+  const keys = hasSampleDots === true ? "sample keys" : topic.kind === "key" ? "other keys" : "keys";
+  if (topic.kind !== "change") return keys;
+  return topic.progress === undefined ? `${keys} that keep their first owner` : "keys that stay";
+}
+
+/** What the marks mean that have no label. */
+export function legendOf(subject: RingSubject, { lens, dots, shares }: Scene): string[] {
+  // The shares take the corners, and the caption then names the block.
+  if (shares.length > 0) return [];
+  return [
+    lens !== null && "Top block: magnified above",
+    dots.some(({ move }) => move === null) && `Grey dots: ${describeDots(subject)}`,
+  ].filter((line) => line !== false);
 }

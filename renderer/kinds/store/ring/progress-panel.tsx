@@ -19,6 +19,7 @@ export function ProgressPanel({
 }) {
   const colours = useRingColours();
   const colour = change.kind === "join" ? colours(change.node).strong : "var(--lc-text-2)";
+  const byStage = Map.groupBy(progress.moving, stageOf);
   const title = `Progress of the ${change.kind}`;
   return (
     <section className={styles["figures"]} aria-label={title}>
@@ -27,10 +28,16 @@ export function ProgressPanel({
         <Bar key={bar.name} {...bar} colour={colour} />
       ))}
       <p className={styles["legend"]}>
-        {[...new Set(progress.moving.map(stageOf))].sort().map((stage) => (
+        {[...byStage.keys()].sort().map((stage) => (
           <span key={stage}>
             <svg width={16} height={16} aria-hidden>
-              <KeyDot x={8} y={8} radius={7} stage={stage} colour={colour} />
+              <KeyDot
+                x={8}
+                y={8}
+                radius={7}
+                stage={stage}
+                colour={colours(byStage.get(stage)![0]!.arrival.node).strong}
+              />
             </svg>
             {stageLabels[stage]}
           </span>

@@ -22,7 +22,7 @@ import styles from "./ring.module.css";
 import { sceneOf } from "./scene.ts";
 import type { RingSubject } from "./subject.ts";
 import { useRingSubject } from "./use-subject.ts";
-import { captionOf, headlineOf, spokenOf } from "./captions.ts";
+import { captionOf, headlineOf, legendOf, spokenOf } from "./captions.ts";
 
 export function RingView({ isLarge = false }: { readonly isLarge?: boolean }) {
   const model = useSteadyModel(250);
@@ -71,7 +71,7 @@ function RingFigure({ subject }: { readonly subject: RingSubject }) {
     <figure className={styles["small"]} data-picture="ring">
       <div ref={box} className={styles["drawing"]}>
         {size !== null && scene !== null && <RingDrawing subject={subject} scene={scene} size={size} />}
-        {scene?.lens && !caption.includes("magnified") && <LensNote />}
+        {scene !== null && <Legend lines={legendOf(subject, scene)} />}
         <Aloud>{spokenOf(subject)}</Aloud>
       </div>
       <figcaption>{caption}</figcaption>
@@ -79,7 +79,13 @@ function RingFigure({ subject }: { readonly subject: RingSubject }) {
   );
 }
 
-const LensNote = () => <p className={styles["lensNote"]}>Outer arc: magnified, not to scale</p>;
+/** One line in each lower corner. */
+const Legend = ({ lines }: { readonly lines: readonly string[] }) =>
+  lines.map((line) => (
+    <p key={line} className={styles["cornerNote"]}>
+      {line}
+    </p>
+  ));
 
 function LargeRing({ model, cluster }: RingProps) {
   // A lesson about a join begins with the ring that can be drawn on a board.
@@ -110,7 +116,7 @@ function LargeRing({ model, cluster }: RingProps) {
         </p>
         <div ref={box} className={styles["drawing"]}>
           {size !== null && scene !== null && <RingDrawing subject={subject} scene={scene} size={size} />}
-          {scene?.lens && <LensNote />}
+          {scene !== null && <Legend lines={legendOf(subject, scene)} />}
         </div>
         <div className={styles["side"]}>
           {topic.kind !== "change" ? (

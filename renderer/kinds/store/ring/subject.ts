@@ -53,6 +53,8 @@ export interface RingSubject {
   readonly active: string | null;
   /** The positions of the keys that are drawn as dots. */
   readonly dots: readonly number[];
+  /** True when these keys are made up. */
+  readonly hasSampleDots?: boolean;
   /** The Raft groups that are marked: their positions, and who leads them. */
   readonly leaders: readonly {
     readonly group: number;
@@ -143,6 +145,7 @@ export function ringSubject(
     down: new Map(halted.map(({ node, status }) => [node, statusLabel(status)])),
     active: active !== null && shares.has(active) ? active : null,
     dots: topic.kind === "change" ? topic.keys.drawn : dots,
+    hasSampleDots: topic.kind === "change" ? topic.keys.isSample : positions.length === 0,
     leaders: groups.map(({ number, leader }) => ({
       group: number,
       position: ring.position(ringKeyOf(number)),

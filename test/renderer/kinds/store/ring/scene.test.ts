@@ -5,7 +5,12 @@ import { walk } from "../../../../../shared/kinds/store/ring/arcs.ts";
 import { keysToCount } from "../../../../../renderer/kinds/store/ring/preview.ts";
 import { sceneOf } from "../../../../../renderer/kinds/store/ring/scene.ts";
 import { type RingSubject, changeTopic } from "../../../../../renderer/kinds/store/ring/subject.ts";
-import { captionOf, headlineOf, middleOf } from "../../../../../renderer/kinds/store/ring/captions.ts";
+import {
+  captionOf,
+  headlineOf,
+  legendOf,
+  middleOf,
+} from "../../../../../renderer/kinds/store/ring/captions.ts";
 import { asKey, asNodeId } from "../../../../../shared/ids.ts";
 import { Ring } from "../../../../../shared/kinds/store/ring/ring.ts";
 
@@ -130,6 +135,14 @@ describe("the picture of the ring", () => {
     expect(sceneOf(walking(numbered(5, 3), "cart", 3), small, false).lens).toBeNull();
     expect(sceneOf(walking(numbered(5, 8), "cart", 3), large, true).lens).toBeNull();
     expect(sceneOf(walking(numbered(5, 150), "cart", 3), small, false).lens).not.toBeNull();
+  });
+
+  it("explains the block and the dots, where it has them", () => {
+    const subject = { ...walking(numbered(5, 150), "cart", 3), dots: [1, 2] };
+    const scene = sceneOf(subject, large, true);
+    expect(legendOf(subject, scene)).toEqual(["Top block: magnified above", "Grey dots: other keys"]);
+    expect(legendOf({ ...subject, hasSampleDots: true }, scene)).toContain("Grey dots: sample keys");
+    expect(legendOf(subject, { ...scene, lens: null, dots: [] })).toEqual([]);
   });
 
   it("tells a dead owner and its stand-in apart", () => {
