@@ -76,7 +76,7 @@ export interface KeyCopies {
 }
 
 /** What a node has of the key, from an event on. */
-export interface Stored extends Pick<Copy, "versions"> {
+export interface Stored extends Pick<Copy, "versions" | "isUnknown"> {
   readonly event: RecordedEvent;
 }
 

@@ -15,6 +15,8 @@ import { messageStyleOf } from "../../kinds/messages.ts";
 export interface Change {
   readonly event: RecordedEvent;
   readonly values: readonly Value[];
+  /** Present when it has no values because they are not known. */
+  readonly isUnknown?: true;
 }
 
 export interface Values {
@@ -36,11 +38,11 @@ export interface Values {
 
 export const noValues: Values = { changes: new Map(), written: new Map(), at: () => null };
 
-/** What the node of this event held just then; null when a gap hides that. */
+/** What the node of this event held just then; null when that is not known. */
 export function knownAt(values: Values, event: RecordedEvent): readonly Value[] | null {
   const own = values.changes.get(event.node) ?? [];
   const last = own[lowerBound(own, (change) => timeOrder(change.event, event) <= 0) - 1];
-  return values.isUnknown?.(event, last) === true ? null : (last?.values ?? []);
+  return (last?.isUnknown ?? values.isUnknown?.(event, last)) === true ? null : (last?.values ?? []);
 }
 
 export const heldAt = (values: Values, event: RecordedEvent): readonly Value[] =>
@@ -84,8 +86,9 @@ export function storedValues(
   for (const [node, held] of past.stored)
     changes.set(
       node,
-      held.map(({ event, versions }) => ({
+      held.map(({ event, versions, isUnknown }) => ({
         event,
+        ...(isUnknown && { isUnknown }),
         values: versions
           .map(({ dot }) => dot)
           .sort((a, b) => order(a) - order(b))

@@ -24,6 +24,7 @@ import {
 } from "./placement.ts";
 import { fieldOf } from "../../../../trace/typed.ts";
 import { refillOf } from "../owners.ts";
+import { changesUntil } from "../ring/changes.ts";
 import { type Repair, repairWith } from "./repair.ts";
 
 export interface Wishes {
@@ -220,8 +221,10 @@ class Chooser {
     // A new owner did not differ from the others: it was not a replica yet.
     const isRepair = ({ by, event }: Change) =>
       by !== "handover" || refillOf(this.#model, event.node) !== null;
+    // The trees of an earlier ring had other keys.
+    const switches = changesUntil(this.#eventLog, this.#model).flatMap(({ switchedAt }) => switchedAt ?? []);
     const changes = ledger
-      .mendsBetween(at - stayMs, at)
+      .mendsBetween(Math.max(at - stayMs, ...switches), at)
       .filter((change) => this.#counts(change.key) && isRepair(change));
     const mends = changes
       .slice(-mendsMax)

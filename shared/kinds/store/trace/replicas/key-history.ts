@@ -72,7 +72,7 @@ class KeyHistory {
     if (isLocal(event, "discarded")) return this.#discarded(event);
     const report = reportOf(event);
     if (report === null) return;
-    const { node, reason, otherKeys } = report;
+    const { node, reason } = report;
     if (reason === "listing")
       for (const [dot, value] of reportedValues(event, this.#key))
         if (this.writes.get(dot)?.value == null)
@@ -80,7 +80,7 @@ class KeyHistory {
     if (reason === "listing" || reason === "hint") this.#takeHints(event, report);
     const copy = ownCopyIn(report, this.#key);
     if (copy) this.#takeCopy(event, report, copy);
-    else if (copy === null || (otherKeys === "unlisted" && !this.held.has(node))) this.unknownAt.add(node);
+    else if (copy === null) this.#takeUnknown(event, node);
   }
 
   newest(): string[] {
@@ -139,6 +139,13 @@ class KeyHistory {
     this.#hold(event, node, after, after.length === 0 ? noContext : before.context);
     if (reason !== "cleanup")
       for (const dot of before.dots) if (!after.includes(dot)) this.#replaced.add(dot);
+  }
+
+  /** The node may still have its last versions, so they stay among the newest. But they are no longer shown as its copy. */
+  #takeUnknown(event: RecordedEvent, node: NodeId): void {
+    this.unknownAt.add(node);
+    if (event.node === node)
+      this.held.get(node)?.push({ ...this.#copyOf(node), event, versions: none, isUnknown: true });
   }
 
   /** A version that the node did not have was gained at this event. So was the one that the event stores. */

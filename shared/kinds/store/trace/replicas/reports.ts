@@ -156,7 +156,8 @@ function wholeListing(event: RecordedEvent): Omit<Report, "node" | "reason"> {
   const hasAllHints = event.name === "present" || (heldHints !== undefined && moreHints === undefined);
   return {
     copies: [...listedIn(detail), ...hints],
-    otherKeys: detail.more === undefined ? "none" : "unlisted",
+    // A crash or a damaged disk may have changed any copy without an event.
+    otherKeys: detail.more === undefined ? "none" : "unknown",
     ...(hasAllHints && { otherHints: "none" }),
   };
 }

@@ -9,12 +9,11 @@ import { memoise } from "../../../../memoise.ts";
 import type { Mutable } from "../../../../mutable.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { listOf } from "../../../../trace/event-list.ts";
-import type { EventLog } from "../../../../trace/event-log.ts";
-import { modelAt, type SessionModel } from "../../../../trace/model.ts";
-import { justBefore } from "../../../../trace/subject.ts";
+import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
+import type { SessionModel } from "../../../../trace/model.ts";
 import { detailOf, isLab, isLocal } from "../../../../trace/typed.ts";
 import type { MemberChange } from "../../ring/change.ts";
-import { refillOf, ringNodes } from "../owners.ts";
+import { refillAfter, ringNodes } from "../owners.ts";
 
 export interface RecordedChange extends MemberChange {
   readonly beganAt: TimeMs;
@@ -97,7 +96,9 @@ export function changeBehind(
     const named = namedBy(event);
     return begun.findLast(({ kind, node }) => kind === named?.kind && node === named.node);
   }
-  if (refillOf(modelAt(eventLog, justBefore(event.at)), event.node) === "under way") return undefined;
+  const isOwn = (each: RecordedEvent) =>
+    each.node === event.node && detailOf(each, "move").about === event.node && timeOrder(each, event) < 0;
+  if (refillAfter(detailOf(eventsIn(eventLog)().findLast(isOwn), "move")) === "under way") return undefined;
   const possible = begun.filter(({ kind, node }) => (kind === "join") === (node === event.node));
   const open = possible.filter(({ endedAt }) => (endedAt ?? Infinity) >= event.at);
   const parties = [event.node, detailOf(event, "handover").from];

@@ -7,6 +7,7 @@ import { focusAt } from "../../../../../../shared/kinds/store/trace/divergence/f
 import { ringNodes } from "../../../../../../shared/kinds/store/trace/owners.ts";
 import { ledgerOf } from "../../../../../../shared/kinds/store/trace/replicas/ledger.ts";
 import { choose } from "../../../../../../shared/pictures/story/choose.ts";
+import { knownAt, storedValues } from "../../../../../../shared/pictures/story/values.ts";
 import { EventLog } from "../../../../../../shared/trace/event-log.ts";
 import { copiesAt } from "../../../../../../shared/trace/key-copies.ts";
 import { modelAt } from "../../../../../../shared/trace/model.ts";
@@ -55,6 +56,9 @@ it("a wiped disk is empty until a handover refills it", async () => {
   await lab.call("node.restart", { node });
   await lab.pass(5_000);
   expect(merkleDiff()).toBe("11 of 11 keys differed. Refilled by a handover.");
+  await lab.call("node.add", {});
+  await lab.pass(2_000);
+  expect(merkleDiff()).not.toContain("differed");
 });
 
 it("the outline has each effect after its cause", async () => {
@@ -121,4 +125,24 @@ it("a copy is not known beyond the limit of a listing, nor on an old disk", () =
   expect(known("other")).toEqual([false, false]);
   trace.lab("old-disk", { node: owner, of: "copy-1" });
   expect(known("listed")).toEqual([false, false]);
+});
+
+it("a recorded copy is not known after a start that does not list it", async () => {
+  const [lab, key, owner] = [await filled(), asKey("key-0"), asNodeId(node)];
+  await lab.call("node.restart", { node });
+  const start = lab.recorded().findLast(({ name }) => name === "start")!;
+  const eventLog = EventLog.of(
+    lab
+      .recorded()
+      .map((each) =>
+        each.id === start.id ? { ...each, name: "recovered", detail: { held: [], more: 11 } } : each,
+      ),
+  );
+  expect(ledgerOf(eventLog).heldAt(key, owner, eventLog.last)).toBeNull();
+  expect(copiesAt(eventLog, key, null, [owner]).copies.map(({ isUnknown }) => isUnknown)).toEqual([
+    true,
+    undefined,
+    undefined,
+  ]);
+  expect(knownAt(storedValues(eventLog, key, null, null), eventLog.lane(owner).at(-1)!)).toBeNull();
 });
