@@ -12,7 +12,7 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
   const node = fieldOf(event, "node") ?? "a node";
   switch (name) {
     case "cluster":
-      return `The lab ${detail.joined === undefined ? "started" : "joined"} a cluster of ${(detail.nodes ?? []).length} nodes.`;
+      return `The lab ${detail.joined !== undefined ? "joined" : detail.resumed === true ? "resumed" : "started"} a cluster of ${(detail.nodes ?? []).length} nodes.`;
     case "exited":
       if (isSimulated) return `${node} ${detail.expected === false ? "failed" : "ended"}.`;
       return `The process of ${node} ended${detail.signal == null ? ` with code ${detail.code ?? "unknown"}` : ` by ${detail.signal}`}${detail.expected === false ? ", which nobody had asked for" : ""}.`;

@@ -119,6 +119,8 @@ function diskAct(node: string, detail: DetailOf<"disk">): Act {
 function otherAct(event: RecordedEvent, node: string): Act | null {
   const { name, detail } = typed(event);
   switch (name) {
+    case "cluster":
+      return detail.resumed === true ? { kind: "note", title: "Resumed from an earlier session" } : null;
     case "disk":
       return diskAct(node, detail);
     case "wipe":

@@ -112,6 +112,11 @@ export class Copies implements Watcher {
     return this.#births.get(key)?.findLast(([each]) => each === version)?.[1];
   }
 
+  /** What is to blame for the copies that a node's listing lacks. */
+  harmBefore(listing: RecordedEvent): RecordedEvent {
+    return this.#harms.get(listing.node) ?? listing;
+  }
+
   take(event: RecordedEvent): void {
     if (this.#flights.take(event)) this.#judgeDoubted();
     if (event.name === "reply") return this.#answered(event);
@@ -218,7 +223,7 @@ export class Copies implements Watcher {
     const held = new Map(
       (detailOf(event, "recovered", "present").held ?? []).map(([key = "", ...versions]) => [key, versions]),
     );
-    const cause = this.#harms.get(event.node) ?? event;
+    const cause = this.harmBefore(event);
     const keys =
       fieldOf(event, "more") === undefined ? new Set([...this.all.keys(), ...held.keys()]) : held.keys();
     for (const key of keys) this.set(key, holding(this.of(key), event.node, held.get(key) ?? none), cause);

@@ -126,6 +126,7 @@ export class Faults {
     const act = actOf(event);
     if (act === null) return;
     if (isLab(event, "partition")) this.#cut(event, act);
+    else if (isLab(event, "node-removed")) this.#removed(event, act, node);
     else this.add(event, act);
   }
 
@@ -165,6 +166,13 @@ export class Faults {
     const wasCut = this.#lasting.all.has(before);
     const id = (this.#partition.value = this.add(event, act));
     if (wasCut || id === latest) this.#rows.change(before, ({ outcome: _length, ...row }) => row);
+  }
+
+  /** A node begins to leave when it is told to stop. One that was killed keeps its place until it is removed. */
+  #removed(event: RecordedEvent, act: Act, node: string): void {
+    const order = this.#untimed.all.keys().find((id) => this.#lasting.get(id)?.includes(`down ${node}`));
+    const from = this.#begun.get(order) ?? event.at;
+    this.#rows.change(this.add(event, act), (row) => reaching(row, from));
   }
 
   /** The links that it heals apart from a partition have events of their own. */

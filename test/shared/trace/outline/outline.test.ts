@@ -206,3 +206,38 @@ it.each(["45-etcd-stale-reads", "46-redis-sentinel-loses-writes", "47-postgres-f
     expect(linesOf(events).join()).toMatch(/is the new .*Stale read/);
   },
 );
+
+it("begins the span of a removal where the leave began", async () => {
+  const { lab } = await started({ preset: "lab", nodes: 4 });
+  await lab.call("node.remove", { node: "node-4" });
+  await lab.call("node.kill", { node: "node-3" });
+  await lab.pass(1_000);
+  await lab.call("node.remove", { node: "node-3" });
+  const { rows } = outlineOf(EventLog.of(lab.recorded()));
+  const [left, evicted] = rows.filter(({ kind }) => kind === "membership");
+  expect(left!.at).toBeGreaterThan(rows[0]!.at);
+  expect([left, evicted].map((row) => row!.subject.span!.from)).toEqual([rows[0]!.at, evicted!.at]);
+});
+
+it("counts the hints that a start lists as copies, and no others", async () => {
+  const { lab } = await started();
+  await lab.call("partition.make", { kind: "isolate", node: "node-1" });
+  await lab.pass(30_000);
+  await lab.call("data.put", { ...write, w: 1 });
+  await lab.pass(10_000);
+  await lab.call("node.restart", { node: "node-1" });
+  await lab.pass(3_000);
+  const events = lab.recorded();
+  const start = events.findLast(({ name }) => name === "start");
+  const dot = events.find(({ name }) => name === "stored")!.detail!["dot"];
+  const listing = (detail: object) =>
+    events.map((each) =>
+      each === start ? { ...each, name: "recovered", detail: { held: [], ...detail } } : each,
+    );
+  const onlyListed = listing({ heldHints: [["node-2", write.key, dot]] }).filter(
+    ({ name }) => name !== "hint-kept",
+  );
+  expect(linesOf(onlyListed)).not.toContain(lost);
+  expect(linesOf(listing({ heldHints: [], moreHints: 2 }))).not.toContain(lost);
+  expect(linesOf(listing({ heldHints: [] }))).toContain(lost);
+});

@@ -55,11 +55,12 @@ export class Versions implements Watcher {
     if (event.name === "HANDOVER") return this.#carry(event);
     if (event.type !== "local" || event.name === "request" || event.name === "reply") return;
     const [{ name, key }, copies, report] = [event, this.#copies, reportOf(event)];
+    if (name === "recovered" && report !== null) this.#takeListedHints(event, report);
     if (name === "wipe" || name === "old-disk" || fieldOf(event, "clock") === "lost")
       this.#forgetful.set(holderOf(event), true);
     // Data in quarantine is not lost yet.
     else if (name === "old-data") copies.changeAll(event, (state) => afterOldData(state, event));
-    // `Copies` takes the listings of all kinds of node.
+    // `Copies` takes the listed keys of all kinds of node.
     else if (report !== null && report.reason !== "listing")
       for (const copy of report.copies)
         copies.set(copy.key, this.#after(copies.of(copy.key), event, report, copy), event);
@@ -69,6 +70,23 @@ export class Versions implements Watcher {
 
   pass(now: TimeMs): void {
     this.#handovers.deleteIf(({ at }) => now - at > handoverMsMax);
+  }
+
+  #takeListedHints(event: RecordedEvent, report: Report): void {
+    const [{ node, otherHints }, copies] = [report, this.#copies];
+    const isOutdated = (copy: KeyState["copies"][number]) =>
+      otherHints === "none" && copy.node === node && copy.place !== "" && copy.place !== aside;
+    const listed = Map.groupBy(
+      report.copies.filter(({ target }) => target !== undefined),
+      ({ key }): string => key,
+    );
+    const earlier = copies.all.keys().filter((key) => copies.of(key).copies.some(isOutdated));
+    for (const key of new Set([...earlier, ...listed.keys()])) {
+      let state = copies.of(key);
+      state = { ...state, copies: state.copies.filter((copy) => !isOutdated(copy)) };
+      for (const { dots = none, target } of listed.get(key) ?? []) state = holding(state, node, dots, target);
+      copies.set(key, state, copies.harmBefore(event));
+    }
   }
 
   #after(
