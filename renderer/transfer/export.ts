@@ -1,9 +1,11 @@
 /** Exports the open session: into a file, to the clipboard, or to Perfetto. */
 import { type EpisodesWish, loadLeftOut, type SessionPart } from "../../shared/contract/transfer.ts";
+import { withInnerRows } from "../../shared/explain/episodes/groups.ts";
 import { allFormats, type FormatName } from "../../shared/formats/export/formats.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
 import { saveFile } from "../base/host/save.ts";
+import { currentOutline } from "../base/session/use-outline.ts";
 import { labStore } from "../base/store.ts";
 import { showToast, type Toast } from "../base/toasts.ts";
 import { fetchExport } from "../base/host/transfer.ts";
@@ -16,7 +18,13 @@ export function sessionName(): string {
   return (mode.kind === "recorded" ? mode.session : lab?.session)?.name ?? "";
 }
 
-const exportName = (extension: string): string => `${plainFileName(sessionName())}.${extension}`;
+/** One episode alone is named after its row. A web page always has the whole session. */
+function exportName(format: FormatName, { ids = [] }: EpisodesWish = {}): string {
+  const names = [sessionName()];
+  if (ids.length === 1 && format !== "html")
+    names.push(withInnerRows(currentOutline().rows).find(({ id }) => id === ids[0])?.title ?? ids[0]!);
+  return `${names.map(plainFileName).join("-")}.${allFormats[format].extension}`;
+}
 
 export const save = (file: Blob, name: string): void => void saveFile(file, name);
 
@@ -54,7 +62,7 @@ export async function exportSession(
   episodes?: EpisodesWish,
 ): Promise<boolean> {
   const state = labStore.getState();
-  const name = exportName(allFormats[format].extension);
+  const name = exportName(format, episodes);
   try {
     const made = await fetchExport(name, {
       session: state.session!,

@@ -39,6 +39,7 @@ const kindsByImportance: readonly RowKind[] = [
   "stale read",
   "request",
   "note",
+  "membership",
   "leader",
 ];
 /** A note that belongs to no row is drawn with so much time before it. */
@@ -63,7 +64,7 @@ export class Episodes {
     const ofRows = this.#ofRows(rows).sort((a, b) => a.at - b.at);
     const ofNotes = this.#notes.map((note) => noteEpisode(inquiry.eventLog, note, rows));
     this.all = [...ofRows, ...ofNotes].sort((a, b) => a.at - b.at);
-    const defaults = defaultsOf(ofRows, ofNotes, new Set(rows));
+    const defaults = defaultsOf(inquiry.eventLog, ofRows, ofNotes, new Set(rows));
     this.defaultIds = [summaryId, ...this.all.filter((each) => defaults.includes(each)).map(({ id }) => id)];
   }
 
@@ -199,21 +200,30 @@ function byImportance(episodes: readonly Episode[], top: ReadonlySet<OutlineRow>
       Number(top.has(b.example)) - Number(top.has(a.example)) ||
       b.rows.length - a.rows.length,
   );
-  const byKind = Map.groupBy(sorted, ({ kind }) => kind);
-  const turnOf = (episode: Episode) => byKind.get(episode.kind)!.indexOf(episode);
-  return sorted.sort((a, b) => turnOf(a) - turnOf(b));
+  return inTurns(sorted, ({ kind }) => kind);
+}
+
+/** The first of each sort, then the second of each, and so on. */
+function inTurns(episodes: readonly Episode[], sortOf: (episode: Episode) => unknown): Episode[] {
+  const bySort = Map.groupBy(episodes, sortOf);
+  const turnOf = (episode: Episode) => bySort.get(sortOf(episode))!.indexOf(episode);
+  return episodes.toSorted((a, b) => turnOf(a) - turnOf(b));
 }
 
 /** A note about another episode is on the page of that one. */
 function defaultsOf(
+  eventLog: EventLog,
   ofRows: readonly Episode[],
   ofNotes: readonly Episode[],
   top: ReadonlySet<OutlineRow>,
 ): Episode[] {
   const findings = ofRows.filter(({ isFinding }) => isFinding);
   const requests = ofRows.filter(({ kind }) => ["request", "load", "demonstration"].includes(kind));
-  const main =
+  const usual =
     findings.length > 0 ? findings : (requests.length > 0 ? requests : ofRows).slice(0, pagesMax.requests);
+  const members = ofRows.filter(({ kind }) => kind === "membership");
+  const joinsAndLeaves = inTurns(members, ({ example }) => eventLog.event(example.events[0]!)?.name);
+  const main = [...new Set([...joinsAndLeaves, ...usual])];
   return byImportance([...main, ...ofNotes.filter((note) => addsNote(note, main))], top).slice(
     0,
     pagesMax.episodes,

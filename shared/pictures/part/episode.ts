@@ -2,12 +2,14 @@
 import { type Account, accountOf } from "../../explain/episodes/account.ts";
 import type { Episode } from "../../explain/episodes/episodes.ts";
 import { eventsIn, type Inquiry } from "../../explain/explanation.ts";
-import type { NodeId, TimeMs } from "../../ids.ts";
+import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { listed } from "../../text/listed.ts";
+import { texts } from "../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
-import { type EventLog, timeOrder } from "../../trace/event-log.ts";
+import { type EventLog, naturalOrder, timeOrder } from "../../trace/event-log.ts";
 import { subjectOfEvent } from "../../trace/latest-request.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
+import type { Subject } from "../../trace/subject.ts";
 import { eventsOfRequest } from "../../trace/subjects.ts";
 import { traceAround } from "../../trace/traces.ts";
 import { fieldOf, isLab } from "../../trace/typed.ts";
@@ -35,7 +37,7 @@ function chooseFor(eventLog: EventLog, { example }: Episode, { steps }: Account)
     .slice(-namedMax);
   const isProof = example.kind === "violation" && named.length > 1;
   const keyed = isProof ? named.findLast(({ key }) => key !== undefined) : undefined;
-  const subject = keyed === undefined ? example.subject : subjectOfEvent(eventLog, keyed);
+  const subject = keyed === undefined ? subjectOf(eventLog, example, named) : subjectOfEvent(eventLog, keyed);
   const trace = named[0] && traceAround(eventLog, named[0]);
   const own = isProof ? [] : timesOf(eventLog, example);
   const requestEnds = named
@@ -63,17 +65,23 @@ function chooseFor(eventLog: EventLog, { example }: Episode, { steps }: Account)
   return { named, whole: { ...all, from, events } };
 }
 
-/** A removal is the end of its story, which begins when the node is told to stop. What follows is about other nodes. */
-function timesOf(eventLog: EventLog, { events, subject: { span } }: Episode["example"]): TimeMs[] {
-  const removal = eventLog.event(events[0] ?? 0);
-  if (removal === undefined || !isLab(removal, "node-removed")) return [span!.from, span!.to];
-  const order = eventLog.lab.findLast(
-    (act) =>
-      act.id < removal.id &&
-      isLab(act, "stop", "restart", "node-added") &&
-      fieldOf(act, "node") === fieldOf(removal, "node"),
+/** A wipe has no key of its own, so its diagram follows the first one that its account names. */
+function subjectOf(
+  eventLog: EventLog,
+  { kind, events, subject }: Episode["example"],
+  named: readonly RecordedEvent[],
+): Subject {
+  if (kind !== "fault" || eventLog.event(events[0]!)?.name !== "wipe") return subject;
+  const keys = named.flatMap(
+    (event) => event.key ?? (texts(fieldOf(event, "keys")) as Key[]).toSorted(naturalOrder),
   );
-  return [order?.name === "stop" ? order.at : span!.from, removal.at];
+  return { ...subject, key: keys[0] ?? null };
+}
+
+/** A removal is the end of its story. What follows is about other nodes. */
+function timesOf(eventLog: EventLog, { at, events, subject: { span } }: Episode["example"]): TimeMs[] {
+  const event = eventLog.event(events[0] ?? 0);
+  return [span!.from, event !== undefined && isLab(event, "node-removed") ? at : span!.to];
 }
 
 function eventsOfItsRequest(eventLog: EventLog, event: RecordedEvent): readonly RecordedEvent[] {

@@ -53,7 +53,9 @@ it("exports the ticked rows, a row alone as Mermaid, and a page that opens on it
   await real.page.getByRole("treeitem", { name: "write cart" }).click();
   await real.button("Export this").click();
   await dialog().getByLabel("Format").selectOption("mermaid");
-  const text = readFileSync(await downloaded(), "utf8");
+  const path = await downloaded();
+  expect(path).toContain("-write cart bread");
+  const text = readFileSync(path, "utf8");
   expect(text).toContain("title write cart = bread");
   expect(text).not.toContain("seat");
 

@@ -8,7 +8,7 @@ import {
 } from "../../../../shared/kinds/store/trace/exchange.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { detailOf } from "../../../../shared/trace/typed.ts";
-import type { Carrier } from "../../../../shared/trace/versions.ts";
+import { describeCarrier } from "../../../../shared/kinds/store/trace/replicas/carriers.ts";
 import { bytesText, plural } from "../../../base/format.ts";
 
 export function describeMessage(exchange: MerkleExchange, message: ExchangeMessage): string {
@@ -56,19 +56,6 @@ function describeContent({ kind, from, to, hashes: count, send }: ExchangeMessag
       return `${from} sends ${kind} to ${to}.`;
   }
 }
-
-const carriers: Readonly<Record<Carrier, readonly [one: string, many: string]>> = {
-  hint: ["a hint", "hints"],
-  "read repair": ["a read repair", "read repair"],
-  comparison: ["a comparison", "comparison"],
-  write: ["a new write", "new writes"],
-  log: ["the log", "the log"],
-  handover: ["a handover", "a handover"],
-  other: ["another change", "other changes"],
-};
-
-/** What repaired one key, or several. */
-export const describeCarrier = (by: Carrier, keys = 1): string => carriers[by][keys === 1 ? 0 : 1];
 
 export function describeOutcome(eventLog: EventLog, exchange: MerkleExchange): string {
   const { ended } = exchange;

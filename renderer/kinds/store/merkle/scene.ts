@@ -22,7 +22,7 @@ import { refillOf } from "../../../../shared/kinds/store/trace/owners.ts";
 import { listed } from "../../../../shared/text/listed.ts";
 import { pairName } from "../../../base/nodes.ts";
 import { groupedCount, plural } from "../../../base/format.ts";
-import { describeCarrier } from "./describe.ts";
+import { describeCarrier } from "../../../../shared/kinds/store/trace/replicas/carriers.ts";
 
 export interface Scene {
   readonly levels: readonly Level[];

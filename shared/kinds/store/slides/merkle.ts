@@ -127,8 +127,9 @@ function describeLevel(level: readonly TreeNode[]): string[] {
   const areKeys = level.every(({ key }) => key !== null);
   if (level.every(({ verdict }) => verdict === "open"))
     return [`${level.length} ${areKeys ? "keys" : "branches"}`];
-  const equal = `${level.filter(({ verdict }) => verdict === "equal").length} of ${level.length}`;
-  return areKeys ? [`${equal} keys equal`] : [`${equal} equal`, "so not opened"];
+  const count = level.filter(({ verdict }) => verdict === "equal").length;
+  const equal = `${count} of ${level.length}`;
+  return areKeys ? [`${equal} keys equal`] : [`${equal} equal`, ...(count > 0 ? ["so not opened"] : [])];
 }
 
 function describeComparison(comparison: Comparison): string {

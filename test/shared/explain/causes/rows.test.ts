@@ -10,7 +10,7 @@ import type { RowKind } from "../../../../shared/trace/outline/types.ts";
 import { plant } from "../../improvised/causes/planted.ts";
 import { improvise } from "../../improvised/session.ts";
 import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
-import { recorded } from "../../trace/events.ts";
+import { recorded, TraceBuilder } from "../../trace/events.ts";
 
 const node = "node-1";
 const write = { node, key: "seat", value: "sold" };
@@ -267,4 +267,32 @@ it("a repair names the client's own N, if that kept the write from an owner", as
   expect(stepsOf(lab, "repair")).toContain(
     `The client asked for N 2, so the write was not sent to ${repaired}.`,
   );
+});
+
+it("a wipe says what did not come back, and which write it has destroyed", async () => {
+  const lab = await started();
+  await lab.call("data.put", { ...write, key: "cart", w: 3 });
+  await lab.call("partition.make", { kind: "isolate", node });
+  await lab.call("data.put", { ...write, w: 1 });
+  await lab.pass(3_000);
+  for (const command of ["node.kill", "node.wipe"] as const) await lab.call(command, { node });
+  expect(answerOf(lab, "fault")).toBe(
+    "node-1 lost its copy of 2 keys: cart and seat. A node is refilled only when it starts again. The disk had the last copy of 1 acknowledged write of seat.",
+  );
+  await lab.call("partition.heal", { all: true });
+  await lab.call("node.restart", { node });
+  await lab.pass(20_000);
+  const inquiry = inquiryOf(lab.recorded());
+  const row = outlineOf(inquiry.eventLog).rows.find(({ title }) => title.endsWith("wiped"))!;
+  expect(explainRow(inquiry, row)!.answer).toMatch(/got back 1 key by a handover from .* no copy of seat\./);
+});
+
+it("a resumed session says so, and what its nodes found", () => {
+  const trace = new TraceBuilder();
+  trace.lab("cluster", { nodes: [node], resumed: true });
+  trace.local(node, "recovered", { detail: { held: [["cart", "node-1:1"]], more: 2 } });
+  const inquiry = inquiryOf(trace.events);
+  const [row] = outlineOf(inquiry.eventLog).rows;
+  expect(row!.title).toBe("Resumed from an earlier session");
+  expect(explainRow(inquiry, row!)!.answer).toContain("3 at node-1");
 });

@@ -1,15 +1,19 @@
-/** Explains the store's rows of the outline that rest on several events: losses, stale reads and repairs. */
+/** Explains the store's rows of the outline that rest on several events: losses, stale reads, repairs, wipes and a resume. */
 import type { Draft, Inquiry } from "../../../../explain/explanation.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import type { OutlineRow } from "../../../../trace/outline/types.ts";
 import { keyStoryOf } from "./key-story.ts";
 import { explainLostWrite } from "./lost-write.ts";
 import { explainRepair } from "./repair.ts";
+import { explainResume } from "./resume.ts";
 import { explainStaleRead } from "./stale-read.ts";
+import { explainWipe } from "./wipe.ts";
 
 export function explainStoreRow(inquiry: Inquiry, row: OutlineRow): Draft | null {
   const [first, second, third] = row.events.map((id) => inquiry.eventLog.event(id));
   if (row.kind === "repair") return explainRepair(inquiry, row.rows ?? [row]);
+  if (row.kind === "fault" && first?.name === "wipe") return explainWipe(inquiry, first);
+  if (row.kind === "note" && first?.name === "cluster") return explainResume(inquiry, first);
   if (row.kind === "loss" && first && second) return explainLostWrite(inquiry, second, first);
   return row.kind === "stale read" && first && third ? explainMiss(inquiry, first, third) : null;
 }

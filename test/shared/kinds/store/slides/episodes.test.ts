@@ -63,6 +63,25 @@ describe("the page and the slide", () => {
     }
   });
 
+  it("of a wipe say what was lost, and show the refill of one key", () => {
+    const [watched, node] = [Watched.of(["A", "B", "C", "D"]), asNodeId("C")];
+    watched.fill(20);
+    const { size } = watched.onDisk(node);
+    for (const name of ["kill", "wipe"] as const) watched.lab.act({ name, value: node });
+    watched.lab.run(10_000);
+    watched.lab.act({ name: "restart", value: { node, clock: "keep" } });
+    watched.lab.run(5_000);
+    const { texts, story } = exported(watched.eventLog, "Disk of C wiped");
+    for (const text of texts) {
+      expect(text).toMatch(
+        new RegExp(`C lost its copy of ${size} keys.* got back ${size} keys by a handover`),
+      );
+      expect(text).not.toContain("so not opened");
+      expect(text).toContain(`opened down to ${story.key}.`);
+    }
+    expect(story.arrows.some(({ to }) => to.node === node)).toBe(true);
+  });
+
   it.each(["comparison", "read"])("of a repair by a %s have the two trees, and both values", (way) => {
     const watched = Watched.of(
       ["A", "B", "C"],
@@ -78,4 +97,17 @@ describe("the page and the slide", () => {
       expect(text).toMatch(/15 of 16 equal.* key-7 A: new C: old/);
     }
   });
+});
+
+it("the default export has a join and a leave beside the first requests, also after many joins", () => {
+  const watched = Watched.of(["A", "B", "C"]);
+  watched.fill(5);
+  for (const node of "DEFG") watched.lab.act({ name: "add", value: asNodeId(node) });
+  watched.lab.run(3_000);
+  watched.lab.act({ name: "remove", value: asNodeId("B") });
+  const { eventLog } = watched;
+  const episodes = episodesIn({ eventLog, causality: new Causality(eventLog) }, []);
+  expect(episodes.withIds(episodes.defaultIds).map(({ title }) => title)).toEqual(
+    expect.arrayContaining([expect.stringContaining("write key-0"), "D added", "B removed"]),
+  );
 });
