@@ -84,11 +84,12 @@ function* withDatabase<Result>(
   read: (database: Database.Database | null, problem: string | null) => Generator<unknown, Result>,
 ): Generator<unknown, Result> {
   if (!existsSync(databasePath(location.dataDir))) return yield* read(null, null);
-  let quiet: QuietDatabase;
+  let quiet: QuietDatabase | undefined;
   try {
     quiet = openDatabaseOf(location);
     quiet.database.prepare("SELECT count(*) FROM sqlite_schema").get();
   } catch (error) {
+    quiet?.close();
     return yield* read(null, cannotRead(error));
   }
   try {
