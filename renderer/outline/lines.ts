@@ -60,9 +60,12 @@ export function linesOf(
     const first = passing.length - (pages.get(id) ?? 1) * pageRows;
     const shown = passing.filter((row, index) => index >= first || hasChosen(row));
     const lines = shown.flatMap((row): Line[] => {
-      const inner = row.rows ?? [];
+      const isRequest = row.kind === "request";
+      const inner = isRequest && filter !== "all" ? [] : (row.rows ?? []);
       const isOpen =
-        inner.length === 0 ? undefined : (opened.get(row.id) ?? (filter !== "all" || inner.some(hasChosen)));
+        inner.length === 0
+          ? undefined
+          : (opened.get(row.id) ?? (isRequest || filter !== "all" || inner.some(hasChosen)));
       return [{ id: row.id, parent, level, row, isOpen }, ...(isOpen ? list(inner, row.id, level + 1) : [])];
     });
     const earlier = passing.length - shown.length;

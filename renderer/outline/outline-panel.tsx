@@ -9,6 +9,7 @@ import { Aloud } from "../base/ui/aloud.tsx";
 import type { Unfolding } from "./lines.ts";
 import { OutlineTree } from "./outline-tree.tsx";
 import styles from "./outline.module.css";
+import { foldedIn } from "../../shared/trace/outline/rows.ts";
 
 const filtered = (filter: Unfolding["filter"]): Unfolding => ({
   filter,
@@ -18,7 +19,7 @@ const filtered = (filter: Unfolding["filter"]): Unfolding => ({
 
 /** A row of many would be read again with each request. */
 function spoken(rows: readonly OutlineRow[]): string {
-  const latest = rows.findLast((row) => row.rows === undefined && row.status !== "pending");
+  const latest = rows.findLast((row) => foldedIn(row) === undefined && row.status !== "pending");
   return [latest?.title, latest?.outcome].filter(Boolean).join(": ");
 }
 

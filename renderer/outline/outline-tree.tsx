@@ -80,7 +80,9 @@ export function OutlineTree({ rows, unfolding, setUnfolding, isBrief }: Props) {
       setCompared(line.row);
       return compareRow(line.row, findRow(rows, chosen ?? ""));
     }
-    if (line.isOpen !== undefined) open(line.id, !line.isOpen);
+    // The first click on a request explains it, and leaves its choices in sight.
+    if (line.isOpen !== undefined && (line.row.kind !== "request" || line.id === chosen))
+      open(line.id, !line.isOpen);
     chooseRow(line.row);
   };
   const onKey = (event: KeyboardEvent, index: number) => {

@@ -41,6 +41,10 @@ const unflagged = new Set([
   "cluster",
   "connected",
   "gap",
+  "hand-choice",
+  "hand-all",
+  "hand-pass",
+  "hand-passed",
   ...requestNotes,
 ]);
 
@@ -90,6 +94,8 @@ function flagText(event: RecordedEvent, bands: readonly Band[]): string {
       return stepText(event.detail);
     case "pace":
       return detail.pace === "slow" ? "slow motion" : "real speed";
+    case "hand-mode":
+      return detail.on === true ? "by hand" : "no longer by hand";
     case "note":
       return detail.text ?? "note";
     case "exited":

@@ -1,6 +1,9 @@
 import type { RequestId } from "../../shared/ids.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { messageFlowOf } from "../../shared/trace/requests.ts";
+import { awaitedBy } from "../../shared/trace/awaited.ts";
+import { handPeriod, passedMs } from "../../shared/trace/hand.ts";
+import { duration } from "../base/format.ts";
 import { kinds } from "../base/kind-views.ts";
 import { describeOutcome, type Way, wayOfSteps } from "../base/request-way.ts";
 import { selectEvent } from "../base/store.ts";
@@ -13,6 +16,15 @@ function wayOf(eventLog: EventLog, request: RequestId): Way | null {
   if (own !== undefined) return own;
   const flow = messageFlowOf(eventLog, request);
   return flow && wayOfSteps(eventLog, flow, "Its messages", describeOutcome(flow));
+}
+
+/** By hand, an open request says what it waits for, and an answered one how little of its time the nodes have felt. */
+function summaryOf(eventLog: EventLog, request: RequestId, { summary }: Way): string {
+  const { began, reply } = messageFlowOf(eventLog, request)!;
+  if (reply === undefined) return awaitedBy(eventLog, began, null)?.sentences ?? summary;
+  if (handPeriod(eventLog, began, reply) === undefined) return summary;
+  const passed = passedMs(eventLog, began.at, reply.at);
+  return `${summary} Messages were delivered by hand, so ${passed < 1 ? "no time" : duration(passed)} passed for the nodes.`;
 }
 
 /** A request and its parts: one line for each node that was asked, on a common time scale. */
@@ -29,7 +41,7 @@ export function RequestFlowSection(props: {
     `${(Math.min(1, Math.max(0, ((at ?? Infinity) - start) / length)) * 100).toFixed(2)}%`;
   return (
     <Section title="The whole request">
-      <p>{way.summary}</p>
+      <p>{summaryOf(props.eventLog, props.request, way)}</p>
       <ol className={styles["legs"]} aria-label={way.label}>
         {way.lines.map(({ label, fate, said, from, to, events }) => (
           <li key={`${label} ${Math.min(...events)}`}>

@@ -6,6 +6,7 @@ import { algorithmReader } from "./algorithm/trace/reader.ts";
 import { programReader } from "./program/trace/reader.ts";
 import { storeReader } from "./store/trace/reader.ts";
 import { systemReader } from "./system/trace/reader.ts";
+import { registerReader } from "./register/trace/reader.ts";
 
 const readers = {
   store: storeReader,
@@ -16,6 +17,7 @@ const readers = {
 
 /** An import or a sketch has no cluster. */
 export const readerFor = (cluster: Cluster | null): TraceReader =>
-  entryFor(readers, cluster ?? defaultCluster) ?? plainReader;
+  entryFor(readers, cluster ?? defaultCluster) ??
+  (cluster?.kind === "register" ? registerReader : plainReader);
 
 export const readerOf = (eventLog: EventLog): TraceReader => readerFor(clusterIn(eventLog));

@@ -17,6 +17,7 @@ import { isDown, turnOf } from "./processes.ts";
 import { isProof } from "./proof.ts";
 import { isLab } from "./typed.ts";
 import { changesFaults } from "./fault-intervals.ts";
+import { isTurnOfTime } from "./hand.ts";
 
 /** The state that comes with a piece of a session. */
 export interface PieceStart {
@@ -156,6 +157,7 @@ class Summary {
     if (
       startsCluster(event) ||
       changesFaults(event) ||
+      isTurnOfTime(event) ||
       isCut(event) ||
       isLab(event, "property-broken", "property-held") ||
       isProof(event) ||

@@ -5,6 +5,7 @@ import { plural } from "../text/phrases.ts";
 import { number, text } from "./detail.ts";
 import type { Detail, RecordedEvent } from "./event.ts";
 import { type DetailOf, fieldOf, typed } from "./typed.ts";
+import { duration } from "../text/time.ts";
 
 /** `isSimulated`: the nodes are not processes. */
 export function labSentence(event: RecordedEvent, isSimulated: boolean): string {
@@ -61,11 +62,42 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
       return detail.pace === "slow"
         ? "Slow motion begins: every message takes a third of a second or more."
         : "Messages travel at real speed again.";
+    case "hand-mode":
+      return detail.on === true
+        ? "Delivery by hand begins: messages wait, and the nodes' timers stand still."
+        : "Delivery by hand ends: messages and timers go by themselves again.";
+    case "hand-choice":
+      return choiceSentence(detail);
+    case "hand-all":
+      return "The lab began to deliver all waiting messages, the oldest first.";
+    case "hand-pass":
+      return "The nodes' time begins to pass.";
+    case "hand-passed":
+      return `The nodes' time stands again after ${duration(detail.ms ?? 0)}${stopReasons[detail.until ?? "limit"]}.`;
     case "note":
       return detail.text ?? "A note.";
     default:
       return faultSentence(event, isSimulated) ?? `The lab: ${event.name}.`;
   }
+}
+
+export const choiceVerbs = { deliver: "delivered", drop: "dropped", duplicate: "duplicated" } as const;
+
+const stopReasons = {
+  message: ", because a new message waits",
+  request: ", because a request has ended",
+  cancel: ", because it was stopped by hand",
+  limit: "",
+};
+
+function choiceSentence({
+  choice = "deliver",
+  words = "?",
+  key,
+  from = "a node",
+  to = "a node",
+}: DetailOf<"hand-choice">): string {
+  return `The message “${words}”${key === undefined ? "" : ` for key ${key}`} from ${from} to ${to} was ${choiceVerbs[choice]} by hand.`;
 }
 
 /** The requests that every algorithm takes. Null for any other. */

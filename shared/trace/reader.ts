@@ -24,6 +24,22 @@ export interface Cut {
   readonly precedesMessage: (event: RecordedEvent) => boolean;
 }
 
+/** A request without an answer at the time `until`, with its events up to then. Null means the end of the event log. */
+export interface OpenRequest {
+  readonly began: RecordedEvent;
+  readonly events: readonly RecordedEvent[];
+  readonly until: TimeMs | null;
+}
+
+/** What such a request still needs. */
+export interface Need {
+  /** For its bar: "waits, 1 of W = 2 copies". */
+  readonly label: string;
+  readonly sentence: string;
+  /** Among these events are the sends of all messages whose delivery may bring it nearer to its answer. */
+  readonly helpful: readonly RecordedEvent[];
+}
+
 export interface TraceReader {
   /** False when the lab sees only the bytes between nodes. An order then says what they could have known (./outside.ts). */
   readonly seesInside: boolean;
@@ -56,6 +72,8 @@ export interface TraceReader {
   lossReason(lost: RecordedEvent): string;
   /** The messages with which a node refuses a request, each with the reason as a clause. */
   readonly refusals: ReadonlyMap<string, string>;
+  /** For a kind whose messages can be delivered by hand (./awaited.ts). */
+  readonly needOf?: (eventLog: EventLog, request: OpenRequest) => Need;
 
   roles(eventLog: EventLog, node: NodeId): Role[];
   cuts(eventLog: EventLog): Cut[];

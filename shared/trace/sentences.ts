@@ -16,6 +16,7 @@ import { versionOf } from "./versions.ts";
 import { reasonOf } from "./words.ts";
 import { writtenSentence } from "./written.ts";
 import { detailOf, fieldOf, typed } from "./typed.ts";
+import { waitsByHand } from "./hand.ts";
 
 export { stepText } from "./lab-sentences.ts";
 
@@ -56,6 +57,7 @@ function fateOf(send: RecordedEvent, eventLog: EventLog): string {
   if (receives.length === 1) return "";
   const hidden = hiddenEnd(eventLog, send);
   if (hidden !== null) return `; it may have arrived ${hidden}`;
+  if (waitsByHand(eventLog, send, null)) return ", and it still waits";
   const lost = eventLog.lost(send.message);
   return lost === undefined ? ", and no arrival is recorded" : `, but it was lost: ${reasonOf(lost)}`;
 }

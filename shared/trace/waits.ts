@@ -13,6 +13,7 @@ import { isWritten } from "./imported.ts";
 import { hasTimes } from "./times.ts";
 import { durationOfTrace, tracesOf } from "./traces.ts";
 import { detailOf, fieldOf } from "./typed.ts";
+import { handPeriod } from "./hand.ts";
 
 export interface Wait {
   readonly from: TimeMs;
@@ -161,7 +162,7 @@ function happenings(eventLog: EventLog): readonly RecordedEvent[] {
 function messageMs(eventLog: EventLog, events = eventLog.all): number {
   const times = events.flatMap(({ type, message, at }) => {
     const send = type === "receive" && message !== undefined ? eventLog.send(message) : undefined;
-    return send === undefined ? [] : [at - send.at];
+    return send === undefined || handPeriod(eventLog, send) !== undefined ? [] : [at - send.at];
   });
   return Math.max(0.05, times.length === 0 ? 1 : median(times));
 }

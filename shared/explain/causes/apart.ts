@@ -8,6 +8,7 @@ import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { is, placeOf } from "../explanation.ts";
 import { obstacleOn } from "./undelivered.ts";
 import { detailOf } from "../../trace/typed.ts";
+import { keptByHand } from "./by-hand.ts";
 
 /** A node passes news on at once, so only this many of its later events are searched for the message. */
 const searchedMax = 200;
@@ -29,6 +30,12 @@ export function faultBetween(
   if (gapsBetween(eventLog, a, b).length > 0) return null;
   const [first, second] = timeOrder(a, b) <= 0 ? [a, b] : [b, a];
   const news = newsOf(eventLog, first, second.node);
+  const [kept] = news === undefined ? [] : keptByHand(eventLog, news, second);
+  if (kept?.byHand !== undefined) {
+    const { from, to, fate } = kept.byHand;
+    const words = `The message from ${from} to ${to} was ${fate} by hand`;
+    return { ...claiming(words, ...kept.claims), event: eventLog.event(kept.events.at(-1)!)! };
+  }
   const [arrival] = news === undefined ? [] : eventLog.receives(news.message!);
   const hasArrived = arrival !== undefined && timeOrder(arrival, second) <= 0;
   const lost = news === undefined || hasArrived ? undefined : eventLog.lost(news.message!);

@@ -38,9 +38,11 @@ export function claimedCause(
     const event = eventOf(eventLog, events.at(-1) ?? 0);
     return event === undefined ? [] : [{ event, claims, hasSend: events.length > 1 }];
   });
-  const cause = [faultClauses(eventLog, subjects, reply.node, since), aftermathClauses(obstacles)].flatMap(
-    joined,
-  );
+  const cause = [
+    faultClauses(eventLog, subjects, reply.node, since),
+    aftermathClauses(obstacles),
+    handClauses(obstacles),
+  ].flatMap(joined);
   if (cause.length > 0) return cause;
   return joined(
     subjects.flatMap(({ event, hasSend }) =>
@@ -111,6 +113,22 @@ function aftermathClauses(obstacles: readonly Sentence[]): Sentence[] {
       ...same.flatMap(({ claims }) => claims),
     ),
   );
+}
+
+/** What was dropped comes first. */
+function handClauses(obstacles: readonly Sentence[]): Sentence[] {
+  const all = obstacles
+    .flatMap(({ byHand, claims, events }) => (byHand ? { ...byHand, claims, send: events[0] } : []))
+    .sort((a, b) => Number(b.fate === "dropped") - Number(a.fate === "dropped"));
+  return [...Map.groupBy(all, ({ from, fate }) => `${from} ${fate}`).values()].map((same) => {
+    const [{ from, fate, isStillSo }, isOne] = [same[0]!, same.every(({ send }) => send === same[0]!.send)];
+    const [is, are] = isStillSo ? ["is", "are"] : ["was", "were"];
+    const way = `from ${from} to ${nodeList(same.map(({ to }) => to))}`;
+    return claiming(
+      `the ${isOne ? `message ${way} ${is}` : `messages ${way} ${are}`} ${fate} by hand`,
+      ...same.flatMap(({ claims }) => claims),
+    );
+  });
 }
 
 /** "A, B and C", each once and in their natural order. */

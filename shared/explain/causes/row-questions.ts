@@ -10,6 +10,7 @@ import { fieldOf, isLab } from "../../trace/typed.ts";
 import type { Draft, Inquiry } from "../explanation.ts";
 import type { Question } from "./question.ts";
 import { explainUnanswered } from "./unanswered.ts";
+import { foldedIn } from "../../trace/outline/rows.ts";
 
 export const lossesOf = memoise(({ eventLog }: Inquiry): OutlineRow[] =>
   explainerOf(eventLog).explainRow ? outlineOf(eventLog).rows.filter(({ kind }) => kind === "loss") : [],
@@ -30,7 +31,7 @@ const abandonedOf = memoise(({ eventLog }: Inquiry): OutlineRow[] => {
   const notes = new Set(eventLog.lab.filter((each) => isLab(each, "request-failed")).map(({ id }) => id));
   if (notes.size === 0) return [];
   return outlineOf(eventLog)
-    .rows.flatMap((row) => row.rows ?? row)
+    .rows.flatMap((row) => foldedIn(row) ?? row)
     .filter(({ events }) => events.some((id) => notes.has(id)))
     .filter((row) => !isToldByNode(eventLog, row));
 });

@@ -15,6 +15,7 @@ const fitting: Partial<Record<RowKind, readonly Question["kind"][]>> = {
   "stale read": ["stale read"],
   loss: [],
   load: [],
+  hand: [],
   demonstration: [],
   membership: [],
   repair: [],

@@ -10,6 +10,8 @@ import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { actBehind, diskFaultAt, eventOf } from "./acts.ts";
 import { inOrder, type Inquiry, is, say } from "../explanation.ts";
 import { detailOf } from "../../trace/typed.ts";
+import { keptByHand } from "./by-hand.ts";
+import { handPeriod } from "../../trace/hand.ts";
 
 /** The way from one node to another, during a span of time. */
 interface Way {
@@ -153,9 +155,11 @@ export function delayOf(inquiry: Inquiry, send: RecordedEvent, to: RecordedEvent
     : obstacleSentences(inquiry, obstacle);
 }
 
-/** Whether one of the sentences is about an act of the lab. */
+/** Whether one of the sentences is about an act of the lab, or of the hand. */
 export const namesFault = ({ eventLog }: Inquiry, sentences: readonly Sentence[]): boolean =>
-  sentences.some(({ events }) => eventOf(eventLog, events.at(-1) ?? 0)?.node === labLane);
+  sentences.some(
+    ({ events, byHand }) => byHand !== undefined || eventOf(eventLog, events.at(-1) ?? 0)?.node === labLane,
+  );
 
 /** The latest rule of a scenario that was in force and names this message. */
 function ruleFor(
@@ -210,12 +214,21 @@ export function explainUndelivered(inquiry: Inquiry, send: RecordedEvent, needed
   if (send.message === undefined || send.peer === undefined || timeOrder(needed, send) < 0) return [];
   const [arrival] = eventLog.receives(send.message);
   if (arrival !== undefined && timeOrder(arrival, needed) <= 0) return [];
+  const [kept] = keptByHand(eventLog, send, needed);
+  if (kept !== undefined) {
+    // Only a fault that was still in its way shares the blame for a waiting message.
+    const last = obstacleOn(eventLog, { sender: send.node, receiver: send.peer, from: needed, to: needed });
+    const isBlocked = kept.byHand?.fate === "held back" && last !== undefined && closes(last.fault);
+    return [...(isBlocked ? obstacleSentences(inquiry, last) : []), kept];
+  }
   const loss = arrival === undefined ? eventLog.lost(send.message) : undefined;
   // On a slow link a message can be lost after it was needed. Until then it was only late.
   const lost = loss !== undefined && timeOrder(loss, needed) <= 0 ? loss : undefined;
   const fate = lost === undefined ? "late" : (detailOf(lost, "lost").reason ?? "");
   const passage = { sender: send.node, receiver: send.peer, from: send, to: lost ?? needed, fate };
-  const obstacle = obstacleOn(eventLog, passage);
+  // A message that has waited by hand may have outlasted earlier faults.
+  const atLoss = lost && handPeriod(eventLog, send, lost) && obstacleOn(eventLog, { ...passage, from: lost });
+  const obstacle = atLoss ?? obstacleOn(eventLog, passage);
   const acts = fate === "rule" ? ["drop"] : lost === undefined ? ["delay", "hold"] : [];
   const rule = obstacle === undefined ? ruleFor(eventLog, send, acts) : undefined;
   const effect: Claim =

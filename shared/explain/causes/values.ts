@@ -15,12 +15,14 @@ import { firstStored } from "./writes.ts";
 import { silenceOf } from "./undelivered.ts";
 import type { Question } from "./question.ts";
 import { detailOf, fieldOf } from "../../trace/typed.ts";
+import { describeAwaited, keptByHand } from "./by-hand.ts";
 
 export function valueQuestions(inquiry: Inquiry, asked: RecordedEvent): Question<Draft>[] {
   if (asked.request === undefined || !(isRequest(asked) || isReply(asked))) return [];
   const events = eventsOfRequest(inquiry.eventLog, asked.request);
   const [began, event] = [events.find(isRequest), events.find(isReply)];
-  if (began?.key === undefined || event === undefined) return [];
+  if (began?.key === undefined) return [];
+  if (event === undefined) return waitingQuestions(inquiry, began);
   if (fieldOf(event, "ok") !== true)
     return [{ kind: "failed request", event, explain: () => explainFailed(inquiry, events, event) }];
   if (event.op !== "get") return [];
@@ -38,6 +40,15 @@ export function valueQuestions(inquiry: Inquiry, asked: RecordedEvent): Question
     ...(stale ? [{ kind: "stale read", event, explain: stale } as const] : []),
     ...(origin ? [{ kind: "origin", event, explain: origin } as const] : []),
   ];
+}
+
+function waitingQuestions(inquiry: Inquiry, began: RecordedEvent): Question<Draft>[] {
+  const awaited = describeAwaited(inquiry.eventLog, began);
+  if (awaited === null) return [];
+  const answer = [...claimedCause(inquiry.eventLog, awaited.held, began), awaited.need];
+  const question = `Why is the ${began.op} of ${began.key} at ${began.node} still waiting?`;
+  const explain = () => ({ question, answer, sentences: [inquiry.tell(began), ...awaited.held] });
+  return [{ kind: "waiting request", event: began, explain }];
 }
 
 /**
@@ -105,10 +116,17 @@ function explainStale(
     (event) => event.type === "receive" && event.node === reply.node && timeOrder(event, reply) < 0,
   );
   const values = missed.value === null ? [] : [missed.value];
+  // Each node that answered had read its copy when it sent its answer.
+  const kept = [began, ...received.flatMap((each) => inquiry.sendOf(each) ?? [])].flatMap((read) =>
+    eventsOfKey(inquiry.eventLog, reply.key!)
+      .filter((each) => each.peer === read.node && detailOf(each, "send").version === missed.dot)
+      .flatMap((send) => keptByHand(inquiry.eventLog, send, read)),
+  );
   const did = earlier.op === "get" ? "given a client" : "acknowledged";
   return {
     question: `Why did the read of ${reply.key} at ${reply.node} miss ${describeVersion(missed)}?`,
     answer: [
+      ...claimedCause(inquiry.eventLog, kept, reply),
       claiming(
         `${earlier.node} had ${did} ${describeVersion(missed)} before this read began, but the read ended with an older version.`,
         is(earlier, { name: "reply", key: reply.key, has: { ok: true } }),
@@ -119,7 +137,10 @@ function explainStale(
         is(reply, { lacks: values }),
       ),
     ],
-    sentences: [earlier, began, ...received, reply].map((event) => inquiry.tell(event)),
+    sentences: inquiry.inTime([
+      ...kept,
+      ...[earlier, began, ...received, reply].map((event) => inquiry.tell(event)),
+    ]),
   };
 }
 

@@ -10,6 +10,13 @@ export interface Sentence {
   readonly claims: readonly Claim[];
   /** A state that a fault has left behind, which the answer names after the fault. */
   readonly aftermath?: Aftermath;
+  /** What delivery by hand did to the message whose send is the first of the events. */
+  readonly byHand?: {
+    readonly from: string;
+    readonly to: string;
+    readonly fate: "held back" | "dropped";
+    readonly isStillSo?: true;
+  };
 }
 
 /** "A wrongly believed that " B was "dead". Nodes in the same state are named together. */

@@ -9,7 +9,7 @@ import { labLane } from "../../trace/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { subjectOfEvent } from "../../trace/latest-request.ts";
 import { outlineOf } from "../../trace/outline/outline.ts";
-import { reaching } from "../../trace/outline/rows.ts";
+import { reaching, foldedIn } from "../../trace/outline/rows.ts";
 import type { Outline, OutlineRow, RowKind } from "../../trace/outline/types.ts";
 import { justBefore, noSubject } from "../../trace/subject.ts";
 import { sentenceOf } from "../../trace/sentences.ts";
@@ -117,7 +117,8 @@ export class Episodes {
   }
 
   #ofRow(row: OutlineRow, isFinding: boolean): Episode {
-    const rows = row.rows?.length ? row.rows : [row];
+    const folded = foldedIn(row);
+    const rows = folded?.length ? folded : [row];
     return this.#ofGroup(
       row,
       { title: describeRow(row), rows, example: this.#withEffects(exampleOf(row)) },
@@ -149,7 +150,7 @@ export const episodesIn = (
 
 /** A demonstration makes its point with its last write. */
 function exampleOf(row: OutlineRow): OutlineRow {
-  const { kind, rows = [] } = row;
+  const [{ kind }, rows = []] = [row, foldedIn(row)];
   const usual = kind === "demonstration" ? rows.findLast((each) => each.kind === "request") : rows[0];
   return rows.find(({ status }) => status === "failed") ?? usual ?? row;
 }
@@ -168,7 +169,8 @@ function noteEpisode(eventLog: EventLog, note: Note, rows: readonly OutlineRow[]
   const event = eventLog.event(note.event ?? 0);
   const subject = event === undefined ? noSubject : subjectOfEvent(eventLog, event);
   const hasEvent = (row: OutlineRow) =>
-    row.events.includes(event!.id) || (subject.request !== null && row.subject.request === subject.request);
+    row.events.includes(event!.id) ||
+    (row.kind !== "hand" && subject.request !== null && row.subject.request === subject.request);
   const row = event ? withInnerRows(rows).findLast(hasEvent) : rows.findLast((each) => each.at < at);
   const own: OutlineRow = {
     id,
@@ -178,7 +180,8 @@ function noteEpisode(eventLog: EventLog, note: Note, rows: readonly OutlineRow[]
     subject: { ...subject, span: { from: Math.max(eventLog.first, at - beforeNoteMs), to: at } },
     events: event === undefined || event.node === labLane ? [] : [event.id],
   };
-  const example = row === undefined ? own : reaching(row.rows?.findLast((each) => each.at <= at) ?? row, at);
+  const example =
+    row === undefined ? own : reaching(foldedIn(row)?.findLast((each) => each.at <= at) ?? row, at);
   const place = event === undefined && row !== undefined ? "after" : "on";
   const title = `${text === "" ? "Bookmark" : "Note"} ${place} ${example.title}`;
   const notes = text === "" ? [] : [note];

@@ -15,6 +15,7 @@ export function barsOf(
   values: Values,
   unanswered: ReadonlyMap<RequestId, RecordedEvent>,
   style: StoryStyle,
+  awaitedBy: (request: RecordedEvent) => string | undefined,
 ): Bar[] {
   const nameOf = (node: string, request: string | undefined) =>
     `${style.answersAnywhere ? "" : node} ${request}`;
@@ -47,6 +48,9 @@ export function barsOf(
     }
     if (answer === undefined) {
       const end = style.look.clientsAtNodes ? undefined : endOf(asked);
+      const awaited = end === undefined ? awaitedBy(asked.lead) : undefined;
+      if (awaited !== undefined)
+        return [{ ...bar, to: null, answered: null, outcome: "open", text: `${label}: ${awaited}`, awaited }];
       const isDown = end?.kind === "down";
       const text = `${label}: ${end === undefined ? "under way" : isDown ? "no answer" : "answer not recorded"}`;
       return [{ ...bar, to: end?.from ?? null, answered: null, outcome: isDown ? "failed" : "open", text }];

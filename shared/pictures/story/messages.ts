@@ -16,6 +16,7 @@ import type { Arrow, DrawnFault, Mark, Stub } from "./types.ts";
 import { carriedBy, heldAt, type Values } from "./values.ts";
 import { writtenArrow } from "./written.ts";
 import { isHeld } from "../../trace/outside.ts";
+import { waitsByHand } from "../../trace/hand.ts";
 
 /** `key`: the key that `values` are of. */
 export function arrowOf(
@@ -70,6 +71,7 @@ function endingOf(
   if (isHeld(send) && !isLost && (arrival === undefined || chosen.hides?.(arrival) === true))
     return { event: send, fate: "held", ...met(send.at, cuts) };
   if (arrival !== undefined) return null;
+  if (waitsByHand(eventLog, send, until)) return { event: send, fate: "under way" };
   if (hiddenEnd(eventLog, send) !== null) return { event: send, fate: "unknown" };
   if (isLost) {
     const { reason } = detailOf(lost, "lost");

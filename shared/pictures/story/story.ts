@@ -39,6 +39,7 @@ import { unansweredOf } from "./unanswered.ts";
 import { noValues, type Values } from "./values.ts";
 import { spanBarsOf } from "./written.ts";
 import { blindnessOf } from "../../trace/outside.ts";
+import { awaitedBy } from "../../trace/awaited.ts";
 
 /** `newFrom` and `isStrong`: see `Chosen`. */
 export const valuesOf = (
@@ -152,7 +153,13 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
     markOf,
     arrows,
     stubs,
-    bars: barsOf({ marks, faults }, values, unanswered.byRequest, style),
+    bars: barsOf(
+      { marks, faults },
+      values,
+      unanswered.byRequest,
+      style,
+      (asked) => awaitedBy(eventLog, asked, chosen.until)?.label,
+    ),
     spans: isForeign(eventLog) ? spanBarsOf(eventLog, marks) : [],
     bands: valueBands(
       values,

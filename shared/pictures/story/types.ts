@@ -127,6 +127,8 @@ export interface Bar extends Interval {
   readonly text: string;
   /** How many replicas had answered when the client was, if that is known: "2 of 3 copies", or "committed". */
   readonly quorum: string | null;
+  /** In delivery by hand, what an open request needs: "waits, 1 of W = 2 copies". */
+  readonly awaited?: string;
   readonly value: Value | null;
 }
 

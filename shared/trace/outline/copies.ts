@@ -93,7 +93,7 @@ export class Copies implements Watcher {
   constructor(parts: Parts, isCarrier: (end: RecordedEvent) => boolean) {
     const { journal } = (this.#parts = parts);
     this.#sight = new Sight(journal);
-    this.#flights = new Flights(journal, isCarrier);
+    this.#flights = new Flights(journal, parts.hand, isCarrier);
     this.#keys = journal.table();
     this.#doubted = journal.table();
     this.#births = journal.table();

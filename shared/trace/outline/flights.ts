@@ -2,20 +2,26 @@
 import type { TimeMs } from "../../ids.ts";
 import { texts } from "../detail.ts";
 import { labLane, type RecordedEvent } from "../event.ts";
-import { fieldOf } from "../typed.ts";
-import type { Journal, Table } from "./journal.ts";
+import { detailOf, fieldOf } from "../typed.ts";
+import { count, type Journal, type Table } from "./journal.ts";
+import type { HandMode } from "./hand-mode.ts";
 
-/** A message that has not arrived after this time counts as lost, unless it waits for a paused node. */
+/** A message that has not arrived after this time counts as lost, unless it waits for a paused node or the hand. */
 const flightMsMax = 6_000;
 
 export class Flights {
   readonly #isCarrier: (end: RecordedEvent) => boolean;
+  readonly #hand: HandMode;
+  /** By message: how many duplicates of it wait besides. */
+  readonly #duplicates: Table<string, number>;
   readonly #sends: Table<string, RecordedEvent>;
   /** For each node that was paused: when it went on. */
   readonly #resumed: Table<string, TimeMs>;
 
-  constructor(journal: Journal, isCarrier: (end: RecordedEvent) => boolean) {
+  constructor(journal: Journal, hand: HandMode, isCarrier: (end: RecordedEvent) => boolean) {
     this.#isCarrier = isCarrier;
+    this.#hand = hand;
+    this.#duplicates = journal.table();
     this.#sends = journal.table();
     this.#resumed = journal.table();
   }
@@ -25,22 +31,36 @@ export class Flights {
     const { node, type, message } = event;
     if (node === labLane) return this.#takeAct(event);
     if (message === undefined || !this.#isCarrier(event)) return false;
+    if (type === "receive") return this.#endCopy(message);
     if (type !== "send") return this.#sends.delete(message) !== undefined;
     this.#sends.set(message, event);
     return false;
   }
 
+  #endCopy(message: string): boolean {
+    if (!this.#duplicates.get(message)) return this.#sends.delete(message) !== undefined;
+    count(this.#duplicates, message, -1);
+    return false;
+  }
+
   #takeAct(act: RecordedEvent): boolean {
     const [{ name, at }, node = ""] = [act, fieldOf(act, "node")];
+    const { choice, messageId = "" } = detailOf(act, "hand-choice");
+    if (choice === "drop") return this.#endCopy(messageId);
+    if (choice === "duplicate") count(this.#duplicates, messageId);
     if (name === "pause" || name === "resume") this.#resumed.set(node, name === "pause" ? Infinity : at);
     if (name !== "exited" && name !== "wipe") return false;
     this.#resumed.delete(node);
-    this.#sends.deleteIf(({ peer }) => peer === node);
+    // By hand, a message may wait for the next life of its receiver.
+    if (!this.#hand.isOn) this.#sends.deleteIf(({ peer }) => peer === node);
     return true;
   }
 
   pass(now: TimeMs): void {
-    this.#sends.deleteIf(({ at, peer }) => now - Math.max(at, this.#resumed.get(peer) ?? 0) > flightMsMax);
+    this.#sends.deleteIf(
+      ({ at, peer }) => this.#hand.ageMs(Math.max(at, this.#resumed.get(peer) ?? 0), now) > flightMsMax,
+    );
+    this.#duplicates.deleteIf((_, message) => !this.#sends.all.has(message));
   }
 
   /** Whether one that was sent between these times may have the key. */

@@ -21,6 +21,8 @@ import { Loads } from "./loads.ts";
 import { Requests } from "./requests.ts";
 import { Revisions } from "./revisions.ts";
 import { rowOf, Rows } from "./rows.ts";
+import { HandMode } from "./hand-mode.ts";
+import { HandRows, isOfConsensus } from "./hand-rows.ts";
 
 /** At least so many of the newest events can be undone. */
 const undoableMin = 5_000;
@@ -58,6 +60,7 @@ export class OutlineFold {
   readonly #second = this.#journal.cell(Number.NEGATIVE_INFINITY);
   readonly #parts: Parts;
   readonly #watchers: readonly Watcher[];
+  readonly #handRows: HandRows;
   readonly #names: ReadonlySet<string>;
   readonly #revisions: Revisions;
   #waiting: RecordedEvent[] = [];
@@ -74,11 +77,20 @@ export class OutlineFold {
     const cluster = startsCluster(first) ? first : undefined;
     const kind = outlinerFor(cluster === undefined ? defaultCluster : clusterOf(cluster));
     const rows = new Rows(journal);
-    const loads = new Loads(journal, rows, kind, cluster);
-    const requests = new Requests(journal, rows, loads, kind);
+    const hand = new HandMode(journal);
+    const loads = new Loads(journal, rows, kind, cluster, hand);
+    const requests = new Requests(journal, rows, loads, kind, hand);
     const faults = new Faults(journal, rows, loads, first);
-    this.#parts = { cluster, journal, rows, requests, faults, findings: new Findings(journal, rows) };
-    this.#watchers = [requests, faults, reportWatcher(this.#parts), ...kind.watchers(this.#parts)];
+    this.#parts = { cluster, journal, hand, rows, requests, faults, findings: new Findings(journal, rows) };
+    this.#handRows = new HandRows(this.#parts);
+    this.#watchers = [
+      hand,
+      requests,
+      faults,
+      this.#handRows,
+      reportWatcher(this.#parts),
+      ...kind.watchers(this.#parts),
+    ];
     this.#names = new Set([...kind.names, "stop", "misbehaved"]);
     this.#revisions = revisions;
   }
@@ -87,7 +99,8 @@ export class OutlineFold {
   take(events: readonly RecordedEvent[]): void {
     for (const event of events) {
       // One event of each second tells that time has passed.
-      if (secondOf(event) !== this.#arrivedIn || this.#matters(event)) this.#waiting.push(event);
+      if (secondOf(event) !== this.#arrivedIn || this.#matters(event) || isOfConsensus(event))
+        this.#waiting.push(event);
       this.#arrivedIn = secondOf(event);
     }
     if (this.#waiting.length >= batchSize) this.#catchUp();
@@ -143,5 +156,6 @@ export class OutlineFold {
       for (const watcher of this.#watchers) watcher.pass?.(1_000 * second);
     }
     if (this.#matters(event)) for (const watcher of this.#watchers) watcher.take(event);
+    else if (isOfConsensus(event)) this.#handRows.take(event);
   }
 }

@@ -7,11 +7,13 @@ import type { Journal } from "./journal.ts";
 import type { Requests } from "./requests.ts";
 import type { Rows } from "./rows.ts";
 import type { RequestReader } from "./types.ts";
+import type { HandMode } from "./hand-mode.ts";
 
 export interface Parts {
   /** The lab's first event. An import has none. */
   readonly cluster: RecordedEvent | undefined;
   readonly journal: Journal;
+  readonly hand: HandMode;
   readonly rows: Rows;
   readonly requests: Requests;
   readonly faults: Faults;

@@ -14,6 +14,7 @@ import type { Cell, Journal, Table } from "./journal.ts";
 import { type Draft, reaching, rowOf, type Rows } from "./rows.ts";
 import type { OutlineRow, RequestReader } from "./types.ts";
 import { keyAsked, nodeAsked, opAsked } from "../key-requests.ts";
+import type { HandMode } from "./hand-mode.ts";
 
 /** So many requests without a longer gap are a load. */
 const burst = { requests: 20, gapMs: 1_500 };
@@ -49,6 +50,7 @@ function consume(list: Cell<readonly string[]>, item: string): boolean {
 
 export class Loads {
   readonly #rows: Rows;
+  readonly #hand: HandMode;
   readonly #kind: RequestReader;
   readonly #cluster: RecordedEvent | undefined;
   readonly #loads: Table<string, Load>;
@@ -61,7 +63,14 @@ export class Loads {
   readonly #called: Cell<readonly string[]>;
   readonly #burst: Cell<readonly RecordedEvent[]>;
 
-  constructor(journal: Journal, rows: Rows, kind: RequestReader, cluster: RecordedEvent | undefined) {
+  constructor(
+    journal: Journal,
+    rows: Rows,
+    kind: RequestReader,
+    cluster: RecordedEvent | undefined,
+    hand: HandMode,
+  ) {
+    this.#hand = hand;
     this.#rows = rows;
     this.#kind = kind;
     this.#cluster = cluster;
@@ -94,7 +103,8 @@ export class Loads {
   /** The row of the demonstration that a request or a fault belongs to. */
   demonstrationOf(event: RecordedEvent): string | undefined {
     const id = this.#latest.get("demonstration");
-    const isRecent = id !== undefined && event.at - this.#loads.get(id)!.last < demonstrationMs;
+    const isRecent =
+      id !== undefined && this.#hand.ageMs(this.#loads.get(id)!.last, event.at) < demonstrationMs;
     if (isRecent && opAsked(event) === "put" && consume(this.#announced, keyAsked(event) ?? "")) return id;
     if (this.#kind.isOfDemonstration?.(event) !== true) return undefined;
     return isRecent || event.op === "lab" ? id : this.#begin("demonstration", event);
@@ -108,6 +118,8 @@ export class Loads {
       return this.#latest.get("marked") ?? this.#begin("marked", asked);
     const demonstration = this.demonstrationOf(asked);
     if (demonstration !== undefined || asked.op === "lab") return demonstration;
+    // By hand, each request keeps its own row, which holds the choices.
+    if (this.#hand.isOn) return undefined;
     const running = this.#loads.get(this.#latest.get("unmarked"));
     if (running !== undefined && asked.at - running.last < stallMs) return running.row.id;
     const earlier = asked.at - (this.#burst.value.at(-1)?.at ?? 0) < burst.gapMs ? this.#burst.value : [];

@@ -14,6 +14,7 @@ import type { Loads } from "./loads.ts";
 import type { Draft, Rows } from "./rows.ts";
 import type { OutlineRow, RequestStatus, RequestReader } from "./types.ts";
 import { isStrongAsked, keyAsked, keyTitle, nodeAsked, opAsked, valueAsked } from "../key-requests.ts";
+import type { HandMode } from "./hand-mode.ts";
 
 /** After this time a request counts as unanswered, until an answer comes. */
 const patienceMs = 20_000;
@@ -53,6 +54,7 @@ function quotaOf({ parent, status }: Request): string {
 function wordRow(
   { id, at, to, status, asked, first, reply, givenUp }: Request,
   kind: RequestReader,
+  isByHand: boolean,
 ): OutlineRow {
   const answer = givenUp === undefined ? reply : undefined;
   const key = keyAsked(asked) ?? detailOf(asked, "raft-request").keys?.[0] ?? null;
@@ -62,6 +64,7 @@ function wordRow(
     at,
     title: `${(asked.node === labLane ? keyTitle : kind.title)(asked)}, at ${nodeAsked(asked)}`,
     ...(status !== "pending" && { outcome: answer === undefined ? "no answer" : kind.outcome(answer) }),
+    ...(status === "pending" && isByHand && { outcome: "waits" }),
     status,
     subject: {
       key: key as Key | null,
@@ -77,13 +80,15 @@ export class Requests {
   readonly buckets: Buckets;
   readonly #rows: Rows;
   readonly #loads: Loads;
+  readonly #hand: HandMode;
   readonly #kind: RequestReader;
   /** By the id of the request. */
   readonly #recorded: Table<string, Request>;
   /** Those that only the lab has recorded so far, by the id of the row. */
   readonly #sent: Table<string, Request>;
 
-  constructor(journal: Journal, rows: Rows, loads: Loads, kind: RequestReader) {
+  constructor(journal: Journal, rows: Rows, loads: Loads, kind: RequestReader, hand: HandMode) {
+    this.#hand = hand;
     this.buckets = new Buckets(journal);
     this.#rows = rows;
     this.#loads = loads;
@@ -94,7 +99,11 @@ export class Requests {
 
   /** The recent request that an event belongs to. */
   of(event: RecordedEvent): Request | undefined {
-    return this.#recorded.get(requestOf(event));
+    return this.withId(requestOf(event));
+  }
+
+  withId(request: string | undefined): Request | undefined {
+    return this.#recorded.get(request);
   }
 
   take(event: RecordedEvent): void {
@@ -112,12 +121,13 @@ export class Requests {
   }
 
   pass(now: TimeMs): void {
-    this.#fail(({ at }) => now - at > patienceMs, now);
+    this.#fail(({ at }) => this.#hand.ageMs(at, now) > patienceMs, now);
     for (const table of [this.#recorded, this.#sent]) {
       const isFull = table.all.size > followedMax;
       table.deleteIf(
         ({ status, reply, to }) =>
-          status !== "pending" && (isFull || now - to > followedMs[reply ? "answered" : "unanswered"]),
+          status !== "pending" &&
+          (isFull || this.#hand.ageMs(to, now) > followedMs[reply ? "answered" : "unanswered"]),
       );
     }
   }
@@ -125,6 +135,8 @@ export class Requests {
   #takeAct(act: RecordedEvent): void {
     if (isLab(act, "request-sent")) this.#announce(act);
     else if (isLab(act, "request-failed")) this.#giveUp(act);
+    else if (isLab(act, "hand-mode"))
+      for (const each of this.#select(({ status }) => status === "pending")) this.#put(each, each);
     else if (isLab(act, "exited", "node-started")) {
       const isAsked = ({ asked }: Request) => nodeAsked(asked) === nodeAsked(act);
       // The host of a named client records its outcome, and another node may serve it.
@@ -230,7 +242,8 @@ export class Requests {
     if (more !== 0) this.buckets.count("failed", at, more);
     if (parent !== undefined && parent !== before?.parent) this.#loads.count(parent, at, 1, failed);
     else if (parent !== undefined && more !== 0) this.#loads.count(parent, at, 0, more);
-    const draft: Draft = { quota: quotaOf(request), parent, word: () => wordRow(request, this.#kind) };
+    const { isOn } = this.#hand;
+    const draft: Draft = { quota: quotaOf(request), parent, word: () => wordRow(request, this.#kind, isOn) };
     this.#rows.put(id, draft, before && { quota: quotaOf(before), parent: before.parent });
   }
 }

@@ -20,6 +20,8 @@ export type RowKind =
   | "repair"
   /** A broken property, a failed check, or a program that broke its protocol. */
   | "violation"
+  /** An act of delivery by hand. The choice of a message stands in the `rows` of its request. */
+  | "hand"
   | "note";
 
 /** A request is "pending" until it is answered, or until its answer can no longer come. */

@@ -77,6 +77,7 @@ function Member(
   const { model, group, member, columns, isNow, hasControls } = props;
   const { node, role, term, vote } = member;
   const { status } = model.nodes.get(node)!;
+  const { stoppedAt } = model.raft;
   const isRunning = status === "running";
   const hasTimer = isRunning && role !== "leader" && member.violation === null && isVoter(member);
   return (
@@ -106,7 +107,11 @@ function Member(
       <td className={styles["vote"]}>{vote === node ? "itself" : (vote ?? "none")}</td>
       <td className={styles["time"]}>
         {hasTimer && (
-          <Timer left={Math.max(0, member.dueAt - model.at)} whole={member.timeout} isNow={isNow} />
+          <Timer
+            left={Math.max(0, member.dueAt - (stoppedAt ?? model.at))}
+            whole={member.timeout}
+            isNow={isNow && stoppedAt === undefined}
+          />
         )}
       </td>
       <td>

@@ -13,7 +13,15 @@ import type { CaptionRow, FaultRow } from "./types.ts";
 import { changesFaults } from "../../../trace/fault-intervals.ts";
 
 /** The marks and the faults say all that these events do. */
-const silent: ReadonlySet<string> = new Set(["cluster", "sketch", "effect", "pace", ...requestNotes]);
+const silent: ReadonlySet<string> = new Set([
+  "cluster",
+  "sketch",
+  "effect",
+  "pace",
+  "hand-choice",
+  "hand-all",
+  ...requestNotes,
+]);
 
 function describeBegin(eventLog: EventLog, fault: Fault): string {
   if (fault.kind === "process")

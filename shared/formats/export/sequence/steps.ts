@@ -144,7 +144,7 @@ export class Steps {
     const phrase = describeInStory(this.#eventLog, request)!;
     if (open === undefined) return [phrase];
     if (open.outcome === "failed") return [`${phrase}: no answer`];
-    return [`${phrase}: ${open.to === null ? "under way" : "answer not recorded"}`];
+    return [`${phrase}: ${open.to === null ? (open.awaited ?? "under way") : "answer not recorded"}`];
   }
 
   #replyLines(reply: RecordedEvent): string[] {

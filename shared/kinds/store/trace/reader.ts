@@ -12,6 +12,7 @@ import { describeLedGroups, groupOfKey, groupsOf, isStaleLeaderIn } from "./raft
 import { strongCopies, knownStrongVersions } from "./raft/versions.ts";
 import { storeSentence } from "./sentences.ts";
 import { detailOf } from "../../../trace/typed.ts";
+import { needOf } from "./need.ts";
 
 /** The messages that belong to no request, but carry data or messages of an application. */
 const carriers = new Set([
@@ -38,6 +39,7 @@ export const storeReader: TraceReader = {
   sentence: storeSentence,
   label: raftLabel,
   refusals: new Map([["STALE", "the ring had changed"]]),
+  needOf,
   roles(eventLog, node) {
     const { hasGroups, spans } = roleSpans(eventLog, node);
     return spans.map(({ group, role, term, from, to }) => {

@@ -93,10 +93,13 @@ function nameRequest(
     });
     return;
   }
-  const width = frame.measure(text, font);
+  // In large type, what a request waits for may be wider than the picture.
+  const room = bar.awaited === undefined || outside === null ? Infinity : sheet.plot.right - outside;
+  const fitted = { ...font, size: font.size * Math.min(1, room / frame.measure(text, font)) };
+  const width = frame.measure(text, fitted);
   const x = outside ?? (left + right - width) / 2;
   sheet.layers.marks.push(
-    textAt([x, anchor[1]], { text, font, ...look, ...(outside !== null && { halo: "surface" }) }),
+    textAt([x, anchor[1]], { text, font: fitted, ...look, ...(outside !== null && { halo: "surface" }) }),
   );
   sheet.taken.push({ ...box, left: x, right: x + width });
 }

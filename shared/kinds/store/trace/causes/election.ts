@@ -6,7 +6,7 @@ import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts"
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 import { unreadinessOf } from "./absence.ts";
-import { pastOf, separationOf } from "./majority.ts";
+import { keptInGroup, pastOf, separationOf } from "./majority.ts";
 import { nodeOf } from "../raft/state.ts";
 
 export function explainElection(inquiry: Inquiry, elected: RecordedEvent): Draft {
@@ -64,12 +64,20 @@ function describeVacancy(
     ) ?? known;
   const isHandedOver = heard.name === "TIMEOUT_NOW";
   const others = old === node ? eventLog.lanes : [old];
+  const campaign = past.findLast((each) => detailOf(each, "raft-role").role === "pre-candidate") ?? elected;
   const faults = isHandedOver
     ? unreadinessOf(inquiry, old, heard, heard)
     : [
         ...stallOf(inquiry, node, heard, elected),
         ...others.flatMap((other) => separationOf(inquiry, node, other, heard, elected)),
       ];
+  // Heartbeats queue behind the waiting messages of their link.
+  if (faults.length === 0 && !isHandedOver)
+    faults.push(
+      ...keptInGroup(inquiry, fieldOf(elected, "group") ?? 0, heard, campaign).filter(
+        ({ byHand }) => byHand?.from === old && byHand.to === node && byHand.fate === "held back",
+      ),
+    );
   const words = isHandedOver
     ? `The leader ${old} handed over to ${node}.`
     : old === node

@@ -11,6 +11,9 @@ import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 import type { StrongFlow } from "../raft/flow.ts";
 import { lastOutageOf, unreadinessOf } from "./absence.ts";
 import { nodeOf } from "../raft/state.ts";
+import { keptByHand } from "../../../../explain/causes/by-hand.ts";
+import { handPeriod, passedMs } from "../../../../trace/hand.ts";
+import { groupSends, mayServe } from "../raft/need.ts";
 
 /** The events of a node in one Raft group up to an event, over all its lives. */
 export const pastOf = ({ eventLog }: Inquiry, { node, at }: RecordedEvent, group: number): RecordedEvent[] =>
@@ -35,10 +38,17 @@ export function separationOf(
 }
 
 export function strongObstaclesOf(inquiry: Inquiry, flow: StrongFlow, reply: RecordedEvent): Sentence[] {
-  const [{ began, group }, { node }] = [flow, reply];
-  const past = pastOf(inquiry, reply, group);
-  const role = past.findLast(({ name, life }) => name === "raft-role" && life === reply.life);
-  const faults = blockersOf(inquiry, past, began, reply).find((each) => each.length > 0) ?? [];
+  const [{ began, group }, { node }] = [flow, flow.began];
+  const past = pastOf(inquiry, { ...reply, node }, group);
+  const role = past.findLast(({ name, life }) => name === "raft-role" && life === began.life);
+  const silences = silencesOf(inquiry, flow, reply);
+  const kept = silences.some(({ byHand }) => byHand) ? [] : keptInGroup(inquiry, group, began, reply);
+  // Beside the hand, only a fault that was directly in the way is to blame.
+  const isByHand = [...silences, ...kept].some(({ byHand }) => byHand);
+  const faults =
+    blockersOf(inquiry, past, began, reply)
+      .take(isByHand ? 1 : Infinity)
+      .find((each) => each.length > 0) ?? [];
   const snapshot = past.findLast(
     (each) => each.at === reply.at && detailOf(each, "raft-log").reason === "snapshot",
   );
@@ -50,11 +60,23 @@ export function strongObstaclesOf(inquiry: Inquiry, flow: StrongFlow, reply: Rec
     );
     return [...faults, { ...told, aftermath: { node, state: "catching up by a snapshot" } }];
   }
-  return [
-    ...faults,
-    ...silencesOf(inquiry, flow, reply),
-    ...(role === undefined ? [] : [inquiry.tell(role)]),
-  ];
+  return [...faults, ...silences, ...kept, ...(role === undefined ? [] : [inquiry.tell(role)])];
+}
+
+/** For each link, the latest message of the group that the hand dropped between two events, or still held at the end. */
+export function keptInGroup(
+  { eventLog }: Inquiry,
+  group: number,
+  from: RecordedEvent,
+  to: RecordedEvent,
+): Sentence[] {
+  const period = handPeriod(eventLog, from, to);
+  if (period === undefined) return [];
+  const kept = groupSends(eventLog, group, Math.min(from.at, period.began.at), to.at)
+    .filter(({ at, message }) => at < to.at && (eventLog.lost(message!) ?? to).at >= from.at)
+    .filter((send) => mayServe(send, from))
+    .flatMap((send) => keptByHand(eventLog, send, to));
+  return [...new Map(kept.map((each) => [`${each.byHand!.from} ${each.byHand!.to}`, each])).values()];
 }
 
 /** What became of the request's own messages that had no answer. */
@@ -62,9 +84,18 @@ function silencesOf(inquiry: Inquiry, { steps, decided }: StrongFlow, reply: Rec
   if (decided !== undefined && decided.at <= reply.at) return [];
   const open = steps.filter(({ first, last }) => first.at < reply.at && (last?.at ?? Infinity) > reply.at);
   const lastToEach = new Map(open.map(({ first }) => [`${first.node} ${first.peer}`, first]));
-  return [...lastToEach.values()].flatMap((send) =>
-    silenceOf(inquiry, send, reply, { name: ["ACK", "REJECT", "REPLY"].map((end) => `${send.name}_${end}`) }),
-  );
+  // Nobody holds a heartbeat back by hand. It waits for time, or behind another message.
+  const isQueued = (send: RecordedEvent) =>
+    send.name === "HEARTBEAT" &&
+    handPeriod(inquiry.eventLog, reply) !== undefined &&
+    inquiry.eventLog.lost(send.message!) === undefined;
+  return [...lastToEach.values()]
+    .filter((send) => !isQueued(send))
+    .flatMap((send) =>
+      silenceOf(inquiry, send, reply, {
+        name: ["ACK", "REJECT", "REPLY"].map((end) => `${send.name}_${end}`),
+      }),
+    );
 }
 
 const votersIn = (event: RecordedEvent | undefined): readonly string[] =>
@@ -84,7 +115,7 @@ function* blockersOf(
   began: RecordedEvent,
   reply: RecordedEvent,
 ): Generator<Sentence[]> {
-  const [{ eventLog }, { node }] = [inquiry, reply];
+  const [{ eventLog }, { node }] = [inquiry, began];
   const leaders = leadersSince(past, began);
   const members = votersIn(past.findLast((each) => each.at <= began.at && votersIn(each).length > 0)).map(
     nodeOf,
@@ -106,11 +137,9 @@ function* blockersOf(
   };
   yield direct(began);
   // An election, or catching up, outlasts the fault that made it necessary.
-  const calm = past.findLast(
-    ({ name, at }) => name === "HEARTBEAT_ACK" && at < began.at - (reply.at - began.at),
-  );
-  const earlier =
-    calm ?? eventLog.lane(node)[eventLog.span(node, began.at - (reply.at - began.at), began.at)[0]] ?? began;
+  const before = began.at - passedMs(eventLog, began.at, reply.at);
+  const calm = past.findLast(({ name, at }) => name === "HEARTBEAT_ACK" && at < before);
+  const earlier = calm ?? eventLog.lane(node)[eventLog.span(node, before, began.at)[0]] ?? began;
   if (earlier.life !== began.life || earlier.name === "start") yield lastOutageOf(inquiry, node, began);
   yield direct(earlier);
   yield [...new Set([node, ...(members.length > 0 ? leaders : voters)])].flatMap((each) =>

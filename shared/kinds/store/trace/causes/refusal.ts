@@ -5,7 +5,7 @@ import { namesFault } from "../../../../explain/causes/undelivered.ts";
 import { isJoined } from "../../../../trace/cluster.ts";
 import { describeInterruption } from "../../../../explain/causes/unanswered.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
 import { beginsStrong, isReply, requestOf } from "../../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
 import { fieldOf, detailOf } from "../../../../trace/typed.ts";
@@ -17,9 +17,10 @@ import { describeShortfall } from "./shortfall.ts";
 import { comparedVersion } from "./strong.ts";
 import { obstaclesOf } from "./waiting.ts";
 import { nounOf, storesOf, nodesOf } from "./write.ts";
-import type { EventLog } from "../../../../trace/event-log.ts";
+import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
 import { valueText } from "../../../../trace/words.ts";
 import { strongVersions } from "../raft/versions.ts";
+import { describeAwaited } from "../../../../explain/causes/by-hand.ts";
 
 const meanings: ReadonlyMap<string, string> = new Map([
   ["quorum_not_met", "Too few replicas could be reached for the quorum."],
@@ -71,9 +72,17 @@ const nameOf = (began: RecordedEvent): string =>
 /** A request whose node still runs and has not answered: what has been in its way so far. */
 export function explainWaiting(inquiry: Inquiry, began: RecordedEvent): Draft {
   const [{ eventLog }, { node, request }] = [inquiry, began];
-  const now = eventLog.lane(node).at(-1) ?? began;
+  const awaited = describeAwaited(eventLog, began);
+  // By hand, the node's own lane stands still while its messages move elsewhere.
+  const lanes = awaited === null ? [node] : [...eventLog.lanes, labLane];
+  const now =
+    lanes
+      .flatMap((lane) => eventLog.lane(lane).at(-1) ?? [])
+      .sort(timeOrder)
+      .at(-1) ?? began;
   const found = reasonsFor(inquiry, "timed_out", began, now);
-  const obstacles = namesFault(inquiry, found) ? found : [];
+  const past = found.filter(({ byHand }) => byHand?.fate !== "held back");
+  const obstacles = [...(namesFault(inquiry, past) ? past : []), ...(awaited?.held ?? [])];
   const unanswered = claiming(`${node} has not answered yet.`, {
     kind: "none",
     of: { node, name: "reply", request },
@@ -83,8 +92,8 @@ export function explainWaiting(inquiry: Inquiry, began: RecordedEvent): Draft {
     question: `Why is ${nameOf(began)} still waiting?`,
     answer: [
       ...claimedCause(eventLog, obstacles, began, began.at),
-      ...describeFounding(inquiry, began, now),
-      unanswered,
+      ...describeFounding(inquiry, began, began),
+      awaited?.need ?? unanswered,
     ],
     sentences: inquiry.inTime([inquiry.tell(began), ...obstacles]),
   };

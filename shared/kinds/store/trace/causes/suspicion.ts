@@ -17,6 +17,7 @@ import { isRestated } from "../../../../trace/present.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
 import { claiming, remark, type Sentence } from "../../../../explain/claims/sentence.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
+import { handPeriod } from "../../../../trace/hand.ts";
 
 const statusOf = (event: RecordedEvent) => detailOf(event, "member").status ?? null;
 const aboutOf = (event: RecordedEvent) => detailOf(event, "member").about ?? "a node";
@@ -48,7 +49,7 @@ export function explainSuspicion(inquiry: Inquiry, belief: RecordedEvent): Draft
     const earlier: RecordedEvent | undefined = from && beliefBefore(inquiry, from, about);
     spread.unshift(
       rumour === undefined
-        ? say(unrefuted(step, earlier), step)
+        ? say(unrefuted(inquiry, step, earlier), step)
         : say(
             claiming(
               `${step.node} took the word of ${rumour.peer ?? "another node"}, in a ${rumour.name}: ${about} is ${statusOf(step)}.`,
@@ -71,10 +72,15 @@ export function explainSuspicion(inquiry: Inquiry, belief: RecordedEvent): Draft
 }
 
 /** `suspicion`: the node's belief before it declared the other one dead. */
-function unrefuted(death: RecordedEvent, suspicion: RecordedEvent | undefined): Sentence {
+function unrefuted(
+  { eventLog }: Inquiry,
+  death: RecordedEvent,
+  suspicion: RecordedEvent | undefined,
+): Sentence {
   const [{ node }, about] = [death, aboutOf(death)];
   const declared = is(death, believing(node, about, "dead"));
-  if (suspicion === undefined)
+  // By hand, the times of the events do not tell how long the node has waited.
+  if (suspicion === undefined || handPeriod(eventLog, suspicion, death) !== undefined)
     return claiming(`${node} heard no refutation, and declared ${about} dead.`, declared);
   return claiming(
     `${node} heard no refutation for ${duration(death.at - suspicion.at)}, and declared ${about} dead.`,

@@ -16,12 +16,17 @@ import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts"
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { detailOf } from "../../../../trace/typed.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
-import { eventsOfRequest } from "../../../../trace/subjects.ts";
+import { eventsOfKey, eventsOfRequest } from "../../../../trace/subjects.ts";
 import type { Leg, RequestFlow } from "../flow.ts";
 import { avoidanceOf, lastOutageOf, unreadinessOf } from "./absence.ts";
+import { keptByHand } from "../../../../explain/causes/by-hand.ts";
 
 export function obstaclesOf(inquiry: Inquiry, flow: RequestFlow, reply: RecordedEvent): Sentence[] {
-  const found = waitOf(inquiry, flow, flow.began, reply);
+  const missed = missedCopies(inquiry, flow, reply);
+  const found = [
+    ...missed,
+    ...waitOf(inquiry, flow, flow.began, reply).filter(({ byHand }) => !byHand || missed.length === 0),
+  ];
   if (namesFault(inquiry, found) || flow.reply === null) return found;
   // Nothing was in the way of a missing answer. The time went into those that came, or the ring lacked an owner.
   const delays = eventsOfRequest(inquiry.eventLog, flow.request).flatMap((event) => {
@@ -40,6 +45,15 @@ export function obstaclesOf(inquiry: Inquiry, flow: RequestFlow, reply: Recorded
         (detailOf(inquiry.eventLog.lasting[0] ?? inquiry.eventLog.lab[0], "cluster").n ?? 0) ||
       flow.legs.some(({ refused }) => refused !== null));
   return [...found, ...(isOfRing ? unready(inquiry.eventLog.lanes) : own)];
+}
+
+/** For a causal read that gave up: the earlier writes of its key that the hand had kept from the nodes that answered. */
+function missedCopies({ eventLog }: Inquiry, { key, began }: RequestFlow, reply: RecordedEvent): Sentence[] {
+  const { error, answered = [] } = detailOf(reply, "reply");
+  if (error !== "not_yet") return [];
+  return eventsOfKey(eventLog, key)
+    .filter(({ name, peer = "", at }) => name === "REPLICATE" && answered.includes(peer) && at <= began.at)
+    .flatMap((send) => keptByHand(eventLog, send, reply));
 }
 
 /** What the node that got the request at `from` was still waiting for at `to`. */
@@ -66,7 +80,9 @@ function waitOf(inquiry: Inquiry, flow: RequestFlow, from: RecordedEvent, to: Re
     ...unasked.map((owner) => avoidanceOf(inquiry, owner, from, to.node === node ? to : from)),
   ];
   // Beside a fault, an answer that was merely on its way is not to blame.
-  const faulty = reasons.filter((each) => namesFault(inquiry, each));
+  // Nor is one that waited by hand, if the node gave up without waiting for it.
+  const counts = ({ byHand }: Sentence) => byHand === undefined || flow.reply?.error !== "quorum_not_met";
+  const faulty = reasons.filter((each) => namesFault(inquiry, each.filter(counts)));
   return (faulty.length > 0 ? faulty : reasons).flat();
 }
 
@@ -97,7 +113,15 @@ function hindrancesOn(inquiry: Inquiry, flow: RequestFlow, leg: Leg, needed: Rec
     );
     return [...silence, ...waitOf(inquiry, flow, arrived, inTime(answer?.id ?? null) ?? needed)];
   }
-  if (silence.length === 0 || flow.reply === null || namesFault(inquiry, silence)) return silence;
+  if (
+    silence.length === 0 ||
+    flow.reply === null ||
+    namesFault(
+      inquiry,
+      silence.filter(({ byHand }) => !byHand),
+    )
+  )
+    return silence;
   return [...silence, ...reasonsToGiveUp(inquiry, leg, sent, needed)];
 }
 

@@ -59,8 +59,9 @@ export function describeMisses(
     after: stored.id,
     before: until.id,
   };
+  const mayStillArrive = sentences.some(({ byHand }) => byHand?.fate === "held back");
   const answer = claimedCause(eventLog, sentences, stored, flow.began.at).map((each, index, all) =>
-    index < all.length - 1
+    index < all.length - 1 || mayStillArrive
       ? each
       : claiming(
           `${each.words.slice(0, -1)}, so ${subjectAfter(each.words, node)} missed the ${nounOf(flow.began)}.`,

@@ -14,6 +14,7 @@ import { eventsOfRequest, exchangeEvents } from "../../../../trace/subjects.ts";
 import { type Change, type StoredDots, type Ledger, ledgerOf } from "../replicas/ledger.ts";
 import { isOwnedBy, type Pair, type LeafPosition, type Placement, type Range } from "./placement.ts";
 import { detailOf } from "../../../../trace/typed.ts";
+import { handPeriod, momentAfter } from "../../../../trace/hand.ts";
 
 type KeyVerdict = "equal" | "differs" | "under way" | "unknown";
 
@@ -125,6 +126,8 @@ export class Survey {
   #isUnderWay(key: Key, pair: Pair): boolean {
     const from = Math.min(this.#heardUntil(pair[0]), this.#heardUntil(pair[1])) - underWayMs;
     if (!this.#ledger.changesAfter(key, from)) return false;
+    // By hand, a copy does not arrive by itself.
+    if (handPeriod(this.#eventLog, momentAfter(this.#at)) !== undefined) return false;
     if (pair.some((node) => this.#ledger.hasMissed(key, node, from, this.#at))) return false;
     const [ours, theirs] = pair.map((node) => this.#ledger.heldDuring(key, node, from, this.#at));
     if (!ours!.some((held) => theirs!.includes(held))) return false;

@@ -26,6 +26,7 @@ import { fieldOf } from "../../../../trace/typed.ts";
 import { refillOf } from "../owners.ts";
 import { changesUntil } from "../ring/changes.ts";
 import { type Repair, repairWith } from "./repair.ts";
+import { passedMs } from "../../../../trace/hand.ts";
 
 export interface Wishes {
   /** The subject's key. */
@@ -123,7 +124,8 @@ class Chooser {
     this.#recent = exchangesAt(eventLog, model.at, exchangesMax).filter((exchange) => {
       const last = exchange.ended?.event ?? exchange.messages.at(-1)?.send ?? exchange.began;
       const stay = exchange.ended?.outcome === "repaired" ? stayMs : briefMs;
-      return model.at - last.at <= stay && this.#isAllowed(pairIn(exchange));
+      const ageMs = exchange.ended ? model.at - last.at : passedMs(eventLog, last.at, model.at);
+      return ageMs <= stay && this.#isAllowed(pairIn(exchange));
     });
   }
 

@@ -15,6 +15,7 @@ import { eventsOfRequest } from "../../../../trace/subjects.ts";
 import { groupOfKey } from "./groups.ts";
 import { formatIndex, indexIn, numberIn } from "./state.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
+import { handPeriod, momentAfter } from "../../../../trace/hand.ts";
 
 export interface StrongFlow extends Flow {
   readonly group: number;
@@ -60,18 +61,15 @@ class Lanes {
     until?: RecordedEvent,
   ): Generator<RecordedEvent> {
     const lane = this.eventLog.lane(from.node);
+    const byHand = handPeriod(this.eventLog, from, momentAfter(from.at + patienceMs));
+    const end = until?.at ?? (byHand === undefined ? from.at : (byHand.ended?.at ?? Infinity)) + patienceMs;
     for (
       let place = lowerBound(lane, (other) => programOrder(other, from) <= 0);
       place < lane.length;
       place++
     ) {
       const event = lane[place]!;
-      if (
-        event.life !== from.life ||
-        event.id === until?.id ||
-        event.at > (until?.at ?? from.at + patienceMs)
-      )
-        return;
+      if (event.life !== from.life || event.id === until?.id || event.at > end) return;
       if (event.type === type && event.name === name && fieldOf(event, "group") === this.#group) yield event;
     }
   }

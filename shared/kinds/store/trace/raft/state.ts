@@ -8,6 +8,7 @@ import type { NodeId, TimeMs } from "../../../../ids.ts";
 import { number } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { type DetailOf, detailOf, type FieldName, fieldOf, typed } from "../../../../trace/typed.ts";
+import { isTurnOfTime } from "../../../../trace/hand.ts";
 
 export type RaftRole = NonNullable<DetailOf<"raft-role">["role"]>;
 
@@ -54,6 +55,10 @@ export interface RaftState {
   /** The first keys of the groups after group 0. */
   readonly splits: readonly string[];
   readonly members: readonly RaftMember[];
+  /** While the timers stand in delivery by hand: since when. Each `dueAt` then counts from this time. */
+  readonly stoppedAt?: TimeMs;
+  /** While time passes by hand: the places of the members whose timers were set meanwhile. */
+  readonly restarted?: readonly number[];
 }
 
 export const noRaft: RaftState = { splits: [], members: [] };
@@ -77,7 +82,8 @@ export const roleIn = (event: RecordedEvent): RaftRole => detailOf(event, "raft-
 
 export function foldRaft(state: RaftState, event: RecordedEvent): RaftState {
   const { node, name, op, type } = event;
-  const { members } = state;
+  const { members, stoppedAt: now = event.at } = state;
+  if (isTurnOfTime(event)) return afterTurn(state, event);
   if (op === "lab" && (name === "wipe" || name === "node-removed"))
     return { ...state, members: members.filter((member) => member.node !== fieldOf(event, "node")) };
   if (name === "raft-charter") return { ...state, splits: detailOf(event, name).splits ?? [] };
@@ -87,11 +93,32 @@ export function foldRaft(state: RaftState, event: RecordedEvent): RaftState {
   const before = members[place];
   if (before === undefined)
     return name === "raft-log" ? { ...state, members: [...members, withLog(before, event)] } : state;
-  const change = type === "receive" ? received(before, event) : changed(before, event);
-  return change === null ? state : { ...state, members: members.with(place, { ...before, ...change }) };
+  const change = type === "receive" ? received(before, event, now) : changed(before, event, now);
+  if (change === null) return state;
+  const restarted = change.dueAt !== undefined &&
+    state.restarted && [...new Set([...state.restarted, place])];
+  return {
+    ...state,
+    ...(restarted && { restarted }),
+    members: members.with(place, { ...before, ...change }),
+  };
 }
 
-function changed(member: RaftMember, event: RecordedEvent): Partial<RaftMember> | null {
+/** A timer that was set while time passed counts as set at the end of that time, because its moment is not recorded. */
+function afterTurn(state: RaftState, turn: RecordedEvent): RaftState {
+  const { splits, members, stoppedAt = turn.at, restarted = [] } = state;
+  const shifted = (ms: (place: number) => number) =>
+    members.map((member, place) => ({ ...member, dueAt: member.dueAt + ms(place) }));
+  if (turn.name === "hand-pass") return { ...state, restarted: [] };
+  if (fieldOf(turn, "on") === false) return { splits, members: shifted(() => turn.at - stoppedAt) };
+  return {
+    splits,
+    stoppedAt,
+    members: shifted((place) => (restarted.includes(place) ? 0 : -numberIn(turn, "ms"))),
+  };
+}
+
+function changed(member: RaftMember, event: RecordedEvent, now: TimeMs): Partial<RaftMember> | null {
   const { name, detail } = typed(event);
   switch (name) {
     case "raft-log":
@@ -106,7 +133,7 @@ function changed(member: RaftMember, event: RecordedEvent): Partial<RaftMember> 
         vote: nodeIn(detail.vote),
         leader: nodeIn(detail.leader),
         timeout: detail.timeout ?? 0,
-        dueAt: event.at + (detail.due ?? 0),
+        dueAt: now + (detail.due ?? 0),
         ...(!goesOn && { granted: [member.node], matches: [] }),
         ...(detail.matches !== undefined && { matches: detail.matches as RaftMember["matches"] }),
       };
@@ -122,12 +149,12 @@ function changed(member: RaftMember, event: RecordedEvent): Partial<RaftMember> 
   }
 }
 
-function received(member: RaftMember, event: RecordedEvent): Partial<RaftMember> | null {
-  const { name, peer, at } = event;
+function received(member: RaftMember, event: RecordedEvent, now: TimeMs): Partial<RaftMember> | null {
+  const { name, peer } = event;
   const { role, granted, matches } = member;
   if (peer === undefined || (numberIn(event, "term") !== member.term && name !== "PRE_VOTE_REPLY"))
     return null;
-  if (fromLeader.has(name)) return { dueAt: at + member.timeout };
+  if (fromLeader.has(name)) return { dueAt: now + member.timeout };
   if (name === "APPEND_ACK" && role === "leader") {
     const match = Math.max(matchOf(member, peer), numberIn(event, "match"));
     return { matches: [...matches.filter(([node]) => node !== peer), [peer, match]] };

@@ -1,0 +1,121 @@
+/** The rows of delivery by hand. A choice stands under its request, and its span reaches to what became of the message. */
+import type { Key, TimeMs } from "../../ids.ts";
+import { duration } from "../../text/time.ts";
+import { labLane, type RecordedEvent } from "../event.ts";
+import { isStrongAsked, keyAsked } from "../key-requests.ts";
+import { choiceVerbs } from "../lab-sentences.ts";
+import { isRequest, requestOf } from "../requests.ts";
+import type { Subject } from "../subject.ts";
+import { detailOf, typed } from "../typed.ts";
+import type { Cell, Table } from "./journal.ts";
+import type { Parts, Watcher } from "./kind.ts";
+import { reaching, rowOf } from "./rows.ts";
+import type { OutlineRow } from "./types.ts";
+
+/** Beyond this number, the older half of the sent messages is forgotten. */
+const sentMax = 2_000;
+
+/** A step of a node, with an event of the request that it serves. */
+interface Step {
+  readonly at: TimeMs;
+  readonly serves: RecordedEvent;
+}
+
+/** Messages of Raft may name no request. Only this watcher needs those. */
+export const isOfConsensus = ({ op, message }: RecordedEvent): boolean =>
+  op === "consensus" && message !== undefined;
+
+export class HandRows implements Watcher {
+  readonly #parts: Parts;
+  /** The row of the act that moves messages now. */
+  readonly #acting: Cell<string>;
+  /** The key that was asked for last. A row without a key of its own shows that one. */
+  readonly #followed: Cell<Partial<Subject>>;
+  /** By node: its latest step. */
+  readonly #steps: Table<string, Step>;
+  /** By message: the step that sent it. */
+  readonly #sent: Table<string, Step>;
+
+  constructor(parts: Parts) {
+    const { journal } = (this.#parts = parts);
+    this.#acting = journal.cell("");
+    this.#followed = journal.cell({});
+    this.#steps = journal.table();
+    this.#sent = journal.table();
+  }
+
+  take(event: RecordedEvent): void {
+    const [{ node, type, at, message }, { hand, rows }] = [event, this.#parts];
+    if (node === labLane) return this.#takeAct(event);
+    if (!hand.isOn) return;
+    if (isRequest(event)) {
+      this.#followed.value = keyOf(event);
+      this.#steps.set(node, { at, serves: event });
+    } else if (type === "send") {
+      const step = this.#steps.get(node);
+      this.#sent.set(
+        message!,
+        requestOf(event) === undefined && step?.at === at ? step : { at, serves: event },
+      );
+    } else if (type === "receive")
+      this.#steps.set(node, { at, serves: this.#sent.get(message)?.serves ?? event });
+    if (type === "receive" || detailOf(event, "lost").reason === "hand")
+      rows.change(this.#acting.value, (row) => reaching(row, at));
+  }
+
+  pass(): void {
+    if (this.#sent.all.size <= sentMax) return;
+    const times = Array.from(this.#sent.all.values(), ({ at }) => at).sort((a, b) => b - a);
+    this.#sent.deleteIf(({ at }) => at <= times[sentMax / 2]!);
+  }
+
+  #takeAct(act: RecordedEvent): void {
+    const { name, detail } = typed(act);
+    const add = (title: string) => this.#add(rowOf("hand", act, title, this.#followed.value));
+    if (name === "hand-choice") this.#choose(act);
+    else if (name === "hand-all") add("Deliver all");
+    else if (name === "hand-pass") add("Time passes");
+    else if (name === "hand-mode") {
+      add(detail.on === true ? "Delivery by hand begins" : "Delivery by hand ends");
+      this.#followed.value = {};
+    } else if (name === "hand-passed")
+      this.#parts.rows.change(this.#acting.value, (row) => ({
+        ...reaching(row, act.at),
+        outcome: duration(detail.ms ?? 0),
+        events: [...row.events, act.id],
+      }));
+  }
+
+  #choose(act: RecordedEvent): void {
+    const {
+      choice = "deliver",
+      words,
+      from,
+      to,
+      key,
+      messageId,
+      request: named,
+    } = detailOf(act, "hand-choice");
+    const sent = this.#sent.get(messageId);
+    const request = this.#parts.requests.withId(named ?? (sent && requestOf(sent.serves)));
+    // The outline has two levels, so the request of a load holds no rows.
+    const parent = request?.parent === undefined ? request?.id : undefined;
+    const subject = request
+      ? { ...keyOf(request.asked), request: requestOf(request.asked) ?? null }
+      : key === undefined
+        ? this.#followed.value
+        : { key: key as Key, isStrong: sent?.serves.op === "consensus" };
+    const title = `${choiceVerbs[choice]}: ${words}${parent === undefined ? ` from ${from}` : ""} to ${to}`;
+    this.#add(reaching(rowOf("hand", act, title, subject), request?.at ?? sent?.at ?? act.at), parent);
+  }
+
+  #add(row: OutlineRow, parent?: string): void {
+    this.#parts.rows.add(row, parent);
+    this.#acting.value = row.id;
+  }
+}
+
+const keyOf = (asked: RecordedEvent): Partial<Subject> => ({
+  key: (keyAsked(asked) ?? null) as Key | null,
+  isStrong: isStrongAsked(asked),
+});
