@@ -1,13 +1,14 @@
 /** Counts what the checks find in improvised sessions: `node main/node.mjs test/shared/improvised/main.ts 1-50 labels`. */
 import { checks } from "./checks.ts";
-import { improvise } from "./session.ts";
+import { improvise, improviseByHand } from "./session.ts";
 
-const [range = "1-24", ...names] = process.argv.slice(2);
+const [range = "1-24", ...names] = process.argv.slice(2).filter((word) => word !== "--by-hand");
+const play = process.argv.includes("--by-hand") ? improviseByHand : improvise;
 const [first = 1, last = first] = range.split("-").map(Number);
 const chosen = names.length > 0 ? names.map((name) => checks[name]!) : Object.values(checks);
 const findings: { seed: number; text: string }[] = [];
 for (let seed = first; seed <= last; seed++) {
-  const session = await improvise(seed);
+  const session = await play(seed);
   for (const check of chosen) for (const text of await check(session)) findings.push({ seed, text });
 }
 

@@ -166,6 +166,61 @@ const weights: Record<keyof typeof moves, number> = {
   compare: 1,
 };
 
+const choose =
+  (name: "hand.deliver" | "hand.drop" | "hand.duplicate"): Move =>
+  (user, node) => {
+    const waiting = user.lab.state().byHand?.waiting ?? [];
+    return waiting.length === 0 ? user.request(node) : user.send(name, { id: user.draw.one(waiting).id });
+  };
+
+const handMoves = {
+  ...moves,
+  fault: (user, node) =>
+    faults[user.draw.one(["kill", "kill", "isolate", "sides", "pause", "wipe"] as const)](user, node),
+  deliver: choose("hand.deliver"),
+  drop: choose("hand.drop"),
+  duplicate: choose("hand.duplicate"),
+  deliverAll: (user) => user.send("hand.deliverAll", {}),
+  passTime: (user) => user.send("hand.passTime", { ms: user.draw.one([300, 6_000]) }),
+  cancel: (user) => user.send("hand.cancel", {}),
+  talk: async (user) => user.lab.lab.advance(600_000),
+  leave: (user) => user.send("hand.set", { on: false }),
+} satisfies Record<string, Move>;
+
+const handWeights = {
+  request: 18,
+  deliver: 36,
+  drop: 9,
+  duplicate: 3,
+  deliverAll: 6,
+  passTime: 10,
+  cancel: 1,
+  talk: 5,
+  leave: 2,
+  fault: 6,
+  heal: 4,
+  revive: 6,
+};
+
+/** A session in which most messages are delivered by hand. Half of them end while messages wait. */
+export async function improviseByHand(seed: number): Promise<Session> {
+  const draw = drawFrom(seed);
+  const pace = draw.one(["slow", "real"] as const);
+  const lab = new DrivenLab(pace, seed);
+  await lab.call("cluster.new", { nodes: draw.between(3, 5), preset: "lab" });
+  const user = new User(lab, draw);
+  for (let left = draw.between(30, 60); left > 0; left--) {
+    const running = user.nodes("running");
+    if (running.length === 0) void moves.revive(user);
+    else if (lab.state().byHand) void handMoves[draw.weighted(handWeights)](user, draw.one(running));
+    else void (draw.chance(0.4) ? user.send("hand.set", { on: true }) : user.request(draw.one(running)));
+    await lab.pass(draw.between(100, 2_000));
+  }
+  if (draw.chance(0.5)) void user.send("hand.set", { on: false });
+  await lab.pass(12_000);
+  return { seed, pace, actions: user.actions, events: [...lab.recorded()], lab };
+}
+
 export async function improvise(seed: number): Promise<Session> {
   const draw = drawFrom(seed);
   const pace = draw.chance(0.7) ? "slow" : "real";

@@ -3,11 +3,11 @@ import { checks } from "./checks.ts";
 import { improvise } from "./session.ts";
 
 /** One test for each seed from 1 to `last`, with all checks. */
-export function testSeeds(last: number): void {
+export function testSeeds(last: number, play = improvise): void {
   it.each(Array.from({ length: last }, (_, index) => index + 1))(
     "the lab tells the true story of session %i",
     async (seed) => {
-      const session = await improvise(seed);
+      const session = await play(seed);
       for (const [name, check] of Object.entries(checks)) expect.soft(await check(session), name).toEqual([]);
     },
   );

@@ -8,7 +8,7 @@ import type { OutlineRow } from "../../../../shared/trace/outline/types.ts";
 import { recorded } from "../../trace/events.ts";
 import type { Check } from "../checks.ts";
 import { plant } from "./planted.ts";
-import { type Failure, failuresIn, faultOf, hasSlowMessage, isCutOff, touches } from "./truth.ts";
+import { type Failure, failuresIn, faultOf, handFaults, hasSlowMessage, isCutOff, touches } from "./truth.ts";
 
 type Events = readonly RecordedEvent[];
 
@@ -81,6 +81,10 @@ function* judgeRow({ row, explanation, refuted }: Told, events: Events): Generat
     for (const [, node] of answer.matchAll(new RegExp(`(node-\\d+) (?:was|were|had been) ${verb}`, "g")))
       if (!cited.some(({ name, detail }) => name === act && detail?.["node"] === node))
         yield `invented fault: ${answer}`;
+  for (const [clause] of answer.matchAll(
+    /from node-\d+ to (node-\d+|, | and )+ \w+ (dropped|held back) by hand/g,
+  ))
+    if (!handFaults(events, cited).some(({ named }) => named.test(clause))) yield `invented fault: ${answer}`;
   if (/\bcut\b/.test(answer) && !cited.some(({ name }) => name === "partition"))
     yield `invented fault: ${answer}`;
 }
@@ -106,7 +110,9 @@ function* judgeFailure(
   }
   if (isCutOff(failure) && !cited.some(({ name }) => name === "partition" || name === "link"))
     yield `cut left out: ${answer}`;
-  if (faults.some(({ named }) => named.test(answer))) return;
+  if ([...faults, ...handFaults(events, cited)].some(({ named }) => named.test(answer))) return;
+  const isByHand = events.findLast(({ name }) => name === "hand-mode")?.detail!["on"] === true;
+  if (isByHand && failure.end === undefined && answer.includes("time must pass")) return;
   if (isPlanted) yield `planted fault not named: ${answer}`;
   else if (!cited.some(isOfRing) || !/ring|leaving|joining/.test(answer)) yield `no cause: ${answer}`;
 }

@@ -35,6 +35,27 @@ export function faultOf(event: RecordedEvent): Fault | undefined {
   return event.name in verbs ? fault(`${node}\\b[^.]*${verbs[event.name]}`) : undefined;
 }
 
+/** The cited messages that were dropped by hand, or that were on their way while the mode was on. */
+export function handFaults(all: Events, cited: Events): Fault[] {
+  const modes = all.filter(({ name }) => name === "hand-mode");
+  return cited.flatMap(({ message }) => {
+    const [send, end] = message === undefined ? [] : all.filter((each) => each.message === message);
+    const hasWaited = modes.some(
+      ({ id, detail }, index) =>
+        send &&
+        detail!["on"] === true &&
+        id < (end?.id ?? Infinity) &&
+        send.id < (modes[index + 1]?.id ?? Infinity),
+    );
+    if (send === undefined || !hasWaited) return [];
+    const fate = end?.detail?.["reason"] === "hand" ? "(dropped|held back)" : "held back";
+    const named = new RegExp(
+      `from ${send.node} to (node-\\d+|, | and )*${send.peer}\\b(node-\\d+|, | and )* (was|were|is|are) ${fate} by hand`,
+    );
+    return { event: send, places: [], named };
+  });
+}
+
 export interface Failure {
   readonly began: RecordedEvent;
   readonly events: Events;

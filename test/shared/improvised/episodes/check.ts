@@ -38,7 +38,8 @@ export function* storyFlaws(
 ): Generator<string> {
   const own = example.events.map((id) => events[id - 1]!).filter(({ op }) => op !== "lab");
   const key = own.find((event) => event.key !== undefined)?.key;
-  if (key !== undefined && example.rows === undefined && story.key !== key) yield `other key: ${title}`;
+  if (key !== undefined && (example.kind === "request" || !example.rows) && story.key !== key)
+    yield `other key: ${title}`;
   for (const { name, id, node, detail } of own) {
     if (name === "request" && !story.markOf.has(id)) yield `request not drawn: ${title}`;
     const hasAll = ({ values }: Story["bands"][number]) =>
@@ -81,7 +82,7 @@ function* flawsOf(session: Session): Generator<string> {
     if (![summary!, ...pages].some((page) => says(page, text))) yield `note lost: ${text}`;
 
   const reported = episodes.all.flatMap(({ isFinding, rows }) => (isFinding ? rows : []));
-  for (const row of outline.rows.flatMap((each) => each.rows ?? each))
+  for (const row of outline.rows.flatMap((each) => (each.kind === "request" ? each : (each.rows ?? each))))
     if (row.status === "failed" || ["conflict", "loss", "stale read"].includes(row.kind))
       if (reported.filter((each) => each === row).length !== 1) yield `not in one episode: ${row.title}`;
 

@@ -42,7 +42,7 @@ export function* requestProblems(
     if (listed !== real) yield `wrong load: ${listed} ${status}, but really ${real}`;
   }
   const told = new Set(
-    top.flatMap((row) => row.rows ?? row).flatMap((row) => (row.status ? row.events : [])),
+    top.flatMap((row) => [row, ...(row.rows ?? [])]).flatMap((row) => (row.status ? row.events : [])),
   );
   for (const { id, name } of events)
     if (name === "request" && !told.has(id)) yield `request missing: event ${id}`;

@@ -17,6 +17,11 @@ it.each(Array.from({ length: sweep(30, 2) }, (_, index) => index + 1))(
   async (seed) => expect((await playSimulated(seed)).findings).toEqual([]),
 );
 
+it.each(Array.from({ length: sweep(10, 1) }, (_, index) => index + 1))(
+  "the views are also true in session %i with deliveries by hand",
+  async (seed) => expect((await playSimulated(seed, true)).findings).toEqual([]),
+);
+
 it("a node stays off the ring when another one gives up evicting it", async () => {
   expect((await playSimulated(712)).findings).toEqual([]);
 });

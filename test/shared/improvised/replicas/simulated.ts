@@ -38,14 +38,20 @@ async function finishCommits(lab: DrivenLab): Promise<void> {
   for (let waited = 0; waited < 500 && isCommitting(); waited++) await lab.pass(10);
 }
 
-export async function playSimulated(seed: number): Promise<{ lab: DrivenLab; findings: string[] }> {
+/** `isByHand`: the steps of delivery by hand are drawn too. */
+export async function playSimulated(
+  seed: number,
+  isByHand = false,
+): Promise<{ lab: DrivenLab; findings: string[] }> {
   const draw = drawFrom(seed);
   const lab = new DrivenLab(draw.one(["slow", "real"]), seed);
   const driver: Driver = {
     call: (name, params) => lab.send(name, params),
     nodes: async () => lab.state().nodes,
   };
-  const offered = stepNames.filter((name) => name in lab.lab.handlers);
+  const offered = stepNames.filter(
+    (name) => name in lab.lab.handlers && (isByHand || !name.startsWith("hand.")),
+  );
   const eventLog = new EventLog();
   const findings: string[] = [];
   await lab.call("cluster.new", clusterFor(draw, 6));

@@ -82,6 +82,25 @@ async function resumeCluster({ call }: Turn) {
   await call("cluster.resume", { cluster: running!.name });
 }
 
+/** Writes by hand, makes a choice, and lets a fault strike what still waits. The mode ends, so that later steps can. */
+const byHand = (act: (turn: Turn, id: number) => Promise<unknown>): Step => [
+  2,
+  async (turn) => {
+    const { call, draw, node } = turn;
+    await call("hand.set", { on: true });
+    const writes = Promise.allSettled([put(turn), put({ ...turn, node: turn.other })]);
+    try {
+      const { waiting } = await call("hand.passTime", { ms: 20 });
+      if (draw.chance(0.2)) await call("node.kill", { node });
+      if (draw.chance(0.2)) await call("partition.make", { kind: "isolate", node });
+      await act(turn, draw.shuffled(waiting)[0]?.id ?? 0);
+    } finally {
+      await call("hand.set", { on: false });
+    }
+    for (const write of await writes) if (write.status === "rejected") throw write.reason;
+  },
+];
+
 export const steps = {
   "data.put": [30, put],
   "data.get": [6, (turn) => turn.call("data.get", asked(turn))],
@@ -157,6 +176,15 @@ export const steps = {
   "raft.voters": [0.5, ({ call, node, other }) => call("raft.voters", { nodes: [node, other] })],
   "raft.killLeader": [0.5, ({ call }) => call("raft.killLeader", {})],
   "raft.isolateLeader": [0.5, ({ call }) => call("raft.isolateLeader", {})],
+  "hand.set": byHand(async () => undefined),
+  "hand.deliver": byHand(({ call }, id) => call("hand.deliver", { id })),
+  "hand.drop": byHand(({ call }, id) => call("hand.drop", { id })),
+  "hand.duplicate": byHand(({ call }, id) => call("hand.duplicate", { id })),
+  "hand.deliverAll": byHand(({ call }) => call("hand.deliverAll", {})),
+  "hand.passTime": byHand(({ call }) => call("hand.passTime", { ms: 2_000 })),
+  "hand.cancel": byHand(({ call }) =>
+    Promise.all([call("hand.passTime", { ms: 2_000 }), call("hand.cancel", {})]),
+  ),
   undo: [1, ({ call }) => call("undo", {})],
 } satisfies Partial<Record<CommandName, Step>>;
 

@@ -186,7 +186,9 @@ const causesFirst: Rule<Probed> = function* (drawn, truth) {
               end.at,
             );
       const isLost =
-        end === undefined ? cause !== undefined : end.type === "lost" && end.at <= spanOf(drawn).to;
+        end === undefined
+          ? cause !== undefined && !truth.isByHand(cause) && !truth.isByHand(send!)
+          : end.type === "lost" && end.at <= spanOf(drawn).to;
       if (isLost === (part.fate === "under way")) yield `fate: event ${id} is drawn as ${part.fate}`;
       const x = drawn.story.columns.find(({ at }) => at >= (cause?.at ?? 0))?.x ?? Infinity;
       if (isLost && points.at(-1)![0] < Math.min(pixelOf(drawn, x), drawn.picture.plot.right))

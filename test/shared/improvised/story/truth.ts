@@ -37,7 +37,7 @@ export const linkWords = { loss: "lossy", latency: "slow", duplicate: "duplicati
 export const diskWords = { slow: "slow", full: "full", fail: "fails" };
 /** These break nothing, or another event reports their effect. */
 const harmless =
-  /^(cluster|effect|load|pace|node-added|node-started|restart|wipe|request-sent|request-failed|demonstration|step|compare|note|violation)$/;
+  /^(cluster|effect|load|pace|hand-\w+|node-added|node-started|restart|wipe|request-sent|request-failed|demonstration|step|compare|note|violation)$/;
 
 const wordsIn = (words: object, given: object, what: string) =>
   Object.entries(words).flatMap(([name, word]) => (name in given ? `${what} ${word}` : []));
@@ -120,6 +120,11 @@ export class Truth {
 
   factsAt(moment: Moment): readonly string[] {
     return this.changes.findLast(({ event }) => isUpTo(event, moment))?.facts ?? [];
+  }
+
+  isByHand(moment: Moment): boolean {
+    const mode = this.acts.findLast((act) => act.name === "hand-mode" && isUpTo(act, moment));
+    return mode?.detail?.["on"] === true;
   }
 
   isDown(node: string, moment: Moment): boolean {

@@ -12,7 +12,7 @@ import {
   spanOf,
   wordsOf,
 } from "./probes.ts";
-import { turnMs, endOf, fields, isUpTo, type Truth } from "./truth.ts";
+import { turnMs, endOf, fields, isUpTo, type Truth, type Moment } from "./truth.ts";
 
 interface Copy {
   readonly event: RecordedEvent;
@@ -142,6 +142,20 @@ const clients: Rule = function* (drawn, { acts }) {
   }
 };
 
+/** A count is that of the owners whose answers have reached a coordinator, with its own copy. */
+function isAwaited(words: string, asked: RecordedEvent, end: Moment, truth: Truth): boolean {
+  const [, count, letter] = /^waits, (\d+) of ([RW]) = /.exec(words) ?? [];
+  if (count === undefined) return words.startsWith("waits");
+  const answers = [...truth.byMessage.values()]
+    .flat()
+    .filter((each) => each.request === asked.request && each.type === "receive" && isUpTo(each, end))
+    .filter(
+      ({ name, peer }) =>
+        name === (letter === "W" ? "REPLICATE_ACK" : "READ_REPLY") && fields(asked).replicas.includes(peer!),
+    );
+  return Number(count) === 1 + new Set(answers.map(({ peer }) => peer)).size;
+}
+
 const requests: Rule = function* (drawn, truth) {
   const [{ story, row }, end] = [drawn, endOf(spanOf(drawn).to)];
   const isOwn = (event: RecordedEvent) =>
@@ -167,7 +181,8 @@ const requests: Rule = function* (drawn, truth) {
       truth.acts.some((act) => isUpTo(act, end) && isFailureOf(act, asked))
     )
       continue;
-    if (reply === undefined ? words !== (isOver ? "no answer" : "under way") : !isOutcome(words, reply))
+    const isOpen = truth.isByHand(end) ? isAwaited(words, asked, end, truth) : words === "under way";
+    if (reply === undefined ? !(isOver ? words === "no answer" : isOpen) : !isOutcome(words, reply))
       yield `outcome: "${words}" for event ${asked.id}`;
     const count = bar?.quorum ?? null;
     if (count !== null && (reply === undefined || !isCount(count, asked, reply, truth)))
