@@ -336,6 +336,7 @@ const allowed: Record<string, readonly string[]> = {
   "renderer/actions": ["shared", "renderer/base"],
   "renderer/cluster": ["shared", "renderer/base", "renderer/actions"],
   "renderer/controls": ["shared", "renderer/base", "renderer/actions", "renderer/cluster", "renderer/data"],
+  "renderer/waiting": ["shared", "renderer/base", "renderer/actions", "renderer/cluster"],
   "renderer/data": ["shared", "renderer/base"],
   "renderer/lessons": ["shared", "renderer/base"],
   "renderer/scenarios": ["shared", "renderer/base", "renderer/session", "renderer/causes"],

@@ -12,7 +12,7 @@ import { isImpaired, pairName } from "../base/nodes.ts";
 import { kindWith } from "../base/kind-views.ts";
 
 type CallOf<Name extends CommandName> = { readonly command: Name; readonly params: CommandParams<Name> };
-type Acts = FaultCommand | Extract<CommandName, `raft.${string}`>;
+type Acts = FaultCommand | Extract<CommandName, `${"raft" | "hand"}.${string}`>;
 export type Call = { [Name in Acts]: CallOf<Name> }[Acts];
 
 export type Target =

@@ -205,7 +205,7 @@ interface KindButtons {
   readonly hasActions: (lab: LabState) => boolean;
   readonly Actions: ComponentType<{ readonly node?: string }>;
   readonly Faults?: ComponentType<{ readonly node?: string }>;
-  /** It ends the bar, in place of the switch for slow motion. */
+  /** It ends the bar, in place of the speeds. */
   readonly Last?: ComponentType;
 }
 

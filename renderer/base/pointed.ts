@@ -3,7 +3,6 @@
  * lessons.
  */
 import { create } from "zustand";
-import type { NextStep } from "../../shared/pictures/story/picture/sheet.ts";
 import type { Show } from "../../shared/scenario/schema.ts";
 
 interface Pointed {
@@ -22,14 +21,3 @@ export const usePointed = create<Pointed>()(() => nothing);
 export function pointTo(pointed: Partial<Pointed>): void {
   usePointed.setState({ ...nothing, ...pointed });
 }
-
-interface ByHand {
-  /** What the user chooses, while the timeline shows a run by hand. "all" is as in the scenario's `byHand`. */
-  readonly choosing: "most" | "all" | null;
-  /** The choice at which somebody points. */
-  readonly next: NextStep | null;
-}
-
-export const useByHand = create<ByHand>()(() => ({ choosing: null, next: null }));
-
-export const pointAtNext = (next: NextStep | null): void => useByHand.setState({ next });

@@ -1,6 +1,7 @@
 import { useEffect, useRef } from "react";
 import type { EventOperation, RecordedEvent } from "../../shared/trace/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
+import { isByHand } from "../actions/waiting.ts";
 import { isSupported } from "../base/features.ts";
 import { isGoingOn, labStore, type LabStore, showsMembership } from "../base/store.ts";
 import { traceCross } from "../base/ui/glyphs.ts";
@@ -61,7 +62,7 @@ export function MessageDots({ layout, size }: { readonly layout: MapLayout; read
       seen = newestIn(eventLog);
       const start = performance.now();
       for (const event of fresh) {
-        const dot = isShown(event, state) ? dotOf(event, start) : null;
+        const dot = isShown(event, state) ? dotOf(event, start, isByHand(state)) : null;
         if (dot !== null && dots.length < dotsMax) dots.push(dot);
       }
       if (dots.length > 0 && frame === 0) frame = requestAnimationFrame(draw);
@@ -84,9 +85,11 @@ function isShown({ op }: RecordedEvent, state: LabStore): boolean {
   return op === "put" || op === "get" || op === "delete";
 }
 
-function dotOf(event: RecordedEvent, start: number): Dot | null {
-  if ((event.type !== "send" && event.type !== "lost") || event.peer === undefined) return null;
-  return { op: event.op, from: event.node, to: event.peer, start, isLost: event.type === "lost" };
+/** A message that has to wait travels when it is delivered. */
+function dotOf({ type, op, node, peer }: RecordedEvent, start: number, waits: boolean): Dot | null {
+  if ((type !== (waits ? "receive" : "send") && type !== "lost") || peer === undefined) return null;
+  const [from, to] = type === "receive" ? [peer, node] : [node, peer];
+  return { op, from, to, start, isLost: type === "lost" };
 }
 
 function drawDot(

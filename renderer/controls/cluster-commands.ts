@@ -1,8 +1,9 @@
 /** The commands on the cluster as a whole: a new one, its load and its pace. */
 import { paces } from "../../shared/contract/state.ts";
+import { isByHand } from "../actions/waiting.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { mayWrite, refusalOf } from "../base/joined.ts";
-import { labStore } from "../base/store.ts";
+import { type LabStore, labStore } from "../base/store.ts";
 import { loadRates, paceTitles } from "./speeds.ts";
 
 async function setLoad(load: { readonly running: boolean; readonly opsPerSecond?: number }): Promise<void> {
@@ -11,6 +12,11 @@ async function setLoad(load: { readonly running: boolean; readonly opsPerSecond?
   if (!begins || (await mayWrite("The load writes, reads and deletes keys until it is paused.")))
     await run("load.set", load);
 }
+
+const loadRefusal = (state: LabStore): string | null =>
+  isByHand(state)
+    ? "The load rests while you deliver messages by hand. Choose a speed first."
+    : refusalOf(state.lab, ["load.set"]);
 
 export const clusterCommands: readonly WindowCommand[] = [
   {
@@ -69,7 +75,7 @@ export const clusterCommands: readonly WindowCommand[] = [
     needs: ["load"],
     live: true,
     enabled: (state) => state.lab !== null,
-    refusal: ({ lab }) => refusalOf(lab, ["load.set"]),
+    refusal: loadRefusal,
     run: (state) => setLoad({ running: state.lab?.load.running !== true }),
   },
   ...paces.map((pace): WindowCommand => ({
@@ -79,8 +85,8 @@ export const clusterCommands: readonly WindowCommand[] = [
     keywords: "pace speed slow fast time latency",
     needs: ["host"],
     live: true,
-    enabled: (state) => state.lab !== null && state.lab.pace !== pace,
-    checked: (state) => state.lab?.pace === pace,
+    enabled: (state) => state.lab !== null && (state.lab.pace !== pace || isByHand(state)),
+    checked: (state) => state.lab?.pace === pace && !isByHand(state),
     refusal: ({ lab }) => (lab?.pace === pace ? null : refusalOf(lab, ["pace.set"])),
     run: (state) => void state.run("pace.set", { pace }),
   })),
@@ -92,7 +98,7 @@ export const clusterCommands: readonly WindowCommand[] = [
     needs: ["load"],
     live: true,
     checked: ({ lab }) => lab?.load.running === true && lab.load.opsPerSecond === rate,
-    refusal: ({ lab }) => refusalOf(lab, ["load.set"]),
+    refusal: loadRefusal,
     run: () => setLoad({ running: true, opsPerSecond: rate }),
   })),
 ];

@@ -16,11 +16,13 @@ import { settingsOf } from "../cluster/network.ts";
 import { useClusterText } from "./describe-cluster.ts";
 import styles from "./lab-bar.module.css";
 import { actionOnEachNode, forEachNode } from "../actions/node-entries.ts";
+import { isByHand } from "../actions/waiting.ts";
 import { loadRates } from "./speeds.ts";
 
 export function ClusterMenu() {
   const text = useClusterText();
   const load = useLab((state) => state.lab)?.load;
+  const isResting = useLab(isByHand);
   useAnnotations((annotations) => annotations.done);
   const [link, setLink] = useState<Link | null>(null);
   const [close] = useState(() => () => setLink(null));
@@ -30,7 +32,9 @@ export function ClusterMenu() {
         <button type="button" className={styles["cluster"]}>
           {text ?? "Cluster"}
           {load?.running === true && (
-            <span className={styles["load"]}>{` · ${load.opsPerSecond} ops/s`}</span>
+            <span className={styles["load"]}>
+              {isResting ? " · load rests" : ` · ${load.opsPerSecond} ops/s`}
+            </span>
           )}
           <ChevronDown className={styles["chevron"]} aria-hidden />
         </button>

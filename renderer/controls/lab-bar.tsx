@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useState } from "react";
 import { faultLabel } from "../../shared/trace/fault-labels.ts";
 import type { Fault } from "../../shared/trace/faults.ts";
 import { useFaults } from "../actions/use-faults.ts";
-import { registerCommands, runCommand } from "../base/commands.ts";
+import { registerCommands } from "../base/commands.ts";
 import { useFeature } from "../base/features.ts";
 import { useRefusal } from "../base/joined.ts";
 import { liveKind } from "../base/kind-views.ts";
@@ -11,8 +11,6 @@ import { isSimulated, useLab } from "../base/store.ts";
 import { showOverview } from "../base/subject.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Popover } from "../base/ui/popover.tsx";
-import { ProblemTip } from "../base/ui/refusal.tsx";
-import { Toggle } from "../base/ui/toggle.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { DataForm } from "../data/data-form.tsx";
 import { useData } from "../data/operations.ts";
@@ -25,7 +23,7 @@ import { useClusterText } from "./describe-cluster.ts";
 import { HealButton, NodeButton } from "./fault-buttons.tsx";
 import styles from "./lab-bar.module.css";
 import { PartitionButton } from "./partition-button.tsx";
-import { paceTexts, paceTitles, simulatedPaceTexts } from "./speeds.ts";
+import { PaceChoice } from "./pace-choice.tsx";
 
 export function LabBar() {
   const isLive = useLab((state) => state.mode.kind === "live");
@@ -65,7 +63,7 @@ function LiveBar() {
       </div>
       <div className={styles["rest"]}>
         <ChipRow faults={faults} />
-        {buttons?.Last ? <buttons.Last /> : <SlowMotion />}
+        {buttons?.Last ? <buttons.Last /> : <PaceChoice />}
       </div>
     </section>
   );
@@ -123,30 +121,6 @@ function RequestButton({ form, label }: { readonly form: FormName; readonly labe
       <DataForm form={form} />
     </Popover>
   );
-}
-
-function SlowMotion() {
-  const pace = useLab((state) => state.lab?.pace ?? null);
-  const texts = useLab(isSimulated) ? simulatedPaceTexts : paceTexts;
-  const refusal = useRefusal("pace.set");
-  const toggle = (
-    <span className={styles["pace"]}>
-      <Toggle
-        label={paceTitles.slow}
-        checked={pace === "slow"}
-        disabled={pace === null}
-        problem={refusal}
-        onChange={(isSlow) => runCommand(isSlow ? "pace.slow" : "pace.real")}
-      />
-    </span>
-  );
-  if (refusal !== null)
-    return (
-      <ProblemTip problem={refusal} label={paceTitles.slow}>
-        {toggle}
-      </ProblemTip>
-    );
-  return <Tooltip text={texts[pace ?? "slow"]}>{toggle}</Tooltip>;
 }
 
 const chipsMax = 8;

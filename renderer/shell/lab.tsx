@@ -1,12 +1,14 @@
 /** The layout of the lab: its bar, the timeline, the views below it and the inspector beside them. */
 import { Network } from "lucide-react";
 import { type ReactNode, useSyncExternalStore } from "react";
+import { isByHand } from "../actions/waiting.ts";
 import { runCommand } from "../base/commands.ts";
 import { isImported } from "../base/session/imported.ts";
 import { lacksCluster, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { LabBar } from "../controls/lab-bar.tsx";
+import { WaitingPanel } from "../waiting/panel.tsx";
 import { useContents } from "./contents.ts";
 import { InspectorColumn } from "./inspector-column.tsx";
 import { LabGuard } from "./lab-guard.tsx";
@@ -87,8 +89,12 @@ function Layout() {
   const isCovered = open !== null && enlarged === "view";
   // A proof takes the room of the usual views.
   const isProof = useIsProofShown();
+  const hasWaiting = useLab(isByHand);
   const hasViews =
-    !hidden.views && enlarged !== "timeline" && (open !== null || (shown.length > 0 && !isProof));
+    !hidden.views &&
+    enlarged !== "timeline" &&
+    (open !== null || ((hasWaiting || shown.length > 0) && !isProof));
+  const Usual = hasWaiting ? WaitingPanel : UsualViews;
   // Enlarged, the view stays where it is in the tree, and so keeps its filters and what was typed into it.
   const views = (
     <div className={isCovered ? styles["layer"] : styles["whole"]}>
@@ -96,7 +102,7 @@ function Layout() {
         {" "}
         {isInSight &&
           (open === null ? (
-            <UsualViews views={shown} />
+            <Usual views={shown} />
           ) : (
             <OpenedView open={open} isUsual={usual.includes(open.view)} />
           ))}
@@ -114,7 +120,7 @@ function Layout() {
   const work = (
     <div className={styles["layers"]}>
       {isSmall ? (
-        <div className={styles["stack"]} data-open={open !== null}>
+        <div className={styles["stack"]} data-open={open !== null || hasWaiting}>
           <div className={styles["timeline"]}>{above}</div>
           {hasViews && <div className={styles["views"]}>{views}</div>}
         </div>

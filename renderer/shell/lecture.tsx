@@ -1,13 +1,16 @@
 import { X } from "lucide-react";
 import { createElement, useEffect, useState } from "react";
 import { useStore } from "zustand";
+import { isByHand } from "../actions/waiting.ts";
 import { ClusterMap } from "../cluster/cluster-map.tsx";
 import { type KindPlace, kindPlace } from "../base/kind-views.ts";
 import { usePointed } from "../base/pointed.ts";
 import { isSimulated, labStore, useLab } from "../base/store.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { viewShown } from "../scenarios/steps.ts";
-import { shownAlone, viewWith } from "./views.ts";
+import { WaitingPanel } from "../waiting/panel.tsx";
+import { useContents } from "./contents.ts";
+import { shownAlone, usualViews, viewWith } from "./views.ts";
 import { Cards } from "../lessons/cards.tsx";
 import { useProgress } from "../lessons/progress.ts";
 import { useShownStory } from "../timeline/story/shown-story.ts";
@@ -110,12 +113,22 @@ function useInspectorOpen(): boolean {
   return isOpen;
 }
 
+/** The lecture has a map of its own. */
+function Waiting() {
+  return <WaitingPanel views={usualViews(useContents()).filter(({ id }) => id !== "cluster")} />;
+}
+
 /** The map, the timeline, the view of a step, and below them the lab's controls and a card that is running. */
 function LabLecture() {
   const isRecorded = useLab((state) => state.mode.kind === "recorded");
   const show = usePointed((pointed) => pointed.show);
-  const pointed = show === null ? null : createElement(shownAlone(viewShown(show)), { isLarge: true });
-  const panel = show && (viewWith(viewShown(show)).inLecture ?? "beside");
+  const hasWaiting = useLab(isByHand);
+  const pointed = hasWaiting ? (
+    <Waiting />
+  ) : (
+    show && createElement(shownAlone(viewShown(show)), { isLarge: true })
+  );
+  const panel = hasWaiting ? "waiting" : show && (viewWith(viewShown(show)).inLecture ?? "beside");
   const isInCard = useProgress(({ lesson }) => lesson !== null) && !isRecorded;
   const about = useShownStory((shown) => shown.about);
   const world = useLab(isSimulated) ? "Simulated cluster" : null;

@@ -32,12 +32,14 @@ import { watchPresenting } from "../slides/present.ts";
 import { TransferMenu } from "../transfer/transfer-menu.tsx";
 import { watchRecordings } from "../slides/recording.ts";
 import { useSlides } from "../slides/store.ts";
+import { byHandCommands } from "../waiting/commands.ts";
 import { watchProofs } from "../base/shown-proof.ts";
 
 kinds.push(...kindViews);
 registerCommands([
   ...causeCommands,
   ...clusterCommands,
+  ...byHandCommands,
   ...faultCommands,
   ...kinds.flatMap((each) => each.faults ?? []),
   ...lessonCommands,

@@ -1,5 +1,6 @@
 /** Collects everything that one frame shows, in px, before it is painted: marks, columns, arrows and flags. */
 import type { NodeId } from "../../shared/ids.ts";
+import { waitsByHand } from "../../shared/trace/hand.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
 import { labLane, type EventOperation, type RecordedEvent } from "../../shared/trace/event.ts";
 import { programOrder } from "../../shared/trace/event-log.ts";
@@ -282,7 +283,8 @@ function pushSend(context: ArrowContext, send: RecordedEvent, isSelected: boolea
     )
       pushArrival(context, receive, false);
   const isKnown = send.peer !== undefined && layout.byNode.has(send.peer);
-  if (receives.length === 0 && lost === undefined && isKnown && now - send.at > openMs)
+  if (receives.length > 0 || lost !== undefined || !isKnown) return;
+  if (now - send.at > openMs || waitsByHand(eventLog, send, now))
     push(context, send, send, "open", isSelected);
 }
 

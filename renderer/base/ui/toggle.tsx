@@ -1,6 +1,5 @@
 import { Switch, ToggleGroup } from "radix-ui";
 import { type ReactNode, useId } from "react";
-import { refusing } from "./refusal.tsx";
 import styles from "./toggle.module.css";
 
 /** A switch that takes effect at once. */
@@ -8,9 +7,6 @@ export function Toggle(props: {
   readonly label: string;
   readonly checked: boolean;
   readonly onChange: (checked: boolean) => void;
-  readonly disabled?: boolean;
-  /** Why it cannot be switched. */
-  readonly problem?: string | null;
 }) {
   const id = useId();
   return (
@@ -19,9 +15,7 @@ export function Toggle(props: {
         id={id}
         className={styles["track"]}
         checked={props.checked}
-        disabled={props.disabled === true}
         onCheckedChange={props.onChange}
-        {...(props.problem != null && refusing(props.problem))}
       >
         <Switch.Thumb className={styles["thumb"]} />
       </Switch.Root>

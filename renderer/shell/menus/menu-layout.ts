@@ -70,7 +70,7 @@ const cluster = (node: string | null, { hosting, streams }: Partial<KindViews>):
   "data.read",
   "load.toggle",
   submenu("Rate of the load", "load.rate.*"),
-  submenu("Pace", "pace.*"),
+  submenu("Pace", "pace.*", "-", "waiting.all", "waiting.pass", "waiting.cancel"),
   "-",
   "node.add",
   submenu("Select a node", "select.*"),

@@ -6,6 +6,7 @@
  */
 import { shallow } from "zustand/shallow";
 import type { TimeMs } from "../../../shared/ids.ts";
+import { handPeriod, momentAfter } from "../../../shared/trace/hand.ts";
 import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
 import { isPlayedInSteps, type Scale } from "../../../shared/trace/waits.ts";
 import { labClock } from "../../base/lab-clock.ts";
@@ -167,7 +168,8 @@ export class Camera {
   /** The present moment, estimated from the events that have arrived. It is never before the newest event. */
   get now(): TimeMs {
     const { eventLog, live } = this.#stage.input;
-    if (!live || eventLog.size === 0) return eventLog.last;
+    // By hand, the picture stands while nothing happens.
+    if (!live || eventLog.size === 0 || handPeriod(eventLog, momentAfter(null))) return eventLog.last;
     this.#clockOffset = Math.max(this.#clockOffset, eventLog.last - labClock.now());
     return labClock.now() + this.#clockOffset;
   }

@@ -15,6 +15,8 @@ const dragPx = 4;
 export interface Hands {
   readonly edits: Edits;
   onContextMenu(target: TimelineTarget): void;
+  /** A waiting message was clicked, at this place of the window. */
+  onWaiting(id: string, x: number, y: number): void;
   onHover(event: number | null, x: number, y: number): void;
 }
 
@@ -23,10 +25,11 @@ function targetOf(event: Event): Target | null {
   return text == null ? null : (JSON.parse(text) as Target);
 }
 
-function click(target: Target | null, isSecond: boolean, edits: Edits): void {
-  if (target?.kind === "note")
-    edits.openNote(useAnnotations.getState().notes.find(({ id }) => id === target.id)!);
-  else if (target?.kind === "event" && isSecond)
+function click(target: Target | null, event: MouseEvent, hands: Hands): void {
+  if (target?.kind === "waiting") hands.onWaiting(target.id, event.clientX, event.clientY);
+  else if (target?.kind === "note")
+    hands.edits.openNote(useAnnotations.getState().notes.find(({ id }) => id === target.id)!);
+  else if (target?.kind === "event" && event.shiftKey)
     labStore.setState((state) =>
       compared(state.eventLog, state.anchor ?? selectedId(state) ?? target.id, target.id),
     );
@@ -83,7 +86,7 @@ export function attachGestures(element: HTMLElement, stage: Stage, hands: Hands)
     const { target, isDrag } = press;
     const past = rowAt(pointOf(event)[1])?.nodes[0];
     press = null;
-    if (!isDrag) click(target, event.shiftKey, hands.edits);
+    if (!isDrag) click(target, event, hands);
     else if (target?.kind === "node" && past !== undefined && past !== target.node)
       hands.edits.moveLane(target.node, past);
   });
@@ -106,6 +109,10 @@ export function attachGestures(element: HTMLElement, stage: Stage, hands: Hands)
   });
   on("contextmenu", (event) => {
     const [target, scene] = [targetOf(event), stage.scene()];
+    if (target?.kind === "waiting") {
+      event.preventDefault();
+      return click(target, event, hands);
+    }
     const at = (scene && momentAt(scene, pointOf(event)[0])) ?? labStore.getState().eventLog.last;
     hands.onContextMenu(target?.kind === "event" || target?.kind === "node" ? target : { kind: "time", at });
   });

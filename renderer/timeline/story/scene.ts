@@ -135,12 +135,13 @@ function laidOut(given: Given): Scene {
   const focus = focusOf(given);
   const asked = story.marks.find(({ lead, request }) => isRequest(lead) && request === given.request);
   const [marked = 0] = given.marked;
-  const selected = Math.min(...focus.selected.map(({ x }) => x));
+  const senders = story.stubs.filter(({ waiting }) => waiting !== undefined).map(({ from }) => from);
+  const kept = Math.min(...(focus.selected.length > 0 ? focus.selected : senders).map(({ x }) => x));
   const sight = sightOf(
     story,
     view,
     room,
-    view.kind === "span" ? (asked ?? focus.selected[0] ?? story.markOf.get(marked))?.x : selected,
+    view.kind === "span" ? (asked ?? focus.selected[0] ?? story.markOf.get(marked))?.x : kept,
   );
   const picture = pictureOf(story, { ...frame, ...sight, notes: notesOf(given), cursor }, focus);
   return { story, size, room, sight, picture, order, beyond: beyondOf(story, picture) };

@@ -4,7 +4,7 @@ import { growing, latest, momentOf, type View } from "../../../shared/pictures/s
 import { isSameJson } from "../../../shared/text/canonical.ts";
 import { firstSight } from "../../../shared/trace/highlights.ts";
 import { hasBusyClients } from "../../../shared/trace/latest-request.ts";
-import { useByHand } from "../../base/pointed.ts";
+import { useByHand } from "../../base/offers.ts";
 import { useAnnotations } from "../../base/session/annotations.ts";
 import {
   followedTrace,
@@ -129,7 +129,7 @@ export function StoryDiagram(level: LevelProps) {
       request,
       hasCones,
       guessedCones,
-      next: isByHand ? next : undefined,
+      next: isByHand || story.stubs.some(({ waiting }) => waiting !== undefined) ? next : null,
       cursor,
       until,
       isOrdered,

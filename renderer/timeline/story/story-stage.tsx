@@ -15,12 +15,14 @@ import { walkSentence } from "../../../shared/explain/causes/walk.ts";
 import { hasBusyClients } from "../../../shared/trace/latest-request.ts";
 import { sentenceOf } from "../../../shared/trace/sentences.ts";
 import { describeTime } from "../../../shared/trace/times.ts";
+import { useWaiting, waitingMenu } from "../../actions/waiting.ts";
 import { useFeature } from "../../base/features.ts";
 import { shownKind } from "../../base/kind-views.ts";
-import { useByHand } from "../../base/pointed.ts";
+import { useByHand } from "../../base/offers.ts";
 import { isGoingOn, selectedId, useLab } from "../../base/store.ts";
 import { useSubject } from "../../base/subject.ts";
 import { Aloud } from "../../base/ui/aloud.tsx";
+import { MenuAt } from "../../base/ui/menu.tsx";
 import type { LevelProps } from "../event-diagram.tsx";
 import { handleOf, type Stage } from "./controls.ts";
 import { attachGestures } from "./gestures.ts";
@@ -32,6 +34,13 @@ import styles from "./story.module.css";
 
 interface Hover {
   readonly event: number;
+  readonly x: number;
+  readonly y: number;
+}
+
+/** A waiting message, and the place of the click in the window. */
+interface Clicked {
+  readonly id: string;
   readonly x: number;
   readonly y: number;
 }
@@ -61,6 +70,7 @@ export function StoryStage({
   const [selected, until] = [useLab(selectedId), useLab((state) => state.cursor)];
   const isByHand = useByHand(({ choosing }) => choosing !== null);
   const [hover, setHover] = useState<Hover | null>(null);
+  const [clicked, setClicked] = useState<Clicked | null>(null);
   const shown = useRef<Scene | null>(null);
   const menu = useRef(onContextMenu);
   useLayoutEffect(() => {
@@ -82,6 +92,7 @@ export function StoryStage({
       attachGestures(element.current!, stage, {
         edits,
         onContextMenu: (target) => menu.current(target),
+        onWaiting: (id, x, y) => setClicked({ id, x, y }),
         onHover: (event, x, y) =>
           setHover((before) => (event === null ? null : before?.event === event ? before : { event, x, y })),
       }),
@@ -117,6 +128,7 @@ export function StoryStage({
       {hover !== null && box !== null && (
         <Tip hover={hover} isLeft={hover.x > box.width / 2} isAbove={hover.y > box.height / 2} />
       )}
+      {clicked !== null && <WaitingMenu {...clicked} onClose={() => setClicked(null)} />}
       <Spoken selected={selected} />
     </div>
   );
@@ -139,6 +151,11 @@ function useLaneInSight(element: StageProps["element"], scene: Scene | null, sel
     const { scrollTop, clientHeight } = element.current!;
     element.current!.scrollTo(0, Math.min(y - reach, Math.max(scrollTop, y + reach - clientHeight)));
   }, [element, y, reach]);
+}
+
+function WaitingMenu({ id, ...rest }: Clicked & { readonly onClose: () => void }) {
+  const message = useWaiting().find((each) => each.id === id);
+  return message && <MenuAt {...rest} label="Waiting message" entries={waitingMenu(message)} />;
 }
 
 function Empty({ waitsFor }: { readonly waitsFor: string | null }) {

@@ -18,9 +18,11 @@ import { isRequest } from "../../../shared/trace/requests.ts";
 import { eventsOfKey, holdingsOf } from "../../../shared/trace/subjects.ts";
 import { type Trace, traceAround } from "../../../shared/trace/traces.ts";
 import { isLocal } from "../../../shared/trace/typed.ts";
+import { useWaiting } from "../../actions/waiting.ts";
 import { useSubject } from "../../base/subject.ts";
 import { useFollowedTrace } from "../../base/session/imported.ts";
-import { useByHand, usePointed } from "../../base/pointed.ts";
+import { useByHand } from "../../base/offers.ts";
+import { usePointed } from "../../base/pointed.ts";
 import { isGoingOn, labStore, type LabStore, useLab } from "../../base/store.ts";
 import { useKeyPast } from "../../base/use-key-past.ts";
 
@@ -32,6 +34,8 @@ const slowMs = 10;
 const restFactor = 10;
 /** The rest between two comparisons: at least so long, and so many times as long as the last one took. */
 const checkRest = { ms: 500, factor: 100 };
+/** Of a flood of waiting messages, the later ones are drawn without a badge. */
+const waitingMax = 300;
 
 interface Built {
   readonly eventLog: EventLog;
@@ -90,6 +94,7 @@ function signatureOf(eventLog: EventLog, chosen: Chosen): string {
     acts?.id,
     hasLater,
     violations.length,
+    chosen.waiting?.map(({ id, label }) => `${id} ${label}`),
     styleOf(eventLog).revision?.(eventLog),
   ];
   return [keys, events.length, first, last, ended.length, [...asked], faults, known, others].join("|");
@@ -134,6 +139,7 @@ export function useStory(
   const trace = useFollowedTrace();
   const pointed = usePointed();
   const hidesOwn = useByHand(({ choosing }) => choosing === "most");
+  const waiting = useWaiting();
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const built = useRef<Built | null>(null);
   useKeyPast(subject.key === null ? [] : [subject.key]);
@@ -157,6 +163,7 @@ export function useStory(
           until: untilOf(state),
           around,
           also,
+          waiting: state.cursor === null ? waiting.slice(0, waitingMax) : [],
           ...(pointed.show?.panel === "members" && { beliefs: true }),
         });
         // The cluster picture has the bytes that wait now. A second figure here would never be quite the same.
@@ -171,7 +178,7 @@ export function useStory(
         const about = aboutOf(eventLog, chosen, hurried);
         return { eventLog, signature, isChecked, story, isHurried: hurried, about };
       },
-    [subject, trace, pointed, around, matches, hidesOwn],
+    [subject, trace, pointed, around, matches, hidesOwn, waiting],
   );
 
   /** Returns the milliseconds that it took. */

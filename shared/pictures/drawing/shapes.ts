@@ -19,6 +19,7 @@ export type Target =
   | { readonly kind: "event"; readonly id: number }
   | { readonly kind: "node"; readonly node: string }
   | { readonly kind: "key"; readonly key: string }
+  | { readonly kind: "waiting"; readonly id: string }
   | { readonly kind: "note"; readonly id: string };
 
 export interface Look {

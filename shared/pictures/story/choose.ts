@@ -15,6 +15,7 @@ import { eventsOfKey } from "../../trace/subjects.ts";
 import { isRestated } from "../../trace/present.ts";
 import { tracesOf } from "../../trace/traces.ts";
 import { detailOf } from "../../trace/typed.ts";
+import { handledEvents } from "./by-hand.ts";
 import { type Chosen, type Plot, type Scope, type Take, withOtherEnds } from "./chosen.ts";
 import { isForeign } from "./steps.ts";
 
@@ -91,21 +92,24 @@ export function choose(eventLog: EventLog, scope: Scope): Chosen {
     );
   const main = [...ofKeys, ...plot.events].filter((event) => event.id >= oldest && style.tells(event));
   const context = style.context?.(eventLog, search, main) ?? [];
+  const handled = style.followsKeys ? handledEvents(eventLog, search) : [];
   const all = bandsUntil(bands(eventLog), until ?? Number.POSITIVE_INFINITY);
   // One act may change all links at once.
   if (!isWhole) bounds.take([...new Set(all.map(({ from }) => from))], bandsMax, (at) => at);
 
   const asked = pointedAt.flatMap((event) => withOtherEnds(eventLog, event));
+  const waits = new Set(scope.waiting?.map(({ messageId }) => messageId));
+  const waitingSince = handled.filter(({ message }) => waits.has(message!)).map(({ at }) => at);
   const from = Math.max(
     bounds.from,
-    Math.min(since, beginningOf(eventLog, [...main, ...asked]) ?? span?.from ?? -Infinity),
+    Math.min(since, ...waitingSince, beginningOf(eventLog, [...main, ...asked]) ?? span?.from ?? -Infinity),
   );
   const shown = all.filter((band) => band.from <= bounds.to && (band.to ?? Number.POSITIVE_INFINITY) >= from);
   // A sketch records no first starts, so its restarts have no bands.
   const starts = isSketched(eventLog)
     ? eventLog.all.filter(({ name }) => name === "start")
     : shown.flatMap((band) => (band.kind === "restart" ? (eventLog.event(band.event) ?? []) : []));
-  const events = [...new Set([...main, ...context, ...starts, ...joinsOf(eventLog), ...asked])]
+  const events = [...new Set([...main, ...context, ...handled, ...starts, ...joinsOf(eventLog), ...asked])]
     .filter(({ at, node, type }) => at >= from && at <= bounds.to && node !== labLane && type !== "lost")
     .filter((event) => !isRestated(event) || asked.includes(event))
     .sort(timeOrder);
@@ -118,6 +122,8 @@ export function choose(eventLog: EventLog, scope: Scope): Chosen {
     showsOrders: span !== null,
     events,
     asked: new Set(asked.map(({ id }) => id)),
+    ...(handled.length > 0 && { kept: new Set(handled.map(({ id }) => id)) }),
+    waiting: scope.waiting,
     bands: shown,
     violations: (plot.violations ?? []).filter(({ at }) => from <= at && at <= to),
     countsHeld: true,

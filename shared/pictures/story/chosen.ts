@@ -6,7 +6,7 @@ import type { EventLog } from "../../trace/event-log.ts";
 import type { TimeSpan } from "../../trace/subject.ts";
 import type { Trace } from "../../trace/traces.ts";
 import type { ValueTone } from "./tones.ts";
-import type { Breach, Mark } from "./types.ts";
+import type { Breach, Mark, Waiting } from "./types.ts";
 
 export interface Scope {
   /** The keys whose requests are drawn. The lanes show the values of the first one. */
@@ -23,6 +23,8 @@ export interface Scope {
   readonly around?: TimeMs | null;
   /** Ids of events that are drawn whatever they are about. */
   readonly also?: readonly number[];
+  /** The messages that can be chosen now. */
+  readonly waiting?: readonly Waiting[];
   /** Whether suspicions are drawn. Without a key they are, unless an application has something to tell. */
   readonly beliefs?: boolean;
   /** Draws all answers that make a majority of Raft, and not only the last. */
@@ -47,6 +49,7 @@ export interface Chosen {
   /** See `Scope`. */
   readonly isStrong?: boolean | undefined;
   readonly isThorough?: boolean | undefined;
+  readonly waiting?: readonly Waiting[] | undefined;
   /** Whether rules for messages and orders to stop are drawn. A lesson has them only to set its stage. */
   readonly showsOrders?: boolean;
   /** In the order of time. */

@@ -102,18 +102,43 @@ function endingOf(
   return { event: send, fate: death ? "lost" : "under way", ...death };
 }
 
+/** One stub for each copy of a message that waits, whatever has become of its other copies. */
+function waitingStubs(
+  from: Mark,
+  send: RecordedEvent,
+  values: Values,
+  { waiting = [], keys }: Pick<Chosen, "waiting" | "keys">,
+): Stub[] {
+  return waiting
+    .filter(({ messageId }) => messageId === send.message)
+    .map(({ id, messageId, label, words }) => {
+      const held = messageStyleOf(send).role === "copies" && send.key === keys[0] ? heldAt(values, send) : [];
+      return {
+        from,
+        fate: "under way",
+        waiting: { id, messageId, label, words },
+        receivers: [send.peer as NodeId],
+        events: [send],
+        value: held.length === 1 ? held[0]! : carriedBy(send, values),
+        label: words,
+      };
+    });
+}
+
 /** The chosen sends of a mark that have no arrow, grouped by what became of them. */
 export function stubsOf(
   eventLog: EventLog,
   from: Mark,
   sends: readonly RecordedEvent[],
   values: Values,
-  chosen: Pick<Chosen, "until" | "hides" | "settled" | "changed" | "keys">,
+  chosen: Pick<Chosen, "until" | "hides" | "settled" | "changed" | "keys" | "waiting">,
   faults: readonly Obstacle[],
 ): Stub[] {
   const style = styleOf(eventLog);
   const obstacles = faults.filter(({ fault }) => (fault.to ?? Infinity) > from.x);
+  const waiting = sends.flatMap((send) => waitingStubs(from, send, values, chosen));
   const endings = sends.flatMap((send) => {
+    if (waiting.some(({ events }) => events[0] === send)) return [];
     const ending = endingOf(eventLog, send, chosen, obstacles);
     return ending === null ? [] : { send, ...ending };
   });
@@ -126,7 +151,7 @@ export function stubsOf(
       style.look.messagesMatterAlike && style.messageWords(send, eventLog).label,
     ].join(),
   );
-  return [...groups.values()].map((same) => {
+  const ended = [...groups.values()].map((same): Stub => {
     const { fate, cause, send, hasArrived } = same[0]!;
     // In a what-if, a lost answer has the colour with which it arrives in the other run.
     const isAnswer =
@@ -143,4 +168,5 @@ export function stubsOf(
       ...style.messageWords(send, eventLog),
     };
   });
+  return [...ended, ...waiting];
 }

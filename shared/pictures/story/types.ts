@@ -91,6 +91,17 @@ export interface Arrow extends Sent {
 
 export type MessageWords = Pick<Arrow, "label" | "shortLabel">;
 
+/** A message that waits until somebody chooses it. */
+export interface Waiting {
+  readonly id: string;
+  /** The field `message` of its send. The copies of a duplicated message have the same. */
+  readonly messageId: string;
+  /** Its letter or digit in the list. It may be empty. */
+  readonly label: string;
+  readonly words: string;
+  readonly key?: string;
+}
+
 /** Messages of one step that have not arrived, all for the same reason. */
 export interface Stub extends Sent {
   readonly receivers: readonly NodeId[];
@@ -100,6 +111,8 @@ export interface Stub extends Sent {
   readonly cause?: DrawnFault;
   /** It has reached a node that stopped by itself before it could record that. */
   readonly hasArrived?: boolean;
+  /** A message that can be chosen now has a stub of its own. */
+  readonly waiting?: Waiting;
   /** Their losses, or else their sends. */
   readonly events: readonly RecordedEvent[];
 }

@@ -29,10 +29,10 @@ async function write(value: string, ...options: string[]): Promise<void> {
 afterEach(() => expect(real.complaints).toEqual([]));
 
 describe("the lab bar", () => {
-  it("has nine controls, and makes a conflict by hand that the key's inspector explains", async () => {
+  it("has eleven controls, and makes a conflict by hand that the key's inspector explains", async () => {
     const { page, running } = real;
     const axe = new Axe(real);
-    expect(await bar().locator("button, input, [tabindex]").count()).toBe(9);
+    expect(await bar().locator("button, input, [tabindex]").count()).toBe(11);
     await bar().getByRole("button", { name: "Store · 3 nodes · N 3, R 2, W 2" }).waitFor();
     await write("bread", "W 3");
     await outlineRow(page, /write cart = bread.* ok/).waitFor();
@@ -162,9 +162,10 @@ describe("the lab bar", () => {
 
   it("sets the pace, and a link in its form and in its inspector", async () => {
     const { page, running } = real;
-    await bar().getByRole("switch", { name: "Slow motion" }).click();
-    await bar().getByRole("switch", { checked: true }).click();
-    await bar().getByRole("switch", { checked: false }).waitFor();
+    for (const name of ["Slow motion", "Real speed"]) {
+      await press(name);
+      await bar().getByRole("button", { name, pressed: true }).waitFor();
+    }
     expect((await running.acts("pace")).map(({ detail }) => detail)).toEqual([
       { pace: "slow" },
       { pace: "real" },

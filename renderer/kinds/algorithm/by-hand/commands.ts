@@ -6,6 +6,7 @@ import type { WindowCommand } from "../../../base/commands.ts";
 import { saveText } from "../../../base/host/save.ts";
 import { showToast } from "../../../base/toasts.ts";
 import { pickFiles } from "../../../transfer/import.ts";
+import { listKeys } from "../../../waiting/keys.ts";
 import { algorithmPlace, openAlgorithm } from "../door.ts";
 import { runJob } from "../place/jobs.ts";
 import { runWith } from "../place/running.ts";
@@ -19,21 +20,6 @@ const hand = () => useHand.getState();
 const mayRun = () => useAlgorithm.getState().opened?.isAgreed === true;
 const isStepping = () => useAlgorithm.getState().mode === "hand" && hand().run !== null;
 
-/** Moves the focus along the messages and timers. */
-export function focusChoice(by: number): void {
-  const all = [...document.querySelectorAll<HTMLElement>("[data-choice]")];
-  const at = all.findIndex((choice) => choice.parentElement!.contains(document.activeElement));
-  all.at(at < 0 ? Math.min(by, 0) : (at + by) % all.length)?.focus();
-}
-
-const buttonOf = (state: string, verb: string) =>
-  document.querySelector<HTMLElement>(`[data-message]${state} [data-verb=${verb}]`);
-
-/** Presses a button of the message that has the focus, or else of the one under the pointer. */
-function pressBeside(verb: string): void {
-  (buttonOf(":has(:focus-visible)", verb) ?? buttonOf(":hover", verb))?.click();
-}
-
 // These stay enabled at both ends of the run, so that their keys never reach the timeline.
 const moves: readonly Declared[] = [
   { id: "back", title: "Go back one step", keys: ["ArrowLeft", "PageUp"], run: () => goBy(-1) },
@@ -43,20 +29,7 @@ const moves: readonly Declared[] = [
 ];
 
 const choices: readonly Declared[] = [
-  { id: "down", title: "Point at the next message or timer", keys: ["ArrowDown"], run: () => focusChoice(1) },
-  {
-    id: "up",
-    title: "Point at the previous message or timer",
-    keys: ["ArrowUp"],
-    run: () => focusChoice(-1),
-  },
-  { id: "drop", title: "Drop the message that is pointed at", keys: ["X"], run: () => pressBeside("drop") },
-  {
-    id: "copy",
-    title: "Duplicate the message that is pointed at",
-    keys: ["C"],
-    run: () => pressBeside("duplicate"),
-  },
+  ...listKeys({ drop: ["X"], duplicate: ["C"] }),
   ...Array.from({ length: keyedChoices }, (_, index): Declared => ({
     id: `take.${index + 1}`,
     title: `Take message or timer ${index + 1}`,

@@ -9,8 +9,9 @@ import { parseJson } from "../../../../shared/text/json.ts";
 import type { Json } from "../../../../shared/trace/event.ts";
 import { valueText } from "../../../../shared/trace/words.ts";
 import { Menu } from "../../../base/ui/menu.tsx";
-import { ChoiceButton } from "./choice-button.tsx";
+import { OfferButton } from "../../../waiting/offer-button.tsx";
 import styles from "./hand.module.css";
+import { offerOf } from "./offers.ts";
 import { choose } from "./stepping.ts";
 
 /** More values stand in a menu. */
@@ -30,9 +31,9 @@ function ActionButton({ value, ...props }: Props & { readonly value?: Json }) {
   const { name } = props.action;
   const next = { node: props.node, text: value === undefined ? name : `${name} ${valueText(value)}` };
   return (
-    <ChoiceButton choice={choiceOf(props, value)} next={next}>
+    <OfferButton offer={offerOf(choiceOf(props, value))} next={next}>
       {value === undefined ? name : valueText(value)}
-    </ChoiceButton>
+    </OfferButton>
   );
 }
 
@@ -43,9 +44,9 @@ function TypedAction(props: Props) {
   const choice = choiceOf(props, parsed === undefined ? typed : parsed);
   return (
     <>
-      <ChoiceButton choice={choice} next={{ node: props.node, text: `${props.action.name} ${typed}` }}>
+      <OfferButton offer={offerOf(choice)} next={{ node: props.node, text: `${props.action.name} ${typed}` }}>
         {props.action.name}
-      </ChoiceButton>
+      </OfferButton>
       <input
         aria-label={`The value for ${props.action.name} at ${props.node}`}
         value={typed}

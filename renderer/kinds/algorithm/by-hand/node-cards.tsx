@@ -1,50 +1,15 @@
 /** What may happen next, by node: its actions, the messages that wait for it, and its timers. */
-import { Copy, Power, Timer, TriangleAlert, VenetianMask, X } from "lucide-react";
-import { type ReactNode, useLayoutEffect, useRef } from "react";
-import type { Choice, HandRun, MessageChoices, NodeChoices } from "../../../../shared/contract/by-hand.ts";
-import type { NodeId } from "../../../../shared/ids.ts";
+import { Power, Timer, TriangleAlert, VenetianMask } from "lucide-react";
+import type { HandRun, NodeChoices } from "../../../../shared/contract/by-hand.ts";
 import { labelTone } from "../../../../shared/kinds/algorithm/story/labels.ts";
 import { formatDuration } from "../../../../shared/scenario/phrases.ts";
-import { valueText } from "../../../../shared/trace/words.ts";
-import { colourOf, useNodeColours } from "../../../base/colours.ts";
+import type { OfferedMessage } from "../../../base/offers.ts";
 import { useLab } from "../../../base/store.ts";
-import { ChoiceButton } from "./choice-button.tsx";
-import { focusChoice } from "./commands.ts";
+import { Chip, Inbox, Inboxes, Quiet, WideOffer } from "../../../waiting/inboxes.tsx";
+import { OfferButton } from "../../../waiting/offer-button.tsx";
 import styles from "./hand.module.css";
 import { NodeActions } from "./node-actions.tsx";
-import { keyedChoices, readyChoices } from "./store.ts";
-
-/** A flood would make the page slow, and nobody chooses among so many. */
-const listedMax = 100;
-
-type KeyOf = (choice: Choice) => ReactNode;
-
-function Message(props: { readonly node: NodeId; readonly message: MessageChoices; readonly keyOf: KeyOf }) {
-  const { id, message, from, body, deliver, drop, duplicate } = props.message;
-  const next = { node: props.node, message: id, text: message };
-  const sender = useNodeColours()(from);
-  const fields = Object.entries(body).map(([name, value]) => `${name}=${valueText(value)}`);
-  return (
-    <li data-message>
-      <ChoiceButton data-choice choice={deliver} next={next} aria-description={fields.join(" ")}>
-        {props.keyOf(deliver)}
-        <span>
-          <b>{message}</b>{" "}
-          <span className={styles["sender"]}>
-            from <b style={{ color: sender.strong }}>{from}</b>
-          </span>{" "}
-          <span className={styles["body"]}>{fields.join(" ")}</span>
-        </span>
-      </ChoiceButton>
-      <ChoiceButton data-verb="duplicate" choice={duplicate} next={{ ...next, text: `duplicate ${message}` }}>
-        <Copy aria-hidden />
-      </ChoiceButton>
-      <ChoiceButton data-verb="drop" choice={drop} next={{ ...next, text: `drop ${message}`, isFault: true }}>
-        <X aria-hidden />
-      </ChoiceButton>
-    </li>
-  );
-}
+import { digitOf, messagesOf, offerOf } from "./offers.ts";
 
 function Heading({
   node,
@@ -56,92 +21,69 @@ function Heading({
   isOver,
 }: NodeChoices & { readonly isOver: boolean }) {
   const tone = useLab(({ eventLog }) => labelTone(eventLog, label));
-  const { strong, soft } = colourOf(tone);
   return (
-    <header>
-      <h3 style={{ color: useNodeColours()(node).strong }}>{node}</h3>
-      {label !== "" && (
-        <span className={styles["label"]} title={label} style={{ color: strong, background: soft }}>
-          {label}
-        </span>
-      )}
-      {(isTraitor || !isUp) && <span className={styles["fault"]}>{isUp ? "traitor" : "down"}</span>}
+    <>
+      {label !== "" && <Chip tone={tone} text={label} />}
+      {(isTraitor || !isUp) && <Chip tone="danger" text={isUp ? "traitor" : "down"} />}
       {!isOver && (
-        <span className={styles["faults"]}>
+        <span className={styles["faults"]} data-up={isUp}>
           {betray !== null && (
-            <ChoiceButton choice={betray} next={{ node, text: "traitor", isFault: true }}>
+            <OfferButton offer={offerOf(betray)} next={{ node, text: "traitor", isFault: true }}>
               <VenetianMask aria-hidden />
-            </ChoiceButton>
+            </OfferButton>
           )}
-          <ChoiceButton choice={power} next={{ node, text: isUp ? "kill" : "restart", isFault: isUp }}>
+          <OfferButton offer={offerOf(power)} next={{ node, text: isUp ? "kill" : "restart", isFault: isUp }}>
             <Power aria-hidden /> {isUp ? "Kill" : "Restart"}
-          </ChoiceButton>
+          </OfferButton>
         </span>
       )}
-    </header>
+    </>
   );
 }
 
-function Waiting({ node, inbox, timers, keyOf }: NodeChoices & { readonly keyOf: KeyOf }) {
-  if (inbox.length + timers.length === 0) return <p className={styles["quiet"]}>Nothing waits for {node}.</p>;
+const timerItems = (run: HandRun, { node, timers }: NodeChoices) =>
+  timers.map(({ timer, afterMs, fire }) => (
+    <li key={timer}>
+      <WideOffer label={digitOf(run, fire)} offer={offerOf(fire)} next={{ node, text: `timer: ${timer}` }}>
+        <Timer aria-hidden /> <b>{timer}</b>{" "}
+        <Quiet>{formatDuration(afterMs < 10 ? afterMs : Math.round(afterMs))}</Quiet>{" "}
+        {fire.breaks !== null && <TriangleAlert aria-hidden />}
+      </WideOffer>
+    </li>
+  ));
+
+const bodyOf = ({ values }: OfferedMessage) => <Quiet>{values?.join(" ")}</Quiet>;
+
+function NodeCard({ run, choices }: { readonly run: HandRun; readonly choices: NodeChoices }) {
+  const { node, actions, inbox, timers } = choices;
+  const isOver = run.letRun === null;
+  const above = isOver ? (
+    <Quiet>The run is over. Go back to take more steps.</Quiet>
+  ) : (
+    <>
+      {actions.length > 0 && <NodeActions {...choices} />}
+      {inbox.length + timers.length === 0 && <Quiet>Nothing waits for {node}.</Quiet>}
+    </>
+  );
   return (
-    <ul className={styles["waiting"]}>
-      {inbox.slice(0, listedMax).map((message) => (
-        <Message key={`${message.id} ${message.deliver.words}`} {...{ node, message, keyOf }} />
-      ))}
-      {inbox.length > listedMax && (
-        <li className={styles["quiet"]}>and {inbox.length - listedMax} later messages</li>
-      )}
-      {timers.map(({ timer, afterMs, fire }) => (
-        <li key={timer}>
-          <ChoiceButton data-choice choice={fire} next={{ node, text: `timer: ${timer}` }}>
-            {keyOf(fire)}
-            <span>
-              <Timer aria-hidden /> <b>{timer}</b>{" "}
-              <span className={styles["body"]}>
-                {formatDuration(afterMs < 10 ? afterMs : Math.round(afterMs))}
-              </span>
-            </span>
-            {fire.breaks !== null && <TriangleAlert aria-hidden />}
-          </ChoiceButton>
-        </li>
-      ))}
-    </ul>
+    <Inbox
+      {...{ node, above, bodyOf }}
+      isCompact
+      heading={<Heading {...choices} isOver={isOver} />}
+      messages={messagesOf(run).filter(({ to }) => to === node)}
+      below={isOver ? [] : timerItems(run, choices)}
+    />
   );
 }
 
 export function NodeCards({ run }: { readonly run: HandRun }) {
-  const ready = readyChoices(run).slice(0, keyedChoices);
-  const keyOf: KeyOf = (choice) => (
-    <kbd aria-hidden>{ready.includes(choice) && ready.indexOf(choice) + 1}</kbd>
-  );
-  const isOver = run.letRun === null;
-  const focused = useRef<Element | null>(null);
-  // A step removes its own button, and the keyboard must not start from the top of the page then.
-  useLayoutEffect(() => {
-    if (focused.current?.isConnected === false && document.activeElement === document.body) focusChoice(1);
-  });
   return (
-    <div
-      className={styles["cards"]}
-      onFocus={({ target }) => (focused.current = target.matches(":focus-visible") ? target : null)}
-    >
-      {run.nodes.map((choices) => (
-        <section
-          key={choices.node}
-          className={styles["card"]}
-          aria-label={choices.node}
-          data-up={choices.isUp}
-        >
-          <Heading {...choices} isOver={isOver} />
-          {!isOver && choices.actions.length > 0 && <NodeActions {...choices} />}
-          {isOver ? (
-            <p className={styles["quiet"]}>The run is over. Go back to take more steps.</p>
-          ) : (
-            <Waiting {...choices} keyOf={keyOf} />
-          )}
-        </section>
-      ))}
+    <div className={styles["cards"]}>
+      <Inboxes>
+        {run.nodes.map((choices) => (
+          <NodeCard key={choices.node} {...{ run, choices }} />
+        ))}
+      </Inboxes>
     </div>
   );
 }

@@ -4,7 +4,7 @@ import { type HandRun, handSeed, handStepsMax, type NamedStep } from "../../../.
 import { withJudged } from "../../../../shared/scenario/verdict-events.ts";
 import { labLane } from "../../../../shared/trace/event.ts";
 import { groupedCount, plural } from "../../../base/format.ts";
-import { pointAtNext } from "../../../base/pointed.ts";
+import { pointAtNext } from "../../../base/offers.ts";
 import { labStore } from "../../../base/store.ts";
 import { showToast } from "../../../base/toasts.ts";
 import { algorithmPlace } from "../door.ts";

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useLayoutEffect, useRef } from "react";
 import type { HandRun } from "../../../../shared/contract/by-hand.ts";
 import { useAlgorithmDoor } from "../door.ts";
 import { registerCommands } from "../../../base/commands.ts";
-import { useByHand } from "../../../base/pointed.ts";
+import { useByHand } from "../../../base/offers.ts";
 import { labStore, useLab } from "../../../base/store.ts";
 import { EmptyState } from "../../../base/ui/empty-state.tsx";
 import { Timeline } from "../../../timeline/timeline.tsx";
@@ -14,6 +14,7 @@ import { handCommands } from "./commands.ts";
 import { goTo } from "./stepping.ts";
 import styles from "./hand.module.css";
 import { NodeCards } from "./node-cards.tsx";
+import { messagesOf } from "./offers.ts";
 import { Properties } from "./properties.tsx";
 import { useHand } from "./store.ts";
 import { Moves } from "./tools.tsx";
@@ -83,6 +84,10 @@ export function HandView({ inspector }: { readonly inspector?: ReactNode }) {
     useByHand.setState({ choosing: holdsAll ? "all" : "most" });
     return () => useByHand.setState({ choosing: null, next: null });
   }, [holdsAll]);
+  useLayoutEffect(() => {
+    if (run !== null) useByHand.setState({ messages: messagesOf(run) });
+    return () => useByHand.setState({ messages: [] });
+  }, [run]);
   useEffect(() => registerCommands(handCommands), []);
   if (run === null)
     return <EmptyState title="The run will appear here">It needs code without a mistake.</EmptyState>;

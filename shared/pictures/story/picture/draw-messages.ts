@@ -128,11 +128,8 @@ function drawAlike(sheet: Sheet, way: ReadonlySet<Arrow>): void {
       : evenPen(arrow, isFollowed(arrow) || isAsked(arrow.from) || isAsked(arrow.to));
     drawArrow(sheet, arrow, pen, arrow.label);
   }
-  // A run by hand lists the waiting messages below the picture, so only the newest ones need a name here.
-  const isListed = ({ fate, from }: Stub) =>
-    focus.next !== undefined && fate === "under way" && from.lead.at < story.columns.at(-1)!.at;
   for (const stub of story.stubs)
-    drawStub(sheet, stub, evenPen(stub, isFollowed(stub) || isAsked(stub.from)), isListed(stub));
+    drawStub(sheet, stub, evenPen(stub, isFollowed(stub) || isAsked(stub.from)));
 }
 
 /** On a slide, only the messages that its author points at are loud. So is one that makes a cut inconsistent. */
@@ -391,6 +388,7 @@ function fateOf({ frame, isWhatIf }: Sheet, stub: Stub): string {
   const { fate } = stub;
   if (isLostAs("rule", stub) && (frame.slide === undefined || frame.paper !== undefined))
     return "lost by a rule";
+  if (isLostAs("hand", stub)) return "dropped";
   if (fate !== "cut") return fate;
   // In a what-if, "lost" would read as a second change.
   return isWhatIf ? "blocked" : "lost";
@@ -422,6 +420,8 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
   const { em, rows, story, frame } = sheet;
   const start = sheet.pointOf(stub.from);
   if (start === null || !sheet.sees(stub.from.x) || stub.fate === "unknown") return;
+  // See draw-waiting.ts.
+  if (stub.waiting !== undefined) return;
   if (stub.hasArrived === true) return drawLastArrival(sheet, stub, start, pen);
   const ends = Map.groupBy(
     stub.receivers.filter((node) =>

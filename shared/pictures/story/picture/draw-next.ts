@@ -17,6 +17,8 @@ export function drawNext(sheet: Sheet): void {
     events.some(({ type, message }) => type === "send" && message === next.message),
   );
   const start = sender && sheet.pointOf(sender);
+  // The message belongs to another key than the story.
+  if (next.message !== undefined && sender === undefined && story.key !== null) return;
   if (start) {
     const tip = towards(end, start, em * 0.7);
     layers.faint.push({

@@ -20,6 +20,7 @@ import { drawNext } from "./draw-next.ts";
 import { drawOrder } from "./draw-order.ts";
 import { drawRecap } from "./draw-recap.ts";
 import { drawSpans } from "./draw-spans.ts";
+import { drawWaiting } from "./draw-waiting.ts";
 import { isAnchoredIn, type Label, type PlacedLabel, placeLabels } from "./labels.ts";
 import type { Row } from "./rows.ts";
 import { around, type Box, overlaps, type Point, type Shape, verticalLine } from "../../drawing/shapes.ts";
@@ -75,6 +76,7 @@ function drawn(sheet: Sheet): Picture {
     drawSpans,
     drawBars,
     drawMessages,
+    drawWaiting,
     drawNext,
     drawGaps,
     drawMarks,

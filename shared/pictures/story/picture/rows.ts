@@ -144,11 +144,11 @@ export function busyNodes(story: Story, { from, to }: Sighted): Set<string> {
   const [bands, faults, stubs] = [
     story.bands.filter(reaches),
     story.faults.filter(reaches),
-    story.stubs.filter((stub) => marks.includes(stub.from)),
+    story.stubs.filter((stub) => marks.includes(stub.from) || stub.waiting !== undefined),
   ];
   return new Set<string>([
     ...[...marks, ...bands].map(({ node }) => node),
-    ...stubs.flatMap(({ receivers }) => receivers),
+    ...stubs.flatMap((stub) => [stub.from.node, ...stub.receivers]),
     ...faults.flatMap((fault) =>
       !("node" in fault) ? [] : fault.kind === "link" ? [fault.node, fault.peer] : fault.node,
     ),

@@ -21,7 +21,7 @@ export interface Focus {
   readonly isOrdered?: boolean | undefined;
   /** The cones of the one selected mark that rest on guesses of an import. */
   readonly guessedCones?: readonly ("past" | "future")[] | undefined;
-  /** Present in a run by hand: the step at which somebody points. */
+  /** In a run by hand: the step at which somebody points. */
   readonly next?: NextStep | null | undefined;
   readonly slide?: SlideFocus;
 }

@@ -28,6 +28,9 @@ interface Need extends Interval {
   readonly length: number;
 }
 
+/** The room for a waiting message: its arrow, its badge and its words. */
+const waitingLength = 12;
+
 const lengthOf = (text: string): number => lettersWide(text) * 0.57 + 1.2;
 
 /** The words of a band stand between two marks of its lane: at the end of the story, or where most room is. */
@@ -78,6 +81,9 @@ function needsOf({ marks, bars, bands, roles, faults, stubs, look }: Story): Nee
       .filter((fault) => fault.kind === "partition")
       .map(({ from, to, sides }) => ({ from, to, length: lengthOf(sides) * 0.85 })),
     ...tickNeeds(bars),
+    ...stubs.flatMap(({ from, waiting }) =>
+      waiting ? { from: from.x, to: null, length: waitingLength } : [],
+    ),
     ...bands.map((band) => bandNeed(band, lanes.get(band.node) ?? [])),
     ...apart(onLanes.sort((a, b) => a.x - b.x)),
     ...apart(losses.map(({ from: { node, x } }) => ({ node, x, text: `to ${node}: lost` }))),

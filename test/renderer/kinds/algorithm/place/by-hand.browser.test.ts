@@ -87,6 +87,13 @@ it("saves a scenario that the command and the Lab find violated, and that real p
     .toBe("violated");
 });
 
+it("delivers a message on its arrow", async () => {
+  await press("Home", "PageDown");
+  await real.panel("hand").locator("[data-timeline] svg").getByText("2", { exact: true }).click();
+  await real.page.getByRole("menuitem", { name: "Deliver" }).click();
+  await expect.poll(currentStep).toBe("2 deliver PREPARE A → B");
+});
+
 it("is used by keys alone, also in lecture mode", async () => {
   await press("Home", "PageDown", "l", "ArrowDown", "ArrowDown", "c", "x", "2", "l");
   expect(await steps().getByRole("button").allTextContents()).toEqual([

@@ -1,19 +1,17 @@
 /** A button that takes a step. Pointing at it marks the step in the picture. */
 import type { ComponentProps } from "react";
-import type { Choice } from "../../../../shared/contract/by-hand.ts";
-import type { NextStep } from "../../../../shared/pictures/story/picture/sheet.ts";
-import { capitalised } from "../../../../shared/text/phrases.ts";
-import { pointAtNext } from "../../../base/pointed.ts";
-import { refusing } from "../../../base/ui/refusal.tsx";
-import { choose } from "./stepping.ts";
+import type { NextStep } from "../../shared/pictures/story/picture/sheet.ts";
+import { capitalised } from "../../shared/text/phrases.ts";
+import { type Offer, pointAtNext } from "../base/offers.ts";
+import { refusing } from "../base/ui/refusal.tsx";
 
 interface Props extends ComponentProps<"button"> {
-  readonly choice: Choice;
+  readonly offer: Offer;
   readonly next: NextStep;
 }
 
-export function ChoiceButton({ choice, next, ...rest }: Props) {
-  const { words, obstacle, breaks } = choice;
+export function OfferButton({ offer, next, ...rest }: Props) {
+  const { words, obstacle, breaks = null, take } = offer;
   const name = capitalised(words);
   return (
     <button
@@ -26,7 +24,7 @@ export function ChoiceButton({ choice, next, ...rest }: Props) {
       onPointerLeave={() => pointAtNext(null)}
       onFocus={({ currentTarget }) => currentTarget.matches(":focus-visible") && pointAtNext(next)}
       onBlur={() => pointAtNext(null)}
-      onClick={() => choose(choice)}
+      onClick={take}
       {...rest}
       {...(obstacle !== null && refusing(obstacle))}
     />

@@ -1,0 +1,123 @@
+/** The waiting messages of the live cluster, under what each node holds of the followed key. */
+import { Fragment, useLayoutEffect } from "react";
+import { valueLabel } from "../../shared/pictures/story/labels.ts";
+import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
+import { naturalOrder } from "../../shared/trace/event-log.ts";
+import { nodesLabel } from "../../shared/trace/fault-labels.ts";
+import { useWaiting } from "../actions/waiting.ts";
+import { registerCommands, runCommand } from "../base/commands.ts";
+import { type ShownNode, shownNodes } from "../base/nodes.ts";
+import type { OfferedMessage } from "../base/offers.ts";
+import type { ShownKey } from "../base/shown-key.ts";
+import { useLab } from "../base/store.ts";
+import { Button } from "../base/ui/button.tsx";
+import { type Size, useSize } from "../base/ui/use-size.ts";
+import { useSteadyModel } from "../base/use-steady-model.ts";
+import { useCopies, useShownKeys } from "../cluster/use-copies.ts";
+import { chipsOf } from "../cluster/value-chips.ts";
+import { waitingKeys } from "./commands.ts";
+import { Chip, Inbox, Inboxes, Quiet } from "./inboxes.tsx";
+import styles from "./panel.module.css";
+
+/** How many inboxes fit side by side, and how many full cards into each. The sizes are those of inboxes.module.css. */
+function roomIn(size: Size | null): { readonly columns: number; readonly cards: number } {
+  const { width, height, em } = size ?? { width: 0, height: 0, em: 1 };
+  return {
+    columns: Math.floor((width / em - 3.2) / 13.8),
+    cards: Math.max(1, Math.floor((height / em - 2.3) / 6.3)),
+  };
+}
+
+function Holdings({ node, status, shown }: ShownNode & { readonly shown: ShownKey | undefined }) {
+  const isPast = useLab(({ cursor }) => cursor !== null);
+  const chips = shown === undefined ? [] : chipsOf(node, shown.copies, shown.owners);
+  return (
+    <>
+      {status !== "running" && <Chip tone="danger" text={status} />}
+      {chips.length > 0 && status === "running" && <Quiet>{isPast ? "held then" : "holds"}</Quiet>}
+      {chips.map(({ text, tone, keptFor }, index) => (
+        <Chip key={index} tone={tone} text={keptFor ? `${text} for ${nodesLabel(keptFor)}` : text} />
+      ))}
+    </>
+  );
+}
+
+/** Only the values of the followed key have colours. */
+function toneOf(shown: ShownKey | undefined, key: string, value: string): ValueTone {
+  if (shown?.key !== key) return "value-old";
+  const [dot = ""] = [...shown.copies.writes].findLast(([, write]) => write.value === value) ?? [];
+  return valueTones(shown.copies)(dot);
+}
+
+function bodyOf({ key, values }: OfferedMessage, shown: ShownKey | undefined) {
+  if (key === undefined) return null;
+  if (values === undefined) return key !== shown?.key && <Quiet>about {key}</Quiet>;
+  if (values.length === 0) return <Chip tone="value-old" text={`${key}: no value`} />;
+  return values.map((value, index) => (
+    <Fragment key={index}>
+      <Chip
+        tone={toneOf(shown, key, value)}
+        text={`${index === 0 ? `${valueLabel(key)} = ` : ""}${valueLabel(value, Infinity)}`}
+      />{" "}
+    </Fragment>
+  ));
+}
+
+function Introduction() {
+  return (
+    <div className={styles["introduction"]}>
+      <p>
+        <b>Nothing waits. You are the network.</b> Write or read, and each message waits here until you
+        deliver or drop it. For time-outs, hints and elections, let time pass.
+      </p>
+      <Button onClick={() => runCommand("data.write")}>Write a value…</Button>
+    </div>
+  );
+}
+
+export function ClusterInboxes() {
+  const waiting = useWaiting();
+  const model = useSteadyModel();
+  const [shown] = useCopies(model, useShownKeys());
+  const [box, size] = useSize<HTMLDivElement>();
+  const letters = waiting.flatMap(({ label }) => (label.length === 1 ? label : [])).join("");
+  useLayoutEffect(() => (letters === "" ? undefined : registerCommands(waitingKeys(letters))), [letters]);
+
+  // Each receiver has an inbox. The nodes that own or hold the key fill the first row.
+  const byReceiver = Map.groupBy(waiting, ({ to }) => to);
+  const nodes = new Map<string, ShownNode>(shownNodes(model).map((each) => [each.node, each]));
+  const { columns, cards } = roomIn(size);
+  const holders = [...nodes.values()]
+    .map(({ node }) => node)
+    .filter(
+      (node) =>
+        shown === undefined || shown.owners.includes(node) || chipsOf(node, shown.copies, []).length > 0,
+    );
+  const names = [...new Set([...byReceiver.keys(), ...holders])]
+    .slice(0, Math.max(columns, byReceiver.size))
+    .sort(naturalOrder);
+  return (
+    <div ref={box} className={styles["list"]} data-empty={waiting.length === 0}>
+      <Inboxes>
+        {names.map((name) => {
+          const node = nodes.get(name);
+          const messages = byReceiver.get(name) ?? [];
+          const [obstacle] = messages.flatMap(({ deliver }) => deliver.obstacle ?? []);
+          return (
+            <Inbox
+              key={name}
+              node={name}
+
+              heading={node && <Holdings {...node} shown={shown} />}
+              above={obstacle && <p className={styles["obstacle"]}>{obstacle}</p>}
+              messages={messages}
+              isCompact={messages.length + (obstacle ? 1 : 0) > cards || names.length > columns}
+              bodyOf={(message) => bodyOf(message, shown)}
+            />
+          );
+        })}
+      </Inboxes>
+      {waiting.length === 0 && <Introduction />}
+    </div>
+  );
+}

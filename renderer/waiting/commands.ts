@@ -1,0 +1,81 @@
+/** The commands of the live cluster's mode By hand. */
+import { create } from "zustand";
+import { passMsUsual } from "../../shared/contract/hand.ts";
+import { act } from "../actions/act.ts";
+import { handOf, isByHand } from "../actions/waiting.ts";
+import type { WindowCommand } from "../base/commands.ts";
+import { labStore } from "../base/store.ts";
+import { focusMessage, listKeys } from "./keys.ts";
+
+/** The longest time that Let time pass takes. */
+export const usePassLimit = create<{ readonly ms: number }>()(() => ({ ms: passMsUsual }));
+
+const common = { group: "Cluster", live: true, needs: ["host", "keys"] } as const;
+
+export const byHandCommands: readonly WindowCommand[] = [
+  {
+    ...common,
+    id: "pace.hand",
+    title: "Deliver messages by hand",
+    keys: ["Shift+H"],
+    keywords: "pace waiting stop timers freeze choose order",
+    enabled: ({ lab }) => lab?.byHand !== undefined,
+    checked: isByHand,
+    run(state) {
+      const on = !isByHand(state);
+      // The list stands in place of the usual views, and only the story has the letters.
+      if (on)
+        labStore.setState({
+          detail: "story",
+          view: null,
+          enlarged: null,
+          hidden: { ...state.hidden, views: false },
+        });
+      return act([{ command: "hand.set", params: { on } }]);
+    },
+  },
+  {
+    ...common,
+    id: "waiting.all",
+    title: "Deliver all waiting messages",
+    keys: ["Shift+D"],
+    keywords: "by hand",
+    enabled: (state) => handOf(state)?.busy === null && handOf(state)!.waiting.length > 0,
+    run: () => act([{ command: "hand.deliverAll", params: {} }]),
+  },
+  {
+    ...common,
+    id: "waiting.pass",
+    title: "Let time pass",
+    keys: ["Shift+P"],
+    keywords: "by hand timers time-out election",
+    enabled: (state) => handOf(state)?.busy === null,
+    run: () => act([{ command: "hand.passTime", params: usePassLimit.getState() }]),
+  },
+  {
+    ...common,
+    id: "waiting.cancel",
+    title: "Cancel “Deliver all” or “Let time pass”",
+    keys: ["Shift+C"],
+    keywords: "by hand stop",
+    enabled: (state) => handOf(state)?.busy != null,
+    run: () => act([{ command: "hand.cancel", params: {} }]),
+  },
+];
+
+/** The keys while these letters wait. A letter only points, because a delivery cannot be taken back. */
+export function waitingKeys(letters: string): WindowCommand[] {
+  const point: Omit<WindowCommand, "group"> = {
+    id: "point",
+    title: "Point at a message. Enter delivers it",
+    keys: letters.toUpperCase().split(""),
+    run: (_state, key) => focusMessage(key!.toLowerCase()),
+  };
+  return [point, ...listKeys()].map((command) => ({
+    ...command,
+    ...common,
+    id: `waiting.${command.id}`,
+    place: "lab",
+    keyOnly: true,
+  }));
+}

@@ -1,0 +1,95 @@
+/** Deliver all and Let time pass, and the line that says what the nodes' time does. */
+import { passMsMax, passMsUsual } from "../../shared/contract/hand.ts";
+import { formatDuration, roughDuration } from "../../shared/scenario/phrases.ts";
+import { detailOf } from "../../shared/trace/typed.ts";
+import { handOf } from "../actions/waiting.ts";
+import { findCommand, isEnabled, runCommand } from "../base/commands.ts";
+import { type LabStore, useLab } from "../base/store.ts";
+import { Button } from "../base/ui/button.tsx";
+import { Select } from "../base/ui/field.tsx";
+import { Tooltip } from "../base/ui/tooltip.tsx";
+import { usePassLimit } from "./commands.ts";
+import styles from "./panel.module.css";
+
+const limits = [100, 1_000, 5_000, passMsUsual, 300_000, passMsMax];
+
+const endings = {
+  message: ", until a new message waited.",
+  request: ", until a request ended.",
+  limit: ", and nothing new waits.",
+  cancel: ", until you cancelled.",
+};
+
+const latestAct = ({ eventLog }: LabStore) => eventLog.lab.findLast(({ name }) => name.startsWith("hand-"));
+
+function statusOf(state: LabStore): string {
+  const busy = handOf(state)?.busy;
+  if (busy != null) return busy === "passTime" ? "Time passes…" : "Delivering…";
+  const { ms = 0, until } = detailOf(latestAct(state), "hand-passed");
+  return until === undefined
+    ? "The nodes’ timers stand still."
+    : `${roughDuration(ms)} passed${endings[until]}`;
+}
+
+export function TimeStatus() {
+  const hand = useLab(handOf);
+  const status = useLab(statusOf);
+  const limit = useLab((state) => detailOf(latestAct(state), "hand-pass").ms);
+  return (
+    <>
+      <output title={status}>{status}</output>
+      {hand?.busy === "passTime" && limit !== undefined && (
+        <>
+          <progress
+            className={styles["progress"]}
+            aria-label="Time passed"
+            value={hand.passedMs}
+            max={limit}
+          />
+          {(hand.passedMs / 1_000).toFixed(1)} s of {formatDuration(limit)}
+        </>
+      )}
+    </>
+  );
+}
+
+function CommandButton(props: { readonly id: string; readonly label: string; readonly about: string }) {
+  const command = findCommand(props.id)!;
+  const isPossible = useLab((state) => isEnabled(command, state));
+  return (
+    <Tooltip text={props.about} keys={command.keys?.[0]}>
+      <Button disabled={!isPossible} onClick={() => runCommand(props.id)}>
+        {props.label}
+      </Button>
+    </Tooltip>
+  );
+}
+
+export function TimeTools() {
+  const isBusy = useLab((state) => handOf(state)?.busy != null);
+  const { ms } = usePassLimit();
+  return (
+    <span className={styles["time"]}>
+      <CommandButton
+        id="waiting.all"
+        label="Deliver all"
+        about="Deliver the oldest message until none waits. One whose receiver is down or cut off is lost"
+      />
+      <CommandButton
+        id="waiting.pass"
+        label="Let time pass"
+        about="Run the timers until a new message waits, a request ends, or the chosen time is over"
+      />
+      {isBusy ? (
+        <CommandButton id="waiting.cancel" label="Cancel" about="Stop here" />
+      ) : (
+        <Select
+          aria-label="Longest time to pass"
+          value={ms}
+          options={limits.map((limit) => [limit, `up to ${formatDuration(limit)}`])}
+          onValue={(value) => usePassLimit.setState({ ms: Number(value) })}
+        />
+      )}
+    </span>
+  );
+}

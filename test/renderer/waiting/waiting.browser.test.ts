@@ -1,0 +1,91 @@
+/** The mode By hand of the live cluster: its list, arrows, keys and time. */
+import { afterEach, expect, it } from "vitest";
+import { Axe } from "../shell/axe.ts";
+import { useSimulatedWindow } from "../shell/real-window.ts";
+import { labelOf, pictureOf } from "../timeline/story/by-hand.ts";
+import { choice, enterByHand, letterOf, sendWrite } from "./ways.ts";
+
+const real = useSimulatedWindow(3, { width: 1366, height: 768 });
+const [toSecond, toThird, ack] = ["copy node-1 → node-2", "copy node-1 → node-3", "ack node-2 → node-1"];
+const panel = () => real.panel("waiting");
+const says = (text: string | RegExp) => panel().getByText(text).first().waitFor();
+const draws = (text: string) => pictureOf(real.page).getByText(text).first().waitFor();
+const holds = (node: string, value: string) =>
+  panel().getByRole("region", { name: node }).locator("header").getByText(value).waitFor();
+
+async function writeByHand(): Promise<void> {
+  await enterByHand(real.page);
+  await says("You are the network.");
+  await sendWrite(real.page, "node-1", "milk");
+  for (const letter of ["a", "b"]) await labelOf(real.page, letter).waitFor();
+}
+
+afterEach(() => {
+  expect(real.complaints).toEqual([]);
+});
+
+it("delivers in the list and drops on an arrow, beside another view", async () => {
+  const { page } = real;
+  await writeByHand();
+  await says("cart = milk");
+  const axe = new Axe(real);
+  await axe.look("list", '[data-part="waiting"]');
+  expect(axe.found).toEqual([]);
+  await choice(page, "Deliver", toSecond).click();
+  await holds("node-2", "milk");
+  await holds("node-3", "nothing");
+  await panel().getByRole("button", { name: "Cluster" }).click();
+  await real.panel("cluster").waitFor();
+  await choice(page, "Deliver", ack).click();
+  await draws("write milk: ok");
+  await choice(page, "Deliver", ack).waitFor({ state: "detached" });
+  await labelOf(page, await letterOf(page, toThird)).click();
+  await page.getByRole("menuitem", { name: "Drop" }).click();
+  await draws("to node-3: dropped");
+  await real.button("Real speed").click();
+  await panel().waitFor({ state: "detached" });
+});
+
+it("is used by keys in Present", async () => {
+  const { page } = real;
+  const press = async (...keys: string[]) => {
+    await real.idle();
+    for (const key of keys) await page.keyboard.press(key);
+  };
+  await writeByHand();
+  await press("l");
+  await page.getByRole("main", { name: "Lecture mode" }).waitFor();
+  await press(await letterOf(page, toThird), "=");
+  await labelOf(page, "c").waitFor();
+  await press("c", "Delete");
+  await labelOf(page, "c").waitFor({ state: "detached" });
+  await press(await letterOf(page, toSecond), "Enter");
+  await choice(page, "Deliver", ack).waitFor();
+  await press("Shift+D");
+  await holds("node-3", "milk");
+  await press("Shift+H");
+  await panel().waitFor({ state: "detached" });
+});
+
+it("names an obstacle, and says why the time has stopped", async () => {
+  await writeByHand();
+  await real.running.call("node.kill", { node: "node-3" });
+  await says("node-3 is down");
+  expect(await choice(real.page, "Deliver", toThird).isDisabled()).toBe(true);
+  await real.button("Let time pass").click();
+  await says(/passed, until a (new message waited|request ended)/);
+});
+
+it("lets a stated time pass, or cancels it, while the load rests", async () => {
+  await enterByHand(real.page);
+  await real.running.call("load.set", { running: true });
+  await real.page.getByRole("button", { name: /^Store.*load rests/ }).waitFor();
+  await panel().getByRole("combobox").selectOption("up to 100 ms");
+  await real.button("Let time pass").click();
+  await says("100 ms passed, and nothing new waits.");
+  await panel().getByRole("combobox").selectOption("up to 1 h");
+  await real.button("Let time pass").click();
+  await panel().getByRole("progressbar").waitFor();
+  await real.button("Cancel").click();
+  await says("until you cancelled.");
+});

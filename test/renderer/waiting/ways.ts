@@ -1,0 +1,25 @@
+/** The live cluster by hand, for its tests and for the picture of the manual. */
+import type { Locator, Page } from "playwright-core";
+
+export async function enterByHand(page: Page): Promise<void> {
+  await page.getByRole("button", { name: "By hand", exact: true }).click();
+  await page.getByRole("region", { name: "Waiting messages" }).waitFor();
+}
+
+/** Writes the key "cart", and does not wait for the answer. */
+export async function sendWrite(page: Page, node: string, value: string): Promise<void> {
+  const form = page.getByRole("dialog");
+  await page.getByLabel("Lab controls").getByRole("button", { name: "Write", exact: true }).click();
+  await form.getByLabel("Key", { exact: true }).fill("cart");
+  await form.getByRole("radio", { name: node }).check();
+  await form.getByLabel("Value", { exact: true }).fill(value);
+  await page.keyboard.press("Enter");
+  await form.waitFor({ state: "detached" });
+}
+
+/** A button of a message such as "copy node-1 → node-2", whatever its letter. */
+export const choice = (page: Page, verb: string, message: string): Locator =>
+  page.getByRole("button", { name: new RegExp(`^${verb} \\w+: ${message}$`) });
+
+export const letterOf = async (page: Page, message: string): Promise<string> =>
+  (await choice(page, "Deliver", message).locator("..").getAttribute("data-message"))!;
