@@ -25,7 +25,7 @@ export interface Choice extends NamedStep {
   readonly breaks: string | null;
 }
 
-export interface MessageChoices {
+interface MessageChoices {
   /** The copies of a duplicated message have the same. */
   readonly id: MessageId;
   readonly message: string;
