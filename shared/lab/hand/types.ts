@@ -26,7 +26,7 @@ export type HandOrder =
   /** Adds the loss of a message to the lane of its sender, with the present time. It also works for one that is down. */
   | { readonly kind: "lost"; readonly event: Emitted };
 
-export interface HandNode {
+interface HandNode {
   readonly id: NodeId;
   readonly address: string;
   readonly status: NodeStatus;

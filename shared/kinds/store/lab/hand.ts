@@ -41,6 +41,7 @@ function laneOf(body: MessageBody): Handling["lane"] {
 
 /** The words of its arrow in the timeline. */
 function wordsOf(body: MessageBody): string {
+  if (body.kind === "REPLICATE" && body.hintFor !== undefined) return `hint for ${body.hintFor}`;
   const { words, label, errand } = storeMessageStyles[body.kind] ?? {};
   const send = {
     type: "send",
