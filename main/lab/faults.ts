@@ -133,7 +133,6 @@ export class NodeFaults implements LabFaults {
     });
   }
 
-  /** Makes the node's wall clock wrong by `offset` ms from now on, and by `drift` millionths more. */
   setClock(id: string, offset: number, drift: number): Promise<void> {
     const node = this.#supervisor.get(id);
     this.#recorder.lab("clock", { node: node.id, offset, drift });

@@ -12,13 +12,13 @@ import { type Action, actionsFor, type Call, type Lab, refusalOfCalls, type Targ
 
 export const noLab: Lab = { nodes: [], links: [] };
 
-/** What decides which actions are possible now. Only the events tell of the faults of disks. */
+/** What decides which actions are possible now. Only the events tell of the faults of disks and clocks. */
 export function labOf({ lab, eventLog }: Pick<LabStore, "lab" | "eventLog">): Lab {
   if (lab === null) return noLab;
-  const disks = standingFaults(eventLog, null).flatMap((fault) =>
-    fault.kind === "disk" ? [fault.node] : [],
-  );
-  return { ...lab, brokenDisks: [...new Set(disks)] };
+  const faults = standingFaults(eventLog, null);
+  const disks = faults.flatMap((fault) => (fault.kind === "disk" ? [fault.node] : []));
+  const wrongClocks = faults.flatMap((fault) => (fault.kind === "clock" ? [fault.node] : []));
+  return { ...lab, brokenDisks: [...new Set(disks)], wrongClocks };
 }
 
 /** The features that an action needs are those of its commands. */

@@ -27,7 +27,7 @@ export interface Action {
   /** The title in a menu of the target. */
   readonly label: string;
   /** The group in a context menu. An action with null is only in the lab bar and the palette. */
-  readonly group: "run" | "network" | "end" | null;
+  readonly group: "run" | "network" | "clock" | "end" | null;
   readonly keys?: string;
   /** More words by which the palette finds the action. */
   readonly keywords?: string;
@@ -51,6 +51,8 @@ export interface Lab extends Pick<LabState, "nodes" | "links" | "isSimulated" | 
   readonly partition?: LabState["partition"];
   /** The nodes whose disks have a fault. */
   readonly brokenDisks?: readonly string[];
+  /** The nodes whose wall clocks are wrong. */
+  readonly wrongClocks?: readonly string[];
 }
 
 const kindOf = ({ cluster }: Lab) => kindWith(cluster?.features ?? []);
@@ -82,7 +84,7 @@ export const actionsFor = (target: Target, lab: Lab): readonly Action[] =>
 function declaredFor(target: Target, lab: Lab): readonly Action[] {
   switch (target.kind) {
     case "node":
-      return nodeActions(target.node, lab);
+      return [...nodeActions(target.node, lab), ...clockActions(target.node, lab)];
     case "link":
       return linkActions(target.from, target.to, lab);
     case "network":
@@ -288,6 +290,28 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
     },
   ];
 }
+
+const clockOffsets = {
+  "1 hour ahead": 3_600_000,
+  "1 minute ahead": 60_000,
+  "5 seconds ahead": 5_000,
+  "5 seconds behind": -5_000,
+  "1 minute behind": -60_000,
+  "1 hour behind": -3_600_000,
+  right: 0,
+};
+
+export const clockActions = (node: string, { wrongClocks }: Lab): readonly Action[] =>
+  Object.entries(clockOffsets).map(([how, offset]) => ({
+    id: `clock.${how.replaceAll(" ", "-")}`,
+    title: `Set the wall clock of ${node} ${how}`,
+    label: offset === 0 ? "Set it right" : how,
+    group: "clock",
+    keywords: "skew",
+    problem:
+      offset === 0 && wrongClocks?.includes(node) === false ? `The wall clock of ${node} is right.` : null,
+    calls: [{ command: "node.clock", params: { node, offset } }],
+  }));
 
 export const unimpaired = { latency: null, loss: 0, duplicate: 0, reorder: 0, bandwidth: null } as const;
 

@@ -13,7 +13,7 @@ const by = (title: string, call: Call, problem: string | null = null): Ending =>
   calls: [call],
 });
 
-/** Null for the faults that only a scenario makes and ends: settings such as a wrong clock, and message rules without a name. */
+/** Null for the faults that only a scenario makes and ends, such as message rules without a name. */
 export function endingOf(fault: Fault, lab: Lab): Ending | null {
   const ending = declaredEnding(fault, lab);
   return ending && withRefusal(ending, lab);
@@ -45,6 +45,8 @@ function declaredEnding(fault: Fault, lab: Lab): Ending | null {
     }
     case "disk":
       return diskEnding(fault.node, fault.setting, lab);
+    case "clock":
+      return by("Set the clock right", { command: "node.clock", params: { node: fault.node, offset: 0 } });
     case "rule":
       return fault.name === null
         ? null

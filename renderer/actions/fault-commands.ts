@@ -7,7 +7,7 @@ import { labStore, type LabStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { refusalOf } from "../base/joined.ts";
 import { labOf, needsOf, noLab, perform } from "./act.ts";
-import { type Action, actionsFor, type Lab, type Target } from "./actions.ts";
+import { type Action, actionsFor, clockActions, type Lab, type Target } from "./actions.ts";
 
 /** The selected node, if it belongs to the cluster. */
 export function selectedNode(state: Pick<LabStore, "selection" | "lab">): NodeState | null {
@@ -104,6 +104,7 @@ export const faultCommands: readonly WindowCommand[] = [
   ),
   onSelected("node.reconnect", "node"),
   onSelected("link.reconnect", "link"),
+  ...clockActions("", noLab).map(({ id }) => onSelected(id, "node")),
   onSelected("node.wipe", "node"),
   onSelected("node.remove", "node"),
   ...actionsFor({ kind: "network" }, noLab).map(onNetwork),

@@ -16,6 +16,7 @@ export function nodeMenu(node: string, more: readonly MenuEntry[] = []): MenuEnt
     ...actionEntries(target, ["run", "network"]),
     ...more,
     ...kinds.flatMap((each) => each.nodeMenu?.(node) ?? []),
+    { label: "Wall clock", needs: ["host"], entries: actionEntries(target, ["clock"]) },
     { label: "Disk", needs: ["storage"], entries: diskEntries(node, status) },
     "separator",
     ...actionEntries(target, ["end"]),

@@ -23,3 +23,13 @@ export function useFaults(): readonly Fault[] {
 /** The active faults of each node's disk at the moment of the cursor. */
 export const useDiskFaults = (model: SessionModel): ReadonlyMap<string, readonly string[]> =>
   useAtCursor(({ eventLog, cursor }) => faultsInForce(eventLog, cursor), [model]);
+
+/** By node, at the moment of the cursor: "clock 5 s ahead". */
+export const useWrongClocks = (model: SessionModel): ReadonlyMap<string, string> =>
+  useAtCursor(
+    ({ eventLog, cursor }) => {
+      const clocks = standingFaults(eventLog, cursor).filter((fault) => fault.kind === "clock");
+      return new Map(clocks.map(({ node, part, how }) => [node, `${part} ${how}`]));
+    },
+    [model],
+  );

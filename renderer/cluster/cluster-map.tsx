@@ -3,7 +3,7 @@ import { Network } from "lucide-react";
 import { type ComponentProps, useMemo, useRef, useState } from "react";
 import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
 import { act, linkRefusal } from "../actions/act.ts";
-import { useDiskFaults } from "../actions/use-faults.ts";
+import { useDiskFaults, useWrongClocks } from "../actions/use-faults.ts";
 import { colourOf } from "../base/colours.ts";
 import { useRefusal } from "../base/joined.ts";
 import { kindIn } from "../base/kind-views.ts";
@@ -76,8 +76,10 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
   const held = useHeld(model.at);
   const { map } = kindIn(eventLog);
   const marksOf = map?.marksAt({ eventLog, at: model.at, upTo, held });
+  const wrongClocks = useWrongClocks(model);
   const nodes = factsOf(model, copies, useDiskFaults(model)).map((facts) => ({
     ...facts,
+    wrongClock: wrongClocks.get(facts.node),
     ...marksOf?.(facts),
   }));
   const alarm = map?.alarmOf?.(nodes) ?? null;

@@ -1,5 +1,5 @@
 /** A node of the cluster picture: a disc in its colour, which is hollow while the node does not run. */
-import { Crown, EyeOff, HardDrive, type LucideIcon, Pause } from "lucide-react";
+import { Clock, Crown, EyeOff, HardDrive, type LucideIcon, Pause } from "lucide-react";
 import type { Colour } from "../base/colours.ts";
 import { shortName } from "../base/nodes.ts";
 import { cx } from "../base/ui/cx.ts";
@@ -52,6 +52,7 @@ export function MapNode(props: {
       </text>
       {facts.status === "paused" && <Badge icon={Pause} tone="warning" x={1} y={-1} radius={radius} />}
       {facts.status === "unreachable" && <Badge icon={EyeOff} tone="warning" x={1} y={-1} radius={radius} />}
+      {facts.wrongClock !== undefined && <Badge icon={Clock} tone="warning" x={-1} y={1} radius={radius} />}
       {facts.diskFaults.length > 0 && <Badge icon={HardDrive} tone="warning" x={1} y={1} radius={radius} />}
       {(facts.leads !== null || facts.isLeader === true) && (
         <Badge icon={Crown} tone="leader" x={-1} y={-1} radius={radius} />

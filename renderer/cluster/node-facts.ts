@@ -14,6 +14,8 @@ export interface NodeFacts extends ShownNode, NodeMarks {
   /** Which Raft groups it leads, in words; null for none, and when the lab cannot know. */
   readonly leads: string | null;
   readonly diskFaults: readonly string[];
+  /** "clock 5 s ahead", while its wall clock is wrong. */
+  readonly wrongClock?: string | undefined;
   /** Only keys that it holds or should hold. */
   readonly holds: readonly { readonly key: string; readonly values: readonly ValueChip[] }[];
 }
@@ -55,6 +57,7 @@ export function describeNode(facts: NodeFacts): string {
     facts.leads,
     ...(facts.warnings ?? []),
     ...facts.diskFaults,
+    facts.wrongClock ?? null,
     doubtText(facts.doubt),
     ...holds,
   ]

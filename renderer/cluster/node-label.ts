@@ -113,6 +113,7 @@ function notesOn(facts: NodeFacts, showsDoubt: boolean): Row[] {
   if (facts.isTraitor === true) note("traitor", "down");
   if (status === "running" && facts.clockLost) note("clock lost", "warning");
   if (facts.diskFaults.length > 0) note("disk fault", "warning");
+  note(facts.wrongClock ?? null, "warning");
   if (showsDoubt && !isDown(status) && status !== "starting") note(doubtText(facts.doubt), "warning");
   return notes;
 }

@@ -5,7 +5,7 @@ import { faultMenus } from "../../shared/faults/table.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import type { Link } from "../actions/actions.ts";
 import { diskEntries } from "../actions/disk-commands.ts";
-import { actionOf, linkRefusal, perform } from "../actions/act.ts";
+import { actionOf, linkRefusal, perform, actionEntries } from "../actions/act.ts";
 import { kinds } from "../base/kind-views.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { commandItem } from "../base/commands.ts";
@@ -78,6 +78,11 @@ function clusterEntries(openLink: (link: Link) => void): MenuEntry[] {
       label: "Break a disk",
       needs: ["storage"],
       entries: forEachNode(({ id, status }) => ({ entries: [...diskEntries(id, status), wipeItem(id)] })),
+    },
+    {
+      label: "Set a wall clock",
+      needs: ["host"],
+      entries: forEachNode(({ id }) => ({ entries: actionEntries({ kind: "node", node: id }, ["clock"]) })),
     },
     ...kinds.flatMap((each) => each.clusterMenu?.() ?? []),
     "separator",

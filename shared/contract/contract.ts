@@ -204,6 +204,13 @@ export const commandSchemas = {
   "node.remove": node,
   /** Deletes the data directory of a node that is not running. This cannot be undone. */
   "node.wipe": node,
+  /** Sets a node's wall clock wrong, also for its later processes. `offset: 0` sets it right. Timers do not use it. */
+  "node.clock": node.extend({
+    /** In milliseconds, up to a day. A positive one is ahead. */
+    offset: z.number().min(-86_400_000).max(86_400_000),
+    /** In parts per million. */
+    drift: z.number().min(-1e6).max(1e6).optional(),
+  }),
   /** Describes a node's storage. If the node does not run, its files are read and not changed. */
   "node.storage": z.object({
     node: nodeIdSchema,
@@ -421,6 +428,7 @@ type NodeCommand =
   | "node.restart"
   | "node.remove"
   | "node.wipe"
+  | "node.clock"
   | "disk.fault"
   | "disk.damage"
   | "disk.putBack";

@@ -27,6 +27,7 @@ export function refusalForProgram(command: CommandName, params: object = {}): st
     return "A program runs at real speed, because its timers are real: give it a latency, or replay the recording slowly.";
   if (command === "node.restart" && clock === "lose")
     return "A program has no clock to lose: restart it in the usual way.";
+  if (command === "node.clock") return "The lab cannot set the wall clock of a program.";
   return faultOfCommand(command)?.withoutFolder;
 }
 

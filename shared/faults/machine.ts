@@ -64,7 +64,7 @@ export const machineFaults = {
     {
       needs: [],
       family: "clock",
-      commands: [],
+      commands: ["node.clock"],
       describe({ node, offset: ms, drift }) {
         const drifting = drift === 0 ? "" : `, drifting by ${drift} ppm`;
         return `set the clock of ${node} ${ms < 0 ? "back" : "forward"} by ${formatDuration(Math.abs(ms))}${drifting}`;

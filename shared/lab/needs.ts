@@ -35,6 +35,7 @@ const accessUses: Readonly<Record<Access, readonly Use[]>> = {
     "node.storage",
     "node.pause",
     "node.resume",
+    "node.clock",
     "disk.fault",
     "merkle.compare",
     "merkle.differ",

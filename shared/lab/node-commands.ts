@@ -48,6 +48,7 @@ export function nodeHandlers(cluster: () => LabCluster) {
     },
     "node.remove": ({ node }) => cluster().faults.remove(node),
     "node.wipe": ({ node }) => cluster().faults.wipe(node),
+    "node.clock": ({ node, offset, drift = 0 }) => setClock(cluster(), node, offset, drift),
     "disk.fault": ({ node, fault }) => breakDisk(cluster(), node, fault),
   } satisfies Partial<Handlers>;
 }
@@ -71,6 +72,28 @@ function standing(supervisor: LabSupervisor, node: string, status: NodeStatus | 
   if (supervisor.statusOf(node) === undefined) return () => false;
   const { life } = supervisor.get(node);
   return () => supervisor.statusOf(node) === status && supervisor.get(node).life === life;
+}
+
+async function setClock(
+  { faults, undo, supervisor }: LabCluster,
+  node: string,
+  offset: number,
+  drift: number,
+): Promise<void> {
+  const wall = () => supervisor.wallOf(supervisor.get(node).id) ?? { offset: 0, driftPpm: 0 };
+  const isSet = () => wall().offset === offset && wall().driftPpm === drift;
+  // A clock that drifts has left its offset, so setting it again changes it.
+  if (isSet() && drift === 0) return;
+  const before = wall();
+  const how = before.offset === 0 && before.driftPpm === 0 ? "right again" : "as it was before";
+  const setting = faults.setClock(node, offset, drift);
+  undo.push({
+    label: `Set the wall clock of ${node} ${how}`,
+    now: `the wall clock of ${node} is ${how}`,
+    stands: () => supervisor.statusOf(node) !== undefined && isSet(),
+    undo: () => faults.setClock(node, before.offset, before.driftPpm),
+  });
+  await setting;
 }
 
 async function breakDisk(cluster: LabCluster, id: string, fault: LiveDiskFault): Promise<void> {

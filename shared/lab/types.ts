@@ -29,6 +29,8 @@ export interface LabSupervisor {
   get(id: string): LabNode;
   /** Undefined for a node that does not belong to the cluster (any more). */
   statusOf(id: string): NodeStatus | undefined;
+  /** How the node's wall clock was last set; null if it never was. */
+  wallOf(id: string): { readonly offset: number; readonly driftPpm: number } | null;
   /** Resolves when the running nodes follow all earlier messages. */
   fence(): Promise<void>;
 }
@@ -50,6 +52,8 @@ export interface LabFaults {
   add(): Promise<string>;
   remove(id: string): Promise<void>;
   wipe(id: string): Promise<void>;
+  /** Makes the node's wall clock wrong by `offset` ms from now on, and by `drift` millionths more. */
+  setClock(id: string, offset: number, drift: number): Promise<void>;
 }
 
 export interface DataRequest extends Omit<CommandParams<"data.delete">, "node"> {

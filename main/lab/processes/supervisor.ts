@@ -268,6 +268,10 @@ export class Supervisor implements NodeOwner {
     for (const node of this.#nodes.values()) this.#sendRulesOf(node);
   }
 
+  wallOf(id: string): Wall | null {
+    return this.#walls.get(id) ?? null;
+  }
+
   /** Makes the node's wall clock wrong from now on, also in later processes. */
   setWall(id: string, offset: number, driftPpm: number): void {
     const node = this.get(id);

@@ -77,6 +77,7 @@ const cluster = (node: string | null, { hosting, streams }: Partial<KindViews>):
   "node.kill",
   "node.pause",
   "node.restart",
+  submenu("Wall clock of the node", "clock.*"),
   submenu(
     "More for the node",
     "node.stop",

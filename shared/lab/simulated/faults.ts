@@ -66,6 +66,10 @@ export class SimulatedFaults implements LabFaults {
     return this.#inTurn(id, () => this.#checked("wipe", id, checkWipe));
   }
 
+  setClock(id: string, offset: number, drift: number): Promise<void> {
+    return this.#act({ name: "clock", value: { node: this.#parts.supervisor.get(id).id, offset, drift } });
+  }
+
   remove(id: string): Promise<void> {
     const { supervisor } = this.#parts;
     const check = (node: LabNode) => checkRemove(node, supervisor.all());

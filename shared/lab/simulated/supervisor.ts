@@ -67,6 +67,10 @@ export class SimulatedSupervisor implements LabSupervisor {
     return nodeIn(this.#nodes, id);
   }
 
+  wallOf(id: string): Machine["wall"] {
+    return this.get(id).machine.wall;
+  }
+
   statusOf(id: string): NodeStatus | undefined {
     return this.#nodes.get(id)?.status;
   }

@@ -91,6 +91,9 @@ class NodeReader {
       case "disk":
         this.#disk(node, machine, at, detail);
         break;
+      case "clock":
+        this.#step(at, { name, value: { node, offset: detail.offset ?? 0, drift: detail.drift ?? 0 } });
+        break;
       case "disk-copy":
         this.#step(at, { name: "snapshot", value: copyName(node, detail.label) });
         break;

@@ -35,6 +35,8 @@ export function refusalForSystem(
         Object.keys(params.storage ?? {}).length > 0
         ? `The lab does not manage the clock or the storage of ${name}: restart the node in the usual way.`
         : null;
+    case "node.clock":
+      return `The lab cannot set the wall clock of ${name}.`;
     case "node.add":
     case "node.remove":
       return `The nodes of ${name} are fixed at its start: start a new cluster with other nodes.`;

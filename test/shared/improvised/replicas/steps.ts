@@ -123,6 +123,10 @@ export const steps = {
     async ({ call, nodes, other }) => (await nodes()).length > 3 && call("node.remove", { node: other }),
   ],
   "node.wipe": [3, ({ call, node }) => call("node.kill", { node }).then(() => call("node.wipe", { node }))],
+  "node.clock": [
+    2,
+    ({ call, node, draw }) => call("node.clock", { node, offset: draw.one([-60_000, 0, 5_000, 3_600_000]) }),
+  ],
   "disk.fault": [
     3,
     ({ call, node, draw }) =>
