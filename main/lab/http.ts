@@ -97,10 +97,12 @@ export const dataRequest = ({
   key,
   value,
   isLoad,
-}: Pick<DataRequest, "op" | "key" | "value" | "isLoad">): HttpRequest => ({
+  client,
+}: Pick<DataRequest, "op" | "key" | "value" | "isLoad" | "client">): HttpRequest => ({
   method: methods[op],
   path: `/api/v1/data/${encodeURIComponent(key)}`,
   ...(op === "put" && { body: { value } }),
+  ...(client !== undefined && { headers: { "X-Lightcone-Client": encodeURIComponent(client) } }),
   isLoad,
 });
 

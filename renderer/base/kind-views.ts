@@ -78,6 +78,10 @@ interface Parts<Own extends string> {
     readonly key: string | undefined;
     readonly version?: string;
   };
+  /** What becomes of concurrent versions of a key. */
+  readonly strategyOf?: (eventLog: EventLog, key: string) => string;
+  /** More about a request, in its row of the outline and in the inspector. */
+  readonly RequestFacts?: ComponentType<EventProps>;
   readonly node?: NodeParts;
   readonly event?: EventParts;
   readonly buttons?: KindButtons;

@@ -6,13 +6,19 @@ import { cx } from "../base/ui/cx.ts";
 import { consequence, contextText, type Operation, headline, isMerged, replicaMarks } from "./answers.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import styles from "./data.module.css";
-import { requestEventOf, sentBack, useData } from "./operations.ts";
+import { requestEventOf } from "./operations.ts";
 import { sendRequest } from "./requests.ts";
 import { Fact } from "../base/ui/event-parts.tsx";
+import { sentBack } from "./memory.ts";
 
-/** All requests with their full answers, the newest first. */
-export function AnswerList({ node }: { readonly node: string }) {
-  const operations = useData((state) => state.operations);
+/** A client's requests with their full answers, the newest first. */
+export function AnswerList({
+  operations,
+  node,
+}: {
+  readonly operations: readonly Operation[];
+  readonly node: string;
+}) {
   return (
     <section className={styles["answers"]} aria-label="Answers" aria-live="polite">
       {operations.length === 0 && (

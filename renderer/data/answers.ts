@@ -6,7 +6,7 @@ import { linksOf, nodesLabel } from "../../shared/trace/fault-labels.ts";
 import type { Fault } from "../../shared/trace/faults.ts";
 
 /** The context that a write is sent with. It decides which versions the write replaces and which stay beside it. */
-export type WriteMode = "coordinator" | "read" | "blind";
+export type WriteMode = "coordinator" | "answer" | "read" | "blind";
 
 export interface Request {
   readonly op: DataOperation;
@@ -24,6 +24,7 @@ export interface Failure {
 /** One line of the panel's history: a request that is waiting, answered or failed. */
 export interface Operation extends Request {
   readonly number: number;
+  readonly client: string;
   /** The highest known event id when the request was sent. Its "request" event has a higher one. */
   readonly after: number;
   readonly answer: DataAnswer | null;

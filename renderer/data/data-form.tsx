@@ -17,7 +17,7 @@ import { Choice } from "../base/ui/toggle.tsx";
 import { useOwners } from "../base/use-owners.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { Answer, AnswerList } from "./answer-list.tsx";
-import { consequence, contextText, remedy, type WriteMode } from "./answers.ts";
+import { consequence, remedy, type WriteMode, type Operation } from "./answers.ts";
 import styles from "./data-form.module.css";
 import { kindNote } from "./key-kind.ts";
 import { useRefusal } from "../base/joined.ts";
@@ -25,20 +25,25 @@ import {
   changedSettings,
   type Condition,
   consistencyOf,
-  contextFor,
-  contextOf,
+  memoryOf,
   expectedVersion,
   useData,
 } from "./operations.ts";
 import { MoreFields } from "./more-fields.tsx";
 import { type FormName, formOf, sendRequest } from "./requests.ts";
 import { useKeyPast } from "../base/use-key-past.ts";
+import { contextFor } from "./memory.ts";
+import { addClient } from "./clients.ts";
+import { AddClient, ClientPicker, ConsistencyPicker, Replacing } from "./client-fields.tsx";
 
 export function DataForm({ form }: { readonly form: FormName }) {
   useSteadyModel(250);
   // A request goes to the cluster as it is now, wherever the cursor is.
   const model = modelAt(labStore.getState().eventLog, null);
-  const { node: chosen, key, value, mode, asked, quorum, operations } = useData();
+  const { node: chosen, key, value, mode, asked, quorum, operations, client, clients } = useData();
+  const memory = useData(memoryOf);
+  // A demonstration changes client and consistency often, so there each takes one click.
+  const isWide = useLab(({ lab }) => lab?.byHand != null) || clients.size > 1;
   useKeyPast([key]);
   const nodes = shownNodes(model);
   const strong = consistencyOf(key).isStrong;
@@ -48,11 +53,13 @@ export function DataForm({ form }: { readonly form: FormName }) {
   const owners = useOwners({ ...model, replication }, key === "" || strong || !hasRing ? null : key);
   const node = nodeFor(chosen, nodes, owners);
   const isWrite = form === "put";
-  const context = strong || !hasDots ? {} : contextFor(mode, operations, key);
+  const context = strong || !hasDots ? {} : contextFor(mode, memory, key);
   const changed = useData((state) => changedSettings(state, isWrite).join(", "));
   const leader = strong ? readerFor(model.cluster).leaderOf(model, asKey(key))?.node : undefined;
   const isReady = key !== "" && node !== null;
   const refusal = useRefusal(`data.${form}`, node ?? undefined);
+  const own = operations.filter((each) => each.client === client);
+  const add = () => addClient(runningOwnersFirst(nodes, owners), node);
   const deleting = isWrite && (
     <Button
       disabled={!isReady}
@@ -65,33 +72,53 @@ export function DataForm({ form }: { readonly form: FormName }) {
   return (
     <Form
       className={styles["form"]}
+      data-wide={isWide || undefined}
       onSubmit={() => isReady && sendRequest(form, node, key, isWrite ? { value, ...context } : {})}
     >
       <KeyAndValue isWrite={isWrite} />
       {hasRing && note !== null && <output className={styles["hint"]}>{note}</output>}
-      <Through nodes={nodes} node={node} owners={owners} leader={leader} />
-      {!strong && replication !== null && <QuorumPicker name={isWrite ? "w" : "r"} of={replication} />}
-      <LastFailure form={form} hasQuorum={hasRing && !strong} />
+      {isWide && (
+        <div className={styles["row"]}>
+          <ClientPicker onAdd={add} />
+          {hasRing && <ConsistencyPicker />}
+        </div>
+      )}
+      <div className={styles["row"]}>
+        <Through nodes={nodes} node={node} owners={owners} leader={leader} />
+        {!strong && replication !== null && <QuorumPicker name={isWrite ? "w" : "r"} of={replication} />}
+      </div>
+      {isWrite && isReady && hasDots && !strong && (
+        <Replacing coordinator={owners.find((owner) => owner === node) ?? null} />
+      )}
+      <LastFailure operations={own} form={form} hasQuorum={hasRing && !strong} />
       <Button type="submit" variant="primary" disabled={!isReady} problem={refusal}>
         {isWrite ? "Write" : "Read"}
         {node !== null && ` through ${node}`}
       </Button>
-      {!isWrite && node !== null && <LastRead node={node} />}
+      {!isWrite && node !== null && <LastRead operations={own} node={node} />}
       {hasRing ? (
-        <Fold title={changed === "" ? "More" : `More (${changed})`}>
+        <Fold key={String(isWide)} title={changed === "" ? "More" : `More (${changed})`}>
+          {!isWide && <AddClient onAdd={add} />}
           {isWrite && (strong ? <StrongFields /> : hasDots && <Replaces />)}
           {isWrite && !strong && asked.token !== "" && replication !== null && (
             <QuorumPicker name="r" of={replication} />
           )}
-          <MoreFields isStrong={strong} model={model} />
+          <MoreFields isStrong={strong} model={model} hasConsistency={!isWide} />
           {deleting}
         </Fold>
       ) : (
-        deleting
+        <>
+          {deleting}
+          {!isWide && (
+            <Fold title="More">
+              <AddClient onAdd={add} />
+            </Fold>
+          )}
+        </>
       )}
-      {operations.length > 0 && node !== null && (
-        <Fold title={`Answers (${operations.length})`}>
-          <AnswerList node={node} />
+      {own.length > 0 && node !== null && (
+        <Fold title={`Answers (${own.length})`}>
+          <AnswerList operations={own} node={node} />
         </Fold>
       )}
     </Form>
@@ -105,15 +132,19 @@ const withReplicas = (replication: Replication | null, n: string): Replication |
 
 const hasProcess = ({ status }: ShownNode): boolean => status === "running" || status === "paused";
 
+function runningOwnersFirst(nodes: readonly ShownNode[], owners: readonly string[]): string[] {
+  const running = nodes.filter(({ status }) => status === "running").map(({ node }) => node);
+  return running.sort((a, b) => Number(owners.includes(b)) - Number(owners.includes(a)));
+}
+
 /** The chosen node while it has a process, else a running owner of the key, else any running node. */
 function nodeFor(
   chosen: string | null,
   nodes: readonly ShownNode[],
   owners: readonly string[],
 ): string | null {
-  const running = nodes.filter(({ status }) => status === "running");
   const kept = nodes.find((each) => each.node === chosen && hasProcess(each));
-  return (kept ?? running.find(({ node }) => owners.includes(node)) ?? running[0])?.node ?? null;
+  return kept?.node ?? runningOwnersFirst(nodes, owners)[0] ?? null;
 }
 
 function KeyAndValue({ isWrite }: { readonly isWrite: boolean }) {
@@ -200,8 +231,12 @@ function QuorumPicker({ name, of }: { readonly name: "r" | "w"; readonly of: Rep
   );
 }
 
-function LastFailure(props: { readonly form: FormName; readonly hasQuorum: boolean }) {
-  const last = useData(({ operations }) => operations.find(({ op }) => formOf(op) === props.form));
+function LastFailure(props: {
+  readonly operations: readonly Operation[];
+  readonly form: FormName;
+  readonly hasQuorum: boolean;
+}) {
+  const last = props.operations.find(({ op }) => formOf(op) === props.form);
   const key = useData((state) => state.key);
   const faults = useLab(({ eventLog }) => standingFaults(eventLog, null));
   if (last?.failure == null || last.key !== key) return null;
@@ -217,8 +252,14 @@ function LastFailure(props: { readonly form: FormName; readonly hasQuorum: boole
 }
 
 /** The answer stays in sight, because its siblings can be resolved there. */
-function LastRead({ node }: { readonly node: string }) {
-  const last = useData(({ operations, key }) => operations.find((each) => each.key === key));
+function LastRead({
+  operations,
+  node,
+}: {
+  readonly operations: readonly Operation[];
+  readonly node: string;
+}) {
+  const last = useData(({ key }) => operations.find((each) => each.key === key));
   if (last?.op !== "get" || last.answer === null) return null;
   return (
     <ol aria-label="Last answer">
@@ -229,30 +270,22 @@ function LastRead({ node }: { readonly node: string }) {
 
 const modes: Readonly<Record<WriteMode, string>> = {
   coordinator: "the latest version on that node",
-  read: "what I read",
+  answer: "what I last saw: read or written",
+  read: "what I last read",
   blind: "nothing (blind)",
 };
 
 function Replaces() {
-  const { key, mode, operations } = useData();
+  const { mode } = useData();
   return (
     <SelectField
       label="This write replaces"
-      hint={modeHint(mode, key, contextOf(operations, key)?.context ?? null)}
-
+      hint="Any other value stays beside it, as a sibling."
       value={mode}
       onValue={(mode) => useData.setState({ mode })}
       options={Object.entries(modes)}
     />
   );
-}
-
-function modeHint(mode: WriteMode, key: string, context: Readonly<Record<string, number>> | null): string {
-  if (mode === "coordinator")
-    return "It replaces every version its coordinator has; writes in a row do not conflict.";
-  if (mode === "blind") return "It replaces nothing: whatever is there becomes its sibling.";
-  if (context === null) return `Nothing of ${key || "this key"} was read here yet; read it first.`;
-  return `It replaces what was read (${contextText(context)}) and leaves anything newer beside it.`;
 }
 
 const conditions: readonly { readonly name: Condition; readonly label: string }[] = [
@@ -264,8 +297,8 @@ const conditions: readonly { readonly name: Condition; readonly label: string }[
 
 /** The condition of a strong write: compare-and-set. */
 function StrongFields() {
-  const { key, condition, expected, operations } = useData();
-  const version = expectedVersion(condition, operations, key);
+  const { key, condition, expected } = useData();
+  const version = expectedVersion(condition, useData(memoryOf), key);
   return (
     <div className={styles["seen"]}>
       <span className={styles["label"]}>Write</span>

@@ -7,7 +7,7 @@ import { shownNodes } from "../base/nodes.ts";
 import { useLab } from "../base/store.ts";
 import { InputField, SelectField } from "../base/ui/field.tsx";
 import styles from "./data-form.module.css";
-import { type Asked, consistencyOf, useData } from "./operations.ts";
+import { type Asked, consistencyOf, useData, chooseConsistency } from "./operations.ts";
 
 /** The option that leaves a setting to the cluster. */
 const Default = ({ is }: { readonly is: string | number | undefined }) => (
@@ -28,7 +28,10 @@ function quorumOf(eventLog: EventLog): "sloppy" | "strict" | undefined {
 export function MoreFields({
   isStrong,
   model,
+  hasConsistency,
 }: {
+  /** False when the form shows it elsewhere. */
+  readonly hasConsistency: boolean;
   readonly isStrong: boolean;
   readonly model: SessionModel;
 }) {
@@ -60,21 +63,23 @@ export function MoreFields({
           <option value="strict">strict</option>
         </SelectField>
       )}
-      <SelectField
-        label="Consistency"
-        hint={
-          isStrong
-            ? "Strong keys are a store of their own."
-            : "Causal: never less than was read or written here before."
-        }
-        value={consistencyOf(key).consistency}
-        onValue={(consistency) => useData.setState({ asked: { ...asked, consistency }, chosenFor: key })}
-      >
-        <Default is={readerFor(model.cluster).isStrong(model, key, "") ? "strong" : "eventual"} />
-        <option value="eventual">eventual</option>
-        <option value="causal">causal</option>
-        <option value="strong">strong</option>
-      </SelectField>
+      {hasConsistency && (
+        <SelectField
+          label="Consistency"
+          hint={
+            isStrong
+              ? "Strong keys are a store of their own."
+              : "Causal: never less than was read or written here before."
+          }
+          value={consistencyOf(key).consistency}
+          onValue={chooseConsistency}
+        >
+          <Default is={readerFor(model.cluster).isStrong(model, key, "") ? "strong" : "eventual"} />
+          <option value="eventual">eventual</option>
+          <option value="causal">causal</option>
+          <option value="strong">strong</option>
+        </SelectField>
+      )}
       <InputField
         label="Request token"
         hint="A write under the same token is carried out once."

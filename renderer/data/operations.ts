@@ -1,11 +1,11 @@
 import { create } from "zustand";
-import type { CommandParams, DataAnswer } from "../../shared/contract/contract.ts";
+import type { CommandParams } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { DataOperation } from "../../shared/node/types.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { type EventLog, lowerBound } from "../../shared/trace/event-log.ts";
 import { keyAsked, nodeAsked, opAsked } from "../../shared/trace/key-requests.ts";
-import { isLab } from "../../shared/trace/typed.ts";
+import { isLab, fieldOf } from "../../shared/trace/typed.ts";
 import { readerFor } from "../../shared/kinds/readers.ts";
 import { isSupported } from "../base/features.ts";
 import { labStore } from "../base/store.ts";
@@ -13,6 +13,8 @@ import type { Operation, Failure, WriteMode } from "./answers.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import { asKey } from "../../shared/ids.ts";
 import { kindOfKey } from "../../shared/trace/key-kind.ts";
+import { firstClient } from "../../shared/trace/client-names.ts";
+import { type Context, type Memory, noMemory, remembering } from "./memory.ts";
 
 /** Settings of a request. For empty fields, the cluster's settings apply. */
 export interface Asked {
@@ -44,10 +46,20 @@ interface DataStore {
   readonly chosenFor: string | null;
   /** Requests with their answers, newest first. */
   readonly operations: readonly Operation[];
+  /** The client that sends the next request. */
+  readonly client: string;
+  /** All clients, each with the choices that it had when the form last left it. */
+  readonly clients: ReadonlyMap<string, { readonly node: string | null; readonly isCausal: boolean }>;
+  readonly memories: ReadonlyMap<string, Memory>;
 }
 
 const operationsMax = 50;
 const usualQuorum = { n: "", r: "", w: "" };
+const oneClient: Pick<DataStore, "client" | "clients" | "memories"> = {
+  client: firstClient,
+  clients: new Map([[firstClient, { node: null, isCausal: false }]]),
+  memories: new Map(),
+};
 let lastNumber = 0;
 
 export const useData = create<DataStore>()(() => ({
@@ -62,15 +74,16 @@ export const useData = create<DataStore>()(() => ({
   asked: { sloppy: "", consistency: "", forward: true, token: "" },
   chosenFor: null,
   operations: [],
+  ...oneClient,
 }));
 
 /**
- * Forgets all answers when the cluster changes. Another cluster does not know them, and its events may have the same
+ * Forgets all clients and answers when the cluster changes. Another cluster does not know them, and its events may have the same
  * numbers. The quorum may not fit it either.
  */
 labStore.subscribe(({ lab }, before) => {
   if (before.lab !== null && lab !== null && lab.cluster.name !== before.lab.cluster.name)
-    useData.setState({ operations: [], quorum: usualQuorum });
+    useData.setState({ operations: [], quorum: usualQuorum, mode: "coordinator", ...oneClient });
 });
 
 /** Names the folded settings that were changed and apply to this request, because they are out of sight. */
@@ -82,45 +95,25 @@ export function changedSettings(
   const ofKind = isStrong
     ? [isWrite && condition !== "always" && `if ${condition}`, !asked.forward && "not forwarded"]
     : [
-        isWrite && { coordinator: "", read: "replaces what I read", blind: "blind" }[mode],
+        isWrite &&
+          {
+            coordinator: "",
+            answer: "replaces what I last saw",
+            read: "replaces what I read",
+            blind: "blind",
+          }[mode],
         quorum.n && `N ${quorum.n}`,
         asked.sloppy,
       ];
   return [consistency, ...ofKind, isWrite && asked.token && "token"].flatMap((name) => name || []);
 }
 
-/** The newest answer with a context for a key. A client would send this context back. */
-export function contextOf(operations: readonly Operation[], key: string): Operation["answer"] {
-  return operations.find(({ answer }) => answer?.key === key && answer.raft === undefined)?.answer ?? null;
-}
+export const memoryOf = ({ memories, client }: DataStore): Memory => memories.get(client) ?? noMemory;
 
 /** The version that a compare-and-set expects; undefined for other writes. */
-export function expectedVersion(
-  condition: Condition,
-  operations: readonly Operation[],
-  key: string,
-): number | undefined {
+export function expectedVersion(condition: Condition, { keys }: Memory, key: string): number | undefined {
   if (condition === "always" || condition === "equal") return undefined;
-  const seen = operations.find(({ answer }) => answer?.key === key && answer.raft !== undefined)?.answer
-    ?.raft;
-  return condition === "absent" ? 0 : (seen?.version ?? 0);
-}
-
-type Context = NonNullable<CommandParams<"data.put">["context"]>;
-
-/** The sealed context if there is one, because other clusters refuse it. */
-export const sentBack = ({ context, sealed }: DataAnswer): Context => sealed ?? { ...context };
-
-/** The context for a write. It decides which versions the write replaces. */
-export function contextFor(
-  mode: WriteMode,
-  operations: readonly Operation[],
-  key: string,
-): { context?: Context } {
-  if (mode === "coordinator") return {};
-  if (mode === "blind") return { context: {} };
-  const read = contextOf(operations, key);
-  return read === null ? {} : { context: sentBack(read) };
+  return condition === "absent" ? 0 : (keys.get(key)?.strong?.raft?.version ?? 0);
 }
 
 /**
@@ -137,13 +130,8 @@ export function quorumFor(
   return Object.fromEntries(given.map(([name, text]) => [name, Number(text)]));
 }
 
-/** Only the settings that were chosen. A causal request sends the session of the newest causal answer. */
-function askedFor(
-  { sloppy, consistency, token }: Asked,
-  op: DataOperation,
-  operations: readonly Operation[],
-) {
-  const session = operations.find(({ answer }) => answer?.session !== undefined)?.answer?.session;
+/** Only the settings that were chosen. A causal request sends the session of its client. */
+function askedFor({ sloppy, consistency, token }: Asked, op: DataOperation, { session }: Memory) {
   return {
     ...(sloppy !== "" && { sloppy: sloppy === "sloppy" }),
     ...(consistency !== "" && { consistency }),
@@ -164,6 +152,9 @@ export function consistencyOf(key: string): { consistency: Asked["consistency"];
   return { consistency, isStrong: isStrong(consistency) };
 }
 
+export const chooseConsistency = (consistency: Asked["consistency"]): void =>
+  useData.setState(({ asked, key }) => ({ asked: { ...asked, consistency }, chosenFor: key }));
+
 /** From now on the events tell the kind of the key. Causal stays, because its session spans keys. */
 const withoutChoice = ({ asked }: DataStore): Partial<DataStore> => ({
   chosenFor: null,
@@ -172,22 +163,23 @@ const withoutChoice = ({ asked }: DataStore): Partial<DataStore> => ({
 
 /** The settings of the form that apply. A write with a context replaces siblings, which only eventual keys have. */
 function settingsFor(op: DataOperation, key: string, hasContext: boolean) {
-  const { asked: chosen, condition, expected, operations } = useData.getState();
+  const { asked: chosen, condition, expected } = useData.getState();
+  const memory = memoryOf(useData.getState());
   if (!isSupported({ needs: ["ring"] })) return {};
   const { consistency, isStrong } = consistencyOf(key);
   const asked = { ...chosen, consistency };
-  if (!isStrong) return { ...quorumFor(op, useData.getState()), ...askedFor(asked, op, operations) };
+  if (!isStrong) return { ...quorumFor(op, useData.getState()), ...askedFor(asked, op, memory) };
   if (hasContext) return { consistency: "eventual" as const };
-  const version = op === "get" ? undefined : expectedVersion(condition, operations, key);
+  const version = op === "get" ? undefined : expectedVersion(condition, memory, key);
   return {
-    ...askedFor({ ...asked, sloppy: "" }, op, operations),
+    ...askedFor({ ...asked, sloppy: "" }, op, memory),
     ...(!asked.forward && { forward: false }),
     ...(version !== undefined && { if: { version } }),
     ...(op !== "get" && condition === "equal" && { if: { value: expected } }),
   };
 }
 
-/** Sends a request to the chosen node and stores the answer or the error. Null without a lab. */
+/** Sends a request to the chosen node and stores the answer or the error. Null without a lab, or if its cluster has ended. */
 export async function ask(
   op: DataOperation,
   node: string,
@@ -197,8 +189,10 @@ export async function ask(
   const { connection, eventLog, lab } = labStore.getState();
   if (connection === null) return null;
   const number = ++lastNumber;
+  const { client } = useData.getState();
   const first: Operation = {
     number,
+    client,
     op,
     node,
     key,
@@ -208,14 +202,19 @@ export async function ask(
     failure: null,
   };
   useData.setState(({ operations }) => ({ operations: [first, ...operations].slice(0, operationsMax) }));
-  const params = { node, key, ...settingsFor(op, key, write.context !== undefined), ...write };
+  const params = { node, key, client, ...settingsFor(op, key, write.context !== undefined), ...write };
   // A request to a paused node leaves no event, and its retry needs the same choice.
   if (lab?.nodes.find(({ id }) => id === node)?.status === "running") useData.setState(withoutChoice);
   const settled = await connection.call(`data.${op}`, params).then(
     (answer): Operation => ({ ...first, answer }),
     (error: unknown): Operation => ({ ...first, failure: failureOf(error) }),
   );
-  useData.setState(({ operations }) => ({
+  if (labStore.getState().lab?.cluster.name !== lab?.cluster.name) return null;
+  const { answer } = settled;
+  useData.setState(({ operations, memories }) => ({
+    ...(answer !== null && {
+      memories: new Map(memories).set(client, remembering(memories.get(client) ?? noMemory, op, answer)),
+    }),
     operations: operations.map((operation) => (operation.number === number ? settled : operation)),
   }));
   return settled;
@@ -238,7 +237,8 @@ export function requestEventOf(eventLog: EventLog, operation: Operation): number
   for (let index = lowerBound(all, (event) => event.id <= operation.after); index < all.length; index++) {
     const event = all[index]!;
     if (event.name !== "request" && !isLab(event, "request-sent", "request-failed")) continue;
-    const { op, key, node } = operation;
+    const { op, key, node, client } = operation;
+    if ((fieldOf(event, "client") ?? client) !== client) continue;
     if (opAsked(event) === op && keyAsked(event) === key && nodeAsked(event) === node) return event.id;
   }
   return undefined;

@@ -7,6 +7,7 @@ import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import type { Operation } from "./answers.ts";
 import { ask, requestEventOf, useData } from "./operations.ts";
+import { chooseClient } from "./clients.ts";
 
 /** The events of a request may reach the window a little later than its answer. */
 const eventsLagMs = 600;
@@ -36,6 +37,7 @@ export async function sendRequest(...request: Parameters<typeof ask>): Promise<v
 /** What can be done about an answer: a failed request can be changed and sent again, and siblings can be resolved. */
 export function followUpOf({
   op,
+  client,
   node,
   key,
   value,
@@ -44,6 +46,7 @@ export function followUpOf({
 }: Operation): { label: string; run: () => void } | null {
   const run = () => {
     openRequest(formOf(op), key);
+    chooseClient(client);
     useData.setState({ node, ...(value !== null && { value }) });
   };
   if (failure !== null) return { label: "Try again…", run };

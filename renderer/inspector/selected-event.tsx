@@ -105,6 +105,7 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
   const isLogged = useLab((state) => hasRecord(state, event));
   const shown = shownEvent(eventLog, story, event);
   const { markSentence, Facts, hidesClock } = kindIn(eventLog).event ?? {};
+  const { RequestFacts } = kindIn(eventLog);
   const restart = hidesClock ? null : restartOf(eventLog, shown.mark?.lead ?? event);
   const isOpaque = isWritten(event) || !readerOf(eventLog).seesInside;
   const request = isOpaque ? undefined : requestOf(event);
@@ -118,6 +119,7 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
         sentence={story === null ? undefined : markSentence?.(eventLog, event)}
       />
       {Facts && <Facts eventLog={eventLog} event={event} />}
+      {RequestFacts && <RequestFacts eventLog={eventLog} event={event} />}
       {isWritten(event) && <ImportNotes event={event} />}
       {restart !== null && <StoredClock {...restart} />}
       {restart === null && shown.clock !== null && !hidesClock && (

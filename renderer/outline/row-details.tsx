@@ -10,6 +10,7 @@ import { inquiryOf, showSteps } from "../causes/asking.ts";
 import { requestEventOf, useData } from "../data/operations.ts";
 import { followUpOf } from "../data/requests.ts";
 import styles from "./outline.module.css";
+import { kindIn } from "../base/kind-views.ts";
 
 export function RowDetails({ row }: { readonly row: OutlineRow }) {
   const eventLog = useLab((state) => state.eventLog);
@@ -26,6 +27,8 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
     ),
   );
   const followUp = isLive && row.kind === "request" && sent !== undefined ? followUpOf(sent) : null;
+  const { RequestFacts } = kindIn(eventLog);
+  const event = row.kind === "request" ? eventLog.event(row.events[0] ?? 0) : undefined;
   if (explanation === null && followUp === null && !canExport) return null;
   return (
     <div className={styles["details"]} data-details>
@@ -34,6 +37,7 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
           <WholeNames text={explanation.answer} />
         </p>
       )}
+      {RequestFacts && event && <RequestFacts eventLog={eventLog} event={event} />}
       {explanation?.list !== undefined && <Button onClick={() => showSteps(explanation)}>All steps</Button>}
       {explanation !== null && explanation.list === undefined && explanation.sentences.length > 1 && (
         <Button onClick={() => showSteps(explanation)}>All {explanation.sentences.length} steps</Button>

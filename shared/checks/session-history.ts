@@ -184,11 +184,12 @@ function inOrder(calls: readonly Call[], repeated: ReadonlySet<string>, reader: 
     if (isReturn) known.returned = position;
     positions.set(call, known);
   }
+  const processOf = processNamer();
   return [...positions]
     .sort(([, a], [, b]) => a.invoked - b.invoked)
     .map(([call, position], id) => {
       const [usual, own] = [
-        operationOf(call, position, id, start, repeated),
+        operationOf(call, { ...position, process: processOf(call) }, id, start, repeated),
         reader.meaningOf?.(call) ?? null,
       ];
       if (own === null) return usual;
@@ -200,9 +201,23 @@ function inOrder(calls: readonly Call[], repeated: ReadonlySet<string>, reader: 
     });
 }
 
+/**
+ * Takes the calls in the order of their requests. A call is a process of its own if it names no client, or if its client
+ * still waits for an answer. Nothing is claimed about its session then.
+ */
+function processNamer(): (call: Call) => string {
+  const busyUntil = new Map<string, number>();
+  return ({ request, reply }) => {
+    const { client } = detailOf(request, "request");
+    if (client === undefined || request.at < (busyUntil.get(client) ?? -Infinity)) return request.request!;
+    if (reply && outcomeOf(reply) !== "unknown") busyUntil.set(client, reply.at);
+    return client;
+  };
+}
+
 function operationOf(
   { request, reply, dot }: Call,
-  { invoked, returned }: { invoked: number; returned: number },
+  { invoked, returned, process }: Pick<Operation, "invoked" | "returned" | "process">,
   id: number,
   start: number,
   repeated: ReadonlySet<string>,
@@ -212,8 +227,7 @@ function operationOf(
   const values = valuesIn(reply) ?? [];
   return {
     id,
-    // Without a client's name, each request counts as its own process, so nothing is claimed about sessions.
-    process: detailOf(request, "request").client ?? request.request!,
+    process,
     f: request.op,
     key: request.key ?? null,
     input: writtenBy(request),

@@ -47,6 +47,7 @@ import {
 import { type SqlResults, sqlSchemas } from "./sql.ts";
 import { type SnapshotResults, snapshotSchemas } from "./snapshots.ts";
 import { type RaftResults, raftSchemas } from "./raft.ts";
+import { clientPattern, clientRule } from "../node/key-problems.ts";
 
 /** How many nodes a lab starts, or their names. */
 export const clusterNodes = z.union([
@@ -84,6 +85,11 @@ const contextSchema = z.union([
 ]);
 /** Fields of every data command. */
 const asked = {
+  /** Who asks. The name is recorded, and changes no answer: a client sends back its own context and session. */
+  client: z
+    .string()
+    .refine((name) => clientPattern.test(name), clientRule)
+    .optional(),
   ...quorum,
   sloppy: z.boolean().optional(),
   consistency: consistency.optional(),

@@ -64,6 +64,7 @@ export const joinedObstacles: Readonly<Partial<Record<Need, string>>> = {
 };
 
 const optionFeatures = {
+  client: "keys",
   context: "dots",
   token: "dots",
   session: "dots",

@@ -18,14 +18,14 @@ export interface Sender {
 }
 
 function detailOf(node: string, request: DataRequest): LabEventDetails["request-sent"] {
-  const { op, key, value, consistency, n, r, w, isLoad } = request;
+  const { op, key, value, consistency, n, r, w, isLoad, client } = request;
   const options = (n ?? r ?? w) === undefined ? undefined : withoutAbsent({ n, r, w });
   const load = isLoad === true ? isLoad : undefined;
   return {
     node,
     op,
     key,
-    ...withoutAbsent({ value: value && tracedValue(value), consistency, options, load }),
+    ...withoutAbsent({ value: value && tracedValue(value), consistency, options, load, client }),
   };
 }
 

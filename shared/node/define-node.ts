@@ -247,12 +247,13 @@ class DefinedNode<Types extends NodeTypes>
     }
   }
 
-  #traceRequest(request: RequestId, { op, key, value, isLoad }: KeyRequest): void {
+  #traceRequest(request: RequestId, { op, key, value, isLoad, client }: KeyRequest): void {
     const about = { op, key, request };
     this.#keyRequests.set(request, about);
     this.#out.local("request", about, () => ({
       ...(value !== undefined && { [isTracedWhole(value) ? "value" : "digest"]: tracedValue(value) }),
       ...(isLoad && { load: true }),
+      ...(client !== undefined && { client }),
     }));
   }
 }

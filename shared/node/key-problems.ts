@@ -21,3 +21,7 @@ export function valueProblem(value: string): RequestProblem | null {
   if (value.length <= valueBytesMax / 3 || utf8Length(value) <= valueBytesMax) return null;
   return { code: "too_large", message: `A value has at most ${valueBytesMax} bytes of UTF-8.` };
 }
+
+export const clientPattern = /^(?! )[^\p{Cc}\p{Cs}]{1,30}(?<! )$/u;
+export const clientRule =
+  "The name of a client has 1 to 30 characters on one line, and no space at its ends.";

@@ -69,6 +69,8 @@ export interface KeyRequest {
   readonly kind: "data";
   /** It belongs to a lab's background load. */
   readonly isLoad?: true;
+  /** The name that its client gave, for the recording. */
+  readonly client?: string;
   readonly op: DataOperation;
   readonly key: Key;
   /** Present on put. */

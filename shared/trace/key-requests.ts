@@ -33,12 +33,14 @@ export function conditionOf(asked: RecordedEvent): string {
   return version === undefined ? "" : ` if it has version ${valueText(version)}`;
 }
 
-export function keyTitle(asked: RecordedEvent): string {
+/** "write cart = milk", or with a client "client 2 writes cart = milk". */
+export function keyTitle(asked: RecordedEvent, client?: string): string {
   const [op, options] = [opAsked(asked), asked.detail?.["options"]];
   const quorums = ["n", op === "get" ? "r" : "w"].flatMap((name) =>
     isRecord(options) && name in options ? `${name.toUpperCase()} ${valueText(options[name])}` : [],
   );
-  const request = { f: verbOf(op), key: keyAsked(asked) ?? "a key", input: valueAsked(asked) ?? undefined };
+  const f = client === undefined ? verbOf(op) : `${client} ${verbOf(op)}s`;
+  const request = { f, key: keyAsked(asked) ?? "a key", input: valueAsked(asked) ?? undefined };
   const act = formatRequest(request, { key: String, value: visible, isCompact: true }) + conditionOf(asked);
   const counting =
     isRecord(options) && "sloppy" in options ? [options["sloppy"] === true ? "sloppy" : "strict"] : [];

@@ -130,6 +130,8 @@ export const nodeEvents = {
     value: optional(text),
     /** For a long value: its beginning, its length and its SHA-256. */
     digest: optional(text),
+    /** The name that the client gave, if any. */
+    client: optional(text),
     /** It belongs to a lab's background load. */
     load: mark,
   },
@@ -154,6 +156,8 @@ export const nodeEvents = {
     siblings: optional(number),
     dots: optional(texts),
     ...copyChange,
+    /** In a lab, under last-write-wins: the version's stamp. `at` is a wall clock in ms, and `tick` orders equal ones. */
+    stamp: optional(object({ at: number, tick: number })),
     version: optional(text),
     value: optional(text),
   },
@@ -196,6 +200,7 @@ const sentRequest = {
   value: optional(text),
   consistency: optional(text),
   options: optional(jsonObject),
+  client: optional(text),
   load: mark,
 };
 

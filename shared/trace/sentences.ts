@@ -12,6 +12,7 @@ import { duration } from "../text/time.ts";
 import { gapOf, gapSentence, hiddenEnd } from "./gaps.ts";
 import { isRestated } from "./present.ts";
 import { isSketched, sketchSentence } from "./sketched.ts";
+import { shownClient } from "./client-names.ts";
 import { versionOf } from "./versions.ts";
 import { reasonOf } from "./words.ts";
 import { writtenSentence } from "./written.ts";
@@ -44,7 +45,7 @@ export function sentenceOf(event: RecordedEvent, eventLog: EventLog): string {
     case "lost":
       return `${event.name}${about} from ${event.node} to ${peer} was lost: ${reasonOf(event)}.`;
     case "local":
-      return `${isRestated(event) ? "At an earlier time, which is not recorded: " : ""}${reader.sentence(event, eventLog) ?? localSentence(event)}`;
+      return `${isRestated(event) ? "At an earlier time, which is not recorded: " : ""}${reader.sentence(event, eventLog) ?? localSentence(event, eventLog)}`;
     default:
       return event.type satisfies never;
   }
@@ -69,7 +70,7 @@ function latencyOf(receive: RecordedEvent, eventLog: EventLog): string {
   return hidden === null ? "" : `; it was sent ${hidden}`;
 }
 
-function localSentence(event: RecordedEvent): string {
+function localSentence(event: RecordedEvent, eventLog: EventLog): string {
   const { node, key, op } = event;
   const { name, detail } = typed(event);
   switch (name) {
@@ -82,7 +83,7 @@ function localSentence(event: RecordedEvent): string {
     case "stop":
       return `${detail.failure ?? `${node} stopped in good order.`} ${detail.voteWarning ?? ""}`.trim();
     case "request":
-      return `A client asked ${node} to ${op} ${key ?? "a key"}${valueOf(event)}${coordinated(event)}.`;
+      return `${shownClient(eventLog, event) ?? "A client"} asked ${node} to ${op} ${key ?? "a key"}${valueOf(event)}${coordinated(event)}.`;
     case "reply": {
       const values = valuesFound(event);
       if (values !== null) return `${node} answered the client: ${describeFound(key ?? "the key", values)}.`;

@@ -10,7 +10,7 @@ import { type Host, notDurable } from "../host.ts";
 import { nodeTime } from "../node-time.ts";
 import { readJson } from "../http/body.ts";
 import { errorBody, type ErrorCode, HttpError, sendJson, statusOf, type Target } from "../http/http.ts";
-import { bodyBytesMax, checkValue, dataPath, keyIn, operationOf } from "../http/keys.ts";
+import { bodyBytesMax, checkValue, dataPath, keyIn, operationOf, clientIn } from "../http/keys.ts";
 import type { Api, Routes } from "../http/router.ts";
 
 export function genericApi(
@@ -103,11 +103,13 @@ async function readKeyRequest({ path, query }: Target, request: IncomingMessage)
   );
   if (header !== undefined)
     throw new HttpError("bad_input", `This kind of node does not take the header ${header}.`);
+  const client = clientIn(request);
   const asked: KeyRequest = {
     kind: "data",
     op,
     key,
     ...("x-lightcone-load" in request.headers && { isLoad: true }),
+    ...(client !== undefined && { client }),
   };
   if (op === "get") return asked;
   const expected =

@@ -1,6 +1,12 @@
 /** The parts of a request to `/api/v1/data/{key}` that all kinds of node with keys read alike. */
 import { asKey, type Key, valueBytesMax } from "../../../shared/ids.ts";
-import { keyProblem, type RequestProblem, valueProblem } from "../../../shared/node/key-problems.ts";
+import {
+  keyProblem,
+  type RequestProblem,
+  valueProblem,
+  clientPattern,
+  clientRule,
+} from "../../../shared/node/key-problems.ts";
 import type { DataOperation } from "../../../shared/node/types.ts";
 import type { Right } from "../access/rights.ts";
 import { HttpError, notAllowed, type RequestHead } from "./http.ts";
@@ -30,14 +36,26 @@ export function operationOf({ method }: RequestHead): DataOperation {
 
 /** The key at the end of a path that begins with `before`. Throws HttpError. */
 export function keyIn(path: string, before: string): Key {
-  let key: string;
-  try {
-    key = decodeURIComponent(path.slice(before.length));
-  } catch {
-    throw new HttpError("bad_input", "The key in the path is not valid percent-encoded UTF-8.");
-  }
+  const key = decoded(path.slice(before.length), "The key in the path");
   refuse(keyProblem(key));
   return asKey(key);
+}
+
+/** The name that the client gives itself for a lab's recording. Throws HttpError. */
+export function clientIn({ headers }: RequestHead): string | undefined {
+  const header = headers["x-lightcone-client"];
+  if (typeof header !== "string") return undefined;
+  const client = decoded(header, "X-Lightcone-Client");
+  if (!clientPattern.test(client)) throw new HttpError("bad_input", clientRule);
+  return client;
+}
+
+function decoded(text: string, subject: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    throw new HttpError("bad_input", `${subject} is not valid percent-encoded UTF-8.`);
+  }
 }
 
 export function checkValue(value: unknown): string {

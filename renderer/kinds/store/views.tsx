@@ -15,6 +15,8 @@ import { RingView } from "./ring/ring-view.tsx";
 import { snapshotCommands } from "./snapshots/snapshots.ts";
 import { SnapshotsDialog } from "./snapshots/snapshots-dialog.tsx";
 import { speedCommand, SpeedDialog } from "./speed/speed-dialog.tsx";
+import { WriteFacts } from "./key/write-facts.tsx";
+import { strategyOf } from "../../../shared/kinds/store/trace/replicas/write-basis.ts";
 
 type Fact = "usesRing" | "usesRaft";
 
@@ -102,6 +104,8 @@ export const storeViews: KindViews<Fact> = {
     const { keys, index, version = index } = detailOf(event, "raft-apply");
     return { key: keys?.[0], ...(version !== undefined && { version: String(version) }) };
   },
+  strategyOf,
+  RequestFacts: WriteFacts,
   requestWay: storeWayOf,
   dialogs: { "store.snapshots": SnapshotsDialog, "store.speed": SpeedDialog },
   newCluster: { useForms: useStoreForms },

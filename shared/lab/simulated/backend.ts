@@ -24,10 +24,10 @@ export class SimulatedBackend implements LabBackend {
     this.parts = parts;
   }
 
-  async data(node: string, { op, key, value, isLoad }: DataRequest): Promise<DataAnswer> {
+  async data(node: string, { op, key, value, isLoad, client }: DataRequest): Promise<DataAnswer> {
     const problem = keyProblem(key) ?? valueProblem(value ?? "");
     if (problem !== null) throw refusalOf(problem);
-    const request = { kind: "data", op, key, ...withoutAbsent({ value, isLoad }) };
+    const request = { kind: "data", op, key, ...withoutAbsent({ value, isLoad, client }) };
     const { result, ms } = await this.ask<KeyResult>(node, request, op === "get");
     return plainAnswer(node, key, result.values, ms);
   }

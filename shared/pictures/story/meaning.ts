@@ -22,6 +22,7 @@ import {
 } from "./labels.ts";
 import { writtenMeaning } from "./written.ts";
 import { verbOf } from "../../trace/key-requests.ts";
+import { firstStored, stampStored } from "../../trace/write-stamps.ts";
 
 const kinds: Readonly<Record<string, MarkKind>> = { start: "start", discarded: "discard" };
 
@@ -72,7 +73,8 @@ export function plainMeaning(eventLog: EventLog, step: NodeStep, values: Values,
 
 function requestMarkLabel(eventLog: EventLog, request: RecordedEvent, { keys }: Chosen): string {
   const text = requestLabel(request, keys.length > 1 || request.key !== keys[0], shortenerOf(eventLog));
-  return withConsistency(eventLog, request, text);
+  const stamp = stampStored(firstStored(eventLog, request));
+  return withConsistency(eventLog, request, stamp === null ? text : `${text} (stamp ${stamp})`);
 }
 
 /** A slide has few words: what clients write and are told, and what applications do. */

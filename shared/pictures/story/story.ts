@@ -40,6 +40,7 @@ import { noValues, type Values } from "./values.ts";
 import { spanBarsOf } from "./written.ts";
 import { blindnessOf } from "../../trace/outside.ts";
 import { awaitedBy } from "../../trace/awaited.ts";
+import { withClient } from "./clients.ts";
 
 /** `newFrom` and `isStrong`: see `Chosen`. */
 export const valuesOf = (
@@ -159,7 +160,7 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
       unanswered.byRequest,
       style,
       (asked) => awaitedBy(eventLog, asked, chosen.until)?.label,
-    ),
+    ).map((bar) => withClient(eventLog, bar)),
     spans: isForeign(eventLog) ? spanBarsOf(eventLog, marks) : [],
     bands: valueBands(
       values,

@@ -132,7 +132,7 @@ export interface Interval {
 /** A client's request, from the step that took it to the step that answered it. */
 export interface Bar extends Interval {
   readonly request: RequestId;
-  /** Only the events of programs name clients, and a lesson does. */
+  /** Absent unless the events or a lesson name the clients. */
   readonly client?: string;
   readonly asked: Mark;
   readonly answered: Mark | null;

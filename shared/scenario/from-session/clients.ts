@@ -7,6 +7,8 @@ import type { Detail, RecordedEvent } from "../../trace/event.ts";
 import { answerSeen } from "./outcomes.ts";
 import { type Request, sourceOf, valueOf } from "./requests.ts";
 import type { TimedStep, Warn } from "./types.ts";
+import { Callers } from "./callers.ts";
+import { withoutAbsent } from "../../fields.ts";
 
 const nameLengthMax = 30;
 
@@ -17,7 +19,6 @@ export class Clients {
   readonly #names = new Map<Request, string>();
   readonly #requests = new Map<TimedStep, Request>();
   readonly #taken = new Set<string>();
-  #sessions = 0;
 
   /** `hasOptions`: the session has recorded the options of its requests. */
   constructor(kind: KindRecording | undefined, hasOptions: boolean, warn: Warn) {
@@ -28,6 +29,7 @@ export class Clients {
 
   /** Puts, gets and deletes. */
   dataSteps(requests: readonly Request[]): TimedStep[] {
+    const callers = new Callers(requests, this.#warn);
     return requests.flatMap((request) => {
       const { op, node, key, at, detail, reply, answeredAt } = request;
       const error = reply?.error;
@@ -41,7 +43,11 @@ export class Clients {
           at,
         );
       const as = this.#name(nameOf(request));
-      const fields = { ...(op === "put" && { value: valueOf(request) }), ...this.#options(request) };
+      const fields = {
+        ...(op === "put" && { value: valueOf(request) }),
+        ...this.#options(request),
+        ...withoutAbsent({ client: callers.nameFor(request) }),
+      };
       const action = { name: op, value: { node, key, ...fields, ...this.#context(request), as } } as Action;
       this.#names.set(request, as);
       const step: TimedStep = {
@@ -109,7 +115,7 @@ export class Clients {
   #options(request: Request): Detail {
     if (this.#kind === undefined) return {};
     if (!this.#hasOptions) return this.#kind.optionsOf(request, null);
-    const { session, forward, wait, ...named } = request.detail.options ?? {};
+    const { session: _session, forward, wait, ...named } = request.detail.options ?? {};
     const options = this.#kind.optionsOf(request, named);
     for (const [name, value] of Object.entries({ forward, wait })) {
       if (value === undefined) continue;
@@ -118,13 +124,11 @@ export class Clients {
         request.at,
       );
     }
-    if (options["consistency"] !== "causal") return options;
-    // The client of a scenario keeps its session, so a request without one needs a new client.
-    if (session !== true || this.#sessions === 0) this.#sessions += 1;
-    return { ...options, client: `session-${this.#sessions}` };
+    return options;
   }
 
-  #context({ op, key, at, detail }: Request): Detail {
+  #context(request: Request): Detail {
+    const { op, key, at, detail } = request;
     const { context } = detail;
     if (context === undefined) return {};
     if (context.length === 0) return { context: "blind" };
@@ -132,7 +136,7 @@ export class Clients {
       (other) =>
         other.key === key && other.answeredAt <= at && other.reply?.ok === true && other.detail.load !== true,
     );
-    const source = sourceOf(context, earlier);
+    const source = sourceOf(request, earlier);
     if (source !== undefined) return { context: this.#names.get(source)! };
     this.#warn(`The context of the ${op} of ${key} is not that of an earlier step, and is left out.`, at);
     return {};

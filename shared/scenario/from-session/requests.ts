@@ -16,7 +16,7 @@ export interface Request {
   /** What the client got. Null when it was still waiting at the end. */
   reply: DetailOf<"reply"> | null;
   answeredAt: TimeMs;
-  /** The versions that the context of the answer covers. */
+  /** The versions that the context of the answer covers, as far as the replicas' events tell. */
   dots: readonly string[];
   /** The "stored" events of a write's version; the first is that of its coordinator. */
   readonly copies: RecordedEvent[];
@@ -112,17 +112,24 @@ function asClientsSaw(requests: Request[], events: readonly RecordedEvent[]): Re
 }
 
 function sentRequest(sent: DetailOf<"request-sent">, at: TimeMs): Request {
-  const { node, op, key = "", value, consistency, options, load } = sent;
+  const { node, op, key = "", value, consistency, options, load, client } = sent;
   const detail = withoutAbsent({
     value,
     load,
+    client,
     options: { ...options, ...(consistency !== undefined && { consistency }) },
   });
   return { op: op as Request["op"], node: node as NodeId, key, at, detail, copies: [], ...unanswered };
 }
 
+/** `b` is what the lab has sent. */
 const isAlike = (a: Request, b: Request) =>
-  a.node === b.node && a.op === b.op && a.key === b.key && valueOf(a) === valueOf(b);
+  a.node === b.node &&
+  a.op === b.op &&
+  a.key === b.key &&
+  valueOf(a) === valueOf(b) &&
+  // A joined node of an earlier release records no client.
+  (a.detail.client ?? b.detail.client) === b.detail.client;
 
 export const differ = (holdings: readonly (readonly string[])[]): boolean =>
   new Set(holdings.map((dots) => dots.toSorted().join())).size > 1;
@@ -130,8 +137,22 @@ export const differ = (holdings: readonly (readonly string[])[]): boolean =>
 /** The value of a put. A long one is recorded only as its beginning and a digest, which stand in for it. */
 export const valueOf = ({ detail }: Request): string => text(detail.value) ?? detail.digest ?? "";
 
-/** The earlier request whose answer gave this context; undefined when none of them can have. */
-export function sourceOf(context: readonly string[], earlier: readonly Request[]): Request | undefined {
+/** The earlier request whose answer gave this write its context: the latest one, and if possible of the same client. */
+export function sourceOf({ detail }: Request, earlier: readonly Request[]): Request | undefined {
+  const { context = [], client } = detail;
+  const givers = earlier.filter(
+    ({ reply }) => reply?.context !== undefined && !differ([reply.context, context]),
+  );
+  const untold = earlier.filter(({ reply }) => reply?.context === undefined);
+  return (
+    givers.findLast((giver) => giver.detail.client === client) ??
+    givers.at(-1) ??
+    likelySource(context, untold)
+  );
+}
+
+/** For recordings of earlier releases, whose replies lack their contexts. */
+function likelySource(context: readonly string[], earlier: readonly Request[]): Request | undefined {
   const counters = Object.fromEntries(context.map(parseDot).map(({ node, counter }) => [node, counter]));
   const isCovered = (dot: string) => isSeen(parseDot(dot), counters);
   const matches = ({ dots }: Request) => dots.filter((dot) => context.includes(dot)).length;

@@ -52,6 +52,12 @@ const incidental = new Set([
   "of",
   "clockStore",
 ]);
+/** By event: what the nodes of a lab record, and those of a simulated scenario do not. */
+const onlyInLab = new Map([
+  ["request", ["client", "sessionContext"]],
+  ["reply", ["context", "versions", "session"]],
+  ["stored", ["stamp"]],
+]);
 /** The counter of a dot counts gossip too, so only its writer is compared. */
 const ofDots = new Set(["dot", "dots", "by", "was", "context"]);
 const unordered = new Set(["answered", "values", "dots", "context", "keys"]);
@@ -68,7 +74,7 @@ function comparable(field: string, value: Json): Json {
 export const outcomeOf = (event: RecordedEvent): Detail =>
   Object.fromEntries(
     Object.entries(withoutExplanation(event).detail ?? {})
-      .filter(([field]) => !incidental.has(field))
+      .filter(([field]) => !incidental.has(field) && onlyInLab.get(event.name)?.includes(field) !== true)
       .map(([field, value]) => [field, comparable(field, value)]),
   );
 

@@ -27,6 +27,7 @@ const versionWatcher = (copies: Copies): Watcher => ({
 
 export const plainOutliner: Outliner = {
   title: keyTitle,
+  hasOutsideClients: true,
   outcome: keyOutcome,
   isOfLoad: (asked) => fieldOf(asked, "load") === true,
   names: new Set(["start", "recovered", "present"]),

@@ -9,12 +9,13 @@ import { labLane, type RecordedEvent } from "../event.ts";
 import { isReply, isRequest, requestOf } from "../requests.ts";
 import { detailOf, fieldOf, isLab } from "../typed.ts";
 import { Buckets } from "./buckets.ts";
-import type { Journal, Table } from "./journal.ts";
+import type { Cell, Journal, Table } from "./journal.ts";
 import type { Loads } from "./loads.ts";
 import type { Draft, Rows } from "./rows.ts";
 import type { OutlineRow, RequestStatus, RequestReader } from "./types.ts";
 import { isStrongAsked, keyAsked, keyTitle, nodeAsked, opAsked, valueAsked } from "../key-requests.ts";
 import type { HandMode } from "./hand-mode.ts";
+import { isFurtherClient } from "../client-names.ts";
 
 /** After this time a request counts as unanswered, until an answer comes. */
 const patienceMs = 20_000;
@@ -43,8 +44,12 @@ export interface Request {
   readonly givenUp: RecordedEvent | undefined;
 }
 
+const clientAsking = (asked: RecordedEvent) => fieldOf(asked, "client");
+
+/** A joined node of an earlier release records no client. */
 const areAlike = (a: RecordedEvent, b: RecordedEvent): boolean =>
-  [nodeAsked, keyAsked, opAsked, valueAsked].every((read) => read(a) === read(b));
+  [nodeAsked, keyAsked, opAsked, valueAsked].every((read) => read(a) === read(b)) &&
+  new Set([a, b].flatMap((asked) => clientAsking(asked) ?? [])).size < 2;
 
 function quotaOf({ parent, status }: Request): string {
   if (parent === undefined) return status === "failed" ? "failure" : "request";
@@ -55,6 +60,7 @@ function wordRow(
   { id, at, to, status, asked, first, reply, givenUp }: Request,
   kind: RequestReader,
   isByHand: boolean,
+  client: string | undefined,
 ): OutlineRow {
   const answer = givenUp === undefined ? reply : undefined;
   const key = keyAsked(asked) ?? detailOf(asked, "raft-request").keys?.[0] ?? null;
@@ -62,7 +68,7 @@ function wordRow(
     id,
     kind: "request",
     at,
-    title: `${(asked.node === labLane ? keyTitle : kind.title)(asked)}, at ${nodeAsked(asked)}`,
+    title: `${(asked.node === labLane ? keyTitle : kind.title)(asked, client)}, at ${nodeAsked(asked)}`,
     ...(status !== "pending" && { outcome: answer === undefined ? "no answer" : kind.outcome(answer) }),
     ...(status === "pending" && isByHand && { outcome: "waits" }),
     status,
@@ -86,6 +92,9 @@ export class Requests {
   readonly #recorded: Table<string, Request>;
   /** Those that only the lab has recorded so far, by the id of the row. */
   readonly #sent: Table<string, Request>;
+  readonly #showsClients: Cell<boolean>;
+  /** Until then: the first client's requests, by the id of the row. */
+  readonly #ofFirstClient: Table<string, Request>;
 
   constructor(journal: Journal, rows: Rows, loads: Loads, kind: RequestReader, hand: HandMode) {
     this.#hand = hand;
@@ -95,6 +104,8 @@ export class Requests {
     this.#kind = kind;
     this.#recorded = journal.table();
     this.#sent = journal.table();
+    this.#showsClients = journal.cell(false);
+    this.#ofFirstClient = journal.table();
   }
 
   /** The recent request that an event belongs to. */
@@ -141,7 +152,10 @@ export class Requests {
       const isAsked = ({ asked }: Request) => nodeAsked(asked) === nodeAsked(act);
       // The host of a named client records its outcome, and another node may serve it.
       if (act.name === "exited")
-        this.#fail((each) => isAsked(each) && !fieldOf(each.asked, "client"), act.at);
+        this.#fail(
+          (each) => isAsked(each) && (this.#kind.hasOutsideClients ?? !clientAsking(each.asked)),
+          act.at,
+        );
       this.#sent.deleteIf((each) => isAsked(each) && each.givenUp !== undefined);
     }
   }
@@ -242,8 +256,32 @@ export class Requests {
     if (more !== 0) this.buckets.count("failed", at, more);
     if (parent !== undefined && parent !== before?.parent) this.#loads.count(parent, at, 1, failed);
     else if (parent !== undefined && more !== 0) this.#loads.count(parent, at, 0, more);
+    if (this.#kind.hasOutsideClients && !this.#showsClients.value) this.#noteClient(request);
+    this.#list(request, before);
+  }
+
+  /** When a second client appears, the rows of the first get its name. */
+  #noteClient(request: Request): void {
+    const [client, earlier] = [clientAsking(request.asked), this.#ofFirstClient];
+    if (isFurtherClient(client)) {
+      this.#showsClients.value = true;
+      for (const each of earlier.all.values()) this.#list(each, each);
+      earlier.deleteIf(() => true);
+    } else if (client !== undefined) {
+      if (earlier.all.size % followedMax === 0) earlier.deleteIf(({ id }) => !this.#rows.has(id));
+      earlier.set(request.id, request);
+    }
+  }
+
+  #list(request: Request, before?: Request): void {
+    const { id, parent, asked } = request;
+    const client = this.#showsClients.value ? clientAsking(asked) : undefined;
     const { isOn } = this.#hand;
-    const draft: Draft = { quota: quotaOf(request), parent, word: () => wordRow(request, this.#kind, isOn) };
+    const draft: Draft = {
+      quota: quotaOf(request),
+      parent,
+      word: () => wordRow(request, this.#kind, isOn, client),
+    };
     this.#rows.put(id, draft, before && { quota: quotaOf(before), parent: before.parent });
   }
 }

@@ -84,7 +84,9 @@ export const emptyOutline: Outline = { rows: [], counts: { requests: 0, failed: 
 /** How the requests of one kind of node are read. */
 export interface RequestReader {
   /** "write cart = milk", without the node. */
-  readonly title: (asked: RecordedEvent) => string;
+  readonly title: (asked: RecordedEvent, client?: string) => string;
+  /** True when the nodes record the requests, and clients choose their own names. `title` then gets the name to show. */
+  readonly hasOutsideClients?: true;
   readonly outcome: (reply: RecordedEvent) => string;
   /** `hadLoad`: the lab has started its load at some time before. */
   readonly isOfLoad: (asked: RecordedEvent, hadLoad: boolean) => boolean;

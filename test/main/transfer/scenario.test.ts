@@ -95,3 +95,28 @@ it("the run of a scenario is not saved as another one", async () => {
 });
 
 itRunsItsBlocks();
+
+it.each(["store", "register"])(
+  "real nodes of a %s record their clients, and the lab a wrong clock",
+  async (kind) => {
+    const lab = await RunningLab.start({ kind });
+    onTestFinished(() => lab.close());
+    const asked = { node: "node-1", key: "k", client: "Zoë 李" };
+    const clock = { node: "node-1", offset: 5_000, drift: 10 };
+    await lab.call("node.clock", clock);
+    await lab.call("data.put", { ...asked, value: "a" });
+    await lab.call("undo", {});
+    const { address } = await lab.node("node-1");
+    const refused = await fetch(`http://${address}/api/v1/data/k`, {
+      headers: { "X-Lightcone-Client": "%" },
+    });
+    expect(refused.status).toBe(400);
+    const path = join(lab.dataDir, "mine.lightcone");
+    await lab.call("session.export", { session: (await lab.state()).session.id, path });
+    const actions = (await saved(path)).steps.flatMap((step) => step.do);
+    const valuesOf = (wanted: string) =>
+      actions.filter(({ name }) => name === wanted).map(({ value }) => value);
+    expect(valuesOf("put")).toMatchObject([asked]);
+    expect(valuesOf("clock")).toEqual([clock, { ...clock, offset: 0, drift: 0 }]);
+  },
+);

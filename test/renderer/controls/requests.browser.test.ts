@@ -24,6 +24,42 @@ it("the form preselects the kind of each key, and warns of the other kind", asyn
   await real.page.getByRole("treeitem", { name: /read lock.*mine/ }).waitFor();
 });
 
+it("two clients that have seen the same value make siblings", async () => {
+  const { page } = real;
+  const write = async (value: string, replacing: string) => {
+    await form().getByText(replacing).waitFor();
+    await form().getByLabel("Value").fill(value);
+    await page.keyboard.press("Enter");
+    await page.getByRole("treeitem", { name: new RegExp(`= ${value}.*ok`) }).waitFor();
+  };
+  await real.button("Write").click();
+  await write("D2", "It replaces nothing: node-1 holds no value.");
+  await real.button("Read").click();
+  await form().getByText("More").click();
+  await real.button("Add a client").click();
+  await real.button("Read through node-2").click();
+  await page.getByRole("treeitem", { name: /client 1 writes cart = D2/ }).waitFor();
+  await real.button("Write").click();
+  await write("D3", "It replaces “D2”, which client 2 has seen.");
+  await real.button("Write").click();
+  await form().getByRole("radio", { name: "client 1" }).check();
+  await write("D4", "It replaces “D2”, which client 1 has seen.");
+  await page.getByRole("treeitem", { name: /Conflict in cart/ }).waitFor();
+  await page.getByRole("treeitem", { name: /client 1 writes cart = D4, at node-1/ }).click();
+  await page.getByText(/had read, and replaces\s*D2\s*has not seen\s*D3/).waitFor();
+});
+
+it("a node's menu sets its wall clock wrong, and the chip sets it right", async () => {
+  const { page } = real;
+  await real.panel("cluster").locator('[data-node="node-2"]').first().click({ button: "right" });
+  await page.getByRole("menuitem", { name: "Wall clock" }).press("ArrowRight");
+  await page.getByRole("menuitem", { name: "1 minute ahead" }).press("Enter");
+  const note = real.panel("cluster").getByText("clock 1 min ahead", { exact: true });
+  await note.waitFor();
+  await page.getByRole("button", { name: /Set the clock right/ }).click();
+  await note.waitFor({ state: "detached" });
+});
+
 it("lecture mode keeps the controls, their commands and the outline", async () => {
   const { page } = real;
   await page.locator("body").dispatchEvent("keydown", { key: "д", code: "KeyL" });

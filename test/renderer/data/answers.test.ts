@@ -13,7 +13,7 @@ const answer: DataAnswer = {
   latencyMs: 3.42,
 };
 const put = { op: "put", node: "node-1", key: "a", value: "1" } as const;
-const operation = { ...put, number: 1, after: 0, answer, failure: null };
+const operation = { ...put, number: 1, client: "client 1", after: 0, answer, failure: null };
 const failure = { code: "timed_out", message: "No quorum within 2 s.", definite: false };
 
 describe("an answer in words", () => {

@@ -1,8 +1,12 @@
 import { afterEach, expect, it } from "vitest";
 import { labStore } from "../../../renderer/base/store.ts";
-import { contextFor, quorumFor, runningOf, useData } from "../../../renderer/data/operations.ts";
+import { ask, memoryOf, quorumFor, runningOf, useData } from "../../../renderer/data/operations.ts";
 import type { Operation } from "../../../renderer/data/answers.ts";
 import { sessionOf, stateOf } from "../fake-lab.ts";
+import { contextFor, noMemory, remembering } from "../../../renderer/data/memory.ts";
+import { addClient, chooseClient } from "../../../renderer/data/clients.ts";
+import { describeReplacing } from "../../../renderer/data/replacing.ts";
+import type { LabConnection } from "../../../shared/contract/contract.ts";
 
 const answer = {
   key: "k",
@@ -18,6 +22,7 @@ const answer = {
 };
 const read: Operation = {
   number: 1,
+  client: "client 1",
   op: "get",
   node: "node-1",
   key: "k",
@@ -35,9 +40,9 @@ afterEach(() => {
 });
 
 it("what was read is sent back sealed, so that no other cluster takes it", () => {
-  expect(contextFor("read", [read], "k")).toEqual({ context: "sealed" });
+  expect(contextFor("read", remembering(noMemory, "get", answer), "k")).toEqual({ context: "sealed" });
   const { sealed: _, ...long } = answer;
-  expect(contextFor("read", [{ ...read, answer: long }], "k")).toEqual({ context: answer.context });
+  expect(contextFor("read", remembering(noMemory, "get", long), "k")).toEqual({ context: answer.context });
 });
 
 it("answers, contexts and the causal session end with their cluster", () => {
@@ -63,4 +68,46 @@ it("a quorum that the form does not show cannot fail a request", () => {
     w: 1,
   });
   expect(quorumFor("get", { ...firstData, quorum: { n: "", r: "2", w: "5" } })).toEqual({ r: 2 });
+});
+
+const of = (value: string) => ({ ...answer, sealed: value, values: [{ value, dot: value }] });
+
+it("what I read is not what a later write has answered, and the form names each", () => {
+  const memory = remembering(remembering(noMemory, "get", of("D2")), "put", of("D3"));
+  const write = { key: "k", strategy: "siblings", client: null, memory, isCausal: false, held: null };
+  expect(contextFor("read", memory, "k")).toEqual({ context: "D2" });
+  expect(describeReplacing({ ...write, mode: "read" })).toBe("It replaces “D2”, which you have read.");
+  expect(contextFor("answer", memory, "k")).toEqual({ context: "D3" });
+  expect(describeReplacing({ ...write, mode: "answer" })).toBe("It replaces “D3”, which you have seen.");
+  expect(describeReplacing({ ...write, mode: "blind", isCausal: true })).toContain("“D3”, which the causal");
+  expect(contextFor("read", memory, "other")).toEqual({ context: {} });
+});
+
+function askLate() {
+  const { promise, resolve } = Promise.withResolvers();
+  const connection = { call: () => promise } as unknown as LabConnection;
+  labStore.setState({ lab: stateOf(3, sessionOf("live")), connection });
+  const asking = ask("get", "node-1", "k");
+  return async () => {
+    resolve(answer);
+    await asking;
+  };
+}
+
+it("a late answer goes to the client that asked, and each client keeps its node", async () => {
+  const arrive = askLate();
+  addClient(["node-1", "node-2"], "node-1");
+  await arrive();
+  expect(useData.getState()).toMatchObject({ client: "client 2", node: "node-2", mode: "answer" });
+  expect(memoryOf(useData.getState())).toBe(noMemory);
+  chooseClient("client 1");
+  expect(useData.getState().node).toBe("node-1");
+  expect(memoryOf(useData.getState())).toEqual(remembering(noMemory, "get", answer));
+});
+
+it("a late answer of an earlier cluster is forgotten", async () => {
+  const arrive = askLate();
+  labStore.setState(({ lab }) => ({ lab: { ...lab!, cluster: { ...lab!.cluster, name: "the next" } } }));
+  await arrive();
+  expect(memoryOf(useData.getState())).toBe(noMemory);
 });

@@ -281,13 +281,16 @@ describe("data", () => {
     await send();
     await fill("a", "1");
     await more();
-    await page.getByLabel("This write replaces").selectOption("read");
+    await page.getByLabel("This write replaces").selectOption("answer");
     await button("Delete the key").click();
     const context = { "node-1": 41, "node-4": 28 };
     await expect.poll(calls).toEqual([
-      { command: "data.put", params: { node: "node-3", key: "a", value: "1" } },
-      { command: "data.put", params: { node: "node-3", key: "a", value: "1", w: 3, context: {} } },
-      { command: "data.delete", params: { node: "node-3", key: "a", w: 3, context } },
+      { command: "data.put", params: { client: "client 1", node: "node-3", key: "a", value: "1" } },
+      {
+        command: "data.put",
+        params: { client: "client 1", node: "node-3", key: "a", value: "1", w: 3, context: {} },
+      },
+      { command: "data.delete", params: { client: "client 1", node: "node-3", key: "a", w: 3, context } },
     ]);
   });
 
@@ -364,7 +367,7 @@ describe("conflicts", () => {
     await conflict.getByRole("button", { name: "Resolve" }).click();
     await expect
       .poll(async () => (await calls()).at(-1))
-      .toMatchObject({ command: "data.get", params: { key: "cart:alice" } });
+      .toMatchObject({ command: "data.get", params: { client: "client 1", key: "cart:alice" } });
     await page.getByText("2 siblings, read from 2 of 3 replicas").waitFor();
     await button("Keep this one").nth(1).click();
     const context = { "node-1": 41, "node-4": 28 };
@@ -372,7 +375,7 @@ describe("conflicts", () => {
       .poll(async () => (await calls()).at(-1))
       .toMatchObject({
         command: "data.put",
-        params: { key: "cart:alice", value: "green, from the right side", context },
+        params: { client: "client 1", key: "cart:alice", value: "green, from the right side", context },
       });
   });
 });

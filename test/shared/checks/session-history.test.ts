@@ -126,3 +126,14 @@ describe("a session's faults", () => {
     expect(checkModel("kv", history, limits, { faults: reader.faults }).verdict).toBe(verdict);
   });
 });
+
+it("a request that overlaps another of its client is a process of its own", () => {
+  const history = historyOf([
+    event(1, "put", "request", "a", { value: "1", client: "c" }),
+    event(2, "get", "request", "b", { client: "c" }),
+    event(3, "get", "reply", "b", { ok: true, values: [] }),
+    event(4, "put", "reply", "a", { ok: true }),
+    event(5, "get", "request", "d", { client: "c" }),
+  ]);
+  expect(history.map(({ process }) => process)).toEqual(["c", "b", "c"]);
+});

@@ -69,6 +69,7 @@ export function storeDataRequest(request: DataRequest): HttpRequest {
     ...(op !== "get" &&
       (shown ?? request.if) !== undefined && { body: { value, context: shown, if: request.if } }),
     headers: {
+      ...plain.headers,
       ...(typeof context === "string" && { "X-Lightcone-Context": context }),
       ...(token !== undefined && { "Idempotency-Key": token }),
       ...(session !== undefined && { "X-Lightcone-Session": session }),

@@ -19,7 +19,15 @@ import type { StoreRequest } from "../../../../shared/kinds/store/replica/types.
 import type { Tokens } from "./tokens.ts";
 import type { Key } from "../../../../shared/ids.ts";
 import { optionsProblem } from "../../../../shared/kinds/store/replication/request-problems.ts";
-import { bodyBytesMax, checkValue, dataPath, keyIn, operationOf, refuse } from "../../../worker/http/keys.ts";
+import {
+  bodyBytesMax,
+  checkValue,
+  dataPath,
+  keyIn,
+  operationOf,
+  refuse,
+  clientIn,
+} from "../../../worker/http/keys.ts";
 
 /** The client's own name for a request: visible ASCII. */
 const tokenPattern = /^[\x21-\x7e]{1,100}$/;
@@ -71,6 +79,7 @@ interface Head {
   /** The session, sealed. */
   readonly sealed: string | undefined;
   readonly isLoad: boolean;
+  readonly client: string | undefined;
 }
 
 function parseHead(
@@ -85,7 +94,8 @@ function parseHead(
   const sealedContext = headerOf(request, "x-lightcone-context");
   const context = sealedContext === undefined ? undefined : tokens.readContext(sealedContext);
   const isLoad = headerOf(request, "x-lightcone-load") !== undefined;
-  return { op, key, asked, token, context, sealed: headerOf(request, "x-lightcone-session"), isLoad };
+  const sealed = headerOf(request, "x-lightcone-session");
+  return { op, key, asked, token, context, sealed, isLoad, client: clientIn(request) };
 }
 
 function withBody(head: Head, json: unknown, { tokens, isStrong }: RequestDefaults): DataRequest {
@@ -103,6 +113,7 @@ function withBody(head: Head, json: unknown, { tokens, isStrong }: RequestDefaul
   if (consistency !== undefined) parsed.consistency = consistency;
   if (session !== undefined || consistency === "causal") parsed.session = session ?? {};
   if (head.isLoad) parsed.isLoad = true;
+  if (head.client !== undefined) parsed.client = head.client;
   refuse(optionsProblem(parsed, isStrong));
   return parsed;
 }

@@ -89,6 +89,6 @@ function Losses({ losses, now }: { readonly losses: readonly Loss[]; readonly no
 
 /** Reads the siblings. The person can then write one of them, or a new value, over all. */
 function resolve(key: string): void {
-  useData.setState({ mode: "read" });
+  useData.setState({ mode: "answer" });
   showRead(key);
 }

@@ -9,13 +9,14 @@ import {
   type KeyCopies,
 } from "../../../../shared/trace/versions.ts";
 import { useFeature } from "../../../base/features.ts";
-import { select, selectEvent } from "../../../base/store.ts";
+import { select, selectEvent, useLab } from "../../../base/store.ts";
 import { cx } from "../../../base/ui/cx.ts";
 import { agoText } from "../../../base/format.ts";
 import { isHalted } from "../../../base/nodes.ts";
 import { Sign } from "../../../base/ui/sign.tsx";
 import { TableHead } from "../../../base/ui/table-head.tsx";
 import styles from "./key.module.css";
+import { stampStored } from "../../../../shared/trace/write-stamps.ts";
 
 /** Every replica of the key with its versions. Shows which replicas are owners and which are behind. */
 export function CopiesTable(props: {
@@ -71,6 +72,7 @@ function Row(props: {
           {versions.map(({ dot, at, event }) => (
             <li key={dot}>
               <VersionChip dot={dot} write={contentOf(copies, dot)} onClick={() => selectEvent(event)} />
+              <Stamp stored={copies.writes.get(dot)?.stored ?? event} />
               <span className={styles["when"]}>
                 {copies.writes.has(dot) ? `${agoText(model.at - at)} ago` : "age not known"}
               </span>
@@ -83,6 +85,11 @@ function Row(props: {
       </td>
     </tr>
   );
+}
+
+function Stamp({ stored }: { readonly stored: number }) {
+  const stamp = useLab(({ eventLog }) => stampStored(eventLog.event(stored)));
+  return stamp !== null && <span className={styles["when"]}>stamp {stamp}</span>;
 }
 
 function VersionChip(props: {

@@ -14,6 +14,7 @@ import { hasOwnText, noteText, requestFor, describeInStory } from "../labels.ts"
 import { isRestart, quotedLines, quotedMessage } from "./quoted.ts";
 import type { Message, StepRow, Work } from "./types.ts";
 import { type Holding, Wording } from "./wording.ts";
+import { shownClient } from "../../../trace/client-names.ts";
 
 /** A message that does not arrive in the story. `end` is its loss, or null while it is under way. */
 export interface Unarrived {
@@ -131,12 +132,17 @@ export class Steps {
     if (event.type === "receive" && !this.#received.has(mark)) return this.#withoutArrow(event);
     if (event.type !== "local") return null;
     if (mark.kind === "join" && event === mark.lead) return mark.label;
-    if (isRequest(event)) return this.#requestLines(event, mark);
+    if (isRequest(event)) return [...this.#clientLines(event), ...this.#requestLines(event, mark)];
     if (isReply(event)) return this.#replyLines(event);
     const phrase = describeInStory(this.#eventLog, event);
     if (phrase === "") return "event";
     const needsText = this.#partStory.isLiteral || isForeign(this.#eventLog);
     return phrase ?? (needsText ? noteText(this.#eventLog, event) : null);
+  }
+
+  #clientLines(request: RecordedEvent): string[] {
+    const client = shownClient(this.#eventLog, request);
+    return client === undefined || this.#partStory.story.look.bands !== "copies" ? [] : [`${client}:`];
   }
 
   #requestLines(request: RecordedEvent, mark: Mark): string[] {

@@ -63,6 +63,7 @@ import type {
   StoreCommand,
   StoreRequest,
 } from "./types.ts";
+import { withStamps } from "./traced-stamps.ts";
 
 const strangersMax = 1_000;
 
@@ -158,7 +159,8 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
       if (this.#leave !== null) this.#stopIfOver(this.#leave);
     }
     this.#readiness.update();
-    const output = this.#options.addedTo(this.#out.take());
+    const taken = this.#options.addedTo(this.#out.take());
+    const output = this.#config.tracesOptions?.() === true ? withStamps(taken, this.#parts.store) : taken;
     const isSeveral = output.messages.length > 1;
     const isReversed = isSeveral && this.#rare.buggify("messages of a step in reverse order");
     return isReversed ? { ...output, messages: output.messages.toReversed() } : output;
@@ -589,7 +591,8 @@ function isGossip(input: Input): boolean {
 function clientRequestOf(id: RequestId, request: DataRequest): ClientRequest {
   const asked: Record<string, unknown> = { id };
   for (const name in request) {
-    if (name !== "kind" && name !== "isLoad") asked[name] = request[name as keyof DataRequest];
+    if (name !== "kind" && name !== "isLoad" && name !== "client")
+      asked[name] = request[name as keyof DataRequest];
   }
   return asked as unknown as ClientRequest;
 }

@@ -1,6 +1,6 @@
 /**
- * What a lab's node adds to the first event of a request: how the client asked. A session needs that to be saved as a
- * scenario. Other nodes do not record it, so the traces of scenarios do not depend on it.
+ * What a lab's node adds to the events of a request: who asked and how, and the context that was answered. A session
+ * needs that to be saved as a scenario. Other nodes do not record it, so the traces of scenarios do not depend on it.
  */
 import { withoutAbsent } from "../../../fields.ts";
 import type { RequestId, TimeMs } from "../../../ids.ts";
@@ -9,15 +9,22 @@ import type { TransactionStep } from "../strong/operations.ts";
 import type { Detail } from "../../../trace/event.ts";
 import type { Emitted } from "../../../node/types.ts";
 import type { DataRequest, Output, StoreRequest, StrongAsk } from "./types.ts";
+import { formatDot } from "../../../clock/dotted.ts";
+import { entriesText } from "../../../clock/vector-clock.ts";
+import { contextSeen } from "../replication/session.ts";
+import type { OperationResult } from "../replication/types.ts";
 
 /** Keeps how clients asked, until the first event of each request comes. */
 export class RequestOptions {
   readonly #details = new Map<RequestId, Detail>();
+  /** The requests whose answers will be described. */
+  readonly #unanswered = new Set<RequestId>();
   /** The events of this step for the two requests that have no event of their own. */
   readonly #ordered: Emitted[] = [];
 
   note(id: RequestId, request: StoreRequest, at: TimeMs): void {
     if (request.kind !== "data" && request.kind !== "strong") return;
+    if (request.kind === "data" && request.isLoad !== true) this.#unanswered.add(id);
     const detail = request.kind === "data" ? dataDetail(request) : strongDetail(request.asked, request.token);
     if (detail === null) return;
     if (detail["action"] === "campaign" || detail["action"] === "recover")
@@ -26,11 +33,18 @@ export class RequestOptions {
   }
 
   addedTo(output: Output): Output {
-    if (this.#details.size + this.#ordered.length === 0) return output;
-    return {
-      ...output,
-      events: [...this.#ordered.splice(0), ...output.events.map((each) => this.#completed(each))],
-    };
+    const isAnswering = this.#unanswered.size > 0 && output.replies.length > 0;
+    if (this.#details.size + this.#ordered.length === 0 && !isAnswering) return output;
+    const answers = new Map<RequestId | undefined, Detail>();
+    for (const { request, outcome } of output.replies)
+      if (this.#unanswered.delete(request) && outcome.ok)
+        answers.set(request, answerDetail(outcome.result as OperationResult));
+    const events = output.events.map((event) =>
+      event.name === "reply" && answers.has(event.request)
+        ? { ...event, detail: { ...event.detail, ...answers.get(event.request) } }
+        : this.#completed(event),
+    );
+    return { ...output, events: [...this.#ordered.splice(0), ...events] };
   }
 
   #completed(event: Emitted): Emitted {
@@ -42,7 +56,7 @@ export class RequestOptions {
   }
 }
 
-/** Null for a request that leaves everything to the cluster's settings. */
+/** Null for a request without a client that leaves everything to the cluster's settings. */
 function dataDetail(request: DataRequest): Detail | null {
   if (request.isLoad === true) return { load: true };
   const { quorum, sloppy, consistency, token, expected, session = {}, forward, waitFor } = request;
@@ -56,7 +70,23 @@ function dataDetail(request: DataRequest): Detail | null {
     forward,
     wait: waitFor,
   });
-  return Object.keys(options).length === 0 ? null : { options };
+  const seen =
+    request.op === "get" || consistency !== "causal" ? [] : entriesText(contextSeen(session, request.key));
+  const detail = {
+    ...withoutAbsent({ client: request.client }),
+    ...(Object.keys(options).length > 0 && { options }),
+    ...(seen.length > 0 && { sessionContext: seen }),
+  };
+  return Object.keys(detail).length === 0 ? null : detail;
+}
+
+function answerDetail({ state, session, raft }: OperationResult): Detail {
+  if (raft !== undefined) return {};
+  return {
+    context: entriesText(state.context),
+    versions: state.versions.map(({ dot }) => formatDot(dot)),
+    ...(session !== undefined && { session: Object.keys(session).length > 0 }),
+  };
 }
 
 /** The request as the action of a scenario, without its node. Null when there is no such action. */

@@ -71,8 +71,8 @@ export interface TableCall extends Call {
 
 export type TableQuery = QueryCall & Pick<TableCall, "isReplicated">;
 
-/** A put, get or delete. `isLoad`: it belongs to a background load. */
-export type DataRequest = Omit<ClientRequest, "id"> & { readonly isLoad?: true };
+/** A put, get or delete. `isLoad`: it belongs to a background load. `client` is only for the recording. */
+export type DataRequest = Omit<ClientRequest, "id"> & { readonly isLoad?: true; readonly client?: string };
 
 export type StoreRequest =
   | ({ readonly kind: "data" } & DataRequest)

@@ -35,12 +35,19 @@ export const storeEvents = {
      * `session` is true when it continued a causal session.
      */
     options: optional(jsonObject),
+    /** In a lab: what the causal session of a write had seen of its key, like `context`. */
+    sessionContext: optional(texts),
   },
   /** What the store adds to a reply. `hash` is its causal hash. A strong one names its entry, and the key's version. */
   reply: {
     hash: optional(text),
     /** Nodes whose answers the coordinator had counted by then, itself included. */
     answered: optional(texts),
+    /** In a lab, except for its load: the context that the client got, and the dots of the versions in the answer. */
+    context: optional(texts),
+    versions: optional(texts),
+    /** In a lab, for a causal request: whether the client's session has seen anything by now. */
+    session: optional(boolean),
     group: optional(number),
     term: optional(number),
     index: optional(number),

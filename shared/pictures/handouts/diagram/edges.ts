@@ -18,6 +18,7 @@ import type { Arrow, Mark } from "../../story/types.ts";
 import { nameLines, namesLeft, type Paper } from "./layout.ts";
 import { em, fonts } from "./sizes.ts";
 import type { Strip } from "./strip.ts";
+import { fittedClients } from "../../story/picture/draw-names.ts";
 
 /** The numbers of the marks whose messages go on in a later strip, by the id of each mark's first event. */
 export type Numbers = ReadonlyMap<number, number>;
@@ -31,7 +32,8 @@ const slopes: readonly Point[] = [
 /** Two arrows are told apart from this angle on, in radians. */
 const angleMin = 0.35;
 
-export function drawNames({ rows, taken, plot }: Sheet, paper: Paper): Shape[] {
+export function drawNames(sheet: Sheet, paper: Paper): Shape[] {
+  const { rows, taken, plot } = sheet;
   const named = (lines: readonly string[], y: number, isHighlighted: boolean): Shape[] => {
     const font = isHighlighted ? fonts.name : fonts.quiet;
     const top = y - heightOf(lines, font) / 2;
@@ -40,7 +42,9 @@ export function drawNames({ rows, taken, plot }: Sheet, paper: Paper): Shape[] {
     return paragraph(lines, namesLeft, top, font, isHighlighted ? "text" : "text-3");
   };
   return [
-    ...(rows.barY.size === 0 ? [] : named(["clients"], Math.min(...rows.barY.values()), false)),
+    ...fittedClients(sheet, fonts.quiet, plot.left - namesLeft).flatMap(({ text, y }) =>
+      named([text], y, false),
+    ),
     ...rows.rows.flatMap(({ name, nodes, y }) =>
       nodes.length === 1 ? named(nameLines(name, paper), y, true) : named([name], y, false),
     ),

@@ -2,10 +2,12 @@
 import { wrap } from "../../drawing/text.ts";
 import { type Lane, type Rows, withIdleFolded, withSpanRoom } from "../../story/picture/rows.ts";
 import type { Box, Measure } from "../../drawing/shapes.ts";
-import type { Bar, Story } from "../../story/types.ts";
+import type { Story } from "../../story/types.ts";
 import { nudged } from "./nudge.ts";
 import { em, fonts } from "./sizes.ts";
 import type { Strip } from "./strip.ts";
+import { stackBars, type StackedBars } from "../../story/picture/client-rows.ts";
+import { namedClients } from "../../story/clients.ts";
 
 /** What all strips of a diagram share. */
 export interface Paper {
@@ -58,15 +60,12 @@ const [barHeight, barStep] = [em * 1.65, em * 2];
 export const namesLeft = em * 0.6;
 
 /** Names that need more than a quarter of the width are broken into lines. */
-export function paperOf(
-  { bands, roles, columns }: Story,
-  lanes: readonly Lane[],
-  width: number,
-  measure: Measure,
-): Paper {
+export function paperOf(story: Story, lanes: readonly Lane[], width: number, measure: Measure): Paper {
+  const { bands, roles, columns } = story;
+  const clients = namedClients(story).map((name) => Math.min(width / 4, measure(name, fonts.quiet)));
   const lines = lanes.flatMap(({ name }) => wrap(name, fonts.name, width / 4, measure));
   const folded = lanes.length > lanesMax ? measure(`${lanes.length} others`, fonts.quiet) : 0;
-  const widest = Math.max(em * 3.3, folded, ...lines.map((line) => measure(line, fonts.name)));
+  const widest = Math.max(em * 3.3, folded, ...clients, ...lines.map((line) => measure(line, fonts.name)));
   const lastValues = bands.flatMap(({ to, values }) => (to === null ? values : []));
   const forValues = Math.max(0, ...lastValues.map(({ text }) => measure(text, fonts.name) + em * 1.6));
   // The episode of an election ends with its winner, whose role must still be named.
@@ -93,13 +92,13 @@ export function layOut(strip: Strip, paper: Paper, { unitMax, air, crops }: Spac
   const lanes = lanesOf(strip, paper.lanes);
   const alone = new Set<string>(lanes.flatMap(({ nodes }) => (nodes.length === 1 ? nodes : [])));
   const bars = strip.story.bars.map((bar) => ({ ...bar, from: Math.max(left, bar.from) }));
-  const { rowOf } = rowsOf(strip.story, lanes, new Map(), paper, air);
+  const { rowOf } = rowsOf(strip.story, lanes, { bars: new Map(), names: [], count: 0 }, paper, air);
   const px = nudged(
     strip,
     (x) => paper.left + (x - left) * unit,
     ({ node }) => rowOf.get(node)?.y,
   );
-  const places = packed(bars, (x) => Math.min(right, px(x)), paper);
+  const places = packed({ ...strip.story, bars }, (x) => Math.min(right, px(x)), paper);
   const plain = rowsOf(strip.story, lanes, places, paper, air);
   const bottom =
     (plain.rows.at(-1)?.y ?? plain.top) +
@@ -111,7 +110,7 @@ export function layOut(strip: Strip, paper: Paper, { unitMax, air, crops }: Spac
     story: { ...strip.story, bars, faults },
     plot: { left: paper.left, right, top: 0, bottom },
     rows,
-    barBoxes: [...places.values()].map(({ row, ...span }) => ({
+    barBoxes: [...places.bars.values()].map(({ row, ...span }) => ({
       ...span,
       top: row * barStep,
       bottom: (row + 1) * barStep,
@@ -146,12 +145,12 @@ const marginOf = (air: number): number => em * 2.7 * Math.sqrt(air);
 function rowsOf(
   story: Story,
   lanes: readonly Lane[],
-  places: ReadonlyMap<Bar, BarPlace>,
+  { bars, names, count }: StackedBars<BarPlace>,
   paper: Paper,
   air: number,
 ): Rows {
-  const count = Math.max(0, ...[...places.values()].map(({ row }) => row + 1));
-  const barY = new Map([...places].map(([bar, { row }]) => [bar, (row + 0.5) * barStep]));
+  const clients = names.map(({ name, row }) => ({ name, y: (row + 0.5) * barStep }));
+  const barY = new Map([...bars].map(([bar, { row }]) => [bar, (row + 0.5) * barStep]));
   const top = count * barStep + (count === 0 ? 0 : em * 0.2);
   const lines = Math.max(1, ...lanes.map(({ name }) => nameLines(name, paper).length));
   // The words of a cut stand between its line and the next band.
@@ -164,29 +163,22 @@ function rowsOf(
   );
   const rows = lanes.map((lane, index) => ({ ...lane, y: top + marginOf(air) + index * pitch }));
   const rowOf = new Map(rows.flatMap((row) => row.nodes.map((node) => [node, row] as const)));
-  return { rows, rowOf, pitch, top, barHeight, barY };
+  return { rows, rowOf, pitch, top, barHeight, barY, clients };
 }
 
 interface BarPlace {
-  readonly row: number;
   readonly left: number;
   readonly right: number;
 }
 
 /** Bars share a row if they and their words do not touch. Words that do not fit into a bar stand beside it. */
-function packed(bars: readonly Bar[], px: (x: number) => number, paper: Paper): ReadonlyMap<Bar, BarPlace> {
-  const ends: number[] = [];
-  const places = new Map<Bar, BarPlace>();
-  for (const bar of bars) {
+function packed(story: Story, px: (x: number) => number, paper: Paper): StackedBars<BarPlace> {
+  const wanted = story.bars.map((bar) => {
     const label = paper.measure(bar.text, fonts.bar) + em;
     let [left, right] = [px(bar.from), Math.max(px(bar.from) + em, px(bar.to ?? Infinity))];
     if (paper.measure(bar.text, fonts.bar) + em * 0.5 > right - left)
       [left, right] = right + label < px(Infinity) ? [left, right + label] : [left - label, right];
-    const free = ends.findIndex((end) => end + em * 0.4 < left);
-    const row = free === -1 ? ends.length : free;
-    if (row >= barRowsMax) continue;
-    ends[row] = right;
-    places.set(bar, { row, left, right });
-  }
-  return places;
+    return { bar, from: left, to: right + em * 0.4, place: { left, right } };
+  });
+  return stackBars(story, wanted, barRowsMax);
 }

@@ -2,6 +2,7 @@
 import type { Bar } from "../types.ts";
 import type { BlankSheet, LaidBar } from "./rows.ts";
 import type { Font } from "../../drawing/shapes.ts";
+import { stackBars, type StackedBars } from "./client-rows.ts";
 
 export const barFont = (em: number): Font => ({ size: em * 1.08, weight: 650 });
 
@@ -23,24 +24,20 @@ export const wordsBeside = ({ focus }: BlankSheet, bar: Bar): string =>
 /** Programs and real servers have many clients at a time. A request without a row has its words at its mark. */
 const workloadRowsMax = 3;
 
-export function layBars(sheet: BlankSheet): ReadonlyMap<Bar, LaidBar> {
+export function layBars(sheet: BlankSheet): StackedBars<Omit<LaidBar, "row">> {
   const { story, em, plot, frame } = sheet;
   const rowsMax = story.look.bands === "copies" ? Infinity : workloadRowsMax;
-  const [ends, laid]: [number[], Map<Bar, LaidBar>] = [[], new Map<Bar, LaidBar>()];
-  for (const bar of story.bars) {
+  const wanted = story.bars.flatMap((bar) => {
     const span = spanOfBar(sheet, bar);
-    if (span === null) continue;
+    if (span === null) return [];
     const [left, right] = span;
     const isBeside =
       !sheet.isSqueezed && !story.look.clientsAtNodes && !fitsBar(sheet, bar.text, right - left);
     const room = isBeside ? frame.measure(wordsBeside(sheet, bar), barFont(em)) + em * 0.8 : 0;
     // Behind the bar, or else before it, or else across its end.
     const start = right + room <= plot.right ? right : Math.max(plot.left, left - room);
-    const free = ends.findIndex((end) => end < Math.min(left, start));
-    const row = free === -1 ? ends.length : free;
-    if (row >= rowsMax) continue;
-    ends[row] = Math.max(right, start + room);
-    laid.set(bar, { row, left, right, beside: isBeside ? start + em * 0.4 : null });
-  }
-  return laid;
+    const place = { left, right, beside: isBeside ? start + em * 0.4 : null };
+    return { bar, from: Math.min(left, start), to: Math.max(right, start + room), place };
+  });
+  return stackBars(story, wanted, rowsMax);
 }

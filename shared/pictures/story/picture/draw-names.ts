@@ -13,17 +13,26 @@ export function namesOf(sheet: Sheet): Shape[] {
     box: { left, right, top: 0, bottom: plot.bottom },
     fill: "surface",
   });
-  const [firstBar] = [...rows.barY.values()].sort((a, b) => a - b);
-  const clients: Shape[] =
-    firstBar === undefined || rows.hasBarsAtLanes === true
-      ? []
-      : [textAt([em * 1.5, firstBar], { text: "clients", font: sheet.font(1.05, 450), fill: "text-3" })];
+  const font = sheet.font(1.05, 450);
+  const clients = fittedClients(sheet, font, plot.left - em * 1.7).map(({ text, y }) =>
+    textAt([em * 1.5, y], { text, font, fill: "text-3" }),
+  );
   return [
     cover(0, plot.left),
     cover(plot.right + em * 0.6, frame.width),
     ...clients,
     ...rows.rows.flatMap((row) => nameOf(sheet, row)),
   ];
+}
+
+/** The names of the rows of bars, shortened to this width. */
+export function fittedClients(
+  { rows, frame }: Sheet,
+  font: Font,
+  room: number,
+): { text: string; y: number }[] {
+  const { clients = [] } = rows;
+  return clients.map(({ name, y }) => ({ text: fitted(name, font, room, frame, clients), y }));
 }
 
 function nameOf(sheet: Sheet, { name, nodes, y }: Row): Shape[] {
@@ -46,11 +55,17 @@ function nameOf(sheet: Sheet, { name, nodes, y }: Row): Shape[] {
   ];
 }
 
-function fitted(name: string, font: Font, room: number, { lanes, measure }: Frame): string {
+function fitted(
+  name: string,
+  font: Font,
+  room: number,
+  { lanes, measure }: Frame,
+  among: readonly { readonly name: string }[] = lanes,
+): string {
   const letters = Math.floor((Array.from(name).length * room) / measure(name, font));
   return abbreviate(
     name,
-    lanes.map((lane) => lane.name),
+    among.map((other) => other.name),
     letters,
   );
 }

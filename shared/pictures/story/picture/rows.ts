@@ -60,7 +60,7 @@ export interface Rows {
   readonly bars?: ReadonlyMap<Bar, LaidBar>;
   readonly height?: number;
   readonly idle?: readonly NodeId[];
-  /** The rows of the clients on a slide. */
+  /** The names at the left of the rows of bars. */
   readonly clients?: readonly { readonly name: string; readonly y: number }[];
 }
 

@@ -28,12 +28,11 @@ export function rowsOf(sheet: BlankSheet): Rows {
   const pitchBeside = (height - barsBeside.margins * em) / Math.max(1, lanes.length - 1);
   if (story.look.clientsAtNodes && pitchBeside >= barsBeside.least * em)
     return rowsWithBars(story, lanes, height, em, Math.min(barsBeside.most * em, pitchBeside));
-  const bars = layBars(sheet);
-  const count = Math.max(Math.min(1, story.bars.length), ...[...bars.values()].map(({ row }) => row + 1));
+  const { bars, names, count: taken } = layBars(sheet);
+  const count = Math.max(Math.min(1, story.bars.length), taken);
   const top = count === 0 ? 0 : (count * heights.barStep + 0.3) * em;
-  const barY = new Map(
-    [...bars].map(([bar, { row }]) => [bar, (0.3 + row * heights.barStep + heights.bar / 2) * em]),
-  );
+  const yOf = (row: number) => (0.3 + row * heights.barStep + heights.bar / 2) * em;
+  const barY = new Map([...bars].map(([bar, { row }]) => [bar, yOf(row)]));
   const idle =
     sumOf(leastOf(sheet, lanes).gaps) > height - top && lanes.length > keptMax ? idleLanes(sheet) : [];
   const stack = stacked(
@@ -49,6 +48,7 @@ export function rowsOf(sheet: BlankSheet): Rows {
     barHeight: heights.bar * em,
     barY,
     bars,
+    clients: names.map(({ name, row }) => ({ name, y: yOf(row) })),
     idle: idle.flatMap(({ nodes }) => nodes),
   };
 }

@@ -27,6 +27,7 @@ import { explainWrite } from "./write.ts";
 import { interruptionOf } from "../../../../explain/causes/unanswered.ts";
 import { claiming, remark } from "../../../../explain/claims/sentence.ts";
 import { detailOf, fieldOf, typed } from "../../../../trace/typed.ts";
+import { stampsCompared } from "../../../../trace/write-stamps.ts";
 
 /** Names what an event finds, so that what several nodes report is listed once. Null when it finds nothing new. */
 export function findingOf(inquiry: Inquiry, event: RecordedEvent): string | null {
@@ -155,7 +156,7 @@ function explainConflict(inquiry: Inquiry, key: Key, event: RecordedEvent): Draf
     const proof = proofOf(eventLog, causality, key, pair);
     if (proof === null) continue;
     const discarding = claiming(
-      `Last write wins keeps the one with the higher timestamp, ${winner}, whichever was really written last.`,
+      `Last write wins keeps the one with the higher timestamp, ${winner}${isDiscarded ? stampsCompared(eventLog, event) : ""}, whichever was really written last.`,
       is(event, { name: "discarded", has: { dot: pair[0], by: pair[1] } }),
     );
     const { answer, sentences } = describeConflict(inquiry, proof, isDiscarded ? discarding : undefined);

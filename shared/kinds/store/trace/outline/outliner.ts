@@ -31,7 +31,8 @@ function isOfDemonstration(event: RecordedEvent): boolean {
 }
 
 export const storeOutliner: Outliner = {
-  title: (asked) => detailOf(asked, "raft-request").text ?? keyTitle(asked),
+  title: (asked, client) => detailOf(asked, "raft-request").text ?? keyTitle(asked, client),
+  hasOutsideClients: true,
   outcome: keyOutcome,
   isOfLoad: plainOutliner.isOfLoad,
   isOfDemonstration,

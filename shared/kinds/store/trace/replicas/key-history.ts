@@ -246,12 +246,17 @@ export function dottedVersionsAt(eventLog: EventLog, key: Key, at: TimeMs | null
 
 export type KeyPast = Omit<KeyHistory, "take">;
 
-/** The key over the history, or over its part up to a moment, for questions about many moments. */
-export function keyPast(eventLog: EventLog, key: Key, at: TimeMs | null = null): KeyPast {
+/** The key over the history, or over its part up to a moment or before an event, for questions about many moments. */
+export function keyPast(
+  eventLog: EventLog,
+  key: Key,
+  at: TimeMs | null = null,
+  before?: RecordedEvent,
+): KeyPast {
   const events = eventsOfKey(eventLog, key);
   const folded = new KeyHistory(eventLog, key, events);
   for (const event of inTime(events, holdingsOf(eventLog))) {
-    if (at !== null && event.at > at) break;
+    if ((at !== null && event.at > at) || event === before) break;
     folded.take(event);
   }
   return folded;
