@@ -1,10 +1,10 @@
 /** The fields of the form that are about its client: who asks, and what a write replaces. */
+import type { MouseEvent } from "react";
 import { asKey, asNodeId } from "../../shared/ids.ts";
 import { clientRowsMax } from "../../shared/pictures/story/clients.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { copiesAt } from "../../shared/trace/key-copies.ts";
 import { contentOf } from "../../shared/trace/versions.ts";
-import { kindIn } from "../base/kind-views.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Picker } from "../base/ui/picker.tsx";
@@ -12,15 +12,24 @@ import { chooseClient } from "./clients.ts";
 import styles from "./data-form.module.css";
 import { chooseConsistency, consistencyOf, memoryOf, useData } from "./operations.ts";
 import { describeReplacing, type PlannedWrite } from "./replacing.ts";
+import { strategyOf } from "./key-kind.ts";
+
+function focusField({ form }: HTMLButtonElement | HTMLInputElement): void {
+  const field = form?.querySelector<HTMLInputElement>("[data-focus]");
+  field?.focus();
+  field?.select();
+}
+
+/** After a click on an option, one can type at once. The arrow keys click too, but their `detail` is 0. */
+export function returnToField({ target, detail }: MouseEvent): void {
+  if (detail > 0 && target instanceof HTMLInputElement && target.type === "radio") focusField(target);
+}
 
 export function AddClient({ onAdd }: { readonly onAdd: () => void }) {
   return (
     <Button
       onClick={({ currentTarget }) => {
-        // The button may vanish, and the next thing to do is to type.
-        const field = currentTarget.form?.querySelector<HTMLInputElement>("[data-focus]");
-        field?.focus();
-        field?.select();
+        focusField(currentTarget);
         onAdd();
       }}
     >
@@ -76,13 +85,13 @@ export function Replacing({ coordinator }: { readonly coordinator: string | null
   const sentence = describeReplacing({
     key,
     mode,
-    strategy: kindIn(eventLog).strategyOf?.(eventLog, key) ?? "siblings",
+    strategy: strategyOf(eventLog, key),
     client: clients.size > 1 ? client : null,
     memory: memoryOf(state),
     isCausal: consistencyOf(key).consistency === "causal",
     held: isDecidedThere ? heldBy(eventLog, key, coordinator) : null,
   });
-  return <p className={styles["hint"]}>{sentence}</p>;
+  return <p className={styles["replacing"]}>{sentence}</p>;
 }
 
 function heldBy(eventLog: EventLog, key: string, node: string): PlannedWrite["held"] {

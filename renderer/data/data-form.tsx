@@ -19,7 +19,7 @@ import { useSteadyModel } from "../base/use-steady-model.ts";
 import { Answer, AnswerList } from "./answer-list.tsx";
 import { consequence, remedy, type WriteMode, type Operation } from "./answers.ts";
 import styles from "./data-form.module.css";
-import { kindNote } from "./key-kind.ts";
+import { kindNote, strategyOf } from "./key-kind.ts";
 import { useRefusal } from "../base/joined.ts";
 import {
   changedSettings,
@@ -34,7 +34,7 @@ import { type FormName, formOf, sendRequest } from "./requests.ts";
 import { useKeyPast } from "../base/use-key-past.ts";
 import { contextFor } from "./memory.ts";
 import { addClient } from "./clients.ts";
-import { AddClient, ClientPicker, ConsistencyPicker, Replacing } from "./client-fields.tsx";
+import { AddClient, ClientPicker, ConsistencyPicker, Replacing, returnToField } from "./client-fields.tsx";
 
 export function DataForm({ form }: { readonly form: FormName }) {
   useSteadyModel(250);
@@ -53,7 +53,8 @@ export function DataForm({ form }: { readonly form: FormName }) {
   const owners = useOwners({ ...model, replication }, key === "" || strong || !hasRing ? null : key);
   const node = nodeFor(chosen, nodes, owners);
   const isWrite = form === "put";
-  const context = strong || !hasDots ? {} : contextFor(mode, memory, key);
+  const context =
+    strong || !hasDots ? {} : contextFor(mode, memory, key, strategyOf(labStore.getState().eventLog, key));
   const changed = useData((state) => changedSettings(state, isWrite).join(", "));
   const leader = strong ? readerFor(model.cluster).leaderOf(model, asKey(key))?.node : undefined;
   const isReady = key !== "" && node !== null;
@@ -72,6 +73,7 @@ export function DataForm({ form }: { readonly form: FormName }) {
   return (
     <Form
       className={styles["form"]}
+      onClick={isWide ? returnToField : undefined}
       data-wide={isWide || undefined}
       onSubmit={() => isReady && sendRequest(form, node, key, isWrite ? { value, ...context } : {})}
     >

@@ -3,6 +3,7 @@ import { asKey } from "../../shared/ids.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { beginsStrong, isRequest } from "../../shared/trace/requests.ts";
 import { eventsOfKey } from "../../shared/trace/subjects.ts";
+import { kindIn } from "../base/kind-views.ts";
 
 const kindName = (isStrong: boolean) => (isStrong ? "strong" : "eventual");
 
@@ -15,3 +16,6 @@ export function kindNote(eventLog: EventLog, key: string, isStrong: boolean): st
     return `Strong and eventual keys are separate. This request is for the ${kindName(isStrong)} ${key}, and does not reach what was written as ${kindName(!isStrong)}.`;
   return isStrong ? "A strong key: the request goes through Raft’s leader." : null;
 }
+
+export const strategyOf = (eventLog: EventLog, key: string): string =>
+  kindIn(eventLog).strategyOf?.(eventLog, key) ?? "siblings";

@@ -34,9 +34,15 @@ export type Context = NonNullable<CommandParams<"data.put">["context"]>;
 /** The sealed context if there is one, because other clusters refuse it. */
 export const sentBack = ({ context, sealed }: DataAnswer): Context => sealed ?? { ...context };
 
-/** The context for a write. A client that has seen nothing replaces nothing. */
-export function contextFor(mode: WriteMode, { keys }: Memory, key: string): { context?: Context } {
+/** The context for a write. Where siblings are kept, a client that has seen nothing replaces nothing. */
+export function contextFor(
+  mode: WriteMode,
+  { keys }: Memory,
+  key: string,
+  strategy = "siblings",
+): { context?: Context } {
   if (mode === "coordinator") return {};
   const source = mode === "blind" ? undefined : keys.get(key)?.[mode];
-  return { context: source === undefined ? {} : sentBack(source) };
+  if (source !== undefined) return { context: sentBack(source) };
+  return mode === "blind" || strategy === "siblings" ? { context: {} } : {};
 }

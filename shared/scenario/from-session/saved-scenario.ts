@@ -56,7 +56,7 @@ const notesMax = 5;
 /** Besides the acts on one node: the events of the lab that become steps, are named in a note, or do nothing to a cluster. */
 const knownActs: ReadonlySet<string> = new Set(
   `cluster load pace note node-added node-started node-removed exited restart
-  disk disk-copy old-disk damage link partition heal rule end-rule call connected lease-ended property-broken
+  disk disk-copy clock old-disk damage link partition heal rule end-rule call connected lease-ended property-broken
   hand-mode hand-choice hand-all hand-pass hand-passed ${requestNotes.join(" ")}`.split(/\s+/),
 );
 const ofTimes =

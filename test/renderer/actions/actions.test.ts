@@ -100,6 +100,13 @@ describe("what can be done to a node", () => {
       "Isolate from all others",
       "Wipe its disk…",
       "Remove from the cluster…",
+      "1 hour ahead",
+      "1 minute ahead",
+      "5 seconds ahead",
+      "5 seconds behind",
+      "1 minute behind",
+      "1 hour behind",
+      "Set it right",
     ]);
   });
 

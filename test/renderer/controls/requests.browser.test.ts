@@ -2,7 +2,7 @@
 import { afterEach, expect, it } from "vitest";
 import { useSimulatedWindow } from "../shell/real-window.ts";
 
-const real = useSimulatedWindow();
+const real = useSimulatedWindow(3, { width: 1600, height: 800 });
 const form = () => real.page.getByRole("dialog");
 const typeKey = (key: string) => form().getByLabel("Key", { exact: true }).fill(key);
 
@@ -46,7 +46,7 @@ it("two clients that have seen the same value make siblings", async () => {
   await write("D4", "It replaces “D2”, which client 1 has seen.");
   await page.getByRole("treeitem", { name: /Conflict in cart/ }).waitFor();
   await page.getByRole("treeitem", { name: /client 1 writes cart = D4, at node-1/ }).click();
-  await page.getByText(/had read, and replaces\s*D2\s*has not seen\s*D3/).waitFor();
+  await page.getByText(/had seen, and replaces\s*D2\s*has not seen\s*D3/).waitFor();
 });
 
 it("a node's menu sets its wall clock wrong, and the chip sets it right", async () => {
@@ -56,7 +56,7 @@ it("a node's menu sets its wall clock wrong, and the chip sets it right", async 
   await page.getByRole("menuitem", { name: "1 minute ahead" }).press("Enter");
   const note = real.panel("cluster").getByText("clock 1 min ahead", { exact: true });
   await note.waitFor();
-  await page.getByRole("button", { name: /Set the clock right/ }).click();
+  await real.button("End: node-2: clock 1 min ahead").click();
   await note.waitFor({ state: "detached" });
 });
 

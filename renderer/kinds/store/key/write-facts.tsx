@@ -38,7 +38,7 @@ export function WriteFacts({
     <dl className={styles["fields"]}>
       {stamp !== null && <Fact name="stamp">{stamp} UTC</Fact>}
       {replaced.length > 0 && (
-        <Fact name={coordinator === null ? "had read, and replaces" : `replaces on ${coordinator}`}>
+        <Fact name={coordinator === null ? "had seen, and replaces" : `replaces on ${coordinator}`}>
           {valuesOf(replaced)}
         </Fact>
       )}

@@ -59,9 +59,9 @@ it.each(["store", "register"])("%s: clients are named from the second one on", a
   ]);
   expect(words).toEqual(expect.arrayContaining(["client 1", "client 2", "others"]));
   for (const format of ["tikz", "mermaid"] as const)
-    expect(
-      exported(format, { name: "mine", title: "Mine", eventLog, part: {}, isWanted: () => true }),
-    ).toContain("client 2");
+    expect(exported(format, { name: "mine", eventLog, part: {}, isWanted: () => true })).toContain(
+      "client 2",
+    );
   expect(saved(lab)).toMatchObject({ notes: [], values: [by(1), by(2), {}] });
   await expect(lab.call("data.get", { ...by(1), client: "a\nb" })).rejects.toThrow("on one line");
 });
@@ -108,6 +108,7 @@ it("a saved client keeps its causal session, and needs another name for an overl
 it("last-write-wins loses the later write to a fast clock, and shows both stamps", async () => {
   const lab = await started({ replication: { conflicts: { "": "last-write-wins" } } });
   await lab.call("node.clock", { node: "node-1", offset: 3_600_000 });
+  await lab.pass(10);
   await lab.call("partition.make", { kind: "isolate", node: "node-1" });
   await lab.call("data.put", { ...by(1), value: "early", w: 1 });
   await lab.call("data.put", { ...by(2), value: "late" });

@@ -11,7 +11,10 @@ const key = asKey("k");
 function eventsOf(asked: StrongAsk, token?: string) {
   const options = new RequestOptions();
   options.note(request, { kind: "strong", asked, ...(token !== undefined && { token }) }, 1);
-  const output = { events: [{ name: "raft-request", detail: { request } }] } as unknown as Output;
+  const output = {
+    replies: [],
+    events: [{ name: "raft-request", detail: { request } }],
+  } as unknown as Output;
   return options.addedTo(output).events.map(({ name, detail }) => [name, detail]);
 }
 
