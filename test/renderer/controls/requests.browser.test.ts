@@ -56,7 +56,7 @@ it("a node's menu sets its wall clock wrong, and the chip sets it right", async 
   await page.getByRole("menuitem", { name: "1 minute ahead" }).press("Enter");
   const note = real.panel("cluster").getByText("clock 1 min ahead", { exact: true });
   await note.waitFor();
-  await real.button("End: node-2: clock 1 min ahead").click();
+  await real.button("End: node-2: clock 1 min ahead").first().click();
   await note.waitFor({ state: "detached" });
 });
 

@@ -11,7 +11,7 @@ import { faultLabel } from "../../../../shared/trace/fault-labels.ts";
 import { standingFaults } from "../../../../shared/trace/faults.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import { detailOf } from "../../../../shared/trace/typed.ts";
-import { exported } from "../../formats/export/sessions.ts";
+import { exported, sessionOf } from "../../formats/export/sessions.ts";
 import { pictureOfRow } from "../../improvised/picture.ts";
 import { textsIn } from "../../pictures/story/draw-story.ts";
 import { recorded } from "../../trace/events.ts";
@@ -51,7 +51,7 @@ it.each(["store", "register"])("%s: clients are named from the second one on", a
   expect(shown(lab).words).toContain("clients");
   await lab.call("data.get", by(2));
   await lab.call("data.delete", { node: "node-3", key: "k" });
-  const { titles, words, eventLog } = shown(lab);
+  const { titles, words } = shown(lab);
   expect(titles).toEqual([
     "client 1 writes k = milk, at node-1",
     "client 2 reads k, at node-2",
@@ -59,9 +59,7 @@ it.each(["store", "register"])("%s: clients are named from the second one on", a
   ]);
   expect(words).toEqual(expect.arrayContaining(["client 1", "client 2", "others"]));
   for (const format of ["tikz", "mermaid"] as const)
-    expect(exported(format, { name: "mine", eventLog, part: {}, isWanted: () => true })).toContain(
-      "client 2",
-    );
+    expect(exported(format, sessionOf(lab.recorded()))).toContain("client 2");
   expect(saved(lab)).toMatchObject({ notes: [], values: [by(1), by(2), {}] });
   await expect(lab.call("data.get", { ...by(1), client: "a\nb" })).rejects.toThrow("on one line");
 });
