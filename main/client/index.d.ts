@@ -436,6 +436,13 @@ export type CommandName =
   | "events.outline"
   | "events.page"
   | "events.piece"
+  | "hand.cancel"
+  | "hand.deliver"
+  | "hand.deliverAll"
+  | "hand.drop"
+  | "hand.duplicate"
+  | "hand.passTime"
+  | "hand.set"
   | "hunt.cancel"
   | "hunt.list"
   | "hunt.open"
@@ -450,6 +457,7 @@ export type CommandName =
   | "merkle.differ"
   | "node.add"
   | "node.call"
+  | "node.clock"
   | "node.findRecord"
   | "node.kill"
   | "node.pause"
@@ -775,6 +783,7 @@ export type CommandParams = {
     n?: number | undefined;
     r?: number | undefined;
     w?: number | undefined;
+    client?: string | undefined;
     sloppy?: boolean | undefined;
     consistency?: "causal" | "eventual" | "strong" | undefined;
     forward?: boolean | undefined;
@@ -790,6 +799,7 @@ export type CommandParams = {
     n?: number | undefined;
     r?: number | undefined;
     w?: number | undefined;
+    client?: string | undefined;
     sloppy?: boolean | undefined;
     consistency?: "causal" | "eventual" | "strong" | undefined;
     forward?: boolean | undefined;
@@ -802,6 +812,7 @@ export type CommandParams = {
     n?: number | undefined;
     r?: number | undefined;
     w?: number | undefined;
+    client?: string | undefined;
     sloppy?: boolean | undefined;
     consistency?: "causal" | "eventual" | "strong" | undefined;
     forward?: boolean | undefined;
@@ -880,6 +891,13 @@ export type CommandParams = {
    * It contains as many events as belong together.
    */
   "events.piece": { session: string; before?: number | undefined; at?: number | undefined };
+  "hand.cancel": Record<string, never>;
+  "hand.deliver": { id: number };
+  "hand.deliverAll": Record<string, never>;
+  "hand.drop": { id: number };
+  "hand.duplicate": { id: number };
+  "hand.passTime": { ms?: number | undefined };
+  "hand.set": { on: boolean };
   /** Stops the running hunt. */
   "hunt.cancel": Record<string, never>;
   /** Lists the hunts that `hunt.open` can open. */
@@ -952,6 +970,8 @@ export type CommandParams = {
    * For real servers it is `{ kind, key, value }`: an operation of the driver, from a client at that node.
    */
   "node.call": { node: string; request: { [x: string]: unknown; kind: string } };
+  /** Sets a node's wall clock wrong, also for its later processes. `offset: 0` sets it right. Timers do not use it. */
+  "node.clock": { node: string; offset: number; drift?: number | undefined };
   /** Finds the newest record of a key in a node's log. Like `node.replay`, it may answer "indexing". */
   "node.findRecord": {
     node: string;
@@ -1190,6 +1210,7 @@ export interface CommandResults
     Record<NodeCommand, Record<string, never>>,
     AlgorithmResults,
     AnnotationResults,
+    HandResults,
     SnapshotResults,
     SqlResults,
     RaftResults,
@@ -1268,6 +1289,7 @@ export type NodeCommand =
   | "node.restart"
   | "node.remove"
   | "node.wipe"
+  | "node.clock"
   | "disk.fault"
   | "disk.damage"
   | "disk.putBack";
@@ -1870,6 +1892,59 @@ export type Lanes = {
 
 export type Folds = { idle: boolean | null; chains: boolean };
 
+export interface HandResults {
+  "hand.set": StillWaiting;
+  "hand.deliver": StillWaiting;
+  "hand.drop": StillWaiting;
+  "hand.duplicate": StillWaiting;
+  "hand.deliverAll": StillWaiting;
+  "hand.passTime": StillWaiting & PassedTime;
+  "hand.cancel": Record<string, never>;
+}
+
+export type StillWaiting = Pick<HandState, "waiting">;
+
+export interface HandState {
+  /** The oldest first. */
+  readonly waiting: readonly WaitingMessage[];
+  /** What is under way, and can be cancelled. */
+  readonly busy: "deliverAll" | "passTime" | null;
+  /** How much time the latest `hand.passTime` has let pass so far. */
+  readonly passedMs: number;
+}
+
+export interface WaitingMessage extends MessageContent {
+  /** Never used twice in a cluster. */
+  readonly id: number;
+  /** "a" to "z", then "aa". It stays while the message waits, and is used again later. */
+  readonly label: string;
+  /** The field `message` of its "send" event. The copies of a duplicated message have the same. */
+  readonly messageId: string;
+  /** Its type, such as "REPLICATE". */
+  readonly message: string;
+  readonly from: string;
+  readonly to: string;
+  /** Why it cannot be delivered now. */
+  readonly obstacle: string | null;
+}
+
+/** What a message says, in the user's terms. */
+export interface MessageContent {
+  /** "copy", "ack", "vote?" */
+  readonly words: string;
+  readonly key?: string;
+  /** The id of the client's request that it serves. */
+  readonly request?: string;
+  /** The values of the key that it carries, with long ones cut. Empty for a key that is absent or deleted. */
+  readonly values?: readonly string[];
+}
+
+export interface PassedTime {
+  readonly ms: number;
+  /** What has stopped the time again. */
+  readonly until: "message" | "request" | "limit" | "cancel";
+}
+
 export interface SnapshotResults {
   "snapshot.take": SnapshotSummary;
   /** Newest first. `unreachable`: the nodes that did not answer. */
@@ -2108,6 +2183,13 @@ export type LabState = {
               | "events.outline"
               | "events.page"
               | "events.piece"
+              | "hand.cancel"
+              | "hand.deliver"
+              | "hand.deliverAll"
+              | "hand.drop"
+              | "hand.duplicate"
+              | "hand.passTime"
+              | "hand.set"
               | "hunt.cancel"
               | "hunt.list"
               | "hunt.open"
@@ -2122,6 +2204,7 @@ export type LabState = {
               | "merkle.differ"
               | "node.add"
               | "node.call"
+              | "node.clock"
               | "node.findRecord"
               | "node.kill"
               | "node.pause"
@@ -2235,6 +2318,7 @@ export type LabState = {
 } & {
   readonly studio: StudioState;
   readonly isSimulated?: true;
+  readonly byHand?: HandState | null;
   readonly program?: ProgramState;
   readonly system?: SystemState;
   readonly joined?: {
@@ -2276,6 +2360,13 @@ export type LabState = {
           | "events.outline"
           | "events.page"
           | "events.piece"
+          | "hand.cancel"
+          | "hand.deliver"
+          | "hand.deliverAll"
+          | "hand.drop"
+          | "hand.duplicate"
+          | "hand.passTime"
+          | "hand.set"
           | "hunt.cancel"
           | "hunt.list"
           | "hunt.open"
@@ -2290,6 +2381,7 @@ export type LabState = {
           | "merkle.differ"
           | "node.add"
           | "node.call"
+          | "node.clock"
           | "node.findRecord"
           | "node.kill"
           | "node.pause"

@@ -38,10 +38,10 @@ async function finishCommits(lab: DrivenLab): Promise<void> {
   for (let waited = 0; waited < 500 && isCommitting(); waited++) await lab.pass(10);
 }
 
-/** `isByHand`: the steps of delivery by hand are drawn too. */
+/** The steps that match `leftOut` are not drawn. */
 export async function playSimulated(
   seed: number,
-  isByHand = false,
+  leftOut: RegExp | null = /^hand\./,
 ): Promise<{ lab: DrivenLab; findings: string[] }> {
   const draw = drawFrom(seed);
   const lab = new DrivenLab(draw.one(["slow", "real"]), seed);
@@ -49,9 +49,7 @@ export async function playSimulated(
     call: (name, params) => lab.send(name, params),
     nodes: async () => lab.state().nodes,
   };
-  const offered = stepNames.filter(
-    (name) => name in lab.lab.handlers && (isByHand || !name.startsWith("hand.")),
-  );
+  const offered = stepNames.filter((name) => name in lab.lab.handlers && leftOut?.test(name) !== true);
   const eventLog = new EventLog();
   const findings: string[] = [];
   await lab.call("cluster.new", clusterFor(draw, 6));

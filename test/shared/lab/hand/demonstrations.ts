@@ -2,7 +2,7 @@
 import { expect } from "vitest";
 import type { Instructor } from "./instructor.ts";
 
-const [ann, bob] = [{}, {}];
+const [ann, bob] = [{ client: "client 1" }, { client: "client 2" }];
 
 export const demonstrations: Record<string, (by: Instructor) => Promise<void>> = {
   async "figure 3 of the Dynamo paper"(by) {
@@ -49,6 +49,15 @@ export const demonstrations: Record<string, (by: Instructor) => Promise<void>> =
     const causal = await by.get(3, { ...bob, key: "q", consistency, session: answer.answer!.session! });
     expect([answer.outcome, early.outcome, causal.outcome]).toEqual([["Yes"], [], "waits"]);
     expect((await by.finish(causal)).outcome).toEqual(["Lunch?"]);
+  },
+
+  async "a fast clock wins"(by) {
+    await by.begin({ replication: { conflicts: { "": "last-write-wins" } } });
+    await by.lab.call("node.clock", { node: "node-1", offset: 60_000 });
+    await by.put(1, "early", ann);
+    await by.deliver("copy 1>2", "ack 2>1");
+    await by.finish(await by.put(3, "late", bob));
+    expect((await by.finish(await by.get(2, bob))).outcome).toEqual(["early"]);
   },
 
   async "a write survives its leader"(by) {

@@ -1,6 +1,8 @@
 /** Delivery by hand in the simulated lab. */
 import { expect, it } from "vitest";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
+import { simulate } from "../../../../shared/simulation/simulate.ts";
+import { codeBlocks, guideText } from "../../../docs/guides/guide.ts";
 import { sweep } from "../../../sweep.ts";
 import { demonstrations } from "./demonstrations.ts";
 import { improvise } from "./generated.ts";
@@ -57,6 +59,17 @@ it("stops the time at the end of a request, also in a run that keeps no events o
   await by.pass();
   await by.deliverAll();
   expect([later.outcome, (await by.save()).notes]).toEqual([[], []]);
+});
+
+it("plays the manual's scenario", () => {
+  const { text } = codeBlocks(guideText("by-hand.md")).find(({ language }) => language === "yaml")!;
+  const { verdict } = simulate({
+    scenario: parseScenario(text, "x"),
+    seed: 1,
+    version: "test",
+    buggify: false,
+  });
+  expect(verdict.verdict).toBe("holds");
 });
 
 it("is not offered for an algorithm", async () => {
