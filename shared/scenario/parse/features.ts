@@ -104,7 +104,7 @@ function* usesOf(scenario: Scenario, written: readonly string[]): Generator<Use>
   }
   yield* fieldUses(scenario.network ?? {}, ["network"], needs.linkNeeds);
   for (const field of ["byHand", "exact", "search", "assumes"] as const)
-    if (scenario[field]) yield [[field], needs.actionNeeds.deliver];
+    if (scenario[field]) yield [[field], needs.actionNeeds.fire];
   if (storm?.traitors !== undefined) yield [["storm", "traitors"], needs.actionNeeds.betray];
   for (const [index, fault] of (storm?.faults ?? []).entries())
     yield [["storm", "faults", index], needs.faultNeeds[fault], `the fault "${fault}"`];
