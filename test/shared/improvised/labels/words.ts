@@ -46,7 +46,10 @@ export function* missingWords(scene: Seen): Generator<string> {
     if (
       (fate === "cut" || fate === "lost") &&
       isInSight(scene, from.x) &&
-      lacks("lost", ...events.map(({ id }) => id))
+      lacks(
+        events.some(({ detail }) => detail?.["reason"] === "hand") ? "dropped" : "lost",
+        ...events.map(({ id }) => id),
+      )
     )
       yield `loss without words: event ${events[0]!.id}`;
 }
