@@ -211,6 +211,7 @@ export class SimulatedNetwork {
   /** The messages under way reach the hand now. */
   endTravel(): void {
     for (const arrive of this.#underWay) if (this.#underWay.delete(arrive)) arrive();
+    for (const link of this.links()) link.forgetArrivals();
   }
 
   /** A message has arrived at the other end of its link. */

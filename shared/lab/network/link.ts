@@ -126,7 +126,7 @@ export abstract class Link<Item> {
   }
 
   /** Nothing is under way any more, so the next message waits for no other. */
-  protected forgetArrivals(): void {
+  forgetArrivals(): void {
     this.#lastArrivalUs = 0;
   }
 

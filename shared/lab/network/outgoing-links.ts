@@ -66,7 +66,10 @@ class TimedLink<Item> extends Link<Item> {
 
   protected override carry(item: Item, arrivalUs: number): void {
     if (this.#owner.handOver !== undefined) return this.#owner.handOver(item, arrivalUs / 1_000);
-    if (this.isInstant) return this.#owner.deliver(item);
+    if (this.isInstant) {
+      this.forgetArrivals();
+      return this.#owner.deliver(item);
+    }
     const underWay = this.#underWay;
     let index = underWay.length;
     while (index > 0 && underWay[index - 1]!.arrivalUs > arrivalUs) index -= 1;

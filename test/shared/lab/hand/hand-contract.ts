@@ -19,6 +19,7 @@ export function handContract(open: () => Subject | Promise<Subject>): void {
       await lab.call("load.set", { running: true });
       const write = await by.put(1, "milk");
       const before = await by.waiting();
+      const { length } = await by.events();
       await lab.talk();
       expect([write.outcome, await by.waiting()]).toEqual(["waits", before]);
       await by.deliverAll();
@@ -27,7 +28,7 @@ export function handContract(open: () => Subject | Promise<Subject>): void {
       const chosenAt = events.find(({ name }) => name === "hand-all")!.at;
       expect(events.find(({ name }) => name === "reply")!.at).toBeGreaterThan(chosenAt - 1_000);
       expect(events.filter(({ name }) => name === "request")).toHaveLength(1);
-      const held = events.slice(events.findIndex(({ name }) => name === "request"));
+      const held = events.slice(length);
       expect(held.filter(({ name }) => name === "PING" || name === "member")).toEqual([]);
     },
   );
@@ -103,7 +104,7 @@ export function handContract(open: () => Subject | Promise<Subject>): void {
     expect(await passing).toMatchObject({ until: "cancel" });
     expect((await lab.state()).byHand).toBeNull();
     await lab.call("hand.set", { on: true });
-    const write = await by.put(2, "eggs");
+    const write = await by.put(2, "eggs", { w: 3 });
     await lab.call("hand.set", { on: false });
     await lab.until(() => expect(write.outcome).toEqual(["eggs"]));
   });
