@@ -20,7 +20,7 @@ import { command, enlarge, goTo, openView } from "../../renderer/shell/ways.ts";
 import { goOnTo, nextSlide, slideIn } from "../../renderer/slides/ways.ts";
 import { labelOf, pictureOf, writeOnBothSides } from "../../renderer/timeline/story/by-hand.ts";
 import { dropFile } from "../../renderer/transfer/ways.ts";
-import { choice, enterByHand, sendWrite } from "../../renderer/waiting/ways.ts";
+import { beginFirstDemonstration } from "../../renderer/waiting/first-demonstration.ts";
 import { firstApplication } from "./first-application.ts";
 import { joined } from "./joined.ts";
 import { tryHunt, tryLesson, tryServer } from "./readme.ts";
@@ -98,18 +98,10 @@ const outline: Scene = {
 
 const labByHand: Scene = {
   pictures: ["lab-by-hand"],
-  flags: ["--nodes=3"],
+  flags: ["--nodes=3", "--pace=slow"],
   size: [1366, 768],
-  async play({ page, lab, take }) {
-    await lab.call("data.put", { node: "node-1", key: "cart", value: "bread", w: 3 });
-    await enterByHand(page);
-    await sendWrite(page, "node-1", "milk");
-    await choice(page, "Deliver", "copy node-1 → node-2").click();
-    await choice(page, "Deliver", "ack node-2 → node-1").click();
-    await sees(page, "write milk: ok");
-    await sendWrite(page, "node-3", "eggs");
-    await labelOf(page, "c").waitFor();
-    await page.mouse.move(0, 0);
+  async play({ page, take }) {
+    await beginFirstDemonstration(page);
     await take("lab-by-hand");
   },
 };

@@ -3,6 +3,7 @@ import { afterEach, expect, it } from "vitest";
 import { Axe } from "../shell/axe.ts";
 import { useSimulatedWindow } from "../shell/real-window.ts";
 import { labelOf, pictureOf } from "../timeline/story/by-hand.ts";
+import { beginFirstDemonstration } from "./first-demonstration.ts";
 import { choice, enterByHand, letterOf, sendWrite } from "./ways.ts";
 
 const real = useSimulatedWindow(3, { width: 1366, height: 768 });
@@ -88,4 +89,14 @@ it("lets a stated time pass, or cancels it, while the load rests", async () => {
   await panel().getByRole("progressbar").waitFor();
   await real.button("Cancel").click();
   await says("until you cancelled.");
+});
+
+it("follows the tutorial: two clients make siblings without a partition", async () => {
+  const { page } = real;
+  await beginFirstDemonstration(page);
+  await real.button("Deliver all").click();
+  for (const node of ["node-1", "node-2", "node-3"])
+    for (const value of ["milk", "eggs"]) await holds(node, value);
+  await page.getByRole("treeitem", { name: /Conflict in cart/ }).click();
+  await page.getByText("So both stay").first().waitFor();
 });
