@@ -1,4 +1,5 @@
 /** The forms of a saved scenario: with short waits, or with the times of the session. */
+import type { NodeId } from "../../ids.ts";
 import { dialectOf } from "../../kinds/dialects.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { Expectation, Scenario } from "../schema.ts";
@@ -51,9 +52,22 @@ export function timedForm(parts: Parts): Scenario {
   if (!hasHold(parts)) return scenario;
   const keepsTimes =
     scenario.planned !== undefined || timed.some(({ actions }) => actions[0]!.name === "clock");
-  // The last release changes what the replicas held at the end of the session.
-  const lasting = endsHeld(events) ? expect.filter((each) => !("state" in each)) : expect;
+  const lasting = endsHeld(events)
+    ? expect.filter((each) => !("state" in each) || isAtRest(parts, each.state.key))
+    : expect;
   return { ...scenario, steps: withHolds(scenario.steps, keepsTimes), expect: lasting };
+}
+
+/** Whether the last release leaves a key as it is: nothing waits, and each owner has the same versions. */
+function isAtRest({ timed, requests: { all, held, hasMoved } }: Parts, key: string): boolean {
+  const own = all.filter((request) => request.key === key);
+  const owners = own.flatMap(({ detail }) => detail.replicas ?? []);
+  return (
+    timed.at(-2)?.actions[0]!.name === "deliver-all" &&
+    !hasMoved &&
+    own.every(({ reply }) => reply?.ok === true) &&
+    !differ(owners.map((node) => held.get(key)?.get(node as NodeId) ?? []))
+  );
 }
 
 export const hasHold = ({ timed }: Parts): boolean =>

@@ -19,6 +19,21 @@ it.each(Object.keys(demonstrations))("shows %s, and saves a scenario that repeat
   expect(notes, text).toEqual([]);
 });
 
+it("saves what the nodes hold once all is delivered and they agree", async () => {
+  const by = new Instructor(simulatedLab());
+  await by.begin();
+  await by.put(1, "milk", { w: 1 });
+  await by.put(3, "eggs", { w: 1 });
+  expect((await by.save()).text).not.toContain("state:");
+  await by.deliverAll();
+  const { text, notes } = await by.save();
+  expect([text.match(/state:.*\[milk, eggs\]/g)?.length, notes], text).toEqual([3, []]);
+  await by.put(1, "tea");
+  await by.choose("drop", "copy 1>3");
+  await by.deliverAll();
+  expect((await by.save()).text).not.toContain("state:");
+});
+
 it("keeps a heartbeat behind a waiting entry, so that the follower campaigns", async () => {
   const by = new Instructor(simulatedLab());
   await by.begin();
