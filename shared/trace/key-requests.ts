@@ -44,7 +44,8 @@ export function keyTitle(asked: RecordedEvent, client?: string): string {
   const act = formatRequest(request, { key: String, value: visible, isCompact: true }) + conditionOf(asked);
   const counting =
     isRecord(options) && "sloppy" in options ? [options["sloppy"] === true ? "sloppy" : "strict"] : [];
-  return [act, ...(isStrongAsked(asked) ? ["strong"] : [...quorums, ...counting])].join(", ");
+  const causal = isRecord(options) && options["consistency"] === "causal" ? ["causal"] : [];
+  return [act, ...(isStrongAsked(asked) ? ["strong"] : [...causal, ...quorums, ...counting])].join(", ");
 }
 
 /** Undefined unless the reply lists what was read. An import may list numbers. */

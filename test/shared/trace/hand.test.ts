@@ -130,15 +130,28 @@ describe("an eventual request", () => {
       expect(why(kind)).toContain(`The message from node-1 to node-3 was ${fate} by hand`);
   });
 
+  it.each([
+    ["before", "The second write did not have “eggs” in its context"],
+    ["after", "The message from node-1 to node-3 was held back by hand"],
+  ])("names the cause of a conflict whose client read %s the other write", async (when, cause) => {
+    const { act, why } = await byHand();
+    const second = { node: "node-3", key, client: "client 2" };
+    if (when === "before") await act("data.get", { ...second, r: 1 });
+    await act("data.put", { ...eggs, w: 1 });
+    if (when === "after") await act("data.get", { ...second, r: 1 });
+    await act("data.put", { ...second, value: "milk", context: {} });
+    await act("hand.deliverAll", {});
+    expect(why("conflict")).toContain(cause);
+  });
+
   it("waits for what its causal session has seen", async () => {
     const { lab, act, deliver, choose, bar, why, row } = await byHand();
     const { session } = await lab.call("data.put", { ...eggs, w: 1, consistency: "causal" });
     await act("data.get", { node: "node-3", key, consistency: "causal", session });
+    expect(row().title).toBe("read cart, causal, at node-3");
     await choose("drop", "READ", "node-1");
     await deliver("READ", "READ_REPLY");
-    expect(bar()).toMatchInlineSnapshot(
-      `"read: waits for a write that its session has seen; time must pass"`,
-    );
+    expect(bar()).toMatchInlineSnapshot(`"read: waits for an answer as new as its session; time must pass"`);
     for (let left = 40; left > 0 && row().status === "pending"; left--) await act("hand.passTime", {});
     expect(why()).toMatchInlineSnapshot(
       `"The messages from node-1 to node-2 and node-3 were held back by hand. No replica that answered had all the writes that the client had already seen."`,

@@ -94,7 +94,7 @@ function quorumNeed(eventLog: EventLog, request: OpenRequest, { node, name, op }
   }
   if (!isWriting && options?.["consistency"] === "causal")
     return {
-      label: "waits for a write that its session has seen",
+      label: "waits for an answer as new as its session",
       sentence: `The answers so far lack a write that the client's session has seen. ${node} asks again after a while.`,
     };
   // While the ring changes, new owners must answer too, and one that is being refilled does not count.

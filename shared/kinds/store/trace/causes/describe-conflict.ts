@@ -31,7 +31,9 @@ export function describeConflict(
       detailOf(each, "stored").dot === first.write.dot,
   );
   const [a, b] = [first, second].map(({ write }) => eventLog.event(write.stored)!);
-  const fault = hadArrived ? null : faultBetween(eventLog, a!, b!);
+  // Where one value is discarded, the arrival would have changed the second stamp.
+  const isUpToClient = outcome === undefined && hasOlderContext(inquiry, proof.key, second, first.write);
+  const fault = hadArrived || isUpToClient ? null : faultBetween(eventLog, a!, b!);
   const unseen = unseenClaims(proof.key, second, first.write);
   const cause =
     fault === null
@@ -60,6 +62,24 @@ export function describeConflict(
       ),
     ]),
   };
+}
+
+/** Whether a named client sent a context, and had got no answer since the other write. No delivery changes that. */
+function hasOlderContext(
+  { eventLog }: Inquiry,
+  key: ConflictProof["key"],
+  { write, blindness }: Side,
+  other: Write,
+): boolean {
+  const { client } = detailOf(eventLog.event(write.request ?? 0), "request");
+  if (client === undefined || blindness.kind !== "unread") return false;
+  const events = eventsOfKey(eventLog, key);
+  const own = new Set(
+    events.filter((each) => detailOf(each, "request").client === client).map(({ request }) => request),
+  );
+  return !events.some(
+    ({ name, request, at }) => name === "reply" && own.has(request) && other.at <= at && at < write.at,
+  );
 }
 
 /** Null unless the disk of the last write's node was wiped between the writes. */
