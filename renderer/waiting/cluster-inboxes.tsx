@@ -31,10 +31,12 @@ function roomIn(size: Size | null): { readonly columns: number; readonly cards: 
 function Holdings({ node, status, shown }: ShownNode & { readonly shown: ShownKey | undefined }) {
   const isPast = useLab(({ cursor }) => cursor !== null);
   const chips = shown === undefined ? [] : chipsOf(node, shown.copies, shown.owners);
+  // A follower may have a newer entry in its log.
+  const [now, then] = shown?.isStrong === true ? ["has applied", "had applied"] : ["holds", "held then"];
   return (
     <>
       {status !== "running" && <Chip tone="danger" text={status} />}
-      {chips.length > 0 && status === "running" && <Quiet>{isPast ? "held then" : "holds"}</Quiet>}
+      {chips.length > 0 && status === "running" && <Quiet>{isPast ? then : now}</Quiet>}
       {chips.map(({ text, tone, keptFor }, index) => (
         <Chip key={index} tone={tone} text={keptFor ? `${text} for ${nodesLabel(keptFor)}` : text} />
       ))}

@@ -1,6 +1,7 @@
 /** Deliver all and Let time pass, and the line that says what the nodes' time does. */
 import { passMsMax, passMsUsual } from "../../shared/contract/hand.ts";
-import { formatDuration, roughDuration } from "../../shared/scenario/phrases.ts";
+import { formatDuration } from "../../shared/scenario/phrases.ts";
+import { duration } from "../../shared/text/time.ts";
 import { detailOf } from "../../shared/trace/typed.ts";
 import { handOf } from "../actions/waiting.ts";
 import { findCommand, isEnabled, runCommand } from "../base/commands.ts";
@@ -26,9 +27,7 @@ function statusOf(state: LabStore): string {
   const busy = handOf(state)?.busy;
   if (busy != null) return busy === "passTime" ? "Time passes…" : "Delivering…";
   const { ms = 0, until } = detailOf(latestAct(state), "hand-passed");
-  return until === undefined
-    ? "The nodes’ timers stand still."
-    : `${roughDuration(ms)} passed${endings[until]}`;
+  return until === undefined ? "The nodes’ timers stand still." : `${duration(ms)} passed${endings[until]}`;
 }
 
 export function TimeStatus() {
