@@ -47,7 +47,10 @@ describe("the register in the window", () => {
     await running.call("partition.make", { kind: "isolate", node: "node-3" });
 
     const form = await fillWrite(page, "cart", "milk");
-    expect(await form.innerText()).not.toMatch(/copies to wait for|More/);
+    expect(await form.innerText()).not.toMatch(/copies to wait for/);
+    await form.getByText("More").click();
+    await expect.poll(() => form.innerText()).toMatch(/More\s+Add a client$/);
+    await form.getByLabel("Value", { exact: true }).focus();
     await page.keyboard.press("Enter");
     await inTimeline("write milk: ok").waitFor();
     await inTimeline("WRITE milk").waitFor();

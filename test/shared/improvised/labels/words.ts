@@ -47,7 +47,7 @@ export function* missingWords(scene: Seen): Generator<string> {
       (fate === "cut" || fate === "lost") &&
       isInSight(scene, from.x) &&
       lacks(
-        events.some(({ detail }) => detail?.["reason"] === "hand") ? "dropped" : "lost",
+        events.every(({ detail }) => detail?.["reason"] === "hand") ? "dropped" : "lost",
         ...events.map(({ id }) => id),
       )
     )
