@@ -56,7 +56,10 @@ export const holdings = {
   more: optional(number),
 };
 
-/** For each Raft group: its keys and their values, after the entry `index`. It is 0 when the log is lost. */
+/**
+ * For each Raft group: its keys and their values, after the entry `index`. It is 0 when the log is lost. A node that has
+ * lost its charter too has one list for all groups, with an empty `charter` and `member`.
+ */
 const strongKeys = optional(
   list(
     object({

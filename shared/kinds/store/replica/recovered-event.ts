@@ -7,12 +7,14 @@
  */
 import type { TimeMs } from "../../../ids.ts";
 import { firstHeld, recoveredEvent as plainEvent } from "../../../node/recovered-event.ts";
+import type { Mutation } from "../../../node/tables/types.ts";
 import type { Emitted } from "../../../node/types.ts";
 import type { Detail } from "../../../trace/event.ts";
 import { valueBeginning } from "../../../trace/traced-value.ts";
 import { heldRow, listKeys } from "../replication/listing.ts";
 import { Strategies } from "../replication/strategies/behaviours.ts";
 import { originOf } from "../strong/charter.ts";
+import { isOfKey } from "../strong/describe.ts";
 import type { Versioned } from "../strong/operations.ts";
 import type { Replica } from "./replica.ts";
 
@@ -38,22 +40,25 @@ export function heldDetail(replica: Replica): Detail {
   };
 }
 
-function listStrongKeys({ strong: { charter, groups } }: Replica): Detail[] {
-  return groups.map(({ number: group, machine, raft }) => {
-    let isWhole = false;
-    function* rows(): Generator<string[]> {
-      for (const { key, row } of machine.tables.rows("strong", "keys"))
-        yield [key, valueBeginning((row as unknown as Versioned).value!)];
-      isWhole = true;
-    }
-    const values = firstHeld(rows(), 0.3 / groups.length);
-    return {
-      group,
-      charter: originOf(charter, group)!,
-      member: raft.self,
-      index: raft.log.commit,
-      values,
-      isWhole,
-    };
-  });
+function listStrongKeys({ strong: { charter, groups, looseRows } }: Replica): Detail[] {
+  if (looseRows.length > 0)
+    return [{ group: 0, charter: "", member: "", index: 0, ...listRows(looseRows.filter(isOfKey), 1) }];
+  return groups.map(({ number: group, machine, raft }) => ({
+    group,
+    charter: originOf(charter, group)!,
+    member: raft.self,
+    index: raft.log.commit,
+    ...listRows(machine.tables.rows("strong", "keys"), groups.length),
+  }));
+}
+
+/** The room in the event is divided among this many `lists`. */
+function listRows(mutations: Iterable<Mutation>, lists: number): Detail {
+  let isWhole = false;
+  function* rows(): Generator<string[]> {
+    for (const { key, row } of mutations) yield [key, valueBeginning((row as unknown as Versioned).value!)];
+    isWhole = true;
+  }
+  const values = firstHeld(rows(), 0.3 / lists);
+  return { values, isWhole };
 }

@@ -276,7 +276,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
   }
 
   /** The Raft groups as this node sees them. */
-  get strong(): Pick<StrongStore, "charter" | "groups" | "rival"> {
+  get strong(): Pick<StrongStore, "charter" | "groups" | "rival" | "looseRows"> {
     return this.#strong.store;
   }
 

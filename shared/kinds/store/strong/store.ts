@@ -105,6 +105,10 @@ export class StrongStore {
     return this.#bootstrap.isOverdue ? [this.#notBootstrapped] : [];
   }
 
+  get looseRows(): readonly Mutation[] {
+    return this.#looseRows;
+  }
+
   /** A node whose groups were bootstrapped apart from this node's; null when none is known. */
   get rival(): NodeId | null {
     return this.#rival !== null && this.#fx.now < this.#rival.until ? this.#rival.node : null;

@@ -58,6 +58,29 @@ it("a node with a damaged log keeps its strong keys, and a wiped one has none", 
   expect(await lastingFalsehoods(lab)).toEqual([]);
 });
 
+it("a node that has lost its charter keeps its strong keys too", async () => {
+  const lab = await labWithData();
+  for (const each of [node, "node-2"])
+    await eventually(async () =>
+      expect(await lab.call("data.get", { node: each, key: "lock", consistency: "strong" })).toMatchObject({
+        values: [{ value: "bob" }],
+      }),
+    );
+  // A write is flushed together with all that the node has applied before it.
+  await lab.call("data.put", { node, key: "cart", value: "eggs", w: 3 });
+  for (const each of ["node-1", "node-2", "node-3"]) await lab.call("node.kill", { node: each });
+  const { file } = (await lab.call("node.storage", { node })).log.segments.at(-1)!;
+  const { records } = await lab.call("node.records", { node, file, limit: 1_000 });
+  const { offset } = records.find(({ key }) => key === "charter")!;
+  await lab.call("disk.damage", { node, damage: { kind: "record", file, offset } });
+  for (const each of [node, "node-2"]) await lab.call("node.restart", { node: each });
+  const { life } = await lab.node(node);
+  await eventually(async () =>
+    expect(await lab.recorded()).toContainEqual(expect.objectContaining({ node, life, name: "raft-log" })),
+  );
+  expect(await lastingFalsehoods(lab)).toEqual([]);
+});
+
 it("the views follow a restore, an old disk and a power cut", async () => {
   const lab = await labWithData("off");
   const draw = drawFrom(1);

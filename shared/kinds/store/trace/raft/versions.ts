@@ -63,9 +63,9 @@ export function knownStrongVersions(eventLog: EventLog, key: Key, at: TimeMs | n
     .flatMap((event) =>
       reportedGroups(event).map((listed) => ({ index: 0, charter: "", member: "", ...listed, event })),
     );
-  const own = listings.find(({ values }) => values.has(key))?.group;
+  const own = listings.find(({ charter, values }) => charter !== "" && values.has(key))?.group;
   const telling = listings.filter(
-    ({ group, values, isWhole }) => group === own && (isWhole || values.has(key)),
+    ({ group, values, isWhole }) => values.has(key) || (group === own && isWhole),
   );
   for (const { index, charter, member, values, event } of telling.sort(
     (a, b) => Number(a.index === 0) - Number(b.index === 0) || a.index - b.index,
@@ -80,10 +80,16 @@ export function knownStrongVersions(eventLog: EventLog, key: Key, at: TimeMs | n
       nodes: new Set<string>(),
     };
     const place = versions.findLastIndex((each) => each.index <= index) + 1;
-    if (index === 0) addKept(versions, found, member);
+    if (index === 0) addKept(versions, found, member || memberAfter(eventLog, event));
     else if (!isSameValue(versions[place - 1]?.value ?? null, value)) versions.splice(place, 0, found);
   }
   return versions;
+}
+
+/** A node that has started without a charter becomes a member when it learns one. */
+function memberAfter(eventLog: EventLog, { node, life }: RecordedEvent): string {
+  const opened = eventLog.lane(node).find((event) => event.life === life && event.name === "raft-log");
+  return detailOf(opened, "raft-log").member ?? "";
 }
 
 /** Without its log, only the value tells which version a member has. */
