@@ -20,9 +20,9 @@ import { sitePlugins } from "./main/site/plugins.ts";
 /** Paths are absolute: a build gives the same files wherever it is started. */
 const at = (...parts: string[]) => join(import.meta.dirname, ...parts);
 
-/** The higher levels would add seconds to every build. */
-const compressed = (code: string | Buffer, level = 12) =>
-  zstdCompressSync(code, { params: { [constants.ZSTD_c_compressionLevel]: level } });
+/** The npm package has a limit. Still higher levels save little, and add seconds to every build. */
+const compressed = (code: string | Buffer) =>
+  zstdCompressSync(code, { params: { [constants.ZSTD_c_compressionLevel]: 17 } });
 
 /** better-sqlite3 finds the binary of its platform by its own place on the disk. */
 const sqlite: Plugin = {
@@ -118,8 +118,7 @@ const bundleOf = (program: "worker" | "cli"): Plugin => ({
       if (!isAscii(Buffer.from(code)))
         this.error("A bundle must be ASCII: escape the characters in raw templates.");
       const wrapped = `(function (exports, require, __filename, __dirname) {${code}\n})`;
-      // The command is so large that a higher level is worth its two seconds: it saves 120 kB.
-      const source = compressed(wrapped, program === "cli" ? 16 : undefined);
+      const source = compressed(wrapped);
       this.emitFile({ type: "asset", fileName: `${program}-bundle.cjs.zst`, source });
       return { meta: { bundled: moduleIds } };
     },
@@ -406,6 +405,7 @@ const builds: Record<string, UserConfig> = {
           codeSplitting: {
             groups: [
               { name: "marked", test: /node_modules[\\/]marked[\\/]/ },
+              { name: "yaml", test: /node_modules[\\/]yaml[\\/]/ },
               { name: "msgpackr", test: /node_modules[\\/]msgpackr[\\/]/ },
             ],
           },
