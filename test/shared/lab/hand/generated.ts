@@ -4,7 +4,7 @@ import { Instructor, type Subject } from "./instructor.ts";
 
 export type Keys = "eventual" | "strong" | "register";
 
-/** Without `withTime`, no timer of a node ever fires, so the steps alone determine the outcomes. */
+/** Without `withTime`, no time passes after the first write, so the steps alone determine the outcomes. */
 export async function improvise(
   lab: Subject,
   seed: number,

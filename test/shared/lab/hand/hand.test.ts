@@ -94,11 +94,14 @@ it("is not offered for an algorithm", async () => {
   await expect(lab.call("hand.set", { on: true })).rejects.toThrow("needs a store or a register");
 });
 
-it.each(["eventual", "register"] as const)(
+it.each(["eventual", "strong", "register"] as const)(
   "saves generated sessions with %s keys so that each outcome repeats",
   async (keys) => {
     for (let seed = 1; seed <= sweep(12, 1); seed++) {
-      const { text, notes } = await (await improvise(simulatedLab(seed), seed, keys, false)).save();
+      // Only the register has no random timers.
+      const { text, notes } = await (
+        await improvise(simulatedLab(seed), seed, keys, keys === "register")
+      ).save();
       expect(notes, text).toEqual([]);
     }
   },
