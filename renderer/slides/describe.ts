@@ -1,5 +1,5 @@
 /** What the player says about a deck. */
-import type { Deck } from "../../shared/pictures/slides/types.ts";
+import type { Deck, Table } from "../../shared/pictures/slides/types.ts";
 import type { Slides } from "./store.ts";
 
 /** "Causality, lesson 2 of 7". Null outside of a path. */
@@ -17,6 +17,14 @@ export function describePrediction({ choices, right }: Deck, chosen: number | nu
     : `You predicted “${choices[chosen]}”. The answer is “${choices[right]}”.`;
 }
 
+const describeTable = ({ columns, rows, notes = [] }: Table): string[] => [
+  ...rows.map(
+    ({ cells }) =>
+      `${cells.map(({ text }, column) => [columns[column]?.text, text].filter(Boolean).join(": ")).join("; ")}.`,
+  ),
+  ...notes.map(({ text }) => text),
+];
+
 /** The whole slide, for a screen reader. */
 export function describeSlide(deck: Deck, index: number, chosen: number | null): string {
   const slide = deck.slides[index]!;
@@ -29,8 +37,10 @@ export function describeSlide(deck: Deck, index: number, chosen: number | null):
   return [
     `Slide ${index + 1} of ${deck.slides.length}.`,
     slide.kind === "answer" ? describePrediction(deck, chosen) : null,
+    slide.kind === "what-if" ? deck.title : null,
     slide.caption,
     slide.text,
+    ...(slide.table === undefined ? [] : describeTable(slide.table)),
     ...below,
   ]
     .filter((part) => part !== null)

@@ -12,6 +12,7 @@ import { choose, select } from "./moves.ts";
 import { shownSlide } from "./shown.ts";
 import styles from "./slide-view.module.css";
 import { useMeasure } from "./use-measure.ts";
+import { openView } from "./what-if/trying.ts";
 
 interface SlideProps {
   readonly deck: Deck;
@@ -128,6 +129,16 @@ export function SlideView({ deck, slide, chosen, selected, onDrawn, nodes, onHan
             <Shapes layers={drawn.layers} />
             {isPointed && <polyline className={styles["pointed"]} points={pointed.points.join(" ")} />}
           </svg>
+          {drawn.links?.map((link, index) => (
+            <button
+              key={link.isChosen === undefined ? link.text : index}
+              type="button"
+              style={{ ...scaled(link.box, scale), borderRadius: 6 * scale }}
+              aria-label={link.text}
+              aria-pressed={link.isChosen}
+              onClick={() => openView(link.deck())}
+            />
+          ))}
           {drawn.choices.length > 0 && (
             <fieldset aria-label="Your prediction">
               {drawn.choices.map((box, index) => (

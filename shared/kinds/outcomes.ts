@@ -1,5 +1,5 @@
 /** The one place where what-ifs meet the kinds of node: when a run has settled, and what has come of it. */
-import type { KindOutcome } from "../pictures/slides/what-if/facts.ts";
+import type { KindOutcome } from "../pictures/slides/what-if/topic.ts";
 import type { NamedKind } from "../scenario/format.ts";
 import { algorithmOutcome } from "./algorithm/slides/outcome.ts";
 import { familyOf } from "./formats.ts";

@@ -58,7 +58,8 @@ export interface Node<Types extends NodeTypes> {
   save(key: string, row: Types["row"]): void;
   /** The message may be lost, delayed, duplicated or overtaken. */
   send(to: NodeId, message: Types["message"]): void;
-  reply(request: RequestId, outcome: Outcome): void;
+  /** `answered`: the nodes of its quorum, for the recording. */
+  reply(request: RequestId, outcome: Outcome, answered?: readonly NodeId[]): void;
   /** Calls `onTimer` once, after this time. It replaces a timer of the same name. */
   setTimer(name: string, afterMs: TimeMs): void;
   clearTimer(name: string): void;
@@ -189,10 +190,14 @@ class DefinedNode<Types extends NodeTypes>
     this.#out.send(destination, message, this.#definition.describe(message));
   }
 
-  reply(request: RequestId, outcome: Outcome): void {
+  reply(request: RequestId, outcome: Outcome, answered?: readonly NodeId[]): void {
     const about = this.#keyRequests.get(request);
     this.#keyRequests.delete(request);
-    if (about !== undefined) this.#out.local("reply", about, () => replyDetail(about, outcome));
+    if (about !== undefined)
+      this.#out.local("reply", about, () => ({
+        ...replyDetail(about, outcome),
+        ...(answered && { answered }),
+      }));
     this.#out.answer(request, outcome);
   }
 

@@ -101,10 +101,18 @@ export interface NodeView {
   readonly unready?: string;
 }
 
+/** The action that has made a call. Both indexes count from 0. */
+export interface CallOrigin {
+  readonly step: number;
+  readonly action: number;
+}
+
 /** One operation of a client, as it is written to history.jsonl. Its outcome is "unknown" while it is under way. */
 export interface CallRecord {
   readonly call: ClientCall;
   readonly as: string | null;
+  /** Absent for the calls of a load and for final reads. */
+  readonly origin?: CallOrigin | undefined;
   /**
    * The call whose answer had the context that was sent with this one. Absent when the context does not come from an
    * answer.

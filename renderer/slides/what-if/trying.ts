@@ -1,5 +1,6 @@
 /** Tries what-ifs on the lesson that is played, and takes them back. */
 import { useEffect } from "react";
+import type { Deck } from "../../../shared/pictures/slides/types.ts";
 import type { WhatIf } from "../../../shared/scenario/schema/what-if.ts";
 import { epochMs } from "../../../shared/simulation/virtual-time.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
@@ -29,6 +30,11 @@ export const canAsk = (state: Slides): boolean => isOfScenario(state) && whyNoWh
 
 export function tryWhatIfs(whatIfs: readonly WhatIf[]): void {
   useSlides.setState({ whatIfs, selected: null });
+}
+
+/** Follows a link on a slide of a what-if. */
+export function openView(deck: Deck): void {
+  useSlides.setState(({ tried }) => ({ tried: tried && { ...tried, deck }, triedSlide: 0, selected: null }));
 }
 
 export function backToLesson(): void {

@@ -147,10 +147,11 @@ function countAnswer(node: Node<Types>, operation: Operation, from: NodeId): voi
 }
 
 function finish(node: Node<Types>, request: RequestId, outcome: Outcome<KeyResult>): void {
+  const { answered } = node.memory.get(request)!;
   node.memory.delete(request);
   node.clearTimer(request);
   node.clearTimer(resend + request);
-  node.reply(request, outcome);
+  node.reply(request, outcome, [...answered]);
 }
 
 function beginWrite(node: Node<Types>, operation: Operation): void {

@@ -1,6 +1,7 @@
 /** Draws one slide: the title of its deck, a dot for each slide, the headline, and below it the figures or choices. */
 import type { NodeId } from "../../ids.ts";
-import { type Box, clamp, type Measure, type Point, type Shape } from "../drawing/shapes.ts";
+import { type Box, clamp, type Font, type Measure, type Point, type Shape } from "../drawing/shapes.ts";
+import { drawFoot, drawTable, type PlacedLink } from "./draw-table.ts";
 import { drawPanels } from "./draw-panels.ts";
 import { type Canvas, type Deck, type Drawn, margin, sizeMin, type Slide } from "./types.ts";
 import { centredText, heightOf, paragraph, textAt, wrap, wrapHeadline } from "../drawing/text.ts";
@@ -18,6 +19,8 @@ export interface Doing {
 export interface DrawnSlide extends Drawn {
   /** The place of each choice, for the buttons that a window lays over them. */
   readonly choices: readonly Box[];
+  /** The same for links and rows. */
+  readonly links?: readonly PlacedLink[];
   /** Where the headline ends. */
   readonly top: number;
 }
@@ -32,7 +35,7 @@ export function sizeFor(width: number, height: number): Pick<Canvas, "width" | "
 }
 
 /** The headline and the text of a slide. `top`: where the headline ends. `below`: where the picture may begin. */
-export function slideWords(
+function slideWords(
   slide: Pick<Slide, "kind" | "caption" | "text">,
   { width, measure }: Canvas,
 ): { shapes: Shape[]; top: number; below: number } {
@@ -40,26 +43,24 @@ export function slideWords(
   const { lines, font } = headline(slide.caption, room, measure);
   const shapes = paragraph(lines, margin, 64, font, "text");
   const top = 64 + heightOf(lines, font) + 8;
-  // Two runs need all the room that they can get.
-  const [textSize, gap] = slide.kind === "what-if" ? [22, 0] : [26, 10];
-  const textFont = { size: textSize, weight: 450 };
+  const gap = 10;
+  const textFont = { size: 26, weight: 450 };
   const text = slide.text === null ? [] : wrap(slide.text, textFont, room, measure);
   shapes.push(...paragraph(text, margin, top + gap, textFont, "text-2"));
   // A picture stays where it is, whether its headline has one line or two.
   const below =
     text.length > 0
       ? top + heightOf(text, textFont) + 14 + gap
-      : Math.max(top, slide.kind === "change" || slide.kind === "what-if" ? 0 : 157);
+      : Math.max(top, slide.kind === "change" ? 0 : 157);
   return { shapes, top, below };
 }
 
 export function drawSlide(deck: Deck, index: number, canvas: Canvas, doing: Doing = {}): DrawnSlide {
   const { width, height, measure } = canvas;
   const slide = deck.slides[index]!;
-  const { shapes, top, below: own } = slideWords(slide, canvas);
+  if (slide.links !== undefined) return drawLinked(deck, index, canvas, doing);
+  const { shapes, top, below } = slideWords(slide, canvas);
   const label = [...head(deck, index, canvas, doing), ...shapes];
-  // The two runs of a what-if get the same room, also on slides of their own.
-  const below = slide.kind === "what-if" ? Math.max(own, slideWords(deck.slides[0]!, canvas).below) : own;
   const body = { left: 0, top: below, right: width, bottom: height - 12 };
   if (slide.kind !== "question" || deck.choices.length === 0) {
     const drawn = drawPanels(slide.panels(), body, canvas, doing.selected ?? null, doing.nodes);
@@ -75,6 +76,34 @@ export function drawSlide(deck: Deck, index: number, canvas: Canvas, doing: Doin
   );
   const layers = [...picture.layers, ...drawChoices(deck, choices, measure, doing).layers, label];
   return { layers, missing: picture.missing, choices, top };
+}
+
+/** A slide with links. Its title is a question, which stands whole above the headline. */
+function drawLinked(deck: Deck, index: number, canvas: Canvas, doing: Doing): DrawnSlide {
+  const { width, measure } = canvas;
+  const slide = deck.slides[index]!;
+  const counter = counterOf(deck, index, canvas);
+  const words = [...counter.shapes];
+  let top = headY - 15;
+  const write = (text: string, font: Font, fill: string, room = width - 2 * margin) => {
+    const lines = wrap(text, font, room, measure);
+    words.push(...paragraph(lines, margin, top, font, fill));
+    top += heightOf(lines, font) + 4;
+  };
+  write(deck.title, { size: 24, weight: 650 }, "accent", width - 3 * margin - counter.width);
+  const size =
+    [34, 30].find((each) => measure(slide.caption, { size: each, weight: 700 }) <= width - 2 * margin) ?? 28;
+  write(slide.caption, { size, weight: 700 }, "text");
+  if (slide.text !== null) write(slide.text, { size: 22, weight: 450 }, "text-2");
+  const panels = slide.panels();
+  const foot = drawFoot(slide, canvas);
+  const table =
+    slide.table &&
+    drawTable(slide.table, top, panels.length === 0 ? foot.edge : (top + foot.edge) / 2, canvas);
+  const body = { left: 0, top: table?.edge ?? top + 8, right: width, bottom: foot.edge };
+  const drawn = drawPanels(panels, body, canvas, doing.selected ?? null, doing.nodes);
+  const layers = [...drawn.layers, ...(table?.layers ?? []), ...foot.layers, words];
+  return { ...drawn, layers, choices: [], links: [...(table?.links ?? []), ...foot.links], top };
 }
 
 /** The largest type in which the headline takes two lines, or else three. */
@@ -117,8 +146,11 @@ export function dotAt(deck: Deck, width: number, [x, y]: Point): number | null {
   return index === -1 || Math.abs(y - headY) > dotPitch ? null : index;
 }
 
-function head(deck: Deck, index: number, { width, measure }: Canvas, { chosen = null }: Doing): Shape[] {
-  const { kind, caption } = deck.slides[index]!;
+function counterOf(
+  deck: Deck,
+  index: number,
+  { width, measure }: Canvas,
+): { shapes: Shape[]; width: number } {
   const [y, font, count] = [headY, { size: sizeMin, weight: 500 }, deck.slides.length];
   const counted = `${index + 1} of ${count}`;
   const dotsWidth = count > dotsMax ? measure(counted, font) : count * dotPitch;
@@ -131,6 +163,14 @@ function head(deck: Deck, index: number, { width, measure }: Canvas, { chosen = 
           radius: 6,
           fill: place <= index ? "accent" : "line",
         }));
+  return { shapes: dots, width: dotsWidth };
+}
+
+function head(deck: Deck, index: number, canvas: Canvas, { chosen = null }: Doing): Shape[] {
+  const { width, measure } = canvas;
+  const { kind, caption } = deck.slides[index]!;
+  const [y, font] = [headY, { size: sizeMin, weight: 500 }];
+  const { shapes: dots, width: dotsWidth } = counterOf(deck, index, canvas);
   const isJudged = kind === "answer" && chosen !== null && deck.right !== null;
   const beat = !isJudged ? beats[kind] : chosen === deck.right ? "You were right" : "Not what you predicted";
   const fill = !isJudged ? "accent" : chosen === deck.right ? "ok" : "danger";

@@ -6,7 +6,6 @@ import type { MessageId, NodeId, TimeMs } from "../../ids.ts";
 import type { ParsedLesson } from "../../scenario/parse.ts";
 import type { DiagramOptions } from "../../scenario/schema/pictures/diagram.ts";
 import type { Path } from "../../text/settings/problem.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
 import type { Measure, Point, Shape } from "../drawing/shapes.ts";
 import type { Run, Shot } from "./shot.ts";
 import type { RecordedStep } from "./steps.ts";
@@ -55,16 +54,12 @@ export interface Figure {
   readonly needsWholeSlide?: boolean;
   /** True when its arrows stand for only some messages, so that it cannot show one that is lost or late. */
   readonly simplifiesMessages?: boolean;
-  /** True when it does not mark a node that is down. */
-  readonly hidesCrashes?: boolean;
   /** What it shows of a run, if that is not the final state: "as compared". */
   readonly extent?: string;
   /** What it shows, in words for a screen reader. */
   readonly description: string;
   /** A sentence takes one of these with {count.noun}. */
   readonly counts?: Counts;
-  /** The events that it is about, with words. A what-if draws those of the node that it has hit. */
-  readonly milestones?: ReadonlyMap<RecordedEvent, string>;
   /** `selected`: the id of an event that somebody has clicked. */
   draw(canvas: Canvas, selected: number | null): Drawn;
 }
@@ -80,12 +75,41 @@ export interface Panel {
   readonly origin?: { readonly shot: Shot; readonly say?: DiagramOptions["say"] };
 }
 
+export interface Cell {
+  readonly text: string;
+  readonly fill: string;
+  readonly isBold?: boolean;
+}
+
+/** Leads to other slides. */
+export interface SlideLink {
+  readonly text: string;
+  readonly deck: () => Deck;
+}
+
+export interface Table {
+  /** The headings. A list has none. */
+  readonly columns: readonly Cell[];
+  readonly rows: readonly {
+    readonly cells: readonly Cell[];
+    readonly isChosen?: boolean;
+    readonly deck?: () => Deck;
+  }[];
+  /** Lines below the rows. */
+  readonly notes?: readonly Cell[];
+}
+
 export interface Slide {
   readonly kind: "scene" | "question" | "step" | "answer" | "why" | "change" | "what-if";
   /** The headline. */
   readonly caption: string;
   /** A paragraph in smaller type. */
   readonly text: string | null;
+  /** It stands above the picture. */
+  readonly table?: Table;
+  /** These two stand at the foot. */
+  readonly footnote?: string | undefined;
+  readonly links?: readonly SlideLink[];
   /** Ids of the events that the caption speaks of. */
   readonly events: readonly number[];
   /** The moment that is shown; null for the end of the session. */

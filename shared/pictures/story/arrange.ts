@@ -21,10 +21,8 @@ interface Parts {
   readonly look: Look;
   /** The least length of the bar that a reply ends. */
   readonly barRoom?: ((reply: RecordedEvent) => number) | undefined;
-  /** In a what-if: the event with which the slide begins. */
-  readonly opening?: RecordedEvent | undefined;
   /** See `Chosen`. */
-  readonly changed?: readonly RecordedEvent[] | undefined;
+  readonly accented?: readonly RecordedEvent[] | undefined;
   meaningOf(step: NodeStep): Meaning;
 }
 
@@ -34,8 +32,6 @@ interface Arranged {
   /** The places at which faults begin and end. */
   readonly edges: ReadonlyMap<Moment, number>;
   readonly columns: readonly Column[];
-  /** See `Story`. */
-  readonly recapEnd: number | undefined;
 }
 
 /** Room on the axis behind a fault's edge, a start, a new leader, a step whose message is lost, the clock of a sketch's event, and the start of a short span with its name. */
@@ -44,8 +40,7 @@ const behind = {
   edge: 1.2,
   start: 1,
   loss: 2,
-  change: 3.5,
-  looseEnd: 2.6,
+  accent: 3.5,
   lead: 3.2,
   clock: 0.8,
   span: 1.6,
@@ -56,10 +51,7 @@ const behind = {
 /** A gap is at least this wide, so that its label fits into it. */
 const gapWidth = 7;
 
-/** On either side of the end of the recap. */
-const recapMargin = 1;
-
-/** The least length of the arrow that a what-if has delayed. */
+/** The least length of an accented arrow. */
 const lateLength = 5;
 
 /** An arrow with a name is longer by this, so that the name fits between it and the next one. */
@@ -92,10 +84,6 @@ export function arrange(eventLog: EventLog, parts: Parts): Arranged {
     new Map<NodeId, Mark>(),
   ];
   const [receivers, requests] = [new Map<Mark, Mark[]>(), new Map<string | null, Mark>()];
-  const { opening } = parts;
-  const isWhatIf = opening !== undefined;
-  const isEarlier = (moment: Moment) => isWhatIf && timeOrder(moment, opening) < 0;
-  const lastEarlier = opening && recapOf(parts.steps, opening).at(-1);
   // A node that was down begins again at the mark of its start.
   const waiting = parts.faults
     .flatMap(({ fault, begin, end }) => [begin, ...(end === null || fault.kind === "down" ? [] : [end])])
@@ -103,15 +91,6 @@ export function arrange(eventLog: EventLog, parts: Parts): Arranged {
   const addEdges = (before: Moment) => {
     while (waiting[0] !== undefined && timeOrder(waiting[0], before) < 0) {
       const last = axis.columns.at(-1);
-      if (isEarlier(waiting[0])) {
-        edges.set(waiting.shift()!, -Infinity);
-        continue;
-      }
-      if (isWhatIf && crashTogether(parts.faults, waiting[0], last)) {
-        edges.set(waiting[0], axis.join(waiting.shift()!));
-        axis.reserve(behind.looseEnd);
-        continue;
-      }
       // One act may end a fault and begin another.
       if (last !== undefined && last.x === [...edges.values()].at(-1) && timeOrder(last, waiting[0]) === 0) {
         edges.set(waiting.shift()!, last.x);
@@ -125,17 +104,14 @@ export function arrange(eventLog: EventLog, parts: Parts): Arranged {
       axis.reserve(behind.edge);
     }
   };
-  // Room for the words that the node is down until then.
-  if (isWhatIf && parts.steps[0]?.events[0]!.name === "start" && waiting.some(isEarlier))
-    axis.reserve(behind.looseEnd);
   for (const step of parts.steps) {
     const first = step.events[0]!;
     addEdges(first);
     const [before, sender] = [step.before && byStep.get(step.before), step.sender && byStep.get(step.sender)];
     const [meant, labelled] = [parts.meaningOf(step), labels.get(first.node)];
-    // In a sketch, an algorithm or a what-if each arrow counts, so none may seem to end at a mark that it only passes.
+    // In a sketch, in an algorithm and around an accent, each arrow counts, so none may seem to end at a mark that it only passes.
     const passed =
-      sender === undefined || !(isSketched(eventLog) || parts.look.isStepwise || isWhatIf)
+      sender === undefined || !(isSketched(eventLog) || parts.look.isStepwise || parts.accented !== undefined)
         ? []
         : passedBy(byStep.values(), sender, first.node, parts.order);
     const teller =
@@ -145,7 +121,7 @@ export function arrange(eventLog: EventLog, parts: Parts): Arranged {
     const origin = sender ?? (teller && byStep.get(teller));
     const asked = isReply(meant.lead) ? requests.get(meant.request) : undefined;
     const isLate =
-      sender !== undefined && parts.changed?.some(({ message }) => message === first.message) === true;
+      sender !== undefined && parts.accented?.some(({ message }) => message === first.message) === true;
     const x = axis.add(first, {
       least: isLate ? sender.x + lateLength : asked && parts.barRoom && asked.x + parts.barRoom(meant.lead),
       lane:
@@ -164,10 +140,7 @@ export function arrange(eventLog: EventLog, parts: Parts): Arranged {
     if (meant.isLeading === true) axis.reserve(behind.lead);
     if (meant.kind === "start") axis.reserve(behind.start);
     if (step.chosen.some(({ message }) => message && eventLog.lost(message))) axis.reserve(behind.loss);
-    if (isWhatIf && step.chosen.some(({ message }) => message && eventLog.receives(message).length === 0))
-      axis.reserve(behind.looseEnd);
-    if (step.chosen.some((event) => parts.changed?.includes(event))) axis.reserve(behind.change);
-    if (step === lastEarlier) axis.reserve(recapMargin * 2);
+    if (step.chosen.some((event) => parts.accented?.includes(event))) axis.reserve(behind.accent);
     const clock = tick(merge(before?.clock ?? {}, sender?.clock ?? {}), first.node);
     const mark = { ...meant, node: first.node, events: step.events, clock, x };
     byStep.set(step, mark);
@@ -176,23 +149,8 @@ export function arrange(eventLog: EventLog, parts: Parts): Arranged {
     if (sender !== undefined) receivers.set(sender, [...(receivers.get(sender) ?? []), mark]);
   }
   addEdges({ at: Infinity, id: 0 });
-  const recapEnd = lastEarlier && byStep.get(lastEarlier)!.x + recapMargin;
-  return { byStep, edges, columns: axis.columns, recapEnd };
+  return { byStep, edges, columns: axis.columns };
 }
-
-/** The steps before a slide's first event. Those of the same node and time need no recap of their own. */
-function recapOf(steps: readonly NodeStep[], opening: RecordedEvent): NodeStep[] {
-  const earlier = steps.filter(({ events }) => timeOrder(events.at(-1)!, opening) < 0);
-  return earlier.every(({ events: [first] }) => first!.at === opening.at && first!.node === opening.node)
-    ? []
-    : earlier;
-}
-
-const crashTogether = (faults: readonly TimedFault[], moment: Moment, other: Moment | undefined): boolean =>
-  moment.at === other?.at &&
-  [moment, other].every(({ id }) =>
-    faults.some(({ fault, begin }) => fault.kind === "down" && begin.id === id),
-  );
 
 /** The places on a node's lane where an arrow from the sender would point at one of these marks. */
 function inLineWith(others: readonly Mark[], sender: Mark, node: NodeId, order: readonly NodeId[]): number[] {

@@ -64,13 +64,6 @@ export class Axis {
     return x;
   }
 
-  /** Adds a column at the place of the last one, for what happens with it on another lane. */
-  join({ at, id }: Pick<Column, "at" | "id">): number {
-    const { x } = this.columns.at(-1)!;
-    this.columns.push({ x, id, at });
-    return x;
-  }
-
   /** Keeps room behind the last column, for a sign that reaches beyond it. */
   reserve(room: number): void {
     this.#least = (this.columns.at(-1)?.x ?? 0) + room;

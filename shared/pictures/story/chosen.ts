@@ -66,20 +66,14 @@ export interface Chosen {
   readonly hasLater: boolean;
   /** Events that are not drawn, not even as the other end of a message. */
   readonly hides?: (event: RecordedEvent) => boolean;
-  /** The complete run, if it has come to rest. A message that has no end there will never arrive. */
-  readonly settled?: EventLog | undefined;
   /** The ids of those that a slide hides by name. A label among them does not change its lane. */
   readonly leftOut?: ReadonlySet<number>;
   /** Each value that is written from this event on keeps a colour of its own, also when it is replaced. */
   readonly newFrom?: RecordedEvent | null;
   /** Stands for `newFrom` where a story goes on from an earlier slide, so that the values keep their colours. */
   readonly colouredFrom?: RecordedEvent | undefined;
-  /** The colours of values, by their texts, where two stories must agree on them. */
-  readonly palette?: ReadonlyMap<string, ValueTone> | undefined;
-  /** True when the lanes do not show the applied values of a strong key, which a reader would take for its log. */
-  readonly hidesApplied?: boolean | undefined;
-  /** The sends that a what-if has delayed or dropped. Their arrows are longer than others. */
-  readonly changed?: readonly RecordedEvent[] | undefined;
+  /** The sends that stand out. Their arrows are longer than others. */
+  readonly accented?: readonly RecordedEvent[] | undefined;
   /** By the id of a timer: how many like rounds it stands for. */
   readonly repeats?: ReadonlyMap<number, number> | undefined;
   /** The broken properties that are drawn. */

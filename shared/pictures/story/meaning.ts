@@ -63,7 +63,7 @@ export function plainMeaning(eventLog: EventLog, step: NodeStep, values: Values,
     label:
       said !== undefined
         ? (emptyStartLabel(eventLog, said) ?? hintsLabel(own) ?? labelOf(said, values.shorten))
-        : pointedAt?.op === "membership" && chosen.settled === undefined
+        : pointedAt?.op === "membership"
           ? nameLabel(pointedAt)
           : null,
     value: stored === undefined ? null : values.at(stored),

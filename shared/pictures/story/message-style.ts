@@ -15,12 +15,6 @@ export interface MessageStyle {
   readonly label?: (end: RecordedEvent) => string | null;
   /** What a lesson calls it. By default, that is its `label`, or else its name in lower case. */
   readonly words?: (send: RecordedEvent) => string;
-  /** True for a question of which a what-if draws all copies and all answers, because the answers are counted. */
-  readonly beginsRound?: true;
-  /** True for an answer that no longer matters once others have made a majority. */
-  readonly isVote?: true;
-  /** What an answer is about, for a slide that does not draw its question. */
-  readonly subject?: string;
   /** A word that is shown only for the request that somebody looks at. */
   readonly errand?: string;
   /** On paper, the label of the step that sends it. */

@@ -39,7 +39,7 @@ export function arrowOf(
 
 /** A fault with its place and its moments. */
 type Obstacle = TimedFault & { readonly fault: DrawnFault };
-type Ending = Pick<Stub, "fate" | "cause" | "hasArrived"> & { readonly event: RecordedEvent };
+type Ending = Pick<Stub, "fate" | "cause"> & { readonly event: RecordedEvent };
 
 /** A message has arrived by this time after the death of its sender, or it never will. */
 const afterlifeMs = 2_000;
@@ -53,7 +53,7 @@ const ends =
 function endingOf(
   eventLog: EventLog,
   send: RecordedEvent,
-  chosen: Pick<Chosen, "until" | "hides" | "settled">,
+  chosen: Pick<Chosen, "until" | "hides">,
   obstacles: readonly Obstacle[],
 ): Ending | null {
   const [until, style, { message, node, peer }] = [chosen.until ?? Infinity, styleOf(eventLog), send];
@@ -85,20 +85,8 @@ function endingOf(
   }
   if (style.waitsAtCut?.(eventLog, send) === true) return { event: send, fate: "held", ...met(until, cuts) };
   // Nobody records the loss of what a dying process has not yet sent or read.
-  const { settled } = chosen;
-  const run = settled ?? eventLog;
-  const hasNoEnd = run.receives(message).length === 0 && run.lost(message) === undefined;
-  const hasVanished = hasNoEnd && (settled !== undefined || !style.look.messagesMatterAlike);
-  // In the simulator, a message that has left outlives its sender.
-  const ofReceiver = settled && met(settled.last, ends(peer));
-  const death =
-    hasVanished && (ofReceiver ?? met(settled?.last ?? eventLog.last - afterlifeMs, ends(node, peer)));
-  if (death && settled !== undefined && ends(peer)(death.cause)) {
-    // The simulator records the loss of each message that finds its receiver dead.
-    const exit = eventLog.event(death.cause.event);
-    if (detailOf(exit, "exited").expected === false && send.at < exit!.at)
-      return { event: send, fate: "lost", hasArrived: true, ...death };
-  }
+  const hasVanished = arrivals.length === 0 && lost === undefined && !style.look.messagesMatterAlike;
+  const death = hasVanished && met(eventLog.last - afterlifeMs, ends(node, peer));
   return { event: send, fate: death ? "lost" : "under way", ...death };
 }
 
@@ -131,7 +119,7 @@ export function stubsOf(
   from: Mark,
   sends: readonly RecordedEvent[],
   values: Values,
-  chosen: Pick<Chosen, "until" | "hides" | "settled" | "changed" | "keys" | "waiting">,
+  chosen: Pick<Chosen, "until" | "hides" | "accented" | "keys" | "waiting">,
   faults: readonly Obstacle[],
 ): Stub[] {
   const style = styleOf(eventLog);
@@ -145,26 +133,21 @@ export function stubsOf(
   const groups = Map.groupBy(endings, ({ fate, send, cause }) =>
     [
       fate,
-      chosen.changed?.includes(send),
+      chosen.accented?.includes(send),
       Math.max(from.x, cause?.from ?? from.x),
       // One step of an algorithm or a program may say different things to different nodes.
       style.look.messagesMatterAlike && style.messageWords(send, eventLog).label,
     ].join(),
   );
   const ended = [...groups.values()].map((same): Stub => {
-    const { fate, cause, send, hasArrived } = same[0]!;
-    // In a what-if, a lost answer has the colour with which it arrives in the other run.
-    const isAnswer =
-      chosen.settled !== undefined && messageStyleOf(send).role === "copies" && send.key === chosen.keys[0];
-    const held = isAnswer ? heldAt(values, send) : [];
+    const { fate, cause, send } = same[0]!;
     return {
       from,
       fate,
       ...(cause && { cause }),
-      ...(hasArrived === true && { hasArrived }),
       receivers: [...new Set(same.map((each) => each.send.peer as NodeId))].sort(naturalOrder),
       events: same.map(({ event }) => event),
-      value: held.length === 1 ? held[0]! : carriedBy(send, values),
+      value: carriedBy(send, values),
       ...style.messageWords(send, eventLog),
     };
   });

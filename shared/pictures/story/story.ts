@@ -29,12 +29,11 @@ import { shortenerOf } from "./labels.ts";
 import { untilGap, valueBands } from "./lanes.ts";
 import { sendOf, stepsOf } from "./marks.ts";
 import { arrowOf, stubsOf } from "./messages.ts";
-import { recoloured } from "./palette.ts";
 import { isForeign } from "./steps.ts";
 import type { Reword } from "./style.ts";
 import type { Moment, TimedFault } from "./timed.ts";
 import { nodeTone } from "./tones.ts";
-import type { DrawnFault, RoleBand, Story, Stub, Value } from "./types.ts";
+import type { DrawnFault, Story, Stub, Value } from "./types.ts";
 import { unansweredOf } from "./unanswered.ts";
 import { noValues, type Values } from "./values.ts";
 import { spanBarsOf } from "./written.ts";
@@ -61,16 +60,12 @@ const keyOf = (eventLog: EventLog, { keys }: Chosen): Key | null =>
 /** What the bands on the lanes show. */
 export function laneValuesOf(eventLog: EventLog, chosen: Chosen): Values {
   const key = keyOf(eventLog, chosen);
-  const values =
+  return (
     styleOf(eventLog).values?.(eventLog, chosen) ??
     (key === null
       ? { ...noValues, shorten: shortenerOf(eventLog) }
-      : valuesOf(eventLog, key, chosen.until, chosen.colouredFrom ?? chosen.newFrom, chosen.isStrong));
-  const shown =
-    chosen.hidesApplied === true && values.isStrong === true
-      ? { ...values, changes: noValues.changes }
-      : values;
-  return chosen.palette === undefined ? shown : recoloured(shown, chosen.palette);
+      : valuesOf(eventLog, key, chosen.until, chosen.colouredFrom ?? chosen.newFrom, chosen.isStrong))
+  );
 }
 
 export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (meaning) => meaning): Story {
@@ -92,10 +87,8 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
       fault.kind === "partition" && begin.at <= sidesAt ? [fault.groups] : [],
     ),
   );
-  const opening = chosen.settled && (chosen.newFrom ?? undefined);
-  const { byStep, edges, columns, recapEnd } = arrange(eventLog, {
-    opening,
-    changed: chosen.changed,
+  const { byStep, edges, columns } = arrange(eventLog, {
+    accented: chosen.accented,
     steps,
     faults: timed,
     order,
@@ -169,19 +162,16 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
       ({ id, at }) =>
         markOf.get(id)?.x ??
         faults.find(({ kind, event }) => kind === "act" && event === id)?.from ??
-        (look.bands === "labels" || opening !== undefined
+        (look.bands === "labels"
           ? placeOfLabel({ id, at })
           : at < chosen.from
             ? -Infinity
             : placeOf(columns, at)),
     ),
-    roles: (chosen.settled === undefined ? roles : withRetriesJoined(roles)).map((role) =>
-      untilGap(untilCrash(role, faults), faults),
-    ),
+    roles: roles.map((role) => untilGap(untilCrash(role, faults), faults)),
     faults,
     breaches: (chosen.violations ?? []).flatMap((violation) => violation.breachOf(markOf)),
     columns,
-    recapEnd,
     hasEarlier: chosen.hasEarlier || eventLog.wholeFrom !== null,
     hasLater: chosen.hasLater,
   };
@@ -189,7 +179,6 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
 
 const asJson = (story: Story): Record<keyof Story, unknown> => ({
   ...story,
-  recapEnd: story.recapEnd ?? null,
   nameOf: story.nodes.map(story.nameOf),
   tones: [...story.tones],
   markOf: [...story.markOf.keys()],
@@ -218,23 +207,6 @@ function withLoss(
     ...fault,
     note: held.length === 1 ? "the only copy is gone" : `the only copy of ${lost.at(-1)!.text} is gone`,
   };
-}
-
-/** A node that stands for election again and again has one strip: "candidate, term 2 to 9". */
-function withRetriesJoined(roles: readonly RoleBand[]): RoleBand[] {
-  const series: RoleBand[][] = [];
-  for (const role of roles) {
-    const last = series.at(-1)?.at(-1);
-    const isRetry = last?.isLeader === false && !role.isLeader && last.turns.includes(role.turns[0]!);
-    if (isRetry) series.at(-1)!.push(role);
-    else series.push([role]);
-  }
-  return series.map(([first, ...retries]) => {
-    const last = retries.at(-1);
-    if (last === undefined) return first!;
-    const text = `${first!.text} to ${last.text.split(" ").at(-1)}`;
-    return { ...first!, text, to: last.to, turns: [first!.turns[0]!, ...last.turns.slice(1)] };
-  });
 }
 
 /** Several nodes may crash at one time, each in a column of its own. A role ends at the crash of its own node. */

@@ -80,8 +80,6 @@ export interface StoryStyle {
   lessonWords(send: RecordedEvent): LessonWords;
   /** The label of a step on a slide, unless its author has written one. `hasBars`: requests are drawn as bars. */
   slideLabel(meaning: Meaning, step: NodeStep, hasBars: boolean, eventLog: EventLog): string | null;
-  /** The words for a local event or a send in a what-if, if they say more than those of a lesson. */
-  explanationOf?(eventLog: EventLog, event: RecordedEvent): string | null;
   /** The records whose fields a lesson may put into its words about an event. Without it, that is the detail. */
   fieldsOf?(eventLog: EventLog, event: RecordedEvent): readonly (Json | undefined)[];
   /** The earlier answers that count with this one. Undefined for those to the questions of the same step. */

@@ -79,8 +79,6 @@ interface Sent {
 
 export interface Arrow extends Sent {
   readonly to: Mark;
-  /** The label that it has left to a like arrow. A what-if repeats it where there is clear room. */
-  readonly spareLabel?: string | null;
   /** True when a cut has held it, on links that promise delivery. */
   readonly wasHeld?: true;
   /** What it is to the spans at its ends. */
@@ -109,8 +107,6 @@ export interface Stub extends Sent {
   readonly fate: "cut" | "held" | "lost" | "under way" | "unknown";
   /** The cut or the end of a process that stopped them. It may have begun after they left. */
   readonly cause?: DrawnFault;
-  /** It has reached a node that stopped by itself before it could record that. */
-  readonly hasArrived?: boolean;
   /** A message that can be chosen now has a stub of its own. */
   readonly waiting?: Waiting;
   /** Their losses, or else their sends. */
@@ -282,11 +278,6 @@ export interface Story {
   readonly faults: readonly DrawnFault[];
   readonly breaches: readonly Breach[];
   readonly columns: readonly Column[];
-  /**
-   * Left of this place are single steps from before a what-if's slide, such as the send of a late message. Much may have
-   * happened between them, so no state is drawn there.
-   */
-  readonly recapEnd?: number | undefined;
   /** Whether the history has more of this story before its first mark, and after its last one. */
   readonly hasEarlier: boolean;
   readonly hasLater: boolean;

@@ -24,22 +24,10 @@ interface Unanswered {
 /** The lab records a failure a moment after it, and its clock may differ from that of a node. */
 const skewMs = 20;
 
-export function unansweredOf(
-  eventLog: EventLog,
-  { keys, isStrong, events, from, to, settled }: Chosen,
-): Unanswered {
+export function unansweredOf(eventLog: EventLog, { keys, isStrong, events, from, to }: Chosen): Unanswered {
   const [signs, byRequest] = [[] as TimedFault[], new Map<RequestId, RecordedEvent>()];
   for (const act of actsDuring(eventLog, from, to)) {
     const { node, op, key: name, value, consistency, error, ms = 0 } = detailOf(act, "request-failed");
-    // A what-if has this event only for a request that has reached no node, and its script chooses among them.
-    if (settled !== undefined && node !== undefined) {
-      signs.push({
-        fault: { kind: "act", event: act.id, node: node as NodeId, text: "no answer" },
-        begin: act,
-        end: act,
-      });
-      continue;
-    }
     const key = keys.find((each) => each === name);
     if (key === undefined || isStrong === (consistency !== "strong")) continue;
     const pause = bands(eventLog).findLast(

@@ -42,6 +42,7 @@ export class Acts implements Performer {
   /** The functions that stop the flapping links. */
   readonly #flaps = new Set<() => void>();
   #lastId = 0;
+  #origin: Wanted["origin"];
 
   constructor(options: ActsOptions) {
     this.#options = options;
@@ -52,6 +53,14 @@ export class Acts implements Performer {
 
   get running(): NodeId[] {
     return this.#options.cluster.in("running");
+  }
+
+  /** The requests that `act` makes are recorded with this origin. */
+  from(origin: Wanted["origin"], act: () => void): void {
+    const outer = this.#origin;
+    this.#origin = origin;
+    act();
+    this.#origin = outer;
   }
 
   perform(action: Action, done: Done, client?: string): void {
@@ -86,7 +95,7 @@ export class Acts implements Performer {
     returned: Wanted["returned"],
     make: Wanted["make"],
   ): void {
-    this.calls.ask({ client, node, as: as ?? null, make, returned }, this.timers.now);
+    this.calls.ask({ client, node, as: as ?? null, origin: this.#origin, make, returned }, this.timers.now);
   }
 
   observe(label: string, observed: Observed): void {
@@ -143,13 +152,15 @@ export class Acts implements Performer {
     { node, keys, prefix, client = `client-${node}`, ...options }: Action<"get-all">["value"],
     done: Done,
   ): void {
+    const origin = this.#origin;
     const get = (index: number, tries: number) => {
       if (index > keys) return done();
       const value = { ...options, node, key: `${prefix}${index}`, client };
       this.#data({ name: "get", value }, client, () => {
         const isAnswered = this.calls.lastOf(client).outcome === "ok";
-        if (isAnswered || tries === getTries) get(index + 1, 1);
-        else get(index, tries + 1);
+        this.from(origin, () =>
+          isAnswered || tries === getTries ? get(index + 1, 1) : get(index, tries + 1),
+        );
       });
     };
     get(1, 1);

@@ -10,6 +10,7 @@ export interface Wanted {
   readonly client: string;
   readonly node: NodeId;
   readonly as: string | null;
+  readonly origin?: CallRecord["origin"];
   /**
    * Called when the request's turn has come, because it may depend on the previous answer. Returns a text when the
    * request cannot be made.
@@ -84,10 +85,11 @@ export class Calls {
       throw new RangeError(`Call ${id} is not under way, and was answered.`);
     this.#open.delete(id);
     this.#position += 1;
-    const { call, as, basis, invokedAt, invoked } = record;
+    const { call, as, origin, basis, invokedAt, invoked } = record;
     this.#records[id - 1] = {
       call,
       as,
+      origin,
       basis,
       invokedAt,
       invoked,
@@ -118,13 +120,18 @@ export class Calls {
     this.#queues.delete(client);
   }
 
-  #invoke({ client, node, as, returned }: Wanted, { request, basis, answered }: Made, now: TimeMs): void {
+  #invoke(
+    { client, node, as, origin, returned }: Wanted,
+    { request, basis, answered }: Made,
+    now: TimeMs,
+  ): void {
     const id = this.#records.length + 1;
     const call: ClientCall = { id, client, node, request };
     this.#position += 1;
     this.#records.push({
       call,
       as,
+      origin,
       basis,
       invokedAt: now,
       invoked: this.#position,

@@ -184,7 +184,7 @@ export class Steps {
     const { timers } = this.#options;
     const { times = 1, every = 0, until } = step.repeat ?? {};
     const begunAt = timers.now;
-    this.#perform(step, 0, (refusal, answer) => {
+    this.#perform(step, number, 0, (refusal, answer) => {
       if (refusal !== undefined && repetition >= times && !this.#options.goesOn)
         this.#fail(step, `did not succeed in ${plural(times, "try", "tries")}: ${withoutStop(refusal)}`);
       else if (repetition >= times || (until === "ok" && refusal === undefined)) {
@@ -199,6 +199,7 @@ export class Steps {
   /** With `until`, the first request that does not succeed ends the repetition, and `done` gets its message. */
   #perform(
     step: Step,
+    number: number,
     index: number,
     done: (refusal?: string, last?: CallAnswer) => void,
     last?: CallAnswer,
@@ -207,16 +208,20 @@ export class Steps {
     if (action === undefined) return done(undefined, last);
     const { acts, timers } = this.#options;
     const from = timers.now;
-    acts.perform(action, (error, answer) => {
+    const performed = (error?: string, answer?: CallAnswer): void => {
       if (makesFault(action)) this.faults.push({ from, to: timers.now });
       if (step.repeat?.until === "ok" && answer?.ok === false) done(answer.message);
-      else if (error === undefined || this.#options.goesOn) this.#perform(step, index + 1, done, answer);
+      else if (error === undefined || this.#options.goesOn)
+        this.#perform(step, number, index + 1, done, answer);
       else {
         // For a step with one action, the text of the step already describes the action.
         const which = step.do.length === 1 ? "" : `${describeAction(action)}: `;
         this.#fail(step, `could not be carried out: ${which}${withoutStop(error)}`);
       }
-    });
+    };
+    // A step that has waited in vain is played without some of its actions.
+    const origin = { step: number - 1, action: this.#steps[number - 1]!.do.indexOf(action, index) };
+    acts.from(origin, () => acts.perform(action, performed));
   }
 }
 

@@ -53,7 +53,13 @@ const writePictures = values.png === undefined ? undefined : await pictureWriter
 async function findingsOf(offer: Offer): Promise<string[]> {
   const tried = play(offer);
   const paths = (await writePictures?.(tried)) ?? [];
-  const lines = [offer.link, tried.outcome.headline, tried.outcome.text ?? [], paths].flat();
+  const { caption, table } = tried.deck.slides[0]!;
+  const lines = [
+    offer.link,
+    caption,
+    table!.rows.map(({ cells }) => cells.map((cell) => cell.text).join(" | ")),
+    paths,
+  ].flat();
   if (values.quiet !== true) console.log(lines.join("\n  "));
   return names.flatMap((name) => checks[name]!(tried));
 }

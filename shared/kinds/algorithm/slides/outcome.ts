@@ -1,25 +1,31 @@
 /** An algorithm's part of a what-if: its result, its properties, the states of its nodes, and what it assumes. */
-import type { TimeMs } from "../../../ids.ts";
+import type { NodeId, TimeMs } from "../../../ids.ts";
+import { oncePer } from "../../../memoise.ts";
 import { hitBy } from "../../../pictures/slides/what-if/aims.ts";
-import { overtakersOf } from "../../../pictures/slides/what-if/coping.ts";
+import { propertyTopic } from "../../../pictures/slides/what-if/properties.ts";
+import { requestTopics } from "../../../pictures/slides/what-if/requests.ts";
 import {
-  type Fact,
+  byNode,
+  inEither,
   type KindOutcome,
   localsOf,
+  type Runs,
   type SettledRun,
-  withoutRepeats,
-} from "../../../pictures/slides/what-if/facts.ts";
+  type Topic,
+  upInBoth,
+} from "../../../pictures/slides/what-if/topic.ts";
+import { inTurn, withVerb } from "../../../pictures/slides/what-if/words.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
+import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
 import { duration } from "../../../text/time.ts";
+import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { timeOrder } from "../../../trace/event-log.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { PropertyCheck } from "../properties.ts";
 import { shippedAlgorithm } from "../shipped.ts";
 import { algorithmIn } from "../trace/session.ts";
-import { copingWith } from "./coping.ts";
-import { resultsOf, textsOf } from "./results.ts";
+import { paperTopics, textsOf } from "./results.ts";
 
 /** Several rounds of the slowest timers in lessons. */
 const settlesWithinMs = 30_000;
@@ -32,34 +38,78 @@ function settledAt(events: readonly RecordedEvent[], from: TimeMs, end: TimeMs):
 }
 
 /** All that the algorithm states, whether or not the lesson expects them. */
-function propertyFacts({ record, eventLog }: SettledRun): Fact[] {
-  const check = new PropertyCheck(shippedAlgorithm(record.kind)!, record.nodes);
-  const broken = eventLog.all.toSorted(timeOrder).flatMap((event) => check.see(event));
-  const unmet = algorithmIn(eventLog)!.atEnd.filter((name) => check.now("atEnd", name) !== null);
-  return [
-    ...broken.map(({ name }): Fact => ({
-      topic: name,
-      sentence: `The property “${name}” is broken.`,
-      role: "alarm",
-    })),
-    ...unmet.map((name): Fact => ({
-      topic: name,
-      sentence: `The property “${name}” is false in the end.`,
-      role: "untold",
-    })),
-  ];
+function algorithmProperties({ left }: Runs): Topic[] {
+  const { always, atEnd } = algorithmIn(left.eventLog)!;
+  const brokenIn = oncePer(({ record, eventLog }: SettledRun) => {
+    const check = new PropertyCheck(shippedAlgorithm(record.kind)!, record.nodes);
+    const broken = eventLog.all.toSorted(timeOrder).flatMap((event) => check.see(event));
+    return [...broken, ...atEnd.flatMap((name) => check.now("atEnd", name) ?? [])];
+  });
+  return [...always, ...atEnd].map((name) =>
+    propertyTopic(
+      { name: `the property “${name}” holds`, denial: `The property “${name}” is broken` },
+      (run) => {
+        const broken = brokenIn(run).find((each) => each.name === name);
+        return { value: broken === undefined, events: broken?.proof ?? [] };
+      },
+    ),
+  );
 }
 
-const courseFacts = (run: SettledRun): Fact[] =>
-  run.record.nodes.flatMap((node): Fact[] => {
-    const labels = localsOf(run, "label").filter((event) => event.node === node && event.id > run.start.id);
-    const states = withoutRepeats(labels.map((event) => `“${detailOf(event, "label").text}”`));
-    const outputs = textsOf(run, node, "output").join(", then ") || "nothing";
-    return [
-      { topic: `outputs of ${node}`, sentence: `${node} outputs ${outputs}.`, role: "untold" },
-      { topic: `states of ${node}`, sentence: `${node}: ${states.join(", ")}`, role: "untold" },
-    ];
-  });
+const outputsAt = (run: SettledRun, node: NodeId) => ({
+  value: textsOf(run, node, "output"),
+  events: localsOf(run, "output", node),
+});
+
+function outputTopics(runs: Runs): Topic[] {
+  const busy = inEither(runs, (run) => localsOf(run, "output").map(({ node }) => node));
+  return byNode(
+    runs,
+    runs.left.record.nodes.filter((node) => busy.includes(node)),
+    outputsAt,
+    (nodes) => ({
+      about: { kind: "outputs", nodes },
+      name: withVerb(nodes, "outputs"),
+      cell: (texts) => inTurn(texts.map(runs.quoted)),
+      sentence: (texts) => `${withVerb(nodes, "outputs")} ${inTurn(texts.map(runs.quoted))}`,
+    }),
+  );
+}
+
+const lastLabelAt = ({ record, eventLog }: SettledRun, node: NodeId) => {
+  const last = record.events.findLast((event) => event.node === node && isLocal(event, "label"));
+  if (last === undefined) return { value: "" };
+  return last.at > eventLog.last
+    ? { value: null }
+    : { value: detailOf(last, "label").text!, events: [eventLog.event(last.id)] };
+};
+
+/** A label that still changes after the run has settled is null. */
+function labelTopics(runs: Runs): Topic[] {
+  return byNode<string | null>(runs, upInBoth(runs), lastLabelAt, (nodes) => ({
+    about: { kind: "label", nodes },
+    name: `${listed(nodes)} in the end`,
+    cell: (label) => (label === null ? "never at rest" : runs.quoted(label)),
+    sentence: (label) =>
+      label === null
+        ? withVerb(nodes, "never comes to rest")
+        : `${withVerb(nodes, "ends")} in the state ${runs.quoted(label)}`,
+  }));
+}
+
+/** Whether a later message of the same link arrives before this one. */
+function isOvertaken(eventLog: EventLog, send: RecordedEvent): boolean {
+  const arrivalOf = ({ message }: RecordedEvent) => eventLog.receives(message!)[0]?.id ?? Infinity;
+  return eventLog
+    .lane(send.node)
+    .some(
+      (later) =>
+        later.type === "send" &&
+        later.peer === send.peer &&
+        later.id > send.id &&
+        arrivalOf(later) < arrivalOf(send),
+    );
+}
 
 function brokenAssumption(run: SettledRun, whatIf: WhatIf): string | null {
   const { eventLog, record, up } = run;
@@ -84,15 +134,15 @@ function brokenAssumption(run: SettledRun, whatIf: WhatIf): string | null {
   const { maxDelay } = run.scenario.assumes ?? assumptions;
   // The link's own latency adds to the delay.
   if (maxDelay !== null && whatIf.delay.by >= maxDelay) return `messages arrive within ${duration(maxDelay)}`;
-  return links === "fifo" && overtakersOf(run, hit).length > 0
-    ? "links keep the order of messages (FIFO)"
-    : null;
+  return links === "fifo" && isOvertaken(eventLog, hit) ? "links keep the order of messages (FIFO)" : null;
 }
 
 export const algorithmOutcome: KindOutcome = {
   settlesWithin: () => settlesWithinMs,
   settledAt,
-  facts: (run) => [...resultsOf(run), ...propertyFacts(run), ...courseFacts(run)],
-  copingWith,
+  topics: (runs) =>
+    [paperTopics, algorithmProperties, outputTopics, labelTopics, requestTopics].flatMap((topicsOf) =>
+      topicsOf(runs),
+    ),
   brokenAssumption,
 };

@@ -1,30 +1,37 @@
 /** The register's part of a what-if: the answers of its clients, and the copies in the end. */
-import { clientFacts, valuesText } from "../../../pictures/slides/what-if/client-facts.ts";
-import { quorumAround, type QuorumSize } from "../../../pictures/slides/what-if/quorums.ts";
+import { writtenBy } from "../../../pictures/slides/what-if/call-events.ts";
+import { copyTopics } from "../../../pictures/slides/what-if/copies.ts";
+import { historyTopics } from "../../../pictures/slides/what-if/properties.ts";
+import { requestTopics } from "../../../pictures/slides/what-if/requests.ts";
 import {
-  byPredicate,
-  type Fact,
+  inEither,
   type KindOutcome,
   localsOf,
-  type SettledRun,
-} from "../../../pictures/slides/what-if/facts.ts";
+  type Runs,
+  type Topic,
+} from "../../../pictures/slides/what-if/topic.ts";
 import { fieldOf } from "../../../trace/typed.ts";
 
-const majority: QuorumSize = ({ record }) => Math.floor(record.nodes.length / 2) + 1;
-
-const copyFacts = (run: SettledRun): Fact[] =>
-  [...Map.groupBy(localsOf(run, "stored"), ({ key }) => key)].map(([key, stored]) => {
-    const copies = byPredicate(run.up, (node) => {
-      const last = stored.findLast((event) => event.node === node);
-      const value = last && fieldOf(last, "value");
-      return `holds ${valuesText(typeof value === "string" ? [value] : [])}`;
-    });
-    return { topic: `copies of ${key}`, sentence: `In the end, ${copies}.`, isOfEnd: true };
-  });
+const registerCopies = (runs: Runs): Topic[] =>
+  inEither(runs, (run) => localsOf(run, "stored").map(({ key }) => key!)).flatMap((key) =>
+    copyTopics(runs, key, (run, node) => {
+      const last = localsOf(run, "stored", node).findLast((event) => event.key === key);
+      // The version is first stored for the request that has written it.
+      const first =
+        last &&
+        localsOf(run, "stored").find(
+          (event) => event.key === key && fieldOf(event, "version") === fieldOf(last, "version"),
+        );
+      return { value: writtenBy(run, first?.request), events: [last] };
+    }),
+  );
 
 export const registerOutcome: KindOutcome = {
   settlesWithin: () => 3_000,
   settledAt: (events, from) => Math.max(from, events.findLast(({ name }) => name === "stored")?.at ?? from),
-  copingWith: (run, send) => quorumAround(run, send, majority),
-  facts: (run) => [...clientFacts(run, majority), ...copyFacts(run)],
+  topics: (runs) => [
+    ...requestTopics(runs, ({ record }) => `needs ${Math.floor(record.nodes.length / 2) + 1}`),
+    ...historyTopics(runs),
+    ...registerCopies(runs),
+  ],
 };

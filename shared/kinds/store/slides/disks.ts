@@ -50,7 +50,6 @@ export function disksOf(options: DisksOptions, shot: Shot): Figure {
     ...figure,
     extent: "main steps only",
     simplifiesMessages: true,
-    hidesCrashes: !scene.rows.includes("memory"),
   };
 }
 
@@ -70,18 +69,18 @@ function sceneOf({ key: named, memory = true, say }: DisksOptions, shot: Shot): 
       moments.filter((each) => each.node === node),
       storage?.sync !== "off",
     );
-  // A what-if has half a slide. There, the line from an inner row to its note would seem to hit the rows below.
-  const isWhatIf = shot.other !== undefined;
+  // Beside another run, it has half a slide. There, the line from an inner row to its note would seem to hit the rows below.
+  const isCompared = shot.other !== undefined;
   const isInnerCrash = ({ moment }: Note) =>
     moment.kind === "killed" && nodes.slice(1, -1).includes(moment.node);
-  const off = isWhatIf ? "down" : "not running";
+  const off = isCompared ? "down" : "not running";
   return {
     rows: memory ? ["memory", "disk"] : ["disk"],
     bands: new Map(nodes.map((node) => [node, bandsOfNode(node)])),
     moments,
     // The words of a node that has ended are longer than a value.
     columns: Math.max(1, ...all.map((moment) => moment.column + (isEnd(moment) ? 0.5 : 0))),
-    notes: notesOf(moments, say, shot).filter((note) => !(isWhatIf && isInnerCrash(note))),
+    notes: notesOf(moments, say, shot).filter((note) => !(isCompared && isInnerCrash(note))),
     lookOf: ({ state, dots }) => {
       if (state !== "held") return { text: state === "off" ? off : state, tone: "danger" };
       const values = dots.map((dot) => valueLabel(writes.get(dot)?.value ?? null));

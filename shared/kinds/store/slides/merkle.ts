@@ -22,7 +22,6 @@ export function merkleOf({ nth = 1 }: MerkleOptions, shot: Shot): Figure {
   });
   return {
     ...figure,
-    hidesCrashes: true,
     extent: "as compared",
     counts: { hashes: comparison?.levels.flat().length ?? 0 },
   };

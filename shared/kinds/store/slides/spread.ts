@@ -3,8 +3,6 @@
  * leads to each new dot from the node that told it, so one sees that the tellers multiply.
  */
 import { sideFigure } from "../../../pictures/slides/side-figure.ts";
-import { sendOf } from "../../../pictures/story/marks.ts";
-import { stepOf } from "../../../pictures/story/steps.ts";
 import { plural } from "../../../text/phrases.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
 import { detailOf } from "../../../trace/typed.ts";
@@ -43,13 +41,7 @@ export function spreadOf({ about, rounds = 4, repeats = false }: SpreadOptions, 
   });
   // The messages of the last round.
   const messages = counts.length > 1 ? counts.at(-2)! * rumour.fanout : (counts[0] ?? 0);
-  const milestones = new Map(hearers.map(({ event }) => [event, `hears of ${rumour.about}`]));
-  for (const { event, from } of hearers) {
-    const send = sendOf(shot.eventLog, stepOf(shot.eventLog, event)[0]!);
-    if (send !== undefined && from >= 0)
-      milestones.set(send, `has known since round ${hearers[from]!.round}`);
-  }
-  return { ...figure, milestones, counts: { rounds: counts.length, messages } };
+  return { ...figure, counts: { rounds: counts.length, messages } };
 }
 
 interface Remark {

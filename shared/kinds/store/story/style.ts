@@ -11,7 +11,6 @@ import { isWritten } from "../../../trace/imported.ts";
 import { isReply } from "../../../trace/requests.ts";
 import { fieldOf } from "../../../trace/typed.ts";
 import { campaignLabel } from "./campaigns.ts";
-import { explanationOf } from "./explanations.ts";
 import { isTold, storeContext, storePlot } from "./plot.ts";
 import { isOfStrongKey, roleBands, strongValues } from "./raft.ts";
 import { raftStates } from "./states.ts";
@@ -73,8 +72,6 @@ export const storeStyle: StoryStyle = {
       marks.some(({ events }) => events.some(({ op }) => op === "consensus"));
     const earlier =
       chosen.isThorough === true ? columns.map(({ at }) => at).filter((at) => at <= chosen.from) : [];
-    // A slide of a what-if may begin with the end of a role.
-    if (chosen.settled !== undefined) earlier.push(chosen.from);
     return isAboutRaft ? roleBands(eventLog, key, nodes, { ...chosen, earlier }, placeOf) : [];
   },
   messageWords: (send, eventLog) => ({ label: stubLabel(eventLog, send) }),
@@ -82,6 +79,5 @@ export const storeStyle: StoryStyle = {
   // Only the messages of Raft need words. The others have the colour of the value that they carry.
   lessonWords: (send) => ({ ...plainStyle.lessonWords(send), isDrawn: fieldOf(send, "term") !== undefined }),
   countedAnswers,
-  explanationOf,
   states: raftStates,
 };

@@ -11,7 +11,6 @@
  * Nobody knows why a real server sent something. Only the two ends of each of its messages are known to belong together.
  */
 import { readerOf } from "../../../kinds/readers.ts";
-import { styleOf } from "../../../kinds/stories.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { listsAllKeys } from "../../../trace/holdings.ts";
@@ -33,7 +32,6 @@ export interface Bounds {
 export function withCauses(eventLog: EventLog, chosen: Chosen, bounds: Bounds): Chosen {
   const story = storyOf(eventLog, chosen);
   const { seesInside } = readerOf(eventLog);
-  const isWhatIf = chosen.settled !== undefined;
   const turns = turnsOf(eventLog, chosen, story).filter(
     (event) => bounds.hasLane(event) && !bounds.isEarlier(event),
   );
@@ -44,20 +42,13 @@ export function withCauses(eventLog: EventLog, chosen: Chosen, bounds: Bounds): 
     if (bounds.isEarlier(effect)) continue;
     const first = seesInside ? stepOf(eventLog, effect)[0]! : effect;
     const send = sendOf(eventLog, first);
-    // A message that only leaves in the same step is not a cause.
-    if (send === undefined) causes.add(isWhatIf && first.type === "send" && isReply(effect) ? effect : first);
+    if (send === undefined) causes.add(first);
     else if (bounds.hasLane(send)) {
       causes.add(first).add(send);
       effects.add(send);
       if (!seesInside) continue;
-      const counted = isWhatIf ? styleOf(eventLog).countedAnswers?.(eventLog, first) : undefined;
-      for (const answer of counted ?? earlierAnswers(eventLog, first)) {
-        const sent = sendOf(eventLog, answer)!;
-        if (!bounds.hasLane(sent)) continue;
-        effects.add(answer);
-        // A slide of a what-if may begin between two votes.
-        if (isWhatIf) causes.add(answer).add(sent);
-      }
+      for (const answer of earlierAnswers(eventLog, first))
+        if (bounds.hasLane(sendOf(eventLog, answer)!)) effects.add(answer);
     }
   }
   return {
@@ -69,7 +60,7 @@ export function withCauses(eventLog: EventLog, chosen: Chosen, bounds: Bounds): 
 }
 
 /** The arrivals of the like answers that other nodes gave before this one, to questions of the same step. */
-function earlierAnswers(eventLog: EventLog, arrival: RecordedEvent): RecordedEvent[] {
+export function earlierAnswers(eventLog: EventLog, arrival: RecordedEvent): RecordedEvent[] {
   const question = sendOf(eventLog, stepOf(eventLog, sendOf(eventLog, arrival)!)[0]!);
   if (question?.node !== arrival.node) return [];
   const arrivalsFrom = (event: RecordedEvent, name: string) =>

@@ -2,7 +2,7 @@
 import type { NodeId } from "../../../ids.ts";
 import { type Picture, pictureOf } from "../../story/picture/picture.ts";
 import { type Lane, slideRowsOf } from "../../story/picture/rows.ts";
-import { type Frame, plotOf, type SlideFrame } from "../../story/picture/sheet.ts";
+import { type Frame, plotOf } from "../../story/picture/sheet.ts";
 import { descriptionOf } from "../../story/summary.ts";
 import type { Story } from "../../story/types.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
@@ -31,21 +31,7 @@ export interface DrawnDiagram extends Drawn, Picture {
   readonly unit: number;
 }
 
-/** How a diagram is fitted to another one with the same lanes. */
-export interface Fitting extends Pick<SlideFrame, "placing" | "divider" | "isCompact"> {
-  readonly other?: Diagram;
-  /** The length of their common axis. */
-  readonly span?: number;
-}
-
 const unplacedIn = ({ missing, strays }: DrawnDiagram): number => missing.length * 2 + strays;
-
-/** With room for all that the other cards ever say. */
-const sizedLike = (cards: readonly Card[], others: readonly Card[]): Card[] =>
-  cards.map((card, index) => ({
-    ...card,
-    ever: card.ever.map((lines, line) => [...lines, ...others[index]!.ever[line]!]),
-  }));
 
 const flawsOf = ({ missing, strays, crossings, omissions }: DrawnDiagram): number =>
   missing.length * 20 + strays * 10 + omissions * 2 + crossings;
@@ -106,7 +92,7 @@ export class Diagram implements Figure {
     const length = this.story.look.bands === "labels" ? (this.#whole.columns.at(-1)?.x ?? 0) : 0;
     const [first, ...smaller] = ems
       // A change of size would move the cards between slides, and hide what has changed in them.
-      .filter((em) => em === ems.at(-1) || this.cards.length === 0)
+      .filter((em) => em === ems.at(-1) || (this.cards.length === 0 && this.#script.isCompact !== true))
       .filter((em) => em === ems.at(-1) || (length * 1.3 + 10) * em <= canvas.width || length === 0)
       .filter((em) => em === ems.at(-1) || canvas.height / (rows + 0.8) >= em * 5.6);
     let best = this.#drawIn(canvas, selected, first!, sizeMin);
@@ -119,53 +105,33 @@ export class Diagram implements Figure {
     return unplacedIn(smallest) < unplacedIn(best) ? smallest : best;
   }
 
-  /** In the smallest type, so that the size does not depend on which of two diagrams is drawn. */
-  protected drawFitted(canvas: Canvas, selected: number | null, fitting: Fitting): DrawnDiagram {
-    return this.#drawIn(canvas, selected, sizeMin, sizeMin, { ...fitting, isCompact: true });
-  }
-
-  #drawIn(
-    canvas: Canvas,
-    selected: number | null,
-    em: number,
-    least: number,
-    { other = this, span: common = 1, ...fitting }: Fitting = {},
-  ): DrawnDiagram {
-    const wholes = [this.#whole, other.#whole];
-    const clients = [...new Set([...this.#clients, ...other.#clients])];
-    const slide = {
-      ...fitting,
-      clients: fitting.isCompact === true ? clients.sort() : clients,
-      sizeMin: least,
-    };
-    const sized = sizedLike(this.cards, other.cards);
-    const below = drawCardsBelow(sized, this.#lanes.length + clients.length, canvas);
+  #drawIn(canvas: Canvas, selected: number | null, em: number, least: number): DrawnDiagram {
+    const { isCompact = false, accented = [] } = this.#script;
+    const clients = this.#clients;
+    const slide = { isCompact, clients, sizeMin: least };
+    const below = drawCardsBelow(this.cards, this.#lanes.length + clients.length, canvas);
     const height = below?.top ?? canvas.height;
     const rows = slideRowsOf(this.story, { height, em, lanes: this.#lanes }, slide);
-    const cards = below ?? drawCards(sized, rows, canvas);
+    const cards = below ?? drawCards(this.cards, rows, canvas);
     const width = Math.min(canvas.width, cards.left + em * 0.5);
     const before = em * (this.cards.length === 0 ? room.before : room.beforeWithCards);
     const still = { ...canvas, width, height, em, lanes: this.#lanes, slide };
     const plot = plotOf(still);
-    // A message that ends in the air needs room for its words.
-    const looseEnds =
-      fitting.isCompact === true && other === this
-        ? this.story.stubs.map(({ from, cause }) => Math.max(from.x, cause?.from ?? 0) + looseEndRoom)
-        : [];
+    // An accented message that ends in the air needs room for its words.
+    const looseEnds = accented.map(({ id }) => (this.story.markOf.get(id)?.x ?? 0) + looseEndRoom);
     const span = Math.max(
       1,
-      common,
       ...looseEnds,
-      ...[...wholes, this.story].map(({ columns }) => columns.at(-1)?.x ?? 0),
+      ...[this.#whole, this.story].map(({ columns }) => columns.at(-1)?.x ?? 0),
     );
     // The last band of a lane needs room for its words. A role that began early has it already.
     const late = this.#whole.look.bands === "roles" ? span * 0.7 : -Infinity;
-    const held = wholes
-      .flatMap(({ bands }) => bands)
-      .flatMap(({ from, to, values }) => (to === null && from >= late ? values : []));
-    const lastRoles = wholes
-      .flatMap(({ roles }) => roles)
-      .filter(({ from, to }) => fitting.isCompact === true && to === null && from >= span * 0.8);
+    const held = this.#whole.bands.flatMap(({ from, to, values }) =>
+      to === null && from >= late ? values : [],
+    );
+    const lastRoles = this.#whole.roles.filter(
+      ({ from, to }) => isCompact && to === null && from >= span * 0.8,
+    );
     const widest = Math.max(
       0,
       ...[...held, ...lastRoles].map(({ text }) => canvas.measure(text, { size: em * 1.05, weight: 650 })),

@@ -13,10 +13,7 @@ export interface Script {
   /** The run up to its last slide. It gives the scale, so that nothing moves when a slide adds events. */
   readonly whole?: EventLog;
   /** See `Chosen`. */
-  readonly settled?: EventLog;
-  readonly hidesApplied?: boolean;
   readonly colouredFrom?: RecordedEvent;
-  readonly palette?: ReadonlyMap<string, ValueTone>;
   /** Nothing before this event is drawn. */
   readonly from?: RecordedEvent;
   readonly keys?: readonly Key[];
@@ -41,6 +38,10 @@ export interface Script {
   readonly stressesEnds?: boolean;
   /** With these, messages have the words of the lesson or of their kind, instead of those of the timeline. */
   readonly words?: DiagramOptions["words"];
+  /** Each message gets its name where there is room, because no caption tells of it. */
+  readonly namesAll?: boolean;
+  /** See `SlideFrame`. */
+  readonly isCompact?: boolean;
   /** By the id of an event of a node, or of a fault. */
   readonly said?: ReadonlyMap<number, Said>;
   /** The name of each request's client. With it, requests are bars in the rows of their clients. */

@@ -1,14 +1,11 @@
 /** Turns what a script says about events into what the picture of a story needs: words, colours and clocks of its parts. */
 import { messageStyleOf } from "../../../kinds/messages.ts";
 import { isReply } from "../../../trace/requests.ts";
-import { quotedName } from "../../story/labels.ts";
 import { lamportClocks } from "../../story/numbering.ts";
 import type { Lane } from "../../story/picture/rows.ts";
 import type { Focus, Stressed } from "../../story/picture/sheet.ts";
-import type { Arrow, Bar, DrawnFault, Mark, Story, Stub, Value } from "../../story/types.ts";
+import type { Arrow, Mark, Story, Stub, Value } from "../../story/types.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { EventLog } from "../../../trace/event-log.ts";
-import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import type { Script } from "./script.ts";
 
 /** The events at the ends of a message. */
@@ -20,48 +17,16 @@ const endsOf = (part: Arrow | Stub): readonly RecordedEvent[] => {
   ];
 };
 
-/** What a what-if does to a message joins the name of that message: "“entry”: 6 s late", "“read” to B: lost". */
-function changeLabel(part: Arrow | Stub, change: string): string {
-  const { label, shortLabel } = part;
-  // The short label serves only where it is the same name without its details.
-  const name = shortLabel !== undefined && label?.startsWith(shortLabel) === true ? shortLabel : label;
-  if (name === null) return change;
-  if ("fate" in part && part.cause?.kind === "down" && change !== "lost")
-    return `${quotedName(name)}: ${change}, and ${part.cause.node} is down`;
-  const goal = "fate" in part && part.fate === "lost" ? ` to ${part.receivers[0]}` : "";
-  return `${quotedName(name)}${goal}: ${change}`;
-}
-
-/** No caption explains the faults of a what-if, so their own words must. */
-function whatIfText(fault: DrawnFault, { lab }: EventLog): string {
-  if (fault.kind === "link") return fault.text.replace(/ blocked, .*/, " blocked");
-  if (fault.kind !== "down") return fault.text;
-  const hasBadDisk = lab.some((act) => act.id < fault.event && detailOf(act, "disk").node === fault.node);
-  if (hasBadDisk && fault.text === "crashed") return "disk fails: stops";
-  const setting = lab
-    .filter((act) => act.id < fault.event && fieldOf(act, "node") === fault.node)
-    .findLast((act) => detailOf(act, "disk").tear !== undefined || act.name === "node-started");
-  return detailOf(setting, "disk").tear === true ? "power cut" : fault.text;
-}
-
-/** A write without an answer may take effect at any later time. So its bar ends only where its client goes on. */
-function keptOpen(bar: Bar, all: readonly Bar[]): Bar {
-  if (bar.asked.kind !== "write" || bar.answered !== null || bar.outcome !== "failed") return bar;
-  const goesOn = all.some(({ client, from }) => client === bar.client && from > bar.from);
-  return goesOn ? bar : { ...bar, to: null, text: `${bar.text}, still pending` };
-}
-
 /** The story with the script's words on its messages and faults, and with its clients. */
-export function staged(story: Story, { said, clients, hasRoles, hasTombstones, settled }: Script): Story {
+export function staged(story: Story, { said, clients, hasRoles, hasTombstones }: Script): Story {
   const along = (part: Arrow | Stub) =>
     endsOf(part)
       .map(({ id }) => said?.get(id))
       .find((phrase) => phrase?.on === "message");
   const reworded = <Part extends Arrow | Stub>(part: Part): Part => {
-    const { text, tone } = along(part) ?? {};
+    const { text } = along(part) ?? {};
     if (text === undefined) return part;
-    const isChanged = settled !== undefined && tone === "bad";
-    return { ...part, label: isChanged ? changeLabel(part, text) : text || null, isNamed: true };
+    return { ...part, label: text || null, isNamed: true };
   };
   const bars = (clients === undefined ? [] : story.bars).map((bar) => ({
     ...bar,
@@ -75,13 +40,9 @@ export function staged(story: Story, { said, clients, hasRoles, hasTombstones, s
     faults: story.faults.map((fault) => ({
       ...fault,
       usualText: fault.text,
-      text:
-        fault.kind === "down" && fault.from === -Infinity
-          ? "still down"
-          : ((said?.get(fault.event) ?? said?.get(fault.cause ?? 0))?.text ??
-            (settled === undefined ? fault.text : whatIfText(fault, settled))),
+      text: (said?.get(fault.event) ?? said?.get(fault.cause ?? 0))?.text ?? fault.text,
     })),
-    bars: settled === undefined ? bars : bars.map((bar) => keptOpen(bar, bars)),
+    bars,
     bands: story.bands.filter(
       ({ values }) => hasTombstones !== false || !values.every(({ isTombstone }) => isTombstone),
     ),
@@ -120,7 +81,6 @@ export function focusOf(
       stress: stressOf(story, script),
       accented: messagesOf(script.accented),
       cited: messagesOf(script.cited),
-      isWhatIf: script.settled !== undefined,
       clocks: clocksOf(story, script, lanes),
       joinsClocks: script.names !== undefined,
       cone: cone ?? null,

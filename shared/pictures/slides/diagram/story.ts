@@ -5,7 +5,6 @@ import { isReply, isRequest, requestOf } from "../../../trace/requests.ts";
 import { isLocal } from "../../../trace/typed.ts";
 import { choose } from "../../story/choose.ts";
 import type { Chosen } from "../../story/chosen.ts";
-import { hintsLabel } from "../../story/labels.ts";
 import type { NodeStep } from "../../story/marks.ts";
 import { stepOf } from "../../story/steps.ts";
 import { storyOf } from "../../story/story.ts";
@@ -59,17 +58,11 @@ export function chosenBy(eventLog: EventLog, script: Script): Chosen {
         isEarlier(event);
   const shown = [...usual.events, ...asked].filter((event) => event.node !== labLane && !hides(event));
   const begin = from?.at ?? usual.from;
-  // A fault that ends at the first step, or right behind it, is still drawn: a node must not seem to run before its restart.
-  const endsFault =
-    script.settled !== undefined &&
-    from !== undefined &&
-    (from.name === "start" ||
-      eventLog.lab.some(({ name, at, id }) => name === "heal" && at === begin && id > from.id));
   let chosen: Chosen = {
     ...usual,
     events: [...new Set(shown)].sort(timeOrder),
     asked: idsOf(asked),
-    bands: usual.bands.filter(({ to }) => (to ?? Infinity) > begin || (to === begin && endsFault)),
+    bands: usual.bands.filter(({ to }) => (to ?? Infinity) > begin),
     // A slide has its own words for a broken property.
     violations: [],
     countsHeld: false,
@@ -79,10 +72,7 @@ export function chosenBy(eventLog: EventLog, script: Script): Chosen {
     hides,
     leftOut: left,
     colouredFrom: script.colouredFrom,
-    palette: script.palette && new Map([...script.palette, ...(script.labelTones ?? [])]),
-    hidesApplied: script.hidesApplied,
-    changed: script.accented?.filter(({ id }) => script.said?.get(id)?.tone === "bad"),
-    settled: script.settled,
+    accented: script.accented,
     newFrom: from ?? null,
     labelTones: script.labelTones,
   };
@@ -139,13 +129,6 @@ function stepWords(
   return { text, ...(others.length > 0 && { note: others.join(", ") }) };
 }
 
-/** A what-if has no captions for its steps, so it has more words than a lesson. */
-function explanationOf({ events }: NodeStep, { settled }: Script): string | null {
-  if (settled === undefined) return null;
-  const locals = events.filter(({ type }) => type === "local");
-  return locals.flatMap((event) => styleOf(settled).explanationOf?.(settled, event) ?? []).at(-1) ?? null;
-}
-
 /** The script's words replace those that the kind of node has for a slide. */
 function reworded(eventLog: EventLog, meaning: Meaning, step: NodeStep, script: Script): Meaning {
   const { said, clients, names } = script;
@@ -154,21 +137,12 @@ function reworded(eventLog: EventLog, meaning: Meaning, step: NodeStep, script: 
     .find((text) => text !== undefined && text.on !== "message");
   const own =
     single?.text === undefined ? { ...stepWords(eventLog, meaning, step, script), ...single } : single;
-  const plain = styleOf(eventLog).slideLabel(meaning, step, clients !== undefined, eventLog);
-  const explanation = explanationOf(step, script);
-  const usual = plain === "ok" && explanation !== null ? `${explanation}: ok` : (plain ?? explanation);
+  const usual = styleOf(eventLog).slideLabel(meaning, step, clients !== undefined, eventLog);
   const label =
     own.text === undefined || (clients !== undefined && isRequest(meaning.lead)) ? usual : own.text || null;
   const name = names?.get(step.events[0]!.id);
   // The author's words replace both usual lines.
   const { note: usualNote, ...rest } = meaning;
-  const hints = script.settled !== undefined && isRequest(meaning.lead) ? hintsLabel(step.chosen) : null;
-  const isTimed =
-    script.settled !== undefined && meaning.kind === "output" && step.events[0]!.name === "timer";
-  const timeout = isTimed && label?.includes("time") === false ? "after a timeout" : null;
-  const note = own.note ?? hints ?? timeout ?? (own.text === undefined ? usualNote : undefined);
-  // A red cross under the result of a read would say that the read has failed.
-  if (script.settled !== undefined && meaning.kind === "discard" && isReply(meaning.lead))
-    return { ...rest, kind: "step", label, note: "discards the other value" };
+  const note = own.note ?? (own.text === undefined ? usualNote : undefined);
   return { ...rest, label: name === undefined ? label : name || null, ...(note !== undefined && { note }) };
 }

@@ -1,124 +1,117 @@
-/**
- * The comparison of the two runs of a what-if, fact by fact.
- *
- * The answer is made of the facts with the events that the lesson names under `proof.asked`, or else at which its proof looks.
- */
+/** The comparison of the two runs of a what-if: a row for each topic, with both results. It looks at no words. */
+import type { NodeId } from "../../../ids.ts";
 import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
+import { Abbreviations } from "../../../text/abbreviate.ts";
+import { canonicalText, isSameJson } from "../../../text/canonical.ts";
+import type { Both } from "../../../trace/compare/comparison.ts";
+import { timeOrder } from "../../../trace/event-log.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { detailOf } from "../../../trace/typed.ts";
 import { Run } from "../shot.ts";
-import { isUpAt } from "./aims.ts";
-import { type Fact, isOver, type SettledRun, withRole } from "./facts.ts";
-import { isFailedRequest } from "./failed-requests.ts";
-import { lastSharedIn, type Played, type WhatIfRuns } from "./runs.ts";
+import { hitBy, isUpAt } from "./aims.ts";
+import { withFailedRequests } from "./call-events.ts";
+import { onBoth, type WhatIfRuns } from "./runs.ts";
+import { type Result, type Runs, type SettledRun, topic, type Topic } from "./topic.ts";
+import { listedOr, withVerb } from "./words.ts";
+
+/** From the greatest to the least. "crash": a node is down that a what-if has crashed. */
+const differences = ["value", "quorum", "time", "crash", "none"] as const;
+
+export interface Row extends Both<Result> {
+  readonly topic: Topic;
+  readonly difference: (typeof differences)[number];
+  /** True when it answers the lesson's question. */
+  readonly isAsked: boolean;
+}
 
 export interface Comparison {
-  readonly original: SettledRun;
-  readonly changed: SettledRun;
-  readonly before: readonly Fact[];
-  /** The facts that only the changed run has. */
-  readonly news: readonly Fact[];
-  /** The news that do more than leave out a crashed node. */
-  readonly differences: readonly Fact[];
-  /** The answer to the lesson's question, with what must be said beside it. */
-  readonly leading: readonly Fact[];
-  /** The differences among `leading`. */
-  readonly differing: readonly Fact[];
-  /** The first request that ends otherwise, if the answer stays. It is the last of `leading`. */
-  readonly exception: Fact | undefined;
-  /** The first request that ends otherwise, if another answer follows it. */
-  readonly cause: readonly Fact[];
-  readonly isSame: boolean;
+  readonly runs: Runs;
+  /** The greatest differences first, and among them the answers to the lesson's question. */
+  readonly rows: readonly Row[];
+  /** The assumptions of the protocol that the what-ifs break. */
+  readonly broken: readonly string[];
 }
 
-function answersIn(facts: readonly Fact[], lesson: Run): Fact[] {
-  const { proof } = lesson.scenario;
-  const about = (proof?.asked ?? proof?.look ?? []).flatMap((name) => lesson.labelled(name) ?? []);
-  const own = facts.filter(({ role }) => role === "answer");
-  const answers =
-    own.length > 0
-      ? own
-      : about.flatMap(
-          (event) => facts.find(({ events, subjects = events }) => subjects?.includes(event)) ?? [],
-        );
-  return answers.length > 0 ? answers : facts.slice(0, 1);
+/** Latencies vary by chance. This is half the shortest delay that the window offers. */
+const noticeableMs = 50;
+const lettersMax = 32;
+
+export const differsInTime = ({ left, right }: Both<Result>): boolean =>
+  Math.abs((left.waitedMs ?? NaN) - (right.waitedMs ?? NaN)) >= noticeableMs;
+
+function differenceOf({ left, right }: Both<Result>): Row["difference"] {
+  if (canonicalText(left.value) !== canonicalText(right.value)) return "value";
+  if (!isSameJson(left.quorum, right.quorum)) return "quorum";
+  return differsInTime({ left, right }) ? "time" : "none";
 }
 
-/** With a fact for each topic that only the lesson's run has. */
-const completed = (now: readonly Fact[], before: readonly Fact[]): Fact[] => [
-  ...before.flatMap(({ topic, otherwise, role }) =>
-    otherwise === undefined || now.some((fact) => fact.topic === topic)
-      ? []
-      : { topic, sentence: otherwise, ...(role !== "answer" && role !== undefined && { role }) },
-  ),
-  ...now,
-];
-
-const factsOf = (run: SettledRun): Fact[] => kindOutcomeOf(run.scenario.cluster).facts(run);
-
-const missingFrom = (others: readonly Fact[], facts: readonly Fact[]): Fact[] =>
-  facts.filter(({ sentence }) => !others.some((other) => other.sentence === sentence));
-
-const endOf = ({ askedAt, events }: Fact): number => events?.at(-1)?.at ?? askedAt ?? Infinity;
-
-/** An alarm with events comes first only if it happens first, because a reader takes it for the cause. */
-function withAlarm(answers: readonly Fact[], alarm: Fact | undefined): readonly Fact[] {
-  if (alarm === undefined || answers.some(({ topic }) => topic === alarm.partOf)) return answers;
-  // A part of another topic is no news beside a fact that answers the whole lesson.
-  if (alarm.partOf !== undefined && withRole(answers, "answer").length > 0) return answers;
-  const isFirst = alarm.events === undefined || endOf(alarm) < endOf(answers[0] ?? alarm);
-  return isFirst ? [alarm, ...answers] : [...answers, alarm];
+function settled(played: WhatIfRuns): Runs {
+  const { scenario, whatIfs } = played;
+  const both = onBoth((side): SettledRun => {
+    const { record } = played[side];
+    const eventLog = withFailedRequests(played[side].eventLog, record);
+    const up = record.nodes.filter((node) => isUpAt(eventLog, node, Infinity));
+    return { scenario, eventLog, record, up, start: new Run(scenario, eventLog).start };
+  });
+  const forms = new Abbreviations(lettersMax);
+  const short = (whole: string) =>
+    forms.of(
+      whole.replaceAll(/\s{2,}|[^\S ]/g, (gap) => JSON.stringify(gap).slice(1, -1).replaceAll(" ", "·")),
+    );
+  // A new text may change the form of an earlier one, so all come first.
+  for (const { call } of both.left.record.calls)
+    if (call.request.kind === "data")
+      for (const whole of [call.request.key, call.request.value ?? ""]) short(whole);
+  const hits = whatIfs.flatMap((whatIf) => hitBy(both.right.eventLog, whatIf) ?? []).sort(timeOrder);
+  return { ...both, hits, short, quoted: (whole) => `“${short(whole)}”` };
 }
 
-/** Whether the other end of a request can be the reason for a fact. */
-function mayCause(request: Fact, fact: Fact): boolean {
-  // A request to a node that is down needs no other cause.
-  if (fact.askedAt !== undefined && fact.events?.every(isFailedRequest) === true) return false;
-  const failed = request.events?.find(isFailedRequest)?.detail?.["op"];
-  // A read would have changed no log, while a write would have changed the final state.
-  if (failed === "get" && fact.events?.some(({ op }) => op === "consensus") === true) return false;
-  return endOf(request) < endOf(fact) || (failed === "put" && fact.isOfEnd === true);
-}
+const downIn = ({ record, up }: SettledRun): NodeId[] => record.nodes.filter((node) => !up.includes(node));
 
-export function compare(runs: WhatIfRuns): Comparison {
-  const { scenario } = runs;
-  const lesson = new Run(scenario, runs.left.eventLog);
-  const lastShared = lastSharedIn(runs);
-  const settled = (played: Played): SettledRun => {
-    const up = played.record.nodes.filter((node) => isUpAt(played.eventLog, node, Infinity));
-    return { ...played, scenario, start: lesson.start, lastShared, up };
-  };
-  const original = settled(runs.left);
-  const changed = settled(runs.right);
-  const before = factsOf(original);
-  const now = completed(factsOf(changed), before);
-  const news = missingFrom(before, now);
-  const asked = answersIn(before, lesson).flatMap(
-    ({ topic }) => now.find((fact) => fact.topic === topic) ?? [],
+function downRow(runs: Runs): Row {
+  const down = topic({
+    about: { kind: "down" },
+    name: "down in the end",
+    read: (run) => ({ value: downIn(run) }),
+    cell: (nodes) => listedOr(nodes, "no node"),
+    sentence: (nodes) =>
+      `In the end, ${nodes.length === 0 ? "no node is" : withVerb(nodes, "is", "are")} down`,
+  });
+  const row = rowOf(runs, down, []);
+  const crashed = runs.hits.map((hit) => detailOf(hit, "kill").node);
+  const others = onBoth((side) =>
+    downIn(runs[side]).filter((node) => runs.right.up.includes(node) || !crashed.includes(node)),
   );
-  // An election that was over before the change only sets the scene for the rest of the answer.
-  const isOpen = asked.some((fact) => !isOver(changed, fact));
-  const answers = asked.filter((fact) => !(isOpen && fact.role === "untold" && isOver(changed, fact)));
-  const alarm = withRole(news, "alarm").find(({ topic }) => !before.some((fact) => fact.topic === topic));
-  const answer = [...new Set([...withRole(now, "violation"), ...withAlarm(answers, alarm)])];
+  return row.difference === "value" && isSameJson(others.left, others.right)
+    ? { ...row, difference: "crash" }
+    : row;
+}
 
-  const survivors = original.up.filter((node) => changed.up.includes(node));
-  const differences = missingFrom(factsOf({ ...original, up: survivors }), news);
-  const [request] = differences
-    .filter(({ askedAt }) => askedAt !== undefined)
-    .sort((a, b) => a.askedAt! - b.askedAt!);
-  const differing = answer.filter((fact) => differences.includes(fact));
-  const exception = differing.length === 0 ? request : undefined;
-  const isCause =
-    request !== undefined && !answer.includes(request) && differing.some((fact) => mayCause(request, fact));
+function rowOf(runs: Runs, asked: Topic, about: readonly RecordedEvent[]): Row {
+  const results = onBoth((side) => asked.read(runs[side]));
+  const isAsked =
+    asked.isMain ?? about.some((event) => asked.answers?.(event) ?? results.left.events?.includes(event));
+  return { ...results, topic: asked, difference: differenceOf(results), isAsked };
+}
+
+const rankOf = ({ difference, isAsked }: Row) => differences.indexOf(difference) * 2 + Number(!isAsked);
+
+/** The lesson asks about the events that it names under `proof.asked`, or else about those at which its proof looks. */
+export function compare(played: WhatIfRuns): Comparison {
+  const runs = settled(played);
+  const { scenario, whatIfs } = played;
+  const kind = kindOutcomeOf(scenario.cluster);
+  const topics = kind.topics(runs);
+  const lesson = new Run(scenario, runs.left.eventLog);
+  const labels = topics.some(({ isMain }) => isMain)
+    ? []
+    : (scenario.proof?.asked ?? scenario.proof?.look ?? []);
+  const about = labels.flatMap((name) => lesson.labelled(name) ?? []);
   return {
-    original,
-    changed,
-    before,
-    news,
-    differences,
-    leading: exception === undefined ? answer : [...answer, exception],
-    differing: exception === undefined ? differing : [exception],
-    exception,
-    cause: isCause ? [request] : [],
-    isSame: news.length === 0 && now.length === before.length && original.up.join() === changed.up.join(),
+    runs,
+    rows: [...topics.map((each) => rowOf(runs, each, about)), downRow(runs)].sort(
+      (a, b) => rankOf(a) - rankOf(b),
+    ),
+    broken: [...new Set(whatIfs.flatMap((whatIf) => kind.brokenAssumption?.(runs.right, whatIf) ?? []))],
   };
 }

@@ -1,93 +1,198 @@
-/** The slides of a what-if: the original run and the changed one, under a headline that compares them. */
+/** The slides of a what-if: the table of what has changed with a diagram of one row, and the lesson's own figures. */
 import type { Source } from "../../../contract/source.ts";
-import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
+import { questionsAbout } from "../../../explain/causes/questions.ts";
+import { type Explanation, Inquiry } from "../../../explain/explanation.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { listed } from "../../../text/listed.ts";
-import { plural } from "../../../text/phrases.ts";
-import type { Work } from "../../../work.ts";
-import { type Side, sides } from "../../../trace/compare/comparison.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import { plural, withCommas } from "../../../text/phrases.ts";
+import { Causality } from "../../../trace/causality.ts";
+import type { Side } from "../../../trace/compare/comparison.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { isReply, isRequest } from "../../../trace/requests.ts";
-import type { Deck, Panel, Slide } from "../types.ts";
+import { sentenceOf } from "../../../trace/sentences.ts";
+import type { Work } from "../../../work.ts";
+import type { Deck, Slide, SlideLink, Table } from "../types.ts";
 import { describeWhatIf, hitBy } from "./aims.ts";
-import {
-  answerCaptionOf,
-  type Caption,
-  captionsOf,
-  finalCaptionOf,
-  sequelOf,
-  withRemark,
-} from "./captions.ts";
-import { isFailedRequest } from "./failed-requests.ts";
-import { type Outcome, outcomeOf } from "./outcome.ts";
+import { compare, type Comparison, type Row } from "./comparison.ts";
+import { type Drawing, rowDiagram, runDiagrams, toldEvents } from "./diagrams.ts";
 import { ownFiguresOf } from "./own-figures.ts";
-import { playingWhatIfs, whatIfFile, type WhatIfRuns, withFailedRequests } from "./runs.ts";
-import { pagesOf, type Part } from "./pages.ts";
-import { type Scripts, scriptsOf } from "./scripts.ts";
+import { playingWhatIfs, whatIfFile, type WhatIfRuns } from "./runs.ts";
+import { assumptionLine, cellsOf, headlineOf, resultColumns, sameLine } from "./table.ts";
 
 export interface WhatIfDeck {
   readonly runs: WhatIfRuns;
-  readonly outcome: Outcome;
+  readonly comparison: Comparison;
   readonly deck: Deck;
   /** The text of a scenario with the changed run. */
   file(): string;
 }
 
-const nameOf = (runs: WhatIfRuns, side: Side): string =>
-  side === "left" ? "The lesson's run" : `What if ${changesOf(runs)}`;
+/** The rows above a diagram, and on a slide of results or of steps. */
+const rowsMax = { shown: 4, results: 7, steps: 10 };
 
-/** True if it has no step and no failed request. */
-const isBlank = ({ figure: { story } }: Part): boolean =>
-  story.marks.length === 0 && story.faults.every(({ kind }) => kind !== "act");
+const once = <Value>(make: () => Value): (() => Value) => {
+  let made: Value | undefined;
+  return () => (made ??= make());
+};
 
-/** Says what a slide leaves out of one run. `before`: the part on the slide before. */
-function panelOf(runs: WhatIfRuns, scripts: Scripts, part: Part, before: Part | undefined): Panel {
-  const { side, begin, isLast, figure } = part;
-  const isChanged = side === "right";
-  const remarks: string[] = [];
-  if (before !== undefined)
-    remarks.push(begin === before.end && !isBlank(before) ? "continued" : "later in the run");
-  else if (begin > 0 || !isLast) remarks.push("around the change");
-  if (isChanged && scripts.repeats.some((event) => figure.leavesOut(event))) remarks.push("without repeats");
-  if (scripts.undrawn > 0) remarks.push(`${plural(scripts.undrawn, "other node")} not drawn`);
-  else if (begin > 0 || !isLast) {
-    const senders = [...new Set([...part.bystanders, ...figure.undrawnSenders()])].sort();
-    if (senders.length > 0) remarks.push(`messages of ${listed(senders)} not drawn`);
+const inPages = <Item>(items: readonly Item[], size: number): Item[][] =>
+  Array.from({ length: Math.max(1, Math.ceil(items.length / size)) }, (_, page) =>
+    items.slice(page * size, (page + 1) * size),
+  );
+
+/** The decks of one what-if, which link to each other. */
+class Views {
+  readonly #played: WhatIfRuns;
+  readonly #comparison: Comparison;
+  readonly #inquiry: Inquiry;
+  readonly #title: string;
+  /** Those that differ. If no value does, the lesson's answer is among them. */
+  readonly #rows: readonly Row[];
+
+  constructor(played: WhatIfRuns, comparison: Comparison) {
+    const { eventLog, scenario } = comparison.runs.right;
+    this.#played = played;
+    this.#comparison = comparison;
+    this.#inquiry = new Inquiry(eventLog, new Causality(eventLog));
+    const met = played.whatIfs.filter((whatIf) => hitBy(eventLog, whatIf) !== undefined);
+    this.#title = `What if ${listed(met.map((whatIf) => describeWhatIf(whatIf, scenario, eventLog)))}?`;
+    const { rows } = comparison;
+    const differing = rows.filter(({ difference }) => difference !== "none");
+    const same = rows.filter(({ difference }) => difference === "none");
+    const answers = same
+      .filter(({ isAsked }, index) => isAsked || index === 0)
+      .slice(-2)
+      .toReversed();
+    this.#rows = differing.some(({ difference }) => difference !== "crash")
+      ? differing
+      : [...answers, ...differing];
   }
-  if (isChanged && remarks.length < 2) remarks.push("time not to scale");
-  const heading = `${nameOf(runs, side)}${remarks.length === 0 ? "" : `: ${remarks.join(", ")}`}`;
-  return { heading, figure, isChanged };
-}
 
-/** A lesson's own figure shows the headline, and what nodes tell their clients. These events are left for the diagrams. */
-const reasonsIn = ({ told, headline, events: named }: Outcome): RecordedEvent[] => [
-  ...named.filter(isFailedRequest).slice(0, 1),
-  ...told
-    .filter(({ sentence }) => !headline.includes(sentence))
-    .flatMap(({ events, isOfWhole }) =>
-      isOfWhole && events.every((event) => isRequest(event) || isReply(event)) ? [] : events,
-    ),
-];
+  readonly main = once((): Deck => this.#ofRow(this.#rows[0]!));
 
-/** A sentence about a step that the arrows of a diagram do not explain. */
-function remarkOn({ scenario, right }: WhatIfRuns, { figure }: Part): string | null {
-  const { arrows, stubs } = figure.story;
-  const ends = [...arrows.map(({ to }) => to.events[0]!), ...stubs.flatMap(({ events }) => events)];
-  return kindOutcomeOf(scenario.cluster).remarkOnDiagram?.(right.eventLog, ends) ?? null;
-}
+  #deck(
+    slides: readonly (Partial<Slide> & Pick<Slide, "caption">)[],
+    first: readonly SlideLink[] = [{ text: "What changed", deck: this.main }],
+  ): Deck {
+    const links = [
+      ...first,
+      { text: "All results", deck: () => this.#results() },
+      { text: "The whole run", deck: () => this.#run("right") },
+      { text: "The lesson's run", deck: () => this.#run("left") },
+      { text: "All steps", deck: () => this.#steps() },
+    ];
+    const usual = { kind: "what-if", text: null, events: [], at: null, panels: () => [], links } as const;
+    return {
+      title: this.#title,
+      notes: null,
+      choices: [],
+      right: null,
+      problems: [],
+      slides: slides.map((slide) => ({ ...usual, ...slide })),
+    };
+  }
 
-const slideOf = (words: Caption, panels: readonly Panel[]): Slide => ({
-  kind: "what-if",
-  ...words,
-  events: [],
-  at: null,
-  panels: () => panels,
-});
+  #drawing(side: Side): Drawing {
+    return { run: this.#comparison.runs[side], whatIfs: side === "left" ? [] : this.#played.whatIfs };
+  }
 
-function changesOf({ scenario, whatIfs, right }: WhatIfRuns): string {
-  const met = whatIfs.filter((whatIf) => hitBy(right.eventLog, whatIf) !== undefined);
-  return listed(met.map((whatIf) => describeWhatIf(whatIf, scenario, right.eventLog)));
+  #tableRows(rows: readonly Row[], chosen?: Row): Table["rows"] {
+    return rows.map((row) => ({
+      cells: cellsOf(row),
+      isChosen: row === chosen && rows.length > 1,
+      deck: () => this.#ofRow(row),
+    }));
+  }
+
+  #table(chosen: Row): Table {
+    const { rows, broken } = this.#comparison;
+    const first = this.#rows.slice(0, rowsMax.shown);
+    const shown = first.includes(chosen) ? first : [...first.slice(0, rowsMax.shown - 1), chosen];
+    const others = Map.groupBy(
+      rows.filter((row) => !shown.includes(row)),
+      ({ difference }) => difference === "none",
+    );
+    const more = others.get(false)?.length ?? 0;
+    const rest = [
+      more === 0 ? null : `${plural(more, "more result differs", "more results differ")}.`,
+      sameLine(others.get(true) ?? [], 2),
+    ];
+    const notes = [
+      { text: rest.filter((line) => line !== null).join(" "), fill: "text-3" },
+      { text: assumptionLine(broken) ?? "", fill: "danger" },
+    ];
+    return {
+      columns: resultColumns,
+      rows: this.#tableRows(shown, chosen),
+      notes: notes.filter(({ text }) => text !== ""),
+    };
+  }
+
+  #ofRow(row: Row): Deck {
+    const isSame = this.#comparison.rows[0]!.difference === "none";
+    const caption = isSame ? `The same outcome. ${row.topic.sentence(row.right.value)}.` : headlineOf(row);
+    const table = this.#table(row);
+    const events = (row.right.events ?? []).filter((event) => event !== undefined);
+    const { figure, isThinned } = rowDiagram(this.#drawing("right"), row);
+    const figures = ownFiguresOf(this.#played, events).map((panels) => ({ caption, panels: () => panels }));
+    const footnote = isThinned ? "The changed run, main steps only" : "The changed run";
+    const [why] = events
+      .toReversed()
+      .flatMap((event) => questionsAbout(this.#inquiry, event))
+      .filter(({ kind }) => kind !== "knowledge");
+    const links = why === undefined ? [] : [{ text: "Why?", deck: () => this.#why(why.explain()) }];
+    const diagram = { caption, footnote, panels: () => [{ heading: null, figure, isChanged: true }] };
+    // A diagram without a step would only show a crash, as the lesson's own figure does.
+    const [first, ...others] =
+      figure.story.marks.length === 0 && figures.length > 0 ? figures : [diagram, ...figures];
+    return this.#deck([{ ...first!, table }, ...others], links);
+  }
+
+  #why({ question, answer, sentences }: Explanation): Deck {
+    const rows = sentences.map(({ words }) => ({ cells: [{ text: words, fill: "text" }] }));
+    return this.#deck(
+      inPages(rows, rowsMax.results).map((page) => ({
+        caption: question,
+        text: answer,
+        table: { columns: [], rows: page },
+      })),
+    );
+  }
+
+  #results(): Deck {
+    const pages = inPages(this.#tableRows(this.#comparison.rows), rowsMax.results);
+    return this.#deck(
+      pages.map((rows) => ({ caption: "All results", table: { columns: resultColumns, rows } })),
+    );
+  }
+
+  #run(side: Side): Deck {
+    const isChanged = side === "right";
+    return this.#deck(
+      runDiagrams(this.#drawing(side)).map((figure) => ({
+        caption: isChanged ? "The whole run, with the change" : "The lesson's run, without the change",
+        panels: once(() => [{ heading: null, figure: figure(), isChanged }]),
+      })),
+    );
+  }
+
+  #steps(): Deck {
+    const { eventLog, start } = this.#comparison.runs.right;
+    const rows = toldEvents(this.#drawing("right")).map((event) => ({
+      cells: [
+        { text: `${withCommas(Math.round(event.at - start.at))} ms`, fill: "text-3" },
+        { text: sentenceOf(event, eventLog), fill: "text" },
+      ],
+      isChosen: this.#comparison.runs.hits.includes(event),
+    }));
+    const footnote = "Without idle heartbeats and gossip";
+    return this.#deck(
+      inPages(rows, rowsMax.steps).map((page) => ({
+        caption: "All steps",
+        footnote,
+        table: { columns: [], rows: page },
+      })),
+    );
+  }
 }
 
 /** `recorded`: the run that the slides show. Throws an error with a sentence when there is no such what-if. */
@@ -96,60 +201,8 @@ export function* whatIfDeck(
   recorded: EventLog,
   whatIfs: readonly WhatIf[],
 ): Work<WhatIfDeck> {
-  const played = yield* playingWhatIfs(source, recorded, whatIfs);
-  const runs = withFailedRequests(played);
-  const outcome = outcomeOf(runs);
+  const runs = yield* playingWhatIfs(source, recorded, whatIfs);
+  const comparison = compare(runs);
   yield 1;
-  const isCrash = runs.whatIfs.every((whatIf) => "crash" in whatIf);
-  const ownFigures = ownFiguresOf(runs, outcome.events).filter(
-    ({ right }) => isCrash || right.simplifiesMessages !== true,
-  );
-  // The picture that the class knows from the lesson comes first.
-  const opensWithFigure = ownFigures.length > 0 && runs.scenario.picture?.diagram === undefined;
-  const scripts = yield* scriptsOf(runs, ownFigures, outcome.events);
-  // A figure marks a crashed node. If no sentence names a step, a diagram would show nothing of its words.
-  const marksCrash = opensWithFigure && isCrash && ownFigures[0]!.right.hidesCrashes !== true;
-  const drafts =
-    marksCrash && reasonsIn(outcome).length === 0
-      ? []
-      : yield* pagesOf(runs, scripts, outcome, opensWithFigure ? reasonsIn(outcome) : outcome.events);
-  // Nor would one of empty lanes.
-  const needsDiagram = !marksCrash || drafts.flat().some(({ figure }) => figure.story.marks.length > 0);
-  const pages = needsDiagram ? drafts : [];
-  const captions = captionsOf(
-    pages.map((parts) => parts.at(-1)!),
-    outcome,
-    changesOf(runs),
-  );
-  const answer = answerCaptionOf(outcome, opensWithFigure, captions.slice(1));
-  const diagrams = pages.flatMap((parts, index) => {
-    const changed = parts.at(-1)!;
-    if (marksCrash && index === 0 && pages.length > 1 && isBlank(changed)) return [];
-    const isWhole = changed.begin === 0 && changed.isLast && scripts.undrawn === 0;
-    const hasAnswer = index === 0 && (!opensWithFigure || isWhole);
-    const words = hasAnswer ? answer : captions[index]!;
-    const sequel = index === pages.length - 1 ? sequelOf(changed, outcome) : undefined;
-    // Behind a reason, the remark would seem to be a part of it.
-    const remark = index === 0 && words.text === null ? remarkOn(runs, changed) : null;
-    return slideOf(
-      withRemark(words, sequel ?? remark),
-      parts.map((part) => panelOf(runs, scripts, part, pages[index - 1]?.at(-1))),
-    );
-  });
-  const final = needsDiagram ? finalCaptionOf(outcome) : { caption: outcome.headline, text: outcome.text };
-  const text = final.text ?? kindOutcomeOf(runs.scenario.cluster).remarkOnEnd?.(runs.right.eventLog) ?? null;
-  const figures = ownFigures.map((both) => {
-    const panels = sides.map((side): Panel => ({
-      // Half a slide may need two lines. A number stays with its unit.
-      heading: `${nameOf(runs, side).replaceAll(/ (m?s) late/g, "\u00a0$1\u00a0late")}: (${both[side].extent ?? "final state"})`,
-      figure: both[side],
-      isChanged: side === "right",
-    }));
-    return slideOf({ ...final, text }, both.right.needsWholeSlide === true ? panels.slice(1) : panels);
-  });
-  const slides = opensWithFigure ? [...figures, ...diagrams] : [...diagrams, ...figures];
-  // The name of a lesson waits for its answer. Its summary need not be true of the changed run.
-  const title = `In the lesson: ${runs.scenario.summary ?? runs.scenario.name}`;
-  const deck = { title, notes: null, choices: [], right: null, slides, problems: [] };
-  return { runs: played, outcome, deck, file: () => whatIfFile(played) };
+  return { runs, comparison, deck: new Views(runs, comparison).main(), file: () => whatIfFile(runs) };
 }

@@ -16,7 +16,6 @@ import type { Both, Side } from "../../../trace/compare/comparison.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { EventLog } from "../../../trace/event-log.ts";
 import { describeWhatIf, hitBy } from "./aims.ts";
-import { failedRequestsIn } from "./failed-requests.ts";
 import { unstaged, untilSettled, withTimeToSettle } from "./settling.ts";
 
 export interface Played extends Pick<SimulationResult, "record" | "verdict"> {
@@ -38,9 +37,6 @@ export const onBoth = <Value>(make: (side: Side) => Value): Both<Value> => ({
   left: make("left"),
   right: make("right"),
 });
-
-/** The id of the last event before the change. */
-export const lastSharedIn = ({ left, shared }: WhatIfRuns): number => left.eventLog.all[shared - 1]!.id;
 
 /** A few milliseconds of work. */
 const happeningsAtOnce = 20;
@@ -119,15 +115,6 @@ export function* playingWhatIfs(
       `This run has no moment at which ${describeWhatIf(whatIfs.at(-1)!, scenario, eventLog)}.`,
     );
   return { scenario, seed, whatIfs, shared, left, right: { record, verdict, eventLog } };
-}
-
-/** The runs as the slides tell them. */
-export function withFailedRequests(runs: WhatIfRuns): WhatIfRuns {
-  const { record, eventLog } = runs.right;
-  const failed = failedRequestsIn(record, eventLog.all[runs.shared] ?? eventLog.all.at(-1)!);
-  if (failed.length === 0) return runs;
-  const events = [...eventLog.all, ...failed].sort((a, b) => a.id - b.id);
-  return { ...runs, right: { ...runs.right, eventLog: EventLog.of(events) } };
 }
 
 /** The changed run as a file. It has no slides and no expectations, because those speak of the original run. */

@@ -40,11 +40,11 @@ export function bordersOf(
   });
 }
 
-/** In a what-if, a lost or late message ends just before its receiver, so that it is clear who that is. */
+/** An accented message that is lost or late ends just before its receiver, so that it is clear who that is. */
 export function stopBeforeReceiver(sheet: Sheet, stub: Stub, receiver: NodeId): number | undefined {
   const { from, fate } = stub;
-  const isLate = fate === "under way" && sheet.focus.slide?.accented?.has(stub) === true;
-  if (!sheet.isWhatIf || !(fate === "lost" || fate === "cut" || isLate)) return undefined;
+  const isLate = fate === "under way";
+  if (sheet.focus.slide?.accented?.has(stub) !== true) return undefined;
   const start = heightOf(sheet, from.node, from.node);
   const end = heightOf(sheet, receiver, from.node);
   // It must not seem to pass a cut.
@@ -88,8 +88,7 @@ export function clearOfArrows(sheet: Sheet, { from, cause }: Stub, [x, y]: Point
   const { em, plot, ways } = sheet;
   if (!sheet.isSlide && (sheet.frame.paper !== undefined || sheet.isSqueezed)) return [x, y];
   const left = Math.max(
-    // An upright line could lie on that at the first difference.
-    sheet.px(from.x) + (sheet.isWhatIf ? em * 0.8 : 0),
+    sheet.px(from.x),
     sheet.px(cause?.from ?? -Infinity) + (sheet.isSlide ? em * 0.6 : 1),
   );
   const right = Math.max(x, Math.min(plot.right, sheet.px(cause?.to ?? Infinity) - 1));
@@ -99,10 +98,7 @@ export function clearOfArrows(sheet: Sheet, { from, cause }: Stub, [x, y]: Point
     .filter((place) => left <= place && place <= right);
   const clearBy = (gap: number) =>
     places.find((place) => !lines.some((line) => crosses(line, around([place, y], gap * em))));
-  return [
-    (sheet.isWhatIf ? clearBy(1.1) : undefined) ?? clearBy(0.55) ?? clearBy(0.3) ?? clearBy(0.15) ?? x,
-    y,
-  ];
+  return [clearBy(0.55) ?? clearBy(0.3) ?? clearBy(0.15) ?? x, y];
 }
 
 /**
@@ -116,14 +112,10 @@ export function cornersPastCuts(sheet: Sheet, { from, to }: Arrow, start: Point,
     .sort((a, b) => a.from - b.from);
   const [open] = cuts.length === 0 ? [] : outside({ from: from.x, to: to.x }, cuts);
   if (open === undefined) return null;
-  // In a what-if, it keeps clear of the steps that it passes, and lands steeply.
-  const gap = sheet.isWhatIf ? sheet.rows.pitch * 0.25 : sheet.half;
-  const aside = Math.sign(end[1] - start[1]) * gap;
-  const landing = end[0] - gap * 0.6;
+  const aside = Math.sign(end[1] - start[1]) * sheet.half;
   return [
     start,
     ...(open.from > from.x ? [[sheet.px(open.from), start[1] + aside] as const] : []),
     ...(open.to! < to.x ? [[sheet.px(open.to!), end[1] - aside] as const] : []),
-    ...(sheet.isWhatIf && sheet.px(open.to!) < landing ? [[landing, end[1] - aside] as const] : []),
   ];
 }

@@ -1,8 +1,8 @@
 /** The ways of messages that do not go straight: one that a node sends to itself, and one that waits at a cut. */
 import type { Arrow } from "../types.ts";
 import { cornersPastCuts, stopOf } from "./cuts.ts";
-import { alongside, beside, either, level, type Places } from "./labels.ts";
-import { around, type Point, segmentsOf, type Target } from "../../drawing/shapes.ts";
+import { beside, either, level, type Places } from "./labels.ts";
+import { around, type Point, type Target } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 interface Detour {
@@ -18,9 +18,7 @@ export function detourOf(sheet: Sheet, arrow: Arrow, start: Point, end: Point): 
   const wait = arrow.wasHeld === true ? waitOf(sheet, arrow, start, end) : null;
   const corners = wait === null ? cornersPastCuts(sheet, arrow, start, end) : null;
   if (corners === null) return wait;
-  const atCorner = beside(corners[1]!, sheet.em * 0.4);
-  const atPieces = segmentsOf(corners).map(([from, to]) => alongside(from, to, sheet.em * 0.25));
-  return { corners, places: sheet.isWhatIf ? either(...atPieces.toReversed(), atCorner) : atCorner };
+  return { corners, places: beside(corners[1]!, sheet.em * 0.4) };
 }
 
 const loopCorners = 16;

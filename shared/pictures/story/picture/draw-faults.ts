@@ -3,7 +3,6 @@ import { priorities } from "./priorities.ts";
 import { cutBy } from "../network-faults.ts";
 import type { DrawnFault } from "../types.ts";
 import { bordersOf, stubShare } from "./cuts.ts";
-import { cutLinksLabel, drawCutLinks } from "./draw-cut-links.ts";
 import { beside, either, level, type Line, type Places } from "./labels.ts";
 import {
   around,
@@ -97,7 +96,7 @@ function drawPartition(sheet: Sheet, fault: Partition, span: Span): void {
   const { em, layers, rows, plot } = sheet;
   const [left, right] = span;
   const target = { kind: "event", id: fault.event } as const;
-  const reach = sheet.frame.slide === undefined || sheet.isWhatIf ? Infinity : em * 3.8;
+  const reach = sheet.frame.slide === undefined ? Infinity : em * 3.8;
   const [top, bottom] = [
     Math.max(rows.top, (rows.rows[0]?.y ?? 0) - reach),
     Math.min(plot.bottom, (rows.rows.at(-1)?.y ?? 0) + reach),
@@ -109,8 +108,7 @@ function drawPartition(sheet: Sheet, fault: Partition, span: Span): void {
   });
   const borders = bordersOf(sheet, fault);
   for (const y of borders) drawZigzag(sheet, fault, span, y);
-  if (sheet.isWhatIf) drawCutLinks(sheet, fault, left);
-  else if (borders.length === 0)
+  if (borders.length === 0)
     for (const y of bordersOf(sheet, fault, true)) drawDots(sheet, fault, span, y, "cut");
   // Without this line, a cut and the one that takes its place would look like one.
   if (
@@ -154,29 +152,21 @@ function labelPartition(
     along(span, bottom, em),
     ...rows.rows.map(({ y, reach = sheet.half }) => along(span, y + reach, em)),
   );
-  // Beside its band, a what-if has messages that arrive.
-  const inBand: Places = (width, height) => [
-    ...places(width, height).filter(([x]) => left <= x && x + width <= right),
-    ...[top + 2, sheet.plot.bottom - height - 1].map((y): Point => [(left + right - width) / 2, y]),
-  ];
-  if (sheet.isWhatIf && !showSides(sheet, fault, borders))
-    sayInMargin(sheet, fault, span, `${fault.text}: ${cutLinksLabel(fault.cut, sheet.story.nodes)}`);
-  else
-    sheet.labels.push({
-      lines: [
-        { text: wordsOf(sheet, fault, span), fill: "cut", font: sheet.font(1.05, 650) },
-        ...(showSides(sheet, fault, borders) ? [] : sideLines(sheet, fault, right - left)),
-      ],
-      anchor: [Math.min(left + em * 0.5, right), borders[0] ?? top + em],
-      span,
-      priority: priorities.partition,
-      // In another cut, the words would be taken for that one's.
-      places: (width, height) =>
-        (sheet.isWhatIf ? either(inBand, places) : places)(width, height).filter(
-          ([x]) => !others.some(([from, to]) => from < x + width / 2 && x + width / 2 < to),
-        ),
-      target,
-    });
+  sheet.labels.push({
+    lines: [
+      { text: wordsOf(sheet, fault, span), fill: "cut", font: sheet.font(1.05, 650) },
+      ...(showSides(sheet, fault, borders) ? [] : sideLines(sheet, fault, right - left)),
+    ],
+    anchor: [Math.min(left + em * 0.5, right), borders[0] ?? top + em],
+    span,
+    priority: priorities.partition,
+    // In another cut, the words would be taken for that one's.
+    places: (width, height) =>
+      places(width, height).filter(
+        ([x]) => !others.some(([from, to]) => from < x + width / 2 && x + width / 2 < to),
+      ),
+    target,
+  });
   if (!fault.isHealed || fault.to === null || !sheet.sees(fault.to)) return;
   const ends = [...borders, top + em].map((y): Point => [right, y]);
   sheet.labels.push({
@@ -188,23 +178,6 @@ function labelPartition(
   });
 }
 
-/** Between two lanes, the words for single links would seem to be about those two. */
-function sayInMargin(sheet: Sheet, { event }: DrawnFault, span: Span, text: string): void {
-  const { em, plot, rows } = sheet;
-  sheet.labels.push({
-    lines: [{ text, fill: "cut", font: sheet.font(1, 650) }],
-    anchor: [span[0], rows.top + em],
-    span,
-    priority: priorities.partition,
-    places: (width, height) =>
-      [plot.bottom - height - 1, rows.top + 1].map((top) => [
-        Math.min(span[0] + em * 0.4, plot.right - width),
-        top,
-      ]),
-    target: { kind: "event", id: event },
-  });
-}
-
 /** On a slide, a fault of a clock or a disk is a chip where it begins, or beside its lane's name if no mark is earlier. */
 function drawChip(sheet: Sheet, fault: OfNode, start: number): void {
   const { em, frame, rows, story, layers, thin } = sheet;
@@ -212,10 +185,7 @@ function drawChip(sheet: Sheet, fault: OfNode, start: number): void {
   if (row === undefined) return;
   const font = sheet.font(0.95, 700);
   const [width, height] = [frame.measure(fault.text, font) + em * 0.8, em * 1.5];
-  const margin = sheet.isWhatIf ? sheet.spanOf({ from: -Infinity, to: null })![0] : em;
-  const left = story.marks.some(({ x }) => x < fault.from)
-    ? Math.min(start, sheet.plot.right - width)
-    : margin;
+  const left = story.marks.some(({ x }) => x < fault.from) ? Math.min(start, sheet.plot.right - width) : em;
   const below = row.y + sheet.half + em * 0.3;
   const top = below + height < frame.height ? below : row.y * 2 - below - height;
   const box = { left, top, right: left + width, bottom: top + height };
@@ -301,7 +271,6 @@ function drawOnLane(sheet: Sheet, fault: OfNode, span: Span): void {
       dash: [em * 0.35, em * 0.25],
       target,
     });
-    if (sheet.isWhatIf) sheet.taken.push({ ...box, top: box.top + em * 0.3, bottom: box.bottom - em * 0.3 });
     say("warning", either(along(span, box.top + em * 0.2, em), along(span, box.bottom, em)));
   } else {
     // The strip of a role lies under the lane too.
@@ -361,12 +330,6 @@ function drawLink(sheet: Sheet, fault: Extract<DrawnFault, { kind: "link" }>, sp
     .sort((a, b) => passing(b) - passing(a));
   if (y === undefined) return;
   const borders = bordersOf(sheet, fault);
-  if (borders.length === 0 && fault.isBlocked && sheet.isWhatIf) {
-    const box = { left: span[0], right: span[1], top: rows.top, bottom: sheet.plot.bottom };
-    sheet.layers.ground.push({ kind: "box", box, fill: "cut-soft" });
-    drawCutLinks(sheet, fault, span[0]);
-    return sayInMargin(sheet, fault, span, fault.text);
-  }
   if (borders.length === 0) return drawSetting(sheet, fault, span, y, fault.isBlocked ? "cut" : "warning");
   for (const border of borders) drawZigzag(sheet, fault, span, border);
   sayAlong(sheet, fault, span, borders[0]!, "cut");

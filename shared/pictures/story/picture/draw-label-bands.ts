@@ -121,13 +121,9 @@ function writeOutside(sheet: Sheet, { band, box }: Drawn, isExplained: boolean):
     isOptional: true,
     ...(isExplained ? { needsClearRoom: true } : { group: `label ${id}` }),
     places: (width, height) =>
-      [(left + right - width) / 2, left, right - width].flatMap((x) => {
-        const places: Point[] = [
-          [x, bottom + 1],
-          [x, top - height - 1],
-        ];
-        // Above the first lane, the words cannot be taken for those of the second.
-        return sheet.isWhatIf && top < sheet.rows.rows[0]!.y ? places.toReversed() : places;
-      }),
+      [(left + right - width) / 2, left, right - width].flatMap((x): Point[] => [
+        [x, bottom + 1],
+        [x, top - height - 1],
+      ]),
   });
 }

@@ -3,7 +3,7 @@ import { priorities } from "./priorities.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { hasWordBands, outside } from "../lanes.ts";
 import type { Interval, RoleBand, Value, ValueBand } from "../types.ts";
-import { beside, either, type Places } from "./labels.ts";
+import { either, type Places } from "./labels.ts";
 import type { Point, Target } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 import { heights, stripesMax } from "./window-rows.ts";
@@ -161,7 +161,6 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
       anchor: anchorOf(sheet, band, span, top + stripe / 2),
       fences: sheet.fencesOf(band.node),
       isOnBand: true,
-      ...(sheet.isWhatIf && { onBar: row.y }),
       ...(target && { target }),
       places: isInWindow
         ? betweenMarks(sheet, left, end, top + stripe / 2)
@@ -178,8 +177,7 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
   const [row, span] = [sheet.rows.rowOf.get(role.node), sheet.spanOf(role)];
   const isOnSlide = sheet.frame.slide !== undefined;
   if (row === undefined || span === null || (isOnSlide && isWon(sheet, role))) return;
-  // The lanes of a what-if are close together, and the room between them is for the messages.
-  const y = sheet.isWhatIf ? row.y : row.y + Math.max(half, row.reach ?? 0) + em * 0.2;
+  const y = row.y + Math.max(half, row.reach ?? 0) + em * 0.2;
   if (!isOnSlide) sheet.bands.push({ left: span[0], right: span[1], top: y - 1, bottom: y + 1 });
   sheet.layers.bands.push({
     kind: "path",
@@ -188,7 +186,7 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
     width: role.isLeader ? em * (isOnSlide ? 0.18 : 0.28) : sheet.thin,
     ...(!role.isLeader && { dash: [em * 0.3, em * 0.3] }),
   });
-  if (sheet.isSlide && !sheet.isWhatIf)
+  if (sheet.isSlide)
     sheet.lines.push([
       [span[0], y],
       [span[1], y],
@@ -201,26 +199,13 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
         .filter(([x], index) => index === 0 || x + width < span[1]);
   // A role that begins shortly before the right edge has its words before that edge.
   const atEnd: Places = (width) => (sheet.isSlide ? [[span[1] - width, y + em * 0.25]] : []);
-  const below = sheet.isWhatIf
-    ? either(
-        along((height) => y - em * 0.6 - height),
-        along(() => y + em * 0.6),
-        beside([(span[0] + span[1]) / 2, y], em * 0.65),
-      )
-    : either(
-        along(() => y + em * 0.25),
-        atEnd,
-      );
+  const below = either(
+    along(() => y + em * 0.25),
+    atEnd,
+  );
   // On a slide the words stand in the band of the lane, so that it is clear whose role they are.
-  const isInBand = sheet.isWhatIf || (isOnSlide && isOverValues(sheet, role));
-  // A long strip has many places for its words, so the messages choose first.
-  const isLong = sheet.isWhatIf && span[1] - span[0] > em * 20;
+  const isInBand = isOnSlide && isOverValues(sheet, role);
   const within = along((height) => row.y - height / 2);
-  // Further right, the words of a leader would seem to mark the beginning of its term.
-  const atStart: Places = (width, height) =>
-    sheet.isWhatIf && role.isLeader
-      ? either(within, below)(width, height).filter(([x]) => x >= span[0] && x < span[0] + em * 3)
-      : [];
   sheet.labels.push({
     lines: [
       {
@@ -229,13 +214,11 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
         font: sheet.font(isOnSlide ? 1.05 : 0.95, role.isLeader ? 650 : 450),
       },
     ],
-    // A line to the middle of the strip could end at the dot of a later step.
-    anchor: sheet.isWhatIf ? [span[0] + em * 0.7, y] : anchorOf(sheet, role, span, y),
+    anchor: anchorOf(sheet, role, span, y),
     fences: sheet.fencesOf(role.node),
-    priority: isLong ? priorities.longRole : role.isLeader ? priorities.leader : priorities.role,
-    places: isInBand ? either(atStart, within, below) : below,
-    ...(isInBand && (!sheet.isWhatIf || sheet.story.bands.length > 0) && { halo: null }),
-    ...(sheet.isWhatIf && { onBar: row.y, span }),
+    priority: role.isLeader ? priorities.leader : priorities.role,
+    places: isInBand ? either(within, below) : below,
+    ...(isInBand && { halo: null }),
   });
 }
 

@@ -43,14 +43,11 @@ function colourOf(sheet: Sheet, mark: Mark): string {
   const stressed = sheet.focus.slide?.stress?.get(mark);
   if (stressed !== undefined) return stressed;
   if (mark.kind === "discard" || mark.kind === "failure") return "danger";
-  if (sheet.isWhatIf && detailOf(mark.lead, "reply").ok === false) return "danger";
   if (mark.kind === "start") return detailOf(mark.lead, "start").clock === "lost" ? "danger" : "text-2";
   const read = sheet.focus.selected.includes(mark)
     ? sheet.story.bars.find(({ answered }) => answered === mark)?.value
     : null;
   if (read != null && read.tone !== "value-old") return read.tone;
-  // A black label then belongs to a black dot.
-  if (sheet.isWhatIf && mark.kind === "step" && mark.label === null && !hasNewValue(mark)) return "faint";
   return hasNewValue(mark) ? mark.value!.tone : isHighlighted(sheet, mark) ? "text" : "text-3";
 }
 
@@ -104,8 +101,7 @@ export function drawMarks(sheet: Sheet): void {
       target,
     });
     if (isSaidBeside(sheet, mark)) continue;
-    // The points of a star reach beyond its radius.
-    sheet.taken.push(around(centre, radius * (sheet.isWhatIf && mark.kind === "output" ? 1.25 : 1) + 1));
+    sheet.taken.push(around(centre, radius + 1));
     if (focus.slide !== undefined) {
       labelOnSlide(sheet, mark, centre, radius, { colour, hasBar: withBar.has(mark) });
       continue;
@@ -148,10 +144,6 @@ export function drawMarks(sheet: Sheet): void {
 const isOnBand = ({ labels }: Sheet, { label, value }: Mark, [, y]: Point): boolean =>
   label === value?.text && labels.some(({ onBar, lines }) => onBar === y && lines[0]!.text === label);
 
-/** The verb stands above the rest. */
-const inTwoLines = (line: Line): Line[] =>
-  line.text.split(/(?<=^[a-z:]+) /).map((text) => ({ ...line, text }));
-
 /** Every label of a slide must find a place, so it may stand further away. A clock joins it, or takes the other side of the lane. */
 function labelOnSlide(
   sheet: Sheet,
@@ -182,7 +174,7 @@ function labelOnSlide(
     0,
     ...story.bands.flatMap(({ node, values }) => (node === mark.node ? values.length : [])),
   );
-  const hasRole = sheet.isSlide && !sheet.isWhatIf && story.roles.some(({ node }) => node === mark.node);
+  const hasRole = sheet.isSlide && story.roles.some(({ node }) => node === mark.node);
   const gap =
     Math.max(
       radius,
@@ -218,7 +210,6 @@ function labelOnSlide(
     sheet.labels.push({
       ...common,
       lines,
-      ...(sheet.isWhatIf && lines.length === 1 && { shorter: inTwoLines(lines[0]!) }),
       priority: isStressed ? priorities.selected : priorities.highlightedEvent,
     });
   if (clock === undefined) return;

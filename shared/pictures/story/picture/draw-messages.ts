@@ -2,10 +2,8 @@
 import { priorities } from "./priorities.ts";
 import { nodesLabel } from "../../../trace/fault-labels.ts";
 import { detailOf } from "../../../trace/typed.ts";
-import { quotedName } from "../labels.ts";
 import { orphansOf, relationOf, wayBetween } from "../order.ts";
 import type { Arrow, Mark, Stub, Value, Way } from "../types.ts";
-import { betweenLanes } from "./between-lanes.ts";
 import { clearOfArrows, heightOf, reachOf, stopBeforeReceiver, stopOf } from "./cuts.ts";
 import { keepsHint, radiusOf } from "./draw-marks.ts";
 import { alongside, astride, beside, either, type Label, level, type Line } from "./labels.ts";
@@ -20,7 +18,7 @@ import {
   towards,
 } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
-import { type Obstacle, wayOf, wideWayOf } from "./way.ts";
+import { type Obstacle, wayOf } from "./way.ts";
 import { detourOf, drawHeld } from "./draw-detours.ts";
 import { messageStyleOf } from "../../../kinds/messages.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -45,9 +43,6 @@ const accentedLabel = (line: Line): Pick<Label, "priority" | "shorter"> => ({
   priority: priorities.accentedMessage,
   shorter: line.text.split(/(?<=:) /).map((text) => ({ ...line, text })),
 });
-
-/** For a label that is drawn only where it disturbs nothing. */
-const spare = { priority: priorities.spareMessage, isOptional: true, needsClearRoom: true } as const;
 
 export function drawMessages(sheet: Sheet): void {
   const { story, focus } = sheet;
@@ -164,7 +159,8 @@ function drawOnSlide(sheet: Sheet, way: ReadonlySet<Arrow>): void {
       continue;
     }
     const { role } = messageStyleOf(arrow.to.events[0]!);
-    const isSaid = pen.isHighlighted || arrow.isNamed === true || role !== "copies";
+    const isSaid =
+      pen.isHighlighted || arrow.isNamed === true || arrow.isOptional === true || role !== "copies";
     // Where clients have bars, these say that it is a read.
     const asks =
       role === "read" && arrow.isNamed !== true && story.bars.length === 0
@@ -228,23 +224,13 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
   if (end[0] < sheet.plot.left || start[0] > sheet.plot.right) return;
   // In the window, a click on a mark tells which arrows are its own.
   const detour = detourOf(sheet, arrow, start, end);
-  const corners = detour?.corners ?? wayFor(sheet, arrow, start, end).slice(0, -1);
+  const corners = detour?.corners ?? wayFor(sheet, start, end).slice(0, -1);
   const last = corners.at(-1)!;
   const tip = towards(end, last, radiusOf(sheet, to) + 1.5);
   drawLine(sheet, [...corners, tip], pen, dashOf(sheet, arrow));
   drawHead(sheet, last, tip, pen);
   const way = { part: arrow, points: [...corners, tip] };
   sheet.ways.push(way);
-  if (label === null && sheet.isWhatIf && arrow.spareLabel != null)
-    sheet.labels.push({
-      ...spare,
-      lines: [
-        { text: arrow.spareLabel, fill: pen.isHighlighted ? pen.colour : "text-3", font: sheet.font(1, 450) },
-      ],
-      way,
-      interruptsWay: true,
-      places: betweenLanes(sheet, way.points),
-    });
   if (label === null) return;
   const needsClearRoom = sheet.story.look.namesMessages && sheet.frame.slide === undefined;
   const isAlongside = needsClearRoom || sheet.frame.slide !== undefined || arrow.role !== undefined;
@@ -252,11 +238,9 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
   const places =
     detour !== null
       ? detour.places
-      : sheet.isWhatIf
-        ? betweenLanes(sheet, way.points)
-        : isAlongside
-          ? either(alongside(start, tip, sheet.em * 0.25), ...(sheet.isSlide ? [astride(start, tip)] : []))
-          : either(level(points, sheet.em * 0.7), beside(points[0]!, sheet.em * 0.4));
+      : isAlongside
+        ? either(alongside(start, tip, sheet.em * 0.25), ...(sheet.isSlide ? [astride(start, tip)] : []))
+        : either(level(points, sheet.em * 0.7), beside(points[0]!, sheet.em * 0.4));
   const held = arrow.wasHeld === true && arrow.isNamed !== true ? ", held" : "";
   const linesOf = (text: string) => [
     {
@@ -291,7 +275,6 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
     anchor: label === arrow.label && !isAlongside ? points[0] : undefined,
     ...(sheet.isSlide && { way, anchor: detour?.corners[corners.length >> 1] ?? points[1] }),
     ...(isAccented(sheet, arrow) && accentedLabel(linesOf(label)[0]!)),
-    interruptsWay: sheet.isWhatIf && detour === null,
     isOptional,
     needsClearRoom,
     ...(isAlongside && detour === null && { along: start }),
@@ -327,20 +310,9 @@ function drawHalfHidden(sheet: Sheet, { from, to }: Arrow, pen: Pen): void {
 const isOnLane = ({ rows, half }: Sheet, top: number, bottom: number): boolean =>
   rows.rows.some(({ y }) => top < y + half * 0.8 && y - half * 0.8 < bottom);
 
-/** An arrow avoids marks only on paper and in a what-if. */
-function wayFor(sheet: Sheet, part: Arrow | Stub, start: Point, end: Point): Point[] {
-  if (sheet.frame.paper !== undefined) return wayOf(start, end, obstaclesOf(sheet));
-  if (!sheet.isWhatIf) return [start, end];
-  const obstacles = obstaclesOf(sheet).map(({ centre, radius }) => ({
-    centre,
-    radius: radius - sheet.em * 0.1,
-  }));
-  const fan = sheet.story.arrows
-    .filter((other) => other !== part && other.from === part.from)
-    .map(({ to }) => sheet.pointOf(to))
-    .filter((point) => point !== null);
-  return wideWayOf(start, end, obstacles, fan);
-}
+/** An arrow avoids marks only on paper. */
+const wayFor = (sheet: Sheet, start: Point, end: Point): Point[] =>
+  sheet.frame.paper === undefined ? [start, end] : wayOf(start, end, obstaclesOf(sheet));
 
 /** The marks, and the crosses at which nodes go down. */
 function obstaclesOf(sheet: Sheet): Obstacle[] {
@@ -384,35 +356,12 @@ const isLostAs = (reason: string, { events }: Stub): boolean =>
   events.every((event) => detailOf(event, "lost").reason === reason);
 
 /** A lesson has rules only to set its stage, so its slides do not speak of them. */
-function fateOf({ frame, isWhatIf }: Sheet, stub: Stub): string {
+function fateOf({ frame }: Sheet, stub: Stub): string {
   const { fate } = stub;
   if (isLostAs("rule", stub) && (frame.slide === undefined || frame.paper !== undefined))
     return "lost by a rule";
   if (isLostAs("hand", stub)) return "dropped";
-  if (fate !== "cut") return fate;
-  // In a what-if, "lost" would read as a second change.
-  return isWhatIf ? "blocked" : "lost";
-}
-
-/** The last message of a node that has stopped by itself ends at the cross of that node. */
-function drawLastArrival(sheet: Sheet, stub: Stub, start: Point, pen: Pen): void {
-  const end = sheet.pointOf({ node: stub.receivers[0]!, x: stub.cause!.from });
-  if (end === null) return;
-  const corners = wayFor(sheet, stub, start, end).slice(0, -1);
-  const last = corners.at(-1)!;
-  const tip = towards(end, last, sheet.em * 0.6);
-  drawLine(sheet, [...corners, tip], pen);
-  drawHead(sheet, last, tip, pen);
-  const way = { part: stub, points: [...corners, end] };
-  sheet.ways.push(way);
-  if (stub.label === null) return;
-  sheet.labels.push({
-    lines: [{ text: stub.label, fill: pen.colour, font: sheet.font(1.1, 650) }],
-    way,
-    anchor: between(last, tip, 0.5),
-    priority: isAccented(sheet, stub) ? priorities.accentedMessage : priorities.stub,
-    places: alongside(last, tip, sheet.em * 0.25),
-  });
+  return fate === "cut" ? "lost" : fate;
 }
 
 /** A stub ends at the cut that stopped it, or else between two lanes. It never ends on a lane. */
@@ -422,7 +371,6 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
   if (start === null || !sheet.sees(stub.from.x) || stub.fate === "unknown") return;
   // See draw-waiting.ts.
   if (stub.waiting !== undefined) return;
-  if (stub.hasArrived === true) return drawLastArrival(sheet, stub, start, pen);
   const ends = Map.groupBy(
     stub.receivers.filter((node) =>
       rows.rowOf.has(node)
@@ -448,7 +396,6 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
       story.stubs.some(({ from, fate }) => from === stub.from && fate === "under way");
     const isLong =
       y === stopBeforeReceiver(sheet, stub, receivers[0]!) && Math.abs(y - start[1]) > rows.pitch;
-    // A steep one would lie on the line at the first difference.
     const isSteep = (isBeside || isBesideOpen) && !isAccented(sheet, stub) && !isLong;
     const lean = isOpen ? (isBeside ? 0.5 : 0.95) : isSteep ? 0.15 : 0.95;
     const aim: Point = [
@@ -461,12 +408,12 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
     // A short arrow would make a late message look fast.
     const isLate = isOpen && isAccented(sheet, stub);
     const end: Point = isLate
-      ? [sheet.plot.right, y]
+      ? [Math.min(sheet.plot.right, start[0] + em * 9), y]
       : isOpen && !sheet.isSlide
         ? aim
         : clearOfArrows(sheet, stub, aim);
     const target = { kind: "event", id: stub.events[0]!.id } as const;
-    const points = sheet.isWhatIf ? wayFor(sheet, stub, start, end) : [start, end];
+    const points = [start, end];
     drawLine(sheet, points, pen, isOpen ? [em * 0.3, em * 0.3] : undefined);
     const way = { part: stub, points };
     sheet.ways.push(way);
@@ -494,50 +441,37 @@ function labelStub(
   const start = points[0]!;
   const end = points.at(-1)!;
   const isOpen = stub.fate === "under way";
-  const isLate = isOpen && isAccented(sheet, stub);
   const names = nodesLabel(receivers.map((node) => story.nameOf(node)));
   // In the window, the dashes say enough about a message of an algorithm that is under way.
   const isPlain = isOpen && matterAlike(sheet) && frame.slide === undefined;
-  // In a what-if, "lost" would read as a fault of the network.
-  const findsDown = sheet.isWhatIf && isLostAs("unreachable", stub) && !isAccented(sheet, stub);
-  const down = `${names} ${receivers.length === 1 ? "is" : "are"} down`;
-  const fate = !findsDown ? fateOf(sheet, stub) : names.length > "node".length ? "node down" : down;
-  const ending = findsDown ? down : `to ${names}${isPlain ? "" : `: ${fate}`}`;
-  const nameOf = (name: string) => (sheet.isWhatIf ? `${quotedName(name)}${findsDown ? ":" : ""}` : name);
-  // Along a long line, the words would stand before the fault that stops it.
-  const staysAtCross = sheet.isWhatIf && reachOf(sheet, stub) > start[0] + em * 8;
-  const text =
-    stub.isNamed === true ? stub.label : `${stub.label === null ? "" : `${nameOf(stub.label)} `}${ending}`;
+  const fate = fateOf(sheet, stub);
+  const ending = `to ${names}${isPlain ? "" : `: ${fate}`}`;
+  const text = stub.isNamed === true ? stub.label : `${stub.label === null ? "" : `${stub.label} `}${ending}`;
   // On a slide, a cross at a cut needs no words.
   const isSpare =
     frame.slide !== undefined && stub.fate === "cut" && !pen.isHighlighted && stub.isNamed !== true;
-  if (text === null || (isSpare && !sheet.isWhatIf)) return;
+  if (text === null || isSpare) return;
   const font = frame.slide !== undefined && pen.isHighlighted ? sheet.font(1.1, 650) : sheet.font(0.95, 450);
   const line = { text, fill: !isOpen ? "cut" : isAccented(sheet, stub) ? "accent" : "text-3", font };
   sheet.labels.push({
     lines: [line],
     way,
     anchor: isOpen && !sheet.isSlide ? undefined : [Math.min(end[0], sheet.plot.right), end[1]],
-    ...(frame.slide?.isCompact === true && stub.isNamed !== true && { shorter: [{ ...line, text: fate }] }),
     ...(stub.shortLabel !== undefined &&
       stub.isNamed !== true && {
-        shorter: [{ ...line, text: isPlain ? stub.shortLabel : `${nameOf(stub.shortLabel)} ${fate}` }],
+        shorter: [{ ...line, text: isPlain ? stub.shortLabel : `${stub.shortLabel} ${fate}` }],
       }),
     priority:
       pen.isHighlighted || (matterAlike(sheet) && !isOpen) ? priorities.highlightedStub : priorities.stub,
     ...(isAccented(sheet, stub) && accentedLabel(line)),
-    ...(isSpare && spare),
     ...(story.look.namesMessages &&
       !matterAlike(sheet) &&
       frame.slide === undefined && { along: start, needsClearRoom: true }),
-    interruptsWay: isLate,
-    places: isLate
-      ? betweenLanes(sheet, points)
-      : either(
-          level([end], em * 0.7),
-          beside(end, em * (stub.fate === "held" ? 0.7 : 0.55)),
-          ...(sheet.isSlide && !staysAtCross ? [alongside(start, end, em * 0.25)] : []),
-        ),
+    places: either(
+      level([end], em * 0.7),
+      beside(end, em * (stub.fate === "held" ? 0.7 : 0.55)),
+      ...(sheet.isSlide ? [alongside(start, end, em * 0.25)] : []),
+    ),
     target: { kind: "event", id: stub.events[0]!.id },
   });
 }

@@ -49,8 +49,6 @@ export interface Label {
   readonly along?: Point;
   /** The message that it names. */
   readonly way?: Way;
-  /** True when it may stand on that line, and takes a poor place rather than none. */
-  readonly interruptsWay?: boolean;
   /** True when it is left out rather than put on a line, or near an arrow other than that of `along`. */
   readonly needsClearRoom?: boolean;
   /** The height of the bar that it is written on. The bar hides the lines there. */
@@ -124,9 +122,7 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
     const best = bestOfGroup(group, { ...room, taken }, subjects, measure);
     if (
       best === undefined ||
-      (best.label.isOptional === true &&
-        best.label.interruptsWay !== true &&
-        best.cost >= (room.crossingCost ?? Infinity) * 2)
+      (best.label.isOptional === true && best.cost >= (room.crossingCost ?? Infinity) * 2)
     ) {
       const isNeeded = room.slide === undefined || group[0]!.isOptional !== true;
       if (isNeeded && isAnchoredIn(room.bounds, group[0]!) && strays.length < (room.leadersMax ?? 0))
@@ -215,8 +211,7 @@ function boundsOf({ span }: Label, width: number, bounds: Box): Box {
 export const isAnchoredIn = (bounds: Box, { anchor }: Label): boolean =>
   anchor !== undefined && overlaps(around(anchor, 1), bounds);
 
-function avoidedBy({ onBar, way, interruptsWay }: Label, { lines }: Room): Room["lines"] {
-  if (interruptsWay === true) return lines.filter(([, end]) => !way!.points.includes(end));
+function avoidedBy({ onBar }: Label, { lines }: Room): Room["lines"] {
   return onBar === undefined ? lines : lines.filter((line) => line.some(([, y]) => y !== onBar));
 }
 

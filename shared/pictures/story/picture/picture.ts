@@ -4,8 +4,6 @@ import type { NodeId } from "../../../ids.ts";
 import { placeOf } from "../axis.ts";
 import type { Story } from "../types.ts";
 import { ambiguityOf, coversOf } from "./ambiguity.ts";
-import { interruptLines } from "./behind-words.ts";
-import { dividerOf, labelDivider } from "./draw-divider.ts";
 import { drawBars } from "./draw-bars.ts";
 import { drawBreaches } from "./draw-breaches.ts";
 import { drawFaults } from "./draw-faults.ts";
@@ -18,14 +16,12 @@ import { drawMarks } from "./draw-marks.ts";
 import { drawMessages } from "./draw-messages.ts";
 import { drawNext } from "./draw-next.ts";
 import { drawOrder } from "./draw-order.ts";
-import { drawRecap } from "./draw-recap.ts";
 import { drawSpans } from "./draw-spans.ts";
 import { drawWaiting } from "./draw-waiting.ts";
 import { isAnchoredIn, type Label, type PlacedLabel, placeLabels } from "./labels.ts";
 import type { Row } from "./rows.ts";
 import { around, type Box, overlaps, type Point, type Shape, verticalLine } from "../../drawing/shapes.ts";
 import { type Focus, type Frame, Sheet } from "./sheet.ts";
-import { tiesOf } from "./ties.ts";
 import { ellipsise } from "../../../text/abbreviate.ts";
 
 export interface Picture {
@@ -68,7 +64,6 @@ export function pictureOf(story: Story, frame: Frame, focus: Focus): Picture {
 function drawn(sheet: Sheet): Picture {
   for (const draw of [
     drawFaults,
-    drawRecap,
     drawOrder,
     drawLanes,
     drawLabelBands,
@@ -82,7 +77,6 @@ function drawn(sheet: Sheet): Picture {
     drawMarks,
     drawLogs,
     drawMoments,
-    labelDivider,
   ])
     draw(sheet);
   const { plot, em, taken, bands, lines, layers, frame } = sheet;
@@ -122,8 +116,8 @@ function drawn(sheet: Sheet): Picture {
       onPlaced: (label) => placed.push(label),
       ...(sheet.isSlide && {
         slide: {
-          ambiguityOf: (label, box) => ambiguityOf(sheet, label, box, placed),
-          covers: () => coversOf(sheet, placed),
+          ambiguityOf: (label, box) => ambiguityOf(sheet, label, box),
+          covers: () => coversOf(sheet),
         },
       }),
       onCrossing: () => (crossings += 1),
@@ -131,11 +125,6 @@ function drawn(sheet: Sheet): Picture {
     },
     frame.measure,
   );
-  layers.lanes.push(...dividerOf(sheet, placed));
-  if (sheet.isWhatIf) {
-    interruptLines(sheet, placed);
-    labels.push(...tiesOf(sheet, placed));
-  }
   return {
     layers: [...sheet.inOrder, labels, names],
     rows: sheet.rows.rows,

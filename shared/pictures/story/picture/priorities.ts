@@ -35,7 +35,6 @@ export const priorities = {
   guessedOrder: 60,
   highlightedStub: 58,
   highlightedMessage: 55,
-  divider: 52,
   cone: 50,
   edgeCaption: 50,
   value: 45,
@@ -49,8 +48,6 @@ export const priorities = {
   request: 10,
   logLine: 8,
   optionalMessage: 5,
-  longRole: 4,
   minorBand: 4,
   repeatedBand: 3,
-  spareMessage: 2,
 } as const;

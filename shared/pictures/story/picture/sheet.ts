@@ -36,8 +36,6 @@ interface SlideFocus {
   readonly accented?: ReadonlySet<Arrow | Stub>;
   /** The messages that the words above the picture speak of. They are never faint. */
   readonly cited?: ReadonlySet<Arrow | Stub>;
-  /** No author has arranged the picture, so arrows keep clear of marks, and chips of the names of lanes. */
-  readonly isWhatIf?: boolean;
   readonly clocks: ReadonlyMap<Mark, string>;
   /** Whether the words of a mark and its clock are one label. */
   readonly joinsClocks?: boolean;
@@ -57,10 +55,6 @@ export interface SlideFrame {
   readonly sizeMin: number;
   /** True when the picture may have only half a slide. Its margins and bars are lower. */
   readonly isCompact?: boolean;
-  /** From a place of the story to one of an axis that it shares with another story. */
-  readonly placing?: (x: number) => number;
-  /** A vertical line at a place of that axis. */
-  readonly divider?: { readonly x: number; readonly text: string | null };
 }
 
 export interface Frame {
@@ -166,8 +160,7 @@ export class Sheet {
   px(x: number): number {
     return (
       this.frame.paper?.px(x) ??
-      this.plot.left +
-        ((this.#stretch?.at(x) ?? this.frame.slide?.placing?.(x) ?? x) - this.frame.left) * this.frame.unit
+      this.plot.left + ((this.#stretch?.at(x) ?? x) - this.frame.left) * this.frame.unit
     );
   }
 
@@ -179,10 +172,6 @@ export class Sheet {
   /** False in the window and on paper. */
   get isSlide(): boolean {
     return this.frame.slide !== undefined && this.frame.paper === undefined;
-  }
-
-  get isWhatIf(): boolean {
-    return this.focus.slide?.isWhatIf === true;
   }
 
   /** Whether somebody has zoomed out so far that the words cannot have their room. */
@@ -201,7 +190,7 @@ export class Sheet {
   /** The part of a stretch that is in sight, in pixels; null when there is none. */
   spanOf({ from, to }: Interval): readonly [left: number, right: number] | null {
     const [left, right] = [
-      Math.max(this.plot.left, this.px(Math.max(from, this.story.recapEnd ?? -Infinity))),
+      Math.max(this.plot.left, this.px(from)),
       Math.min(this.plot.right, this.px(to ?? Infinity)),
     ];
     return left < right ? [left, right] : null;

@@ -1,246 +1,130 @@
-/** Facts about who is in the cluster. Beliefs count only in lessons that expect something of them. */
+/** The topics of who is in the cluster. Beliefs count only in lessons that expect something of them. */
 import type { NodeId } from "../../../../ids.ts";
-import { triggerOf } from "../../../../pictures/slides/what-if/coping.ts";
 import {
-  type Fact,
+  byNode,
+  inEither,
   localsOf,
+  type Runs,
   type SettledRun,
-  type Statement,
-  stating,
-  statingOfWhole,
-  withoutRepeats,
-  withVerb,
-} from "../../../../pictures/slides/what-if/facts.ts";
+  type Topic,
+  topic,
+  upInBoth,
+} from "../../../../pictures/slides/what-if/topic.ts";
+import { timesText } from "../../../../pictures/slides/what-if/words.ts";
 import { listed } from "../../../../text/listed.ts";
 import { plural } from "../../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import { detailOf, isLab } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 import { tellerOf } from "../../trace/beliefs.ts";
-import { type Rumour, rumourOf } from "../spread/rounds.ts";
+import { rumourOf } from "../spread/rounds.ts";
 
-/** Without this, a fault would seem to speed up gossip. */
-const chance = "Peers are picked at random, so the rounds vary by chance.";
+const statusIn = (event: RecordedEvent | undefined) => detailOf(event, "member").status ?? "alive";
 
-const statusIn = (event: RecordedEvent) => detailOf(event, "member").status!;
-
-const faultBefore = ({ eventLog }: SettledRun, { id }: RecordedEvent): RecordedEvent | undefined =>
-  eventLog.lab.findLast((act) => act.id < id && isLab(act, "pause", "resume", "partition", "heal", "kill"));
-
-function beliefFact(run: SettledRun, node: NodeId, about: NodeId): Fact {
-  const own = localsOf(run, "member").filter((event) => event.node === node && event.id > run.start.id);
-  const beliefs = own.filter((event) => detailOf(event, "member").about === about);
-  const statuses = withoutRepeats(beliefs.map(statusIn));
-  const deaths = statuses.filter((status) => status === "dead").length;
-  const events = beliefs.filter((event) => statusIn(event) === "dead");
-  // With a third node, a suspicion or a verdict may come by gossip.
-  const cause = run.record.nodes.length === 2 ? ", as its pings get no answer in time" : "";
-  const verdicts =
-    deaths === 0
-      ? `never declares ${about} dead`
-      : `declares ${about} dead ${deaths === 1 ? "once" : deaths === 2 ? "twice" : `${deaths} times`}${cause}`;
-  const last = statuses.at(-1) ?? "alive";
-  const belief = last === "alive" ? "" : ` In the end, it sees ${about} as ${last}.`;
-  const end = run.up.includes(node) ? belief : " After its own crash, it sees nothing.";
-  const ping = run.eventLog
-    .lane(node)
-    .filter(({ type, name, id }) => type === "send" && name === "PING" && id > run.lastShared)
-    .find(({ peer, id }) => peer === about && id < (events.at(-1)?.id ?? 0));
-  return {
-    topic: `${node} about ${about}`,
-    sentence: `${node} ${verdicts}.${end}`,
-    role: "answer",
-    events,
-    isOfEnd: true,
-    reasons: () =>
-      run.up.includes(node) && !run.up.includes(about)
-        ? stating(`To ${node}, this crash looks like any other silence of ${about}.`, ping)
-        : [],
-  };
-}
-
-const rumourIn = ({ scenario, eventLog, start }: SettledRun, about: NodeId): Rumour =>
-  rumourOf({ scenario, eventLog, whole: eventLog, start, look: [], labelled: () => undefined }, about);
-
-/** In a lesson about a rumour: the node that it is about. */
-const newcomerIn = ({ scenario }: SettledRun): NodeId | undefined =>
-  scenario.expect.flatMap((each) => ("spread" in each ? each.spread.about : []))[0];
-
-/** Why the rounds differ from those of the lesson. With probes, more nodes hear the news than gossip alone can tell. */
-function paceOf(run: SettledRun, about: NodeId, lesson: SettledRun): Statement[] {
-  const { hearers, counts } = rumourIn(run, about);
-  const { length } = hearers.filter(({ isByProbe }) => isByProbe);
-  const uninformed = run.up.filter(
-    (node) => node !== about && hearers.every(({ event }) => event.node !== node),
-  );
-  if (uninformed.length > 0) {
-    const beliefs = run.record.events.filter((event) => detailOf(event, "member").about === about);
-    const who = uninformed.length === 1 ? `${uninformed[0]} hears` : "The rest hear";
-    return uninformed.every((node) => beliefs.some((event) => event.node === node))
-      ? statingOfWhole(
-          `${who} only that ${about} is suspected or dead: that newer rumour replaces the first.`,
-        )
-      : [];
-  }
-  const direct = hearers.some(({ from, round }) => from < 0 && round > 1)
-    ? [
-        {
-          sentence: `${about} itself tells some nodes in later rounds too.`,
-          isOfWhole: true,
-          isOfFigure: true,
-        },
-      ]
-    : [];
-  const former = rumourIn(lesson, about);
-  if (length === 0 && former.counts.join() === counts.join()) return direct;
-  const isAsBefore = hearers.every(({ event, round }) =>
-    former.hearers.some((each) => each.event.node === event.node && each.round === round),
-  );
-  if (length === 0 && isAsBefore)
-    return statingOfWhole("The others hear it in the same rounds as in the lesson.");
-  if (length === 0) return [...statingOfWhole(chance), ...direct];
-  const sentence = `The failure detector's probes carry the news too, here to ${plural(length, "node")} (dashed).`;
-  return [{ sentence, isOfWhole: true, isOfFigure: true }];
-}
-
-function spreadFacts(run: SettledRun, about: NodeId): Fact[] {
-  const { hearers, listeners } = rumourIn(run, about);
-  const hasHeard = (node: NodeId) => hearers.some(({ event }) => event.node === node);
-  const down = run.scenario.cluster.nodes.filter((node) => node !== about && !run.up.includes(node));
-  // The figure also counts a node that has heard the news before its crash.
-  const gone = down.every(hasHeard) ? [] : down;
-  const running = listeners - gone.length;
-  const knowing = hearers.length - gone.filter(hasHeard).length;
-  const who = `${knowing === running ? "All" : `${knowing} of`} ${running} ${gone.length > 0 ? "running " : ""}nodes`;
-  const rounds = Math.max(...hearers.map(({ round }) => round));
-  const sentence =
-    hearers.length === 0
-      ? `No node hears of “${about}”.`
-      : `${who} have heard of “${about}” after ${plural(rounds, "round")}.`;
-  return [
-    {
-      topic: `news of ${about}`,
-      sentence,
-      role: "answer",
-      reasons: (lesson) => [
-        ...down.flatMap((node) => gossipWithout(run, node, lesson)),
-        ...paceOf(run, about, lesson),
-      ],
+function beliefTopics(runs: Runs, node: NodeId, about: NodeId): Topic[] {
+  const turnsIn = (run: SettledRun) =>
+    localsOf(run, "member", node)
+      .filter((event) => event.id > run.start.id && detailOf(event, "member").about === about)
+      .filter((event, index, all) => statusIn(event) !== statusIn(all[index - 1]));
+  const label = (event: RecordedEvent) => `“${about} is ${statusIn(event)}”`;
+  const verdicts = topic({
+    about: { kind: "verdicts", nodes: [node, about] },
+    name: `${node} declares ${about} dead`,
+    isMain: true,
+    read(run) {
+      const events = turnsIn(run).filter((event) => statusIn(event) === "dead");
+      return { value: events.length, events };
     },
-  ];
+    cell: timesText,
+    sentence: (count) =>
+      count === 0
+        ? `${node} never declares ${about} dead`
+        : `${node} declares ${about} dead ${timesText(count)}`,
+    label,
+  });
+  const last = topic({
+    about: { kind: "belief", nodes: [node, about] },
+    name: `in the end, ${node} sees ${about} as`,
+    read: (run) => ({ value: statusIn(turnsIn(run).at(-1)), events: turnsIn(run).slice(-1) }),
+    cell: String,
+    sentence: (status) => `In the end, ${node} sees ${about} as ${status}`,
+    label,
+  });
+  return upInBoth(runs).includes(node) ? [verdicts, last] : [verdicts];
 }
 
-const hearingOf = (run: SettledRun, about: NodeId, node: NodeId): RecordedEvent | undefined =>
-  rumourIn(run, about).hearers.find(({ event }) => event.node === node)?.event;
-
-/** In a lesson about a rumour: whether a node has it when it crashes. */
-export function gossipWithout(run: SettledRun, node: NodeId, lesson: SettledRun): Statement[] {
-  const about = newcomerIn(run);
-  if (about === undefined || rumourIn(run, about).hearers.length === 0) return [];
-  if (about === node)
-    return [
-      ...statingOfWhole(`The news is out when ${node} crashes, and the others pass it on.`),
-      ...paceOf(run, about, lesson),
-    ];
-  const heard = hearingOf(run, about, node);
-  if (heard !== undefined && rumourIn(run, about).hearers.every(({ event }) => event.id <= run.lastShared))
-    return statingOfWhole(`The news has spread already when ${node} crashes.`);
-  return [
-    ...statingOfWhole(
-      `${node} crashes ${heard === undefined ? "before" : "after"} it has heard the news, and gossip goes on.`,
-    ),
-    ...paceOf(run, about, lesson),
-  ];
+/** For all nodes together, and for each node that a what-if has hit. */
+function spreadTopics({ hits }: Runs, about: NodeId): Topic[] {
+  const rumourIn = ({ scenario, eventLog, start }: SettledRun) =>
+    rumourOf({ scenario, eventLog, whole: eventLog, start, look: [], labelled: () => undefined }, about);
+  const all = topic({
+    about: { kind: "spread" },
+    name: `nodes that hear of ${about}`,
+    isMain: true,
+    read(run) {
+      const { hearers, listeners, counts } = rumourIn(run);
+      return { value: { heard: hearers.length, listeners, rounds: counts.length } };
+    },
+    cell: ({ heard, listeners, rounds }) => `${heard} of ${listeners}, in ${plural(rounds, "round")}`,
+    sentence: ({ heard, listeners, rounds }) =>
+      heard === 0
+        ? `No node hears of ${about}`
+        : `${heard} of ${listeners} nodes hear of ${about}, in ${plural(rounds, "round")}`,
+  });
+  const hit = new Set(hits.map((event) => (event.peer ?? fieldOf(event, "node")) as NodeId));
+  const each = [...hit]
+    .filter((node) => node !== about)
+    .map((node) =>
+      topic({
+        about: { kind: "hearing", nodes: [node] },
+        name: `${node} hears of ${about}`,
+        isMain: true,
+        read(run) {
+          const heard = rumourIn(run).hearers.find(({ event }) => event.node === node);
+          const teller = heard && tellerOf(run.eventLog, heard.event);
+          return {
+            value: heard?.round ?? null,
+            quorum: teller ? [teller] : undefined,
+            events: [heard?.event],
+          };
+        },
+        cell: (round) => (round === null ? "never" : `in round ${round}`),
+        sentence: (round) =>
+          round === null ? `${node} never hears of ${about}` : `${node} hears of ${about} in round ${round}`,
+        quorumWords: "from",
+        label: () => `hears of ${about}`,
+      }),
+    );
+  return [all, ...each];
 }
 
-/** How the receiver of a lost or late message gets the rumour. */
-function rumourInstead(run: SettledRun, send: RecordedEvent, about: NodeId): Statement[] {
-  if (send.peer === about)
-    return stating(`This message goes to ${about} itself, so it spreads no news of it.`);
-  const heard = hearingOf(run, about, send.peer!);
-  if (heard === undefined) return [];
-  if (heard.id < send.id)
-    return stating(`${send.peer} has heard the news already, and does not need this message.`, heard);
-  if (triggerOf(run, heard) === send)
-    return stating(`The late message is still the first to tell ${send.peer}.`, heard);
-  const teller = tellerOf(run.eventLog, heard);
-  return teller ? stating(`${send.peer} hears the news in another message, from ${teller}.`, heard) : [];
-}
-
-const verdictIn = (each: SettledRun): RecordedEvent | undefined =>
-  localsOf(each, "member").find(
-    (event) => statusIn(event) === "dead" && faultBefore(each, event)?.name === "pause",
+const awaitedBy = ({ record, up }: SettledRun, node: NodeId) => {
+  const move = record.events.findLast(
+    (event) => event.node === node && detailOf(event, "move").about === node,
   );
+  const { phase, waitingFor = [] } = detailOf(move, "move");
+  return { value: phase === "done" ? [] : waitingFor.filter((other) => !up.includes(other as NodeId)) };
+};
 
-/** Why the message does not matter, if both runs declare a paused node dead. */
-function verdictInPause(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
-  const verdict = verdictIn(run);
-  if (verdict === undefined || verdictIn(lesson) === undefined) return [];
-  const { about } = detailOf(verdict, "member");
-  if (verdict.id < send.id)
-    return stating(`${verdict.node} has declared the paused ${about} dead before this message is sent.`);
-  const silence = send.peer === about ? "reads nothing and answers no ping" : "answers no ping";
-  return stating(`With this message or without it, ${about} ${silence} while it is paused.`);
+/** A bootstrap that waits for a node that stays down: of a new node, or of one that has lost its data. */
+function bootstrapTopics(runs: Runs): Topic[] {
+  const waiting = inEither(runs, (run) =>
+    upInBoth(runs).filter((node) => awaitedBy(run, node).value.length > 0),
+  );
+  return byNode(runs, waiting, awaitedBy, (nodes) => ({
+    about: { kind: "bootstrap", nodes },
+    name: `the bootstrap of ${listed(nodes)}`,
+    cell: (down) => (down.length === 0 ? "not blocked" : `waits for ${listed(down)}`),
+    sentence: (down) =>
+      `The bootstrap of ${listed(nodes)} ${down.length === 0 ? "is not blocked" : `waits for ${listed(down)}`}`,
+  }));
 }
 
-/** For a lost or late message about membership. */
-export function gossipInstead(run: SettledRun, send: RecordedEvent, lesson: SettledRun): Statement[] {
-  const about = newcomerIn(run);
-  const aside = send.name.startsWith("TOPOLOGY")
-    ? stating("Messages about the topology settle who owns which keys. They are not gossip.")
-    : [];
-  if (about !== undefined) return [...rumourInstead(run, send, about), ...aside];
-  if (run.scenario.picture?.diagram?.clocks !== undefined)
-    return stating(
-      "This message is the failure detector's. The lesson leaves it out of its order of events.",
-    );
-  if (!run.scenario.expect.some((each) => "same-view" in each))
-    return stating("This message is only about which nodes are in the cluster and alive.");
-  return [...verdictInPause(run, send, lesson), ...aside];
-}
-
-/** The nodes that have stopped by themselves. */
-const exitFacts = ({ eventLog }: SettledRun): Fact[] =>
-  eventLog.lab.flatMap((event): Fact[] => {
-    const { node, expected } = detailOf(event, "exited");
-    if (expected !== false) return [];
-    return [
-      {
-        topic: `exit of ${node}`,
-        sentence: `${node} stops when its disk fails.`,
-        otherwise: `${node} never gets as far as the failure of its disk.`,
-        events: [event],
-      },
-    ];
-  });
-
-/** The bootstraps that have not ended: of a new node, or of one that has lost its data. */
-const joinFacts = (run: SettledRun): Fact[] =>
-  run.up.flatMap((node): Fact[] => {
-    // Strong keys come back through Raft.
-    if (run.eventLog.lane(node).some(({ op }) => op === "consensus")) return [];
-    const move = run.record.events.findLast(
-      (event) => event.node === node && detailOf(event, "move").about === node,
-    );
-    const { phase, waitingFor = [] } = detailOf(move, "move");
-    const down = waitingFor.filter((other) => !run.up.includes(other as NodeId));
-    if (phase === "done" || down.length === 0) return [];
-    return [
-      {
-        topic: `join of ${node}`,
-        sentence: run.scenario.cluster.nodes.includes(node)
-          ? `${node} has lost its data, and passes reads on until all replicas confirm their handover. ${withVerb(down, "crashes", "crash")} before confirming.`
-          : `Before it takes over any keys, ${node} waits for an answer from ${listed(down)}.`,
-        role: "wait",
-      },
-    ];
-  });
-
-export function membershipFacts(run: SettledRun): Fact[] {
-  const expected = run.scenario.expect.flatMap((expectation) => {
-    if ("spread" in expectation) return spreadFacts(run, expectation.spread.about);
+export const membershipTopics = (runs: Runs): Topic[] => [
+  ...runs.left.scenario.expect.flatMap((expectation) => {
+    if ("spread" in expectation) return spreadTopics(runs, expectation.spread.about);
     return "same-view" in expectation
-      ? beliefFact(run, expectation["same-view"].node, expectation["same-view"].about)
+      ? beliefTopics(runs, expectation["same-view"].node, expectation["same-view"].about)
       : [];
-  });
-  return [...expected, ...exitFacts(run), ...(newcomerIn(run) === undefined ? joinFacts(run) : [])];
-}
+  }),
+  ...bootstrapTopics(runs),
+];

@@ -1,16 +1,16 @@
 /** The store's part of a what-if. */
 import type { TimeMs } from "../../../../ids.ts";
-import { clientFacts } from "../../../../pictures/slides/what-if/client-facts.ts";
-import type { KindOutcome } from "../../../../pictures/slides/what-if/facts.ts";
+import { historyTopics } from "../../../../pictures/slides/what-if/properties.ts";
+import { requestTopics } from "../../../../pictures/slides/what-if/requests.ts";
+import type { KindOutcome } from "../../../../pictures/slides/what-if/topic.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { isLocal } from "../../../../trace/typed.ts";
 import { hasStoppedTimers } from "../../replication/strong-settings.ts";
-import { applicationFacts } from "./application.ts";
-import { copingWith, remarkOnCrash } from "./coping.ts";
-import { membershipFacts } from "./membership.ts";
-import { raftFacts, raftSettledAt, remarkOnSnapshot } from "./raft.ts";
-import { bystandersOf, remarkOnDiagram } from "./remarks.ts";
-import { copyFacts, isAskedFor, quorumSize, repairFacts, withLostCopies } from "./replicas.ts";
+import { applicationTopics } from "./application.ts";
+import { membershipTopics } from "./membership.ts";
+import { storeProperties } from "./properties.ts";
+import { appliedTopics, commitTopics, leaderTopics, raftSettledAt } from "./raft.ts";
+import { isAskedFor, quorumName, replicaTopics } from "./replicas.ts";
 
 const isNews = (event: RecordedEvent): boolean =>
   isLocal(event, "stored", "delivered", "handover", "hints-delivered", "snapshot-cut");
@@ -26,19 +26,17 @@ export const storeOutcome: KindOutcome = {
   // That is enough for several elections in a row.
   settlesWithin: ({ cluster }) => (hasStoppedTimers(cluster.replication?.raft) ? 10_000 : 3_000),
   settledAt,
-  facts: (run) => [
-    ...applicationFacts(run),
-    ...membershipFacts(run),
-    ...clientFacts(run, quorumSize).map((fact) => withLostCopies(run, fact)),
-    ...raftFacts(run),
-    ...repairFacts(run),
-    ...copyFacts(run),
+  topics: (runs) => [
+    ...applicationTopics(runs),
+    ...membershipTopics(runs),
+    ...leaderTopics(runs),
+    ...requestTopics(runs, quorumName),
+    ...historyTopics(runs),
+    ...storeProperties(runs),
+    ...commitTopics(runs),
+    ...replicaTopics(runs),
+    ...appliedTopics(runs),
   ],
-  bystandersOf,
-  copingWith,
-  remarkOnCrash,
-  remarkOnDiagram,
-  remarkOnEnd: remarkOnSnapshot,
   brokenAssumption: (_, whatIf) =>
     "drop" in whatIf && whatIf.drop.message === "BROADCAST" ? "no message is lost" : null,
 };

@@ -31,9 +31,8 @@ export function drawRounds(
     radius: Math.min(11, rise * 0.43, pitch * 0.3),
     at: (round, index) => [left + round * pitch, height - 58 - index * rise],
   };
-  const isWhatIf = rumour.downFrom !== null;
-  // A what-if is over, so it has no rounds that are still to come.
-  const columns = isWhatIf ? rumour.counts.length : rounds;
+  // A compared run is over, so it has no rounds that are still to come.
+  const columns = rumour.isCompared ? rumour.counts.length : rounds;
   for (let round = 1; round <= columns; round++) drawColumn(builder, grid, rumour, round);
   drawAxis(builder, grid, rounds);
   const line = ({ from, to, round }: Telling): Point[] => [
@@ -57,7 +56,7 @@ export function drawRounds(
       stroke,
       width: isNarrow ? 1.3 : 2.5,
       opacity: 0.75,
-      ...(isWhatIf && hearer.isByProbe && probeLook),
+      ...(rumour.isCompared && hearer.isByProbe && probeLook),
     });
   }
   drawSource(builder, grid, rumour);

@@ -39,7 +39,9 @@ export interface Rumour {
   /** The number of messages with the news so far, and of those that were lost. */
   readonly sent: number;
   readonly lost: number;
-  /** Only in a what-if: for each crashed node, the first round at whose end it is down. */
+  /** True when it is drawn beside another run. */
+  readonly isCompared: boolean;
+  /** Only then: for each crashed node, the first round at whose end it is down. */
   readonly downFrom: ReadonlyMap<string, number> | null;
 }
 
@@ -78,6 +80,7 @@ export function rumourOf(
     .map((kill): [string, number] => [holderOf(kill), roundOf(kill)]);
   return {
     about,
+    isCompared: other !== undefined,
     downFrom: other === undefined ? null : new Map(crashes),
     source: firsts.find(({ node }) => node === about),
     listeners: nodes.filter((node) => node !== about).length,

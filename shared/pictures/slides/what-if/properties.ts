@@ -1,0 +1,55 @@
+/** The topics of properties. Those that a lesson expects to hold or to fail are judged in both runs. */
+import { judge } from "../../../scenario/expectations/judge.ts";
+import type { Expectation } from "../../../scenario/schema/expectations.ts";
+import { capitalised } from "../../../text/phrases.ts";
+import { type Result, type Runs, type SettledRun, type Topic, topic } from "./topic.ts";
+
+export interface Property {
+  /** A clause that is true when it holds. */
+  readonly name: string;
+  /** A sentence for when it does not, without its full stop. */
+  readonly denial: string;
+}
+
+/** A value of null is not decided. */
+export const propertyTopic = (
+  { name, denial }: Property,
+  read: (run: SettledRun) => Result<boolean | null>,
+): Topic =>
+  topic({
+    about: { kind: "property", key: name },
+    name,
+    read,
+    cell: (holds) => (holds === null ? "not decided" : holds ? "yes" : "no"),
+    sentence: (holds) =>
+      holds === null ? `It is not decided whether ${name}` : holds ? capitalised(name) : denial,
+    answers: () => false,
+    isBad: (holds) => holds === false,
+  });
+
+const limits = { states: 100_000, isTimeUp: () => false };
+
+export function judgedIn(
+  { scenario, record, eventLog }: SettledRun,
+  expectation: Expectation,
+): Result<boolean | null> {
+  const { verdict, proof } = judge({ ...scenario, expect: [expectation] }, record, limits).results[0]!;
+  const events = verdict === "violated" ? proof.map((id) => eventLog.event(id)) : [];
+  return { value: verdict === "unknown" ? null : verdict === "holds", events };
+}
+
+/** `expectation` is met when the property holds. */
+export const judgedTopic = (property: Property, expectation: Expectation): Topic =>
+  propertyTopic(property, (run) => judgedIn(run, expectation));
+
+export const historyTopics = ({ left }: Runs): Topic[] =>
+  left.scenario.expect.flatMap((expectation) => {
+    if (!("check" in expectation)) return [];
+    const { model } = expectation.check;
+    const quality =
+      model === "kv" || model === "register" ? "linearizable" : `valid under the model ${model}`;
+    return judgedTopic(
+      { name: `this run is ${quality}`, denial: `This run is not ${quality}` },
+      { check: { ...expectation.check, is: "valid" } },
+    );
+  });

@@ -1,0 +1,139 @@
+/** The topics of requests. The calls of two runs are paired by the action that has made them, or else by their client. */
+import type { TimeMs } from "../../../ids.ts";
+import type { DataRequest } from "../../../scenario/run.types.ts";
+import { oncePer } from "../../../memoise.ts";
+import { describeAction } from "../../../scenario/describe.ts";
+import type { CallRecord, RunRecord } from "../../../scenario/run.types.ts";
+import { canonicalText } from "../../../text/canonical.ts";
+import { capitalised } from "../../../text/phrases.ts";
+import type { Both } from "../../../trace/compare/comparison.ts";
+import type { Json } from "../../../trace/event.ts";
+import { verbOf } from "../../../trace/key-requests.ts";
+import { isReply } from "../../../trace/requests.ts";
+import { detailOf } from "../../../trace/typed.ts";
+import { eventsOfCall } from "./call-events.ts";
+import { type Runs, type SettledRun, topic, type Topic } from "./topic.ts";
+import { inTurn, listedOr } from "./words.ts";
+
+/** What a client is told. */
+type Told =
+  | { readonly kind: "read"; readonly values: readonly string[] }
+  | { readonly kind: "ok"; readonly result?: Json | undefined }
+  | { readonly kind: "error"; readonly code: string; readonly isDefinite: boolean }
+  | { readonly kind: "open" };
+
+/** "W = 2", for a request that goes by a quorum. */
+export type QuorumName = (run: SettledRun, request: DataRequest) => string | null;
+
+function toldTo({ call: { request }, answer }: CallRecord): Told {
+  if (answer === null) return { kind: "open" };
+  const isRead = request.kind === "data" && request.op === "get";
+  if (!answer.ok) return { kind: "error", code: answer.code, isDefinite: answer.definite || isRead };
+  if (isRead) return { kind: "read", values: answer.values.toSorted() };
+  // An action of an algorithm only returns its node's label.
+  if (request.kind === "call" && "action" in request.request) return { kind: "ok" };
+  return { kind: "ok", result: answer.result ?? (answer.transaction as Json | undefined) };
+}
+
+const errorText = (code: string): string =>
+  code === "unreachable" ? "node is down" : code.replaceAll("_", " ");
+
+function toldCell({ quoted, short }: Runs, told: Told): string {
+  if (told.kind === "read") return listedOr(told.values.map(quoted));
+  if (told.kind === "ok") return told.result == null ? "ok" : short(JSON.stringify(told.result));
+  return told.kind === "open"
+    ? "no answer"
+    : `${told.isDefinite ? "fails" : "no ack"} (${errorText(told.code)})`;
+}
+
+function predicateOf(runs: Runs, told: Told): string {
+  if (told.kind === "open") return "gets no answer";
+  if (told.kind === "error")
+    return `${told.isDefinite ? "fails" : "is not acknowledged"} (${errorText(told.code)})`;
+  return told.kind === "ok" && told.result == null ? "succeeds" : `returns ${toldCell(runs, told)}`;
+}
+
+/** "3 × ok, then no answer". */
+function seriesCell(runs: Runs, all: readonly Told[]): string {
+  const starts = [...all.keys()].filter(
+    (index) => index === 0 || canonicalText(all[index]) !== canonicalText(all[index - 1]),
+  );
+  const stretches = starts.map((start, place) => {
+    const count = (starts[place + 1] ?? all.length) - start;
+    return `${count === 1 ? "" : `${count} × `}${toldCell(runs, all[start]!)}`;
+  });
+  return inTurn(stretches, "not made");
+}
+
+/** "client 3's read of k at C". */
+function nameOf(
+  { left, short, quoted }: Runs,
+  { call: { client, node, request }, origin }: CallRecord,
+): string {
+  if (origin === undefined) return `the load of ${client}`;
+  const action = left.scenario.steps[origin.step]!.do[origin.action]!;
+  if (request.kind !== "data" || action.name !== request.op) return `“${describeAction(action)}”`;
+  const who = client === `client-${node}` ? "the" : `${client}'s`;
+  return `${who} ${verbOf(request.op)} of ${short(request.key)}${request.value === undefined ? "" : ` = ${quoted(request.value)}`} at ${node}`;
+}
+
+const pairingOf = ({ origin, call }: CallRecord): string => canonicalText(origin ?? call.client);
+const callsIn = oncePer(({ calls }: RunRecord) => Map.groupBy(calls, pairingOf));
+
+/** Of several calls, a diagram shows the first that ends otherwise, or else the first that ends after the change. */
+function shownIndex({ left, right }: Both<readonly CallRecord[]>, changedAt: TimeMs): number {
+  const other = right.findIndex(
+    (call, index) => canonicalText(toldTo(call)) !== canonicalText(left[index] && toldTo(left[index])),
+  );
+  return other >= 0 ? other : right.findIndex(({ returnedAt }) => (returnedAt ?? Infinity) >= changedAt);
+}
+
+function requestTopic(runs: Runs, first: CallRecord, name: string, quorumName: QuorumName): Topic {
+  const callsOf = ({ record }: SettledRun) => callsIn(record).get(pairingOf(first)) ?? [];
+  const both = { left: callsOf(runs.left), right: callsOf(runs.right) };
+  const shown = shownIndex(both, runs.hits[0]!.at - runs.right.record.span!.from);
+  const isSingle = both.left.length <= 1 && both.right.length <= 1;
+  const { request } = first.call;
+  const needed = request.kind === "data" ? quorumName(runs.left, request) : null;
+  return topic({
+    about: { kind: "request", origin: first.origin },
+    name: isSingle && needed !== null ? `${name} (${needed})` : name,
+    read(run) {
+      const calls = callsOf(run);
+      const call = calls.at(shown) ?? calls.at(-1);
+      if (call === undefined) return { value: [] };
+      const events = eventsOfCall(run, call);
+      const quorum =
+        isSingle && needed !== null
+          ? detailOf(events.find(isReply), "reply").answered?.toSorted()
+          : undefined;
+      const waitedMs = isSingle && call.returnedAt !== null ? call.returnedAt - call.invokedAt : undefined;
+      return { value: calls.map(toldTo), quorum, waitedMs, events };
+    },
+    cell: (all) => seriesCell(runs, all),
+    sentence(all) {
+      if (all.length > 1) return `${capitalised(name)}: ${seriesCell(runs, all)}`;
+      return `${capitalised(name)} ${all.length === 0 ? "is never made" : predicateOf(runs, all[0]!)}`;
+    },
+    isBad: (all) => all.at(-1)?.kind === "error" || all.at(-1)?.kind === "open",
+    quorumWords: "answered by",
+    answers: (event) => both.left.some((call) => eventsOfCall(runs.left, call).includes(event)),
+  });
+}
+
+/** In the order of the lesson. Those with the same name are numbered. */
+export function requestTopics(runs: Runs, quorumName: QuorumName = () => null): Topic[] {
+  const all = Map.groupBy([...runs.left.record.calls, ...runs.right.record.calls], pairingOf);
+  const firsts = [...all.values()].map(([first]) => first!);
+  const names = firsts.map((first) => nameOf(runs, first));
+  return firsts.map((first, index) => {
+    const name = names[index]!;
+    const alike = [...names.keys()].filter((other) => names[other] === name);
+    return requestTopic(
+      runs,
+      first,
+      alike.length === 1 ? name : `${name}, no. ${alike.indexOf(index) + 1}`,
+      quorumName,
+    );
+  });
+}
