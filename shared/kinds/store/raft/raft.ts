@@ -32,6 +32,7 @@ import type {
   Refusal,
   Role,
   Stored,
+  VoteAnswer,
 } from "./types.ts";
 
 /** Any method may throw the errors of ./errors. The member must not be used after that. */
@@ -304,21 +305,31 @@ export class Raft<Command, Chunk> {
   /** Changes neither term nor vote. */
   #answerPreVote(from: MemberId, message: MessageOf<"PRE_VOTE">): void {
     const lead = this.log.compareEnd(message);
-    const granted = message.term >= this.#term && lead >= 0 && !this.#hearsLeader;
+    const answer = this.#decideVote(from, message);
     // Of two members that ask at the same moment, one gives way. That prevents most split votes.
-    if (granted && this.#role === "pre-candidate" && (lead > 0 || from < this.self))
+    if (answer.granted && this.#role === "pre-candidate" && (lead > 0 || from < this.self))
       this.#become("follower", this.#term, this.#vote, null);
-    this.#fx.send(from, { kind: "PRE_VOTE_REPLY", term: this.#term, round: message.round, granted });
+    this.#fx.send(from, { kind: "PRE_VOTE_REPLY", term: this.#term, round: message.round, ...answer });
   }
 
   /** A learner answers too, because it may have been promoted by an entry that it does not have yet. */
   #answerVote(from: MemberId, message: MessageOf<"VOTE">): void {
-    const isFree = message.term === this.#term && (this.#vote ?? from) === from;
-    const granted = isFree && this.log.compareEnd(message) >= 0;
-    if (granted) {
+    const answer = this.#decideVote(from, message);
+    if (answer.granted) {
       this.#timerStart = this.#fx.now;
       this.#become("follower", this.#term, from, this.#leader);
     }
-    this.#fx.send(from, { kind: "VOTE_REPLY", term: this.#term, granted });
+    this.#fx.send(from, { kind: "VOTE_REPLY", term: this.#term, ...answer });
+  }
+
+  /** A pre-vote is about the next term, so the vote of this term does not stand in its way. */
+  #decideVote(from: MemberId, message: MessageOf<"PRE_VOTE" | "VOTE">): VoteAnswer {
+    if (message.term < this.#term) return { granted: false, refusal: "newer-term" };
+    if (message.kind === "PRE_VOTE" && this.#hearsLeader)
+      return { granted: false, refusal: this.#role === "leader" ? "leads" : "hears-leader" };
+    if (message.kind === "VOTE" && (this.#vote ?? from) !== from)
+      return { granted: false, refusal: "has-voted" };
+    if (this.log.compareEnd(message) < 0) return { granted: false, refusal: "newer-log" };
+    return { granted: true };
   }
 }

@@ -62,13 +62,23 @@ interface LogEnd {
   readonly lastTerm: number;
 }
 
+/** Why a member refuses a vote or a pre-vote. If several reasons apply, it gives the first of this list. */
+export const voteRefusals = ["newer-term", "leads", "hears-leader", "has-voted", "newer-log"] as const;
+export type VoteRefusal = (typeof voteRefusals)[number];
+
+export interface VoteAnswer {
+  readonly granted: boolean;
+  /** Only for the trace: no member acts on it, and versions before 0.7.2 do not send it. */
+  readonly refusal?: VoteRefusal;
+}
+
 /** Every message carries the present term of its sender, also a pre-vote. */
 export type RaftMessage<Command, Chunk> = { readonly term: number } & (
   | ({ readonly kind: "PRE_VOTE"; readonly round: number } & LogEnd)
-  | { readonly kind: "PRE_VOTE_REPLY"; readonly round: number; readonly granted: boolean }
+  | ({ readonly kind: "PRE_VOTE_REPLY"; readonly round: number } & VoteAnswer)
   /** `transfer`: the leader asked for this election, so members that still hear it vote all the same. */
   | ({ readonly kind: "VOTE"; readonly transfer: boolean } & LogEnd)
-  | { readonly kind: "VOTE_REPLY"; readonly granted: boolean }
+  | ({ readonly kind: "VOTE_REPLY" } & VoteAnswer)
   | {
       readonly kind: "APPEND";
       readonly previousIndex: number;

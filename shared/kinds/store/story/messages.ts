@@ -2,11 +2,12 @@
 import type { MessageStyle } from "../../../pictures/story/message-style.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { detailOf } from "../../../trace/typed.ts";
+import { withRefusal } from "../trace/raft/refusals.ts";
 
 const text = (end: RecordedEvent): string | undefined => detailOf(end, "BROADCAST", "TELL").text;
 
 const verdict = (send: RecordedEvent): string =>
-  detailOf(send, "VOTE_REPLY", "PRE_VOTE_REPLY").granted === true ? "yes" : "no";
+  detailOf(send, "VOTE_REPLY", "PRE_VOTE_REPLY").granted === true ? "yes" : withRefusal("no", send, "label");
 
 function entries(send: RecordedEvent): string {
   const { entries: count = 0 } = detailOf(send, "APPEND");

@@ -18,6 +18,7 @@ import {
   type Written,
   type WrittenDetails,
 } from "../../../trace/schema.ts";
+import { voteRefusals } from "../raft/types.ts";
 
 const members = object({ voters: texts, outgoing: texts, learners: texts });
 
@@ -105,6 +106,7 @@ export type RaftEventDetails = WrittenDetails<typeof raftEvents>;
 /** `purpose` marks a heartbeat that does more than detect failures. */
 const ofGroup = { group: number, term: number, purpose: optional(text) };
 const logEnd = { ...ofGroup, lastIndex: number, lastTerm: number };
+const voteAnswer = { granted: boolean, refusal: optional(oneOf(...voteRefusals)) };
 
 /** The small fields of each message (../raft/types.ts). Instead of entries and proposals, it has their count and their requests. */
 export const raftMessages = {
@@ -112,12 +114,12 @@ export const raftMessages = {
   RAFT_HELLO: { member: text, charter: nullable(text) },
   /** Asks whether the receiver would vote for the sender, without raising the term. */
   PRE_VOTE: { ...logEnd, round: number },
-  /** Answers PRE_VOTE. */
-  PRE_VOTE_REPLY: { ...ofGroup, round: number, granted: boolean },
+  /** Answers PRE_VOTE. `refusal` is the sender's reason: "newer-term", "leads", "hears-leader" or "newer-log". */
+  PRE_VOTE_REPLY: { ...ofGroup, round: number, ...voteAnswer },
   /** A candidate asks for a vote: RequestVote in the paper. */
   VOTE: { ...logEnd, transfer: boolean },
-  /** Grants or refuses the vote. */
-  VOTE_REPLY: { ...ofGroup, granted: boolean },
+  /** Grants or refuses the vote. `refusal` is the sender's reason: "newer-term", "has-voted" or "newer-log". */
+  VOTE_REPLY: { ...ofGroup, ...voteAnswer },
   /** The leader sends entries: AppendEntries in the paper. */
   APPEND: {
     ...ofGroup,

@@ -1,4 +1,4 @@
-/** Explains a new Raft leader: what had become of the one before it, and who voted. */
+/** Explains a new Raft leader: what had become of the one before it, who voted, and who refused. */
 import { claimedCause, nodeList } from "../../../../explain/causes/cause.ts";
 import { type Draft, type Inquiry, is } from "../../../../explain/explanation.ts";
 import { stallOf } from "../../../../explain/causes/undelivered.ts";
@@ -32,8 +32,25 @@ export function explainElection(inquiry: Inquiry, elected: RecordedEvent): Draft
   return {
     question: `Why did ${node} become the leader?`,
     answer: [...answer, won],
-    sentences: inquiry.inTime([...sentences, ...[...votes, elected].map((each) => inquiry.tell(each))]),
+    sentences: inquiry.inTime([
+      ...sentences,
+      ...describeRefusals(inquiry, past, term),
+      ...[...votes, elected].map((each) => inquiry.tell(each)),
+    ]),
   };
+}
+
+/** The votes that the new leader was refused, and that it refused its rivals, in its election and a failed one just before. */
+function describeRefusals(inquiry: Inquiry, past: readonly RecordedEvent[], won: number): Sentence[] {
+  const led = past
+    .map((each) => detailOf(each, "raft-role"))
+    .findLast(({ leader, term = won }) => leader != null && term < won);
+  const first = Math.max(won - 1, (led?.term ?? 0) + 1);
+  return past.flatMap((reply) => {
+    const { refusal, term = 0 } = detailOf(reply, "VOTE_REPLY");
+    if (refusal === undefined || reply.type === "lost" || term < first) return [];
+    return inquiry.tell(reply, is(reply, { has: { refusal } }));
+  });
 }
 
 /** `past`: the events of the new leader in earlier terms. */

@@ -1,6 +1,7 @@
 /** The events and messages of Raft in plain sentences, and in a few words for the timeline. */
 import { listed } from "../../../../text/listed.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
+import { withRefusal } from "./refusals.ts";
 import { formatIndex, indexIn, nodeIn, numberIn, roleIn } from "./state.ts";
 import { detailOf, type FieldName, fieldOf, typed } from "../../../../trace/typed.ts";
 
@@ -96,13 +97,13 @@ function meaning(event: RecordedEvent): string | null {
     case "PRE_VOTE_REPLY":
       return detail.granted
         ? "The sender would give its vote."
-        : "The sender would refuse its vote: it hears a leader, or has a newer term or log.";
+        : `${withRefusal("The sender would refuse its vote", event, "clause")}.`;
     case "VOTE":
       return `It asks for a vote in ${term}. ${end}`;
     case "VOTE_REPLY":
       return detail.granted
         ? `The sender gives its vote in ${term}.`
-        : `The sender refuses its vote in ${term}: it has voted already, or has a newer term or log.`;
+        : `${withRefusal(`The sender refuses its vote in ${term}`, event, "clause")}.`;
     case "APPEND": {
       const previous = `entry ${indexIn(event, "previousIndex")} of term ${of("previousTerm")}`;
       if (of("entries") === 0) return `The leader of ${term} asks whether the follower has ${previous}.`;
