@@ -14,6 +14,7 @@ about: >
   the number of nodes that know nearly triples in each round. Near the end, most messages reach a node that knows
   already, and the curve flattens to an S. The number of rounds grows with the logarithm of the number of nodes. It
   depends on chance: most runs take 4 to 6 rounds. No single message matters, so lost messages only cost time.
+  The probes of the failure detector carry the news too.
   (A node that picks the newcomer sends nothing, because nobody tells a node about itself.)
 cluster:
   nodes: 24

@@ -13,7 +13,8 @@ about: >
   Nobody has to step in. When the heartbeats stop, an election timer runs out, and B and C elect a leader. The power
   cut loses nothing, because each entry was flushed before it was acknowledged. Afterwards A and B are a majority, and
   only B can win, because its log is newer. B has dropped the entries that A needs, so it sends its whole state as a
-  snapshot. A read at A waits until A has applied everything that the leader has committed.
+  snapshot. A read at A waits until A has applied everything that the leader has committed. A node that
+  forwards a write and gets no result sends it again with the same request id, so the write takes effect only once.
 cluster:
   nodes: [A, B, C]
   requestTimeout: 5s

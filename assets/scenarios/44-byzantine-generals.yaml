@@ -17,7 +17,7 @@ about: >
   makes one attack and the other retreat. More rounds do not help. With m traitors, 3m + 1 nodes are necessary and
   enough. With four nodes and a general who lies, all three lieutenants count the same three orders, so they agree.
   With signed messages, three nodes are enough, because B cannot forge an order. The code is the algorithm
-  byzantine-generals.
+  byzantine-generals. Unlike the paper, it does not count silence as "retreat": it waits for every message.
 cluster: { kind: byzantine-generals, nodes: [General, A, B] }
 rarePaths: false
 steps:

@@ -13,9 +13,9 @@ about: >
   This is log replication from Ongaro and Ousterhout's "In Search of an Understandable Consensus Algorithm" (2014),
   §5.3, where the message with the entry is called AppendEntries. It also names the index and the term of the entry
   before, and a follower that lacks that one refuses. A leader commits an entry of its own term when a majority has
-  stored it; lesson 29 shows why the term matters. The commit index is the last entry that a node knows to be
-  committed. It travels with the next entry, or with the next heartbeat if there is none.
-  The empty entry, or no-op, is the one that every leader appends after its election.
+  stored it. It commits an entry of an earlier term only together with one of its own; lesson 29 shows why. The commit
+  index is the last entry that a node knows to be committed. It travels with the next entry, or with the next
+  heartbeat if there is none. The empty entry, or no-op, is the one that every leader appends after its election.
 cluster:
   nodes: [A, B, C]
   requestTimeout: 2s

@@ -18,8 +18,9 @@ about: >
   acceptor and learner. In the first phase, an acceptor promises to refuse lower ballots, and reports the last proposal
   that it has accepted. With the promises of a majority, the proposer takes the reported value with the highest ballot,
   or its own if none is reported. In the second phase, an acceptor accepts unless it has promised a higher ballot. A
-  value is chosen when a majority has accepted it in one ballot. Learning that is a separate matter, and takes further
-  messages. Lesson 36 adds a second proposer. The code is the algorithm paxos.
+  value is chosen when a majority has accepted it in one ballot. Learning that is a separate matter: here only the
+  proposer hears "accepted", and then tells the others. If it crashes first, a value can be chosen and no node knows it.
+  Lesson 36 adds a second proposer. The code is the algorithm paxos.
 cluster:
   kind: paxos
   nodes: [A, B, C]
