@@ -229,23 +229,5 @@ function fateClause(eventLog: EventLog, event: RecordedEvent, hasSend: boolean):
   if (type === "lost") return `the message from ${node} to ${peer} was lost`;
   if (type === "send") return `the message from ${node} to ${peer} did not arrive`;
   if (!hasSend) return `${node} did not answer`;
-  return `the message from ${peer} to ${node} ${isUnusuallySlow(eventLog, event) ? "took too long" : "was still on its way"}`;
-}
-
-/** A message is compared with those that arrived within this time of it, at the same pace. */
-const nearMs = 10_000;
-
-/** Whether it took more than twice the median of its link. */
-function isUnusuallySlow(eventLog: EventLog, arrival: RecordedEvent): boolean {
-  const travelMs = ({ at, message }: RecordedEvent) => at - ((message && eventLog.send(message)?.at) || at);
-  const paces = eventLog.lab.filter(({ name }) => name === "pace").map(({ at }) => at);
-  const from = Math.max(arrival.at - nearMs, ...paces.filter((at) => at <= arrival.at));
-  const to = Math.min(arrival.at + nearMs, ...paces.filter((at) => at > arrival.at));
-  const others = eventLog
-    .lane(arrival.node)
-    .slice(...eventLog.span(arrival.node, from, to))
-    .filter((each) => each.type === "receive" && each.peer === arrival.peer && each !== arrival)
-    .map(travelMs)
-    .sort((a, b) => a - b);
-  return travelMs(arrival) > 2 * (others[Math.floor(others.length / 2)] ?? Infinity);
+  return `the message from ${peer} to ${node} was still on its way`;
 }

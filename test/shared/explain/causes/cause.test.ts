@@ -79,6 +79,15 @@ it.each<[string, Act, Act | null, Act?]>([
   expect(headline(before, meanwhile, afterwards)).toBe(expected);
 });
 
+const quick: Act = (trace) => [trace.send("A", "B", "ping"), trace.receive("B", "ping")];
+const idle: Act = (trace) => Array.from({ length: 5 }, () => trace.local("B", "tick"));
+
+it("a late message is told by its recorded times, however quick the others were", () => {
+  const { answer, sentences } = explained(quick, idle, arrives);
+  expect(answer).toMatch(/^The message from A to B was still on its way\./);
+  expect(sentences.map(({ words }) => words)).toContainEqual(expect.stringMatching(/ took \d.* too late\.$/));
+});
+
 it("a loss after the failure is not among its reasons", () => {
   const { answer, sentences } = explained(nothing, nothing, both(cut(["A"], ["B"]), lost("blocked")));
   expect(answer).toMatch(/^The message from A to B did not arrive\./);

@@ -40,7 +40,7 @@ it.each<[string, Change]>([
   ["another question", () => ({ row: { ...told[0]!.row, kind: "loss" } })],
   ["another key", saying({ question: "Why did the read of lock fail?" })],
   ["no plain answer", saying({ answer: "READ_REPLY was lost." })],
-  ["usual speed blamed", saying({ answer: "The message took too long." })],
+  ["speed judged", saying({ answer: "The message took too long." })],
   ["invented fault", saying({ answer: "node-2 was paused." })],
   ["fault after the failure", citingKill],
   ["fault elsewhere", citingKill],

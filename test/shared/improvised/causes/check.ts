@@ -8,7 +8,7 @@ import type { OutlineRow } from "../../../../shared/trace/outline/types.ts";
 import { recorded } from "../../trace/events.ts";
 import type { Check } from "../checks.ts";
 import { plant } from "./planted.ts";
-import { type Failure, failuresIn, faultOf, handFaults, hasSlowMessage, isCutOff, touches } from "./truth.ts";
+import { type Failure, failuresIn, faultOf, handFaults, isCutOff, touches } from "./truth.ts";
 
 type Events = readonly RecordedEvent[];
 
@@ -75,8 +75,7 @@ function* judgeRow({ row, explanation, refuted }: Told, events: Events): Generat
     yield `no cause: ${answer}`;
   if (/[A-Z]{4}|undefined|\bnull\b|does not show|do not say|not among these/.test(answer))
     yield `no plain answer: ${answer}`;
-  if (answer.includes("took too long") && !hasSlowMessage(events, cited))
-    yield `usual speed blamed: ${answer}`;
+  if (answer.includes("took too long")) yield `speed judged: ${answer}`;
   for (const [verb, act] of Object.entries(acts))
     for (const [, node] of answer.matchAll(new RegExp(`(node-\\d+) (?:was|were|had been) ${verb}`, "g")))
       if (!cited.some(({ name, detail }) => name === act && detail?.["node"] === node))

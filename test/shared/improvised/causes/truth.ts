@@ -101,23 +101,3 @@ export function isCutOff({ began, events, end }: Failure): boolean {
       detail?.["reason"] === "blocked" && node === answered[0] && missing.includes(peer!) && at < end!.at,
   );
 }
-
-/** Whether a cited message took much longer than the fastest of its link since the pace was set. */
-export function hasSlowMessage(all: Events, cited: Events): boolean {
-  const since = all.findLast(({ name }) => name === "pace")?.id ?? 0;
-  const sent = new Map(
-    all.filter(({ type, id }) => type === "send" && id > since).map((each) => [each.message, each.at]),
-  );
-  const travel = ({ at, message }: RecordedEvent) => at - (sent.get(message) ?? Number.NaN);
-  return cited.some(
-    (one) =>
-      one.type === "receive" &&
-      all.some(
-        (other) =>
-          other.type === "receive" &&
-          other.node === one.node &&
-          other.peer === one.peer &&
-          travel(one) > 1.5 * travel(other),
-      ),
-  );
-}
