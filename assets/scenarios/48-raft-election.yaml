@@ -126,7 +126,7 @@ changes:
           say:
             C stands: timeout
             C answers: { text: "", on: message }
-            C is refused: { text: "no", on: message, tone: bad }
+            C is refused: { text: "no: has voted", on: message, tone: bad }
     expect:
       - order: [A is asked, A refuses, C is refused]
       - order: [vote of A, B wins]
