@@ -30,6 +30,7 @@ export function valueQuestions(inquiry: Inquiry, asked: RecordedEvent): Question
   // A value may have been written twice. The read counts as stale only if even the later write is too old.
   const read = answers.get(event)?.at(-1);
   if (read === undefined && valuesFound(event)?.length !== 0) return [];
+  // Versions also order concurrent writes, so this finds stale reads that the outline cannot.
   const missed = [...answers].findLast(
     ([reply, [oldest]]) => timeOrder(reply, began) < 0 && versionOrder(oldest!.dot, read?.dot ?? "") > 0,
   );

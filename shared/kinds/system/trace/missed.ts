@@ -1,4 +1,7 @@
-/** Finds the acknowledged writes that a read of real servers has missed. It names only those that it can prove. */
+/**
+ * Finds the acknowledged writes that a read of real servers has missed. It names only those that it can prove. The
+ * outline's finding is not enough: that has one write, and the outline forgets old values to bound its memory.
+ */
 import { memoise } from "../../../memoise.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import { lacksOperations } from "../../../trace/outside.ts";

@@ -110,7 +110,10 @@ export function explainStrongOrigin(inquiry: Inquiry, key: Key, event: RecordedE
 /** Acknowledgements come nearly in the order of the log, so only this many events before a read are searched. */
 const searchedMax = 500;
 
-/** The reply to a write that was acknowledged before the read began, and whose entry the read did not see. */
+/**
+ * The reply to a write that was acknowledged before the read began, and whose entry the read did not see. Indexes prove
+ * more stale reads than the outline finds by values: they also order concurrent writes, and tell equal values apart.
+ */
 export function missedStrongWrite(
   { eventLog }: Inquiry,
   key: Key,

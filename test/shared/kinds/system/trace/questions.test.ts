@@ -5,6 +5,7 @@ import { explainPath } from "../../../../../shared/explain/causes/path.ts";
 import { findingsOf, questionsAbout } from "../../../../../shared/explain/causes/questions.ts";
 import { finish } from "../../../../../shared/work.ts";
 import type { RecordedEvent } from "../../../../../shared/trace/event.ts";
+import { outlineOf } from "../../../../../shared/trace/outline/outline.ts";
 import { blindnessOf } from "../../../../../shared/trace/outside.ts";
 import { sentenceOf } from "../../../../../shared/trace/sentences.ts";
 import { lostWrites, staleRead, SystemRun } from "../../../pictures/story/system-run.ts";
@@ -19,6 +20,19 @@ describe("why, for real servers", () => {
     const { run, read } = staleRead();
     expect(why(run, read)).toMatch(/^It missed “put k = new”\. B had .* A was cut off\.$/);
     expect(findings(run)).toEqual(["stale read"]);
+  });
+
+  it("explains a read that is further behind than the outline remembers", () => {
+    const run = new SystemRun();
+    for (let count = 0; count <= 200; count++) run.call("A", "put", `v${count}`);
+    run.call("B", "get", "v0");
+    expect(outlineOf(run.eventLog).rows.filter(({ kind }) => kind === "stale read")).toEqual([]);
+    expect(
+      why(
+        run,
+        run.events.findLast(({ name }) => name === "reply")!,
+      ),
+    ).toContain("“put k = v1” and 199 later writes");
   });
 
   it("leaves out a cause whose claims fail", () => {
