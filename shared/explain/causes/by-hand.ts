@@ -14,10 +14,9 @@ export function keptByHand(eventLog: EventLog, send: RecordedEvent, needed: Reco
   if (type !== "send" || op === "membership" || message === undefined || to === undefined) return [];
   const period = handPeriod(eventLog, send, needed);
   const [[arrival], lost] = [eventLog.receives(message), eventLog.lost(message)];
-  if (period === undefined || timeOrder(needed, send) < 0 || (arrival && timeOrder(arrival, needed) <= 0))
-    return [];
+  if (timeOrder(needed, send) < 0 || (arrival && timeOrder(arrival, needed) <= 0)) return [];
   const what = `${name} from ${from} to ${to}`;
-  if (isOutstanding(eventLog, send, needed)) {
+  if (period !== undefined && isOutstanding(eventLog, send, needed)) {
     const held = claiming(
       `${what} was held back by hand${arrival === undefined ? "" : ", and was delivered too late"}.`,
       is(period.began, { name: "hand-mode", has: { on: true } }),
@@ -26,7 +25,7 @@ export function keptByHand(eventLog: EventLog, send: RecordedEvent, needed: Reco
     );
     return [{ ...say(held, send, arrival), byHand: { from, to, fate: "held back" } }];
   }
-  if (detailOf(lost, "lost").reason !== "hand") return [];
+  if (detailOf(lost, "lost").reason !== "hand" || timeOrder(needed, lost!) < 0) return [];
   const dropped = claiming(`${what} was dropped by hand.`, {
     kind: "dropped",
     send: send.id,

@@ -66,6 +66,8 @@ export interface Chosen {
   readonly hasLater: boolean;
   /** Events that are not drawn, not even as the other end of a message. */
   readonly hides?: (event: RecordedEvent) => boolean;
+  /** The complete run, if it has come to rest. A message that has no end there will never arrive. */
+  readonly complete?: EventLog | undefined;
   /** The ids of those that a slide hides by name. A label among them does not change its lane. */
   readonly leftOut?: ReadonlySet<number>;
   /** Each value that is written from this event on keeps a colour of its own, also when it is replaced. */

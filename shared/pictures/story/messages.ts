@@ -53,7 +53,7 @@ const ends =
 function endingOf(
   eventLog: EventLog,
   send: RecordedEvent,
-  chosen: Pick<Chosen, "until" | "hides">,
+  chosen: Pick<Chosen, "until" | "hides" | "complete">,
   obstacles: readonly Obstacle[],
 ): Ending | null {
   const [until, style, { message, node, peer }] = [chosen.until ?? Infinity, styleOf(eventLog), send];
@@ -85,8 +85,14 @@ function endingOf(
   }
   if (style.waitsAtCut?.(eventLog, send) === true) return { event: send, fate: "held", ...met(until, cuts) };
   // Nobody records the loss of what a dying process has not yet sent or read.
-  const hasVanished = arrivals.length === 0 && lost === undefined && !style.look.messagesMatterAlike;
-  const death = hasVanished && met(eventLog.last - afterlifeMs, ends(node, peer));
+  const { complete } = chosen;
+  const run = complete ?? eventLog;
+  const hasNoEnd = run.receives(message).length === 0 && run.lost(message) === undefined;
+  const death =
+    hasNoEnd &&
+    (complete === undefined
+      ? !style.look.messagesMatterAlike && met(eventLog.last - afterlifeMs, ends(node, peer))
+      : met(complete.last, ends(peer)));
   return { event: send, fate: death ? "lost" : "under way", ...death };
 }
 
@@ -119,7 +125,7 @@ export function stubsOf(
   from: Mark,
   sends: readonly RecordedEvent[],
   values: Values,
-  chosen: Pick<Chosen, "until" | "hides" | "accented" | "keys" | "waiting">,
+  chosen: Pick<Chosen, "until" | "hides" | "complete" | "accented" | "keys" | "waiting">,
   faults: readonly Obstacle[],
 ): Stub[] {
   const style = styleOf(eventLog);

@@ -1,7 +1,6 @@
-/** The picture checks of the improvised sessions, applied to each diagram of a what-if, and those for two runs. */
+/** The picture checks of the improvised sessions, applied to each diagram of a what-if. */
 import { sizeFor } from "../../../shared/pictures/slides/draw-slide.ts";
 import { sizeMin } from "../../../shared/pictures/slides/types.ts";
-import type { RunDiagram } from "../../../shared/pictures/slides/what-if/run-diagram.ts";
 import { priorities } from "../../../shared/pictures/story/picture/priorities.ts";
 import { coveredTexts } from "../improvised/labels/geometry.ts";
 import { missingWords } from "../improvised/labels/words.ts";
@@ -19,7 +18,7 @@ const windowOnly =
   /^(fault missing: (rule |link \S+ slow)|loss without words|request without outcome|restart:)/;
 
 function flawsOf({ figure, picture, canvas, isChanged }: SeenDiagram, runs: Tried["runs"]): string[] {
-  const { story, eventLog, from, nodes } = figure as RunDiagram;
+  const { story, eventLog, from, nodes } = figure;
   const faults = story.faults.filter((fault) => !("node" in fault) || nodes.includes(fault.node));
   const seen = { story: { ...story, faults }, picture, size: { ...canvas, em: sizeMin } };
   const row = { at: from!.at, subject: { span: { from: from!.at, to: eventLog.last } } };
@@ -42,45 +41,19 @@ function flawsOf({ figure, picture, canvas, isChanged }: SeenDiagram, runs: Trie
   ].filter((flaw) => !windowOnly.test(flaw));
 }
 
-/** The steps with which both runs begin are the same objects. */
-function* misaligned(original: SeenDiagram, changed: SeenDiagram): Generator<string> {
-  for (const { events, x } of original.figure.story.marks) {
-    const same = changed.figure.story.marks.find((mark) => mark.events[0] === events[0]);
-    if (same !== undefined && Math.abs(original.picture.px(x) - changed.picture.px(same.x)) > 0.5)
-      yield `two axes: event ${events[0]!.id}`;
-  }
-}
-
 export function checkPictures({ deck, runs }: Tried): string[] {
   const diagrams = diagramsIn(deck, sizeFor(16, 9));
-  const original = diagrams.find(({ isChanged }) => !isChanged);
   const changed = diagrams.find(({ isChanged }) => isChanged);
-  if (changed === undefined) {
-    const { description } = deck.slides[0]!.panels().at(-1)!.figure;
-    return /\b(down|crashes|crashed)\b/.test(description) ? [] : ["change not drawn: in the figure"];
-  }
+  if (changed === undefined)
+    return runs.whatIfs.every((each) => "crash" in each) ? [] : ["change not drawn: no diagram"];
   const flaws = diagrams.flatMap((seen) =>
     flawsOf(seen, runs).map((flaw) => `${flaw} (slide ${seen.slide})`),
   );
   const isChangeDrawn = changed.picture.labels.some(
     ({ label }) =>
       label.lines[0]!.text === "crashes" ||
-      (label.priority === priorities.accentedMessage &&
-        /(lost| late(, and \S+ is down)?)$/.test(label.lines.at(-1)!.text)),
+      (label.priority === priorities.accentedMessage && /(lost| late)$/.test(label.lines.at(-1)!.text)),
   );
-  // After a figure, the first diagram may begin with the node down.
-  const isStillDown =
-    changed.slide > 1 &&
-    changed.figure.story.faults.some(
-      (fault) =>
-        fault.kind === "down" &&
-        fault.from === -Infinity &&
-        runs.whatIfs.some((each) => "crash" in each && each.crash.node === fault.node),
-    );
-  if (!isChangeDrawn && !isStillDown) flaws.push("change not drawn: in the first diagram");
-  return [
-    ...new Set(flaws),
-    ...checkGeometry(diagrams),
-    ...(original === undefined ? [] : misaligned(original, changed)),
-  ];
+  if (!isChangeDrawn) flaws.push("change not drawn: in the first diagram");
+  return [...new Set(flaws), ...checkGeometry(diagrams)];
 }

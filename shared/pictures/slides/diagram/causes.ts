@@ -42,7 +42,8 @@ export function withCauses(eventLog: EventLog, chosen: Chosen, bounds: Bounds): 
     if (bounds.isEarlier(effect)) continue;
     const first = seesInside ? stepOf(eventLog, effect)[0]! : effect;
     const send = sendOf(eventLog, first);
-    if (send === undefined) causes.add(first);
+    // A message that only leaves in the same step is not a cause.
+    if (send === undefined) causes.add(first.type === "send" && isReply(effect) ? effect : first);
     else if (bounds.hasLane(send)) {
       causes.add(first).add(send);
       effects.add(send);

@@ -49,6 +49,8 @@ function countsOf({ arrows, stubs, marks }: Story, nodes: readonly NodeId[]): Co
 
 export class Diagram implements Figure {
   readonly isWide = true;
+  /** The run up to the end of what is drawn. */
+  readonly eventLog: EventLog;
   readonly story: Story;
   readonly cards: readonly Card[];
   readonly #whole: Story;
@@ -58,6 +60,7 @@ export class Diagram implements Figure {
 
   constructor(eventLog: EventLog, script: Script) {
     const { whole = eventLog } = script;
+    this.eventLog = eventLog;
     this.#script = script;
     this.story = staged(tell(eventLog, script), script);
     this.#whole = whole.all.length > eventLog.all.length ? staged(tell(whole, script), script) : this.story;

@@ -63,8 +63,12 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label 
     const { role, text } = messageStyleOf(send);
     const answer = role === "copies" ? part.value?.text : undefined;
     const name = queryName(send) ?? (written || ofText || answer || text?.(send) || usual.label);
-    if ("fate" in part && part.cause?.kind === "down" && part.receivers.join() === part.cause.node)
-      return { label: `${quotedName(name)}: ${part.cause.node} is down`, isNamed: true };
+    if ("fate" in part && part.cause?.kind === "down" && part.receivers.join() === part.cause.node) {
+      const fate = part.events[0]!.type === "lost" ? "is down" : "stops before it answers";
+      return { label: `${quotedName(name)}: ${part.cause.node} ${fate}`, isNamed: true };
+    }
+    // The cut explains its crosses.
+    if ("fate" in part && part.fate === "cut") return { label: null, isNamed: true };
     const isHeld = isOnItsWay && sends.every((each) => isDelayedByRule(eventLog, each, ["hold"]));
     return { ...usual, label: isHeld ? `${name} (slow)` : name, isOptional: true };
   }

@@ -13,6 +13,7 @@ export interface Script {
   /** The run up to its last slide. It gives the scale, so that nothing moves when a slide adds events. */
   readonly whole?: EventLog;
   /** See `Chosen`. */
+  readonly complete?: EventLog;
   readonly colouredFrom?: RecordedEvent;
   /** Nothing before this event is drawn. */
   readonly from?: RecordedEvent;

@@ -71,6 +71,7 @@ export function chosenBy(eventLog: EventLog, script: Script): Chosen {
     from: begin,
     hides,
     leftOut: left,
+    complete: script.complete,
     colouredFrom: script.colouredFrom,
     accented: script.accented,
     newFrom: from ?? null,

@@ -1,6 +1,6 @@
 /** The slides of a what-if: the table of what has changed with a diagram of one row, and the lesson's own figures. */
 import type { Source } from "../../../contract/source.ts";
-import { questionsAbout } from "../../../explain/causes/questions.ts";
+import { ordinaryQuestions, questionsAbout } from "../../../explain/causes/questions.ts";
 import { type Explanation, Inquiry } from "../../../explain/explanation.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { listed } from "../../../text/listed.ts";
@@ -27,7 +27,10 @@ export interface WhatIfDeck {
 }
 
 /** The rows above a diagram, and on a slide of results or of steps. */
-const rowsMax = { shown: 4, results: 7, steps: 10 };
+const rowsMax = { shown: 4, results: 9, steps: 14 };
+
+/** A longer answer of Why would take the room of the diagram. Its link has it. */
+const answerMax = 160;
 
 const once = <Value>(make: () => Value): (() => Value) => {
   let made: Value | undefined;
@@ -114,7 +117,7 @@ class Views {
     const more = others.get(false)?.length ?? 0;
     const rest = [
       more === 0 ? null : `${plural(more, "more result differs", "more results differ")}.`,
-      sameLine(others.get(true) ?? [], 2),
+      sameLine(others.get(true) ?? [], 1),
     ];
     const notes = [
       { text: rest.filter((line) => line !== null).join(" "), fill: "text-3" },
@@ -140,11 +143,17 @@ class Views {
       .flatMap((event) => questionsAbout(this.#inquiry, event))
       .filter(({ kind }) => kind !== "knowledge");
     const links = why === undefined ? [] : [{ text: "Why?", deck: () => this.#why(why.explain()) }];
+    const isPressing =
+      why !== undefined && row.difference === "value" && !ordinaryQuestions.includes(why.kind);
+    const answer = isPressing ? why.explain().answer : null;
+    const text = answer !== null && answer.length <= answerMax ? answer : null;
     const diagram = { caption, footnote, panels: () => [{ heading: null, figure, isChanged: true }] };
-    // A diagram without a step would only show a crash, as the lesson's own figure does.
+    // A diagram without a message says less than the lesson's own figure.
     const [first, ...others] =
-      figure.story.marks.length === 0 && figures.length > 0 ? figures : [diagram, ...figures];
-    return this.#deck([{ ...first!, table }, ...others], links);
+      figure.story.arrows.length + figure.story.stubs.length === 0 && figures.length > 0
+        ? figures
+        : [diagram, ...figures];
+    return this.#deck([{ ...first!, text, table }, ...others], links);
   }
 
   #why({ question, answer, sentences }: Explanation): Deck {

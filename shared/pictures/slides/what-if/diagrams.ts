@@ -2,6 +2,8 @@
  * The diagrams of a what-if. A row is drawn as one of the lab's outline is: the story of its key, from its first cause to
  * its last event. Where that is too much for a slide, only its own events stay, with their nearest causes.
  */
+import { isRequest } from "../../../trace/requests.ts";
+import { canHit } from "./aims.ts";
 import { withoutAbsent } from "../../../fields.ts";
 import { scriptOf } from "../diagram/figure.ts";
 import type { Key } from "../../../ids.ts";
@@ -34,6 +36,9 @@ const lanesMax = 5;
 const shortRun = 12;
 /** How many messages a chain of causes has at most. An election with a pre-vote has four. */
 const depths = [6, 4, 2, 1, 0];
+
+/** Longer than the usual latency of the simulator. */
+const momentMs = 5;
 
 /** What is drawn of one run. */
 export interface Drawing {
@@ -108,6 +113,7 @@ function scriptFor(drawing: Drawing, named: readonly RecordedEvent[], label?: To
     also: [...author.also!, ...ends],
     said: new Map([...labels, ...[...changes].map(([{ id }, said]) => [id, said] as const)]),
     accented: [...changes.keys()].filter(({ type }) => type === "send"),
+    complete: eventLog,
     colouredFrom: start,
     namesAll: true,
     isCompact: true,
@@ -131,7 +137,7 @@ function withChains(run: SettledRun, events: readonly RecordedEvent[], depth: nu
 
 /** Of a large cluster, only the lanes with a step or a change are drawn. */
 function diagramFor({ scenario }: SettledRun, eventLog: EventLog, script: Script): Diagram {
-  const { marks, order, stubs, faults } = tell(eventLog, script);
+  const { marks, order, stubs, faults, roles, markOf } = tell(eventLog, script);
   const busy = [...marks, ...faults.flatMap((fault) => (fault.kind === "down" ? fault : []))].map(
     ({ node }) => node,
   );
@@ -145,7 +151,19 @@ function diagramFor({ scenario }: SettledRun, eventLog: EventLog, script: Script
     name: node,
     nodes: [node],
   }));
-  return new Diagram(eventLog, { ...script, lanes });
+  const retreats = roles
+    .flatMap(({ node, to, turns }) =>
+      roles.some((next) => next.node === node && next.from === to) ? [] : turns.slice(1),
+    )
+    .filter(({ id }) => markOf.get(id)?.label === null)
+    .map(({ id }): [number, Said] => [id, { text: "steps down" }]);
+  const fitted = { ...script, lanes, said: new Map([...retreats, ...script.said!]) };
+  const diagram = new Diagram(eventLog, fitted);
+  // Cards with a log take half the width.
+  const hasLog = diagram.cards.some(({ lines }) => lines.some((line) => Array.isArray(line?.value)));
+  return hasLog && marks.length > shortRun / 2
+    ? new Diagram(eventLog, { ...fitted, states: undefined })
+    : diagram;
 }
 
 /** The run up to the last of these events. A crash needs the end of its process, and a lost message its loss. */
@@ -155,7 +173,16 @@ function runUntil(eventLog: EventLog, events: readonly RecordedEvent[]): EventLo
       return eventLog.lab.find(({ id, name }) => id > event.id && name === "exited") ?? event;
     return (event.type === "send" ? eventLog.lost(event.message!) : undefined) ?? event;
   });
-  return new Moments(eventLog).until(ends.sort(timeOrder).at(-1));
+  const last = ends.sort(timeOrder).at(-1)!;
+  // The copies of a request that fails at once must not seem to stay under way.
+  const arrivals = events
+    .filter(isRequest)
+    .flatMap((request) => stepOf(eventLog, request))
+    .flatMap(({ message }) =>
+      message === undefined ? [] : (eventLog.lost(message) ?? eventLog.receives(message)),
+    )
+    .filter(({ at }) => at < last.at + momentMs);
+  return new Moments(eventLog).until([last, ...arrivals].sort(timeOrder).at(-1));
 }
 
 /** The like messages of a changed one: those of its step, and the next on its link that arrives. */
@@ -171,7 +198,7 @@ function likeOf(eventLog: EventLog, hit: RecordedEvent): RecordedEvent[] {
         isLike(send) && send.id > hit.id && send.peer === hit.peer && arrivalOf(send) < arrivalOf(hit),
     );
   return [
-    ...stepOf(eventLog, hit).filter((send) => isLike(send) && send !== hit && send.peer !== send.node),
+    ...stepOf(eventLog, hit).filter((send) => isLike(send) && send !== hit && canHit(eventLog, send)),
     ...withOtherEnds(eventLog, next),
   ];
 }
@@ -215,9 +242,9 @@ export function rowDiagram(drawing: Drawing, { topic, right }: Row): RowDiagram 
     .slice(-marksMax / 2);
   const script = scriptFor(drawing, own, (event) => topic.label?.(event));
   const fits = ({ story, nodes }: Diagram, most = marksMax) =>
-    story.marks.length <= most && nodes.length <= lanesMax + 1;
+    story.marks.length + story.bars.length <= most && nodes.length <= lanesMax + 1;
   const from = [start, ...withChains(run, hits, 0)].sort(timeOrder)[0]!;
-  const whole = diagramFor(run, eventLog, { ...script, from });
+  const whole = diagramFor(run, eventLog, { ...script, from, cited: withChains(run, own, depths[0]!) });
   // Clocks count the drawn events, so a part of the run would have other numbers than the lesson.
   if (fits(whole, shortRun) || script.clocks !== undefined) return { figure: whole, isThinned: false };
 

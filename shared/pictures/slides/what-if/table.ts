@@ -35,7 +35,7 @@ export function cellsOf(row: Row): Cell[] {
     { text: topic.name, fill: "text", isBold: true },
     { text: cellOf(row, "left"), fill: fillOf("left", "text-2") },
     difference === "none"
-      ? { text: `the same: ${topic.cell(row.right.value)}`, fill: "text-2" }
+      ? { text: "the same", fill: "text-2" }
       : { text: cellOf(row, "right"), fill: fillOf("right", "accent"), isBold: true },
   ];
 }
@@ -59,4 +59,4 @@ export function sameLine(rows: readonly Row[], namedMax: number): string | null 
 }
 
 export const assumptionLine = (broken: readonly string[]): string | null =>
-  broken.length === 0 ? null : `Broken assumption: the protocol assumes that ${broken.join(", and that ")}.`;
+  broken.length === 0 ? null : `This breaks an assumption of the protocol: ${broken.join(", and ")}.`;

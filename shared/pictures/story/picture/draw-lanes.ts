@@ -217,7 +217,15 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
     anchor: anchorOf(sheet, role, span, y),
     fences: sheet.fencesOf(role.node),
     priority: role.isLeader ? priorities.leader : priorities.role,
-    places: isInBand ? either(within, below) : below,
+    places: isInBand
+      ? either(within, below)
+      : sheet.frame.slide?.isCompact === true
+        ? either(
+            below,
+            within,
+            along((height) => row.y - half - height),
+          )
+        : below,
     ...(isInBand && { halo: null }),
   });
 }

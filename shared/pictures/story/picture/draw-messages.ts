@@ -310,9 +310,11 @@ function drawHalfHidden(sheet: Sheet, { from, to }: Arrow, pen: Pen): void {
 const isOnLane = ({ rows, half }: Sheet, top: number, bottom: number): boolean =>
   rows.rows.some(({ y }) => top < y + half * 0.8 && y - half * 0.8 < bottom);
 
-/** An arrow avoids marks only on paper. */
+/** An arrow avoids marks only on paper, and where the lanes are close together. */
 const wayFor = (sheet: Sheet, start: Point, end: Point): Point[] =>
-  sheet.frame.paper === undefined ? [start, end] : wayOf(start, end, obstaclesOf(sheet));
+  sheet.frame.paper === undefined && sheet.frame.slide?.isCompact !== true
+    ? [start, end]
+    : wayOf(start, end, obstaclesOf(sheet));
 
 /** The marks, and the crosses at which nodes go down. */
 function obstaclesOf(sheet: Sheet): Obstacle[] {
@@ -401,6 +403,7 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
     const aim: Point = [
       Math.max(
         reachOf(sheet, stub),
+        isAccented(sheet, stub) ? start[0] + Math.min(em * 5, frame.unit * 2) : 0,
         start[0] + Math.min(em * (frame.slide === undefined ? 3.6 : 2.6), frame.unit * lean),
       ),
       y,
@@ -413,7 +416,7 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
         ? aim
         : clearOfArrows(sheet, stub, aim);
     const target = { kind: "event", id: stub.events[0]!.id } as const;
-    const points = [start, end];
+    const points = sheet.isSlide ? wayFor(sheet, start, end) : [start, end];
     drawLine(sheet, points, pen, isOpen ? [em * 0.3, em * 0.3] : undefined);
     const way = { part: stub, points };
     sheet.ways.push(way);
