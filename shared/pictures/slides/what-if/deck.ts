@@ -116,6 +116,7 @@ class Views {
     );
     const more = others.get(false)?.length ?? 0;
     const rest = [
+      ...shown.map(({ topic, difference }) => (difference === "none" ? null : (topic.caveat ?? null))),
       more === 0 ? null : `${plural(more, "more result differs", "more results differ")}.`,
       sameLine(others.get(true) ?? [], 1),
     ];

@@ -59,6 +59,7 @@ function spreadTopics({ hits }: Runs, about: NodeId): Topic[] {
   const all = topic({
     about: { kind: "spread" },
     name: `nodes that hear of ${about}`,
+    caveat: "Peers are picked at random, so the rounds also vary by chance.",
     isMain: true,
     read(run) {
       const { hearers, listeners, counts } = rumourIn(run);
