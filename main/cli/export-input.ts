@@ -10,12 +10,12 @@ import { readScenario } from "../scenario/read-scenario.ts";
 import { hasRecording, leaveReplay } from "../scenario/recorded-lesson.ts";
 import { runFiles } from "../scenario/run-file-names.ts";
 import { namesAlgorithm } from "../kinds/playing.ts";
-import { leaveRun, simulatedRun } from "../scenario/run-folder.ts";
+import { leaveRun } from "../scenario/run-folder.ts";
 import { asSessionFiles, readImport } from "../transfer/import.ts";
 import type { CodeFlags } from "./allow-code.ts";
 import { scenarioFromArgument } from "./scenario-argument.ts";
 import { scenarioPath } from "./scenario-path.ts";
-import { simulateNamed } from "./scenario-run.ts";
+import { simulateWithChanges } from "./scenario-run.ts";
 import { sessionPath } from "./session-path.ts";
 import type { Work } from "./work.ts";
 
@@ -64,14 +64,14 @@ async function simulated(
   { seed = 1, version, work, allowCode }: InputWish,
 ): Promise<string> {
   const named = await scenarioFromArgument(file, { allowCode });
-  const { text, scenario, variant } = named;
+  const { scenario, variant } = named;
   const buggify = takesRarePaths(scenario);
   const run = { scenario, seed, version, buggify };
-  const { result } = await simulateNamed(named, run, {
+  const { finished } = await simulateWithChanges(named, run, {
     signal: new AbortController().signal,
     onProgress: (_, events) => work.report({ words: `Simulating: ${events} events`, share: null }),
   });
-  leaveRun(folder, simulatedRun(scenario.name, text, result, buggify), variant ? {} : { file });
+  leaveRun(folder, finished, variant ? {} : { file });
   return join(folder, runFiles.session);
 }
 

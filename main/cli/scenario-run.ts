@@ -1,10 +1,12 @@
 /** What `lightcone run` and `lightcone simulate` have in common: their first options, the folder of the run, and the command that repeats it. */
 import { basename, extname } from "node:path";
 import { Command } from "commander";
+import { keptChange, type Source } from "../../shared/contract/source.ts";
+import { needsOwnAlgorithm, parseLesson } from "../../shared/scenario/parse.ts";
 import { shellWord } from "../files/path.ts";
 import { playingOf } from "../kinds/playing.ts";
 import { linkLatest } from "../scenario/latest-link.ts";
-import { type FinishedRun, type LeftRun, openRunFolder } from "../scenario/run-folder.ts";
+import { type FinishedRun, type LeftRun, openRunFolder, simulatedRun } from "../scenario/run-folder.ts";
 import { play, type Played, type Run, type Watcher } from "../scenario/simulated-run.ts";
 import { tell } from "../terminal/print.ts";
 import { builtRenderer } from "../transfer/viewer.ts";
@@ -75,3 +77,26 @@ export const simulateNamed = async (named: NamedScenario, run: Run, watcher: Wat
     result: await play(run, watcher),
     printed: [],
   };
+
+/** Simulates all that the slides of a scenario need. `finished` is what its folder keeps. */
+export async function simulateWithChanges(
+  named: NamedScenario,
+  run: Run,
+  watcher: Watcher,
+): Promise<{ played: Played; finished: FinishedRun }> {
+  const played = await simulateNamed(named, run, watcher);
+  const finished = simulatedRun(run.scenario.name, named.text, played.result, run.buggify);
+  return { played, finished: { ...finished, changes: await ownChanges(named, run, watcher) } };
+}
+
+/** Simulates those changes of a lesson that its slides cannot: they need the user's algorithm. */
+async function ownChanges(named: NamedScenario, run: Run, watcher: Watcher): Promise<Source["changes"]> {
+  if (named.source === undefined || named.scenario.changes === undefined) return undefined;
+  const changes: Source["changes"] = [];
+  for (const scenario of parseLesson(named.text, named.file, named.info).twins.filter(needsOwnAlgorithm)) {
+    if (watcher.signal.aborted) break;
+    const { result } = await simulateNamed(named, { ...run, scenario, buggify: false }, watcher);
+    changes.push(keptChange(result));
+  }
+  return changes;
+}

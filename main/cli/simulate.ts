@@ -4,18 +4,16 @@
  * differs.
  */
 import { Command } from "commander";
-import { keptChange, type Source, sourceOfRun } from "../../shared/contract/source.ts";
+import { sourceOfRun } from "../../shared/contract/source.ts";
 import { withoutVerdicts } from "../../shared/scenario/verdict-events.ts";
-import { needsOwnAlgorithm, parseLesson } from "../../shared/scenario/parse.ts";
 import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import type { ExpectationResult } from "../../shared/scenario/run.types.ts";
 import { firstDifference } from "../../shared/simulation/canonical.ts";
 import type { SimulationResult } from "../../shared/simulation/types.ts";
 import { EventLog } from "../../shared/trace/event-log.ts";
 import { playingOf, writeScenario } from "../kinds/playing.ts";
-import { readRunFolder, simulatedRun } from "../scenario/run-folder.ts";
-import type { Run, Watcher } from "../scenario/simulated-run.ts";
-import type { NamedScenario } from "./kind-playing.ts";
+import { readRunFolder } from "../scenario/run-folder.ts";
+import type { Watcher } from "../scenario/simulated-run.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
 import { abortOnInterrupt } from "../worker/interrupts.ts";
 import { type JunitReport, withJunit } from "./junit.ts";
@@ -28,7 +26,7 @@ import {
   leftJson,
   runCommandFor,
   type RunFlags,
-  simulateNamed,
+  simulateWithChanges,
   withRunFolder,
 } from "./scenario-run.ts";
 
@@ -81,11 +79,8 @@ async function runSimulation(
   const { result: played, left } = await withRunFolder(named, flags, async () => {
     report.begin();
     const run = { scenario, seed, version, buggify: rarePaths };
-    const watching = watcher();
-    const played = await simulateNamed(named, run, watching);
-    const changes = await ownChanges(named, run, watching);
-    const finished = simulatedRun(scenario.name, text, played.result, rarePaths);
-    return { result: { ...played, changes }, run: { ...finished, told, changes } };
+    const { played, finished } = await simulateWithChanges(named, run, watcher());
+    return { result: { ...played, changes: finished.changes }, run: { ...finished, told } };
   });
   const { result, printed, changes, sometimes = [] } = played;
   const differences = [
@@ -120,18 +115,6 @@ async function runSimulation(
   const source = sourceOfRun({ file, text, seed, changes }, verdict);
   for (const warning of await lessonWarnings(source, () => EventLog.of(result.record.events))) tell(warning);
   return differences.length > 0 ? exitCodes.violated : exitCodes[verdict.verdict];
-}
-
-/** Simulates those changes of a lesson that its slides cannot: they need the user's algorithm. */
-async function ownChanges(named: NamedScenario, run: Run, watching: Watcher): Promise<Source["changes"]> {
-  if (named.source === undefined || named.scenario.changes === undefined) return undefined;
-  const changes: Source["changes"] = [];
-  for (const scenario of parseLesson(named.text, named.file, named.info).twins.filter(needsOwnAlgorithm)) {
-    if (watching.signal.aborted) break;
-    const { result } = await simulateNamed(named, { ...run, scenario, buggify: false }, watching);
-    changes.push(keptChange(result));
-  }
-  return changes;
 }
 
 const otherTrace = (found: string): ExpectationResult => ({

@@ -14,7 +14,7 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { afterAll, describe, expect, it } from "vitest";
 import { readPdf } from "../../shared/pictures/handouts/pdf.ts";
-import { tinyCaptions, tinyLesson, violatedLesson } from "../transfer/lesson.ts";
+import { ownAlgorithm, ownLesson, tinyCaptions, tinyLesson, violatedLesson } from "../transfer/lesson.ts";
 import { inProcess } from "../../command/in-process.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-slides-"));
@@ -52,6 +52,18 @@ describe("lightcone export", () => {
       code: 0,
       stderr: expect.stringContaining("It holds only"),
     });
+  });
+
+  it("writes the same slides of a lesson with its own algorithm, and of its run", async () => {
+    write("greeting.ts", ownAlgorithm);
+    write("own.yaml", ownLesson);
+    expect(lightcone("export own.yaml --output own.pdf")).toEqual(refusal("--allow-code"));
+    expect(lightcone("export own.yaml --allow-code --output own.pdf")).toEqual(done);
+    lightcone("simulate own.yaml --allow-code --out own-run");
+    lightcone("export own-run --output own-run.pdf");
+    const { pages } = await readPdf(read("own.pdf"));
+    expect(pages.at(-1)).toMatch(/B is rude.*B is polite/);
+    expect(pages).toEqual((await readPdf(read("own-run.pdf"))).pages);
   });
 
   it("writes one wide slide of a lesson, by its name", () => {

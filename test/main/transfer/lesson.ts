@@ -37,3 +37,39 @@ export const tinyCaptions = [
 
 /** The same lesson, with an expectation that is violated. */
 export const violatedLesson = tinyLesson.replace("expect:\n", "expect:\n  - order: [answered, asked]\n");
+
+/** The file `greeting.ts` of `ownLesson`. */
+export const ownAlgorithm = `import { algorithm } from "lightcone";
+export default algorithm({
+  nodes: ["A", "B"],
+  options: { answers: false },
+  state: () => ({}),
+  actions: { greet({ send }) { send("B", "HELLO", {}); } },
+  on: { HELLO({ send, options }) { if (options.answers) send("A", "HI", {}); }, HI() {} },
+});
+`;
+
+/** A lesson whose change needs its author's code. */
+export const ownLesson = `name: A greeting
+predict: Does B answer?
+answer: B is silent.
+rarePaths: false
+cluster: { kind: ./greeting.ts, nodes: [A, B], settings: { options: { answers: false } } }
+steps:
+  - do: { act: { node: A, action: greet } }
+    caption: A greets B.
+end: 1s
+label:
+  greeted: { node: B, type: receive }
+expect:
+  - event: { node: A, type: receive, count: 0 }
+proof: { look: [greeted] }
+changes:
+  - instead: B is rude
+    what: B is polite
+    set: { cluster.settings.options.answers: true }
+    answer: B answers.
+    proof: { look: [greeted] }
+    expect:
+      - event: { node: A, type: receive, count: 1 }
+`;
