@@ -8,7 +8,9 @@ import { currentProof, showProof, useProof } from "../base/shown-proof.ts";
 import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { openInTimeline } from "../causes/asking.ts";
-import { showSlide, useSlides } from "../slides/store.ts";
+import { showSlide, type Slides, useSlides } from "../slides/store.ts";
+import { reportDamagedWhatIfs, whatIfsField, whatIfsIn } from "../slides/what-if/address.ts";
+import { isOfScenario, tryWhatIfs } from "../slides/what-if/trying.ts";
 import { showView, shownView } from "../transfer/view.ts";
 
 const times = ["at", "from", "to"] as const;
@@ -38,11 +40,19 @@ function viewIn(fragment: string): PageView | null {
 }
 
 /** An address counts slides from 1, and the player from 0. */
-const slideFragment = (slide: number): string => `#slide=${slide + 1}`;
+const slideFragment = ({ slide, whatIfs }: Slides): string => `#slide=${slide + 1}${whatIfsField(whatIfs)}`;
 
 function slideIn(fragment: string): number | null {
   const number = Number(new URLSearchParams(fragment.slice(1)).get("slide"));
   return Number.isInteger(number) && number > 0 ? number - 1 : null;
+}
+
+/** Shows a slide with the what-ifs of the address. */
+function showLinkedSlide(slide: number): void {
+  const whatIfs = whatIfsIn(new URLSearchParams(location.hash.slice(1)));
+  showSlide(slide);
+  if (whatIfs === null) reportDamagedWhatIfs();
+  else if (isOfScenario(useSlides.getState())) tryWhatIfs(whatIfs);
 }
 
 /** Safari refuses more than 100 changes of the address in 30 seconds. */
@@ -65,7 +75,7 @@ function chooseOpening(source: Source | null): void {
     stop();
     // A default deck is shown only when a link names one of its slides.
     if (linked !== null) labStore.setState({ slides: "shown" });
-    showSlide(linked ?? recorded.deck.slides.findIndex(({ kind }) => kind === "question"));
+    showLinkedSlide(linked ?? recorded.deck.slides.findIndex(({ kind }) => kind === "question"));
   });
 }
 
@@ -128,13 +138,13 @@ export async function followAddress(saved: PageView, source: Source | null): Pro
     const slide = useSlides.getState().recorded === null ? null : slideIn(location.hash);
     labStore.setState({ slides: slide === null ? "off" : "shown" });
     if (slide === null) void showLinked();
-    else showSlide(slide);
+    else showLinkedSlide(slide);
   });
   if (!isOnSlides()) await showLinked();
   setInterval(() => {
     if (following > 0) return;
     const now = isOnSlides()
-      ? slideFragment(useSlides.getState().slide)
+      ? slideFragment(useSlides.getState())
       : fragmentOf(useProof.getState().isShown ? {} : shownView(labStore.getState()));
     if (written !== now) history.replaceState(null, "", (written = now));
   }, writeEveryMs);

@@ -1,10 +1,10 @@
 /** The links of the site. They stand behind the `#` of its address, so no host sees them. */
 import type { ScenarioInfo } from "../../shared/contract/studio.ts";
-import { messageIn, type WhatIf, whatIfSchema } from "../../shared/scenario/schema/what-if.ts";
+import type { WhatIf } from "../../shared/scenario/schema/what-if.ts";
 import { kindPlaces, kinds } from "../base/kind-views.ts";
 import { type PlaceName, placesWith } from "../base/places.ts";
 import type { Path } from "../slides/store.ts";
-import { whatIfsMax } from "../slides/what-if/trying.ts";
+import { whatIfsField, whatIfsIn } from "../slides/what-if/address.ts";
 
 export type Link =
   | { readonly kind: "place"; readonly place: PlaceName }
@@ -44,40 +44,6 @@ function shortName(id: string, scenarios: Scenarios): string {
   return lessonNamed(number, scenarios) === id ? number : id;
 }
 
-const last = "end";
-
-function partsOf(whatIf: WhatIf): (string | number)[] {
-  if ("crash" in whatIf) return ["crash", whatIf.crash.node, whatIf.crash.at];
-  const { message, from, to, nth } = messageIn(whatIf)!;
-  return "drop" in whatIf
-    ? ["drop", message, from, to, nth]
-    : ["delay", message, from, to, nth, whatIf.delay.by];
-}
-
-const whatIfsText = (whatIfs: readonly WhatIf[]): string =>
-  [...whatIfs.map((whatIf) => partsOf(whatIf).map(encodeURIComponent).join(":")), last].join(",");
-
-function whatIfIn(text: string): WhatIf | undefined {
-  const [name = "", ...parts] = text.split(":");
-  const [message, from, to, nth, by] = parts;
-  const value =
-    name === "crash"
-      ? { node: parts[0], at: parts[1] }
-      : { message, from, to, nth: Number(nth), ...(by !== undefined && { by }) };
-  return whatIfSchema.safeParse({ [name]: value }).data;
-}
-
-/**
- * What-ifs inside a link: `drop:VOTE:B:A:1,crash:A:1200.5,end`. Without its last word, a link was cut short.
- * Null when the text is damaged.
- */
-function whatIfsIn(text: string): WhatIf[] | null {
-  const items = text.split(",");
-  if (items.pop() !== last || items.length > whatIfsMax) return null;
-  const whatIfs = items.flatMap((item) => whatIfIn(item) ?? []);
-  return whatIfs.length === items.length ? whatIfs : null;
-}
-
 export function fragmentOf(link: Link, scenarios: Scenarios): string {
   if (link.kind === "place") return `#${link.place}`;
   if (link.kind === "sketch") return `#sketch=${link.packed}`;
@@ -90,7 +56,7 @@ export function fragmentOf(link: Link, scenarios: Scenarios): string {
   if (slide > 0) fields.set("slide", String(slide + 1));
   if (path !== null) fields.set("path", path.lessons.map((id) => shortName(id, scenarios)).join("."));
   if (path?.title != null) fields.set("title", path.title);
-  return `#${fields}${whatIfs == null ? "" : `&whatif=${whatIfsText(whatIfs)}`}`;
+  return `#${fields}${whatIfsField(whatIfs ?? [])}`;
 }
 
 const titleLengthMax = 100;
@@ -106,7 +72,7 @@ function lessonIn(fields: URLSearchParams, scenarios: Scenarios): Link | null {
     lesson,
     slide,
     path: lessons.includes(lesson) ? { title, lessons } : null,
-    ...(fields.has("whatif") && { whatIfs: whatIfsIn(fields.get("whatif")!) }),
+    ...(fields.has("whatif") && { whatIfs: whatIfsIn(fields) }),
   };
 }
 

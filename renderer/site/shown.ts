@@ -10,6 +10,7 @@ import { setSketchText, sketchText } from "../sketch/store.ts";
 import { backToSlides } from "../slides/moves.ts";
 import { closeDeck, playLessons } from "../slides/open.ts";
 import { showSlide, useSlides } from "../slides/store.ts";
+import { reportDamagedWhatIfs } from "../slides/what-if/address.ts";
 import { tryWhatIfs } from "../slides/what-if/trying.ts";
 import { home, type Link } from "./link.ts";
 import type { Recordings } from "./recordings.ts";
@@ -70,11 +71,7 @@ async function showCode({ place, name, packed }: Link & { kind: "code" }): Promi
 }
 
 async function showLesson({ lesson, slide, path, whatIfs }: Link & { kind: "lesson" }): Promise<void> {
-  if (whatIfs === null)
-    showToast({
-      level: "error",
-      text: "The “What if?” of this link was cut short or changed, so only its lesson is shown. Ask for the whole link.",
-    });
+  if (whatIfs === null) reportDamagedWhatIfs();
   const now = shown();
   if (now.kind !== "lesson" || now.lesson !== lesson)
     return playLessons(path?.lessons ?? [lesson], {

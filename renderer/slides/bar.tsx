@@ -12,7 +12,7 @@ import { codeOfLesson } from "./code.ts";
 import { closeDeck } from "./open.ts";
 import { canExplain, isExplorable, useSlides } from "./store.ts";
 import { describePath } from "./describe.ts";
-import { isOfScenario } from "./what-if/trying.ts";
+import { canAsk } from "./what-if/trying.ts";
 
 function menu(): readonly MenuEntry[] {
   const state = labStore.getState();
@@ -48,7 +48,7 @@ export function Bar({ tools }: { readonly tools: ReactNode }) {
         </Tooltip>
       )}
       <span className={styles["path"]}>{describePath(state)}</span>
-      {isOfScenario(state) && !state.isAtEnd && (
+      {canAsk(state) && !state.isAtEnd && (
         <Tooltip text="Drop or delay a message, or crash a node" keys="W">
           <Button
             variant="quiet"

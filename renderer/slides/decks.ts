@@ -4,11 +4,12 @@ import { deckOf } from "../../shared/pictures/slides/deck.ts";
 import { defaultDeck, hasDefaultDeck } from "../../shared/pictures/slides/default-deck.ts";
 import type { ChangedRun } from "../../shared/pictures/slides/lesson-deck.ts";
 import type { Deck } from "../../shared/pictures/slides/types.ts";
+import { codeFilesOf } from "../../shared/scenario/code-files.ts";
 import { hasSlides } from "../../shared/scenario/has-slides.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 
-export { parseScenario };
+export { codeFilesOf, parseScenario };
 
 /**
  * Whether a recording opens with its deck. A default deck opens only for the lab's last run, and a run that has failed

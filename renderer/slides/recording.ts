@@ -26,15 +26,18 @@ type Decks = typeof import("./decks.ts");
 const loadDecks = (): Promise<Decks> => import("./decks.ts");
 
 function makeDeck(
-  { deckFor, parseScenario }: Decks,
+  { codeFilesOf, deckFor, parseScenario }: Decks,
   source: Source,
   changes: readonly ChangedRun[],
 ): Deck | null {
   const { eventLog } = labStore.getState();
   const deck = deckFor(source, eventLog, changes);
   if (deck === null) return null;
+  const readScenario = () => parseScenario(source.text, source.file);
+  const namesCode =
+    source.kind === "scenario" && codeFilesOf(deck.lesson?.scenario ?? readScenario()).length > 0;
   useSlides.setState(({ own, slide, isExplained }) => ({
-    recorded: { deck, eventLog, source, readScenario: () => parseScenario(source.text, source.file) },
+    recorded: { deck, eventLog, source, readScenario, namesCode },
     // The verdict of a default deck names a single expectation, so all of them stand beside it.
     ...(own === null && { slide: within(deck, slide), isExplained: isExplained || deck.isDefault === true }),
   }));

@@ -6,7 +6,7 @@ import { IconButton } from "../base/ui/button.tsx";
 import styles from "./player.module.css";
 import { usePresenting } from "./present.ts";
 import { useSlides } from "./store.ts";
-import { isOfScenario } from "./what-if/trying.ts";
+import { canAsk } from "./what-if/trying.ts";
 
 const restMs = 2_500;
 
@@ -38,7 +38,7 @@ const runs = (id: string) => () => void runCommand(id);
 export function Remote({ player }: { readonly player: RefObject<HTMLElement | null> }) {
   useAwake(player);
   const { isFullScreen, notes } = usePresenting();
-  const hasWhatIf = useSlides((state) => isOfScenario(state) && !state.isAtEnd);
+  const hasWhatIf = useSlides((state) => canAsk(state) && !state.isAtEnd);
   return (
     <nav className={styles["remote"]} aria-label="Clicker">
       <IconButton

@@ -20,6 +20,13 @@ export interface Played {
   readonly eventLog?: EventLog | undefined;
 }
 
+interface Recorded extends Played {
+  readonly source: Source;
+  readonly readScenario: () => Scenario;
+  /** True when its scenario names code in other files. */
+  readonly namesCode: boolean;
+}
+
 /** "What if?" on the present slide. */
 interface Trying {
   /** Those that are wanted. They may still be simulated. */
@@ -56,7 +63,7 @@ interface Progress extends Trying {
 
 export interface Slides extends Progress {
   /** The deck of the open recording. */
-  readonly recorded: (Played & { readonly source: Source; readonly readScenario: () => Scenario }) | null;
+  readonly recorded: Recorded | null;
   /** A deck without a session. It hides the deck of the recording. */
   readonly own: (Played & { readonly onClose?: (() => void) | undefined }) | null;
   /** The id of the scenario that is played or being opened. Null for a deck that came from a file or a sketch. */

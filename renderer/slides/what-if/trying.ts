@@ -6,6 +6,7 @@ import { epochMs } from "../../../shared/simulation/virtual-time.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
 import { saveText } from "../../base/host/save.ts";
 import { inSlices } from "../../base/slices.ts";
+import { labStore } from "../../base/store.ts";
 import { showToast } from "../../base/toasts.ts";
 import { isExplorable, type Slides, useSlides, withoutWhatIf } from "../store.ts";
 
@@ -16,11 +17,15 @@ export const whatIfsMax = 4;
 export const isOfScenario = (state: Slides): boolean =>
   isExplorable(state) && state.recorded!.source.kind === "scenario" && state.recorded!.eventLog !== undefined;
 
-/** Null for a simulated run. */
+/** Null when the slides can simulate their run again. */
 export function whyNoWhatIf({ recorded }: Slides): string | null {
   const server = recorded?.source.recorded?.server;
   if (server !== undefined)
     return `This is a recording of ${server}. Real servers never do the same twice, so it has no “What if?”.`;
+  if (recorded?.namesCode === true)
+    return "This lesson names code in other files. Slides never run such code, so it has no “What if?”.";
+  if (recorded?.deck.isDefault === true && labStore.getState().isPage)
+    return "Only the page of a lesson has the simulator. Import this page into a lab to ask “What if?”.";
   return recorded?.eventLog === undefined || recorded.eventLog.first === epochMs
     ? null
     : "This run was on real processes, which never do the same twice. Simulate the lesson to ask “What if?”.";

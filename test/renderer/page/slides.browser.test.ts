@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { launchBrowser } from "../../browser.ts";
-import { tinyLesson, violatedLesson } from "../../main/transfer/lesson.ts";
+import { ownAlgorithm, ownLesson, tinyLesson, violatedLesson } from "../../main/transfer/lesson.ts";
 import { brokenLockSession } from "../kinds/algorithm/states/broken-lock.ts";
 import { goOnTo } from "../slides/ways.ts";
 import { inProcess } from "../../command/in-process.ts";
@@ -28,6 +28,8 @@ beforeAll(async () => {
   lightcone("violated.yaml", violatedLesson, "simulate", "--out", "run");
   writeFileSync(join(dir, "lock.lightcone"), brokenLockSession());
   inProcess(["export", "lock.lightcone", "--output", "lock.html"], { cwd: dir });
+  writeFileSync(join(dir, "greeting.ts"), ownAlgorithm);
+  lightcone("own.yaml", ownLesson, "export", "--allow-code", "--output", "own.html");
   const plain = "name: plain\ncluster: { nodes: 1 }\nsteps: [{ do: { note: look } }]\n";
   lightcone("plain.yaml", plain, "export", "--output", "plain.html");
   inProcess(["export", "45-etcd-stale-reads", "--output", "etcd.html"], {
@@ -43,7 +45,7 @@ afterAll(async () => {
 const addressOf = (file: string) => pathToFileURL(join(dir, file)).href;
 
 /** The test fails if the page complains, or asks for anything but itself. */
-async function open(file: string, options: BrowserContextOptions = {}): Promise<Page> {
+async function open(file: string, options: BrowserContextOptions = {}, fragment = ""): Promise<Page> {
   const page = await browser.newPage({ offline: true, reducedMotion: "reduce", ...options });
   const complaints: string[] = [];
   page.setDefaultTimeout(60_000);
@@ -57,7 +59,7 @@ async function open(file: string, options: BrowserContextOptions = {}): Promise<
     await page.close();
     expect(complaints).toEqual([]);
   });
-  await page.goto(addressOf(file));
+  await page.goto(addressOf(file) + fragment);
   return page;
 }
 
@@ -117,14 +119,37 @@ it("a sketch plays too, and only a lesson with changes carries the simulator", a
   for (const name of ["press", "place"]) expect(modulesOf("lesson.html")).not.toContain(name);
 });
 
-it('a lesson answers "What if?" without a lab', async () => {
+it('a lesson answers "What if?" without a lab, and its address gives the same change', async () => {
   const page = await open("lesson.html");
   await slideIn(page, "question").waitFor();
   await goOnTo(page, "step");
   await page.getByRole("button", { name: "What if?" }).click();
   await page.getByRole("menuitem", { name: "A", exact: true }).click();
   await page.getByRole("menuitem", { name: "Crash it at the start" }).press("Enter");
-  await page.locator("[data-slide]").getByText("What if A crashes").waitFor();
+  const questionIn = (shown: Page) => shown.locator("[data-slide]").getByText("What if A crashes");
+  await questionIn(page).waitFor();
+  await page.waitForURL(/#slide=3&whatif=crash:A:[\d.]+,end$/);
+  const { hash, href } = new URL(page.url());
+  const other = await open("lesson.html", {}, hash);
+  expect(await questionIn(other).textContent()).toBe(await questionIn(page).textContent());
+  await page.keyboard.press("Escape");
+  await page.waitForURL(/#slide=3$/);
+  await page.goto(href);
+  await questionIn(page).waitFor();
+  await page.goto(href.replace(/,end$/, ""));
+  await page.getByText("was cut short or changed").first().waitFor();
+  await slideIn(page, "step").getByText("A writes v1.").waitFor();
+});
+
+it.each([
+  ["own.html", "#slide=5", "change", "Slides never run such code"],
+  ["plain.html", "#slide=1", "scene", "Only the page of a lesson has the simulator"],
+])("%s offers no what-if, because it could not run it", async (file, fragment, kind, reason) => {
+  const page = await open(file, {}, fragment);
+  await slideIn(page, kind).waitFor();
+  expect(await page.getByText("What if?").count()).toBe(0);
+  await page.keyboard.press("w");
+  await page.getByText(reason).first().waitFor();
 });
 
 it("the page of a scenario without slides opens in the lab", async () => {

@@ -121,7 +121,7 @@ it("asks what if by click and key, keeps it in a link and a file, and says where
   await told(page, "This run has no moment at which VOTE from B to Coordinator is lost.");
   await play(page, recordedLessons[0]!.replace(".yaml", ""));
   await told(page, /This is a recording of etcd/);
-  await page.getByRole("button", { name: "What if?" }).click();
+  await page.keyboard.press("w");
   await told(page, "Real servers never do the same twice");
 });
 
