@@ -40,7 +40,7 @@ export const violatedLesson = tinyLesson.replace("expect:\n", "expect:\n  - orde
 
 /** The file `greeting.ts` of `ownLesson`. */
 export const ownAlgorithm = `import { algorithm } from "lightcone";
-export default algorithm({
+export default algorithm()({
   nodes: ["A", "B"],
   options: { answers: false },
   state: () => ({}),

@@ -72,6 +72,8 @@ const modulesOf = (file: string) =>
 const slideIn = (page: Page, kind: string) =>
   page.locator(`[data-part="stage"][aria-busy="false"] [data-kind="${kind}"]`);
 
+  const questionIn = (shown: Page) => shown.locator("[data-slide]").getByText("What if A crashes");
+
 it("a lesson opens with its question on a phone, and plays to the run with one thing changed", async () => {
   const page = await open("lesson.html", phone);
   await slideIn(page, "question").getByText("What does B read?").waitFor();
@@ -126,7 +128,6 @@ it('a lesson answers "What if?" without a lab, and its address gives the same ch
   await page.getByRole("button", { name: "What if?" }).click();
   await page.getByRole("menuitem", { name: "A", exact: true }).click();
   await page.getByRole("menuitem", { name: "Crash it at the start" }).press("Enter");
-  const questionIn = (shown: Page) => shown.locator("[data-slide]").getByText("What if A crashes");
   await questionIn(page).waitFor();
   await page.waitForURL(/#slide=3&whatif=crash:A:[\d.]+,end$/);
   const { hash, href } = new URL(page.url());
