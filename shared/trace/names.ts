@@ -434,10 +434,10 @@ export type LabEventDetails = WrittenDetails<typeof labEvents>;
 
 /** Only in the session of a sketch (../pictures/sketch/events.ts). Each item has its `line`, also on the lanes of nodes. */
 export const sketchedEvents = {
-  /** The first event, on the lab's lane: the ids of the lanes, and the names that were written for them. */
-  sketch: { nodes: texts, names: texts },
+  /** The first event, on the lab's lane: the ids of the lanes, and the names that were written for them. `brokenNames`: the same with their line breaks, if one has any. */
+  sketch: { nodes: texts, names: texts, brokenNames: texts },
   /** On the lab's lane: a node of the sketch crashes. */
   crash: { node: text, line: number },
-  /** The name of the send itself, if one was written. A receive has this field too. */
-  send: { eventName: text },
+  /** `eventName`: the name of the send itself, if one was written. A receive has this field too. `textLines`: the lines of `text`, if it was written with line breaks, also of a receive or a local event. */
+  send: { eventName: text, textLines: texts },
 };

@@ -28,6 +28,14 @@ export function laneName(eventLog: EventLog, node: string): string {
   return (first && hostOf(first)) || node;
 }
 
+/** The lines of a lane's name, if the sketch breaks any such name. */
+export const laneLines = (eventLog: EventLog, node: NodeId): readonly string[] | undefined =>
+  detailOf(eventLog.lab[0], "sketch").brokenNames?.[sketchedLanes(eventLog).indexOf(node)]?.split("\n");
+
+/** The lines of the name of an event or its message, if it was written with line breaks. */
+export const writtenLines = (event: RecordedEvent): readonly string[] | undefined =>
+  fieldOf(event, "textLines");
+
 /** The name that was written for an event or its message, which may be empty. Null in any other session. */
 export const writtenName = (eventLog: EventLog, event: RecordedEvent): string | null =>
   isSketched(eventLog) ? (fieldOf(event, "text") ?? null) : null;

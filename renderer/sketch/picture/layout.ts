@@ -2,7 +2,7 @@
 import type { Spot } from "../../../shared/pictures/sketch/edit.ts";
 import type { Item } from "../../../shared/pictures/sketch/types.ts";
 import type { Diagram, DrawnDiagram } from "../../../shared/pictures/slides/diagram/diagram.ts";
-import type { SketchRun } from "../../../shared/pictures/slides/sketch/diagram.ts";
+import { heightForBreaks, type SketchRun } from "../../../shared/pictures/slides/sketch/diagram.ts";
 import type { Canvas } from "../../../shared/pictures/slides/types.ts";
 import type { Row } from "../../../shared/pictures/story/picture/rows.ts";
 import type { Point } from "../../../shared/pictures/drawing/shapes.ts";
@@ -30,7 +30,10 @@ export function layoutOf(run: SketchRun, diagram: Diagram, room: Canvas, types: 
   const canvasFor = (type: number): Canvas => ({
     ...room,
     width: Math.max(room.width, Math.ceil(span * unitMin + type * least.around)),
-    height: Math.max(room.height, Math.ceil((run.sketch.lanes.length + 0.3) * type * least.lane)),
+    height: Math.max(
+      room.height,
+      Math.ceil((run.sketch.lanes.length + 0.3) * type * (least.lane + heightForBreaks(run.sketch))),
+    ),
   });
   const smallest = types.at(-1)!;
   const last = canvasFor(smallest);

@@ -41,7 +41,10 @@ const lettersAcross = ({ lanes }: Diagram): number =>
 function textOf(diagram: Diagram): string {
   const lines = [
     ...(diagram.title === "" ? [] : [`title ${escape(diagram.title)}`]),
-    ...diagram.lanes.map(({ name }, place) => `participant n${place} as ${escape(name)}`),
+    ...diagram.lanes.map(
+      ({ name, lines: parts = [name] }, place) =>
+        `participant n${place} as ${parts.map(escape).join("<br/>")}`,
+    ),
     ...statementsOf(diagram, lettersAcross(diagram)).flatMap(linesOf),
   ];
   return `sequenceDiagram\n${lines.map((line) => `  ${line}\n`).join("")}`;

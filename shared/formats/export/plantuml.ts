@@ -79,7 +79,10 @@ export function* plantuml(source: Source): Generator<string> {
   const lines = [
     ...settings,
     ...(titleOf(0) === "" ? [] : [`title ${titleOf(0)}`]),
-    ...diagram.lanes.map(({ name }, place) => `participant "${escape(name)}" as n${place}`),
+    ...diagram.lanes.map(
+      ({ name, lines: parts = [name] }, place) =>
+        `participant "${parts.map(escape).join("\\n")}" as n${place}`,
+    ),
     ...pages.flatMap((page, index) => [
       ...page.map(lineOfStatement),
       ...(index + 1 < pages.length

@@ -24,7 +24,8 @@ function descriptionOf(eventLog: EventLog, wording: Wording, event: RecordedEven
   if (hasOwnText(eventLog, event)) return eventText(eventLog, event);
   const { seesInside } = readerOf(eventLog);
   if (!seesInside && event.name === "cluster") return eventText(eventLog, event);
-  if (event.type === "local") return describeInStory(eventLog, event) || noteText(eventLog, event);
+  if (event.type === "local")
+    return describeInStory(eventLog, event)?.replaceAll("\n", " ") || noteText(eventLog, event);
   const { type, message, peer } = event;
   const send = message === undefined ? undefined : eventLog.send(message);
   if (send === undefined || peer === undefined) return eventText(eventLog, event);

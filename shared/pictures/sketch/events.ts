@@ -28,15 +28,19 @@ export function sketchEvents(sketch: Sketch): SketchEvents {
   recorder.lab("sketch", {
     nodes: sketch.lanes.map(({ id }) => id),
     names: sketch.lanes.map(({ name }) => name),
+    ...(sketch.lanes.some(({ lines }) => lines !== undefined) && {
+      brokenNames: sketch.lanes.map(({ name, lines }) => lines?.join("\n") ?? name),
+    }),
   });
   const ofItem = new Map(
     sketch.items.map((item) => {
-      const { line, text, name } = item;
+      const { line, text, lines, name } = item;
       return [
         item,
         recorder.item(item, {
           text,
           line,
+          ...(lines && { textLines: lines }),
           ...(name !== undefined && { eventName: name }),
           ...stamps.get(item),
         }),

@@ -77,7 +77,7 @@ class Course {
         `${lane.name} cannot restart, because it is running. Write "${spelled(lane.word)} crashes" before this line.`,
       );
     if (!this.#isUp(lane, line)) return;
-    this.items.push({ kind, line, lane, text: statement.text });
+    this.items.push({ kind, line, lane, text: statement.text, lines: statement.lines });
     if (kind !== "crash") return;
     this.#down.set(lane, line);
     this.#crashes += 1;
@@ -101,7 +101,7 @@ class Course {
     return since === undefined;
   }
 
-  #send({ line, from, to, text, way, name }: Numbered<Message>): void {
+  #send({ line, from, to, text, lines, way, name }: Numbered<Message>): void {
     const lane = this.#lanes.get(from)!;
     if (!this.#isUp(lane, line)) return;
     const named = to === "all" ? this.#lanes.values() : new Set(to.map((word) => this.#lanes.get(word)!));
@@ -114,7 +114,7 @@ class Course {
           line,
           'There is no other lane to send to. Name the lanes, as in "lanes: P, Q, R".',
         );
-      else if (way === "at once") this.items.push({ kind: "local", line, lane, text });
+      else if (way === "at once") this.items.push({ kind: "local", line, lane, text, lines });
       else
         this.#problems.add(
           line,
@@ -122,7 +122,7 @@ class Course {
         );
       return;
     }
-    const send: Send = { kind: "send", line, lane, text, name, copies };
+    const send: Send = { kind: "send", line, lane, text, lines, name, copies };
     this.items.push(send);
     if (copies.length > 1) this.#extra += copies.length;
     if (way === "later") this.#underWay.push(...copies.map((copy) => ({ send, copy })));
@@ -134,7 +134,16 @@ class Course {
     copy.endLine = line;
     copy.fate = isLost || this.#down.has(copy.to) ? "lost" : "arrived";
     if (copy.fate === "lost") this.#extra += 1;
-    else this.items.push({ kind: "receive", line, lane: copy.to, text: send.text, name, send });
+    else
+      this.items.push({
+        kind: "receive",
+        line,
+        lane: copy.to,
+        text: send.text,
+        lines: send.lines,
+        name,
+        send,
+      });
   }
 
   /** The name of a send goes before that of a message. */

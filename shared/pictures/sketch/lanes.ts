@@ -35,12 +35,15 @@ export function lanesOf(read: readonly Numbered[], problems: Problems): Readonly
       words.add(word);
     }
   }
-  const aliases = new Map(
-    read.flatMap((each) => (each.kind === "lane" ? [[each.lane, each.name] as const] : [])),
-  );
-  const names = [...words].map((word) => aliases.get(word) || word);
+  const aliases = new Map(read.flatMap((each) => (each.kind === "lane" ? [[each.lane, each] as const] : [])));
+  const names = [...words].map((word) => aliases.get(word)?.name || word);
   const ids = nodeIdsFor(names, [labLane]);
-  return new Map([...words].map((word, index) => [word, { id: ids[index]!, word, name: names[index]! }]));
+  return new Map(
+    [...words].map((word, index) => [
+      word,
+      { id: ids[index]!, word, name: names[index]!, lines: aliases.get(word)?.lines },
+    ]),
+  );
 }
 
 const settingSynonyms: Readonly<Record<string, readonly string[]>> = {

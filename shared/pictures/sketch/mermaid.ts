@@ -3,6 +3,7 @@
  * participant is an event, and a note across several is a caption. What only changes the look is skipped.
  */
 import { mistake, namesIn, remark, type Statement, statementsOf, unquoted } from "./notation.ts";
+import type { Breakable } from "./types.ts";
 
 const named: ReadonlyMap<string, string> = new Map(
   Object.entries({
@@ -18,15 +19,25 @@ const named: ReadonlyMap<string, string> = new Map(
   }),
 );
 
+const lineBreak = / ?<br ?\/?> ?/gi;
+
 /** Mermaid writes a sign as `#59;` or `#amp;`, and a new line as `<br>`. */
 const decoded = (text: string): string =>
   text
     .replace(/^(no)?wrap: ?/, "")
-    .replaceAll(/ ?<br ?\/?> ?/gi, " ")
+    .replaceAll(lineBreak, " ")
     .replaceAll(/#(\w+);/g, (written, code: string) => {
       const isSign = /^\d+$/.test(code) && Number(code) >= 32 && Number(code) <= 0x10_ff_ff;
       return isSign ? String.fromCodePoint(Number(code)) : (named.get(code) ?? written);
     });
+
+function breaksIn(text: string): Breakable {
+  const lines = text
+    .split(lineBreak)
+    .map(decoded)
+    .filter((line) => line !== "");
+  return lines.length > 1 ? { lines } : {};
+}
 
 const looks =
   /^(sequenceDiagram|end|(autonumber|activate|deactivate|rect|box)( [^:]*)?|(links?|properties|details) [^:>]+:.*|acc(Title|Descr) ?:.*)$/i;
@@ -65,11 +76,13 @@ export function mermaidStatementsOf(line: string): Statement[] {
 }
 
 function withSigns(statement: Statement): Statement {
-  if (statement.kind === "lane") return { ...statement, name: decoded(statement.name) };
+  if (statement.kind === "lane")
+    return { ...statement, name: decoded(statement.name), ...breaksIn(statement.name) };
   if (!("text" in statement)) return statement;
   // The lab's own export adds this word.
   const isLost = statement.kind === "message" && statement.way === "lost";
-  return { ...statement, text: decoded(isLost ? statement.text.replace(/ ?\(lost\)$/, "") : statement.text) };
+  const text = isLost ? statement.text.replace(/ ?\(lost\)$/, "") : statement.text;
+  return { ...statement, text: decoded(text), ...breaksIn(text) };
 }
 
 function keywordOf(line: string): Statement[] | null {

@@ -1,11 +1,11 @@
 /** Reads one line of a sketch, without regard to the other lines. */
 import { suggestion } from "../../text/names.ts";
-import type { Problem } from "./types.ts";
+import type { Breakable, Problem } from "./types.ts";
 
 export const settings = ["title", "lanes", "clocks", "caption", "cut", "ask", "answer"] as const;
 export type Setting = (typeof settings)[number];
 
-export interface Message {
+export interface Message extends Breakable {
   readonly kind: "message";
   readonly from: string;
   readonly to: readonly string[] | "all";
@@ -26,8 +26,12 @@ export interface Receipt {
 /** What a line says. Lanes are still the words that were written. */
 export type Statement =
   | { readonly kind: "setting"; readonly name: Setting; readonly text: string }
-  | { readonly kind: "lane"; readonly lane: string; readonly name: string }
-  | { readonly kind: "local" | "crash" | "restart"; readonly lane: string; readonly text: string }
+  | ({ readonly kind: "lane"; readonly lane: string; readonly name: string } & Breakable)
+  | ({
+      readonly kind: "local" | "crash" | "restart";
+      readonly lane: string;
+      readonly text: string;
+    } & Breakable)
   | Message
   | Receipt
   /** The end of a message that was left under way. */

@@ -61,10 +61,17 @@ function withDotsAsText(read: readonly Numbered[]): Numbered[] {
   );
   return read.map((each) =>
     each.kind === "message" && each.way === "later" && each.name === undefined && !ended.has(each.text)
-      ? { ...each, way: "at once", text: `${each.text}…` }
+      ? {
+          ...each,
+          way: "at once",
+          text: `${each.text}…`,
+          lines: each.lines?.with(-1, `${each.lines.at(-1)}…`),
+        }
       : each,
   );
 }
+
+const numberedSends = /\s?\(\d+\)\ssends\s.*/s;
 
 /** In the lab's own export, the arrow "(1) m" was sent at the note "(1) sends …" on its sender's lane. */
 function withNumberedSends(read: readonly Numbered[]): Numbered[] {
@@ -84,7 +91,8 @@ function withNumberedSends(read: readonly Numbered[]): Numbered[] {
   });
   return groups.flatMap(([first, ...sends]) => {
     if (first?.kind !== "local" || sends.length === 0) return first!;
-    const text = first.text.replace(/ ?\(\d+\) sends .*/, "");
-    return text === "" ? sends : [{ ...first, text }, ...sends];
+    const text = first.text.replace(numberedSends, "");
+    const lines = first.lines?.join("\n").replace(numberedSends, "").split("\n");
+    return text === "" ? sends : [{ ...first, text, lines }, ...sends];
   });
 }

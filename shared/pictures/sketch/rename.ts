@@ -71,7 +71,13 @@ function linesOfMessage({ items }: Sketch, send: Send, nameOf: (item: Item) => s
       : [[endLine, sentence([word(to.word), "receives", called], nameOf(receive))]];
   });
   return [
-    [send.line, sentence([word(send.lane.word), "sends", word(send.text), "to", receivers], nameOf(send))],
+    [
+      send.line,
+      sentence(
+        [word(send.lane.word), "sends", word(send.lines?.join("<br>") ?? send.text), "to", receivers],
+        nameOf(send),
+      ),
+    ],
     ...ends,
   ];
 }

@@ -5,7 +5,13 @@ import type { Relation } from "../../trace/causality.ts";
 export const clockKinds = ["none", "lamport", "vector"] as const;
 export type ClockKind = (typeof clockKinds)[number];
 
-export interface SketchLane {
+/** Sentences and references use a name on one line. Only pictures break it. */
+export interface Breakable {
+  /** The lines of the name, if it was written with line breaks. */
+  readonly lines?: readonly string[] | undefined;
+}
+
+export interface SketchLane extends Breakable {
   /** The node of its events. */
   readonly id: NodeId;
   /** What the lines of the text call it. */
@@ -14,7 +20,7 @@ export interface SketchLane {
   readonly name: string;
 }
 
-interface OnLane {
+interface OnLane extends Breakable {
   /** From 1. A message that arrives at once has both its ends in one line. */
   readonly line: number;
   readonly lane: SketchLane;

@@ -5,7 +5,7 @@ import type { RecordedEvent } from "../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { endsSpan } from "../../trace/imported.ts";
 import { isReply, isRequest } from "../../trace/requests.ts";
-import { isSketched } from "../../trace/sketched.ts";
+import { isSketched, writtenLines } from "../../trace/sketched.ts";
 import { spanAround } from "../../trace/traces.ts";
 import { detailOf } from "../../trace/typed.ts";
 import { Axis } from "./axis.ts";
@@ -60,6 +60,12 @@ const roomForName = 1.5;
 /** The label that a step of an algorithm gives to its lane stands behind its mark. */
 const roomForLabel = ({ value }: Mark): number => (value === null ? 0 : 0.4 + value.text.length * 0.3);
 
+const roomPerLetter = { local: 0.17, send: 0.13, receive: 0.3, lost: 0 };
+
+/** A label of several lines is a block. It needs room on both sides of its event, or mainly behind its arrow. */
+const roomForLines = (event: RecordedEvent): number =>
+  Math.max(...writtenLines(event)!.map(({ length }) => length)) * roomPerLetter[event.type];
+
 /** A node cuts for a snapshot when a message tells it of one, and then handles that message. The two stand together. */
 const isCutFor = (cut: RecordedEvent, receive: RecordedEvent): boolean =>
   cut.name === "snapshot-cut" &&
@@ -107,6 +113,8 @@ export function arrange(eventLog: EventLog, parts: Parts): Arranged {
   for (const step of parts.steps) {
     const first = step.events[0]!;
     addEdges(first);
+    const hasLines = writtenLines(first) !== undefined;
+    if (hasLines && first.type !== "receive" && byStep.size > 0) axis.reserve(roomForLines(first));
     const [before, sender] = [step.before && byStep.get(step.before), step.sender && byStep.get(step.sender)];
     const [meant, labelled] = [parts.meaningOf(step), labels.get(first.node)];
     // In a sketch, in an algorithm and around an accent, each arrow counts, so none may seem to end at a mark that it only passes.
@@ -137,6 +145,7 @@ export function arrange(eventLog: EventLog, parts: Parts): Arranged {
           : labelled && { x: labelled.x, letters: (meant.label.length + labelled.label!.length) / 2 },
       isOpening: isRequest(meant.lead) || meant.kind === "start",
     });
+    if (hasLines && first.type !== "send") axis.reserve(roomForLines(first));
     if (meant.isLeading === true) axis.reserve(behind.lead);
     if (meant.kind === "start") axis.reserve(behind.start);
     if (step.chosen.some(({ message }) => message && eventLog.lost(message))) axis.reserve(behind.loss);

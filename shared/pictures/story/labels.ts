@@ -6,6 +6,7 @@ import type { RecordedEvent } from "../../trace/event.ts";
 import { nodesLabel } from "../../trace/fault-labels.ts";
 import { Following, type EventLog } from "../../trace/event-log.ts";
 import { isRequest } from "../../trace/requests.ts";
+import { writtenLines } from "../../trace/sketched.ts";
 import { detailOf, fieldOf, typed } from "../../trace/typed.ts";
 import { messageStyleOf } from "../../kinds/messages.ts";
 import { keyOutcome, valueAsked, valuesRead, verbOf } from "../../trace/key-requests.ts";
@@ -16,6 +17,10 @@ const labelMax = 32;
 
 export const shortened = (label: string, most: number): string =>
   ellipsise(label.replaceAll(/\s+/g, " "), most);
+
+/** A label of a sketch keeps its line breaks, and each line is shortened by itself. */
+const shortenedByLine = (event: RecordedEvent, label: string, most: number): string =>
+  (writtenLines(event) ?? [label]).map((line) => shortened(line, most)).join("\n");
 
 /** Breaks a sentence into lines of about so many letters. */
 export const inLines = (sentence: string, most: number): string[] =>
@@ -88,7 +93,7 @@ export const outcomeLabel = (reply: RecordedEvent, most?: Fit): string =>
 /** The words for an event that is not a request; null when it needs none. */
 export function eventLabel(event: RecordedEvent, most?: Fit): string | null {
   const { name, detail } = typed(event);
-  const said = shortened(fieldOf(event, "text") ?? "", lettersOf(most));
+  const said = shortenedByLine(event, fieldOf(event, "text") ?? "", lettersOf(most));
   switch (name) {
     case "start":
       return detail.clock === "lost" ? "restarted without its clock" : "restarted";
@@ -148,5 +153,5 @@ export const typeLabel = (event: RecordedEvent): string =>
 /** The words along a message; null for the plain way of a request. */
 export function messageLabel(event: RecordedEvent): string | null {
   const label = messageStyleOf(event).label?.(event) ?? null;
-  return label === null ? null : shortened(label, labelMax);
+  return label === null ? null : shortenedByLine(event, label, labelMax);
 }

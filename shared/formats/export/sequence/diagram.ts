@@ -7,7 +7,7 @@ import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { nodesLabel } from "../../../trace/fault-labels.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { gapLabels, gapsDuring } from "../../../trace/gaps.ts";
-import { endName, isSketched } from "../../../trace/sketched.ts";
+import { endName, isSketched, laneLines } from "../../../trace/sketched.ts";
 import { captionsOf } from "../../../pictures/part/captions.ts";
 import type { Source } from "../source.ts";
 import { type PartStory, storyOfPart } from "../../../pictures/part/story.ts";
@@ -38,7 +38,17 @@ export function diagramOf(source: Source, rowsMax: number): Diagram {
       ? ["The import has guessed the order of some steps within a lane."]
       : []),
   ];
-  return beginningOf({ title: source.name, lanes, rows, remarks, beyond: partStory.beyond }, rowsMax);
+  return beginningOf(
+    {
+      keepsBreaks: isSketched(source.eventLog),
+      title: source.name,
+      lanes,
+      rows,
+      remarks,
+      beyond: partStory.beyond,
+    },
+    rowsMax,
+  );
 }
 
 /** The diagram up to this many rows. A message that would end further down is under way. */
@@ -190,7 +200,11 @@ function lanesOf({ eventLog }: Source, { story }: PartStory, rows: readonly Row[
   const keepsAll = all.length <= idleLanesUpTo || isSketched(eventLog) || busy.size === 0;
   const drawn: readonly NodeId[] = keepsAll ? all : all.filter((node) => busy.has(node));
   return {
-    lanes: (drawn.length === 0 ? [labLane] : drawn).map((node): Lane => ({ node, name: story.nameOf(node) })),
+    lanes: (drawn.length === 0 ? [labLane] : drawn).map((node): Lane => ({
+      node,
+      name: story.nameOf(node),
+      lines: laneLines(eventLog, node),
+    })),
     idle: all.filter((node) => !drawn.includes(node)),
   };
 }

@@ -36,8 +36,12 @@ const widths = { lane: 32, all: 64 };
 /** Chinese and Japanese letters are twice as wide. */
 const lettersIn = (text: string): number => text.length + (text.match(/[\u2e80-\ud7ff]/g)?.length ?? 0);
 
-const broken = (lines: readonly string[], width: number): string[] =>
-  lines.flatMap((line) => wrap(escapeLine(line), { size: 1, weight: 400 }, width, lettersIn));
+const broken = (lines: readonly string[], width: number, { keepsBreaks }: Diagram): string[] =>
+  lines.flatMap((line) =>
+    keepsBreaks && line.includes("\n")
+      ? line.split("\n")
+      : wrap(escapeLine(line), { size: 1, weight: 400 }, width, lettersIn),
+  );
 
 /** `lettersAcross`: how many fit into a line of a note across all lanes, if the note does not grow with its text. */
 export function statementsOf(diagram: Diagram, lettersAcross = Infinity): Statement[] {
@@ -164,7 +168,7 @@ class Sequence {
       to: this.#places.get(message.to)!,
       isNumbered: number !== undefined,
       isLost: loss !== null,
-      lines: broken([phrase.filter(Boolean).join(" ")], widths.lane),
+      lines: broken([phrase.filter(Boolean).join(" ")], widths.lane, this.#diagram),
     };
   }
 
@@ -177,7 +181,7 @@ class Sequence {
       look,
       first,
       last,
-      lines: broken(lines, node === null ? this.#lettersAcross : widths.lane),
+      lines: broken(lines, node === null ? this.#lettersAcross : widths.lane, this.#diagram),
     };
   }
 }

@@ -69,9 +69,13 @@ export const isOfLab = (row: Row): row is FaultRow | CaptionRow =>
 export interface Lane {
   readonly node: NodeId;
   readonly name: string;
+  /** The lines of its name, if its author has broken it. */
+  readonly lines?: readonly string[] | undefined;
 }
 
 export interface Diagram {
+  /** True when a line end in a text is its author's line break. Otherwise it is data, and is escaped. */
+  readonly keepsBreaks: boolean;
   readonly title: string;
   /** From left to right. There is at least one. */
   readonly lanes: readonly Lane[];

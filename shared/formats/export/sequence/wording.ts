@@ -16,6 +16,7 @@ import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isHeld } from "../../../trace/outside.ts";
 import { isRequest, requestOf } from "../../../trace/requests.ts";
+import { writtenLines } from "../../../trace/sketched.ts";
 import { eventsOfRequest } from "../../../trace/subjects.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { lettersMax } from "../labels.ts";
@@ -94,7 +95,7 @@ export class Wording {
     const { name, key } = send;
     const { text, role, errand } = messageStyleOf(send);
     const said = text?.(send);
-    if (said !== undefined) return said;
+    if (said !== undefined) return writtenLines(send)?.join("\n") ?? said;
     const values = key && this.#values.get(key);
     if (role === "copies" && values && knownAt(values, send) !== null)
       return `has ${this.describeHolding(this.#holding(key, heldAt(values, send)), topic)}`;

@@ -84,7 +84,7 @@ export function drawContinued(sheet: Sheet, { leaving, arriving }: Strip, number
     }),
     ...arriving.filter(isDrawn).map((arrow) => ({
       ...drawHalf(sheet, arrow, arrow.to, isDown(arrow)),
-      caption: labelFor(arrow, arrow.label),
+      caption: labelFor(arrow, arrow.label?.replaceAll("\n", " ") ?? null),
     })),
   ];
   const all = ends.map(({ loose }) => loose);

@@ -7,7 +7,7 @@ import { moved, type Shape } from "../../drawing/shapes.ts";
 import type { Item } from "../../sketch/types.ts";
 import type { Diagram, DrawnDiagram } from "../../slides/diagram/diagram.ts";
 import type { Script } from "../../slides/diagram/script.ts";
-import { isLaneName, sketchDiagram, type SketchRun } from "../../slides/sketch/diagram.ts";
+import { heightForBreaks, isLaneName, sketchDiagram, type SketchRun } from "../../slides/sketch/diagram.ts";
 import type { Canvas } from "../../slides/types.ts";
 
 /** Shapes as wide as the page. */
@@ -34,7 +34,7 @@ export function rowsOf(
   const { lanes } = run.sketch;
   const diagram = sketchDiagram(run, script);
   // An exam has the height of its solution, which leaves room to write the clocks in.
-  const height = Math.min(room.height, (lanes.length + 0.3) * room.lane);
+  const height = Math.min(room.height, (lanes.length + 0.3) * (room.lane + heightForBreaks(run.sketch) * em));
   const { drawn, count, length } = fitted(diagram, { ...page, height });
   const xOf = (id: number) => {
     const mark = diagram.story.markOf.get(id);

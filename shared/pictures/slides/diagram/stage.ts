@@ -82,7 +82,7 @@ export function focusOf(
       accented: messagesOf(script.accented),
       cited: messagesOf(script.cited),
       clocks: clocksOf(story, script, lanes),
-      joinsClocks: script.names !== undefined,
+      isSketch: script.names !== undefined,
       cone: cone ?? null,
       pair: pair.length === 2 && clicked === undefined ? [pair[0]!, pair[1]!] : null,
       next: next.length === 2 ? [next[0]!, next[1]!] : null,

@@ -40,7 +40,7 @@ export function sketchDiagram(run: SketchRun, changes: Script = {}, last?: Item)
   const part = last === undefined ? eventLog : EventLog.of(events.slice(0, ofItem.get(last)!.at(-1)!.id));
   const script: Script = {
     whole: eventLog,
-    lanes: sketch.lanes.map(({ id, name }) => ({ name, nodes: [id] })),
+    lanes: sketch.lanes.map(({ id, name, lines }) => ({ name, lines, nodes: [id] })),
     said: saidOf(run, sketch.items),
     names: namesOf(run, sketch.items),
     stressesEnds: true,
@@ -52,8 +52,13 @@ export function sketchDiagram(run: SketchRun, changes: Script = {}, last?: Item)
   return new SketchDiagram(part, script, { ...sketch, items });
 }
 
-export const isLaneName = ({ plot, rows }: DrawnDiagram, shape: Shape): boolean =>
-  shape.kind === "text" && shape.at[0] < plot.left && rows.some(({ y }) => Math.abs(y - shape.at[1]) < 1);
+/** In multiples of the font size: the height that each lane needs for the line breaks in labels. */
+export const heightForBreaks = ({ items }: Sketch): number =>
+  (Math.max(1, ...items.map(({ lines }) => lines?.length ?? 1)) - 1) * 1.3;
+
+export const isLaneName = ({ names }: DrawnDiagram, shape: Shape): boolean =>
+  shape.kind === "text" &&
+  names.some((name) => name.kind === "text" && name.at.every((value, axis) => value === shape.at[axis]));
 
 /** One selected item has its cone, and two have their relation. */
 export function selectionScript({ ofItem }: SketchRun, selected: readonly Item[]): Script {
@@ -75,15 +80,16 @@ export const saidOf = (run: SketchRun, items: readonly Item[]): ReadonlyMap<numb
 /** By the ids of the item's events. */
 function describeItem(item: Item, { ofItem }: SketchRun): (readonly [number, Said])[] {
   const [first, ...rest] = ofItem.get(item)!;
-  if (item.kind === "local") return [[first!.id, { text: item.text }]];
+  const text = item.lines?.join("\n") ?? item.text;
+  if (item.kind === "local") return [[first!.id, { text }]];
   if (item.kind === "restart") return [[first!.id, { text: "restarted" }]];
   if (item.kind !== "send") return [];
   if (item.copies.length === 1)
-    return [[first!.id, { text: arrowLabel(item.text, item.copies[0]!), on: "message" }]];
+    return [[first!.id, { text: arrowLabel(text, item.copies[0]!), on: "message" }]];
   // A broadcast has its name once, at its sender, unless the name of the send stands there.
-  const along = item.name === undefined ? "" : item.text;
+  const along = item.name === undefined ? "" : text;
   return [
-    [first!.id, { text: item.text }],
+    [first!.id, { text }],
     ...rest
       .filter(({ type }) => type === "send")
       .map(({ id }, index) => [id, { text: arrowLabel(along, item.copies[index]!), on: "message" }] as const),

@@ -153,7 +153,7 @@ function labelOnSlide(
   { colour, hasBar }: { readonly colour: string; readonly hasBar: boolean },
 ): void {
   const { em, story, rows } = sheet;
-  const { stress, clocks, joinsClocks } = sheet.focus.slide!;
+  const { stress, clocks, isSketch } = sheet.focus.slide!;
   const isStressed = stress?.has(mark) === true;
   const isFaint = stress !== null && !isStressed;
   const label = labelOf(mark);
@@ -195,7 +195,7 @@ function labelOnSlide(
   const clock = clocks.get(mark);
   const font = { ...sheet.font(isStressed ? 1.15 : 0.95, isStressed ? 700 : 500), isMono: true };
   const clockLines = clock === undefined ? [] : [{ text: clock, fill: "accent", font }];
-  if (joinsClocks === true && clock !== undefined && lines.length > 0) {
+  if (isSketch === true && clock !== undefined && lines.length > 0) {
     // Between lanes that are close together there is room for one line only.
     const isLow = rows.pitch < em * 3.4;
     sheet.labels.push({

@@ -252,7 +252,7 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
             ? "text-2"
             : "text-3",
       font: sheet.font(
-        sheet.frame.slide !== undefined && pen.isHighlighted ? 1.15 : 1,
+        sheet.frame.slide !== undefined && pen.isHighlighted && !text.includes("\n") ? 1.15 : 1,
         pen.isHighlighted ? 650 : 450,
       ),
     },

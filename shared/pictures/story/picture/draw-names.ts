@@ -81,6 +81,11 @@ export function slideNamesOf({ em, rows, plot, frame, taken, thin }: Sheet): Sha
   return [
     ...(rows.top === 0 ? [] : [rule]),
     ...(rows.clients ?? []).map(({ name, y }) => named(name, y, clientFont(em), "text-3")),
-    ...rows.rows.map(({ name, y }) => named(name, y, laneFont(em), "text")),
+    ...rows.rows.flatMap(({ name, lines = [name], y }) => {
+      const step = laneFont(em).size * 1.2;
+      return (lines.length * step < rows.pitch ? lines : [name]).map((line, index, { length }) =>
+        named(line, y + (index - (length - 1) / 2) * step, laneFont(em), "text"),
+      );
+    }),
   ];
 }

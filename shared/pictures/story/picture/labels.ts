@@ -74,6 +74,8 @@ export interface Room {
   readonly bands?: readonly Box[];
   /** How many labels may stand away from their places, with a leader line. */
   readonly leadersMax?: number;
+  /** True when a label is left out rather than have a leader line run through words. */
+  readonly needsClearLeaders?: boolean;
   /** Labels avoid these if they can. */
   readonly lines: readonly Segment[];
   readonly groundAt: (point: Point) => string;
@@ -103,10 +105,16 @@ interface Placed {
   readonly isClear: boolean;
 }
 
+/** A line end in a text begins another line of its label. */
+function withLineBreaks(label: Label): Label {
+  const lines = label.lines.flatMap((line) => line.text.split(/\n+(?=.)/).map((text) => ({ ...line, text })));
+  return lines.length === label.lines.length ? label : { ...label, lines };
+}
+
 export function placeLabels(labels: readonly Label[], room: Room, measure: Measure): Shape[] {
   const taken = [...room.taken];
   const subjects = labels.flatMap(({ about }) => (about === undefined ? [] : [about]));
-  const sorted = labels.toSorted((a, b) => b.priority - a.priority);
+  const sorted = labels.map(withLineBreaks).toSorted((a, b) => b.priority - a.priority);
   const [texts, strays]: [Box[], Label[]] = [[], []];
   const take = ({ label, box }: Pick<Placed, "label" | "box">, hasLeader = false): Shape[] => {
     room.onPlaced?.({ label, box, hasLeader });
@@ -142,15 +150,19 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
   for (const { halo: _, ...label } of strays) {
     const size = [widest(label.lines, measure), heightOfLines(label.lines)] as const;
     const { fill, font } = label.lines[0]!;
-    const found = nearestRoom(label.anchor!, size, font.size, {
-      ...room,
-      bounds: boundsOf(label, size[0] + font.size * 2, room.bounds),
-      taken: [...taken, ...(room.slide?.covers() ?? room.bands ?? [])],
-      fences: label.fences ?? [],
-      texts,
-      leaders,
-    });
-    if (found === null) {
+    const roomAt = (anchor: Point) =>
+      nearestRoom(anchor, size, font.size, {
+        ...room,
+        bounds: boundsOf(label, size[0] + font.size * 2, room.bounds),
+        taken: [...taken, ...(room.slide?.covers() ?? room.bands ?? [])],
+        fences: label.fences ?? [],
+        texts,
+        leaders,
+      });
+    const [found] = [label.anchor!, ...(room.needsClearLeaders === true ? pointsOnWay(label) : [])]
+      .flatMap((anchor) => roomAt(anchor) ?? [])
+      .sort((a, b) => distance(...a.leader) - distance(...b.leader));
+    if (found === undefined) {
       room.onLeftOut?.(label);
       continue;
     }
@@ -160,6 +172,10 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
   }
   return shapes;
 }
+
+/** Further points of its message at which a label's leader line may end. */
+const pointsOnWay = ({ way }: Label): Point[] =>
+  way === undefined ? [] : [0.5, 0.65, 0.8].map((share) => between(way.points[0]!, way.points[1]!, share));
 
 /** The best place of any of these labels. Their shorter forms count only if the whole ones find no clear room. */
 function bestOfGroup(

@@ -17,17 +17,21 @@ interface Surroundings {
   /** The other labels and their leader lines. The new ones keep clear of them where they can. */
   readonly texts: readonly Box[];
   readonly leaders: readonly Segment[];
+  /** True when they must. */
+  readonly needsClearLeaders?: boolean;
 }
 
 /** In multiples of the font size: the longest leader line, and how much longer one gets to go around a text. */
 const lengths = { most: 28, detour: 8 };
 
-/** The nearest free room is in line with the anchor or touches something, so only such places are tried. */
+const slants = [2, 4, 7];
+
+/** The nearest free room is in line with the anchor or touches something, so mainly such places are tried. */
 export function nearestRoom(
   anchor: Point,
   [width, height]: readonly [number, number],
   em: number,
-  { bounds, taken, fences, texts, leaders }: Surroundings,
+  { bounds, taken, fences, texts, leaders, needsClearLeaders = false }: Surroundings,
 ): { readonly box: Box; readonly leader: Segment } | null {
   const [[x, y], reach] = [anchor, around(anchor, lengths.most * em + width)];
   const near = [around(anchor, em * 0.6), ...taken.filter((box) => overlaps(box, reach))];
@@ -41,7 +45,15 @@ export function nearestRoom(
     if (riseOf(top) >= least) break;
     const level = near.filter((box) => box.top < top + height && top < box.bottom);
     const centred = clamp(x - width / 2, bounds.left + 2, bounds.right - width - 2);
-    for (const left of [centred, ...level.flatMap((box) => [box.right + 2, box.left - width - 2])]) {
+    // A slanted line may pass the words that stand right above or below the anchor.
+    const aside = needsClearLeaders
+      ? slants.flatMap((slant) => [x + slant * em, x - slant * em - width])
+      : [];
+    for (const left of [
+      centred,
+      ...aside,
+      ...level.flatMap((box) => [box.right + 2, box.left - width - 2]),
+    ]) {
       const box = { left, top, right: left + width, bottom: top + height };
       const leader: Segment = [[clamp(x, left, box.right), clamp(y, top, box.bottom)], anchor];
       const length = Math.hypot(leader[0][0] - x, leader[0][1] - y);
@@ -50,6 +62,7 @@ export function nearestRoom(
       const crossings =
         texts.filter((text) => crosses(leader, text)).length +
         leaders.filter((other) => crosses(other, box)).length;
+      if (crossings > 0 && needsClearLeaders) continue;
       const cost = length + Math.min(1, crossings) * lengths.detour * em;
       if (cost < least) [best, least] = [{ box, leader }, cost];
     }

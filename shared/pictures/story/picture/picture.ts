@@ -28,6 +28,8 @@ export interface Picture {
   /** From the back to the front. Within a layer, shapes with the same look may be drawn together. */
   readonly layers: readonly (readonly Shape[])[];
   readonly rows: readonly Row[];
+  /** The layer with the names of the lanes. */
+  readonly names: readonly Shape[];
   /** The part right of the lanes' names. In the window it may be higher than the frame. */
   readonly plot: Box;
   /** The nodes that have no lane, because they took no part in what is in sight. */
@@ -111,6 +113,7 @@ function drawn(sheet: Sheet): Picture {
       bands,
       leadersMax: sheet.isSlide || (frame.slide === undefined && !sheet.isSqueezed) ? leadersMax : 0,
       lines,
+      needsClearLeaders: sheet.focus.slide?.isSketch === true,
       groundAt,
       onLeftOut,
       onPlaced: (label) => placed.push(label),
@@ -128,6 +131,7 @@ function drawn(sheet: Sheet): Picture {
   return {
     layers: [...sheet.inOrder, labels, names],
     rows: sheet.rows.rows,
+    names,
     plot,
     px: (x) => sheet.px(x),
     placeAt: (px) => sheet.placeAt(px),

@@ -6,6 +6,8 @@ import type { Box, Measure } from "../../drawing/shapes.ts";
 /** One lane of the picture. Several nodes share a lane when somebody has collapsed them, or when they do nothing. */
 export interface Lane {
   readonly name: string;
+  /** The lines of its name on a slide, if its author has broken it. */
+  readonly lines?: readonly string[] | undefined;
   readonly nodes: readonly NodeId[];
 }
 

@@ -37,8 +37,8 @@ interface SlideFocus {
   /** The messages that the words above the picture speak of. They are never faint. */
   readonly cited?: ReadonlySet<Arrow | Stub>;
   readonly clocks: ReadonlyMap<Mark, string>;
-  /** Whether the words of a mark and its clock are one label. */
-  readonly joinsClocks?: boolean;
+  /** In a sketch, a mark's words and clock are one label, and no leader line runs through a label. */
+  readonly isSketch?: boolean;
   readonly cone: Mark | null;
   /** Two marks whose relation is drawn. */
   readonly pair: readonly [Mark, Mark] | null;
@@ -97,7 +97,7 @@ export const clientFont = (em: number): Font => ({ size: em * 1.05, weight: 450 
 export function plotOf({ lanes, em, measure, width, height, slide }: Omit<Frame, "left" | "unit">): Box {
   if (slide !== undefined) {
     const names = [
-      ...lanes.map(({ name }) => measure(name, laneFont(em))),
+      ...lanes.flatMap(({ name, lines }) => lines ?? name).map((line) => measure(line, laneFont(em))),
       ...slide.clients.map((name) => measure(name, clientFont(em))),
     ];
     const left = Math.min(width / 3, em * 2.8 + Math.max(em, ...names));

@@ -1,7 +1,7 @@
 /** The labels of generated sketches, on slides and on paper, and what an exam and its solution show. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { Shape } from "../../../../shared/pictures/drawing/shapes.ts";
+import { crosses, type Shape } from "../../../../shared/pictures/drawing/shapes.ts";
 import { type FigureChoice, figureOf } from "../../../../shared/pictures/handouts/sketch/figure.ts";
 import { stampsOf, stampText } from "../../../../shared/pictures/sketch/clocks.ts";
 import { exerciseOf, exerciseSizes } from "../../../../shared/pictures/sketch/exercise.ts";
@@ -10,7 +10,7 @@ import { sketchDeck } from "../../../../shared/pictures/slides/sketch/deck.ts";
 import { runOf, selectionScript, sketchDiagram } from "../../../../shared/pictures/slides/sketch/diagram.ts";
 import { measure, shapesOn } from "../slides/decks.ts";
 import { sweep } from "../../../sweep.ts";
-import { lamport, named, sketchOf, validTexts } from "./sketches.ts";
+import { lamport, named, sketchOf, validTexts, withBreaks } from "./sketches.ts";
 
 const figure = (text: string, choice: FigureChoice = {}) =>
   figureOf(sketchOf(text), { title: "Test", widthCm: 12, heightMax: 1_000, ...choice }, measure);
@@ -50,6 +50,31 @@ describe("a name and its clock", () => {
           .toEqual([]);
         expect.soft(strayNames(text, shapesOf(text)), `figure ${seed}`).toEqual([]);
       }
+  });
+});
+
+describe("a long label", () => {
+  it("keeps its line breaks, on paper and on a slide", () => {
+    const lines = ["term 2", "term=2 prevLogIndex=4", "term=2 prevLogIndex=3", "so it keeps its log"];
+    for (const shapes of [
+      shapesOf(withBreaks),
+      shapesOf(withBreaks, { version: "exam" }),
+      shapesOn(sketchDeck({ text: withBreaks, file: "" }), 0),
+    ])
+      expect(wordsIn(shapes)).toEqual(expect.arrayContaining(lines));
+  });
+
+  it.each([700, 800, 900])("has no leader line through another one, in a width of %i", (width) => {
+    const run = runOf(sketchOf(withBreaks.replaceAll(/<br\/?>/g, " ")));
+    const { layers, labels, strays } = sketchDiagram(run).draw({ width, height: 400, measure }, null, 15);
+    const leaders = layers
+      .flat()
+      .flatMap((shape) => (shape.kind === "path" && shape.opacity === 0.7 ? [shape.points] : []));
+    expect(strays).toBeGreaterThan(0);
+    expect(leaders).toHaveLength(strays);
+    // It may touch its own label.
+    for (const [start, end] of leaders)
+      expect(labels.filter(({ box }) => crosses([start!, end!], box)).length).toBeLessThan(2);
   });
 });
 

@@ -5,7 +5,7 @@ import { runOf } from "../../../../shared/pictures/slides/sketch/diagram.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { played } from "../../explain/causes/played.ts";
-import { outline, problems, sketchOf } from "./sketches.ts";
+import { named, outline, problems, sketchOf, withBreaks } from "./sketches.ts";
 
 const mermaid = (...lines: string[]) => ["sequenceDiagram", ...lines].join("\n    ");
 
@@ -19,6 +19,11 @@ const exported = (eventLog: EventLog): string =>
       warn: () => {},
     }),
   ].join("");
+
+function breaksOf(text: string) {
+  const { lanes, items } = sketchOf(text);
+  return [...lanes, ...items].map(({ lines }) => lines);
+}
 
 describe("Mermaid", () => {
   it.each(String.raw`-> --> ->> -->> -) --) ->>+ -->>- -|\ --|/ -\\ --// ()->>()`.split(" "))(
@@ -118,6 +123,17 @@ describe("Mermaid", () => {
   it("brings an exported sketch back with its names", () => {
     const text = "lanes: Zoë; <b>, 节点\n节点: 50% #1\n节点 -> Zoë; <b>: a; b<br>\nZoë; <b> -x 节点: m";
     expect(outline(exported(runOf(sketchOf(text)).eventLog))).toEqual(outline(text));
+  });
+
+  it("keeps line breaks through an export, and when the ends get names", () => {
+    expect(breaksOf(withBreaks).filter(Boolean)).toHaveLength(6);
+    expect(breaksOf(exported(runOf(sketchOf(withBreaks)).eventLog))).toEqual(breaksOf(withBreaks));
+    expect(breaksOf(named(withBreaks))).toEqual(breaksOf(withBreaks));
+  });
+
+  it("knows a name with a line break by its words", () => {
+    const text = mermaid("A->>B: a<br>b ...", "B: c", "... a b", "cut: receive a b");
+    expect(outline(text)).toEqual(["A send a b to B", "B c", "B receive a b"]);
   });
 
   it("brings messages that cross back in their order", () => {

@@ -84,3 +84,12 @@ export function pastsOf({ items }: Sketch): Map<Item, Set<Item>> {
   }
   return pasts;
 }
+
+export const withBreaks = `sequenceDiagram
+  participant L as Leader<br/>term 2
+  participant F as Follower
+  L->>F: AppendEntries<br>term=2 prevLogIndex=4<br>prevLogTerm=1 leaderCommit=3
+  Note right of F: finds no entry at index 4,<br/>so it keeps its log<br/>and does not apply anything
+  F-->>L: success=false
+  L->>F: AppendEntries<br>term=2 prevLogIndex=3<br>prevLogTerm=1 leaderCommit=3
+  Note over F: appends`;
