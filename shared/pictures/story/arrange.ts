@@ -122,6 +122,7 @@ export function arrange(eventLog: EventLog, parts: Parts): Arranged {
       sender === undefined || !(isSketched(eventLog) || parts.look.isStepwise || parts.accented !== undefined)
         ? []
         : passedBy(byStep.values(), sender, first.node, parts.order);
+    const flanks = isSketched(eventLog) ? passed.flatMap(flanksOf) : [];
     const teller =
       first.name === "snapshot-cut"
         ? parts.steps.find(({ events }) => isCutFor(first, events[0]!))?.sender
@@ -138,7 +139,8 @@ export function arrange(eventLog: EventLog, parts: Parts): Arranged {
           (parts.look.bands === "labels" ? roomForLabel(before) : roomBehind(eventLog, before, first)),
       sender: origin && origin.x + (parts.look.namesMessages && origin.node !== first.node ? roomForName : 0),
       avoided:
-        sender && inLineWith([...(receivers.get(sender) ?? []), ...passed], sender, first.node, parts.order),
+        sender &&
+        inLineWith([...(receivers.get(sender) ?? []), ...passed, ...flanks], sender, first.node, parts.order),
       label:
         meant.label === null || meant.isSpanEdge === true
           ? undefined
@@ -168,6 +170,9 @@ function inLineWith(others: readonly Mark[], sender: Mark, node: NodeId, order: 
     .filter((other) => rise(other.node) * rise(node) > 0)
     .map((other) => sender.x + ((other.x - sender.x) * rise(node)) / rise(other.node));
 }
+
+/** Moving the end of a long arrow moves it little at the first lane that it crosses. So it avoids these places too. */
+const flanksOf = (mark: Mark): Mark[] => [-0.4, 0.4, 0.8].map((shift) => ({ ...mark, x: mark.x + shift }));
 
 /** The marks right of the sender, on the lanes that an arrow to this node crosses. */
 function passedBy(marks: Iterable<Mark>, sender: Mark, node: NodeId, order: readonly NodeId[]): Mark[] {

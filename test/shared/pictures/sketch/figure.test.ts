@@ -1,7 +1,7 @@
 /** The labels of generated sketches, on slides and on paper, and what an exam and its solution show. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { crosses, type Shape } from "../../../../shared/pictures/drawing/shapes.ts";
+import { crosses, distanceToLine, type Shape } from "../../../../shared/pictures/drawing/shapes.ts";
 import { type FigureChoice, figureOf } from "../../../../shared/pictures/handouts/sketch/figure.ts";
 import { stampsOf, stampText } from "../../../../shared/pictures/sketch/clocks.ts";
 import { exerciseOf, exerciseSizes } from "../../../../shared/pictures/sketch/exercise.ts";
@@ -103,6 +103,14 @@ describe("the figure of a sketch", () => {
       expect(font.size * sheets[0]!.pointsPerPixel!).toBeGreaterThanOrEqual(7);
       expect(at[0] + measure(text, font)).toBeLessThanOrEqual(sheets[0]!.width);
     }
+  });
+
+  it("keeps a long arrow clear of an event on the first lane that it crosses", () => {
+    const run = runOf(sketchOf("lanes: A, B, C, D\nD -> A: m ...\nC -> B\n... m"));
+    const diagram = sketchDiagram(run);
+    const { ways, rows, px, unit } = diagram.draw({ width: 400, height: 600, measure }, null, 15);
+    const { points } = ways.find(({ part }) => part.label === "m")!;
+    expect(distanceToLine([px(diagram.story.marks[1]!.x), rows[2]!.y], points)).toBeGreaterThan(unit * 0.6);
   });
 
   it("has the cone of a selected event", () => {
