@@ -3,7 +3,7 @@ import type { Mutable } from "../../mutable.ts";
 import { listed } from "../../text/listed.ts";
 import { lanesIn, lanesMax } from "./lanes.ts";
 import { guessed, messageName } from "./names.ts";
-import { type Message, type Receipt, spelled, unquoted } from "./notation.ts";
+import { type Message, type Receipt, spelled, unquoted, withSender } from "./notation.ts";
 import type { Problems } from "./problems.ts";
 import type { Numbered } from "./read.ts";
 import type { Copy, Item, Send, SketchLane } from "./types.ts";
@@ -146,16 +146,25 @@ class Course {
       });
   }
 
-  /** The name of a send goes before that of a message. */
   #receive({ line, lane: word, text, name }: Numbered<Receipt>): void {
     const lane = this.#lanes.get(word)!;
     if (!this.#isUp(lane, line)) return;
     const coming = this.#underWay.filter(({ copy }) => copy.to === lane);
-    const ended =
-      coming.find(({ send }) => send.name === text) ?? coming.find(({ send }) => send.text === text);
-    if (ended === undefined) return this.#problems.add(line, this.#whyNot(line, text));
+    const ended = firstCalled(text, coming) ?? this.#bySender(line, text, coming);
+    if (typeof ended === "string") return this.#problems.add(line, ended);
     this.#underWay = this.#underWay.filter((each) => each !== ended);
     this.#settle(ended, line, false, name);
+  }
+
+  /** The message of "m from P", or a sentence that says why there is none. */
+  #bySender(line: number, written: string, coming: readonly UnderWay[]): UnderWay | string {
+    const [text, word] = withSender(written);
+    const sender = this.#lanes.get(word);
+    if (sender === undefined) return this.#whyNot(line, written);
+    const any = firstCalled(text, coming);
+    if (any === undefined) return this.#whyNot(line, text);
+    const own = coming.filter(({ send }) => send.lane === sender);
+    return firstCalled(text, own) ?? `${called(text)} comes from ${any.send.lane.word}, not from ${word}.`;
   }
 
   /** Among messages with the same name, the oldest one is meant. */
@@ -184,6 +193,10 @@ class Course {
     return `No message "${name}" is under way${guessed(name, names)}`;
   }
 }
+
+/** The name of a send goes before that of a message. */
+const firstCalled = (text: string, among: readonly UnderWay[]): UnderWay | undefined =>
+  among.find(({ send }) => send.name === text) ?? among.find(({ send }) => send.text === text);
 
 const namesOf = ({ text, name }: Pick<Send, "text" | "name">): string[] =>
   name === undefined ? [text] : [text, name];

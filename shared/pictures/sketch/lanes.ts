@@ -29,7 +29,7 @@ export function lanesOf(read: readonly Numbered[], problems: Problems): Readonly
       if (words.has(word) || words.size === lanesMax) continue;
       const intended = isDeclaration(statement)
         ? undefined
-        : (likelyIntended(word, words, read) ?? withColon(word, read));
+        : (likelyIntended(word, words, read) ?? withComma(word, read) ?? withColon(word, read));
       if (intended !== undefined)
         problems.add(line, `"${word}" gets a lane of its own. Did you mean "${intended}"?`, "warning");
       words.add(word);
@@ -65,6 +65,14 @@ function likelyIntended(
     (name) => (name.length > 3 && suggestion(plain, [name]) !== "") || settingSynonyms[name]?.includes(plain),
   );
   return setting && `${setting}:`;
+}
+
+/** "Q, R" for the receiver "Q and R", unless another line shows that it is the name of a lane. */
+function withComma(word: string, read: readonly Numbered[]): string | undefined {
+  const list = word.replaceAll(/ (and|&) /g, ", ").replace(/^and /, "");
+  const isLane = (each: Numbered) =>
+    each.kind === "message" ? each.from === word : lanesIn(each).includes(word);
+  return list === word || read.some(isLane) ? undefined : list;
 }
 
 /** "Carol: hi" for the "Carol hi" of "Bob -> Carol hi", unless another line shows that it is the name of a lane. */

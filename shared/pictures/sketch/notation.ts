@@ -145,6 +145,12 @@ function endOf(lane: string, rest: string, verb: string): Statement {
     : mistake('The receiver of this message is missing. Write it as in "P sends m to Q as p1".');
 }
 
+/** Splits "m from P". The sender is empty if none is named. */
+export function withSender(written: string): readonly [text: string, sender: string] {
+  const [text, sender] = splitAt(written, /(?<=^| )from (?!.* from )/i) ?? [written, ""];
+  return [unquoted(text), unquoted(sender)];
+}
+
 /** Null when there is no arrow in `head`. */
 function messagesOf(head: string, label: string | null): Statement[] | null {
   for (const [direction, arrow] of Object.entries(arrows)) {

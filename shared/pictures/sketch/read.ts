@@ -1,7 +1,7 @@
 /** Splits the text of a sketch into lines, and reads each one in the notation of sketches or in Mermaid's. */
 import { escapeLine } from "../../text/escape.ts";
 import { endOfSettings, mermaidStatementsOf, otherDiagram } from "./mermaid.ts";
-import { mistake, type Statement, statementsOf, unquoted } from "./notation.ts";
+import { mistake, type Statement, statementsOf, unquoted, withSender } from "./notation.ts";
 
 export type Numbered<Each = Statement> = Each & { readonly line: number };
 
@@ -55,7 +55,7 @@ function withDotsAsText(read: readonly Numbered[]): Numbered[] {
   const ended = new Set(
     read.flatMap((each) =>
       each.kind === "arrival" || each.kind === "loss" || each.kind === "receipt"
-        ? [each.text, each.text.replace(/(^| )at .*/, "")]
+        ? [each.text, each.text.replace(/(^| )at .*/, ""), withSender(each.text)[0]]
         : [],
     ),
   );

@@ -246,3 +246,24 @@ describe("any text", () => {
     );
   });
 });
+
+describe("a sentence about a message", () => {
+  it.each(["", "sequenceDiagram\n"])("may name the sender (%#)", (head) => {
+    const { items } = sketchOf(`${head}P sends m to Q\nR sends m to Q\nQ receives m from R as q1`);
+    expect(items[2]).toMatchObject({ name: "q1", send: { lane: { word: "R" } } });
+  });
+
+  it("is told when the sender is another one", () => {
+    expect(problems("R: a\nP sends m to Q\nQ receives m from R")).toContain(
+      '3 error: The message "m" comes from P, not from R.',
+    );
+    expect(problems("R: a\nP sends news from R to Q\nQ receives news from R")).toEqual([]);
+  });
+
+  it("is told that receivers take a comma", () => {
+    expect(problems("P sends m to Q and R")).toContain(
+      '1 warning: "Q and R" gets a lane of its own. Did you mean "Q, R"?',
+    );
+    expect(problems("P -> Q and R: m\nQ and R: a")).toEqual([]);
+  });
+});
