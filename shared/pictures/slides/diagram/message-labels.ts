@@ -75,7 +75,13 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label 
   if (written !== undefined) return { label: written || null, isNamed: true };
   if (isOnItsWay && sends.every((each) => isDelayedByRule(eventLog, each, ["delay", "hold"]))) {
     const receivers = "to" in part ? [part.to.node] : part.receivers;
-    return { label: `slow ${usual.shortLabel ?? usual.label} to ${nodesLabel(receivers)}`, isNamed: true };
+    const short = usual.shortLabel ?? usual.label;
+    // An arrow that arrives shows its receiver, which leaves room for the message's body.
+    const hasBody = "to" in part && usual.label !== short;
+    return {
+      label: hasBody ? `${usual.label}, slow` : `slow ${short} to ${nodesLabel(receivers)}`,
+      isNamed: true,
+    };
   }
   if (!isDrawn) return {};
   // Its dashes say that a message is under way.

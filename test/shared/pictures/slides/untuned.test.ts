@@ -69,6 +69,18 @@ describe("the messages of a request", () => {
   });
 });
 
+it("a slow message keeps its body", () => {
+  const { deck } = lessonOf(`
+name: Paxos
+cluster: { kind: paxos, nodes: [A, B] }
+rarePaths: false
+steps:
+  - do: [{ rule: { do: delay, message: ACCEPT, to: B, by: 20ms } }, { act: { node: A, action: propose, value: milk } }]
+    caption: A proposes.
+end: 1s`);
+  expect(labelsOf(diagramOn(deck), "ACCEPT")).toEqual(["accept (1, milk), slow"]);
+});
+
 it("a message has the lesson's words for its type, or else those of its kind", () => {
   const { deck, scenario, eventLog } = lessonOf(`
 name: Paxos
