@@ -271,6 +271,8 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
           : pen.isHighlighted
             ? priorities.highlightedMessage
             : priorities.message,
+    // Several lines fit in few places, so they choose before the clocks do.
+    ...(label.includes("\n") && { priority: priorities.multilineMessage }),
     // The words for a repair or for a value that was read are a part of the story. Those of an errand are not.
     anchor: label === arrow.label && !isAlongside ? points[0] : undefined,
     ...(sheet.isSlide && { way, anchor: detour?.corners[corners.length >> 1] ?? points[1] }),

@@ -6,6 +6,7 @@ export const priorities = {
   clientBar: 101,
   selected: 100,
   selectedClock: 99,
+  multilineMessage: 98,
   thenArrow: 97,
   clockSetback: 96,
   operation: 95,
