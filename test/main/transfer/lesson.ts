@@ -58,6 +58,7 @@ cluster: { kind: ./greeting.ts, nodes: [A, B], settings: { options: { answers: f
 steps:
   - do: { act: { node: A, action: greet } }
     caption: A greets B.
+    look: [greeted]
 end: 1s
 label:
   greeted: { node: B, type: receive }
