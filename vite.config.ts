@@ -162,15 +162,16 @@ const licences: Plugin = {
   },
 };
 
-/** The programs stay readable for their stack traces. Only large chunks that consist mostly of libraries are minified. */
+/** The programs keep their lines for their stack traces. Only large chunks that consist mostly of libraries are minified. */
 const smallLibraries: Plugin = {
   name: "small-libraries",
   generateBundle(_options, bundle) {
     for (const chunk of Object.values(bundle)) {
       if (chunk.type !== "chunk") continue;
-      const foreign = Object.entries(chunk.modules).filter(([id]) => id.includes("node_modules"));
-      const length = foreign.reduce((sum, [, { renderedLength }]) => sum + renderedLength, 0);
-      if (length < Math.max(30_000, chunk.code.length / 2)) continue;
+      const lengthOf = (ids: string[]) => ids.reduce((sum, id) => sum + chunk.modules[id]!.renderedLength, 0);
+      const all = Object.keys(chunk.modules);
+      const foreign = all.filter((id) => id.includes("node_modules"));
+      if (lengthOf(foreign) < Math.max(30_000, lengthOf(all) / 2)) continue;
       chunk.code = minifySync(chunk.fileName, chunk.code, { module: true, mangle: { keepNames: true } }).code;
       delete bundle[`${chunk.fileName}.map`];
     }
@@ -410,6 +411,8 @@ const builds: Record<string, UserConfig> = {
             ],
           },
           comments: false,
+          // Only variables get short names. A stack trace keeps its functions, its classes and its short lines.
+          minify: { compress: false, mangle: { keepNames: true }, codegen: { removeWhitespace: false } },
           paths: sqlitePaths,
         },
       },
