@@ -13,6 +13,7 @@ import {
   type UserConfig,
 } from "vite";
 import manifest from "./package.json" with { type: "json" };
+import { browserTargets, failureFile, polyfills } from "./main/browsers/plugins.ts";
 import { packedEnding } from "./main/files/packed.ts";
 import { packedFiles } from "./main/transfer/packed-plugin.ts";
 import { sitePlugins } from "./main/site/plugins.ts";
@@ -296,12 +297,12 @@ const builds: Record<string, UserConfig> = {
   renderer: {
     root: at("renderer"),
     base: "./",
-    plugins: [react(), licences, packedAssets],
+    plugins: [react(), polyfills, failureFile, licences, packedAssets],
     resolve: slimFontkit,
     build: {
       outDir: at("dist", "renderer"),
       emptyOutDir: true,
-      target: "es2023",
+      target: browserTargets,
       sourcemap: true,
       // Small files stay files: the page's policy loads nothing from data: addresses.
       assetsInlineLimit: 0,
@@ -325,14 +326,14 @@ const builds: Record<string, UserConfig> = {
   site: {
     root: at("renderer"),
     base: "./",
-    plugins: [react(), licences, sitePlugins(at(), onlyWhatIsUsed)],
+    plugins: [react(), polyfills, licences, sitePlugins(at(), onlyWhatIsUsed)],
     resolve: slimFontkit,
     // The usual names also have a line number, which only makes the site larger.
     css: { modules: { generateScopedName: "_[local]_[hash:base64:4]" } },
     build: {
       outDir: at("dist", "site"),
       emptyOutDir: true,
-      target: "es2023",
+      target: browserTargets,
       // The page may ask for nothing but its scripts, so fonts and pictures are inside them.
       assetsInlineLimit: Infinity,
       cssCodeSplit: false,
@@ -341,7 +342,12 @@ const builds: Record<string, UserConfig> = {
       rolldownOptions: {
         input: { site: at("renderer", "entry.site.tsx") },
         treeshake: onlyWhatIsUsed,
-        output: { format: "cjs", strict: true },
+        output: {
+          format: "cjs",
+          strict: true,
+          // Inside the entry's file, it would run after the files that the entry requires.
+          codeSplitting: { groups: [{ name: "prelude", test: /base[\\/]prelude\.ts$/ }] },
+        },
         // A classic script has no `import.meta`. PDFKit refuses to start without its address.
         transform: { define: { "import.meta.url": "document.baseURI", "import.meta": "{}" } },
       },

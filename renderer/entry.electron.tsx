@@ -1,3 +1,4 @@
+import "./base/prelude.ts";
 import { connectElectron } from "./base/host/connect.electron.ts";
 import { desktopFiles } from "./base/host/files.electron.ts";
 import { labShown } from "./base/idle.ts";

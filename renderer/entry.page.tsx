@@ -1,3 +1,4 @@
+import "./base/prelude.ts";
 import { labStore } from "./base/store.ts";
 import { followAddress } from "./page/address.ts";
 import { connectPage } from "./page/connect.ts";

@@ -1,3 +1,4 @@
+import "./base/prelude.ts";
 import { applyTheme, onSystemTheme } from "./base/theme.ts";
 import { createRoot } from "react-dom/client";
 import { reportBlock, type ReportPage } from "../shared/report/types.ts";

@@ -1,3 +1,4 @@
+import "./base/prelude.ts";
 import { version } from "virtual:site";
 import { registerCommands } from "./base/commands.ts";
 import { labStore } from "./base/store.ts";

@@ -1,3 +1,4 @@
+import "./base/prelude.ts";
 import { connectWeb, takeToken } from "./base/host/connect.web.ts";
 import { webFiles } from "./base/host/files.web.ts";
 import { pageStorage } from "./base/host/page-storage.ts";

@@ -244,7 +244,8 @@ const allowed: Record<string, readonly string[]> = {
     "main/kinds/handlers.ts",
     "main/kinds/hosts.ts",
   ],
-  "main/transfer": ["shared", "main/sessions", "main/files", "main/lab"],
+  "main/browsers": [],
+  "main/transfer": ["shared", "main/browsers/failure.ts", "main/sessions", "main/files", "main/lab"],
   "main/scenario": [
     "main/time.ts",
     "shared",
@@ -270,7 +271,7 @@ const allowed: Record<string, readonly string[]> = {
   ],
   "main/speed": [],
   "main/studio": ["shared", "main/files", "main/lab", "main/scenario", "main/hunt", "main/kinds/studios.ts"],
-  "main/site": ["shared", "main/studio", "package.json"],
+  "main/site": ["shared", "main/browsers", "main/studio", "package.json"],
   "main/web": ["shared", "main/files", "main/http"],
   "main/electron": [
     "shared",

@@ -9,6 +9,7 @@
  * that does not compress.
  */
 import { gzipSync } from "node:zlib";
+import { failureScript } from "../browsers/failure.ts";
 
 /**
  * A script holds bytes only as text. Base64 needs eight characters for six bytes, and base 116 needs seven. Its digits
@@ -63,6 +64,7 @@ export const loaderOf = (
   lesson: string,
   style: string,
 ): string => `
+${failureScript}
 const lightconeFiles = {};
 (() => {
   const needs = ${JSON.stringify(needs)};
@@ -91,8 +93,10 @@ const lightconeFiles = {};
   }
   function fetchFile(file) {
     if (!fetched.has(file))
-      fetched.set(file, arrive(file).catch(() => {
+      fetched.set(file, arrive(file).catch((error) => {
         fetched.delete(file);
+        // The browser lacks something. Another try would not help.
+        if (error instanceof ReferenceError) throw error;
         throw new Error("A part of the site could not be loaded (" + file + "): check the connection, or reload the page.");
       }));
     return fetched.get(file);
@@ -109,7 +113,7 @@ const lightconeFiles = {};
   const load = (path) => Promise.all(needs[nameOf(path)].map(fetchFile)).then(() => require(path));
   const [style, entry] = ${JSON.stringify([style, entry])};
   Promise.all([style, ...needs[entry]].map(fetchFile)).then(() => [style, entry].forEach(require)).catch((error) => {
-    document.querySelector("#lab p").textContent = "Lightcone could not start. " + error.message + " If that does not help, use a newer browser.";
+    lightconeFailed(error);
     throw error;
   });
   if (location.hash.includes("lesson=")) for (const file of needs[${JSON.stringify(lesson)}]) fetchFile(file).catch(() => {});

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { build, type Plugin, type Rolldown } from "vite";
 import manifest from "../../package.json" with { type: "json" };
+import { browserTargets, polyfills } from "../browsers/plugins.ts";
 import { loaderOf, scriptOf, styleScriptOf } from "./loader.ts";
 
 /** The modules that renderer/site/built.d.ts declares. Files are parsed here, so that the page only parses the one it plays. */
@@ -189,10 +190,10 @@ const siteWorker = (root: string, treeshake: Rolldown.TreeshakingOptions): Plugi
         configFile: false,
         root,
         logLevel: "error",
-        plugins: noOtherKinds.map((plugin) => plugin(root)),
+        plugins: [polyfills, ...noOtherKinds.map((plugin) => plugin(root))],
         build: {
           write: false,
-          target: "es2023",
+          target: browserTargets,
           chunkSizeWarningLimit: Infinity,
           rolldownOptions: {
             input: join(root, "renderer", "kinds", "algorithm", "site", "worker.ts"),

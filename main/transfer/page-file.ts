@@ -19,7 +19,7 @@ import { hasSlides } from "../../shared/scenario/has-slides.ts";
 import { isOnlyReal } from "../../shared/scenario/only-real.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
-import { block, headOf, tailOf } from "./page-frame.ts";
+import { block, headOf, openingNote, tailOf } from "./page-frame.ts";
 import { viewerIn } from "./viewer.ts";
 
 /** The changes of a lesson and its "What if?" are simulated in the page. */
@@ -63,10 +63,7 @@ export function* pageOf(
     view,
   };
   const viewer = viewerIn(rendererDir, lazyModulesFor(source, scenario));
-  yield headOf(
-    title,
-    `<p style="padding: 40vh 2em 0; text-align: center; font-family: sans-serif">Opening the session. If this text stays, JavaScript is blocked or the file is cut short.</p>`,
-  );
+  yield headOf(title, openingNote("session"));
   yield block(blockTypes.about, JSON.stringify(about));
   for (let from = 0; from < events.length; from += blockEvents)
     yield block(blockTypes.events, JSON.stringify(toColumns(events.slice(from, from + blockEvents))));

@@ -8,6 +8,9 @@ import { loader, type Viewer } from "./viewer.ts";
 export const block = (type: string, text: string, attributes = ""): string =>
   `<script type="${type}"${attributes}>${gzipSync(text).toString("base64")}</script>\n`;
 
+export const openingNote = (subject: string): string =>
+  `<p style="padding: 40vh 2em 0; text-align: center; font-family: sans-serif">Opening the ${subject}. If this text stays, JavaScript is blocked or the file is cut short.</p>`;
+
 /** `waiting` is the markup that is seen until the viewer runs. `mark` is a line by which the file can be known. */
 export function headOf(title: string, waiting: string, mark = ""): string {
   const hash = createHash("sha256").update(loader).digest("base64");

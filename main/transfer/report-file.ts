@@ -4,7 +4,7 @@ import { againLines, reportLines } from "../../shared/report/lines.ts";
 import { reportBlock, type ReportPage } from "../../shared/report/types.ts";
 import { markupOf } from "../../shared/text/escape.ts";
 import { withFile } from "../files/with-file.ts";
-import { block, headOf, tailOf } from "./page-frame.ts";
+import { block, headOf, openingNote, tailOf } from "./page-frame.ts";
 import { viewerIn } from "./viewer.ts";
 
 const mark = '<meta name="generator" content="Lightcone report">\n';
@@ -13,7 +13,7 @@ export function writeReportFile(path: string, page: ReportPage, rendererDir: str
   const lines = [...reportLines(page), "", ...againLines(page.again)].map(markupOf);
   const text = `<noscript><pre style="white-space: pre-wrap">${lines.join("\n")}</pre></noscript>`;
   const parts = [
-    headOf(`${page.word}: ${page.title}`, text, mark),
+    headOf(`${page.word}: ${page.title}`, text + openingNote("report"), mark),
     block(reportBlock, JSON.stringify(page)),
     ...tailOf(viewerIn(rendererDir, [], "report.html")),
   ];

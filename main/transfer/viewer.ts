@@ -8,6 +8,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import { blocksAtOnce, blockTypes } from "../../shared/formats/html-page/blocks.ts";
+import { failureScript } from "../browsers/failure.ts";
 import { readUnpacked } from "../files/packed.ts";
 
 /** The built window lies beside the built programs. */
@@ -28,7 +29,8 @@ export interface Viewer {
   readonly licences: string;
 }
 
-export const loader = `const lightconeAddresses = new Map();
+export const loader = `${failureScript}
+const lightconeAddresses = new Map();
 const lightconeEarly = new Map();
 function lightconeUnpack(block) {
   const [early, { text }] = [lightconeEarly.get(block), block];
@@ -57,9 +59,7 @@ const lightconeImport = async (name) => import(await lightconeAddress(name));
   for (const block of [...document.querySelectorAll('[type="${blockTypes.events}"]')].slice(0, ${blocksAtOnce}))
     lightconeEarly.set(block, (async () => lightconeUnpack(block))().catch(() => ""));
   await started;
-})().catch((error) => {
-  document.body.textContent = "This page is damaged, or the browser is too old for it. " + error;
-});`;
+})().catch(lightconeFailed);`;
 
 /** Vite's list of what it has built, by the paths of the sources. */
 type Manifest = Readonly<Record<string, { readonly file: string; readonly imports?: readonly string[] }>>;

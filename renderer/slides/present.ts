@@ -29,6 +29,9 @@ export const usePresenting = create<{
 
 const stop = () => labStore.setState({ lecture: "off" });
 
+/** On an iPhone, `fullscreenElement` is undefined. */
+const fillsScreen = () => Boolean(document.fullscreenElement);
+
 /** A frame or a phone may refuse. The slide then fills the page instead. */
 export async function fillScreen(): Promise<void> {
   if (!document.fullscreenEnabled) return;
@@ -41,7 +44,7 @@ export async function fillScreen(): Promise<void> {
 export function presentOnFullScreen(): void {
   const wasPresenting = labStore.getState().lecture !== "off";
   labStore.setState({ lecture: "on" });
-  if (wasPresenting && document.fullscreenElement === null) void fillScreen();
+  if (wasPresenting && !fillsScreen()) void fillScreen();
 }
 
 /** Null with one display, and where the browser or the person does not tell. */
@@ -87,7 +90,7 @@ export async function presentWithNotes(): Promise<void> {
   if (notes === null) {
     const text = "The browser blocked the window for your notes. Allow pop-ups for this page, and try again.";
     showToast({ level: "error", text, action: { label: "Try again", run: () => void presentWithNotes() } });
-    if (document.fullscreenElement === null) return;
+    if (!fillsScreen()) return;
   } else {
     furnish(notes);
     usePresenting.setState({ notes });
@@ -109,14 +112,13 @@ function keepAwake(signal: AbortSignal): void {
 }
 
 function leaveScreenIfOver(): void {
-  if (labStore.getState().lecture === "off" && document.fullscreenElement !== null)
-    void document.exitFullscreen();
+  if (labStore.getState().lecture === "off" && fillsScreen()) void document.exitFullscreen();
 }
 
 function present(signal: AbortSignal): void {
   const closeNotes = () => usePresenting.getState().notes?.close();
   const follow = () => {
-    const isFullScreen = document.fullscreenElement !== null;
+    const isFullScreen = fillsScreen();
     usePresenting.setState({ isFullScreen });
     // The browser keeps the Escape that leaves the full screen to itself.
     if (!isFullScreen && usePresenting.getState().notes === null) stop();
@@ -129,7 +131,7 @@ function present(signal: AbortSignal): void {
     leaveScreenIfOver();
   });
   keepAwake(signal);
-  if (document.fullscreenElement !== null) follow();
+  if (fillsScreen()) follow();
   // The lecture may be over before the screen is filled.
   else if (usePresenting.getState().notes === null) void fillScreen().then(leaveScreenIfOver);
 }

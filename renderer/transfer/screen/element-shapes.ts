@@ -15,6 +15,7 @@ import buttons from "../../base/ui/button.module.css";
 import type { Drawing } from "./captioned.ts";
 import { fontOf, opacityOf, paintOf } from "./paint.ts";
 import { svgShapes } from "./svg-shapes.ts";
+import { isShown } from "./is-shown.ts";
 
 const controls = `input, select, .${buttons["button"]!.split(" ")[0]!}, [data-control], [data-picture] details:not([open])`;
 
@@ -85,8 +86,8 @@ function textsOf(node: Text, style: CSSStyleDeclaration, opacity: number): Shape
 
 function shapesOf(element: Element, outerOpacity: number): Shape[] {
   const style = getComputedStyle(element);
-  const isShown = style.display === "contents" || element.checkVisibility({ visibilityProperty: true });
-  if (element.matches(controls) || element.matches("defs, marker") || !isShown) return [];
+  const isDrawn = style.display === "contents" || isShown(element);
+  if (element.matches(controls) || element.matches("defs, marker") || !isDrawn) return [];
   const box = boxOf(element.getBoundingClientRect());
   const isClipping = style.overflowY !== "visible";
   // Words for screen readers stand in a box of one pixel.

@@ -19,6 +19,7 @@ import { canvasShapes } from "./canvas-shapes.ts";
 import { captioned, type Drawing } from "./captioned.ts";
 import { elementDrawing } from "./element-shapes.ts";
 import { storyDrawing } from "./story-drawing.ts";
+import { isShown } from "./is-shown.ts";
 
 export const windowMeasure = (): Measure => measureIn(readTokens(document.body));
 
@@ -90,9 +91,7 @@ export function slideSheet(): Sheet | null {
 
 /** The view marks its picture with `data-picture`, and may say in `data-about` what it is of. */
 export function viewSheet(id: string, title: string): Sheet | null {
-  const element = [...document.querySelectorAll<HTMLElement>(`[data-picture="${id}"]`)].findLast((each) =>
-    each.checkVisibility(),
-  );
+  const element = [...document.querySelectorAll<HTMLElement>(`[data-picture="${id}"]`)].findLast(isShown);
   return element === undefined
     ? null
     : titled([title, element.dataset["about"] ?? ""], elementDrawing(element));

@@ -18,7 +18,7 @@ export const isInstalledFormat = (name: ExportFormatName): name is "html" | "ses
   name === "html" || name === "session";
 
 export const formats: Readonly<Record<ExportFormatName, Format>> = {
-  html: format("Web page", "html", "one file with viewer and session, for any browser, without network"),
+  html: format("Web page", "html", "one file with viewer and session, for a browser, without network"),
   session: format("Session file", "lightcone", "a session file for another lab"),
   jsonl: format("JSON Lines", "jsonl", "every event with all of its fields, one JSON object a line"),
   csv: format("CSV", "csv", "a table for spreadsheets"),

@@ -5,6 +5,7 @@ import type { Frame, Page } from "playwright-core";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { packSketch } from "../../../renderer/site/sketch-link.ts";
 import { recordedLessons } from "../../assets/scenarios.ts";
+import { testBrowsers } from "../browsers/test-browsers.ts";
 import { AlgorithmPlace } from "../kinds/algorithm/place/place.ts";
 import { backtracking, counter, endless } from "../kinds/algorithm/place/samples.ts";
 import { beginByHand, click, forgetfulAcceptor, takeDiskAway } from "../kinds/algorithm/place/by-hand.ts";
@@ -363,3 +364,5 @@ it("has the fullest bar of a lesson in one row on a phone", async () => {
 });
 
 describe("its simulated cluster", () => testCluster(visits));
+
+describe("old browsers", () => testBrowsers(visits));

@@ -1,4 +1,5 @@
 /** The Web Worker in which the site runs the jobs of the place Algorithm. It is built as one script (main/site/plugins.ts). */
+import "../../../base/prelude.ts";
 import { loadAlgorithm } from "../../../../shared/kinds/algorithm/load.ts";
 import { answerJob } from "../../../../shared/kinds/algorithm/lab/jobs.ts";
 import type { JobRequest } from "../../../../shared/kinds/algorithm/lab/queue.ts";

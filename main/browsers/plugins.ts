@@ -1,0 +1,49 @@
+/** The steps of a build that fit the pages and their workers to the browsers of supported.ts. */
+import compat from "core-js-compat";
+import type { Plugin } from "vite";
+import { failureScript } from "./failure.ts";
+import { oldestBrowsers } from "./supported.ts";
+
+/** Vite rewrites newer syntax and CSS for these. */
+export const browserTargets = Object.entries(oldestBrowsers).map(([name, version]) => name + version);
+
+/**
+ * The built-ins of ES2024 and ES2025 except 16-bit floats, and the later ones that our code uses. The rest of core-js
+ * stays out: to correct rare cases, it would replace `splice`, `freeze` and others by slower code, in new browsers too.
+ */
+const wanted = [
+  /^es\.iterator\.(constructor|from|drop|take|every|some|find|filter|map|flat-map|for-each|reduce|to-array)$/,
+  /^es\.(map|object)\.group-by$/,
+  /^es\.promise\.(try|with-resolvers)$/,
+  /^es\.(set|json|array-buffer)\./,
+  /^es\.string\.(is|to)-well-formed$/,
+  /^es\.regexp\.escape$/,
+  /^web\.url\.(can-)?parse$/,
+];
+
+/** The module `virtual:polyfills`, with those of the wanted built-ins that one of the browsers lacks. */
+export const polyfills: Plugin = {
+  name: "polyfills",
+  resolveId: { filter: { id: /^virtual:polyfills$/ }, handler: (id) => `\0${id}` },
+  load: {
+    filter: { id: /virtual:polyfills$/ },
+    handler: () =>
+      compat({ targets: oldestBrowsers, modules: wanted })
+        .list.map((name) => `import "core-js/modules/${name}.js";`)
+        .join("\n"),
+  },
+};
+
+/** The lab's policy allows no script inside its page, so there the script of failure.ts is a file. */
+export const failureFile: Plugin = {
+  name: "failure-file",
+  buildStart() {
+    this.emitFile({ type: "asset", name: "failure.js", source: failureScript });
+  },
+  transformIndexHtml(_html, { bundle = {} }) {
+    const file = Object.values(bundle).find(
+      (each) => each.type === "asset" && each.source === failureScript,
+    )!;
+    return [{ tag: "script", attrs: { defer: true, src: `./${file.fileName}` }, injectTo: "head-prepend" }];
+  },
+};

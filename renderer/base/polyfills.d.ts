@@ -1,0 +1,2 @@
+/** The build makes this module (main/browsers/plugins.ts). */
+declare module "virtual:polyfills";
