@@ -163,15 +163,17 @@ const licences: Plugin = {
   },
 };
 
+const lengthOf = (modules: readonly [string, { readonly renderedLength: number }][]) =>
+  modules.reduce((sum, [, { renderedLength }]) => sum + renderedLength, 0);
+
 /** The programs keep their lines for their stack traces. Only large chunks that consist mostly of libraries are minified. */
 const smallLibraries: Plugin = {
   name: "small-libraries",
   generateBundle(_options, bundle) {
     for (const chunk of Object.values(bundle)) {
       if (chunk.type !== "chunk") continue;
-      const lengthOf = (ids: string[]) => ids.reduce((sum, id) => sum + chunk.modules[id]!.renderedLength, 0);
-      const all = Object.keys(chunk.modules);
-      const foreign = all.filter((id) => id.includes("node_modules"));
+      const all = Object.entries(chunk.modules);
+      const foreign = all.filter(([id]) => id.includes("node_modules"));
       if (lengthOf(foreign) < Math.max(30_000, lengthOf(all) / 2)) continue;
       chunk.code = minifySync(chunk.fileName, chunk.code, { module: true, mangle: { keepNames: true } }).code;
       delete bundle[`${chunk.fileName}.map`];
