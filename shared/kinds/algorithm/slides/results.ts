@@ -16,7 +16,11 @@ import { isRecord, texts } from "../../../trace/detail.ts";
 import type { Detail, RecordedEvent } from "../../../trace/event.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 
-const textOf = (event: RecordedEvent): string => String(fieldOf(event, "text"));
+/** The field `text` of an output has only its beginning. */
+function textOf(event: RecordedEvent): string {
+  const whole = fieldOf(event, event.name === "output" ? "value" : "text");
+  return typeof whole === "string" ? whole : JSON.stringify(whole);
+}
 
 export const textsOf = (run: SettledRun, node: NodeId, name: "label" | "output"): string[] =>
   localsOf(run, name, node).map(textOf);

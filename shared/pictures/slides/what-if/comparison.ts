@@ -62,6 +62,8 @@ function settled(played: WhatIfRuns): Runs {
   for (const { call } of both.left.record.calls)
     if (call.request.kind === "data")
       for (const whole of [call.request.key, call.request.value ?? ""]) short(whole);
+  for (const { name, value } of scenario.steps.flatMap((step) => step.do))
+    if (name === "act" && typeof value.value === "string") short(value.value);
   const hits = whatIfs.flatMap((whatIf) => hitBy(both.right.eventLog, whatIf) ?? []).sort(timeOrder);
   return { ...both, hits, short, quoted: (whole) => `“${short(whole)}”` };
 }

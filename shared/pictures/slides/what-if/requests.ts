@@ -1,10 +1,9 @@
 /** The topics of requests. The calls of two runs are paired by the action that has made them, or else by their client. */
 import type { TimeMs } from "../../../ids.ts";
-import type { DataRequest } from "../../../scenario/run.types.ts";
 import { oncePer } from "../../../memoise.ts";
 import { describeAction } from "../../../scenario/describe.ts";
-import type { CallRecord, RunRecord } from "../../../scenario/run.types.ts";
-import { canonicalText } from "../../../text/canonical.ts";
+import type { CallRecord, DataRequest, RunRecord } from "../../../scenario/run.types.ts";
+import { canonicalText, isSameJson } from "../../../text/canonical.ts";
 import { capitalised } from "../../../text/phrases.ts";
 import type { Both } from "../../../trace/compare/comparison.ts";
 import type { Json } from "../../../trace/event.ts";
@@ -72,6 +71,8 @@ function nameOf(
 ): string {
   if (origin === undefined) return `the load of ${client}`;
   const action = left.scenario.steps[origin.step]!.do[origin.action]!;
+  if (action.name === "act" && typeof action.value.value === "string")
+    return `“${describeAction({ ...action, value: { ...action.value, value: short(action.value.value) } })}”`;
   if (request.kind !== "data" || action.name !== request.op) return `“${describeAction(action)}”`;
   const who = client === `client-${node}` ? "the" : `${client}'s`;
   return `${who} ${verbOf(request.op)} of ${short(request.key)}${request.value === undefined ? "" : ` = ${quoted(request.value)}`} at ${node}`;
@@ -88,10 +89,24 @@ function shownIndex({ left, right }: Both<readonly CallRecord[]>, changedAt: Tim
   return other >= 0 ? other : right.findIndex(({ returnedAt }) => (returnedAt ?? Infinity) >= changedAt);
 }
 
+const quorumOf = (run: SettledRun, call: CallRecord) =>
+  detailOf(eventsOfCall(run, call).find(isReply), "reply").answered?.toSorted();
+
+/** Of a repeated request whose answers are all the same, the first call with another quorum. Otherwise -1. */
+function otherQuorumIndex(runs: Runs, { left, right }: Both<readonly CallRecord[]>): number {
+  const keys = new Set(left.map(({ call: { request } }) => request.kind === "data" && request.key));
+  if (keys.size > 1 || canonicalText(left.map(toldTo)) !== canonicalText(right.map(toldTo))) return -1;
+  return right.findIndex(
+    (call, index) => !isSameJson(quorumOf(runs.left, left[index]!), quorumOf(runs.right, call)),
+  );
+}
+
 function requestTopic(runs: Runs, first: CallRecord, name: string, quorumName: QuorumName): Topic {
   const callsOf = ({ record }: SettledRun) => callsIn(record).get(pairingOf(first)) ?? [];
   const both = { left: callsOf(runs.left), right: callsOf(runs.right) };
-  const shown = shownIndex(both, runs.hits[0]!.at - runs.right.record.span!.from);
+  const otherQuorum = otherQuorumIndex(runs, both);
+  const shown =
+    otherQuorum >= 0 ? otherQuorum : shownIndex(both, runs.hits[0]!.at - runs.right.record.span!.from);
   const isSingle = both.left.length <= 1 && both.right.length <= 1;
   const { request } = first.call;
   const needed = request.kind === "data" ? quorumName(runs.left, request) : null;
@@ -103,10 +118,7 @@ function requestTopic(runs: Runs, first: CallRecord, name: string, quorumName: Q
       const call = calls.at(shown) ?? calls.at(-1);
       if (call === undefined) return { value: [] };
       const events = eventsOfCall(run, call);
-      const quorum =
-        isSingle && needed !== null
-          ? detailOf(events.find(isReply), "reply").answered?.toSorted()
-          : undefined;
+      const quorum = (isSingle || otherQuorum >= 0) && needed !== null ? quorumOf(run, call) : undefined;
       const waitedMs = isSingle && call.returnedAt !== null ? call.returnedAt - call.invokedAt : undefined;
       return { value: calls.map(toldTo), quorum, waitedMs, events };
     },
@@ -116,7 +128,7 @@ function requestTopic(runs: Runs, first: CallRecord, name: string, quorumName: Q
       return `${capitalised(name)} ${all.length === 0 ? "is never made" : predicateOf(runs, all[0]!)}`;
     },
     isBad: (all) => all.at(-1)?.kind === "error" || all.at(-1)?.kind === "open",
-    quorumWords: "answered by",
+    quorumWords: isSingle ? "answered by" : `no. ${shown + 1} answered by`,
     answers: (event) => both.left.some((call) => eventsOfCall(runs.left, call).includes(event)),
   });
 }
