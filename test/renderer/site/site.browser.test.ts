@@ -100,7 +100,10 @@ it("asks what if by click and key, keeps it in a link and a file, and says where
   await page.keyboard.press("w");
   await item(/^“yes” from B/).press("ArrowRight");
   await item("Drop it").press("Enter");
-  const outcome = () => slideIn(page, "what-if").getByText("Coordinator times out before").waitFor();
+  const outcome = () =>
+    slideIn(page, "what-if")
+      .getByText(/^What if “yes” from B/)
+      .waitFor();
   await outcome();
   await expect.poll(() => fragmentOf(page)).toMatch(/&slide=3&whatif=drop:VOTE:B:Coordinator:1,end$/);
   const link = await fragmentOf(page);
@@ -124,6 +127,26 @@ it("asks what if by click and key, keeps it in a link and a file, and says where
   await told(page, /This is a recording of etcd/);
   await page.keyboard.press("w");
   await told(page, "Real servers never do the same twice");
+});
+
+it("opens the rows and the links of a what-if by click and key", async () => {
+  const { page } = await visits.open(
+    `${visits.site.hosted}#lesson=12&slide=2&whatif=delay:READ_REPLY:B:C:1:6000,end`,
+  );
+  const slide = slideIn(page, "what-if");
+  const button = (name: string) => slide.getByRole("button", { name });
+  const chosen = (name: string) => slide.getByRole("button", { name, pressed: true }).waitFor();
+  await chosen("client 3");
+  await button("linearizable").click();
+  await chosen("linearizable");
+  await button("client 3").press("Enter");
+  await chosen("client 3");
+  await button("The whole run").click();
+  await slide.getByText("with the change").waitFor();
+  await button("All results").press("Space");
+  await button("client 2").waitFor();
+  await button("What changed").press("Enter");
+  await chosen("client 3");
 });
 
 it("from the disk, the address follows lesson and slide, and Back and a reload return to them", async () => {

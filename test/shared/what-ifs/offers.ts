@@ -1,4 +1,5 @@
 /** Offers: the what-ifs that the window offers for the shipped lessons, by a click or in a slide's menu. */
+import type { Source } from "../../../shared/contract/source.ts";
 import { drawFrom } from "../../../shared/draw.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
 import { Cache } from "../../../shared/memoise.ts";
@@ -17,7 +18,7 @@ import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
 import { finish } from "../../../shared/work.ts";
 import { demonstrations, textOf } from "../../assets/scenarios.ts";
-import { lessonOf, measure } from "../pictures/slides/decks.ts";
+import { lessonOf, measure, runOf } from "../pictures/slides/decks.ts";
 
 export interface Offer {
   readonly file: string;
@@ -98,10 +99,25 @@ export function sampleOf(offers: readonly Offer[], count: number, seed: number):
   return offers.filter((offer) => chosen.has(offer));
 }
 
-export function play(offer: Offer): Tried {
-  const { source, eventLog } = lessonIn(offer.file);
-  return { ...offer, ...finish(whatIfDeck(source, eventLog, offer.whatIfs)) };
+const sources = new Cache<Source>(128);
+
+/** `text`: that of a lesson. */
+export function whatIfOn(text: string, ...whatIfs: readonly WhatIf[]): WhatIfDeck {
+  const source = sources.of(text, () => ({
+    format: 1,
+    kind: "scenario",
+    file: "lesson.yaml",
+    text,
+    seed: 1,
+    holds: true,
+  }));
+  return finish(whatIfDeck(source, runOf(text).eventLog, whatIfs));
 }
+
+export const play = (offer: Offer): Tried => ({
+  ...offer,
+  ...whatIfOn(textOf(offer.file), ...offer.whatIfs),
+});
 
 /** Adds a what-if by a random click in the changed run. Undefined if that run has nothing to click. */
 export function stackedOn(offer: Offer, seed: number): Offer | undefined {

@@ -98,14 +98,15 @@ picture: { diagram: { words: { PREPARE: "", PROMISE: "{ballot}, {nothing}", time
   expect(messageName(scenario, eventLog, prepare)).toBe("prepare 1");
 });
 
-it("both runs of a what-if have the lesson's words and cards", () => {
+it("both runs of a what-if have the lesson's words", () => {
   const { source, eventLog } = lessonOf(textOf("51-two-phase-commit-without-a-crash.yaml"));
   const whatIf = whatIfSchema.parse({ drop: { message: "PREPARE", from: "Coordinator", to: "B", nth: 1 } });
-  const panels = finish(whatIfDeck(source, eventLog, [whatIf])).deck.slides[0]!.panels();
-  const diagrams = panels.map(({ figure }) => figure as Diagram);
-  expect(panels[1]!.heading).toContain("“prepare” from Coordinator to B");
+  const { title, slides } = finish(whatIfDeck(source, eventLog, [whatIf])).deck;
+  const diagrams = ["The lesson's run", "The whole run"].map((name) =>
+    diagramOn(slides[0]!.links!.find(({ text }) => text === name)!.deck(), 0),
+  );
+  expect(title).toContain("“prepare” from Coordinator to B");
   expect(diagrams.map((diagram) => labelsOf(diagram, "VOTE"))).toEqual([["yes", "yes"], ["yes"]]);
-  expect(diagrams.map(({ cards }) => cards.length)).toEqual([3, 3]);
 });
 
 it("a list inside a record keeps its brackets", () => {
