@@ -141,7 +141,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/pictures/drawing",
     "shared/checks/event-refs.ts",
     "shared/checks/types.ts",
-    "shared/explain/causes/undelivered.ts",
+    "shared/explain",
     "shared/trace",
     "shared/scenario",
     "shared/simulation",

@@ -56,12 +56,7 @@ function explainLoss(inquiry: Inquiry, lost: RecordedEvent): Draft {
 }
 
 /** These are asked where nothing has gone wrong. */
-export const ordinaryQuestions: readonly Question["kind"][] = [
-  "origin",
-  "knowledge",
-  "copies",
-  "waiting request",
-];
+const ordinary: readonly Question["kind"][] = ["origin", "knowledge", "copies", "waiting request"];
 
 const proofFinding = (_inquiry: Inquiry, event: RecordedEvent) =>
   reportsFailure(event) ? String(event.id) : null;
@@ -86,7 +81,7 @@ export function* findingsOf(inquiry: Inquiry): Generator<number, Question[]> {
     if (subject === null || findings.has(subject ?? "")) continue;
     yield index / events.length;
     const [question] = questionsAbout(inquiry, event);
-    if (question !== undefined && !ordinaryQuestions.includes(question.kind))
+    if (question !== undefined && !ordinary.includes(question.kind))
       findings.set(subject ?? String(question.event.id), question);
   }
   return [...findings.values()];

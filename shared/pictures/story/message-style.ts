@@ -15,6 +15,8 @@ export interface MessageStyle {
   readonly label?: (end: RecordedEvent) => string | null;
   /** What a lesson calls it. By default, that is its `label`, or else its name in lower case. */
   readonly words?: (send: RecordedEvent) => string;
+  /** Tells it from like messages, where no caption does: "entry 4". */
+  readonly fullName?: (send: RecordedEvent) => string;
   /** A word that is shown only for the request that somebody looks at. */
   readonly errand?: string;
   /** On paper, the label of the step that sends it. */

@@ -39,7 +39,7 @@ export function arrowOf(
 
 /** A fault with its place and its moments. */
 type Obstacle = TimedFault & { readonly fault: DrawnFault };
-type Ending = Pick<Stub, "fate" | "cause"> & { readonly event: RecordedEvent };
+type Ending = Pick<Stub, "fate" | "cause" | "hasArrived"> & { readonly event: RecordedEvent };
 
 /** A message has arrived by this time after the death of its sender, or it never will. */
 const afterlifeMs = 2_000;
@@ -93,6 +93,10 @@ function endingOf(
     (complete === undefined
       ? !style.look.messagesMatterAlike && met(eventLog.last - afterlifeMs, ends(node, peer))
       : met(complete.last, ends(peer)));
+  // The simulator records the loss of each message that finds its receiver dead.
+  const exit = death ? complete?.event(death.cause.event) : undefined;
+  if (detailOf(exit, "exited").expected === false && send.at < exit!.at)
+    return { event: send, fate: "lost", hasArrived: true, ...death };
   return { event: send, fate: death ? "lost" : "under way", ...death };
 }
 
@@ -146,11 +150,12 @@ export function stubsOf(
     ].join(),
   );
   const ended = [...groups.values()].map((same): Stub => {
-    const { fate, cause, send } = same[0]!;
+    const { fate, cause, send, hasArrived } = same[0]!;
     return {
       from,
       fate,
       ...(cause && { cause }),
+      ...(hasArrived === true && { hasArrived }),
       receivers: [...new Set(same.map((each) => each.send.peer as NodeId))].sort(naturalOrder),
       events: same.map(({ event }) => event),
       value: carriedBy(send, values),

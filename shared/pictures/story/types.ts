@@ -103,6 +103,8 @@ export interface Waiting {
 /** Messages of one step that have not arrived, all for the same reason. */
 export interface Stub extends Sent {
   readonly receivers: readonly NodeId[];
+  /** True when its receiver has stopped by itself while it handled the message. */
+  readonly hasArrived?: boolean;
   /** "held": it waits at a cut. "unknown": the recording has a gap where they would arrive. */
   readonly fate: "cut" | "held" | "lost" | "under way" | "unknown";
   /** The cut or the end of a process that stopped them. It may have begun after they left. */

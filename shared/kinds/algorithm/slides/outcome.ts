@@ -89,10 +89,10 @@ function labelTopics(runs: Runs): Topic[] {
   return byNode<string | null>(runs, upInBoth(runs), lastLabelAt, (nodes) => ({
     about: { kind: "label", nodes },
     name: `${listed(nodes)} in the end`,
-    cell: (label) => (label === null ? "never at rest" : runs.quoted(label)),
+    cell: (label) => (label === null ? "still changing" : runs.quoted(label)),
     sentence: (label) =>
       label === null
-        ? withVerb(nodes, "never comes to rest")
+        ? withVerb(nodes, "keeps changing")
         : `${withVerb(nodes, "ends")} in the state ${runs.quoted(label)}`,
   }));
 }

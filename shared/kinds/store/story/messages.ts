@@ -15,6 +15,13 @@ function entries(send: RecordedEvent): string {
   return count === 1 ? "entry" : "entries";
 }
 
+function indexedEntries(send: RecordedEvent): string {
+  const { entries: count = 0, previousIndex = 0 } = detailOf(send, "APPEND");
+  return count === 0
+    ? entries(send)
+    : `${entries(send)} ${previousIndex + 1}${count === 1 ? "" : `–${previousIndex + count}`}`;
+}
+
 export const storeMessageStyles: Readonly<Record<string, MessageStyle>> = {
   FORWARD: { role: "write", errand: "forward" },
   FORWARD_REPLY: { role: "answer", words: () => "result" },
@@ -33,8 +40,12 @@ export const storeMessageStyles: Readonly<Record<string, MessageStyle>> = {
   REPAIRED: { label: () => "anti-entropy" },
   HANDOVER: { label: () => "handover" },
   PROPOSE: { role: "write", words: () => "forward" },
-  APPEND: { role: "write", words: entries },
-  APPEND_ACK: { errand: "ack", words: () => "stored" },
+  APPEND: { role: "write", words: entries, fullName: indexedEntries },
+  APPEND_ACK: {
+    errand: "ack",
+    words: () => "stored",
+    fullName: (send) => `stored ${detailOf(send, "APPEND_ACK").match}`,
+  },
   APPEND_REJECT: { words: () => "log differs" },
   HEARTBEAT_ACK: { words: () => "ack" },
   READ_INDEX: { words: () => "read index?" },

@@ -60,9 +60,11 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label 
   const { isDrawn, ...usual } = styleOf(eventLog).lessonWords(send);
   const isOnItsWay = "to" in part || part.fate === "under way";
   if (script.namesAll === true) {
-    const { role, text } = messageStyleOf(send);
+    const { role, text, fullName } = messageStyleOf(send);
     const answer = role === "copies" ? part.value?.text : undefined;
-    const name = queryName(send) ?? (written || ofText || answer || text?.(send) || usual.label);
+    const name =
+      queryName(send) ?? fullName?.(send) ?? (written || ofText || answer || text?.(send) || usual.label);
+    if ("fate" in part && part.hasArrived === true) return { label: name };
     if ("fate" in part && part.cause?.kind === "down" && part.receivers.join() === part.cause.node) {
       const fate = part.events[0]!.type === "lost" ? "is down" : "stops before it answers";
       return { label: `${quotedName(name)}: ${part.cause.node} ${fate}`, isNamed: true };

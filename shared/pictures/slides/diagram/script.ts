@@ -25,8 +25,6 @@ export interface Script {
   readonly also?: readonly RecordedEvent[];
   /** Only the steps of these events are drawn, and those in `look` and `said`. */
   readonly only?: readonly RecordedEvent[] | undefined;
-  /** Replaces the whole choice of events, for a part of a diagram that is already chosen. */
-  readonly exactly?: readonly RecordedEvent[];
   /** Adds the causes of all that is drawn, also those that `hidden` and `only` leave out. */
   readonly drawsCauses?: boolean;
   /** These stand out, and all others are faint. Without any, all are drawn alike. */

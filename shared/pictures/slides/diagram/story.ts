@@ -77,7 +77,6 @@ export function chosenBy(eventLog: EventLog, script: Script): Chosen {
     newFrom: from ?? null,
     labelTones: script.labelTones,
   };
-  if (script.exactly !== undefined) return withExactly(chosen, script.exactly);
   const bounds = { isEarlier, hasLane: ({ node }: RecordedEvent) => isDrawn(node) };
   // A cause may be a request, whose reply has causes of its own.
   for (let size = -1; size < chosen.events.length;) {
@@ -87,16 +86,6 @@ export function chosenBy(eventLog: EventLog, script: Script): Chosen {
     if (script.clients === undefined) break;
   }
   return chosen;
-}
-
-function withExactly(chosen: Chosen, events: readonly RecordedEvent[]): Chosen {
-  const kept = idsOf(events);
-  return {
-    ...chosen,
-    events: [...new Set(events)].sort(timeOrder),
-    kept,
-    hides: (event) => !kept.has(event.id) && (event.type === "send" || chosen.hides!(event)),
-  };
 }
 
 /** Without its reply, a request would seem to be still under way. Without its request, a reply has no bar. */

@@ -1,7 +1,11 @@
 /** The slides of a what-if: the table of what has changed with a diagram of one row, and the lesson's own figures. */
+import { eventsOfRow } from "./chains.ts";
+import { rowDiagrams } from "./diagrams.ts";
+import { orderSentence } from "./order.ts";
+import { firstDrawn, tableRowsOf } from "./table-rows.ts";
 import type { Source } from "../../../contract/source.ts";
-import { ordinaryQuestions, questionsAbout } from "../../../explain/causes/questions.ts";
-import { type Explanation, Inquiry } from "../../../explain/explanation.ts";
+import { questionsAbout } from "../../../explain/causes/questions.ts";
+import { eventsIn, type Explanation, Inquiry } from "../../../explain/explanation.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { listed } from "../../../text/listed.ts";
 import { plural, withCommas } from "../../../text/phrases.ts";
@@ -13,7 +17,8 @@ import type { Work } from "../../../work.ts";
 import type { Deck, Slide, SlideLink, Table } from "../types.ts";
 import { describeWhatIf, hitBy } from "./aims.ts";
 import { compare, type Comparison, type Row } from "./comparison.ts";
-import { type Drawing, rowDiagram, runDiagrams, toldEvents } from "./diagrams.ts";
+import { runDiagrams, toldEvents } from "./diagrams.ts";
+import type { Drawing } from "./script.ts";
 import { ownFiguresOf } from "./own-figures.ts";
 import { playingWhatIfs, whatIfFile, type WhatIfRuns } from "./runs.ts";
 import { assumptionLine, cellsOf, headlineOf, resultColumns, sameLine } from "./table.ts";
@@ -30,7 +35,7 @@ export interface WhatIfDeck {
 const rowsMax = { shown: 4, results: 9, steps: 14 };
 
 /** A longer answer of Why would take the room of the diagram. Its link has it. */
-const answerMax = 160;
+const answerMax = 220;
 
 const once = <Value>(make: () => Value): (() => Value) => {
   let made: Value | undefined;
@@ -48,7 +53,6 @@ class Views {
   readonly #comparison: Comparison;
   readonly #inquiry: Inquiry;
   readonly #title: string;
-  /** Those that differ. If no value does, the lesson's answer is among them. */
   readonly #rows: readonly Row[];
 
   constructor(played: WhatIfRuns, comparison: Comparison) {
@@ -58,19 +62,10 @@ class Views {
     this.#inquiry = new Inquiry(eventLog, new Causality(eventLog));
     const met = played.whatIfs.filter((whatIf) => hitBy(eventLog, whatIf) !== undefined);
     this.#title = `What if ${listed(met.map((whatIf) => describeWhatIf(whatIf, scenario, eventLog)))}?`;
-    const { rows } = comparison;
-    const differing = rows.filter(({ difference }) => difference !== "none");
-    const same = rows.filter(({ difference }) => difference === "none");
-    const answers = same
-      .filter(({ isAsked }, index) => isAsked || index === 0)
-      .slice(-2)
-      .toReversed();
-    this.#rows = differing.some(({ difference }) => difference !== "crash")
-      ? differing
-      : [...answers, ...differing];
+    this.#rows = tableRowsOf(comparison);
   }
 
-  readonly main = once((): Deck => this.#ofRow(this.#rows[0]!));
+  readonly main = once((): Deck => this.#ofRow(this.#rows[0]!, firstDrawn(this.#comparison, this.#rows)));
 
   #deck(
     slides: readonly (Partial<Slide> & Pick<Slide, "caption">)[],
@@ -117,8 +112,11 @@ class Views {
     const more = others.get(false)?.length ?? 0;
     const rest = [
       ...shown.map(({ topic, difference }) => (difference === "none" ? null : (topic.caveat ?? null))),
+      shown.some(({ difference }) => difference === "quorum")
+        ? "The first answers count; their order may vary by chance."
+        : null,
       more === 0 ? null : `${plural(more, "more result differs", "more results differ")}.`,
-      sameLine(others.get(true) ?? [], 1),
+      sameLine(others.get(true) ?? []),
     ];
     const notes = [
       { text: rest.filter((line) => line !== null).join(" "), fill: "text-3" },
@@ -131,29 +129,38 @@ class Views {
     };
   }
 
-  #ofRow(row: Row): Deck {
-    const isSame = this.#comparison.rows[0]!.difference === "none";
-    const caption = isSame ? `The same outcome. ${row.topic.sentence(row.right.value)}.` : headlineOf(row);
+  /** `told` is the row of the headline. */
+  #ofRow(told: Row, row = told): Deck {
+    const { rows, runs } = this.#comparison;
+    const caption = headlineOf(told, rows);
     const table = this.#table(row);
-    const events = (row.right.events ?? []).filter((event) => event !== undefined);
-    const { figure, isThinned } = rowDiagram(this.#drawing("right"), row);
-    const figures = ownFiguresOf(this.#played, events).map((panels) => ({ caption, panels: () => panels }));
-    const footnote = isThinned ? "The changed run, main steps only" : "The changed run";
+    const events = eventsOfRow(runs.right, row);
     const [why] = events
       .toReversed()
       .flatMap((event) => questionsAbout(this.#inquiry, event))
       .filter(({ kind }) => kind !== "knowledge");
-    const links = why === undefined ? [] : [{ text: "Why?", deck: () => this.#why(why.explain()) }];
-    const isPressing =
-      why !== undefined && row.difference === "value" && !ordinaryQuestions.includes(why.kind);
-    const answer = isPressing ? why.explain().answer : null;
-    const text = answer !== null && answer.length <= answerMax ? answer : null;
-    const diagram = { caption, footnote, panels: () => [{ heading: null, figure, isChanged: true }] };
-    // A diagram without a message says less than the lesson's own figure.
-    const [first, ...others] =
-      figure.story.arrows.length + figure.story.stubs.length === 0 && figures.length > 0
-        ? figures
-        : [diagram, ...figures];
+    const explanation = why?.explain();
+    const links = explanation === undefined ? [] : [{ text: "Why?", deck: () => this.#why(explanation) }];
+    // An answer about the lesson's own faults would seem to be about the change.
+    const isOfChange =
+      explanation !== undefined &&
+      row === told &&
+      row.difference === "value" &&
+      explanation.answer.length <= answerMax &&
+      runs.hits.some(({ id }) => eventsIn(explanation.sentences).includes(id));
+    const text = isOfChange ? explanation.answer : orderSentence(runs, row, row === told);
+    const stretches = rowDiagrams(this.#drawing("right"), [
+      ...new Set([row, ...this.#rows.slice(0, rowsMax.shown)]),
+    ]);
+    const diagrams = stretches.map(({ figure, footnote }, index) => ({
+      caption: index === 0 ? caption : `Later: ${row.topic.sentence(row.right.value)}.`,
+      footnote,
+      panels: () => [{ heading: null, figure, isChanged: true }],
+    }));
+    const figures = ownFiguresOf(this.#played, events).map((panels) => ({ caption, panels: () => panels }));
+    // If no step of the row follows a crash, a diagram says less than the lesson's own figure.
+    const isIdle = runs.hits.every((hit) => hit.name === "kill" && events.every(({ id }) => id < hit.id));
+    const [first, ...others] = isIdle && figures.length > 0 ? figures : [...diagrams, ...figures];
     return this.#deck([{ ...first!, text, table }, ...others], links);
   }
 

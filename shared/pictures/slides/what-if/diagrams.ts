@@ -1,139 +1,33 @@
 /**
- * The diagrams of a what-if. A row is drawn as one of the lab's outline is: the story of its key, from its first cause to
- * its last event. Where that is too much for a slide, only its own events stay, with their nearest causes.
+ * The diagrams of a what-if. A row is drawn as one of the lab's outline is: the story of its key, in the time from its first
+ * cause to its last event. A story that is too long loses time, and never a step within its time: that would fake causes.
  */
-import { isRequest } from "../../../trace/requests.ts";
-import { canHit } from "./aims.ts";
-import { withoutAbsent } from "../../../fields.ts";
-import { scriptOf } from "../diagram/figure.ts";
+import { listed } from "../../../text/listed.ts";
+import { plural } from "../../../text/phrases.ts";
+import { eventsOfRow, roundOf, withChains } from "./chains.ts";
+import { faultWords } from "./fault-words.ts";
+import { changesIn, type Drawing, scriptFor } from "./script.ts";
 import type { Key } from "../../../ids.ts";
-import { styleOf } from "../../../kinds/stories.ts";
-import { formatDuration } from "../../../scenario/phrases.ts";
 import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
-import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { eventsOfKey } from "../../../trace/subjects.ts";
-import { detailOf, isLab, isLocal } from "../../../trace/typed.ts";
-import { messageName } from "../diagram/words.ts";
+import { isLab } from "../../../trace/typed.ts";
 import { withOtherEnds } from "../../story/chosen.ts";
-import { quotedName } from "../../story/labels.ts";
-import { sendOf } from "../../story/marks.ts";
-import { stepOf } from "../../story/steps.ts";
-import { earlierAnswers } from "../diagram/causes.ts";
 import { Diagram } from "../diagram/diagram.ts";
 import type { Script } from "../diagram/script.ts";
 import { chosenBy, tell } from "../diagram/story.ts";
 import { Moments } from "../shot.ts";
-import { hitBy } from "./aims.ts";
 import type { Row } from "./comparison.ts";
-import type { SettledRun, Topic } from "./topic.ts";
+import type { SettledRun } from "./topic.ts";
 
 /** More marks and lanes than these cannot be told apart on a slide. */
-const marksMax = 19;
+const marksMax = 21;
 const lanesMax = 5;
-/** A run of so few marks is drawn whole. */
-const shortRun = 12;
-/** How many messages a chain of causes has at most. An election with a pre-vote has four. */
-const depths = [6, 4, 2, 1, 0];
-
-/** Longer than the usual latency of the simulator. */
-const momentMs = 5;
-
-/** What is drawn of one run. */
-export interface Drawing {
-  readonly run: SettledRun;
-  readonly whatIfs: readonly WhatIf[];
-}
-
-/** A lesson slows its links down so that its messages come one by one. That is not a fault. */
-const setsPace = (act: RecordedEvent): boolean =>
-  act.name === "link" &&
-  Object.keys(detailOf(act, "link").settings ?? {}).every((name) => name === "latency");
-
-function changesIn({ run: { scenario, eventLog }, whatIfs }: Drawing): Map<RecordedEvent, Said> {
-  return new Map(
-    whatIfs.flatMap((whatIf): [RecordedEvent, Said][] => {
-      const hit = hitBy(eventLog, whatIf);
-      if (hit === undefined) return [];
-      if ("crash" in whatIf) return [[hit, { text: "crashes" }]];
-      const fate = "drop" in whatIf ? "lost" : `${formatDuration(whatIf.delay.by)} late`;
-      return [
-        [
-          hit,
-          {
-            text: `${quotedName(messageName(scenario, eventLog, hit))} to ${hit.peer}: ${fate}`,
-            on: "message",
-          },
-        ],
-      ];
-    }),
-  );
-}
-
-/** It has the lesson's look. It lacks the author's words for single events, which may not hold in another run. */
-function scriptFor(drawing: Drawing, named: readonly RecordedEvent[], label?: Topic["label"]): Script {
-  const { scenario, eventLog, start } = drawing.run;
-  const { keys, hide, also, colours, clocks, states, clients } = scenario.picture?.diagram ?? {};
-  const shot = { scenario, eventLog, whole: eventLog, start, look: [], labelled: () => undefined };
-  const { whole: _, ...author } = scriptOf(
-    withoutAbsent({ keys, hide, also, colours, clocks, states, clients }),
-    shot,
-  );
-  const changes = changesIn(drawing);
-  const own = [...named, ...changes.keys()];
-  const ends = own.flatMap((event) => withOtherEnds(eventLog, event));
-  const ownKeys = own.flatMap(
-    (event) => event.key ?? (detailOf(event, "request-failed").key as Key | undefined) ?? [],
-  );
-  const labels = named.flatMap((event): [number, Said][] => {
-    const text = label?.(event);
-    return text === undefined ? [] : [[event.id, { text }]];
-  });
-  return {
-    ...author,
-    keys:
-      ownKeys.length > 0
-        ? [...new Set(ownKeys)]
-        : scenario.picture === undefined || "diagram" in scenario.picture
-          ? author.keys!
-          : [],
-    words: Object.fromEntries(
-      Object.entries(author.words!).filter(([name, text]) => text !== "" || name !== "output"),
-    ),
-    hidden: [
-      ...[...author.hidden!, ...eventLog.all.filter(({ op }) => op === "membership")].filter(
-        (event) =>
-          event.node !== labLane && !withOtherEnds(eventLog, event).some((end) => ends.includes(end)),
-      ),
-      ...eventLog.lab.filter(
-        (act) => setsPace(act) || (act.name === "request-failed" && !named.includes(act)),
-      ),
-    ],
-    also: [...author.also!, ...ends],
-    said: new Map([...labels, ...[...changes].map(([{ id }, said]) => [id, said] as const)]),
-    accented: [...changes.keys()].filter(({ type }) => type === "send"),
-    complete: eventLog,
-    colouredFrom: start,
-    namesAll: true,
-    isCompact: true,
-  };
-}
-
-/** With the messages that have set them off, up to this depth. An answer brings the others that were counted with it. */
-function withChains(run: SettledRun, events: readonly RecordedEvent[], depth: number): RecordedEvent[] {
-  const { eventLog, start } = run;
-  const firsts = events.filter(({ node }) => node !== labLane).map((event) => stepOf(eventLog, event)[0]!);
-  const arrivals = firsts
-    .filter((first) => depth > 0 && first.type === "receive" && sendOf(eventLog, first)!.id > start.id)
-    .flatMap((first) => [
-      first,
-      ...(styleOf(eventLog).countedAnswers?.(eventLog, first) ?? earlierAnswers(eventLog, first)),
-    ]);
-  const sends = [...new Set(arrivals)].map((arrival) => sendOf(eventLog, arrival)!);
-  const earlier = sends.length === 0 ? [] : withChains(run, sends, depth - 1);
-  return [...new Set([...events, ...firsts.filter(({ type }) => type === "local"), ...arrivals, ...earlier])];
-}
+/** The most marks beside cards with a log, which take half the width. */
+const marksBesideLog = 8;
+/** The messages in the chain that leads to a row. An election with a pre-vote has four. */
+const chainMax = 4;
 
 /** Of a large cluster, only the lanes with a step or a change are drawn. */
 function diagramFor({ scenario }: SettledRun, eventLog: EventLog, script: Script): Diagram {
@@ -157,121 +51,122 @@ function diagramFor({ scenario }: SettledRun, eventLog: EventLog, script: Script
     )
     .filter(({ id }) => markOf.get(id)?.label === null)
     .map(({ id }): [number, Said] => [id, { text: "steps down" }]);
-  const fitted = { ...script, lanes, said: new Map([...retreats, ...script.said!]) };
+  const worded = faults.flatMap((fault): [number, Said][] => {
+    const text = faultWords(fault, eventLog);
+    return text === null ? [] : [[fault.event, { text }]];
+  });
+  const fitted = { ...script, lanes, said: new Map([...retreats, ...worded, ...script.said!]) };
   const diagram = new Diagram(eventLog, fitted);
-  // Cards with a log take half the width.
   const hasLog = diagram.cards.some(({ lines }) => lines.some((line) => Array.isArray(line?.value)));
-  return hasLog && marks.length > shortRun / 2
+  return hasLog && marks.length > marksBesideLog
     ? new Diagram(eventLog, { ...fitted, states: undefined })
     : diagram;
 }
 
-/** The run up to the last of these events. A crash needs the end of its process, and a lost message its loss. */
-function runUntil(eventLog: EventLog, events: readonly RecordedEvent[]): EventLog {
-  const ends = events.map((event) => {
-    if (event.name === "kill")
-      return eventLog.lab.find(({ id, name }) => id > event.id && name === "exited") ?? event;
-    return (event.type === "send" ? eventLog.lost(event.message!) : undefined) ?? event;
-  });
-  const last = ends.sort(timeOrder).at(-1)!;
-  // The copies of a request that fails at once must not seem to stay under way.
-  const arrivals = events
-    .filter(isRequest)
-    .flatMap((request) => stepOf(eventLog, request))
-    .flatMap(({ message }) =>
-      message === undefined ? [] : (eventLog.lost(message) ?? eventLog.receives(message)),
-    )
-    .filter(({ at }) => at < last.at + momentMs);
-  return new Moments(eventLog).until([last, ...arrivals].sort(timeOrder).at(-1));
-}
+/** The steps of a run's story, of which a slide draws a stretch. */
+class Steps {
+  readonly firsts: readonly RecordedEvent[];
+  readonly #run: SettledRun;
+  readonly #script: Script;
 
-/** The like messages of a changed one: those of its step, and the next on its link that arrives. */
-function likeOf(eventLog: EventLog, hit: RecordedEvent): RecordedEvent[] {
-  if (hit.type !== "send" || hit.op === "membership") return [];
-  const isLike = ({ type, name, request }: RecordedEvent) =>
-    type === "send" && name === hit.name && request === hit.request;
-  const arrivalOf = ({ message }: RecordedEvent) => eventLog.receives(message!)[0]?.id ?? Infinity;
-  const next = eventLog
-    .lane(hit.node)
-    .find(
-      (send) =>
-        isLike(send) && send.id > hit.id && send.peer === hit.peer && arrivalOf(send) < arrivalOf(hit),
+  constructor(run: SettledRun, script: Script) {
+    const { marks, faults } = tell(run.eventLog, script);
+    const acts = faults
+      .flatMap(({ event }) => run.eventLog.event(event) ?? [])
+      .filter(({ node }) => node === labLane);
+    this.firsts = [...new Set([...marks.map(({ events }) => events[0]!), ...acts])]
+      .filter((event) => timeOrder(script.from!, event) <= 0)
+      .sort(timeOrder);
+    this.#run = run;
+    this.#script = script;
+  }
+
+  /** That of the last step up to this event. A kill counts as the end of its process. */
+  indexOf(event: RecordedEvent): number {
+    return Math.max(
+      0,
+      this.firsts.findLastIndex((first) =>
+        event.node === labLane ? first.at <= event.at : timeOrder(first, event) <= 0,
+      ),
     );
-  return [
-    ...stepOf(eventLog, hit).filter((send) => isLike(send) && send !== hit && canHit(eventLog, send)),
-    ...withOtherEnds(eventLog, next),
-  ];
+  }
+
+  /** Both indexes are drawn. */
+  stretch(first: number, last: number): Stretch {
+    const { eventLog, record } = this.#run;
+    const [own, next] = [this.firsts[last], this.firsts[last + 1]];
+    // What is recorded before the next step belongs to it: a loss, or the end of a killed process.
+    const ends = eventLog.all.filter(
+      (event) =>
+        next !== undefined &&
+        (event.type === "lost" || event.name === "exited") &&
+        timeOrder(event, next) < 0,
+    );
+    const part =
+      next === undefined ? eventLog : new Moments(eventLog).until([own!, ...ends].sort(timeOrder).at(-1));
+    const from = first === 0 ? this.#script.from! : this.firsts[first]!;
+    // Cards would be taken for the final state.
+    const figure = diagramFor(this.#run, part, { ...this.#script, from, ...(next && { states: undefined }) });
+    const left = [...(first > 0 ? ["earlier"] : []), ...(next ? ["later"] : [])];
+    const absent = record.nodes.length - figure.nodes.length;
+    const missing = [
+      ...(left.length > 0 ? [`${listed(left)} steps`] : []),
+      ...(absent > 0 ? [plural(absent, "node")] : []),
+    ];
+    return {
+      figure,
+      footnote: missing.length === 0 ? "Time is not to scale" : `Not drawn: ${missing.join(", ")}`,
+    };
+  }
 }
 
-/** From the first cited event on. `isThinned`: of the steps, only the cited ones and the restarts are drawn. */
-function partDiagram(run: SettledRun, part: EventLog, given: Script, isThinned: boolean): Diagram {
-  const [first] = given.cited!;
-  const from = first!.node === labLane ? first! : stepOf(part, first!)[0]!;
-  const ends = given.cited!.flatMap((event) => withOtherEnds(part, event));
-  const messages = new Set(ends.flatMap(({ message }) => message ?? []));
-  const hidden = given.hidden!.filter(({ message }) => !messages.has(message!));
-  const script = { ...given, from, hidden, also: [...given.also!, ...ends] };
-  if (!isThinned) return diagramFor(run, part, script);
-  const steps = new Set(ends.flatMap((event) => stepOf(part, event)));
-  const locals = chosenBy(part, script).events.filter(
-    (event) => isLocal(event, "start") || (event.type === "local" && steps.has(event)),
-  );
-  const thinned = { ...script, exactly: [...ends, ...locals] };
-  // A role that begins in a step that is left out has no place.
-  const { roles, markOf } = tell(part, thinned);
-  const hasRoles = roles.every(
-    ({ turns: [turn] }) => turn === undefined || markOf.has(turn.id) || timeOrder(turn, from) < 0,
-  );
-  return diagramFor(run, part, { ...thinned, hasRoles });
-}
-
-export interface RowDiagram {
+export interface Stretch {
   readonly figure: Diagram;
-  /** True when it lacks steps of its time that the lesson would draw. */
-  readonly isThinned: boolean;
+  /** Says what it leaves out. */
+  readonly footnote: string;
 }
 
-export function rowDiagram(drawing: Drawing, { topic, right }: Row): RowDiagram {
+/** The change and the first of these rows: in one diagram, or else the row in a second one. */
+export function rowDiagrams(drawing: Drawing, rows: readonly Row[]): Stretch[] {
   const { run } = drawing;
-  const { eventLog, start } = run;
-  const hits = [...changesIn(drawing).keys()];
-  const own = (right.events ?? [])
-    .filter((event) => event !== undefined)
-    .filter(({ id }) => id > start.id)
-    .sort(timeOrder)
-    .slice(-marksMax / 2);
-  const script = scriptFor(drawing, own, (event) => topic.label?.(event));
-  const fits = ({ story, nodes }: Diagram, most = marksMax) =>
-    story.marks.length + story.bars.length <= most && nodes.length <= lanesMax + 1;
-  const from = [start, ...withChains(run, hits, 0)].sort(timeOrder)[0]!;
-  const whole = diagramFor(run, eventLog, { ...script, from, cited: withChains(run, own, depths[0]!) });
-  // Clocks count the drawn events, so a part of the run would have other numbers than the lesson.
-  if (fits(whole, shortRun) || script.clocks !== undefined) return { figure: whole, isThinned: false };
-
-  const isLast = (hit: RecordedEvent) => own.every((event) => timeOrder(event, hit) < 0);
-  const around = (depth: number, isThinned: boolean, hasLike: boolean): RowDiagram => {
-    const likeIn = (some: readonly RecordedEvent[]) =>
-      hasLike ? some.flatMap((hit) => likeOf(eventLog, hit)) : [];
-    const last = hits.filter(isLast);
-    const part = runUntil(eventLog, [
-      ...own,
-      ...hits,
-      ...[...last, ...likeIn(last)].flatMap((event) => withOtherEnds(eventLog, event)),
-    ]);
-    const like = likeIn(hits).filter(({ id }) => part.event(id) !== undefined);
-    const cited = [
-      ...withChains(run, own, depth),
-      ...withChains(run, [...hits, ...like], Math.min(depth, 1)),
-    ].sort(timeOrder);
-    return { figure: partDiagram(run, part, { ...script, cited }, isThinned), isThinned };
+  const hits = [...changesIn(drawing).keys()].sort(timeOrder);
+  const script = {
+    ...scriptFor(drawing, rows),
+    from: [run.start, ...withChains(run, hits, 0)].sort(timeOrder)[0]!,
   };
-  for (const isThinned of [false, true])
-    for (const depth of isThinned ? depths : depths.slice(0, 1))
-      for (const hasLike of [true, false]) {
-        const tried = around(depth, isThinned, hasLike);
-        if (fits(tried.figure)) return tried;
-      }
-  return around(0, true, false);
+  const steps = new Steps(run, script);
+  const end = steps.firsts.length - 1;
+  // Clocks count the drawn events, so a part of the run would have other numbers than the lesson.
+  if (end < marksMax || script.clocks !== undefined) return [steps.stretch(0, end)];
+  const indexesOf = (events: readonly RecordedEvent[]) => events.map((event) => steps.indexOf(event));
+  const hit = steps.indexOf(hits[0]!);
+  const round = roundOf(run.eventLog, hits[0]!)
+    .filter((send) => send !== hits[0])
+    .flatMap((send) => withOtherEnds(run.eventLog, send));
+  const change = [
+    Math.max(0, hit - Number(round.length === 0)),
+    hit,
+    ...indexesOf(round).filter((index) => Math.abs(index - hit) < marksMax / 2),
+  ];
+  const [own, ...others] = rows.map((row) => indexesOf(withChains(run, eventsOfRow(run, row), chainMax)));
+  const fits = (indexes: readonly number[]) => Math.max(...indexes) - Math.min(...indexes) < marksMax;
+  /** With as many of the wishes as have room. */
+  const around = (needed: readonly number[], ...wishes: (readonly number[])[]) => {
+    const all = wishes.reduce((sum, wish) => (fits([...sum, ...wish]) ? [...sum, ...wish] : sum), needed);
+    return steps.stretch(Math.min(...all), Math.max(...all));
+  };
+  const last = Math.max(hit, ...own!);
+  const sequel = [Math.min(end, hit + Math.floor(marksMax / 3))];
+  if (fits([...change, last]))
+    return [around([...change, last], own!, ...others, [end], last === hit ? sequel : [])];
+  return [
+    around(change, sequel),
+    around(
+      own!.filter((index) => fits([index, last])),
+      ...others,
+      [end],
+    ),
+  ];
 }
 
 /** The script of a whole run, with all keys that its steps use one by one. */
@@ -290,19 +185,13 @@ function wholeScript(drawing: Drawing): Script {
 
 /** A whole run, in as many diagrams as it needs. Each is made when it is shown. */
 export function runDiagrams(drawing: Drawing): (() => Diagram)[] {
-  const { eventLog, start } = drawing.run;
-  const script = wholeScript(drawing);
-  const firsts = tell(eventLog, script)
-    .marks.map(({ events }) => events[0]!)
-    .filter(({ id }) => id > start.id)
-    .sort(timeOrder);
-  const pages = Math.max(1, Math.ceil(firsts.length / marksMax));
-  const size = Math.ceil(firsts.length / pages);
-  return Array.from({ length: pages }, (_, page) => () => {
-    const part = page === pages - 1 ? eventLog : new Moments(eventLog).until(firsts[(page + 1) * size - 1]);
-    // A page begins with the last step of the one before, so that no fault falls between them.
-    return diagramFor(drawing.run, part, { ...script, from: firsts[page * size - 1] ?? start });
-  });
+  const steps = new Steps(drawing.run, wholeScript(drawing));
+  const pages = Math.max(1, Math.ceil(steps.firsts.length / marksMax));
+  const size = Math.ceil(steps.firsts.length / pages);
+  return Array.from(
+    { length: pages },
+    (_, page) => () => steps.stretch(page * size, (page + 1) * size - 1).figure,
+  );
 }
 
 /** The events of the whole run's story with its faults and losses, also those that the lesson hides. */

@@ -20,7 +20,7 @@ export const propertyTopic = (
     about: { kind: "property", key: name },
     name,
     read,
-    cell: (holds) => (holds === null ? "not decided" : holds ? "yes" : "no"),
+    cell: (holds) => (holds === null ? "cannot be judged" : holds ? "yes" : "no"),
     sentence: (holds) =>
       holds === null ? `It is not decided whether ${name}` : holds ? capitalised(name) : denial,
     answers: () => false,

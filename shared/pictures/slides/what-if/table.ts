@@ -40,23 +40,19 @@ export function cellsOf(row: Row): Cell[] {
   ];
 }
 
-export function headlineOf(row: Row): string {
+export function headlineOf(row: Row, all: readonly Row[]): string {
   const { topic, right, difference } = row;
   const sentence = topic.sentence(right.value);
   if (difference === "value") return `${sentence}.`;
   if (difference === "time") return `${sentence} as before, but ${waitText(right)}.`;
   if (difference === "quorum")
     return `${sentence} as before, but ${topic.quorumWords} ${listedOr(right.quorum ?? [], "no node")}.`;
-  return `${sentence}, as before.`;
+  if (all[0]!.difference === "none") return `The same outcome. ${sentence}.`;
+  return difference === "crash" ? `${sentence}.` : `${sentence}, as before.`;
 }
 
-/** The lesson's answer comes first. */
-export function sameLine(rows: readonly Row[], namedMax: number): string | null {
-  const named = rows.filter(({ isAsked }) => isAsked).slice(0, namedMax);
-  const others = rows.length - named.length;
-  const rest = others === 0 ? [] : [`${plural(others, "other result is", "other results are")} the same.`];
-  return [...named.map(headlineOf), ...rest].join(" ") || null;
-}
+export const sameLine = ({ length }: readonly Row[]): string | null =>
+  length === 0 ? null : `${plural(length, "other result is", "other results are")} the same.`;
 
 export const assumptionLine = (broken: readonly string[]): string | null =>
   broken.length === 0 ? null : `This breaks an assumption of the protocol: ${broken.join(", and ")}.`;

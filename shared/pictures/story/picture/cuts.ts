@@ -42,8 +42,7 @@ export function bordersOf(
 
 /** An accented message that is lost or late ends just before its receiver, so that it is clear who that is. */
 export function stopBeforeReceiver(sheet: Sheet, stub: Stub, receiver: NodeId): number | undefined {
-  const { from, fate } = stub;
-  const isLate = fate === "under way";
+  const { from } = stub;
   if (sheet.focus.slide?.accented?.has(stub) !== true) return undefined;
   const start = heightOf(sheet, from.node, from.node);
   const end = heightOf(sheet, receiver, from.node);
@@ -52,7 +51,7 @@ export function stopBeforeReceiver(sheet: Sheet, stub: Stub, receiver: NodeId): 
     .filter(({ to }) => (to ?? Infinity) > from.x)
     .flatMap((fault) => bordersOf(sheet, fault));
   if (start === end || borders.some((y) => (y - start) * (y - end) < 0)) return undefined;
-  return end - Math.sign(end - start) * sheet.rows.pitch * (isLate ? 0.3 : 1 - stubShare);
+  return end - Math.sign(end - start) * sheet.rows.pitch * (1 - stubShare);
 }
 
 /** The height at which a message from one height to another stops: at the first border of a cut, or before the next lane. */

@@ -120,7 +120,8 @@ function drawPartition(sheet: Sheet, fault: Partition, span: Span): void {
 }
 
 /** The sides in words, on as many lines as the width of the cut demands. */
-function sideLines(sheet: Sheet, { sides }: Partition, width: number): Line[] {
+function sideLines(sheet: Sheet, { sides, text: own, usualText = own }: Partition, width: number): Line[] {
+  if (own !== usualText) return [];
   const font = sheet.font(0.95);
   const texts =
     sheet.frame.measure(sides, font) + sheet.em < width ? [sides] : sides.split(/ (?=\||bridged)/);

@@ -43,6 +43,7 @@ function colourOf(sheet: Sheet, mark: Mark): string {
   const stressed = sheet.focus.slide?.stress?.get(mark);
   if (stressed !== undefined) return stressed;
   if (mark.kind === "discard" || mark.kind === "failure") return "danger";
+  if (sheet.isSlide && detailOf(mark.lead, "reply").ok === false) return "danger";
   if (mark.kind === "start") return detailOf(mark.lead, "start").clock === "lost" ? "danger" : "text-2";
   const read = sheet.focus.selected.includes(mark)
     ? sheet.story.bars.find(({ answered }) => answered === mark)?.value

@@ -18,7 +18,7 @@ import {
   towards,
 } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
-import { type Obstacle, wayOf } from "./way.ts";
+import { type Obstacle, wayOf, wideWayOf } from "./way.ts";
 import { detourOf, drawHeld } from "./draw-detours.ts";
 import { messageStyleOf } from "../../../kinds/messages.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -224,7 +224,7 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
   if (end[0] < sheet.plot.left || start[0] > sheet.plot.right) return;
   // In the window, a click on a mark tells which arrows are its own.
   const detour = detourOf(sheet, arrow, start, end);
-  const corners = detour?.corners ?? wayFor(sheet, start, end).slice(0, -1);
+  const corners = detour?.corners ?? wayFor(sheet, arrow, start, end).slice(0, -1);
   const last = corners.at(-1)!;
   const tip = towards(end, last, radiusOf(sheet, to) + 1.5);
   drawLine(sheet, [...corners, tip], pen, dashOf(sheet, arrow));
@@ -313,10 +313,19 @@ const isOnLane = ({ rows, half }: Sheet, top: number, bottom: number): boolean =
   rows.rows.some(({ y }) => top < y + half * 0.8 && y - half * 0.8 < bottom);
 
 /** An arrow avoids marks only on paper, and where the lanes are close together. */
-const wayFor = (sheet: Sheet, start: Point, end: Point): Point[] =>
-  sheet.frame.paper === undefined && sheet.frame.slide?.isCompact !== true
-    ? [start, end]
-    : wayOf(start, end, obstaclesOf(sheet));
+function wayFor(sheet: Sheet, part: Arrow | Stub, start: Point, end: Point): Point[] {
+  if (sheet.frame.paper !== undefined) return wayOf(start, end, obstaclesOf(sheet));
+  if (sheet.frame.slide?.isCompact !== true) return [start, end];
+  const obstacles = obstaclesOf(sheet).map(({ centre, radius }) => ({
+    centre,
+    radius: radius - sheet.em * 0.1,
+  }));
+  const fan = sheet.story.arrows
+    .filter((other) => other !== part && other.from === part.from)
+    .map(({ to }) => sheet.pointOf(to))
+    .filter((point) => point !== null);
+  return wideWayOf(start, end, obstacles, fan);
+}
 
 /** The marks, and the crosses at which nodes go down. */
 function obstaclesOf(sheet: Sheet): Obstacle[] {
@@ -368,6 +377,27 @@ function fateOf({ frame }: Sheet, stub: Stub): string {
   return fate === "cut" ? "lost" : fate;
 }
 
+/** The last message of a node that has stopped by itself ends at the cross of that node. */
+function drawLastArrival(sheet: Sheet, stub: Stub, start: Point, pen: Pen): void {
+  const end = sheet.pointOf({ node: stub.receivers[0]!, x: stub.cause!.from });
+  if (end === null) return;
+  const corners = wayFor(sheet, stub, start, end).slice(0, -1);
+  const last = corners.at(-1)!;
+  const tip = towards(end, last, sheet.em * 0.6);
+  drawLine(sheet, [...corners, tip], pen);
+  drawHead(sheet, last, tip, pen);
+  const way = { part: stub, points: [...corners, end] };
+  sheet.ways.push(way);
+  if (stub.label === null) return;
+  sheet.labels.push({
+    lines: [{ text: stub.label, fill: pen.colour, font: sheet.font(1.1, 650) }],
+    way,
+    anchor: between(last, tip, 0.5),
+    priority: isAccented(sheet, stub) ? priorities.accentedMessage : priorities.stub,
+    places: alongside(last, tip, sheet.em * 0.25),
+  });
+}
+
 /** A stub ends at the cut that stopped it, or else between two lanes. It never ends on a lane. */
 function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
   const { em, rows, story, frame } = sheet;
@@ -375,6 +405,7 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
   if (start === null || !sheet.sees(stub.from.x) || stub.fate === "unknown") return;
   // See draw-waiting.ts.
   if (stub.waiting !== undefined) return;
+  if (stub.hasArrived === true) return drawLastArrival(sheet, stub, start, pen);
   const ends = Map.groupBy(
     stub.receivers.filter((node) =>
       rows.rowOf.has(node)
@@ -413,12 +444,12 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
     // A short arrow would make a late message look fast.
     const isLate = isOpen && isAccented(sheet, stub);
     const end: Point = isLate
-      ? [Math.min(sheet.plot.right, start[0] + em * 9), y]
+      ? [sheet.plot.right, y]
       : isOpen && !sheet.isSlide
         ? aim
         : clearOfArrows(sheet, stub, aim);
     const target = { kind: "event", id: stub.events[0]!.id } as const;
-    const points = sheet.isSlide ? wayFor(sheet, start, end) : [start, end];
+    const points = sheet.isSlide ? wayFor(sheet, stub, start, end) : [start, end];
     drawLine(sheet, points, pen, isOpen ? [em * 0.3, em * 0.3] : undefined);
     const way = { part: stub, points };
     sheet.ways.push(way);

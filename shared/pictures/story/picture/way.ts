@@ -1,5 +1,5 @@
 /** The way of an arrow across other lanes. One that ran through a mark would seem to end there and to begin again. */
-import { type Point } from "../../drawing/shapes.ts";
+import { between as pointBetween, distanceToLine, type Point } from "../../drawing/shapes.ts";
 
 /** A mark, with the room that an arrow must leave it. */
 export interface Obstacle {
@@ -21,6 +21,53 @@ export function wayOf(start: Point, end: Point, obstacles: readonly Obstacle[]):
   if (left !== null) return [start, ...wayOf(left, end, offLane(start))];
   const last = liftOf(end, way.at(-2)!, obstacles);
   return last === null ? way : [...wayOf(start, last, offLane(end)), end];
+}
+
+/** How far an arc leaves the straight line, the least first. Below 1, it never runs back in time. */
+const bows = [0.15, 0.3, 0.45, 0.6, 0.75].flatMap((bow) => [-bow, bow]);
+const arcPieces = 12;
+/** In radii of an obstacle: the distance at which an arrow stays straight, the one that an arc seeks, and that of a close neighbour. */
+const clearance = { straight: 1.4, arc: 2.2, neighbour: 6 };
+
+function arcOf(start: Point, end: Point, bow: number): Point[] {
+  const corners = Array.from({ length: arcPieces - 2 }, (_, index): Point => {
+    // The last piece is longer, because it has the arrowhead.
+    const share = (index + 1) / arcPieces;
+    return [
+      pointBetween(start, end, share + bow * share * (1 - share))[0],
+      pointBetween(start, end, share)[1],
+    ];
+  });
+  return [start, ...corners, end];
+}
+
+/**
+ * Passes the marks in one wide arc, if there is room. A corner beside a mark would look as if that node passed the
+ * message on. `fan`: the ends of the other arrows from the same start, on which the arc must not lie.
+ */
+export function wideWayOf(
+  start: Point,
+  end: Point,
+  obstacles: readonly Obstacle[],
+  fan: readonly Point[],
+): Point[] {
+  // No arc gets away from a close neighbour of its own ends.
+  const passed = obstacles.filter(({ centre: [x, y], radius }) =>
+    [start, end].every((own) => own[1] !== y || Math.abs(own[0] - x) > radius * clearance.neighbour),
+  );
+  const roomOf = (way: readonly Point[], others: readonly Obstacle[]) =>
+    Math.min(clearance.arc, ...others.map(({ centre, radius }) => distanceToLine(centre, way) / radius));
+  const room = roomOf([start, end], passed);
+  if (room >= clearance.straight) return wayOf(start, end, obstacles);
+  const avoided = [
+    ...obstacles.filter(({ centre }) => [start, end].every((own) => own.join() !== centre.join())),
+    ...fan.map((other) => ({ centre: pointBetween(start, other, 0.6), radius: passed[0]!.radius * 0.7 })),
+  ];
+  const [best] = bows
+    .map((bow) => arcOf(start, end, bow))
+    .map((way) => ({ way, room: roomOf(way, avoided) }))
+    .sort((a, b) => b.room - a.room);
+  return best!.room > Math.max(1, room) ? best!.way : wayOf(start, end, obstacles);
 }
 
 /** A flat arrow would touch a neighbour of its own mark, so it leaves that lane steeply, up to this corner. */

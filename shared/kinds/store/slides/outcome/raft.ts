@@ -192,11 +192,13 @@ export function commitTopics(runs: Runs): Topic[] {
         cell: (leader) => (leader === null ? "never takes effect" : `committed by ${leader}`),
         sentence: (leader) =>
           leader === null ? `The entry ${entry} never takes effect` : `${leader} commits ${entry}`,
-        quorumWords: "with copies at",
-        label: ({ name }) => (name === "raft-apply" ? "commits" : "stores"),
+        quorumWords: "with the majority",
+        label: ({ name }) => (name === "raft-apply" ? "commits" : undefined),
         answers: (event) =>
-          isLocal(event, "raft-apply") &&
-          writtenBy(runs.left, detailOf(event, "raft-apply").request as RequestId)[0] === value,
+          isLocal(event, "raft-append")
+            ? commitIn(runs.left, key, value).value === null
+            : isLocal(event, "raft-apply") &&
+              writtenBy(runs.left, detailOf(event, "raft-apply").request as RequestId)[0] === value,
       });
     },
   );

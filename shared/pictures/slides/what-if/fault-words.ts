@@ -1,0 +1,55 @@
+/** The words for a lesson's own faults in a what-if, where no caption explains them. */
+import type { EventLog } from "../../../trace/event-log.ts";
+import { detailOf, fieldOf } from "../../../trace/typed.ts";
+import type { DrawnFault } from "../../story/types.ts";
+import { endsOf } from "../../../trace/fault-labels.ts";
+
+interface Link {
+  readonly from: string;
+  readonly to: string;
+  readonly isMutual: boolean;
+}
+
+/** A link that is cut in both directions counts once. */
+const linksIn = (cut: readonly string[]): Link[] =>
+  cut
+    .toSorted()
+    .map(endsOf)
+    .map(({ from, to }) => ({ from, to, isMutual: cut.includes(`${to}>${from}`) }))
+    .filter(({ from, to, isMutual }) => !isMutual || from < to);
+
+/** "A–C, A → D, all links of E". */
+function cutLinksLabel(cut: readonly string[], nodes: readonly string[]): string {
+  const alone = nodes.filter((a) =>
+    nodes.every((b) => a === b || (cut.includes(`${a}>${b}`) && cut.includes(`${b}>${a}`))),
+  );
+  return [
+    ...linksIn(cut)
+      .filter(({ from, to }) => !alone.includes(from) && !alone.includes(to))
+      .map(({ from, to, isMutual }) => `${from}${isMutual ? "–" : " → "}${to}`),
+    ...alone.map((node) => `all links of ${node}`),
+  ].join(", ");
+}
+
+/** Whether a third node reaches both ends of a cut link. No line between two lanes can show such a cut. */
+const isBridged = (cut: readonly string[], nodes: readonly string[]): boolean =>
+  cut
+    .map(endsOf)
+    .some(({ from, to }) =>
+      nodes.some(
+        (via) =>
+          via !== from && via !== to && !cut.includes(`${from}>${via}`) && !cut.includes(`${via}>${to}`),
+      ),
+    );
+
+/** Null where the usual words say enough. */
+export function faultWords(fault: DrawnFault, { lab, lanes }: EventLog): string | null {
+  if (fault.kind === "partition")
+    return isBridged(fault.cut, lanes) ? `cut: ${cutLinksLabel(fault.cut, lanes)}` : null;
+  if (fault.kind !== "down") return null;
+  const acts = lab.filter((act) => act.id < fault.event && fieldOf(act, "node") === fault.node);
+  const setting = acts.findLast(
+    (act) => detailOf(act, "disk").tear !== undefined || act.name === "node-started",
+  );
+  return detailOf(setting, "disk").tear === true ? "power cut" : null;
+}

@@ -1,0 +1,116 @@
+/** The script of a what-if's diagrams: the lesson's choice of events, with the changes and the rows. */
+import { messageStyleOf } from "../../../kinds/messages.ts";
+import { eventsOfRow, fanOf, roundOf, withChains } from "./chains.ts";
+import { withoutAbsent } from "../../../fields.ts";
+import { scriptOf } from "../diagram/figure.ts";
+import type { Key } from "../../../ids.ts";
+import { styleOf } from "../../../kinds/stories.ts";
+import { formatDuration } from "../../../scenario/phrases.ts";
+import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
+import type { WhatIf } from "../../../scenario/schema/what-if.ts";
+import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { detailOf } from "../../../trace/typed.ts";
+import { messageName } from "../diagram/words.ts";
+import { withOtherEnds } from "../../story/chosen.ts";
+import { quotedName } from "../../story/labels.ts";
+import type { Script } from "../diagram/script.ts";
+import { chosenBy } from "../diagram/story.ts";
+import { canHit, hitBy } from "./aims.ts";
+import type { Row } from "./comparison.ts";
+import type { SettledRun } from "./topic.ts";
+
+/** What is drawn of one run. */
+export interface Drawing {
+  readonly run: SettledRun;
+  readonly whatIfs: readonly WhatIf[];
+}
+
+/** A lesson slows its links down so that its messages come one by one. That is not a fault. */
+const setsPace = (act: RecordedEvent): boolean =>
+  act.name === "link" &&
+  Object.keys(detailOf(act, "link").settings ?? {}).every((name) => name === "latency");
+
+export function changesIn({ run: { scenario, eventLog }, whatIfs }: Drawing): Map<RecordedEvent, Said> {
+  return new Map(
+    whatIfs.flatMap((whatIf): [RecordedEvent, Said][] => {
+      const hit = hitBy(eventLog, whatIf);
+      if (hit === undefined) return [];
+      if ("crash" in whatIf) return [[hit, { text: "crashes" }]];
+      const fate = "drop" in whatIf ? "lost" : `${formatDuration(whatIf.delay.by)} late`;
+      return [
+        [
+          hit,
+          {
+            text: `${quotedName(messageStyleOf(hit).fullName?.(hit) ?? messageName(scenario, eventLog, hit))} to ${hit.peer}: ${fate}`,
+            on: "message",
+          },
+        ],
+      ];
+    }),
+  );
+}
+
+/** It has the lesson's look. It lacks the author's words for single events, which may not hold in another run. */
+export function scriptFor(drawing: Drawing, rows: readonly Row[]): Script {
+  const named = rows.flatMap((row) => eventsOfRow(drawing.run, row));
+  const { scenario, eventLog, start } = drawing.run;
+  const { keys, hide, also, colours, clocks, states, clients } = scenario.picture?.diagram ?? {};
+  const shot = { scenario, eventLog, whole: eventLog, start, look: [], labelled: () => undefined };
+  const { whole: _, ...author } = scriptOf(
+    withoutAbsent({ keys, hide, also, colours, clocks, states, clients }),
+    shot,
+  );
+  const changes = changesIn(drawing);
+  const own = [...named, ...changes.keys()];
+  const rounds = [...changes.keys()].flatMap((hit) => roundOf(eventLog, hit));
+  const cited = [...withChains(drawing.run, named, 2), ...rounds];
+  const ends = [...own, ...cited].flatMap((event) => withOtherEnds(eventLog, event));
+  const ownKeys = own.flatMap(
+    (event) => event.key ?? (detailOf(event, "request-failed").key as Key | undefined) ?? [],
+  );
+  const labels = rows.flatMap((row) =>
+    eventsOfRow(drawing.run, row).flatMap((event): [number, Said][] => {
+      const text = row.topic.label?.(event);
+      return text === undefined ? [] : [[event.id, { text }]];
+    }),
+  );
+  const script: Script = {
+    ...author,
+    keys:
+      ownKeys.length > 0
+        ? [...new Set(ownKeys)]
+        : scenario.picture === undefined || "diagram" in scenario.picture
+          ? author.keys!
+          : [],
+    words: Object.fromEntries(
+      Object.entries(author.words!).filter(([name, text]) => text !== "" || name !== "output"),
+    ),
+    hidden: [
+      ...[...author.hidden!, ...eventLog.all.filter(({ op }) => op === "membership")].filter(
+        (event) =>
+          event.node !== labLane && !withOtherEnds(eventLog, event).some((end) => ends.includes(end)),
+      ),
+      ...eventLog.lab.filter(
+        (act) => setsPace(act) || (act.name === "request-failed" && !named.includes(act)),
+      ),
+    ],
+    also: [...author.also!, ...ends],
+    said: new Map([...labels, ...[...changes].map(([{ id }, said]) => [id, said] as const)]),
+    accented: [...changes.keys()].filter(({ type }) => type === "send"),
+    complete: eventLog,
+    colouredFrom: start,
+    cited,
+    namesAll: true,
+    isCompact: true,
+  };
+  // A majority is drawn whole, also if its answers are to messages of different steps.
+  const counted = chosenBy(eventLog, script)
+    .events.filter(({ type }) => type === "receive")
+    .flatMap((arrival) => styleOf(eventLog).countedAnswers?.(eventLog, arrival) ?? []);
+  // A node outside the quorum must not seem to get no copy.
+  const copies = cited
+    .filter((event) => event.type === "send" && messageStyleOf(event).role === "write")
+    .flatMap((send) => fanOf(eventLog, send))
+    .filter((send) => canHit(eventLog, send));
+  return { ...script, also: [...script.also!, ...counted, ...copies] };
+}
