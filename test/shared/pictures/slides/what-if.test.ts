@@ -141,8 +141,8 @@ it("names the number of traitors only where there are enough nodes for it", () =
   const three = textOf("44-byzantine-generals.yaml");
   const four = three.replace("nodes: [General, A, B]", "nodes: [General, A, B, C]");
   const crash = { crash: { node: A, at: 30.577 } };
-  expect(notesOf(three, crash)).not.toContain("assumes");
-  expect(notesOf(four, crash)).toContain("assumes that at most 1 node may lie or crash");
+  expect(notesOf(three, crash)).not.toContain("assumption");
+  expect(notesOf(four, crash)).toContain("protocol: at most 1 node may lie or crash");
 });
 
 it("takes the bound on delays from the lesson, or else from its algorithm", () => {
@@ -150,8 +150,8 @@ it("takes the bound on delays from the lesson, or else from its algorithm", () =
   const stating = (line: string) => lesson.replace(/^assumes:.*/m, line);
   const late = { delay: { message: "BEAT", from: A, to: B, nth: 1, by: 100 } };
   const notesIn = (text: string) => notesOf(text, late);
-  expect(notesIn(stating(""))).toMatch(/assumes that messages arrive within 50\sms/);
-  expect(notesIn(lesson)).not.toContain("assumes");
+  expect(notesIn(stating(""))).toMatch(/protocol: messages arrive within 50\sms/);
+  expect(notesIn(lesson)).not.toContain("assumption");
   // The network adds its own latency.
   expect(notesIn(stating("assumes: { maxDelay: 100 }"))).toMatch(/within 100\sms/);
 });
