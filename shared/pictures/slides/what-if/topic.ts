@@ -43,7 +43,7 @@ export interface Result<Value = unknown> {
 }
 
 /** What a topic is about, for programs. */
-export interface About {
+interface About {
   readonly kind: string;
   readonly nodes?: readonly NodeId[];
   readonly key?: string;

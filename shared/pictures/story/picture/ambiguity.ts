@@ -18,7 +18,7 @@ import type { Arrow, Stub, Way } from "../types.ts";
 import type { Label } from "./labels.ts";
 import type { Sheet } from "./sheet.ts";
 
-export function gapToWay(box: Box, { points }: Way): number {
+function gapToWay(box: Box, { points }: Way): number {
   if (segmentsOf(points).some((segment) => crosses(segment, box))) return 0;
   const corners = [box.left, box.right].flatMap((x) => [box.top, box.bottom].map((y): Point => [x, y]));
   return Math.min(

@@ -50,7 +50,7 @@ interface SlideFocus {
   readonly hidesVerdict: boolean;
 }
 
-export interface SlideFrame {
+interface SlideFrame {
   readonly clients: readonly string[];
   readonly sizeMin: number;
   /** True when the picture may have only half a slide. Its margins and bars are lower. */
