@@ -20,7 +20,7 @@ export function describePrediction({ choices, right }: Deck, chosen: number | nu
 const describeTable = ({ columns, rows, notes = [] }: Table): string[] => [
   ...rows.map(
     ({ cells }) =>
-      `${cells.map(({ text }, column) => [columns[column]?.text, text].filter(Boolean).join(": ")).join("; ")}.`,
+      `${cells.map(({ text }, column) => [column > 0 && columns[column]?.text, text].filter(Boolean).join(": ")).join("; ")}.`,
   ),
   ...notes.map(({ text }) => text),
 ];

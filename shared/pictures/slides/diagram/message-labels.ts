@@ -24,7 +24,14 @@ export function withMessageLabels(story: Story, eventLog: EventLog, script: Scri
   return {
     ...story,
     arrows: withoutRepeats(story.arrows.map(labelled), story, script),
-    stubs: story.stubs.map(labelled),
+    stubs: story.stubs.map(labelled).map((stub, index, all) => {
+      // One label tells that a node is down.
+      const isTold =
+        script.namesAll === true &&
+        stub.cause?.kind === "down" &&
+        all.findIndex(({ cause }) => cause === stub.cause) < index;
+      return isTold ? { ...stub, label: null, isNamed: true } : stub;
+    }),
   };
 }
 
@@ -32,11 +39,15 @@ export function withMessageLabels(story: Story, eventLog: EventLog, script: Scri
  * Of more than two like messages from one step, or of the answers to them, only the longest arrow keeps its words: it
  * has the most room. So do those that stand out.
  */
-function withoutRepeats(arrows: readonly Arrow[], { order }: Story, { look = [] }: Script): Arrow[] {
+function withoutRepeats(
+  arrows: readonly Arrow[],
+  { order }: Story,
+  { look = [], namesAll }: Script,
+): Arrow[] {
   const roundOf = ({ from, to }: Arrow) => {
     const isOnly = arrows.filter((other) => other.from === from).length === 1;
     const question = arrows.find((other) => other.to === from && other.from.node === to.node);
-    return (isOnly && question !== undefined ? question.from : from).lead.id;
+    return (isOnly && namesAll !== true && question !== undefined ? question.from : from).lead.id;
   };
   const lengthOf = ({ from, to }: Arrow) => Math.abs(order.indexOf(from.node) - order.indexOf(to.node));
   const usual = arrows
@@ -63,7 +74,7 @@ function labelOf(part: Arrow | Stub, eventLog: EventLog, script: Script): Label 
     const { role, text, fullName } = messageStyleOf(send);
     const answer = role === "copies" ? part.value?.text : undefined;
     const name =
-      queryName(send) ?? fullName?.(send) ?? (written || ofText || answer || text?.(send) || usual.label);
+      queryName(send) ?? (written || fullName?.(send) || ofText || answer || text?.(send) || usual.label);
     if ("fate" in part && part.hasArrived === true) return { label: name };
     if ("fate" in part && part.cause?.kind === "down" && part.receivers.join() === part.cause.node) {
       const fate = part.events[0]!.type === "lost" ? "is down" : "stops before it answers";

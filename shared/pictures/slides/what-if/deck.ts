@@ -1,8 +1,8 @@
 /** The slides of a what-if: the table of what has changed with a diagram of one row, and the lesson's own figures. */
 import { eventsOfRow } from "./chains.ts";
-import { rowDiagrams } from "./diagrams.ts";
+import { lanesMax, rowDiagrams } from "./diagrams.ts";
 import { orderSentence } from "./order.ts";
-import { firstDrawn, tableRowsOf } from "./table-rows.ts";
+import { firstDrawn, mayBeChance, tableRowsOf } from "./table-rows.ts";
 import type { Source } from "../../../contract/source.ts";
 import { questionsAbout } from "../../../explain/causes/questions.ts";
 import { eventsIn, type Explanation, Inquiry } from "../../../explain/explanation.ts";
@@ -111,19 +111,18 @@ class Views {
     );
     const more = others.get(false)?.length ?? 0;
     const rest = [
-      ...shown.map(({ topic, difference }) => (difference === "none" ? null : (topic.caveat ?? null))),
-      shown.some(({ difference }) => difference === "quorum")
+      ...new Set(shown.map(({ topic }) => topic.caveat ?? null)),
+      shown.some((row) => mayBeChance(this.#comparison, row))
         ? "The first answers count; their order may vary by chance."
         : null,
       more === 0 ? null : `${plural(more, "more result differs", "more results differ")}.`,
-      sameLine(others.get(true) ?? []),
     ];
     const notes = [
       { text: rest.filter((line) => line !== null).join(" "), fill: "text-3" },
       { text: assumptionLine(broken) ?? "", fill: "danger" },
     ];
     return {
-      columns: resultColumns,
+      columns: resultColumns.with(0, { text: sameLine(others.get(true) ?? []), fill: "text-3" }),
       rows: this.#tableRows(shown, chosen),
       notes: notes.filter(({ text }) => text !== ""),
     };
@@ -158,8 +157,12 @@ class Views {
       panels: () => [{ heading: null, figure, isChanged: true }],
     }));
     const figures = ownFiguresOf(this.#played, events).map((panels) => ({ caption, panels: () => panels }));
-    // If no step of the row follows a crash, a diagram says less than the lesson's own figure.
-    const isIdle = runs.hits.every((hit) => hit.name === "kill" && events.every(({ id }) => id < hit.id));
+    // If no step of the row follows a crash, or among many nodes, a diagram says less than the lesson's own figure.
+    const isIdle = runs.hits.every(
+      (hit) =>
+        hit.name === "kill" &&
+        (runs.right.record.nodes.length > lanesMax || events.every(({ id }) => id < hit.id)),
+    );
     const [first, ...others] = isIdle && figures.length > 0 ? figures : [...diagrams, ...figures];
     return this.#deck([{ ...first!, text, table }, ...others], links);
   }

@@ -23,7 +23,7 @@ import type { SettledRun } from "./topic.ts";
 
 /** More marks and lanes than these cannot be told apart on a slide. */
 const marksMax = 21;
-const lanesMax = 5;
+export const lanesMax = 5;
 /** The most marks beside cards with a log, which take half the width. */
 const marksBesideLog = 8;
 /** The messages in the chain that leads to a row. An election with a pre-vote has four. */
@@ -105,8 +105,22 @@ class Steps {
     const part =
       next === undefined ? eventLog : new Moments(eventLog).until([own!, ...ends].sort(timeOrder).at(-1));
     const from = first === 0 ? this.#script.from! : this.firsts[first]!;
+    // A message that arrives only behind the stretch would crowd its edge.
+    const open = part.all.filter(
+      (send) =>
+        next !== undefined &&
+        send.type === "send" &&
+        part.receives(send.message!).length === 0 &&
+        part.lost(send.message!) === undefined,
+    );
+    const hidden = [...this.#script.hidden!, ...open];
     // Cards would be taken for the final state.
-    const figure = diagramFor(this.#run, part, { ...this.#script, from, ...(next && { states: undefined }) });
+    const figure = diagramFor(this.#run, part, {
+      ...this.#script,
+      from,
+      hidden,
+      ...(next && { states: undefined }),
+    });
     const left = [...(first > 0 ? ["earlier"] : []), ...(next ? ["later"] : [])];
     const absent = record.nodes.length - figure.nodes.length;
     const missing = [

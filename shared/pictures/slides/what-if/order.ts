@@ -1,4 +1,7 @@
 /** Where the change of a what-if stands among the events of a row. It tells their order, and leaves causes to Why. */
+import type { NodeId } from "../../../ids.ts";
+import { isRequest } from "../../../trace/requests.ts";
+import { describeCrash } from "./aims.ts";
 import { listed } from "../../../text/listed.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -22,24 +25,25 @@ export function orderSentence({ right: run, hits }: Runs, row: Row, isHeadline: 
   const result = isHeadline ? "That happens" : topic.sentence(right.value);
   if (timeOrder(last, hit) < 0)
     return row.difference === "none"
-      ? `${result} before ${crashed === undefined ? "this message is sent" : `${crashed} crashes`}.`
+      ? `${result} before ${crashed === undefined ? "this message is sent" : describeCrash(run.scenario, eventLog, crashed as NodeId, hit.at)}.`
       : null;
   const arrivals = withChains(run, events, chainMax).filter(({ type }) => type === "receive");
-  if (arrivals.some(({ message }) => message === hit.message))
-    return `${result} only after the late message has arrived.`;
+  const late = arrivals.find(({ message }) => message === hit.message);
+  if (late !== undefined)
+    return events.every((event) => isRequest(event) || timeOrder(late, event) <= 0)
+      ? `${result} only after the late message has arrived.`
+      : null;
   const outlives = (arrival: RecordedEvent) =>
     arrival.peer === crashed &&
     timeOrder(eventLog.send(arrival.message!)!, hit) < 0 &&
     timeOrder(hit, arrival) < 0;
   if (arrivals.some(outlives)) return `What ${crashed} has sent before its crash still arrives.`;
   const { quorum = [] } = right;
-  if (quorum.length === 0 || topic.isBad?.(right.value) === true) return null;
-  const by = isHeadline ? "" : `, ${topic.quorumWords} ${listed(quorum)}`;
+  if (quorum.length === 0 || row.difference === "value" || topic.isBad?.(right.value) === true) return null;
+  const decided = `${topic.sentence(right.value)}, ${topic.quorumWords} ${listed(quorum)}`;
   if (crashed !== undefined)
-    return quorum.includes(crashed) || row.difference === "value"
-      ? null
-      : `${result} without ${crashed}${by}.`;
+    return quorum.includes(crashed) ? null : `${decided}. ${crashed} is not in that quorum.`;
   const [arrival] = eventLog.receives(hit.message!);
-  if (arrival === undefined) return `${result} without this message${by}.`;
-  return timeOrder(last, arrival) < 0 ? `${result} before the late message arrives${by}.` : null;
+  if (arrival === undefined) return `${decided}, although this message never arrives.`;
+  return timeOrder(last, arrival) < 0 ? `${decided}. The late message arrives after that.` : null;
 }

@@ -1,5 +1,5 @@
 /** The topics of requests. The calls of two runs are paired by the action that has made them, or else by their client. */
-import type { TimeMs } from "../../../ids.ts";
+import { ordinal } from "../../../text/phrases.ts";
 import { oncePer } from "../../../memoise.ts";
 import { describeAction } from "../../../scenario/describe.ts";
 import type { CallRecord, DataRequest, RunRecord } from "../../../scenario/run.types.ts";
@@ -74,19 +74,25 @@ function nameOf(
   if (action.name === "act" && typeof action.value.value === "string")
     return `“${describeAction({ ...action, value: { ...action.value, value: short(action.value.value) } })}”`;
   if (request.kind !== "data" || action.name !== request.op) return `“${describeAction(action)}”`;
-  const who = client === `client-${node}` ? "the" : `${client}'s`;
+  // A name such as "reader" would only repeat the verb.
+  const who = /^(\p{Lu}|client \d)/u.test(client) ? `${client}'s` : "the";
   return `${who} ${verbOf(request.op)} of ${short(request.key)}${request.value === undefined ? "" : ` = ${quoted(request.value)}`} at ${node}`;
 }
 
 const pairingOf = ({ origin, call }: CallRecord): string => canonicalText(origin ?? call.client);
 const callsIn = oncePer(({ calls }: RunRecord) => Map.groupBy(calls, pairingOf));
 
-/** Of several calls, a diagram shows the first that ends otherwise, or else the first that ends after the change. */
-function shownIndex({ left, right }: Both<readonly CallRecord[]>, changedAt: TimeMs): number {
+/** Of several calls, a diagram shows the first that ends otherwise, or else the one that is hit, or the next to end. */
+function shownIndex(runs: Runs, { left, right }: Both<readonly CallRecord[]>): number {
   const other = right.findIndex(
     (call, index) => canonicalText(toldTo(call)) !== canonicalText(left[index] && toldTo(left[index])),
   );
-  return other >= 0 ? other : right.findIndex(({ returnedAt }) => (returnedAt ?? Infinity) >= changedAt);
+  const { at, request } = runs.hits[0]!;
+  const hit = right.findIndex(({ answer }) => request !== undefined && answer?.request === request);
+  const next = right.findIndex(
+    ({ returnedAt }) => runs.right.record.span!.from + (returnedAt ?? Infinity) >= at,
+  );
+  return [other, hit].find((index) => index >= 0) ?? next;
 }
 
 const quorumOf = (run: SettledRun, call: CallRecord) =>
@@ -105,8 +111,7 @@ function requestTopic(runs: Runs, first: CallRecord, name: string, quorumName: Q
   const callsOf = ({ record }: SettledRun) => callsIn(record).get(pairingOf(first)) ?? [];
   const both = { left: callsOf(runs.left), right: callsOf(runs.right) };
   const otherQuorum = otherQuorumIndex(runs, both);
-  const shown =
-    otherQuorum >= 0 ? otherQuorum : shownIndex(both, runs.hits[0]!.at - runs.right.record.span!.from);
+  const shown = otherQuorum >= 0 ? otherQuorum : shownIndex(runs, both);
   const isSingle = both.left.length <= 1 && both.right.length <= 1;
   const { request } = first.call;
   const needed = request.kind === "data" ? quorumName(runs.left, request) : null;
@@ -133,6 +138,11 @@ function requestTopic(runs: Runs, first: CallRecord, name: string, quorumName: Q
   });
 }
 
+const numbered = (name: string, place: number): string =>
+  name.startsWith("the ")
+    ? `the ${ordinal(place)} ${name.slice("the ".length)}`
+    : `${name} (${ordinal(place)})`;
+
 /** In the order of the lesson. Those with the same name are numbered. */
 export function requestTopics(runs: Runs, quorumName: QuorumName = () => null): Topic[] {
   const all = Map.groupBy([...runs.left.record.calls, ...runs.right.record.calls], pairingOf);
@@ -144,7 +154,7 @@ export function requestTopics(runs: Runs, quorumName: QuorumName = () => null): 
     return requestTopic(
       runs,
       first,
-      alike.length === 1 ? name : `${name}, no. ${alike.indexOf(index) + 1}`,
+      alike.length === 1 ? name : numbered(name, alike.indexOf(index) + 1),
       quorumName,
     );
   });

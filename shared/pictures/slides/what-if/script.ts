@@ -36,12 +36,13 @@ export function changesIn({ run: { scenario, eventLog }, whatIfs }: Drawing): Ma
       const hit = hitBy(eventLog, whatIf);
       if (hit === undefined) return [];
       if ("crash" in whatIf) return [[hit, { text: "crashes" }]];
+      const [name, full] = [messageName(scenario, eventLog, hit), messageStyleOf(hit).fullName?.(hit)];
       const fate = "drop" in whatIf ? "lost" : `${formatDuration(whatIf.delay.by)} late`;
       return [
         [
           hit,
           {
-            text: `${quotedName(messageStyleOf(hit).fullName?.(hit) ?? messageName(scenario, eventLog, hit))} to ${hit.peer}: ${fate}`,
+            text: `${quotedName(full?.startsWith(name) === true ? full : name)} to ${hit.peer}: ${fate}`,
             on: "message",
           },
         ],

@@ -1,4 +1,5 @@
 /** Which rows of a comparison its first slide has, and which of them it draws. */
+import { detailOf } from "../../../trace/typed.ts";
 import { eventsOfRow } from "./chains.ts";
 import type { Comparison, Row } from "./comparison.ts";
 
@@ -33,6 +34,15 @@ export function tableRowsOf(comparison: Comparison): Row[] {
           ...differing,
         ];
   return [...new Set(all.filter((row) => row !== undefined))];
+}
+
+/** Whether a node has dropped out of a quorum although no what-if has touched it. */
+export function mayBeChance({ runs: { hits } }: Comparison, { difference, left, right }: Row): boolean {
+  const touched = hits.flatMap((hit) => [hit.node, hit.peer, detailOf(hit, "kill").node]);
+  return (
+    difference === "quorum" &&
+    (left.quorum ?? []).some((node) => !right.quorum?.includes(node) && !touched.includes(node))
+  );
 }
 
 export const firstDrawn = (comparison: Comparison, rows: readonly Row[]): Row =>

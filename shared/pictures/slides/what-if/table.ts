@@ -1,6 +1,5 @@
 /** The words of a comparison: its headline, and the cells of its table. */
 import { listed } from "../../../text/listed.ts";
-import { plural } from "../../../text/phrases.ts";
 import { duration } from "../../../text/time.ts";
 import type { Side } from "../../../trace/compare/comparison.ts";
 import type { Cell, Table } from "../types.ts";
@@ -14,7 +13,9 @@ function cellOf(row: Row, side: Side): string {
   const { topic, [side]: result } = row;
   const { quorum = [] } = result;
   return [
-    topic.cell(result.value),
+    ...(side === "right" && row.difference === "quorum" && quorum.length > 0
+      ? []
+      : [topic.cell(result.value)]),
     ...(quorum.length === 0
       ? []
       : [`${topic.quorumWords} ${topic.isBad?.(result.value) === true ? "only " : ""}${listed(quorum)}`]),
@@ -51,8 +52,8 @@ export function headlineOf(row: Row, all: readonly Row[]): string {
   return difference === "crash" ? `${sentence}.` : `${sentence}, as before.`;
 }
 
-export const sameLine = ({ length }: readonly Row[]): string | null =>
-  length === 0 ? null : `${plural(length, "other result is", "other results are")} the same.`;
+export const sameLine = ({ length }: readonly Row[]): string =>
+  length === 0 ? "" : `(${length} more unchanged)`;
 
 export const assumptionLine = (broken: readonly string[]): string | null =>
   broken.length === 0 ? null : `This breaks an assumption of the protocol: ${broken.join(", and ")}.`;

@@ -60,8 +60,8 @@ export interface Topic<Value = unknown> {
   sentence(value: Value): string;
   /** True for a failure, or a broken property. */
   isBad?(value: Value): boolean;
-  /** A sentence without which a difference would mislead. It holds in every run. */
-  readonly caveat?: string;
+  /** A sentence without which its row would mislead. It holds in every run. */
+  readonly caveat?: string | undefined;
   /** The words before its quorum. */
   readonly quorumWords?: string;
   /** The words for one of its events in a diagram, where the usual ones do not tell it. */

@@ -40,10 +40,11 @@ export function bordersOf(
   });
 }
 
-/** An accented message that is lost or late ends just before its receiver, so that it is clear who that is. */
+/** Where lanes are close together, a lost or accented message ends just before its receiver, so that it is clear who that is. */
 export function stopBeforeReceiver(sheet: Sheet, stub: Stub, receiver: NodeId): number | undefined {
   const { from } = stub;
-  if (sheet.focus.slide?.accented?.has(stub) !== true) return undefined;
+  const isLost = stub.fate === "lost" && sheet.frame.slide?.isCompact === true;
+  if (!isLost && sheet.focus.slide?.accented?.has(stub) !== true) return undefined;
   const start = heightOf(sheet, from.node, from.node);
   const end = heightOf(sheet, receiver, from.node);
   // It must not seem to pass a cut.

@@ -35,6 +35,7 @@ function beliefTopics(runs: Runs, node: NodeId, about: NodeId): Topic[] {
       return { value: events.length, events };
     },
     cell: timesText,
+    caveat: "A node suspects another when its pings get no answer in time. Pings are not drawn.",
     sentence: (count) =>
       count === 0
         ? `${node} never declares ${about} dead`
@@ -63,7 +64,8 @@ function spreadTopics({ hits }: Runs, about: NodeId): Topic[] {
     isMain: true,
     read(run) {
       const { hearers, listeners, counts } = rumourIn(run);
-      return { value: { heard: hearers.length, listeners, rounds: counts.length } };
+      const events = hits.every(({ name }) => name === "kill") ? [hearers.at(-1)?.event] : [];
+      return { value: { heard: hearers.length, listeners, rounds: counts.length }, events };
     },
     cell: ({ heard, listeners, rounds }) => `${heard} of ${listeners}, in ${plural(rounds, "round")}`,
     sentence: ({ heard, listeners, rounds }) =>
@@ -108,6 +110,8 @@ const awaitedBy = ({ record, up }: SettledRun, node: NodeId) => {
 
 /** A bootstrap that waits for a node that stays down: of a new node, or of one that has lost its data. */
 function bootstrapTopics(runs: Runs): Topic[] {
+  // A bootstrap brings only eventual keys. Without any, it holds nothing up.
+  if (localsOf(runs.left, "stored").length === 0) return [];
   const waiting = inEither(runs, (run) =>
     upInBoth(runs).filter((node) => awaitedBy(run, node).value.length > 0),
   );

@@ -1,4 +1,5 @@
 /** The topics of Raft: who leads, what is committed, and what each node has applied. */
+import { sides } from "../../../../trace/compare/comparison.ts";
 import { inTurn } from "../../../../pictures/slides/what-if/words.ts";
 import { isSameJson } from "../../../../text/canonical.ts";
 import { hasStoppedTimers } from "../../replication/strong-settings.ts";
@@ -176,6 +177,18 @@ function commitIn(run: SettledRun, key: string, value: string | undefined): Resu
   return { value: applied.node, quorum, events: [applied] };
 }
 
+function isOfEarlierTerm({ eventLog }: SettledRun, applied: RecordedEvent | undefined): boolean {
+  if (applied?.name !== "raft-apply") return false;
+  const { request, group } = detailOf(applied, "raft-apply");
+  const earlier = eventLog.lane(applied.node).filter(({ id }) => id < applied.id);
+  const entry = earlier
+    .flatMap((event) => detailOf(event, "raft-append").entries ?? [])
+    .findLast((each) => each.request === request);
+  return (
+    entry !== undefined && entry.term !== earlier.map(roleIn).findLast((role) => role.group === group)?.term
+  );
+}
+
 /** For the writes that the lesson makes one by one. */
 export function commitTopics(runs: Runs): Topic[] {
   const { steps, cluster } = runs.left.scenario;
@@ -193,6 +206,11 @@ export function commitTopics(runs: Runs): Topic[] {
         sentence: (leader) =>
           leader === null ? `The entry ${entry} never takes effect` : `${leader} commits ${entry}`,
         quorumWords: "with the majority",
+        caveat: sides.some((side) =>
+          isOfEarlierTerm(runs[side], commitIn(runs[side], key, value).events?.[0]),
+        )
+          ? "A leader commits an entry of an earlier term only together with one of its own."
+          : undefined,
         label: ({ name }) => (name === "raft-apply" ? "commits" : undefined),
         answers: (event) =>
           isLocal(event, "raft-append")
@@ -215,5 +233,8 @@ export const appliedTopics = (runs: Runs): Topic[] =>
           const last = changes.get(node)?.at(-1);
           const [request] = [...written].find(([, value]) => value === last?.values[0]) ?? [];
           return { value: writtenBy(run, request), events: [last?.event] };
-        });
+        }).map((held) => ({
+          ...held,
+          caveat: "A node holds what it has applied. Its log may have more, also committed entries.",
+        }));
       });
