@@ -96,7 +96,7 @@ export const commonFields: ReadonlySet<string> = new Set([
   "index",
 ]);
 
-const isStep = (step: Value): boolean =>
+export const isStep = (step: Value): boolean =>
   isList(step) && ["r", "w", "append"].some((kind) => kind === step[0]);
 
 /** The field `f`. Elle's histories of transactions may leave it out. */

@@ -5,14 +5,14 @@
 import { parseEdn } from "./edn.ts";
 import { Forms } from "./forms.ts";
 import { HistoryError } from "./history-error.ts";
-import { functionIn } from "./history-line.ts";
+import { functionIn, isStep } from "./history-line.ts";
 import type { HistoryParser } from "./history-parser.ts";
 import { JepsenLogReader, JepsenReader, JepsenTextReader, logPrefix, textLine } from "./jepsen.ts";
 import { JsonFormsReader, JsonLinesReader } from "./json-lines.ts";
 import type { LineOrder } from "./line-order.ts";
 import { faultsOf } from "./nemesis.ts";
 import type { FaultInterval, History } from "./types.ts";
-import { isMap, type Value } from "./value.ts";
+import { isList, isMap, type Value } from "./value.ts";
 
 const parsers = {
   lines: JsonLinesReader,
@@ -63,7 +63,7 @@ export class HistoryReader {
 
   end(): History {
     if (this.#parser === null) this.#begin(formatOf(this.#head, true) ?? "lines");
-    return this.#parser!.end();
+    return withTransactions(this.#parser!.end());
   }
 
   /** Number of lines of the file that were left out of the history because they belong to the nemesis. */
@@ -97,6 +97,23 @@ export class HistoryReader {
     this.#head = "";
     this.#parser.push("\n".repeat(lines) + head.slice(before.length));
   }
+}
+
+/**
+ * Some tests call a transaction "read" or "write" if it does nothing else. A register could hold a list of steps too,
+ * but its reads would not ask with one.
+ */
+function withTransactions(history: History): History {
+  const areSteps = history.every(
+    ({ f, key, input }) =>
+      ["txn", "read", "write"].includes(f) &&
+      key === null &&
+      isList(input) &&
+      input.length > 0 &&
+      input.every(isStep),
+  );
+  if (!areSteps || history.every(({ f }) => f === "write")) return history;
+  return history.map((operation) => (operation.f === "txn" ? operation : { ...operation, f: "txn" }));
 }
 
 /** White space and comment lines. `#` begins a comment unless it has a meaning in EDN: `#_`, `#{`, `#tag{`. */
