@@ -2,7 +2,7 @@
  * Names the texts that people try to import and that Lightcone does not read. Each answer follows the name of the file,
  * and says what the file is and what to do. A wrong name is worse than none, so only distinct signs count.
  */
-import { onlyHistory } from "../../checks/read-history.ts";
+import { isHistory, onlyHistory } from "../../checks/read-history.ts";
 import {
   clusterFileAdvice,
   hasScenarioEnding,
@@ -77,7 +77,6 @@ export const foreignValue = (value: Detail): string | null =>
   shapes.find(([isIt]) => isIt(value))?.[1] ?? null;
 
 const signs: readonly (readonly [RegExp, string])[] = [
-  [/:type :invoke\b|^\d+\s+:invoke\s+:|jepsen\.util[ :-]+\d+\s+:invoke/m, onlyHistory],
   [
     /^Activity\.TraceId: /m,
     `is the output of the console exporter for .NET, which is not imported: ${asOtlp}`,
@@ -108,6 +107,7 @@ export function foreignText({ name, text }: InputFile, streams: readonly Stream[
   if (hasScenarioEnding(name) && looksLikeSystemFile(head)) return `is ${systemFileAdvice}`;
   if (hasScenarioEnding(name))
     return "is YAML, not a recording: if it is a scenario, play it with lightcone simulate or lightcone run";
+  if (isHistory(text)) return onlyHistory;
   const heads = streams.slice(0, 100).map((stream) => stream.text.slice(0, headChars));
   const known = signs.find(([sign]) => heads.some((one) => sign.test(one)))?.[1];
   if (known !== undefined) return known;
