@@ -46,6 +46,7 @@ function ownFaults(lines: readonly NemesisLine[]): FaultInterval[] {
       if (open !== undefined) open.to = at;
     }
   }
+  for (const fault of faults) if (fault.kind === "other" && fault.to > fault.from) fault.isSetting = true;
   return faults;
 }
 

@@ -5,7 +5,7 @@ import { labLane, type RecordedEvent, type TraceEvent } from "../trace/event.ts"
 import { lowerBound } from "../trace/event-log.ts";
 import { isBlindSpot } from "../trace/outside.ts";
 import { type FaultCase, faultsIn, nearlyMs, type RecordedRun } from "../trace/fault-cases.ts";
-import { isStopped, linksUsedBy } from "../trace/fault-hits.ts";
+import { isDroppedByRule, isStopped, linksUsedBy } from "../trace/fault-hits.ts";
 
 /** The other faults are those of the network. */
 const kindsInHistory: Readonly<Partial<Record<FaultCase["kind"], FaultInterval["kind"]>>> = {
@@ -38,6 +38,7 @@ export function placedFaults(
     kind: kindsInHistory[kind] ?? "network",
     from: positionOf(from),
     to: positionOf(to),
+    ...(kind === "other" && positionOf(to) > positionOf(from) && { isSetting: true }),
     ...(impact !== undefined && { impact }),
     ...(action !== undefined && { isByHand: true }),
   }));
@@ -56,7 +57,7 @@ export class SessionFaults {
     const [link] = linksUsedBy(event);
     const isFirst = link !== undefined && !this.#used.has(`${link} ${event.op}`);
     if (isFirst) this.#used.add(`${link} ${event.op}`);
-    if (isFirst || event.node === labLane || isBlindSpot(event) || isStopped(event))
+    if (isFirst || event.node === labLane || isBlindSpot(event) || isStopped(event) || isDroppedByRule(event))
       this.#events.push({ ...event, id: this.#events.length + 1 });
   }
 

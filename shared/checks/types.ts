@@ -92,6 +92,8 @@ export interface FaultInterval {
   readonly impact?: FaultImpact;
   /** Marks a fault that a step made, and not a storm. */
   readonly isByHand?: true;
+  /** Marks a rule, a faulty disk or a wrong clock that lasted. A pass does not wait for its end. */
+  readonly isSetting?: true;
 }
 
 /**

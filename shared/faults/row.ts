@@ -96,7 +96,7 @@ export interface FaultEvent<Detail = object> {
   readonly chip?: { readonly part: string; how(detail: Detail): string };
   /** True when keys move or vanish after it without an event for each. */
   readonly movesKeys?: true;
-  /** True when a run counts it as a fault of one moment, because it neither has a band nor lies within one. */
+  /** True when a run counts it as a fault although it has no band. It takes one moment, unless it begins a setting. */
   readonly isMomentary?: true;
 }
 

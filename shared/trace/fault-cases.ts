@@ -14,6 +14,7 @@ import { labLane, type RecordedEvent } from "./event.ts";
 import { EventLog } from "./event-log.ts";
 import { type Hits, Traffic } from "./fault-hits.ts";
 import type { FaultImpact } from "./fault-impact.ts";
+import { faultIntervals, isSetting } from "./fault-intervals.ts";
 import { blindnessOf, isBlindSpot } from "./outside.ts";
 
 /** One fault, from its beginning to its end. Times are those of the run's calls. */
@@ -105,12 +106,23 @@ export function faultsIn(record: RecordedRun): FaultCase[] {
   });
   // The nodes of the cluster are added before the run begins.
   const acts = eventLog.lab.filter(({ name, at }) => name !== "node-added" || at > first);
-  return [...lasting, ...acts.flatMap((act) => caseOfAct(act, acts, traffic) ?? [])]
+  const settings = Map.groupBy(faultIntervals(eventLog).filter(isSetting), ({ event }) => event);
+  const caseOf = (act: RecordedEvent) => {
+    const ends = settings.get(act.id)?.map(({ to }) => to ?? Infinity);
+    return ends ? caseOfSetting(act, Math.max(...ends), traffic) : caseOfAct(act, acts, traffic);
+  };
+  return [...lasting, ...acts.flatMap((act) => caseOf(act) ?? [])]
     .map((fault) => withHits(fault, record, eventLog, traffic))
     .sort((a, b) => a.from - b.from);
 }
 
-/** For the faults without a band. Null for any other event. */
+/** A rule, a faulty disk or a wrong clock. */
+function caseOfSetting(event: RecordedEvent, end: TimeMs, traffic: Traffic): Uncounted {
+  const source = detailOf(event, "rule").do === "drop" ? { messages: traffic.droppedBy(event, end) } : {};
+  return { name: nameOfAct(event), kind: "other", event, end, links: new Set(), source };
+}
+
+/** For the other faults without a band. Null for any other event. */
 function caseOfAct(event: RecordedEvent, acts: readonly RecordedEvent[], traffic: Traffic): Uncounted | null {
   const links = new Set<string>();
   if (faultEvent(event.name)?.isMomentary === true) {
@@ -145,6 +157,7 @@ function withHits(fault: Uncounted, record: RecordedRun, eventLog: EventLog, tra
   let impact: FaultImpact | undefined;
   if (hasMissed && traffic.areIndependent) impact = "moot";
   else if (hasMissed || isUnused || (hits.lostAnswers ?? hits.resetConnections) === 0) impact = "idle";
+  else if (event.name === "rule" && hits.messages) impact = "hit";
   else if (hits.lostAnswers || calls.some((call) => call.outcome === "unknown" && call.invokedAt < from))
     impact = "hit";
   const index = record.stepFaults?.findLastIndex(

@@ -8,7 +8,7 @@ import { detailOf, fieldOf, isLab, isLocal } from "./typed.ts";
 
 /** A count is absent when the fault cannot have it. Only real servers have bytes and datagrams. */
 export interface Hits {
-  /** The messages between nodes that a cut or a pause has stopped, or that took a slow or lossy link. */
+  /** The messages between nodes that a cut, a pause or a rule has stopped, or that took a slow or lossy link. */
   readonly messages?: number;
   readonly heldBytes?: number;
   readonly passedBytes?: number;
@@ -24,6 +24,9 @@ export const isLostAnswer = (event: TraceEvent): boolean => isLocal(event, "answ
 
 export const isStopped = (event: TraceEvent): boolean =>
   event.type === "lost" ? detailOf(event, "lost").reason === "blocked" : isHeld(event) || isLostAnswer(event);
+
+export const isDroppedByRule = (event: TraceEvent): boolean =>
+  event.type === "lost" && detailOf(event, "lost").reason === "rule";
 
 const linkOf = ({ node, peer }: TraceEvent): string => `${node}>${peer}`;
 
@@ -103,6 +106,20 @@ export class Traffic {
   answersLostBy(loss: RecordedEvent): RecordedEvent[] {
     const { id } = detailOf(loss, "lose-answers");
     return this.#stopped.filter((event) => isLostAnswer(event) && detailOf(event, "answer-lost").loss === id);
+  }
+
+  /** How many messages the rule that began with this act has dropped before its end. */
+  droppedBy(act: RecordedEvent, end: TimeMs): number {
+    const { name, message, from, to, key } = detailOf(act, "rule");
+    const matches = (lost: RecordedEvent) =>
+      detailOf(lost, "lost").rule === name &&
+      lost.name === (message ?? lost.name) &&
+      lost.node === (from ?? lost.node) &&
+      lost.peer === (to ?? lost.peer) &&
+      lost.key === (key ?? lost.key);
+    return this.#events.filter(
+      (each) => isDroppedByRule(each) && act.at <= each.at && each.at <= end && matches(each),
+    ).length;
   }
 
   /** `bands` are those of one fault, which ends at `to`. `requests` were under way meanwhile. */

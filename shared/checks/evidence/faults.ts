@@ -3,11 +3,11 @@ import { isWrite, keysReadBy } from "../touches.ts";
 import type { FaultInterval, History } from "../types.ts";
 import { lowerBound } from "../../trace/event-log.ts";
 
-/** The end of the last fault that has ended. A fault of one moment, such as a clock that is set, does not heal. */
+/** The end of the last fault that has ended. A setting, or a fault of one moment, does not heal. */
 export const healedAt = (faults: readonly FaultInterval[]): number =>
   faults.reduce(
-    (latest, { kind, from, to }) =>
-      Number.isFinite(to) && (kind !== "other" || to > from) ? Math.max(latest, to) : latest,
+    (latest, { kind, from, to, isSetting }) =>
+      Number.isFinite(to) && !isSetting && (kind !== "other" || to > from) ? Math.max(latest, to) : latest,
     -Infinity,
   );
 

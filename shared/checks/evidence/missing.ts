@@ -163,7 +163,11 @@ function unansweredFinalReads({ answers, nodes }: Observed): string[] | null {
 
 /** For a history without final reads: nodes that answered nothing at its end, while no fault was in force. */
 function silentNodes({ answers, faults }: Observed): string[] | null {
-  if (answers.some(({ isFinal }) => isFinal) || faults.some(({ to }) => to === Infinity)) return null;
+  if (
+    answers.some(({ isFinal }) => isFinal) ||
+    faults.some(({ to, isSetting }) => to === Infinity && !isSetting)
+  )
+    return null;
   const healed = healedAt(faults);
   const silent = [...Map.groupBy(answers, ({ node }) => node)].flatMap(([node, all]) => {
     const last = all.slice(all.findLastIndex(({ outcome }) => outcome === "ok") + 1);

@@ -74,3 +74,26 @@ it("names a message rule by what it matches, so that a mistyped key shows", () =
   run.lab("rule", { do: "drop", message: "REPLICATE", key: "typo" });
   expect(faultsOf(run)).toMatchObject([{ name: "rule: drop every REPLICATE for typo" }]);
 });
+
+it.each([
+  ["rule", { do: "drop", name: "r" }, "end-rule", { name: "r" }],
+  ["disk", { node: "A", slow: 5 }, "disk", { node: "A", heal: true }],
+  ["clock", { node: "A", offset: 5, drift: 0 }, "clock", { node: "A", offset: 0, drift: 0 }],
+] as const)("lets a fault of a %s last until it is ended", (name, detail, ending, how) => {
+  const run = new SystemRun();
+  run.lab(name, detail);
+  expect(faultsOf(run)[0]!.to).toBe(Infinity);
+  run.idle(100);
+  const { at } = run.lab(ending, how);
+  expect(faultsOf(run)[0]!.to).toBe(at);
+});
+
+it("takes a lost message for a hit of the rule that matches it", () => {
+  const run = new SystemRun();
+  run.lab("rule", { do: "drop", to: "B" });
+  run.lab("rule", { do: "drop", to: "C" });
+  run.send("A", "B", "APPEND");
+  const send = run.events.find(({ type }) => type === "send")!;
+  run.events.push({ ...send, type: "lost", detail: { reason: "rule" } });
+  expect(impactsOf(run)).toEqual(["hit", undefined]);
+});

@@ -30,7 +30,10 @@ const nouns: Readonly<Record<NemesisFault, string>> = {
 
 const isCut = (fault: NemesisFault): fault is CutFault => fault !== "pause" && fault !== "kill";
 const stoppedBy = (cases: readonly FaultCase[]) =>
-  cases.reduce((sum, { kind, hits }) => sum + (kind === "link" ? 0 : (hits.messages ?? 0)), 0);
+  cases.reduce(
+    (sum, { kind, hits }) => sum + (kind === "link" || kind === "other" ? 0 : (hits.messages ?? 0)),
+    0,
+  );
 
 /** The kinds of fault that happened, from a storm or from steps. */
 export function effectsOf(record: RunRecord, cases: readonly FaultCase[] = faultsIn(record)): Effect[] {
