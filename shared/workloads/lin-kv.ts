@@ -20,7 +20,7 @@ export const linKv: Workload = {
   model: "lin-kv",
   names: { put: "write", get: "read" },
   clientsPerNode: 2,
-  generator({ nodes, clients, draw }) {
+  generator({ nodes, clients, draw, isPlanned }) {
     const groupSize = 2 * nodes;
     const groups = Math.ceil(clients / groupSize);
     const drawn = new Map<number, number>();
@@ -35,7 +35,10 @@ export const linKv: Workload = {
         const hasReaders = clients >= (group + 1) * groupSize;
         if (hasReaders ? client % groupSize >= nodes : draw.chance(0.5)) return { type, f: "read", key };
         if (draw.chance(1 / 3)) return { type, f: "write", key, value: value() };
-        return { type, f: "cas", key, value: [value(), value()] };
+        const [from, to] = [value(), value()];
+        // A writer reads in place of most cas that would change nothing, so that two reads can overlap at its node.
+        if (hasReaders && !isPlanned && from === to && from !== 0) return { type, f: "read", key };
+        return { type, f: "cas", key, value: [from, to] };
       },
     };
   },

@@ -41,6 +41,8 @@ export interface KeySettings {
 }
 
 export interface GeneratorOptions extends KeySettings {
+  /** True for the load of nodes that can be simulated. A seed must keep giving it the same operations. */
+  readonly isPlanned?: boolean;
   /** Client i stays with node i % nodes. */
   readonly nodes: number;
   readonly clients: number;

@@ -12,14 +12,20 @@ type Load = NonNullable<Scenario["load"]>;
 /** `nextValue` returns a text that no other write of a mix has. */
 export function generatorOf(
   { load, cluster }: Scenario,
-  { own }: Client,
+  { own, realTime }: Client,
   draw: Draw,
   nextValue: (client: number) => string,
 ): Generator {
   const name = own?.workload ?? shippedWorkloadOf({ load });
   const workload = name === undefined ? cluster.workload : workloads[name];
   if (workload === undefined) return mixGenerator(load!, draw, nextValue);
-  return workload.generator({ ...own, nodes: cluster.nodes.length, clients: load!.clients, draw });
+  return workload.generator({
+    ...own,
+    nodes: cluster.nodes.length,
+    clients: load!.clients,
+    draw,
+    isPlanned: !realTime,
+  });
 }
 
 /** The types that a load without a workload's name uses. */

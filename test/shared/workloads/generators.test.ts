@@ -50,8 +50,11 @@ it("lin-kv has a reader and a writer for each node on a key, and leaves a key af
     expect(new Set(ofKey.map(({ client }) => client)).size).toBe(4);
   }
   const readers = requests.filter(({ request }) => request.kind === "read").map(({ client }) => client);
-  expect(new Set(readers)).toEqual(new Set([2, 3, 6, 7]));
-  expect(shareOf(drawn("lin-kv"), "cas")).toBeCloseTo(1 / 3, 1);
+  const writers = requests.filter(({ request }) => request.kind !== "read").map(({ client }) => client);
+  expect(new Set(writers)).toEqual(new Set([0, 1, 4, 5]));
+  // The writers read too, so that two reads of a key can overlap at one node.
+  expect(new Set(readers).size).toBe(8);
+  expect(shareOf(drawn("lin-kv"), "cas")).toBeCloseTo(0.28, 1);
 });
 
 it("lin-kv reads and writes with a single client too", () => {
