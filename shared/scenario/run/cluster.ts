@@ -25,6 +25,8 @@ const statusAfter: Readonly<Record<string, NodeStatus>> = {
 export class ClusterWatch {
   /** Every node that ever existed, in the order in which they were added. */
   readonly everyNode = new Set<NodeId>();
+  /** The nodes that the run has started again. */
+  readonly restarted = new Set<NodeId>();
   readonly kind: KindWatch;
   /** True until the last fault of a storm is repaired. */
   isInStorm = false;
@@ -81,6 +83,7 @@ export class ClusterWatch {
       case "add":
         return this.#become(value, "running");
       case "restart":
+        this.restarted.add(value.node);
         return this.#become(value.node, "running");
       case "remove":
         return this.#become(value, null);

@@ -81,6 +81,16 @@ export class Ending {
     return this.#parts.acts.timers.now;
   }
 
+  /** The restarted programs that get writes. A script makes its own, and Maelstrom makes none. */
+  get #restarted(): NodeId[] {
+    const { scenario, client, cluster } = this.#parts;
+    const isWanted = scenario.expect.some(
+      (each) => "workload" in each && each.workload.maelstromRules !== true,
+    );
+    if (client.own === undefined || !scenario.load?.for || !isWanted) return [];
+    return this.nodes.filter((node) => cluster.restarted.has(node));
+  }
+
   *#all(): Steps {
     const { scenario, client, cluster } = this.#parts;
     const { realTime } = client;
@@ -98,8 +108,10 @@ export class Ending {
     const unread = new Set(this.#workloads);
     for (const workload of this.#workloads) {
       const retries = this.#retriesOf(workload);
-      // A user's write may overwrite a value and so hide its loss. Therefore the clients also read before it.
-      if (workload.type === "own" && retries.length > 0) {
+      // A user's write may overwrite a value and so hide its loss, and a program's gossip about a write may bring
+      // back what a restart has lost. Therefore the clients also read before it.
+      const mayHideLoss = workload.type === "own" || (workload.isEventual && this.#restarted.length > 0);
+      if (mayHideLoss && retries.length > 0) {
         const isAnswered = yield* this.#readFinally(workload, healed);
         if (!isAnswered || ["invalid", "broken"].includes(this.#verdictSoFar(workload))) {
           unread.delete(workload);
@@ -181,6 +193,7 @@ export class Ending {
       isWhole: cluster.in("down").length === 0,
       hasHadFaults: acts.hasHadFaults,
       hasLoad: scenario.load?.for !== 0,
+      restarted: this.#restarted,
     };
     return [...Map.groupBy(this.#history(workload).filter(isWrite), kindOf).values()]
       .filter((attempts) => needsRetry(attempts, setting))

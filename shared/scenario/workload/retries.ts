@@ -12,19 +12,23 @@ export interface RetrySetting {
   readonly hasHadFaults: boolean;
   /** False when only steps have made requests. */
   readonly hasLoad: boolean;
+  /** The programs that were started again. What they have forgotten may show only in their next write. */
+  readonly restarted: readonly NodeId[];
 }
 
 /** An instance that still fails most writes rarely answers so many in a row, so its failures get into the history. */
 const instanceAnswersMin = 3;
+/** A restarted program may be a follower, which is right to refuse every write. */
+const restartedTriesMax = 3;
 
 /** Whether another try may tell more. `attempts`: all of one kind of write. */
 export function needsRetry(
   attempts: History,
-  { servers, isWhole, hasHadFaults, hasLoad }: RetrySetting,
+  { servers, isWhole, hasHadFaults, hasLoad, restarted }: RetrySetting,
 ): boolean {
   if (!attempts.some(hasSucceeded)) return attempts.length < unluckyMax || hasHadFaults;
   if (!isWhole) return false;
-  if (!hasSucceeded(attempts.at(-1)!)) return true;
+  if (!hasSucceeded(attempts.at(-1)!) || restarted.length > 0) return true;
   if (servers === undefined || !hasLoad) return false;
   const lastAtEach = [...new Map(attempts.map(({ node, outcome }) => [node, outcome])).values()];
   if (servers === "replicas") return lastAtEach.includes("unknown");
@@ -42,10 +46,16 @@ export class Retries {
   readonly #answersMin: number;
   /** The nodes from which a refusal is not enough. */
   readonly #writers: ReadonlySet<string | undefined>;
+  readonly #restarted: readonly NodeId[];
 
-  constructor(attempts: History, nodes: readonly NodeId[], { servers, isWhole, hasLoad }: RetrySetting) {
+  constructor(
+    attempts: History,
+    nodes: readonly NodeId[],
+    { servers, isWhole, hasLoad, restarted }: RetrySetting,
+  ) {
     const isAtEach = servers !== undefined && isWhole;
     const areInstances = isAtEach && servers === "instances";
+    this.#restarted = restarted;
     this.like = attempts.at(-1)!;
     this.#outcomes = new Map(nodes.map((node) => [node, []]));
     this.#answersMin = areInstances && hasLoad ? instanceAnswersMin : Number(isAtEach);
@@ -69,6 +79,8 @@ export class Retries {
     const isOpen = ([node, outcomes]: [NodeId, Outcome[]]): boolean => {
       if (!hasBegun || outcomes.length < this.#answersMin) return true;
       if (isTimeUp) return false;
+      if (this.#restarted.includes(node) && !outcomes.includes("ok") && outcomes.length < restartedTriesMax)
+        return true;
       if (!this.hasWritten || (this.#writers.has(node) && !outcomes.includes("ok"))) return true;
       return outcomes.includes("unknown", outcomes.length - this.#answersMin);
     };

@@ -253,3 +253,27 @@ describe("the retries of a user's workload", () => {
     expect(evidence?.nodes.reduce((sum, { ok }) => sum + ok, 0)).toBe(calls.length - 6);
   });
 });
+
+describe("a program that restarts after the load", () => {
+  it.each([
+    ["is correct", "holds", ""],
+    ["refuses writes", "holds", ""],
+    ["swallows writes", "violated", ""],
+    ["swallows writes", "holds", "expect: [workload: { maelstromRules: true }]"],
+    ["is empty until the next write", "violated", ""],
+  ])("and %s: %s %s", (how, verdict, rest) => {
+    const steps = "steps: [{ at: 3s, do: [{ kill: n1 }, { restart: n1 }] }]";
+    const scenario = scenarioOf("g-counter", 2, `load: { for: 2s, rate: 50 }\n${steps}\n${rest}`);
+    let sum = 0;
+    let isEmpty = how === "is empty until the next write";
+    const answer = (call: ClientCall) => {
+      const { kind, delta } = requestOf(call);
+      if (kind === "read") return ok(isEmpty && call.client === "final-n1" ? 0 : sum);
+      if (call.client === "retry-n1" && how === "refuses writes") return down;
+      if (call.client !== "retry-n1" || how !== "swallows writes") sum += delta as number;
+      isEmpty &&= isOfLoad(call);
+      return ok();
+    };
+    expect(judged(scenario, answer).verdict).toBe(verdict);
+  });
+});
