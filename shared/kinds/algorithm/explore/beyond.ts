@@ -10,9 +10,12 @@ import { Searcher } from "../search/searcher.ts";
 import { storyOf } from "../search/story.ts";
 import { isNoneSet } from "./bounds.ts";
 import type { Exploration } from "./exploration.ts";
+import { stuckRun } from "./played-out.ts";
 
 /** One for each setting of a search. */
 const seeds = [1, 2, 3, 4, 5, 6];
+/** Each of these plays some runs to their ends instead. */
+const seedsOfEnds = [7, 8, 9, 10, 11, 12];
 /** In steps of the model. */
 const effort = 30_000;
 /** In simulated runs. */
@@ -26,11 +29,30 @@ export interface FoundBeyond {
   readonly story: string;
 }
 
+/** Whether `atEnd` has held where runs ended, while bounds that the user has not set have cut others. */
+export const playsCutRuns = ({ given, finished, evidence }: Exploration): boolean =>
+  isNoneSet(given) &&
+  evidence.held.size + evidence.heldLast.size > 0 &&
+  finished.every(({ cut, needs }) => cut.length > 0 && needs.length === 0);
+
 /** The searches that the verdict needs. A user who sets a bound asks only about the runs within it. */
-export const seedsBeyond = ({ end, given, givenUp }: Exploration): readonly number[] =>
-  end === "finished" && isNoneSet(given) && givenUp.length > 0 ? seeds : [];
+export function seedsBeyond(exploration: Exploration): readonly number[] {
+  const { end, given, givenUp } = exploration;
+  if (end !== "finished" || !isNoneSet(given)) return [];
+  return [...(givenUp.length > 0 ? seeds : []), ...(playsCutRuns(exploration) ? seedsOfEnds : [])];
+}
 
 export function searchBeyond(rules: Rules, seed: number): FoundBeyond | null {
+  if (seedsOfEnds.includes(seed)) {
+    const stuck = stuckRun(rules, seed);
+    return (
+      stuck && {
+        broken: stuck.broken,
+        steps: stuck.scenario.steps.length,
+        story: minimisedToYaml(stuck.scenario),
+      }
+    );
+  }
   const failing = new Searcher(rules).search(seed, undefined, effort)?.failing;
   if (failing === undefined) return null;
   const story = storyOf(failing, storyBudget);

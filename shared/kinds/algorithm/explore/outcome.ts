@@ -7,7 +7,7 @@ import { counted } from "../../../text/phrases.ts";
 import { replayed } from "../search/replay.ts";
 import { mistake } from "../search/verdicts.ts";
 import type { AlgorithmInfo } from "../types.ts";
-import { type FoundBeyond, seedsBeyond } from "./beyond.ts";
+import { type FoundBeyond, playsCutRuns, seedsBeyond } from "./beyond.ts";
 import type { Bounds } from "./bounds.ts";
 import { boundDoubts, propertyDoubts, type Untested, untestedOf } from "./evidence.ts";
 import type { Expander } from "./expander.ts";
@@ -146,12 +146,13 @@ function reachSentences(
   { sometimes = [], atEnd }: AlgorithmInfo,
   { reached, unreached, ended, cut }: Facts,
   handlers: number,
+  isSampled: boolean,
 ): string[] {
   const never = unreached.length === 0 ? "" : `, but not ${listed(unreached)}`;
   return [
     ...(atEnd.length > 0 && cut.length > 0
       ? [
-          "atEnd was not judged in runs that were cut. Hunt to find a node that waits while messages keep flowing.",
+          `atEnd was not judged in runs that were cut${isSampled ? ", apart from a sample" : ""}. Hunt to find a node that waits while messages keep flowing.`,
         ]
       : []),
     ...sometimes.map((name) => `Sometimes "${name}": ${reached.includes(name) ? "reached" : "never true"}.`),
@@ -256,7 +257,7 @@ export function outcomeOf(exploration: Exploration, ending: Ending): Outcome {
     ...facts,
     sentences: [
       ...sentences,
-      ...reachSentences(info, facts, exploration.handlers.length),
+      ...reachSentences(info, facts, exploration.handlers.length, holds && playsCutRuns(exploration)),
       ...methodSentences(facts),
     ],
   };

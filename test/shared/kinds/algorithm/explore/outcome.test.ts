@@ -275,3 +275,31 @@ it("is unknown when the budget allows no crash, unless the user has asked for no
   expect(verdict).toBe("unknown");
   expect(explored(rules, { actions: 2, crashes: 0 }, budget).verdict).toBe("holds");
 });
+
+it.each([
+  [Infinity, "violated"],
+  [3, "holds"],
+])("plays cut runs to the end: a node that waits for %d keep-alives %s", (needed, verdict) => {
+  const waiting: Partial<Counter> = {
+    inputs: { add: { times: 1 }, rest: { times: 1 } },
+    actions: {
+      add({ state, after }) {
+        state.count = 1;
+        after(100, "beat");
+      },
+      rest: ({ after }) => after(1, "nap"),
+    },
+    timers: {
+      nap: () => undefined,
+      beat({ state, after }) {
+        state.count = state.count < needed ? state.count + 1 : 0;
+        if (state.count > 0) after(100, "beat");
+      },
+    },
+    crashes: 1,
+    atEnd: { "nobody waits": (all) => all.every(({ up, state }) => up && state.count === 0) },
+  };
+  const outcome = outcomeWith(waiting, {});
+  expect(outcome.verdict).toBe(verdict);
+  expect(outcome.sentences.join(" ")).toMatch(/apart from a sample|beyond the finished bounds/);
+});
