@@ -4,29 +4,29 @@ import {
   faultEffectsOf,
   sparedWrites,
 } from "../../../shared/kinds/system/scenario/fault-figures.ts";
+import { quietKills, serialWrites } from "../../../shared/kinds/system/scenario/weak-load.ts";
 import { historiesOf } from "../../../shared/scenario/workload/history.ts";
 import { systemClient } from "../../../shared/kinds/system/scenario/client.ts";
 import { faultsIn } from "../../../shared/trace/fault-cases.ts";
 import type { KindPlaying } from "../../cli/kind-playing.ts";
 
 export const systemPlaying: KindPlaying = {
-  faultsOf({ storm }, { record, verdict, endedAt, warnings }) {
+  faultsOf({ storm, load }, { record, verdict, endedAt, warnings }) {
     const effects = faultEffectsOf(faultsIn(record), endedAt);
     // A check says so itself.
     const isStormEmpty = storm !== undefined && effects.length === 0 && verdict.verdict === "holds";
-    const spared =
-      verdict.verdict === "holds"
-        ? sparedWrites(
-            record,
-            historiesOf(record, systemClient(record)).flatMap(([, history]) => history),
-          )
-        : [];
+    const client = systemClient(record);
+    const holds = verdict.verdict === "holds";
+    const history = holds ? historiesOf(record, client).flatMap(([, each]) => each) : [];
+    const spared = holds ? sparedWrites(record, history) : [];
+    const hasLoadedApplication = holds && client.servers === "instances" && Boolean(load?.for);
     return {
       effects,
       sentences: effects.map(describeFaultEffect),
       warnings: [
         ...(isStormEmpty ? ["No fault took place: give the storm more time."] : []),
         ...spared,
+        ...(hasLoadedApplication ? [...quietKills(record), ...serialWrites(history)] : []),
         ...warnings,
       ],
     };
