@@ -3,6 +3,8 @@ import { join } from "node:path";
 import { Command } from "commander";
 import { idleFaultWarnings } from "../../shared/scenario/expectations/idle-faults.ts";
 import { aboutSeeds } from "../../shared/report/run.ts";
+import { isOnlyReal } from "../../shared/scenario/only-real.ts";
+import { shellWord } from "../files/path.ts";
 import { playingOf } from "../kinds/playing.ts";
 import { assertPlayable, type RealRunOptions, runScenario } from "../scenario/real-run.ts";
 import { realRun } from "../scenario/run-folder.ts";
@@ -12,8 +14,10 @@ import { type JunitReport, withJunit } from "./junit.ts";
 import type { NamedScenario } from "./kind-playing.ts";
 import { refusing } from "./refuse.ts";
 import { exitCodes, runLines, terminalColumns } from "./report.ts";
-import { scenarioFromArgument } from "./scenario-argument.ts";
+import { flagsOfArgument, scenarioFromArgument } from "./scenario-argument.ts";
 import { againCommand, leftJson, runCommandFor, type RunFlags, withRunFolder } from "./scenario-run.ts";
+
+const furtherSeeds = 9;
 
 export function runCommand(version: string): Command {
   return runCommandFor("run", "the seed of storm and load; processes and networks stay unpredictable")
@@ -30,6 +34,7 @@ export function runCommand(version: string): Command {
 
 async function run(file: string, flags: RunFlags, version: string, report: JunitReport): Promise<number> {
   const named = await scenarioFromArgument(file, flags, "real");
+  const typed = { ...named, file };
   const { scenario } = named;
   const { seed } = flags;
   // Checked before the folder of an earlier run is replaced.
@@ -37,7 +42,7 @@ async function run(file: string, flags: RunFlags, version: string, report: Junit
   const kind = playingOf(scenario.cluster);
   const { result, left } = await withRunFolder(named, flags, async () => {
     report.begin();
-    return playOnProcesses(named, {
+    const played = await playOnProcesses(typed, {
       seed,
       version,
       signal: abortOnInterrupt(130),
@@ -45,6 +50,9 @@ async function run(file: string, flags: RunFlags, version: string, report: Junit
         if (!flags.json) tell(step === 0 ? words : `step ${step} of ${of}: ${words}`);
       },
     });
+    const { told, verdict } = played.run;
+    const shrink = verdict.verdict === "violated" ? shrinkCommand(typed, seed) : undefined;
+    return { ...played, run: { ...played.run, told: { ...told, again: { ...told.again, shrink } } } };
   });
   const { verdict, record, ms, effects: faults } = result;
   report.add({ name: scenario.name, verdict, ms, seed, output: runLines(left) });
@@ -55,6 +63,15 @@ async function run(file: string, flags: RunFlags, version: string, report: Junit
       ...runLines(left, terminalColumns(), [], kind.aboutLines?.(named)),
     );
   return exitCodes[verdict.verdict];
+}
+
+/** The seed may not fail a second time, so the hunt gets the next ones too. Steps are never shrunk. */
+function shrinkCommand(named: NamedScenario, seed: number): string | undefined {
+  const { cluster, load, storm } = named.scenario;
+  const isRandom = storm !== undefined || (load !== undefined && load.for > 0 && load.replay === undefined);
+  if (!isOnlyReal(cluster) || !isRandom) return undefined;
+  const last = Math.min(seed + furtherSeeds, Number.MAX_SAFE_INTEGER);
+  return `lightcone hunt ${shellWord(named.file)} --seeds ${seed}..${last}${flagsOfArgument(named)}`;
 }
 
 /** Plays and judges the scenario. `run` is for its folder. */

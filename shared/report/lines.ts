@@ -29,9 +29,10 @@ export function reportLines(report: Report, columns = Infinity): string[] {
   return paragraphs.flatMap((lines) => (lines.length === 0 ? [] : ["", ...lines]));
 }
 
-export const againLines = ({ command, caveat }: Again, columns = Infinity): string[] => [
+export const againLines = ({ command, caveat, shrink }: Again, columns = Infinity): string[] => [
   `again:    ${command}`,
   ...(caveat === undefined ? [] : labelled(["", caveat], columns)),
+  ...(shrink === undefined ? [] : [`shrink:   ${shrink}`]),
 ];
 
 const findingRows = (findings: readonly Finding[]): Row[] =>

@@ -48,6 +48,8 @@ export interface Again {
   readonly command: string;
   /** What the command does not repeat, or what it needs. */
   readonly caveat?: string | undefined;
+  /** The command that looks for a smaller run with the same failure. */
+  readonly shrink?: string | undefined;
 }
 
 export interface Report {
