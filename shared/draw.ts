@@ -24,6 +24,16 @@ const weightsAboveZero = memoise((weights: Readonly<Record<string, number>>) =>
   Object.entries(weights).filter(([, weight]) => weight > 0),
 );
 
+/** Source: Fisher and Yates; Durstenfeld 1964, "Algorithm 235: Random permutation". */
+export function shuffledBy<Item>(below: Draw["below"], items: readonly Item[]): Item[] {
+  const mixed = [...items];
+  for (let last = mixed.length - 1; last > 0; last--) {
+    const other = below(last + 1);
+    [mixed[last], mixed[other]] = [mixed[other]!, mixed[last]!];
+  }
+  return mixed;
+}
+
 export const drawFrom = (seed: number): Draw => drawOf(createRandom(seed));
 
 export function drawOf(random: Random): Draw {
@@ -44,15 +54,7 @@ export function drawOf(random: Random): Draw {
       const second = (first + 1 + below(items.length - 1)) % items.length;
       return [items[first]!, items[second]!];
     },
-    // Source: Fisher and Yates; Durstenfeld 1964, "Algorithm 235: Random permutation".
-    shuffled: (items) => {
-      const mixed = [...items];
-      for (let last = mixed.length - 1; last > 0; last--) {
-        const other = below(last + 1);
-        [mixed[last], mixed[other]] = [mixed[other]!, mixed[last]!];
-      }
-      return mixed;
-    },
+    shuffled: (items) => shuffledBy(below, items),
     weighted: (weights) => {
       const names = weightsAboveZero(weights);
       let rest = random() * names.reduce((sum, [, weight]) => sum + weight, 0);

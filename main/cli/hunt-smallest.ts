@@ -4,8 +4,11 @@ import type { Reduction } from "../../shared/scenario/smaller/reduction.ts";
 import { plural } from "../../shared/text/phrases.ts";
 import type { MinimisedFailure, SmallestPlan } from "../hunt/ledger-file.ts";
 
-export const cutText = ({ faults, from, to }: Reduction): string =>
-  `${faults.length === 0 ? "no faults" : plural(faults.length, "fault")}${to > from ? `, load for ${formatDuration(to - from)}` : ""}`;
+export function cutText({ faults, from, to, operations }: Reduction): string {
+  const text = faults.length === 0 ? "no faults" : plural(faults.length, "fault");
+  if (operations !== undefined) return `${text}, ${plural(operations.length, "operation")}`;
+  return to > from ? `${text}, load for ${formatDuration(to - from)}` : text;
+}
 
 const searchEnds: Record<SmallestPlan["searchEnd"], string> = {
   done: "",
@@ -32,9 +35,11 @@ export function smallestTexts(small: MinimisedFailure | null): string[] {
   const { before, after, real } = small;
   const [was, is] = real.loadMs.map(formatDuration);
   const load = real.loadMs[0] > 0 ? `, load for ${was!} → ${is!}` : "";
+  const { operations } = real.cut;
+  const replayed = operations ? ` with ${plural(operations.length, "operation")}` : "";
   const search = `${plural(real.tried, "run")} of smaller plans${searchEnds[real.searchEnd]}`;
   return [
-    `smallest plan: ${before.faults} → ${plural(after.faults, "fault")}${load} (${search})`,
+    `smallest plan: ${before.faults} → ${plural(after.faults, "fault")}${load}${replayed} (${search})`,
     rateText(real),
   ];
 }

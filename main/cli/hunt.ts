@@ -93,7 +93,7 @@ const lockRetryMs = 1_000;
 const huntHelp = `
 Exit code 0: every run held. 1: a run violated an expectation. 2: some runs could not be judged, a property under "sometimes" was never true, or the hunt was interrupted or could not start.
 
-Real servers and programs cannot be simulated, so their scenario is played on real processes: by default under the seeds 1..10, or with --time until that is up, and with one run for every two cores (at most 4). A seed repeats its faults, not the run, so a failed run is kept as it is. The hunt then tries fewer faults and a shorter load, and says how often the smallest plan fails in new runs. That takes at most --budget runs, by default ${realBudget}, and stays within --time. --minimise 0 leaves it out.
+Real servers and programs cannot be simulated, so their scenario is played on real processes: by default under the seeds 1..10, or with --time until that is up, and with one run for every two cores (at most 4). A seed repeats its faults, not the run, so a failed run is kept as it is. The hunt then tries fewer operations, fewer faults and a shorter load, and says how often the smallest plan fails in new runs. That takes at most --budget runs, by default ${realBudget}, and stays within --time. --minimise 0 leaves it out.
 
 --shard auto reads LIGHTCONE_SHARD (like 2/8), Slurm's SLURM_ARRAY_TASK_ID, or Kubernetes' JOB_COMPLETION_INDEX, for which you write auto/N. Each shard uses a folder of its own below --out.
 

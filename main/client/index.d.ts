@@ -1524,6 +1524,8 @@ export interface CounterExample {
   readonly events: readonly EventRef[];
   /** Present for the models of Maelstrom's workloads, and where another model can name what is wrong. */
   readonly anomaly?: Anomaly;
+  /** The name of the user's check that is violated. */
+  readonly check?: string;
   /** Absent where no single operation can be named, as for `cases`. */
   readonly blame?: Blame;
   /** For linearizability, where few operations show it. */

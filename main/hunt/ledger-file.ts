@@ -12,6 +12,7 @@ import { z } from "zod";
 import { badInput, type LabError } from "../../shared/contract/errors.ts";
 import type { Source } from "../../shared/guard/types.ts";
 import { coverageSchema } from "../../shared/simulation/coverage.ts";
+import { replayedSchema } from "../../shared/scenario/schema/replay.ts";
 import { parseJson } from "../../shared/text/json.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { withFile } from "../files/with-file.ts";
@@ -52,6 +53,8 @@ const span = { from: z.number().min(0), to: z.number().min(0) };
 const realSignsSchema = z.object({
   /** Runs that violate the same expectation with the same `way` count as the same failure. */
   way: z.string(),
+  /** The model or the named check that the history has refuted. Then it may fail in any way. */
+  rule: z.string().optional(),
   /** The milliseconds of the load in which the events of the proof lie; null when there is no proof. */
   proof: z.object(span).nullable(),
   operations: whole,
@@ -90,8 +93,8 @@ const batchSchema = z.object({
 export type FinishedBatch = Readonly<z.infer<typeof batchSchema>>;
 
 const smallestPlanSchema = z.object({
-  /** Which of the seed's faults it has, and which milliseconds of the load. */
-  cut: z.object({ faults: z.array(whole), ...span }),
+  /** Which of the seed's faults it has, and which milliseconds and operations of the load. */
+  cut: z.object({ faults: z.array(whole), ...span, operations: z.array(replayedSchema).optional() }),
   /** The length of the load, before and after. */
   loadMs: z.tuple([span.to, span.to]),
   /** Number of runs that the search has made. */

@@ -10,6 +10,7 @@
 import { badInput } from "../../shared/contract/errors.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
+import type { Seen } from "../../shared/scenario/smaller/operations.ts";
 import { scenarioToYaml } from "../../shared/scenario/write.ts";
 import { workloadSourceOf } from "../scenario/locate-code.ts";
 import { type RealRunResult, runScenario } from "../scenario/real-run.ts";
@@ -21,6 +22,7 @@ import { type FoundFailure, type RealSigns, scenarioHash } from "./ledger-file.t
 import { Ledger } from "./ledger.ts";
 import {
   allEnded,
+  loadOf,
   minimiseReal,
   type RealMinimised,
   signsOf,
@@ -66,6 +68,8 @@ class RealHunt {
   readonly #startedAt = performance.now();
   /** The seeds that this process has minimised, as far as it got. */
   readonly #attempted = new Set<number>();
+  /** The loads of the failed runs that this process has kept, by seed. */
+  readonly #loads = new Map<number, Seen[] | undefined>();
   #done: number;
   /** The verdicts of this process's runs. */
   readonly #verdicts: RunVerdict["verdict"][] = [];
@@ -160,6 +164,7 @@ class RealHunt {
       if (alike.length < (stopAtFirst ? 1 : keptMax)) {
         this.#leave(this.#ledger.draftOf(seed), `${name}, seed ${seed}`, text, seed, result);
         this.#ledger.keep(seed);
+        this.#loads.set(seed, loadOf(scenario, result));
       }
       const real = signsOf(scenario, result);
       this.#ledger.failure({ ...failure, ...(real && { real }) });
@@ -186,6 +191,7 @@ class RealHunt {
     const small = await minimiseReal({
       scenario,
       failure,
+      load: this.#loads.get(seed),
       earlier: this.#ledger.minimised.get(seed)?.real,
       budget,
       jobs,

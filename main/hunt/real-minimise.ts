@@ -5,8 +5,10 @@
  * The runs that chose a reduction have failed by definition, so the rate is measured with new ones. The search leaves them
  * their share of the budget and of the time.
  */
+import { clientOf } from "../../shared/kinds/dialects.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
+import { type Seen, seenIn } from "../../shared/scenario/smaller/operations.ts";
 import { type Reduction, Reducible } from "../../shared/scenario/smaller/reduction.ts";
 import { type Sighting, smallerCuts } from "../../shared/scenario/smaller/search.ts";
 import { showsFailure } from "../../shared/scenario/verdict-events.ts";
@@ -16,7 +18,7 @@ import type { FoundFailure, RealSigns, SmallestPlan } from "./ledger-file.ts";
 
 export type Played = Pick<RealRunResult, "verdict" | "record" | "ms">;
 
-/** "other": an expectation was violated, but not this one, or not in this way. */
+/** "other": an expectation was violated, but not this one, or not its check. */
 export type TrialOutcome = "same" | "other" | "holds" | "unknown";
 
 export interface Trial {
@@ -30,6 +32,8 @@ export interface Trial {
 export interface RealMinimiseOptions<Result extends Played> {
   readonly scenario: Scenario;
   readonly failure: FoundFailure & { readonly real: RealSigns };
+  /** The load of the failed run. After --resume it is unknown until a run fails again. */
+  readonly load?: readonly Seen[] | undefined;
   /** How far an earlier process has come. */
   readonly earlier?: SmallestPlan | undefined;
   readonly budget: number;
@@ -67,6 +71,26 @@ function wayOf({ refuted, found }: RunVerdict["results"][number]): string {
   return anomaly ? `${anomaly.kind} ${anomaly.name ?? ""}`.trim() : firstSentenceMasked(found);
 }
 
+const ruleOf = ({ refuted }: RunVerdict["results"][number]): string | undefined =>
+  refuted?.counterExample?.check ?? refuted?.checker;
+
+/** The load of a violated run that began at `offsetMs`, if a part of it can be replayed. */
+export function loadOf(
+  { load, cluster, expect }: Scenario,
+  { verdict, record }: Played,
+  offsetMs = 0,
+): Seen[] | undefined {
+  const cited = verdict.results.find((each) => each.verdict === "violated")?.refuted?.counterExample
+    ?.operations;
+  // A correct program may fail the few operations that are left, and so miss a demand for successes.
+  const countsSuccesses = expect.some(
+    (each) =>
+      "workload" in each && (each.workload.availability !== undefined || each.workload.maelstromRules),
+  );
+  if (cited === undefined || countsSuccesses) return undefined;
+  return (load?.workload ?? clientOf(cluster).own) ? seenIn(record, cited, offsetMs) : undefined;
+}
+
 /** What minimising must know of a violated run. */
 export function signsOf({ load }: Scenario, { verdict, record, ms }: Played): RealSigns | undefined {
   const result = verdict.results.find((each) => each.verdict === "violated");
@@ -80,7 +104,13 @@ export function signsOf({ load }: Scenario, { verdict, record, ms }: Played): Re
     .filter((at) => at <= loadMs);
   const during = times.length > 0 ? { from: Math.min(...times), to: Math.max(...times) } : null;
   const proof = showsFailure(result) ? (during ?? { from: 0, to: loadMs }) : null;
-  return { way: wayOf(result), proof, operations: record.calls.length, ms: Math.round(ms) };
+  return {
+    way: wayOf(result),
+    rule: ruleOf(result),
+    proof,
+    operations: record.calls.length,
+    ms: Math.round(ms),
+  };
 }
 
 export const minimiseReal = <Result extends Played>(
@@ -130,13 +160,13 @@ class RealMinimiser<Result extends Played> {
   }
 
   async #search(): Promise<SmallestPlan["searchEnd"]> {
-    const { scenario, failure, earlier, budget, jobs } = this.#options;
+    const { scenario, failure, earlier, budget, jobs, load } = this.#options;
     if (earlier?.searchEnd === "done") return "done";
     // Where a failure is expected and missing, every smaller plan would lack it too.
     const expected = scenario.expect[failure.expectation ?? -1];
     if (expected !== undefined && "check" in expected && expected.check.is === "invalid") return "done";
     const [of, halfMs] = [budget - this.#measuring, this.#options.timeLeftMs() / 2];
-    const search = smallerCuts(this.#reducible, this.#best, failure.real);
+    const search = smallerCuts(this.#reducible, this.#best, { proof: failure.real.proof, load });
     let runMs = failure.real.ms;
     for (let next = search.next(); !next.done;) {
       if (this.#tried >= of) return "budget";
@@ -155,8 +185,12 @@ class RealMinimiser<Result extends Played> {
   }
 
   #sightingIn(result: Result, cut: Reduction): Sighting {
-    const { proof } = signsOf(this.#reducible.scenarioOf(cut), result)!;
-    return { proof: proof && { from: proof.from + cut.from, to: proof.to + cut.from } };
+    const scenario = this.#reducible.scenarioOf(cut);
+    const { proof } = signsOf(scenario, result)!;
+    return {
+      proof: proof && { from: proof.from + cut.from, to: proof.to + cut.from },
+      load: loadOf(scenario, result, cut.from),
+    };
   }
 
   async #measure(): Promise<void> {
@@ -179,7 +213,10 @@ class RealMinimiser<Result extends Played> {
     const { words, real } = this.#options.failure;
     const { verdict, results } = result.verdict;
     const isSame = results.some(
-      (each) => each.verdict === "violated" && each.words === words && wayOf(each) === real.way,
+      (each) =>
+        each.verdict === "violated" &&
+        each.words === words &&
+        (real.rule === undefined ? wayOf(each) === real.way : ruleOf(each) === real.rule),
     );
     const outcome = verdict !== "violated" ? verdict : isSame ? "same" : "other";
     this.#options.onTrial(trial, outcome, result.ms);

@@ -95,6 +95,7 @@ export const faultNeeds: Needs<FaultKind> = {
 export const loadNeeds: Needs<keyof Load> = {
   for: ["requests"],
   actions: ["algorithm"],
+  replay: ["foreign"],
   ...needing([], ["clients", "rate", "minOperations", "workload", "keys", "prefixes", "mix", "stick"]),
   ...needing(["dots"], ["contexts", "retries"]),
   ...needing(["ring"], ["n", "r", "w", "sloppy", "consistency"]),

@@ -26,6 +26,7 @@ import { listed } from "../text/listed.ts";
 import { formatDuration } from "./phrases.ts";
 import { Ending } from "./workload/ending.ts";
 import { FreeLoad } from "./workload/free-load.ts";
+import { ReplayedLoad } from "./workload/replayed-load.ts";
 
 /** How long the run waits for calls at the end. It is longer than any world lets a client wait for an answer. */
 const answerLimitMs = 15_000;
@@ -40,7 +41,7 @@ export class ScenarioRun {
   readonly #acts: Acts;
   readonly #steps: Steps;
   readonly #planned: Planned;
-  readonly #load: FreeLoad | undefined;
+  readonly #load: FreeLoad | ReplayedLoad | undefined;
   readonly #ending: Ending;
   /** False when most expectations judge the run as it was before its ending. */
   readonly #showsEnding: boolean;
@@ -84,8 +85,8 @@ export class ScenarioRun {
     });
     const client = clientOf(scenario.cluster);
     const { realTime } = client;
-    this.#load =
-      realTime && scenario.load && new FreeLoad(scenario, seedsOf(seed).loadSeed, client, this.#acts);
+    const Load = scenario.load?.replay ? ReplayedLoad : FreeLoad;
+    this.#load = realTime && scenario.load && new Load(scenario, seedsOf(seed).loadSeed, client, this.#acts);
     const calm = realTime ? 0 : (scenario.calm ?? 0);
     this.#planned = new Planned({ ...parts, plan: planOf(scenario, seed), calm });
     this.#ending = new Ending({ ...parts, scenario, client, dialect });
@@ -155,6 +156,7 @@ export class ScenarioRun {
       ...(workload && { workload: { access: workload.access, source: workload.source } }),
       events,
       calls: this.calls,
+      ...(this.#load && { sent: this.#load.clients.sent }),
       snapshots: this.#acts.snapshots,
       final: this.#final.length > 0 ? this.#final : final,
       nodes: [...this.#cluster.everyNode],

@@ -11,6 +11,7 @@ import type { Json, RecordedEvent } from "../trace/event.ts";
 import type { KindAnswer, KindOptions, KindRequest } from "../kinds/formats.ts";
 import type { Action, Scenario, Show, Step } from "./schema.ts";
 import type { labActions } from "./schema/actions.ts";
+import type { Replayed } from "./schema/replay.ts";
 
 export interface DataRequest extends KindOptions {
   readonly kind: "data";
@@ -127,6 +128,12 @@ export interface CallRecord {
   readonly answer: CallAnswer | null;
 }
 
+export interface SentOperation {
+  readonly operation: Replayed;
+  /** Its index among the calls of the run. */
+  readonly call: number;
+}
+
 /** All data by which expectations are judged. */
 export interface RunRecord {
   /** The kind of node; absent for the store. */
@@ -137,6 +144,8 @@ export interface RunRecord {
   /** All events in the order of their ids. */
   readonly events: readonly RecordedEvent[];
   readonly calls: readonly CallRecord[];
+  /** What a load on programs or real servers has sent. */
+  readonly sent?: readonly SentOperation[];
   readonly snapshots: ReadonlyMap<string, readonly NodeView[]>;
   /** The states at the end. */
   readonly final: readonly NodeView[];

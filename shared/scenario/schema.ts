@@ -14,6 +14,7 @@ import { duration } from "../text/duration.ts";
 import { kindFormat, type NamedSystem } from "../kinds/formats.ts";
 import { actionSchema } from "./schema/actions.ts";
 import { expectationSchema } from "./schema/expectations.ts";
+import { replayedSchema } from "./schema/replay.ts";
 import { showSchema } from "./schema/show.ts";
 import { slideFields, stepSlideFields } from "./schema/slides.ts";
 import { storageSettingsSchema } from "./schema/storage.ts";
@@ -114,6 +115,13 @@ const loadSchema = z.strictObject({
     .optional()
     .describe(
       "Makes the operations of this workload instead of a mix. Each client stays with one node. Real servers also take the path of your own workload.",
+    ),
+  replay: z
+    .array(replayedSchema)
+    .max(1_000)
+    .optional()
+    .describe(
+      "For a workload on programs or real servers: makes only these operations, instead of random ones. A hunt writes them.",
     ),
   keys: z.number().int().min(1).max(100_000).default(3).describe("Number of keys for each prefix."),
   prefixes: z

@@ -94,12 +94,13 @@ function clusterSource(cluster: Scenario["cluster"]): Fields {
   };
 }
 
-function loadSource({ mix, prefixes, ...others }: NonNullable<Scenario["load"]>): Fields {
+function loadSource({ mix, prefixes, replay, ...others }: NonNullable<Scenario["load"]>): Fields {
   const shares = given(mix, loadDefaults.mix);
   return {
     ...timed(others, loadDefaults),
     ...(prefixes.join() === loadDefaults.prefixes.join() ? {} : { prefixes }),
     ...(isEmpty(shares) ? {} : { mix: shares }),
+    ...(replay && { replay: replay.map((operation) => timed(operation)) }),
   };
 }
 

@@ -8,9 +8,10 @@ import type { Access, History } from "../checks/types.ts";
 import { canonical } from "../checks/value.ts";
 import type { Draw } from "../draw.ts";
 import { listed } from "../text/listed.ts";
-import type { Operations, WorkloadDefinition, WorkloadDraw } from "./define.ts";
+import { type Answer, Choices, type Drawing } from "./choices.ts";
+import type { Operations, WorkloadDefinition } from "./define.ts";
 import { definitionIn, rulesIn } from "./shape.ts";
-import type { Generator, Invocation, OwnWorkload } from "./types.ts";
+import type { Generator, Invocation, Origin, OwnWorkload } from "./types.ts";
 
 const type = "own";
 
@@ -48,22 +49,21 @@ export function ownWorkloadOf(name: string, exported: unknown): OwnWorkload {
 
 class OwnGenerator implements Generator {
   readonly #operations: Operations;
-  readonly #random: Draw;
-  readonly #draw: WorkloadDraw;
-  readonly #answered: Map<string, ReturnType<WorkloadDraw["answered"]>[number][]>;
+  readonly #drawing: Drawing;
+  readonly #answered: Map<string, Answer[]>;
+  #origin: Origin = {};
 
   constructor(operations: Operations, draw: Draw) {
     const names = Object.keys(operations);
-    let unique = 0;
     this.#operations = operations;
-    this.#random = draw;
     this.#answered = new Map(names.map((f) => [f, []]));
-    this.#draw = {
-      ...draw,
-      unique: () => ++unique,
+    this.#drawing = {
+      random: draw,
+      ids: new Map(),
+      lastUnique: 0,
       answered: (f) => {
         if (!this.#answered.has(f)) throw new TypeError(`there is no operation "${f}", but ${listed(names)}`);
-        return [...this.#answered.get(f)!];
+        return this.#answered.get(f)!;
       },
     };
   }
@@ -72,7 +72,7 @@ class OwnGenerator implements Generator {
     let left = Object.entries(this.#operations).filter(([, { weight }]) => weight !== 0);
     const first = left[0]?.[1].input;
     while (left.length > 0) {
-      const f = this.#random.weighted(
+      const f = this.#drawing.random.weighted(
         Object.fromEntries(left.map(([name, { weight = 1 }]) => [name, weight])),
       );
       const invocation = this.drawn(f);
@@ -85,24 +85,45 @@ class OwnGenerator implements Generator {
     );
   }
 
+  origin(): Origin {
+    return this.#origin;
+  }
+
+  again(f: string, origin: Origin): Invocation | undefined {
+    if (this.#answered.has(f)) return this.drawn(f, origin);
+    throw new Mistake(`the load replays "${f}", and there is no such operation: hunt again`, undefined);
+  }
+
   /** Undefined when the operation is not possible now. */
-  drawn(f: string): Invocation | undefined {
+  drawn(f: string, earlier?: Origin): Invocation | undefined {
+    const choices = new Choices(this.#drawing, earlier);
+    const { draw } = choices;
     const { input, key } = this.#operations[f]!;
-    const given: unknown = input ? calling(`the input of ${f}`, input, () => input(this.#draw)) : null;
+    const given: unknown = input ? calling(`the input of ${f}`, input, () => input(draw)) : null;
     if (given === undefined) return undefined;
     const value = asJson(given, `the input of ${f}`, input);
     const name =
       key &&
       keyIn(
-        calling(`the key of ${f}`, key, () => key(this.#draw, given)),
+        calling(`the key of ${f}`, key, () => key(draw, given)),
         `the key of ${f}`,
         key,
       );
-    return { type, f, ...(name !== undefined && { key: name }), ...(value !== null && { value }) };
+    const invocation: Invocation = {
+      type,
+      f,
+      ...(name !== undefined && { key: name }),
+      ...(value !== null && { value }),
+    };
+    this.#origin = choices.originOf(invocation);
+    return invocation;
   }
 
-  readonly completed: NonNullable<Generator["completed"]> = ({ f, key, input, output, outcome }) => {
-    if (outcome === "ok") this.#answered.get(f)?.push({ key, input, output });
+  readonly completed: NonNullable<Generator["completed"]> = ({ id, f, key, input, output, outcome }) => {
+    if (outcome !== "ok") return;
+    const answer = { key, input, output };
+    this.#answered.get(f)?.push(answer);
+    if (id !== undefined) this.#drawing.ids.set(answer, id);
   };
 }
 

@@ -49,11 +49,24 @@ export interface GeneratorOptions extends KeySettings {
   readonly draw: Draw;
 }
 
+/** How a user's workload came to an invocation (./choices.ts). */
+export interface Origin {
+  readonly draws?: number[] | undefined;
+  /** The ids of the operations whose answers it has used. */
+  readonly uses?: number[] | undefined;
+}
+
 export interface Generator {
   /** The next invocation of the client with this number, from 0. */
   next(client: number): Invocation;
   /** Gets each answer, unless the load is planned ahead. */
-  completed?(operation: Pick<Operation, "f" | "key" | "input" | "output" | "outcome">): void;
+  completed?(
+    operation: Pick<Operation, "f" | "key" | "input" | "output" | "outcome"> & { readonly id?: number },
+  ): void;
+  /** That of the latest invocation. Only for workloads whose invocations cannot be copied into another run. */
+  origin?(): Origin;
+  /** Draws an invocation of another run anew. Undefined when it is not possible now. */
+  again?(f: string, origin: Origin): Invocation | undefined;
 }
 
 /** `Model`: the name of a shipped model, or a user's. */

@@ -263,6 +263,18 @@ type WrittenLoad = {
   for: string | number;
   minOperations?: number | undefined;
   workload?: string | undefined;
+  replay?:
+    | {
+        id: number;
+        at: string | number;
+        client: number;
+        f: string;
+        key?: string | number | undefined;
+        value?: Json | undefined;
+        draws?: number[] | undefined;
+        uses?: number[] | undefined;
+      }[]
+    | undefined;
   keys?: number | undefined;
   prefixes?: string[] | undefined;
   mix?:

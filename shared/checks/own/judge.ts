@@ -84,7 +84,10 @@ function invariantParts(history: History, { check = {} }: Rules, limits: Limits)
   return named.map(([name, invariant]): Part => {
     if (limits.isTimeUp()) return [verdicts.outOfTime()];
     const found = checkInvariant(history, name, invariant, limits);
-    if (typeof found === "object") return [verdicts.refuted(found)];
+    if (typeof found === "object") {
+      const verdict = verdicts.refuted(found);
+      return [{ ...verdict, counterExample: { ...verdict.counterExample!, check: name ?? "check" } }];
+    }
     const holds = verdicts.valid(name === null ? "the check" : `"${name}"`);
     const blind = `${labelOf(name)} has not looked at the outcome or the output of any operation, so it could not fail: compare the names in it with those of the operations`;
     return found === "holds" ? [holds] : [holds, asSentence(blind)];

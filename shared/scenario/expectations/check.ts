@@ -28,7 +28,7 @@ function neverSent(
   { scenario: { load, cluster }, record, client, dialect }: Subject,
   type: DataType,
 ): string[] {
-  if (load === undefined || client.own !== undefined || !client.realTime) return [];
+  if (load === undefined || load.replay || client.own !== undefined || !client.realTime) return [];
   const sent = new Set(record.calls.map(({ call }) => nameOfCall(call, dialect)));
   const mixed = Object.entries(load.workload === undefined ? load.mix : {})
     .filter(([name, weight = 0]) => weight > 0 && mixTypes[name as keyof typeof mixTypes] === type)

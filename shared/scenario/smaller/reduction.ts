@@ -1,4 +1,4 @@
-/** A reduction of a scenario on real processes: some of the faults that one seed has drawn, and a stretch of its load. */
+/** A reduction of a scenario on real processes: some of the faults that one seed has drawn, and a part of its load. */
 import {
   faultNamed,
   type FaultWith,
@@ -11,6 +11,7 @@ import type { TimeMs } from "../../ids.ts";
 import { planOf } from "../plan.ts";
 import { playedPart } from "../played-part.ts";
 import type { Action, Plan, Scenario } from "../schema.ts";
+import type { Replayed } from "../schema/replay.ts";
 
 /** Times of the whole scenario. */
 export interface Span {
@@ -18,10 +19,14 @@ export interface Span {
   readonly to: TimeMs;
 }
 
+export const distance = (a: Span, b: Span): TimeMs => Math.max(0, a.from - b.to, b.from - a.to);
+
 /** The run of a reduction begins at `from`, and its load ends at `to`. Its faults keep their lengths and distances. */
 export interface Reduction extends Span {
   /** Positions among the whole scenario's faults, in ascending order. */
   readonly faults: readonly number[];
+  /** The load repeats these, instead of drawing its own. */
+  readonly operations?: Replayed[] | undefined;
 }
 
 type Entry = Plan["faults"][number];
@@ -97,7 +102,13 @@ export class Reducible {
     this.#scenario = scenario;
     this.#plan = planOf(scenario, seed);
     this.faults = wholeFaultsOf(this.#plan);
-    this.whole = { faults: [...this.faults.keys()], from: 0, to: scenario.load?.for ?? 0 };
+    const operations = scenario.load?.replay;
+    this.whole = {
+      faults: [...this.faults.keys()],
+      from: 0,
+      to: scenario.load?.for ?? 0,
+      ...(operations && { operations }),
+    };
     this.canBeginLater = scenario.steps.length === 0 && this.#plan.operations.length === 0;
   }
 
@@ -106,10 +117,18 @@ export class Reducible {
     const { name, load, label, expect } = this.#scenario;
     const { storm: _storm, planned: _planned, ...played } = playedPart(this.#scenario);
     const planned = this.#planOf(reduction);
+    const replay = reduction.operations?.map((each) => ({ ...each, at: each.at - reduction.from }));
     return {
       ...played,
       name,
-      ...(load && { load: { ...load, for: reduction.to - reduction.from, minOperations: undefined } }),
+      ...(load && {
+        load: {
+          ...load,
+          for: reduction.to - reduction.from,
+          minOperations: undefined,
+          ...(replay && { replay }),
+        },
+      }),
       ...(planned.faults.length + planned.operations.length > 0 && { planned }),
       label,
       expect,

@@ -5,14 +5,19 @@
  * proof instead: it tries no faults, then those near the proof, then halves, then the load around the failure. A run
  * that fails shows that its reduction can fail, and the search goes on from there. A run that holds shows little, so its reduction
  * gets another try once all others have had theirs. The result is small, and is never known to be the smallest.
+ *
+ * Where operations can be replayed, a few of them are tried first: the faults make their race likelier.
  */
 import type { TimeMs } from "../../ids.ts";
-import type { Reduction, Span } from "./reduction.ts";
+import { fewOperations, partsOf, type Seen } from "./operations.ts";
+import { distance, type Reduction, type Span } from "./reduction.ts";
 
 /** A run that has failed in the way that is looked for. */
 export interface Sighting {
   /** From the first to the last event of the proof, in the whole scenario's time. Null when the failure has no proof. */
   readonly proof: Span | null;
+  /** Its load, if that can be replayed. */
+  readonly load?: readonly Seen[] | undefined;
 }
 
 export interface Searched {
@@ -26,6 +31,8 @@ const marginMs = 1_000;
 const savingMin = 0.2;
 /** Tries of a reduction. One of the sets of faults probably has the cause, so they get more. */
 const triesMax = { someFaults: 3, others: 2 };
+/** So many parts of a long load are tried before its faults. If all hold, the budget must still serve for those. */
+const earlyPartsMax = 5;
 
 interface Candidate {
   readonly reduction: Reduction;
@@ -45,15 +52,23 @@ export function* smallerCuts(
 ): Generator<Reduction, void, Sighting | null> {
   const misses = new Map<string, number>();
   const missesOf = ({ name }: Candidate) => misses.get(name) ?? 0;
-  let [best, { proof }] = [start, first];
+  let [best, { proof, load = [] }] = [start, first];
   for (;;) {
-    const [next] = [...fewerFaults(searched, best, proof), ...shorterLoads(searched, best, proof)]
+    const parts = operationCuts(best, load);
+    const early = parts.splice(0, load.length > fewOperations ? earlyPartsMax : 0);
+    const [next] = [
+      ...early,
+      ...fewerFaults(searched, best, proof),
+      ...shorterLoads(searched, best, proof),
+      ...parts,
+    ]
       .filter((each) => missesOf(each) < each.triesMax)
       .toSorted((a, b) => missesOf(a) - missesOf(b));
     if (next === undefined) return;
-    const sighting = yield next.reduction;
+    const reduction = fitted(searched, next.reduction);
+    const sighting = yield reduction;
     if (sighting === null) misses.set(next.name, missesOf(next) + 1);
-    else [best, { proof }] = [next.reduction, sighting];
+    else [best, { proof, load = [] }] = [reduction, sighting];
   }
 }
 
@@ -82,11 +97,25 @@ function fewerFaults({ faults: spans }: Searched, best: Reduction, proof: Span |
     }));
 }
 
-const distance = (a: Span, b: Span): TimeMs => Math.max(0, a.from - b.to, b.from - a.to);
+const operationCuts = (best: Reduction, load: readonly Seen[]): Candidate[] =>
+  partsOf(load).map((operations) => ({
+    reduction: { ...best, operations },
+    name: `operations ${operations.map(({ id }) => id).join()}`,
+    triesMax: triesMax.others,
+  }));
+
+/** A replayed load begins shortly before its first operation or fault, and ends with its last operation. */
+function fitted({ faults, canBeginLater }: Searched, reduction: Reduction): Reduction {
+  const times = reduction.operations?.map(({ at }) => at) ?? [];
+  if (times.length === 0) return reduction;
+  const first = Math.min(...times, ...reduction.faults.map((index) => faults[index]!.from));
+  const from = Math.max(reduction.from, canBeginLater ? tenths(first - marginMs, Math.floor) : 0);
+  return { ...reduction, from, to: tenths(Math.max(...times) + 1, Math.ceil) };
+}
 
 /** A failure without a proof may be that too little has happened, which any shorter load would show too. */
 function shorterLoads({ faults, canBeginLater }: Searched, best: Reduction, proof: Span | null): Candidate[] {
-  if (proof === null) return [];
+  if (proof === null || best.operations !== undefined) return [];
   const kept = best.faults.map((index) => faults[index]!);
   const begins = kept.map(({ from }) => from);
   const earliest = canBeginLater ? Math.min(proof.from, ...begins) - marginMs : best.from;

@@ -8,12 +8,11 @@
 import { drawFrom } from "../../draw.ts";
 import type { TimeMs } from "../../ids.ts";
 import { createRandom, type Random } from "../../random.ts";
-import type { Generator } from "../../workloads/types.ts";
 import type { Acts } from "../run/acts.ts";
 import type { CallRecord } from "../run.types.ts";
 import type { Scenario } from "../schema.ts";
 import type { Client } from "./client.ts";
-import { generatorOf } from "./generator.ts";
+import { LoadClients } from "./load-clients.ts";
 
 /** A turn may be taken this late. Timers and answers are never punctual, and a high rate would not be reached. */
 const lateMs = 50;
@@ -21,13 +20,11 @@ const lateMs = 50;
 const hasTimedOut = ({ answer }: CallRecord): boolean => answer?.ok === false && answer.code === "timeout";
 
 export class FreeLoad {
-  readonly #scenario: Scenario;
+  readonly clients: LoadClients;
   readonly #load: NonNullable<Scenario["load"]>;
-  readonly #client: Client;
   readonly #acts: Acts;
   /** Draws the intervals and the clients. */
   readonly #random: Random;
-  readonly #generator: Generator;
   /** In the order of their numbers, so that the choice does not depend on the order of their answers. */
   readonly #free: number[];
   #turnAt: TimeMs;
@@ -37,12 +34,11 @@ export class FreeLoad {
   #isStopped = false;
 
   constructor(scenario: Scenario, seed: number, client: Client, acts: Acts) {
-    [this.#scenario, this.#load, this.#client, this.#acts] = [scenario, scenario.load!, client, acts];
+    [this.#load, this.#acts] = [scenario.load!, acts];
     this.#random = createRandom(seed);
-    let written = 0;
     // The requests have their own source, so that their order does not depend on the turns that were given up.
     const draw = drawFrom(Math.floor(this.#random() * 2 ** 32));
-    this.#generator = generatorOf(scenario, client, draw, () => String(++written));
+    this.clients = new LoadClients(scenario, draw, client, acts);
     this.#free = Array.from({ length: this.#load.clients }, (_, number) => number);
     this.#required = this.#load.minOperations ?? 0;
     this.#turnAt = this.#load.rate === 0 ? Infinity : this.#interval();
@@ -90,20 +86,19 @@ export class FreeLoad {
   }
 
   #send(number: number): void {
-    const all = this.#scenario.cluster.nodes;
-    const nodes = this.#client.locations?.(all) ?? all;
-    const invocation = this.#generator.next(number);
-    const name = `c${number + 1}`;
+    const { generator, sent } = this.clients;
+    const invocation = generator.next(number);
     this.#required -= 1;
-    const returned = () => {
+    const returned = (call: CallRecord) => {
       // A silent node would cost a time-out for each operation that is still required.
-      if (this.#required > 0 && hasTimedOut(this.#acts.calls.lastOf(name))) this.#required = 0;
-      const meaning =
-        this.#generator.completed && this.#client.decode(this.#acts.calls.lastOf(name), invocation.type);
-      if (meaning) this.#generator.completed!(meaning);
+      if (this.#required > 0 && hasTimedOut(call)) this.#required = 0;
       this.#free.splice(this.#free.findLastIndex((other) => other < number) + 1, 0, number);
       this.#takeTurns();
     };
-    this.#acts.perform(this.#client.encode(invocation, nodes[number % nodes.length]!), returned, name);
+    this.clients.send(
+      invocation,
+      { id: sent.length + 1, client: number + 1, ...generator.origin?.() },
+      returned,
+    );
   }
 }

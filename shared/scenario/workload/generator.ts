@@ -2,29 +2,35 @@
 import type { Draw } from "../../draw.ts";
 import { workloads } from "../../workloads/all.ts";
 import { mixGenerator, mixTypes } from "../../workloads/mix.ts";
-import type { DataType, Generator } from "../../workloads/types.ts";
+import type { AnyWorkload, DataType, Generator } from "../../workloads/types.ts";
 import type { Scenario } from "../schema.ts";
 import { shippedWorkloadOf } from "./named.ts";
 import type { Client } from "./client.ts";
 
 type Load = NonNullable<Scenario["load"]>;
 
+/** Undefined for a mix, and for a user's workload that is not loaded. */
+export function workloadOf({ load, cluster }: Scenario, { own }: Client): AnyWorkload | undefined {
+  const name = own?.workload ?? shippedWorkloadOf({ load });
+  return name === undefined ? cluster.workload : workloads[name];
+}
+
 /** `nextValue` returns a text that no other write of a mix has. */
 export function generatorOf(
-  { load, cluster }: Scenario,
-  { own, realTime }: Client,
+  scenario: Scenario,
+  client: Client,
   draw: Draw,
   nextValue: (client: number) => string,
 ): Generator {
-  const name = own?.workload ?? shippedWorkloadOf({ load });
-  const workload = name === undefined ? cluster.workload : workloads[name];
+  const { load, cluster } = scenario;
+  const workload = workloadOf(scenario, client);
   if (workload === undefined) return mixGenerator(load!, draw, nextValue);
   return workload.generator({
-    ...own,
+    ...client.own,
     nodes: cluster.nodes.length,
     clients: load!.clients,
     draw,
-    isPlanned: !realTime,
+    isPlanned: !client.realTime,
   });
 }
 

@@ -27,6 +27,11 @@ export function* workloadProblems(
   if (file !== undefined && client.functions.own === undefined)
     yield { path, message: `only real servers take a workload of your own: name a system under "kind"` };
   const name = client.own?.workload ?? shippedWorkloadOf({ load });
+  if (load?.replay !== undefined && (name ?? file) === undefined)
+    yield {
+      path: ["load", "replay"],
+      message: `a mix cannot be replayed: name a "workload", or leave "replay" out`,
+    };
   if (load === undefined || (name ?? file) === undefined) return;
   for (const field of ["keys", "prefixes", "mix", "stick", "contexts", "retries"] as const)
     if (Object.hasOwn(source?.load ?? {}, field))
@@ -35,6 +40,13 @@ export function* workloadProblems(
         message: `the workload makes the requests of this load: leave "${field}" out`,
       };
   if (name === undefined) return;
+  const { functions } = workloads[name];
+  for (const [index, { f }] of (load.replay ?? []).entries())
+    if (!functions.includes(f))
+      yield {
+        path: ["load", "replay", index, "f"],
+        message: `${name} has no operation "${f}": choose ${listed(functions, "or")}`,
+      };
   if (load.workload !== undefined && load.workload !== name)
     yield {
       path,

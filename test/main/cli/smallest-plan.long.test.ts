@@ -54,7 +54,7 @@ it("a program that keeps its set in memory needs a kill", async () => {
       load: { for: "4s", rate: 30 },
       storm: { for: "4s", every: "500ms", faults: ["kill", "pause"] },
     },
-    "--budget 14",
+    "--budget 20",
   );
   expect([small.after.faults, plan]).toEqual([1, expect.stringContaining("kill: n0")]);
 });

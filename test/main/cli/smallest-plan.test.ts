@@ -1,4 +1,5 @@
 /** A hunt on real servers finds the one fault that a failure needs. This server keeps its data only in memory. */
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
@@ -30,3 +31,27 @@ it("keeps the first run, and beside it the smallest plan with its rate", async (
   const pages = ["hunt-a/seed-1", smallest].map((folder) => has(join(folder, "violation.html")));
   expect([code, pages, left()]).toEqual([1, [true, true], []]);
 }, 120_000);
+
+it("a failed run names the hunt that shrinks it to a few operations, which the mended program passes", async () => {
+  const { cli, cwd, read } = folderWith("");
+  const program = join(cwd, "set.mjs");
+  const correct = `import { elements } from "${new URL("../../programs/g-set.mjs", import.meta.url).href}";`;
+  // It loses every element, so any run with an add fails.
+  writeFileSync(program, `${correct} elements.add = () => {};`);
+  const cluster = {
+    kind: "program",
+    nodes: 1,
+    settings: { command: [process.execPath, program], workload: "g-set" },
+  };
+  const load = { for: "100ms", rate: 100, minOperations: 30 };
+  writeFileSync(join(cwd, "a.yaml"), JSON.stringify({ name: "a", cluster, load, calm: 0 }));
+  const hunt = /^shrink: +lightcone (.*)/m.exec((await cli("run a.yaml --allow-code")).stdout)![1]!;
+  expect(hunt).toBe("hunt a.yaml --seeds 1..10 --allow-code");
+  expect((await cli(`${hunt} --jobs 1 --budget 2`)).stdout).toMatch(
+    /with 8 operations .*\n.* in 1 of 1 new run/,
+  );
+  const smallest = join("hunt-a", "seed-1-smallest", "scenario.yaml");
+  expect(parseScenario(read(smallest), "scenario.yaml").load!.replay).toHaveLength(8);
+  writeFileSync(program, correct);
+  expect((await cli(`run ${smallest} --allow-code`)).code).toBe(0);
+}, 300_000);

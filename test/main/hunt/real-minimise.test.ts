@@ -103,3 +103,21 @@ it("reports what it has when the hunt ends, and goes on from there", async () =>
   expect(phases).toBe("mmm");
   expect(plan).toMatchObject({ cut: { faults: [] }, tried: 1, runs: 5, failed: 4, isCutShort: false });
 });
+
+function refuting(check: string, found: string): Played {
+  const { verdict, ...run } = played("violated", found);
+  const refuted = {
+    checker: "w.js",
+    summary: found,
+    counterExample: { operations: [], why: [], events: [], check },
+  };
+  return { ...run, verdict: { ...verdict, results: [{ ...verdict.results[0]!, refuted }] } };
+}
+
+it("takes any failure of the same named check, and none of another", async () => {
+  const real = signsOf(scenario, refuting("paid once", "It was paid twice."))!;
+  const options = { failure: { ...failure, real }, budget: 1 };
+  const { plan } = await minimised([refuting("paid once", "Nobody paid.")], options);
+  const other = await minimised([refuting("sent once", "It was paid twice.")], options);
+  expect([plan.failed, other.plan.failedOtherwise]).toEqual([1, 1]);
+});

@@ -195,6 +195,7 @@ const loadOptions = partsOf(
     rate: "40",
     minOperations: "100",
     workload: "unique-ids",
+    replay: "[{ id: 1, at: 20ms, client: 1, f: read }]",
     keys: "10",
     prefixes: "[cart-, visits-]",
     mix: "{ put: 3, get: 1 }",

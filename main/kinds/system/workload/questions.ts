@@ -4,7 +4,7 @@ import type { Circumstances } from "../../../../shared/checks/evidence/types.ts"
 import type { History, Operation } from "../../../../shared/checks/types.ts";
 import { drawFrom } from "../../../../shared/draw.ts";
 import { ownModelOf, ownWorkloadOf } from "../../../../shared/workloads/own.ts";
-import type { Generator, OwnWorkload } from "../../../../shared/workloads/types.ts";
+import type { Generator, Origin, OwnWorkload } from "../../../../shared/workloads/types.ts";
 import type { PlugIn } from "../../../plug-ins/plug-in.ts";
 
 export type Completed = Parameters<NonNullable<Generator["completed"]>>[0];
@@ -26,7 +26,11 @@ export function answersOf({ file, exported }: PlugIn, onProgress: () => void) {
     },
     next(client: number, since: readonly Completed[]) {
       for (const operation of since) generator.completed!(operation);
-      return generator.next(client);
+      return { invocation: generator.next(client), origin: generator.origin!() };
+    },
+    again(f: string, earlier: Origin, since: readonly Completed[]) {
+      for (const operation of since) generator.completed!(operation);
+      return { invocation: generator.again!(f, earlier), origin: generator.origin!() };
     },
     retry: (failed: Operation, unused: number) => workload.retry!(failed, unused),
     finalReads: (history: History) => workload.finalReads(history),

@@ -11,7 +11,7 @@ import { asJson } from "../../../../shared/checks/own/mistake.ts";
 import type { History } from "../../../../shared/checks/types.ts";
 import { badInput } from "../../../../shared/contract/errors.ts";
 import type { SystemOutcome } from "../../../../shared/kinds/system/types.ts";
-import type { OwnWorkload } from "../../../../shared/workloads/types.ts";
+import type { Origin, OwnWorkload } from "../../../../shared/workloads/types.ts";
 import { type Call, programAt } from "../lab/driver/messages.ts";
 import type { Answers, Completed } from "./questions.ts";
 import type { RelayData } from "./relay.ts";
@@ -67,9 +67,12 @@ export class WorkloadProcess {
       model: this.model(timeMs),
       generator: ({ draw, nodes, clients }) => {
         const since: Completed[] = [];
+        let latest: { readonly origin: Origin };
         this.#ask("begin", [draw.below(2 ** 32), nodes, clients]);
         return {
-          next: (client) => this.#ask("next", [client, since.splice(0)]),
+          next: (client) => (latest = this.#ask("next", [client, since.splice(0)])).invocation,
+          again: (f, origin) => (latest = this.#ask("again", [f, origin, since.splice(0)])).invocation,
+          origin: () => latest.origin,
           completed: (operation) => void since.push(operation),
         };
       },

@@ -1,0 +1,22 @@
+/** An operation that a load on real processes has made, with all that is needed to make it again. */
+import { z } from "zod";
+import { duration } from "../../text/duration.ts";
+
+const id = z.number().int().min(1);
+
+export const replayedSchema = z.strictObject({
+  id: id.describe("Its number in the load that first made it."),
+  at: duration.describe("It begins at this time, or as soon as its client is free."),
+  client: id.describe("The number of its client. Each client stays with one node."),
+  f: z.string().min(1).describe("The name of the operation."),
+  key: z.union([z.string(), z.number()]).optional(),
+  value: z.json().optional(),
+  draws: z
+    .array(z.number().int())
+    .optional()
+    .describe(
+      'Your own workload makes the key and the input anew from these random choices. Then "key" and "value" only show what they were.',
+    ),
+  uses: z.array(id).optional().describe("The earlier operations whose answers it needs. It waits for them."),
+});
+export type Replayed = z.infer<typeof replayedSchema>;

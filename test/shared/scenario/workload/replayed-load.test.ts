@@ -1,0 +1,33 @@
+/** The load that repeats operations of an earlier run. */
+import { expect, it } from "vitest";
+import { parseScenario } from "../../../../shared/scenario/parse.ts";
+import { scenarioToYaml } from "../../../../shared/scenario/write.ts";
+import { played, scenarioOf } from "../../kinds/program/scenario/scenarios.ts";
+
+const load = `load:
+  for: 50ms
+  replay:
+    - { id: 3, at: 10ms, client: 2, f: echo, value: a }
+    - { id: 5, at: 20ms, client: 2, f: echo, value: b }
+    - { id: 6, at: 30ms, client: 1, f: echo, value: c, uses: [5] }
+    - { id: 9, at: 40ms, client: 3, f: echo, value: d }
+expect: [operations: { at-least: 0 }]`;
+
+it("keeps nodes and times, and waits for a busy client and for a needed answer", () => {
+  const { calls } = played(scenarioOf("echo", 3, load), { answerMs: () => 100 });
+  expect(calls.map(({ call, invokedAt }) => `${call.node} ${invokedAt}`)).toEqual([
+    "n1 10",
+    "n2 40",
+    "n1 110",
+    "n0 210",
+  ]);
+});
+
+it("is written as it is read", () => {
+  const scenario = scenarioOf("echo", 3, load);
+  expect(parseScenario(scenarioToYaml(scenario), "a.yaml")).toEqual(scenario);
+});
+
+it("has only operations of its workload", () => {
+  expect(() => scenarioOf("g-set", 3, load)).toThrow('has no operation "echo"');
+});
