@@ -123,10 +123,10 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
   // A betrayal before a slide's first event has a column too, but its label holds from the far left.
   const placeOfLabel = (event: Pick<RecordedEvent, "id" | "at">) =>
     chosen.newFrom && timeOrder(event, chosen.newFrom) < 0 ? -Infinity : placeInOrder(columns, event);
-  // A fault that still lasts has a column before the first chosen event.
+  // A fault that still lasts, or the send of a late message, has a column before the first chosen event.
   const drawnFrom = Math.min(
     chosen.from,
-    chosen.isThorough === true ? (columns[0]?.at ?? Infinity) : Infinity,
+    chosen.isThorough === true || chosen.complete !== undefined ? (columns[0]?.at ?? Infinity) : Infinity,
   );
   const placeOnLane = (at: number, node: NodeId, turn?: RecordedEvent) =>
     marks.find(
@@ -164,7 +164,7 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
         faults.find(({ kind, event }) => kind === "act" && event === id)?.from ??
         (look.bands === "labels"
           ? placeOfLabel({ id, at })
-          : at < chosen.from
+          : at < (chosen.complete === undefined ? chosen.from : drawnFrom)
             ? -Infinity
             : placeOf(columns, at)),
     ),
