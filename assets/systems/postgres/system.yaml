@@ -65,6 +65,8 @@ files:
 processes:
   postgres:
     run: [postgres, -D, "{dir}/data", "--config-file={dir}/postgresql.conf"]
+    # It may refuse to start with the locale that it inherits.
+    env: { LC_ALL: C }
     # After SIGTERM, it would wait for its clients.
     stop: SIGINT
 

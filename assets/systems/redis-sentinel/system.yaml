@@ -64,9 +64,12 @@ files:
 processes:
   redis:
     run: [redis-server, "{dir}/redis.conf"]
+    # It may refuse to start with the locale that it inherits.
+    env: { LC_ALL: C }
     listens: [redis]
   sentinel:
     run: [redis-server, "{dir}/sentinel.conf", --sentinel]
+    env: { LC_ALL: C }
     listens: [sentinel]
     after: [redis]
 

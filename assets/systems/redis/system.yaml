@@ -27,6 +27,8 @@ files:
 processes:
   redis:
     run: [redis-server, "{dir}/redis.conf"]
+    # It may refuse to start with the locale that it inherits.
+    env: { LC_ALL: C }
 
 driver: ./driver.mjs
 operations: [put, get, delete, add, read]
