@@ -155,10 +155,10 @@ export const connectionFaults = {
       describe: describeAnswerLoss,
       problems,
       storms: {
-        "lose-answers": onCluster(
-          "Writes are carried out, and a share of their answers is lost.",
-          planAnswerLoss,
-        ),
+        "lose-answers": {
+          ...onCluster("Writes are carried out, and a share of their answers is lost.", planAnswerLoss),
+          worksOnOneNode: true,
+        },
       },
       menu: {
         name: "lose-answer",

@@ -107,7 +107,9 @@ function* stormProblems({ storm, cluster }: Scenario): Generator<Problem> {
     };
   }
   if (cluster.nodes.length > 1) return;
-  const [between] = storm.faults.filter((kind) => !worksOnOneNode(kind));
+  // A real server needs no other node to stop gracefully.
+  const stopsAlone = (kind: FaultKind) => kind === "stop" && isOnlyReal(cluster);
+  const [between] = storm.faults.filter((kind) => !worksOnOneNode(kind) && !stopsAlone(kind));
   if (between === undefined) return;
   yield {
     path: ["storm", "faults", storm.faults.indexOf(between)],

@@ -31,6 +31,12 @@ it("takes loss with UDP, and faults and events without a driver", () => {
   expect(scenarioOf(rest, { ...bare, hasUdp: true }).storm!.every).toBe(2_000);
 });
 
+it("takes a storm that stops a single server and loses its answers", () => {
+  expect(() =>
+    scenarioOf("storm: { for: 5s, faults: [stop, lose-answers] }", { nodes: ["A"] }),
+  ).not.toThrow();
+});
+
 it("has the nodes of the system file, and only the operations that a mix names", () => {
   const { cluster, load } = scenarioOf("load: { for: 1s, mix: { add: 1 } }");
   expect(cluster.nodes).toEqual(["A", "B", "C"]);
