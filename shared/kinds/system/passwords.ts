@@ -13,6 +13,9 @@ const valueLeads = [
   String.raw`(?:${words})\w{0,20}[\\"']{0,3} {0,3}[=:] *`,
   // PASSWORD 'x', and INSERT INTO users (password) VALUES ('x')
   String.raw`(?:${words})[^'\n]{0,500}?[ (]E?(?='|\$[a-z_]{0,20}\$)`,
+  // PostgreSQL's details of a violated constraint. A row does not name its columns.
+  "Failing row contains ",
+  String.raw`(?:${words})[^()\n]{0,200}\)=`,
   // --password x, requirepass x
   String.raw`(?:--[\w-]{0,30}(?:pass|${words})|requirepass|masterauth|auth-pass) +`,
   // A command as Redis and its client libraries print it.
@@ -25,9 +28,39 @@ export const mentionsPassword = (text: string): boolean => word.test(text);
 
 const hideInUrls = (text: string): string => text.replaceAll(inUrl, `$1${hidden}@`);
 
-/** For logs and errors. The rest of the line goes too, because each language ends a value in its own way. */
-export const hidePasswords = (lines: string): string =>
-  hideInUrls(lines).replaceAll(afterLead, `$1${hidden}`);
+const stackFrame = /^\s+(?:at .*(?:\d|\))(?: \{)?$|File ".*", line \d)/u;
+const logIn = /["']auth["']/iu;
+const openLead = new RegExp(
+  String.raw`(?:${words})\w{0,20}["']? ?[=:] ?[|>]?$|DETAIL: +Failing row contains `,
+  "iu",
+);
+const fromQuote = /(?:['"`]|\$[a-z_]{0,20}\$).*/iu;
+
+/**
+ * For one stream of a log, which comes in whole lines. The rest of a line goes with its password, because each language
+ * ends a value in its own way. An entry is a line with the indented lines after it. Once it has announced a password, its
+ * further lines end at their first quote. If the value itself is still to come, the lines that are indented deeper go whole.
+ */
+export function passwordHider(): (lines: string) => string {
+  let isAnnounced = false;
+  let leadIndent = Infinity;
+  function hide(line: string): string {
+    const indent = line.search(/\S/u);
+    if (indent < 0) return line;
+    if (indent > leadIndent) return line.slice(0, indent) + hidden;
+    const shown = hideInUrls(line).replaceAll(afterLead, `$1${hidden}`);
+    if (stackFrame.test(line)) return shown;
+    // The bracket that closes a list of columns may stand at the margin.
+    const wasAnnounced = isAnnounced && (indent > 0 || line.startsWith(")"));
+    isAnnounced = wasAnnounced || mentionsPassword(line) || logIn.test(line);
+    leadIndent = openLead.test(line) ? indent : Infinity;
+    return wasAnnounced ? shown.replace(fromQuote, hidden) : shown;
+  }
+  return (lines) => lines.split("\n").map(hide).join("\n");
+}
+
+/** For a text that is whole, such as an error. */
+export const hidePasswords = (lines: string): string => passwordHider()(lines);
 
 /** For data, which may have any format: nothing is kept after a word such as "password". */
 export function cutAtPassword(data: string): string {

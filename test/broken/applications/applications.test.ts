@@ -21,6 +21,9 @@ await db.query("create table users (name text, password text)");
 await db.query("insert into users (name, password) values ($1, $2)", ["ann", "hunter2"]);
 await db.query("select * from users");
 await db.query("alter role nobody password 'hunter2'").catch(() => {});
+await db.query("alter table users alter name set not null");
+await db.query("insert into users (name, password) values ($1, $2)", [null, "hunter2"]).catch(() => {});
+await db.query("insert into users (name, password)\\n values (null, 'hunter2')").catch(() => {});
 await db.end();
 `;
 

@@ -1,6 +1,6 @@
 /** A process of a node, or a command of its set-up, with its output. Servers log on either stream, so both count alike. */
 import { setTimeout as wait } from "node:timers/promises";
-import { hidePasswords } from "../../../../shared/kinds/system/passwords.ts";
+import { passwordHider } from "../../../../shared/kinds/system/passwords.ts";
 import { LogTail, plainLines } from "../../../../shared/text/log.ts";
 import { LineReader } from "../../../lab/hosting/line-reader.ts";
 import type { ProcessTree } from "../../../lab/hosting/process-tree.ts";
@@ -32,18 +32,18 @@ export class Command {
     this.cwd = cwd;
     this.pid = spawned.pid;
     this.tree = spawned.tree;
-    const take = (text: string) => {
-      const lines = hidePasswords(plainLines(text));
-      this.#tail.add(lines);
-      log.add(name, lines);
-    };
-    const listener = {
-      onLines: (bytes: Buffer) => take(bytes.toString()),
-      onLongLine: (head: string) => take(`${head}…`),
-    };
-    this.#readers = [spawned.stdout, spawned.stderr].map(
-      (stream) => new LineReader(stream, lineBytesMax, listener),
-    );
+    this.#readers = [spawned.stdout, spawned.stderr].map((stream) => {
+      const hidePasswords = passwordHider();
+      const take = (text: string) => {
+        const lines = hidePasswords(plainLines(text));
+        this.#tail.add(lines);
+        log.add(name, lines);
+      };
+      return new LineReader(stream, lineBytesMax, {
+        onLines: (bytes: Buffer) => take(bytes.toString()),
+        onLongLine: (head: string) => take(`${head}…`),
+      });
+    });
     spawned.stdin.on("error", () => undefined);
     this.ended = this.#untilEnded(spawned);
   }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { hidePasswords } from "../../../../shared/kinds/system/passwords.ts";
+import { hidePasswords, passwordHider } from "../../../../shared/kinds/system/passwords.ts";
 
 it.each([
   ["cannot reach postgres://ann:hunter2@db:5432/shop", "cannot reach postgres://ann:***@db:5432/shop"],
@@ -14,8 +14,20 @@ it.each([
   ["redis-server --requirepass hunter2", "redis-server --requirepass ***"],
   ["redis-cli -p 1 -a hunter2 ping", "redis-cli -p 1 -a ***"],
   ["command: { name: 'auth', args: [ 'hunter2' ] }", "command: { name: 'auth', ***"],
+  [
+    "DETAIL:  Failing row contains (null, a\n\thunter2).\nnext",
+    "DETAIL:  Failing row contains ***\n\t***\nnext",
+  ],
+  ["Key (password)=(hunter2) already exists.", "Key (password)=***"],
+  [
+    "INSERT INTO u (password)\n\t VALUES ('hunter2')\nnext\n 'a'",
+    "INSERT INTO u (password)\n\t VALUES (***\nnext\n 'a'",
+  ],
+  ["  name: 'auth',\n  args: [\n    'hunter2'\n  ]", "  name: 'auth',\n  args: [\n    ***\n  ]"],
+  ["  password:\n    hunter2\n  port: 1", "  password:\n    ***\n  port: 1"],
 ])("hides the password in %j", (line, shown) => {
   expect(hidePasswords(line)).toBe(shown);
+  expect(line.split("\n").map(passwordHider()).join("\n")).toBe(shown);
 });
 
 it.each([
@@ -23,6 +35,9 @@ it.each([
   "postgres://lab@127.0.0.1:5432/postgres",
   "3 checks passed: all",
   "Password: ",
+  "Error: no\n    at check (/app/password.js:1:2) {\n  code: 'E1'",
+  // The manual warns of this one.
+  'invalid input syntax for type integer: "hunter2"',
 ])("leaves %j as it is", (line) => {
   expect(hidePasswords(line)).toBe(line);
 });
