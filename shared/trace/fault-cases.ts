@@ -41,6 +41,8 @@ export interface FaultCase {
   /** The number of operations that were under way meanwhile. */
   readonly operations: number;
   readonly hits: Hits;
+  /** The events of the answers that it has lost. */
+  readonly lost?: readonly RecordedEvent[];
   /** True when the recording may lack some of its messages. */
   readonly isPartial: boolean;
   /** True when nothing in the whole run used its node or its links. */
@@ -51,7 +53,7 @@ export interface FaultCase {
 }
 
 /** A fault before its hits are counted. `end` is a time of the events. */
-interface Uncounted extends Pick<FaultCase, "name" | "kind" | "event" | "links"> {
+interface Uncounted extends Pick<FaultCase, "name" | "kind" | "event" | "links" | "lost"> {
   readonly end: TimeMs;
   /** Its bands, or the hits of a fault that has none. */
   readonly source: Band[] | Hits;
@@ -137,7 +139,7 @@ function caseOfAct(event: RecordedEvent, acts: readonly RecordedEvent[], traffic
   const ending = acts.find((act) => detailOf(act, "end-answer-loss").ids?.includes(loss.id ?? 0));
   const end = (lost[(loss.times ?? Infinity) - 1] ?? ending)?.at ?? Infinity;
   const source = { lostAnswers: lost.length };
-  return { name: describeAnswerLoss(loss), kind: "answers", event, end, links, source };
+  return { name: describeAnswerLoss(loss), kind: "answers", event, end, links, source, lost };
 }
 
 function withHits(fault: Uncounted, record: RecordedRun, eventLog: EventLog, traffic: Traffic): FaultCase {

@@ -13,7 +13,12 @@ export interface PortNumbers {
 export type PortTable = Readonly<Record<string, Readonly<Record<string, PortNumbers>>>>;
 
 /** The text of a statement or of its answer. Both have the statement's number within its connection. */
-export type StatementPart = { readonly number: number; readonly text: string };
+export type StatementPart = {
+  readonly number: number;
+  readonly text: string;
+  /** Too many statements were waiting, so the answer to this one is not decoded. */
+  readonly unpaired?: true;
+};
 
 /** A message that a decoder has recognised. */
 export interface Decoded {
@@ -28,6 +33,8 @@ export interface Decoded {
   readonly statement?: StatementPart;
   /** A statement can have several, such as a warning and a result. */
   readonly answer?: StatementPart;
+  /** What an error has done to the other statements of its pipeline. */
+  readonly consequences?: readonly StatementPart[];
 }
 
 /**
@@ -35,6 +42,7 @@ export interface Decoded {
  * this chunk, never throws, and keeps a bounded state. After bytes that it does not understand, it returns no more.
  */
 export interface Decoder {
+  readonly hasStopped: boolean;
   read(direction: "out" | "back", chunk: Uint8Array): readonly Decoded[];
 }
 

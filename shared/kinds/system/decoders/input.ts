@@ -125,6 +125,9 @@ export function decoderOf(parsers: Record<"out" | "back", (input: Input, found: 
     back: new Input((input) => parsers.back(input, found)),
   };
   return {
+    get hasStopped() {
+      return inputs === null;
+    },
     read(direction, chunk) {
       messages = [];
       try {
@@ -145,16 +148,35 @@ export const statementPart = (number: number, bytes: string): StatementPart => (
   text: readable(bytes, statementLettersMax).trimEnd(),
 });
 
-/** The requests that wait for their replies, oldest first. After too many, it no longer knows which reply is whose. */
-export class Unanswered<Request> {
-  static readonly #max = 1024;
-  #requests: Request[] | null = [];
+/** The requests that wait for their replies, oldest first. Those that do not fit are only counted. */
+export class Unanswered<Request extends object> {
+  static readonly #max = 10_000;
+  readonly #requests: (Request | number)[] = [];
 
-  add(request: Request): void {
-    if (this.#requests && this.#requests.push(request) > Unanswered.#max) this.#requests = null;
+  get isEmpty(): boolean {
+    return this.#requests.length === 0;
+  }
+
+  get oldest(): Request | undefined {
+    const [first] = this.#requests;
+    return typeof first === "number" ? undefined : first;
+  }
+
+  /** False if it was only counted. */
+  add(request: Request): boolean {
+    const { length } = this.#requests;
+    const last = this.#requests.at(-1);
+    const fits = length < Unanswered.#max;
+    if (!fits && typeof last === "number") this.#requests[length - 1] = last + 1;
+    else this.#requests.push(fits ? request : 1);
+    return fits;
   }
 
   answer(): Request | undefined {
-    return this.#requests?.shift();
+    const { oldest } = this;
+    const [first] = this.#requests;
+    if (typeof first === "number" && first > 1) this.#requests[0] = first - 1;
+    else this.#requests.shift();
+    return oldest;
   }
 }

@@ -1,4 +1,39 @@
 /** The fields of PostgreSQL's messages, and its values in the binary format. Texts have a letter for each byte. */
+import { bytesText } from "../../../text/size.ts";
+import { demand, type Input, type Parser } from "./input.ts";
+import { latin1 } from "./text.ts";
+
+const nullLength = 0xffff_ffff;
+/** In place of a length: the value was left out, and only its length follows. */
+const omittedMark = "\xff\xff\xff\xfe";
+const valueBytesMax = 1_000;
+
+/** Reads the body of a long BIND without its long values, so that those behind them are kept. */
+export function* shortenedBind(input: Input, length: number, keptBytes: number): Parser<string> {
+  let body = "";
+  let left = length;
+  function* read(count: number, most = count): Parser<string> {
+    demand((left -= count) >= 0);
+    return latin1(yield* input.take(count, most));
+  }
+  function* keepNumber(bytes: number): Parser<number> {
+    const field = yield* read(bytes);
+    body += field;
+    return new FieldReader(field).number(bytes);
+  }
+  // The names of the portal and of the statement, and then the formats.
+  for (let names = 2; names > 0; demand(body.length < keptBytes))
+    if ((yield* keepNumber(1)) === 0) names -= 1;
+  for (let formats = yield* keepNumber(2); formats > 0; formats -= 1) yield* keepNumber(2);
+  for (let values = yield* keepNumber(2); values > 0 && body.length < keptBytes; values -= 1) {
+    const field = yield* read(4);
+    const size = new FieldReader(field).number(4);
+    if (size === nullLength) body += field;
+    else if (size > valueBytesMax) body += omittedMark + field + (yield* read(size, 0));
+    else body += field + (yield* read(size));
+  }
+  return body + (yield* read(left, Math.max(0, keptBytes - body.length)));
+}
 
 /** Reads a message from left to right. The end of a long message may be missing. */
 export class FieldReader {
@@ -47,8 +82,10 @@ export class FieldReader {
 
   /** `type` is the OID of its type, if that is known. */
   value(isBinary: boolean, type: number | undefined): string | null {
+    const isOmitted = this.#body.startsWith(omittedMark, this.#at);
     const length = this.number(4);
-    if (length === 0xffff_ffff) return null;
+    if (isOmitted) return `a value of ${bytesText(this.number(4))}`;
+    if (length === nullLength) return null;
     const bytes = this.bytes(length);
     return isBinary && bytes !== "" ? decodeBinary(bytes, type) : bytes;
   }
@@ -66,6 +103,8 @@ const oids = {
   uuid: 2950,
   jsonb: 3802,
 };
+/** The arrays of these types, of text and of varchar. */
+const arrayTypes = new Set([1000, 1005, 1007, 1009, 1015, 1016, 1021, 1022, 1231, 2951, 3807]);
 const integerTypes = new Set([oids.int2, oids.int4, oids.int8]);
 
 const toHex = (bytes: string): string =>
@@ -84,8 +123,18 @@ function decodeBinary(bytes: string, type = 0): string {
   if (type === oids.float8 && length === 8) return String(toView(bytes).getFloat64(0));
   if (type === oids.numeric && length >= 8) return decodeNumeric(bytes);
   if (type === oids.uuid) return toHex(bytes).replace(/^(.{8})(.{4})(.{4})(.{4})/u, "$1-$2-$3-$4-");
+  if (arrayTypes.has(type) && new FieldReader(bytes).number(4) <= 1) return decodeArray(bytes);
   if (type === oids.jsonb) return bytes.slice(1);
   return length <= 16 && /[^ -\xff\s]/u.test(bytes) ? `\\x${toHex(bytes)}` : bytes;
+}
+
+/** The header has the number of dimensions, flags, the type of the items, their count and the first index. */
+function decodeArray(bytes: string): string {
+  const fields = new FieldReader(bytes.slice(8));
+  const [type, count] = [fields.number(4), fields.number(4), fields.number(4)];
+  const items: string[] = [];
+  while (items.length < count && !fields.isPastEnd) items.push(fields.value(true, type) ?? "NULL");
+  return `{${items.join(",")}}`;
 }
 
 /** The header has the number of digits, the weight of the first, the sign and the scale. A digit is 0 to 9999. */

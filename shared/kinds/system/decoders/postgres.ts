@@ -4,8 +4,11 @@
  */
 import { bytesText } from "../../../text/size.ts";
 import type { Decoded, Decoder } from "../types.ts";
+import type { OnExchange } from "./effects.ts";
 import { decoded, decoderOf, demand, type Found, type Input, type Parser, statementPart } from "./input.ts";
+import { PostgresEffects } from "./postgres-effects.ts";
 import { type Execution, Statements } from "./postgres-statements.ts";
+import { shortenedBind } from "./postgres-values.ts";
 import { latin1, readable } from "./text.ts";
 
 const byLetter = (pairs: string) =>
@@ -30,11 +33,11 @@ const keptBytes = 16_384;
 /** Of the log and of copied data, only the header is read. */
 const copyHeaderBytes = 32;
 
-export function postgresDecoder(): Decoder {
+export function postgresDecoder(onExchange?: OnExchange): Decoder {
   let isEncryptionAsked = false;
   let isStreaming = false;
   let flushed = "";
-  const statements = new Statements();
+  const statements = new Statements(onExchange && new PostgresEffects(onExchange));
 
   function* out(input: Input, found: Found): Parser {
     for (let name = ""; name !== "STARTUP";) {
@@ -75,6 +78,7 @@ export function postgresDecoder(): Decoder {
       const { name, body, length } = yield* frame(input, serverNames);
       if (name === "COPY_BOTH" || name === "READY") isStreaming = name === "COPY_BOTH";
       if (isStreaming && name === "COPY_DATA") found(fromPrimary(body, length));
+      else if (name === "READY") found({ name, consequences: statements.takeReady(body === "I") });
       else found(answerOf(name, body, statements));
     }
   }
@@ -87,6 +91,8 @@ function* frame(input: Input, names: ReadonlyMap<string, string>) {
   demand(name !== undefined);
   const length = (yield* input.number(4)) - 4;
   demand(length >= 0);
+  if (name === "BIND" && length > keptBytes)
+    return { name, length, body: yield* shortenedBind(input, length, keptBytes) };
   return {
     name,
     length,
@@ -94,8 +100,8 @@ function* frame(input: Input, names: ReadonlyMap<string, string>) {
   };
 }
 
-function requestOf(name: string, { number, text }: Execution): Decoded {
-  const statement = statementPart(number, text);
+function requestOf(name: string, { number, text, isUnpaired }: Execution): Decoded {
+  const statement = { ...statementPart(number, text), ...(isUnpaired && { unpaired: true as const }) };
   return { name: replicationCommand.exec(text)?.[0] ?? name, text: readable(text).trimEnd(), statement };
 }
 

@@ -5,6 +5,7 @@
 import { bytesText } from "../../../text/size.ts";
 import { cutAtPassword, hidden, mentionsPassword } from "../passwords.ts";
 import type { Decoded, Decoder } from "../types.ts";
+import type { OnExchange } from "./effects.ts";
 import {
   decoded,
   decoderOf,
@@ -15,12 +16,16 @@ import {
   statementPart,
   Unanswered,
 } from "./input.ts";
+import { RespEffects } from "./resp-effects.ts";
+import { ReplyMode, subscription, Subscriptions } from "./resp-modes.ts";
 import { compactCode, latin1, readable, statementLettersMax } from "./text.ts";
 
 /** `type`: its first character. `words`: its strings and numbers, as far as a statement has room. */
 interface Value {
   readonly type: string;
   readonly words: readonly string[];
+  /** That of an array or a string. It is -1 for nil. */
+  readonly length: number;
 }
 
 interface Command extends Decoded {
@@ -38,18 +43,21 @@ const nameShape = /^[A-Z][A-Z0-9_.-]{0,31}$/u;
 const routine = /^(?:PING\b|INFO\b|REPLCONF ACK |CLIENT SETNAME sentinel-|\w+ __sentinel__:hello)/iu;
 /** Their arguments can be passwords, which must not get into a recording. */
 const secret = /^(?:AUTH|HELLO|ACL|MIGRATE)$|pass(?:word)?$|auth$/iu;
-const subscription = /^[PS]?(?:UN)?SUBSCRIBE$/u;
 const pushed = /^[ps]?(?:message|subscribe|unsubscribe)$/u;
 /** After the last, which is Redis 8's, the snapshot comes on a second connection. */
 const syncAnswers = new Set(["FULLRESYNC", "CONTINUE", "RDBCHANNELSYNC"]);
 const keepAlive = decoded("NEWLINE", "keeps the connection alive", true);
 
-export function respDecoder(): Decoder {
-  const unanswered = new Unanswered<Command>();
+export function respDecoder(onExchange?: OnExchange): Decoder {
+  const effects = onExchange && new RespEffects(onExchange);
+  const replyMode = new ReplyMode();
+  let subscriptions = new Subscriptions();
+  const unanswered = new Unanswered<Command & { readonly arity: number }>();
   let count = 0;
   /** The answer to EXEC has the answers to all commands since MULTI. */
   let hasSecretQueued = false;
-  let isSubscriber = false;
+  /** RESP 3 has a type for pushed messages. */
+  let hasPushType = false;
   let isReplica = false;
   /** WAIT makes the master ask with GETACK. The ACK after that is a confirmation, and not a heartbeat. */
   let isAckWanted = false;
@@ -58,7 +66,8 @@ export function respDecoder(): Decoder {
   function* out(input: Input, found: Found): Parser {
     for (;;) {
       const value = yield* valueOf(input);
-      let message: Command = value ? commandOf(value, isReplica ? 0 : (count += 1)) : keepAlive;
+      const isAnswered = value !== null && !isReplica && replyMode.isAnswered(value.words);
+      let message: Command = value ? commandOf(value, isAnswered ? (count += 1) : 0) : keepAlive;
       if (isAckWanted && message.name === "REPLCONF") {
         message = decoded(message.name, message.text ?? "");
         isAckWanted = false;
@@ -66,10 +75,19 @@ export function respDecoder(): Decoder {
       if (isPoll(message)) message = question(message);
       hasSecretQueued = message.name !== "MULTI" && (hasSecretQueued || message.isSecret === true);
       if (message.name === "EXEC") message = { ...message, isSecret: hasSecretQueued };
-      if (subscription.test(message.name)) isSubscriber = true;
-      else if (value && !isReplica) unanswered.add(message);
+      if (isAnswered && !unanswered.add({ ...message, arity: value.length - 1 })) {
+        // A count cannot stand for a command with several replies.
+        demand(!subscription.test(message.name));
+        if (message.statement) message = { ...message, statement: { ...message.statement, unpaired: true } };
+      }
       found(message);
     }
+  }
+
+  function isPush({ type, words: [first = ""] }: Value): boolean {
+    hasPushType ||= type === ">";
+    if (hasPushType || type !== "*" || !pushed.test(first)) return type === ">";
+    return !subscriptions.isEmpty || unanswered.isEmpty || subscription.test(unanswered.oldest?.name ?? "");
   }
 
   function* back(input: Input, found: Found): Parser {
@@ -80,13 +98,19 @@ export function respDecoder(): Decoder {
         continue;
       }
       const value = yield* valueAfter(head, input);
-      const [first = ""] = value.words;
-      if (value.type === ">" || (isSubscriber && value.type === "*" && pushed.test(first))) {
-        found(pushOf(value));
+      if (isPush(value)) {
+        const push = pushOf(value);
+        if (subscriptions.confirm(push.name, Number(value.words[2]), unanswered.oldest)) unanswered.answer();
+        found(push);
         continue;
       }
+      const isAsked = !unanswered.isEmpty;
       const command = unanswered.answer();
       const reply = replyOf(value, command);
+      const isError = "-!".includes(value.type);
+      if (isAsked) effects?.answered(command, { name: reply.name, isError, isNil: value.length === -1 });
+      if (reply.name === "RESET") subscriptions = new Subscriptions();
+      if (reply.name === "RESET" || command?.name === "HELLO") hasPushType = value.type === "%";
       found(command && isPoll(command) ? answer(reply) : reply);
       isReplica = command?.name === "PSYNC" && syncAnswers.has(reply.name);
       if (isReplica && reply.name === "FULLRESYNC") yield* snapshot(input, found);
@@ -120,14 +144,15 @@ function repeatsFolded(): (message: Decoded) => Decoded {
 function* valueOf(input: Input): Parser<Value | null> {
   const head = yield* input.line();
   if (head === "") return null;
-  return head.startsWith("*")
-    ? yield* valueAfter(head, input)
-    : { type: "", words: head.trim().split(/ +/u) };
+  if (head.startsWith("*")) return yield* valueAfter(head, input);
+  const words = head.trim().split(/ +/u);
+  return { type: "", words, length: words.length };
 }
 
 /** Reads the rest of a value. It counts the parts that are missing, so that deep nesting needs no memory. */
 function* valueAfter(first: string, input: Input): Parser<Value> {
   const words: string[] = [];
+  const length = first === "_" ? -1 : Number(/^[$*](.+)/u.exec(first)?.[1] ?? 0);
   let room = statementLettersMax + 2;
   for (let head = first, missing = 1; ; head = yield* input.line()) {
     const type = head.charAt(0);
@@ -151,7 +176,7 @@ function* valueAfter(first: string, input: Input): Parser<Value> {
       room -= word.length + 1;
     }
     missing -= 1;
-    if (missing === 0) return { type: first.charAt(0), words };
+    if (missing === 0) return { type: first.charAt(0), words, length };
   }
 }
 

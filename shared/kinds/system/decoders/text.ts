@@ -11,12 +11,17 @@ export function latin1(bytes: Uint8Array, from = 0, to = bytes.length): string {
   return text;
 }
 
-/** SQL or Lua without its indentation, and without lines of comment, whose end would not show on one line. */
+/** The parts of SQL in which `--` and `$1` mean nothing: strings, quoted names, and comments with an end. */
+export const quoted = String.raw`\b[Ee]'(?:[^'\\]|\\[^])*'|'[^']*'|"[^"]*"|/\*[^]*?(?:\*/|$)`;
+const quotedOrComment = new RegExp(String.raw`${quoted}|\$\$[^\n]*?\$\$| ?--.*`, "gu");
+
+/** SQL or Lua without its indentation, and without the comments whose end would not show on one line. */
 export const compactCode = (code: string): string =>
   code
+    .replaceAll(quotedOrComment, (part) => (/^ ?--/u.test(part) ? "" : part))
     .split("\n")
     .map((line) => line.trimStart())
-    .filter((line) => line !== "" && !line.startsWith("--"))
+    .filter((line) => line !== "")
     .join("\n");
 
 const unprintable = /[^ -~]/u;

@@ -6,6 +6,7 @@ import { roughDuration } from "../../../scenario/phrases.ts";
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
 import { bytesText } from "../../../text/size.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
 import { type FaultCase, type RecordedRun, startOf } from "../../../trace/fault-cases.ts";
 import { type Hits, isLostAnswer } from "../../../trace/fault-hits.ts";
 import { detailOf } from "../../../trace/typed.ts";
@@ -23,6 +24,40 @@ export interface FaultEffect extends Hits {
   readonly isPartial?: true;
   /** Nothing in the whole run used its node or its links. */
   readonly isUnused?: true;
+  /** The requests whose answers it has lost, the commonest first. */
+  readonly lostRequests?: readonly LostRequests[];
+}
+
+interface LostRequests {
+  readonly request: string;
+  readonly count: number;
+  /** As in the event "answer-lost". */
+  readonly effect: string;
+}
+
+const requestsShownMax = 4;
+const effectNotes: Record<string, string> = {
+  none: " that committed nothing",
+  unknown: " that may have only read",
+};
+
+function countRequests(lost: readonly RecordedEvent[]): LostRequests[] {
+  const details = lost.map((event) => detailOf(event, "answer-lost"));
+  return [...Map.groupBy(details, ({ request, effect }) => `${effect} ${request}`).values()]
+    .map((same) => {
+      const { request = "a request", effect = "unknown" } = same[0]!;
+      return { request, count: same.length, effect };
+    })
+    .sort((a, b) => b.count - a.count);
+}
+
+/** "lost 3 answers (2 × COMMIT, 1 × INSERT)". */
+function describeLost({ lostAnswers = 0, lostRequests = [] }: FaultEffect): string {
+  const shown = lostRequests
+    .slice(0, requestsShownMax)
+    .map(({ request, count, effect }) => `${count} × ${request}${effectNotes[effect] ?? ""}`);
+  if (lostRequests.length > requestsShownMax) shown.push("and others");
+  return `lost ${plural(lostAnswers, "answer")}${shown.length > 0 ? ` (${shown.join(", ")})` : ""}`;
 }
 
 /** In the order of their first cases. A fault that was not undone lasts until `end`, a time of the events. */
@@ -30,6 +65,7 @@ export function faultEffectsOf(faults: readonly FaultCase[], end: TimeMs): Fault
   return [...Map.groupBy(faults, ({ name }) => name)].map(([fault, cases]) => {
     const sum = (count: (each: FaultCase) => number) => cases.reduce((all, each) => all + count(each), 0);
     const counts = Object.keys(cases[0]!.hits) as (keyof Hits)[];
+    const lostRequests = countRequests(cases.flatMap(({ lost = [] }) => lost));
     return {
       fault,
       times: cases.length,
@@ -38,6 +74,7 @@ export function faultEffectsOf(faults: readonly FaultCase[], end: TimeMs): Fault
       ...Object.fromEntries(counts.map((name) => [name, sum(({ hits }) => hits[name] ?? 0)])),
       ...(cases.some(({ isPartial }) => isPartial) && { isPartial: true }),
       ...(cases.every(({ isUnused }) => isUnused) && { isUnused: true }),
+      ...(lostRequests.length > 0 && { lostRequests }),
     };
   });
 }
@@ -52,7 +89,7 @@ export function describeFaultEffect(effect: FaultEffect): string {
 
 function describeHits(effect: FaultEffect): string | null {
   const { messages, heldBytes, passedBytes, droppedDatagrams, clientRequests, isPartial } = effect;
-  if (effect.lostAnswers !== undefined) return `lost ${plural(effect.lostAnswers, "answer")}`;
+  if (effect.lostAnswers !== undefined) return describeLost(effect);
   if (effect.resetConnections !== undefined) return `ended ${plural(effect.resetConnections, "connection")}`;
   // Only a fault of links has this count.
   const isOfLinks = clientRequests !== undefined;

@@ -20,13 +20,14 @@ import {
   type WrittenDetails,
 } from "../../../trace/schema.ts";
 
-const statementParts = optional(list(object({ number, text })));
+const statementParts = optional(list(object({ number, text, unpaired: mark })));
 
 /**
  * `messages`: how many it has, when more than one. `held`: a cut or a pause kept it waiting from the start.
  * `chunks`: under load, it stands for this many transfers, of which it was the last.
  * `statements` and `answers`: those of a database that end in it. An answer has the `connection` and the number of its
- * statement.
+ * statement. The answer to an `unpaired` statement is not decoded, because too many were waiting.
+ * `undecoded`: the number of its connection, if the decoder has given up on that here.
  */
 const transfer = {
   port: text,
@@ -39,6 +40,7 @@ const transfer = {
   connection: optional(number),
   statements: statementParts,
   answers: statementParts,
+  undecoded: optional(number),
 };
 
 export const systemEvents = {
@@ -48,12 +50,14 @@ export const systemEvents = {
   "unknown-sender": { ...transfer, first: text },
   /**
    * On the lane of the node that has answered `request`: the lab has thrown the answer away. `loss` is the id of the lab's
-   * "lose-answers". `caller` is the node that had dialled, or with `ofClient` the client's location.
+   * "lose-answers". `caller` is the node that had dialled, or with `ofClient` the client's location. `effect`: whether
+   * the request has changed something for good.
    */
   "answer-lost": {
     loss: number,
     port: text,
     request: text,
+    effect: optional(oneOf("write", "none", "unknown")),
     as: text,
     caller: optional(text),
     ofClient: mark,

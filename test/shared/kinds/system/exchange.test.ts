@@ -1,21 +1,29 @@
 import { expect, it } from "vitest";
-import { exchangeOf, matcherOf } from "../../../../shared/kinds/system/exchange.ts";
+import { Exchanges, matcherOf } from "../../../../shared/kinds/system/exchange.ts";
+
+function connect(protocol?: "postgres" | "resp") {
+  const exchanges = new Exchanges(protocol);
+  const ask = (request: string, answer: string, isWatched = true) => {
+    exchanges.takeRequest(Buffer.from(request, "latin1"), request.length, isWatched);
+    return exchanges.takeAnswer(Buffer.from(answer, "latin1"), answer.length, isWatched);
+  };
+  if (protocol === "postgres")
+    expect(ask(frame("", "\0\u0003\0\0\0"), frame("R", "\0\0\0\0") + frame("Z", "I"))).toBeNull();
+  return ask;
+}
 
 const frame = (type: string, body: string) => `${type}\0\0\0${String.fromCodePoint(4 + body.length)}${body}`;
-const sql = (statement: string, tag: string, state: string) =>
-  exchangeOf("postgres", frame("Q", `${statement}\0`), frame("C", `${tag}\0`) + frame("Z", state));
+const sql = (statement: string, tag: string, state: string, ask = connect("postgres")) =>
+  ask(frame("Q", `${statement}\0`), frame("C", `${tag}\0`) + frame("Z", state));
 const redis = (words: string[], answer = "+OK\r\n") =>
-  exchangeOf(
-    "resp",
+  connect("resp")(
     `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join("")}`,
     answer,
   );
-const http = (line: string, status = 200) =>
-  exchangeOf(undefined, `${line} HTTP/1.1\r\n\r\n`, `HTTP/1.1 ${status} X`);
+const http = (line: string, status = 200) => connect()(`${line} HTTP/1.1\r\n\r\n`, `HTTP/1.1 ${status} X`);
 
 it("takes only what has changed something for good as a write", () => {
   const all = [
-    sql("end", "COMMIT", "I"),
     sql("insert into t values (1)", "INSERT 0 1", "I"),
     sql("insert into t values (1)", "INSERT 0 1", "T"),
     sql("select 1", "SELECT 1", "I"),
@@ -24,8 +32,8 @@ it("takes only what has changed something for good as a write", () => {
     http("POST /pay?card=1"),
     http("GET /seats"),
   ];
-  expect(all.map((each) => `${each!.name} ${each!.isWrite}`).join(", ")).toBe(
-    "COMMIT true, INSERT true, INSERT false, SELECT false, SET true, GET false, POST /pay true, GET /seats false",
+  expect(all.map((each) => `${each!.name} ${each!.effect}`).join(", ")).toBe(
+    "INSERT write, INSERT none, SELECT none, SET write, GET none, POST /pay write, GET /seats none",
   );
 });
 
@@ -42,15 +50,56 @@ it.each([
   ["set search_path = shop", "SET", false],
   ["commit", "ROLLBACK", false],
 ])("%s with the tag %s is a write: %s", (statement, tag, isWrite) => {
-  expect(sql(statement, tag, "I")!.isWrite).toBe(isWrite);
+  expect(sql(statement, tag, "I")!.effect !== "none").toBe(isWrite);
 });
 
-it("knows a bound statement as a read only with its text, and waits for the end of its answer", () => {
-  const bind = frame("B", "\0s\0") + frame("S", "");
-  const complete = frame("C", "SELECT 1\0");
-  const isWrite = (request: string) => exchangeOf("postgres", request, complete + frame("Z", "I"))!.isWrite;
-  expect([bind, frame("P", "s\0select 1\0") + bind].map(isWrite)).toEqual([true, false]);
-  expect(exchangeOf("postgres", bind, complete)).toBeNull();
+it.each([
+  ["select a from prices", "none"],
+  ["select pay(a) from prices", "unknown"],
+  ["with p as (delete from prices where password = $1) select 1", "write"],
+])("knows %s, which was prepared before the loss began, at the end of its answer", (text, effect) => {
+  const ask = connect("postgres");
+  ask(frame("P", `s\0${text}\0\0\0`) + frame("S", ""), frame("1", "") + frame("Z", "I"), false);
+  expect(ask(frame("B", "\0s\0") + frame("E", "\0") + frame("S", ""), frame("C", "SELECT 1\0"))).toBeNull();
+  const exchange = ask("", frame("Z", "I"))!;
+  expect(exchange.effect).toBe(effect);
+  expect(matcherOf("from prices")(exchange)).toBe(true);
+});
+
+it.each([
+  ["select a from t for update", "none"],
+  ["select pay(1)", "unknown"],
+  ["delete from t;select 1", "write"],
+  ["delete from t;savepoint s;rollback to s", "write"],
+  ["delete from t;rollback and chain", "none"],
+])("a COMMIT after %s has the effect %s", (statements, effect) => {
+  const ask = connect("postgres");
+  for (const text of ["begin", ...statements.split(";")])
+    expect(sql(text, text.split(" ")[0]!.toUpperCase(), "T", ask)!.effect).toBe("none");
+  expect(sql("end", "COMMIT", "I", ask)).toMatchObject({ name: "COMMIT", effect });
+});
+
+it("takes no statement as a write that an error has rolled back", () => {
+  const answer = frame("C", "DELETE 1\0") + frame("E", "\0") + frame("Z", "I");
+  expect(connect("postgres")(frame("Q", "delete from t; select 1/0\0"), answer)!.effect).toBe("none");
+});
+
+it.each([
+  ["EVALSHA a 0", "-NOSCRIPT No", "none"],
+  ["EVALSHA a 0", "-ERR in line 2", "unknown"],
+  ["INCR k", "-READONLY No", "none"],
+  ["INCR k", ":-1", "write"],
+  ["ZCOUNT k 0 1", ":1", "none"],
+  ["BRPOP k 1", "*-1", "none"],
+  ["MULTI;GET k;EXEC", "+OK;+QUEUED;*1;:1", "none"],
+  ["MULTI;INCR k;EXEC", "+OK;+QUEUED;*-1", "none"],
+  ["MULTI;INCR k;GET k;EXEC", "+OK;+QUEUED;+QUEUED;*2;:1;:1", "write"],
+  ["GET k", "?", "unknown"],
+])("Redis' %s with the answer %s has the effect %s, and `after` matches it", (request, answer, effect) => {
+  const [out, back] = [request, answer].map((text) => `${text};`.replaceAll(";", "\r\n"));
+  const exchange = connect("resp")(out!, back!)!;
+  expect(exchange.effect).toBe(effect);
+  expect(matcherOf(request.split(";")[0])(exchange)).toBe(true);
 });
 
 it.each([
@@ -60,18 +109,17 @@ it.each([
   ["PUBLISH __sentinel__:hello 1", false],
   ["ZRANGEBYSCORE a 0 1", false],
 ])("Redis' %s is a write: %s", (command, isWrite) => {
-  expect(redis(command.split(" "))!.isWrite).toBe(isWrite);
+  expect(redis(command.split(" "))!.effect !== "none").toBe(isWrite);
 });
 
 it("finds a write behind a read in a pipeline", () => {
-  expect(http("GET / HTTP/1.1\r\n\r\nPOST /pay")!.isWrite).toBe(true);
-  expect(exchangeOf("resp", "GET k\r\nINCR k\r\n", ":1\r\n")!.isWrite).toBe(true);
+  expect(http("GET / HTTP/1.1\r\n\r\nPOST /pay")!.effect).toBe("write");
+  const ask = connect("resp");
+  expect(ask("GET k\r\nINCR k\r\n", ":1\r\n")!.effect).toBe("none");
+  expect(ask("", ":2\r\n")).toMatchObject({ name: "INCR", effect: "write" });
 });
 
-it("leaves handshakes alone, and requests that have not been carried out", () => {
-  expect(
-    exchangeOf("postgres", "\0\0\0\u0009\0\u0003\0\0\0", frame("R", "\0\0\0\0") + frame("Z", "I")),
-  ).toBeNull();
+it("leaves requests alone that have not been carried out", () => {
   expect(redis(["SET", "k", "1"], "+QUEUED\r\n")).toBeNull();
   expect(http("POST /pay", 100)).toBeNull();
 });

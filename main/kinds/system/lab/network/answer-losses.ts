@@ -9,7 +9,8 @@
  * that a caller without a time-out recovers.
  */
 import type { AnswerLoss } from "../../../../../shared/faults/connections.ts";
-import { type Exchange, matcherOf } from "../../../../../shared/kinds/system/exchange.ts";
+import type { Exchange } from "../../../../../shared/kinds/system/decoders/effects.ts";
+import { matcherOf } from "../../../../../shared/kinds/system/exchange.ts";
 import type { Links, Party } from "./links.ts";
 import type { Target } from "./target.ts";
 import type { TrafficListener } from "./types.ts";
@@ -22,7 +23,7 @@ export interface LossInForce extends AnswerLoss {
 }
 
 export class AnswerLosses {
-  /** Connections look at their requests only while this is true. */
+  /** Answers wait for a decision only while this is true. */
   isActive = false;
   readonly #links: Links;
   readonly #onLost: TrafficListener["answerLost"];
@@ -65,12 +66,18 @@ export class AnswerLosses {
     return loss;
   }
 
-  report({ id, as = "reset" }: LossInForce, caller: Party, { server, port }: Target, request: string): void {
+  report(
+    { id, as = "reset" }: LossInForce,
+    caller: Party,
+    { server, port }: Target,
+    { name, effect }: Exchange,
+  ): void {
     const location = this.#links.locationOf(caller);
     this.#onLost(server.node, {
       loss: id,
       port,
-      request,
+      request: name,
+      effect,
       as,
       ...(location !== null && { caller: location }),
       ...(isClient(caller) && { ofClient: true }),

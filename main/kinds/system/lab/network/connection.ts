@@ -7,7 +7,8 @@
  * After a lost answer the caller gets no further byte, because a gap in its stream would be a fault that TCP never has.
  */
 import type { Socket } from "node:net";
-import { exchangeOf, isUnfinished, seenBytes } from "../../../../../shared/kinds/system/exchange.ts";
+import type { Exchange } from "../../../../../shared/kinds/system/decoders/effects.ts";
+import { Exchanges } from "../../../../../shared/kinds/system/exchange.ts";
 import type { LossInForce } from "./answer-losses.ts";
 import type { Party, SystemLink } from "./links.ts";
 import { Pipe, type PipeParts } from "./pipe.ts";
@@ -27,10 +28,7 @@ export class Connection {
   #serverSocket: Socket | null = null;
   #isDialled = false;
   #openSockets = 0;
-  /** What the caller has sent since the last answer began, while answers may be lost. */
-  #request = "";
-  /** The end of what has come of its answer. */
-  #answer = "";
+  readonly #exchanges: Exchanges;
 
   /** Does nothing before the first `refresh`. */
   constructor(parts: PipeParts, accepted: Socket, caller: Party, target: Target, onClosed: () => void) {
@@ -38,6 +36,7 @@ export class Connection {
     this.#caller = caller;
     this.#target = target;
     this.#onClosed = onClosed;
+    this.#exchanges = new Exchanges(target.protocol);
     const { server } = target;
     const streams = streamsOf(caller, target, target.newDecoder());
     this.out = new Pipe(parts, caller, server, streams.out, () => this.#closeIfDone());
@@ -86,32 +85,26 @@ export class Connection {
   }
 
   readonly #takeRequest = (bytes: Buffer, size: number): void => {
-    if (this.#parts.losses.isActive && this.#request.length < seenBytes)
-      this.#request += bytes.toString("latin1", 0, Math.min(size, seenBytes));
     this.out.take(bytes, size);
+    this.#exchanges.takeRequest(bytes, size, this.#parts.losses.isActive);
   };
 
   readonly #takeAnswer = (bytes: Buffer, size: number): void => {
-    const lostRequest =
-      this.#request === ""
-        ? null
-        : this.#judge(bytes.toString("latin1", Math.max(0, size - seenBytes), size));
+    const { losses } = this.#parts;
+    // Bytes that cannot be lost do not wait for the decoder.
+    const isSafe = !losses.isActive && this.loss === undefined;
+    if (isSafe) this.back.take(bytes, size);
+    const exchange = this.#exchanges.takeAnswer(bytes, size, losses.isActive);
+    if (isSafe) return;
+    if (exchange !== null && this.loss === undefined) this.#offerToLosses(exchange);
     if (this.loss === undefined) return this.back.take(bytes, size);
     this.back.discard(bytes, size, "answer");
-    if (lostRequest !== null) this.#parts.losses.report(this.loss, this.#caller, this.#target, lostRequest);
+    if (exchange !== null) losses.report(this.loss, this.#caller, this.#target, exchange);
   };
 
-  /** Returns the name of the request when its answer is lost. */
-  #judge(chunk: string): string | null {
-    const answer = (this.#answer + chunk).slice(-seenBytes);
-    const exchange = exchangeOf(this.#target.protocol, this.#request, answer);
-    const goesOn = this.#parts.losses.isActive && isUnfinished(this.#target.protocol, answer);
-    this.#answer = goesOn ? answer : "";
-    if (!goesOn) this.#request = "";
-    if (exchange === null) return null;
-    if (this.loss !== undefined) return exchange.name;
+  #offerToLosses(exchange: Exchange): void {
     this.loss = this.#parts.losses.take(this.#caller, this.#target, exchange);
-    if (this.loss === undefined) return null;
+    if (this.loss === undefined) return;
     if (this.loss.as === "timeout" && !this.out.hasSenderClosed) {
       this.back.isSilenced = true;
       this.#callerSocket.once("end", () => this.back.abandon());
@@ -119,7 +112,6 @@ export class Connection {
       this.back.close("reset");
       this.out.close("end");
     }
-    return exchange.name;
   }
 
   #dial(): void {

@@ -64,6 +64,7 @@ interface Summary {
   readonly isHeartbeat: boolean;
   readonly statements: readonly StatementPart[];
   readonly answers: readonly StatementPart[];
+  readonly endsDecoding: boolean;
   bytes: number;
   messages: number;
   chunks: number;
@@ -170,6 +171,8 @@ export class Journal {
       ...(isHeartbeat && { heartbeat: true as const }),
       ...(isHeld && { held: true as const }),
       ...(hasStatements(summary) && { connection: this.#connectionNumber(stream.decoder!) }),
+      ...(summary.endsDecoding &&
+        this.#connections.has(stream.decoder!) && { undecoded: this.#connectionNumber(stream.decoder!) }),
       ...(statements.length > 0 && { statements }),
       ...(answers.length > 0 && { answers }),
     };
@@ -197,6 +200,7 @@ export class Journal {
 const hasStatements = ({ statements, answers }: Summary): boolean => statements.length + answers.length > 0;
 
 function summaryOf({ stream: { decoder, direction, heartbeats }, chunk }: Send): Summary {
+  const wasDecoding = decoder?.hasStopped === false;
   const messages = decoder?.read(direction, chunk) ?? [];
   const isFolded = ({ isHeartbeat, name, text }: Decoded) =>
     isHeartbeat === true || (heartbeats !== null && (heartbeats.test(name) || heartbeats.test(text ?? name)));
@@ -212,7 +216,8 @@ function summaryOf({ stream: { decoder, direction, heartbeats }, chunk }: Send):
     text: shown?.text,
     isHeartbeat,
     statements: unfolded.flatMap(({ statement }) => statement ?? []),
-    answers: unfolded.flatMap(({ answer }) => answer ?? []),
+    answers: unfolded.flatMap(({ answer, consequences }) => answer ?? consequences ?? []),
+    endsDecoding: wasDecoding && decoder.hasStopped,
     bytes: chunk.length,
     messages: messages.length,
     chunks: 1,

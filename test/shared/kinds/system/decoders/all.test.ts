@@ -99,14 +99,6 @@ it("gives HTTP/2 no names", () => {
   expect(linesOf("http", [["out", "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"]])).toEqual([]);
 });
 
-it("stops pairing replies with commands when too many are unanswered", () => {
-  const chunks: Chunk[] = [
-    ["out", "PING\r\n".repeat(2000)],
-    ["back", "+PONG\r\n"],
-  ];
-  expect(linesOf("resp", chunks).at(-1)).toBe("back PONG: PONG");
-});
-
 it("keeps only the beginning of a large value, and reads UTF-8", () => {
   const key = Buffer.from("größe€😀\u202e").toString("latin1");
   const set = `*3\r\n$3\r\nset\r\n$${key.length}\r\n${key}\r\n$100000\r\n${"\xff".repeat(100_000)}\r\nPING\r\n`;

@@ -10,7 +10,7 @@ function decode(name: "postgres" | "resp", out: string, back: string): string[] 
     ...decoder.read("back", Buffer.from(back, "latin1")),
   ];
   expect(JSON.stringify(messages)).not.toContain("hunter2");
-  const answers = messages.flatMap(({ answer }) => answer ?? []);
+  const answers = messages.flatMap(({ answer, consequences }) => answer ?? consequences ?? []);
   return messages
     .flatMap(({ statement }) => statement ?? [])
     .map((statement) =>
@@ -47,6 +47,14 @@ describe("PostgreSQL", () => {
     expect(postgres([query(text)], back)).toEqual([`${text} → (1, x), (2, y)`]);
   });
 
+  it.each([
+    ["select /* the user's */ $1, 'x'", ["k"], "select /* the user's */ 'k', 'x'"],
+    ["update t set v = '--' -- it's one\n where k = $1", ["k"], "update t set v = '--' where k = 'k'"],
+    ["insert $1, $2", ["x".repeat(20_000), "k"], "insert 'a value of 20 kB', 'k'"],
+  ])("finds the parameters of %j", (text, given, shown) => {
+    expect(postgres([parse(text), execute(given)], [])).toEqual([shown]);
+  });
+
   it("pairs the answers of a pipeline, also after an error has skipped a statement", () => {
     const out = [
       parse("insert $1, '$1'"),
@@ -66,9 +74,9 @@ describe("PostgreSQL", () => {
       ready,
     ];
     expect(postgres(out, back)).toEqual([
-      "insert 1, '$1' → 1 row",
+      "insert 1, '$1' → 1 row → rolled back",
       "insert 'it''s', '$1' → ERROR: no",
-      "insert 3, '$1'",
+      "insert 3, '$1' → skipped",
       "insert 4, '$1' → 2 rows → ERROR: at commit",
     ]);
   });
@@ -79,6 +87,7 @@ describe("PostgreSQL", () => {
     [701, "3ff8000000000000", "1.5"],
     [1700, "0003000140000002000109291a2c", "-12345.67"],
     [1700, "0001fffe000000051388", "0.00005"],
+    [1005, "000000010000000000000015000000020000000100000002002900000002002a", "'{41,42}'"],
     [16, "01", "'t'"],
     [25, "6162", "'ab'"],
     [2950, "00112233445566778899aabbccddeeff", "'00112233-4455-6677-8899-aabbccddeeff'"],
@@ -126,7 +135,74 @@ describe("PostgreSQL", () => {
 const array = (...words: string[]) =>
   `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join("")}`;
 
+it.each([
+  ["resp", "", "INCR k\r\n", "", (count: number) => `:${count}\r\n`, ""],
+  [
+    "postgres",
+    startUp + parse("a"),
+    execute([]),
+    sync,
+    (count: number) => complete(`UPDATE ${count}`),
+    ready,
+  ],
+  [
+    "postgres",
+    startUp + parse("a"),
+    execute([]) + sync,
+    "",
+    (count: number) => complete(`UPDATE ${count}`) + ready,
+    "",
+  ],
+] as const)(
+  "%s marks what does not fit of a long pipeline, and goes on: %#",
+  (name, start, request, end, answer, done) => {
+    const decoder = decoderFor(name);
+    const read = (direction: "out" | "back", text: string) =>
+      decoder.read(direction, Buffer.from(text, "latin1"));
+    const answers = Array.from({ length: 13_000 }, (_, index) => answer(index + 1));
+    const messages = [
+      ...read("out", start + request.repeat(answers.length) + end),
+      ...read("back", answers.slice(0, 100).join("")),
+      ...read("out", request + end),
+      ...read("back", answers.slice(100).join("") + done + answer(13_001) + done),
+    ];
+    const paired = messages.flatMap(({ statement }) =>
+      statement && !statement.unpaired ? statement.number : [],
+    );
+    const given = messages.flatMap((each) => each.answer ?? []);
+    expect(paired.length).toBeLessThan(answers.length);
+    expect(paired.at(-1)).toBe(13_001);
+    expect(given.map(({ number }) => number)).toEqual(paired);
+    expect(given.map(({ text }) => Number(text.replaceAll(/\D/gu, "")))).toEqual(paired);
+  },
+);
+
 describe("Redis", () => {
+  it("awaits no answers while they are turned off", () => {
+    const out = "CLIENT REPLY OFF;INCR a;CLIENT REPLY ON;client reply skip;INCR b;INCR c;".replaceAll(
+      ";",
+      "\r\n",
+    );
+    expect(decode("resp", out, "+OK\r\n:3\r\n").filter((line) => line.includes("→"))).toEqual([
+      "CLIENT REPLY ON → OK",
+      "INCR c → 3",
+    ]);
+  });
+
+  it("takes a reply for a message only while there are subscriptions", () => {
+    const back = [
+      "subscribe c 1",
+      "subscribe d 2",
+      "message c hi",
+      "unsubscribe c 1",
+      "unsubscribe d 0",
+      "message hello",
+    ].map((words) => array(...words.split(" ")));
+    expect(decode("resp", "SUBSCRIBE c d\r\nUNSUBSCRIBE\r\nHGETALL h\r\n", back.join(""))).toContain(
+      "HGETALL h → message hello",
+    );
+  });
+
   it("pairs the answers of a pipeline, without its heartbeats", () => {
     const out = "MULTI\r\nINCR k\r\nEXEC\r\nPING\r\nMGET a b c d e f g h i\r\n";
     expect(decode("resp", out, "+OK\r\n+QUEUED\r\n*1\r\n:7\r\n+PONG\r\n-LOADING not yet\r\n")).toEqual([

@@ -1,5 +1,8 @@
 import { expect, it } from "vitest";
-import { faultEffectsOf } from "../../../../../shared/kinds/system/scenario/fault-figures.ts";
+import {
+  describeFaultEffect,
+  faultEffectsOf,
+} from "../../../../../shared/kinds/system/scenario/fault-figures.ts";
 import { faultsIn } from "../../../../../shared/trace/fault-cases.ts";
 import { SystemRun } from "../../../pictures/story/system-run.ts";
 
@@ -26,4 +29,14 @@ it("counts a node that a step has stopped and that stays down, but none that has
   exit(run, "B", false);
   run.lab("exited", { node: "C", code: null, signal: "SIGKILL", expected: false });
   expect(effectsOf(run).map(({ fault }) => fault)).toEqual(["A stopped"]);
+});
+
+it("says which answers were lost, and which of them may be those of reads", () => {
+  const run = new SystemRun();
+  run.lab("lose-answers", { id: 1 });
+  for (const request of ["EVAL", "INCR", "INCR"])
+    run.local("B", "answer-lost", { loss: 1, request, effect: request === "EVAL" ? "unknown" : "write" });
+  expect(describeFaultEffect(effectsOf(run)[0]!)).toContain(
+    "lost 3 answers (2 × INCR, 1 × EVAL that may have only read)",
+  );
 });

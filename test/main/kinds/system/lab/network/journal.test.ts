@@ -54,3 +54,13 @@ test("without a decoder, the pattern of heartbeats is compared with the beginnin
   journal.close();
   expect(transfers.map(({ heartbeat }) => heartbeat)).toEqual([true, undefined]);
 });
+
+test("the transfer at which a decoder gives up names its connection", () => {
+  const { listener, transfers } = listening();
+  const journal = new Journal(listener);
+  const stream = streamOf({ decoder: respDecoder() });
+  for (const text of ["GET k\r\n", "?\r\n", "GET k\r\n"]) journal.passed(stream, Buffer.from(text));
+  journal.flush();
+  journal.close();
+  expect(transfers.map(({ undecoded }) => undecoded)).toEqual([undefined, 1, undefined]);
+});
