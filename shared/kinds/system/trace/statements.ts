@@ -6,6 +6,7 @@ import { detailOf } from "../../../trace/typed.ts";
 export interface Statement {
   readonly send: RecordedEvent;
   readonly connection: number;
+  readonly number: number;
   readonly text: string;
   /** False in a stream of replication. */
   readonly awaitsAnswer: boolean;
@@ -48,6 +49,7 @@ export function readStatements(eventLog: EventLog): Statement[] {
       const statement: Statement = {
         send,
         connection,
+        number,
         text,
         awaitsAnswer: number > 0,
         answers: [],

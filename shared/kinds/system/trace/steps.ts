@@ -21,6 +21,7 @@ import { isLostAnswer } from "../../../trace/fault-hits.ts";
 import { isHeartbeat, isHeld } from "../../../trace/outside.ts";
 import { sentenceOf } from "../../../trace/sentences.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
+import { describeMissingAnswer } from "./missing-answers.ts";
 import { isPreparation } from "./plain-names.ts";
 import { leadersAt, roleOf, roleSpans } from "./roles.ts";
 import { isNote } from "./session.ts";
@@ -152,7 +153,12 @@ function describeStatement(eventLog: EventLog, statement: Statement): Omit<Candi
       ["delivered", delivery === undefined ? "never" : `after ${duration(delivery.at - send.at)}`],
     ],
     // PostgreSQL confirms a BEGIN or a COMMIT with the same word.
-    ...(awaitsAnswer && { answer: answer === text.toUpperCase() ? "ok" : answer || "no answer" }),
+    ...(awaitsAnswer && {
+      answer:
+        answer === text.toUpperCase()
+          ? "ok"
+          : answer || describeMissingAnswer(eventLog, send, statement.number),
+    }),
     ...(delays.length > 0 && { effects: [delays.join("; ")] }),
     ...(isInTransaction && { transaction: unit }),
     ...(emptyAnswer.test(answer) && { likeness: text }),

@@ -1,0 +1,28 @@
+/** Why the recording has no answer to a statement. It says that there was none only if the lab would have seen one. */
+import type { EventLog } from "../../../trace/event-log.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { lastingList } from "../../../trace/outside.ts";
+import { detailOf } from "../../../trace/typed.ts";
+
+const decodingEndsIn = lastingList(
+  (event) => event.type === "send" && detailOf(event, "send").undecoded !== undefined,
+);
+const limitsIn = lastingList(
+  (event) => event.name === "limited" && detailOf(event, "limited").what !== "log",
+);
+
+/** `number` is that of the statement, which `send` has carried. */
+export function describeMissingAnswer(eventLog: EventLog, send: RecordedEvent, number: number): string {
+  if (eventLog.lost(send.message!) !== undefined) return "no answer";
+  const { connection, statements = [] } = detailOf(send, "send");
+  if (
+    statements.some((each) => each.number === number && each.unpaired === true) ||
+    decodingEndsIn(eventLog).some((end) => detailOf(end, "send").undecoded === connection)
+  )
+    return "answer not decoded";
+  const lastLimits = new Map(limitsIn(eventLog).map((event) => [detailOf(event, "limited").what, event]));
+  const hasGap = lastLimits
+    .values()
+    .some((last) => last.at >= send.at || detailOf(last, "limited").isOver !== true);
+  return hasGap ? "answer not recorded" : "no answer";
+}
