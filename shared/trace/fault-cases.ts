@@ -136,9 +136,10 @@ function caseOfAct(event: RecordedEvent, acts: readonly RecordedEvent[], traffic
   // A loss of answers lasts until the lab ends it, or until it has taken as many as it may.
   const loss = detailOf(event, "lose-answers");
   const lost = traffic.answersLostBy(event);
+  const carriedOut = lost.filter((each) => detailOf(each, "answer-lost").effect !== "refused");
   const ending = acts.find((act) => detailOf(act, "end-answer-loss").ids?.includes(loss.id ?? 0));
-  const end = (lost[(loss.times ?? Infinity) - 1] ?? ending)?.at ?? Infinity;
-  const source = { lostAnswers: lost.length };
+  const end = (carriedOut[(loss.times ?? Infinity) - 1] ?? ending)?.at ?? Infinity;
+  const source = { lostAnswers: carriedOut.length };
   return { name: describeAnswerLoss(loss), kind: "answers", event, end, links, source, lost };
 }
 

@@ -16,6 +16,7 @@ export interface Hits {
   /** The operations whose client dialled another node over one of its links. Their bytes are not recorded. */
   readonly clientRequests?: number;
   readonly resetConnections?: number;
+  /** Without those to refused commands. */
   readonly lostAnswers?: number;
 }
 

@@ -107,7 +107,7 @@ function ofRedis(request: string, answer: string): Exchange | null {
 
 /** `after` has alternatives with | between them. Each matches whole words, in any case, and has no wildcards. */
 export function matcherOf(after: string | undefined): (exchange: Exchange) => boolean {
-  if (after === undefined) return ({ effect }) => effect !== "none";
+  if (after === undefined) return ({ effect }) => effect === "write" || effect === "unknown";
   const choices = after.split("|").map((words) =>
     words
       .trim()

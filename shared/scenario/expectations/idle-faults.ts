@@ -18,7 +18,7 @@ function idleByHand(faults: readonly FaultCase[], isIdle: (fault: FaultCase) => 
 function describeIdle({ name, kind, links, isUnused, impact }: FaultCase): string {
   const fault = `The fault "${name}"`;
   if (kind === "answers")
-    return `${fault} lost no answer: check that "from" is the caller, "to" is the node that answers, and such a request is made meanwhile.`;
+    return `${fault} lost no answer to a request that was carried out: check that "from" is the caller, "to" is the node that answers, and such a request is made meanwhile.`;
   if (impact === "moot") return `${fault} tested nothing, because the nodes never talk to each other.`;
   return isUnused
     ? `${fault} hit nothing, because the run never used its ${links.size > 0 ? "links" : "node"}: aim it elsewhere, or leave it out.`

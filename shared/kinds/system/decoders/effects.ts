@@ -1,7 +1,7 @@
 /** What an answered request has done at its server. */
 
-const effects = ["none", "unknown", "write"] as const;
-/** "none": a read, or a request that was refused or is not committed yet. "unknown": the wire does not tell. */
+const effects = ["none", "refused", "unknown", "write"] as const;
+/** "none": a read, or a request that has committed nothing. "unknown": the wire does not tell. */
 export type Effect = (typeof effects)[number];
 
 /** A request with its answer. */

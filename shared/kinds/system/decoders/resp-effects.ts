@@ -56,6 +56,6 @@ export class RespEffects {
     if (name === "MULTI" && !reply.isError) this.#queued = undefined;
     const isRefused = reply.isError && (!script.test(name) || notStarted.test(reply.name));
     const isIdle = reply.isNil && idleWithNil.test(name);
-    this.#onExchange(isRefused || isIdle ? { ...exchange, effect: "none" } : exchange);
+    this.#onExchange({ ...exchange, effect: isRefused ? "refused" : isIdle ? "none" : exchange.effect });
   }
 }

@@ -38,6 +38,7 @@ interface LostRequests {
 const requestsShownMax = 4;
 const effectNotes: Record<string, string> = {
   none: " that committed nothing",
+  refused: " that the server refused",
   unknown: " that may have only read",
 };
 
@@ -52,12 +53,13 @@ function countRequests(lost: readonly RecordedEvent[]): LostRequests[] {
 }
 
 /** "lost 3 answers (2 × COMMIT, 1 × INSERT)". */
-function describeLost({ lostAnswers = 0, lostRequests = [] }: FaultEffect): string {
+function describeLost({ lostRequests = [] }: FaultEffect): string {
+  const total = lostRequests.reduce((sum, { count }) => sum + count, 0);
   const shown = lostRequests
     .slice(0, requestsShownMax)
     .map(({ request, count, effect }) => `${count} × ${request}${effectNotes[effect] ?? ""}`);
   if (lostRequests.length > requestsShownMax) shown.push("and others");
-  return `lost ${plural(lostAnswers, "answer")}${shown.length > 0 ? ` (${shown.join(", ")})` : ""}`;
+  return `lost ${plural(total, "answer")}${shown.length > 0 ? ` (${shown.join(", ")})` : ""}`;
 }
 
 /** In the order of their first cases. A fault that was not undone lasts until `end`, a time of the events. */

@@ -57,7 +57,7 @@ export const systemEvents = {
     loss: number,
     port: text,
     request: text,
-    effect: optional(oneOf("write", "none", "unknown")),
+    effect: optional(oneOf("write", "none", "refused", "unknown")),
     as: text,
     caller: optional(text),
     ofClient: mark,

@@ -85,9 +85,9 @@ it("takes no statement as a write that an error has rolled back", () => {
 });
 
 it.each([
-  ["EVALSHA a 0", "-NOSCRIPT No", "none"],
+  ["EVALSHA a 0", "-NOSCRIPT No", "refused"],
   ["EVALSHA a 0", "-ERR in line 2", "unknown"],
-  ["INCR k", "-READONLY No", "none"],
+  ["INCR k", "-READONLY No", "refused"],
   ["INCR k", ":-1", "write"],
   ["ZCOUNT k 0 1", ":1", "none"],
   ["BRPOP k 1", "*-1", "none"],

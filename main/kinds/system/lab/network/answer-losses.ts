@@ -20,6 +20,8 @@ export interface LossInForce extends AnswerLoss {
   readonly matches: (exchange: Exchange) => boolean;
   /** How many answers it may still take. */
   left: number;
+  /** Refusals that `after` names have their own count, so that the request which follows them is still hit. */
+  refusalsLeft: number;
 }
 
 export class AnswerLosses {
@@ -35,7 +37,8 @@ export class AnswerLosses {
   }
 
   add(id: number, loss: AnswerLoss): void {
-    this.#all.push({ ...loss, id, matches: matcherOf(loss.after), left: loss.times ?? Infinity });
+    const left = loss.times ?? Infinity;
+    this.#all.push({ ...loss, id, matches: matcherOf(loss.after), left, refusalsLeft: left });
     this.isActive = true;
   }
 
@@ -53,16 +56,18 @@ export class AnswerLosses {
   take(caller: Party, { server }: Target, exchange: Exchange): LossInForce | undefined {
     if (caller.kind === "node" && caller.node === server.node) return undefined;
     const [location, kind] = [this.#links.locationOf(caller), isClient(caller) ? "clients" : "nodes"];
+    const isRefused = exchange.effect === "refused";
     const loss = this.#all.find(
-      ({ from = location, to = server.node, callers = kind, share = 1, left, matches }) =>
+      ({ from = location, to = server.node, callers = kind, share = 1, left, refusalsLeft, matches }) =>
         left > 0 &&
+        (!isRefused || refusalsLeft > 0) &&
         from === location &&
         to === server.node &&
         callers === kind &&
         matches(exchange) &&
         Math.random() < share,
     );
-    if (loss !== undefined) loss.left -= 1;
+    if (loss !== undefined) loss[isRefused ? "refusalsLeft" : "left"] -= 1;
     return loss;
   }
 

@@ -40,3 +40,10 @@ it("says which answers were lost, and which of them may be those of reads", () =
     "lost 3 answers (2 × INCR, 1 × EVAL that may have only read)",
   );
 });
+
+it("takes a lost refusal as no evidence", () => {
+  const run = new SystemRun();
+  run.lab("lose-answers", { id: 1, after: "EVALSHA" });
+  run.local("B", "answer-lost", { loss: 1, request: "EVALSHA", effect: "refused" });
+  expect(faultsIn({ events: run.events, calls: [] })).toMatchObject([{ impact: "idle" }]);
+});
