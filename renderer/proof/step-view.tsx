@@ -121,6 +121,7 @@ function Text({ row: { step }, layout, transaction }: StepProps) {
     <div className={styles["text"]}>
       <span className={styles["name"]}>{step.kind === "log" ? `log: ${text}` : text}</span>
       {fields && <span className={styles["fields"]}> {fields}</span>}
+      {step.client && <small> by&nbsp;{step.client}</small>}
       {route && (layout.lanes.length > 0 ? <Aloud>{route}</Aloud> : <small>{route}</small>)}
       {transaction !== undefined && <small> transaction&nbsp;{transaction}</small>}
       {arrow?.lost && <span className={styles["loss"]}> {arrow.lost}&nbsp;lost</span>}

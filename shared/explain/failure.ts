@@ -48,7 +48,8 @@ function listFor(eventLog: EventLog, failure: Failure): StepList {
   const { refuted, history = [] } = failure;
   const example = refuted?.counterExample;
   const list =
-    listFailure?.(eventLog, failure) ?? (example && listSteps(eventLog, focusOn(example, history), steps));
+    listFailure?.(eventLog, failure) ??
+    (example && listSteps(eventLog, focusOn(example, history), history, steps));
   return list !== undefined && list.steps.length > 0 ? list : listNamedEvents(eventLog, failure);
 }
 

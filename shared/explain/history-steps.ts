@@ -1,5 +1,4 @@
 /** The steps of a history without a recording: the operations on the violated key, and the faults. Each process is a lane. */
-import { isWrite } from "../checks/touches.ts";
 import type { CounterExample, FaultInterval, History, Operation } from "../checks/types.ts";
 import { type Focus, focusOn, describeFocus } from "./steps/focus.ts";
 import { foldSteps } from "./steps/fold.ts";
@@ -38,9 +37,9 @@ export function listHistory(
     new Set(rows.flatMap(({ operation }, index) => (operation && test(operation) ? index : [])));
   const list = foldSteps(
     { first: 0, event: (id) => ({ id, at: id }) },
-    describeFocus(focus),
+    `${describeFocus(focus)}.`,
     rows.map(({ step }, index) => ({ ...step, events: [index], touches: true })),
-    { landmarks: rowsWhere((each) => cited.has(each)), minor: rowsWhere((each) => !isWrite(each)) },
+    { landmarks: rowsWhere((each) => cited.has(each)) },
   );
   const isLong = rows.length > shortRows;
   const steps = list.steps.map((step): Step => {

@@ -49,6 +49,7 @@ const stepSchema = object({
   lane: nullable(text),
   text,
   fields: text,
+  client: text,
   answer: text,
   effects: texts,
   notes: texts,

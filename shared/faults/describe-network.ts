@@ -13,7 +13,10 @@ export function partitionSentence({ groups = [], cut = [] }: DetailOf<"partition
 }
 
 export function linkSentence({ from = "a node", to = "another", settings = {} }: DetailOf<"link">): string {
-  const link = `the link from ${from} to ${to}`;
+  return linksSentence(`the link from ${from} to ${to}`, settings);
+}
+
+export function linksSentence(link: string, settings: Detail = {}): string {
   const faults = describeLink(settings);
   return `The lab ${faults === "" ? `healed ${link}` : `changed ${link}: ${faults}`}.`;
 }

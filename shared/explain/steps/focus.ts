@@ -178,8 +178,7 @@ export function focusOn(example: CounterExample, history: History): Focus {
   return { topic, cited: needed, wrong, lastRight, priorWrite, first, operations };
 }
 
-export function describeFocus({ topic, lastRight }: Focus, hasContext = false): string {
-  const steps = isEverything(topic) ? "all steps" : `all steps that touch ${describeTopic(topic)}`;
-  const span = lastRight === undefined ? "in the time of the violation" : "since the last right answer";
-  return `These are ${steps} ${span}${hasContext ? ", and those around them that may matter" : ""}.`;
+export function describeFocus({ topic, lastRight }: Focus): string {
+  const steps = isEverything(topic) ? "the steps" : `the steps that name ${describeTopic(topic)}`;
+  return `These are ${steps} ${lastRight === undefined ? "in the time of the violation" : "since the last right answer"}`;
 }

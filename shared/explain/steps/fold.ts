@@ -1,53 +1,37 @@
 /**
- * Folds a list of steps to the size of a page.
- *
- * Steps that do not touch the topic are always folded. If too many others remain, those nearest to a landmark stay open.
- * Landmarks are the checker's operations and, at some distance, faults and losses. A repeat counts as far away, and the
- * first step of each sort as near, as does what a node did while it served one of the checker's operations. The steps of
- * a group stay together. On the way to a write, only other writes count.
+ * Puts steps into the order of time, and folds them. Steps that do not touch the topic are folded, and so are repeats.
+ * The others form parts, and a long part keeps only its two ends open.
  */
-import { type EventLog, naturalOrder, timeOrder } from "../../trace/event-log.ts";
+import { type EventLog, lowerBound, naturalOrder, timeOrder } from "../../trace/event-log.ts";
 import type { Candidate } from "./source.ts";
 import type { Fold, Step, StepList } from "./types.ts";
 
-/** Number of open rows. Where landmarks take more than half of them, the others still get their half. */
-const openMax = 40;
-/** A list of this length is not folded, except for its repeats and settled steps. */
-const wholeMax = 80;
+/** A list of this length keeps its repeats open. */
+const shortMax = 40;
+/** A longer part keeps only `endRows` open at each end. */
+const partMax = 80;
+const endRows = 20;
 /** A shorter stretch is not worth a fold. */
 const stretchMin = 3;
-/** Number of faults, losses and notable steps that come right after the landmarks. */
-const notableMax = 6;
-/** A larger group is folded step by step. */
-const groupMax = 12;
 /** Limits of the folded steps that a list holds, for each reason. Only the timeline has the others. */
 const foldedMax = { steps: 300, letters: 100_000 };
-
-/** Distances, in rows. */
-const distances = {
-  notable: 0.1,
-  write: 0.2,
-  fault: 2,
-  loss: 2,
-  firstOfSort: 3,
-  minor: 3,
-  settled: 100,
-  repeat: 1_000,
-};
-
-/** The distance of a step that is `serving` counts by this factor. */
-const servingFactor = 1 / 4;
 
 export interface Emphasis {
   /** The events of the steps that are always open. */
   readonly landmarks: ReadonlySet<number>;
-  /** The events of steps that say little, such as reads that the checker does not cite. */
-  readonly minor?: ReadonlySet<number>;
-  /** The steps of a node while it served an operation that is in question. */
-  readonly serving?: ReadonlySet<Candidate>;
-  /** The steps before the last right answer, except those of a write that was still under way. */
-  readonly settled?: ReadonlySet<Candidate>;
+  /** The name of a step's part. By default there is one. The steps of no part are open, however many they are. */
+  readonly partOf?: (step: Candidate) => string | null;
+  /** Steps that fold like repeats, however short the list is. */
+  readonly quiet?: ReadonlySet<Candidate>;
 }
+
+interface Moment {
+  readonly id: number;
+  readonly at: number;
+}
+
+/** The event at whose time a step stands. */
+export const placeOf = ({ arrival, events }: Candidate): number => arrival ?? events[0]!;
 
 const groupOf = (step: Candidate): unknown => step.group ?? step.transaction ?? step;
 
@@ -59,10 +43,6 @@ export function touching(steps: readonly Candidate[]): Candidate[] {
 
 const likenessOf = ({ likeness, lane, arrow, text, fields, answer }: Candidate): string =>
   [lane, arrow?.to, arrow?.lost, likeness ?? [text, fields, answer]].join("\n");
-
-/** Steps are of one sort if they differ only in their nodes and values. */
-const sortOf = ({ kind, arrow, text, answer = "" }: Candidate): string =>
-  [kind, arrow?.lost, text.replaceAll(/\S*\d\S*/g, ""), /^\p{L}*/u.exec(answer)].join("\n");
 
 /** Messages and log lines that an earlier one equals, with no fault or landmark between them. */
 function findRepeats(steps: readonly Candidate[], isLandmark: (step: Candidate) => boolean): Set<Candidate> {
@@ -77,45 +57,6 @@ function findRepeats(steps: readonly Candidate[], isLandmark: (step: Candidate) 
   return repeats;
 }
 
-/** The distance of each step from the nearest landmark. Repeats hardly lengthen the way. */
-function measure(
-  steps: readonly Candidate[],
-  { landmarks, minor, serving, settled = new Set() }: Emphasis,
-): Map<Candidate, number> {
-  const isLandmark = ({ events }: Candidate) => events.some((id) => landmarks.has(id));
-  const repeats = findRepeats(steps, isLandmark);
-  const penaltyOf = (step: Candidate) =>
-    repeats.has(step) ? distances.repeat : minor?.has(step.events[0]!) ? distances.minor : 0;
-  const found = new Map<Candidate, number>();
-  for (const direction of [steps, steps.toReversed()]) {
-    let distance = steps.length;
-    let writes = Infinity;
-    for (const step of direction) {
-      const penalty = isLandmark(step) ? 0 : penaltyOf(step);
-      distance = isLandmark(step) ? 0 : distance + (repeats.has(step) ? 0.1 : 1);
-      if (step.kind === "fault") distance = Math.min(distance, distances.fault);
-      if (step.arrow?.lost === "answer" && !repeats.has(step)) distance = Math.min(distance, distances.loss);
-      const own = distance * (serving?.has(step) ? servingFactor : 1) + penalty;
-      if (isLandmark(step)) writes = 0;
-      else if (step.isWrite) writes += 1;
-      const asWrite = step.isWrite ? writes * distances.write + penalty : Infinity;
-      found.set(step, Math.min(found.get(step) ?? Infinity, own, asWrite));
-    }
-  }
-  for (const step of settled) if (found.has(step)) found.set(step, found.get(step)! + distances.settled);
-  const ofNodes = steps.filter((step) => step.kind !== "operation" && !settled.has(step));
-  for (const [first] of Map.groupBy(ofNodes, sortOf).values())
-    found.set(first!, Math.min(found.get(first!)!, distances.firstOfSort));
-  const notable = steps
-    .filter((step) => !repeats.has(step) && (step.isNotable || step.kind === "fault" || step.arrow?.lost))
-    .sort(
-      (a, b) => Number(b.isNotable ?? false) - Number(a.isNotable ?? false) || found.get(a)! - found.get(b)!,
-    );
-  for (const step of notable.slice(0, notableMax))
-    found.set(step, Math.min(found.get(step)!, distances.notable));
-  return found;
-}
-
 /** Adds the positions of the stretches that are too short to fold, in a list of `count` steps. */
 function withShortStretches(positions: readonly number[], count: number): Set<number> {
   const open = new Set(positions);
@@ -127,29 +68,38 @@ function withShortStretches(positions: readonly number[], count: number): Set<nu
   return open;
 }
 
-/** Divides the steps into open and folded ones, each with the nearest first. */
-function divide(
+const endsOf = (part: readonly Candidate[]): readonly Candidate[] =>
+  part.length <= partMax ? part : [...part.slice(0, endRows), ...part.slice(-endRows)];
+
+/** Faults, losses, writes and notable steps are parts of their own too, so that other steps cannot crowd them out. */
+function findOpen(
   steps: readonly Candidate[],
-  emphasis: Emphasis,
-): { open?: Candidate[]; folded?: Candidate[] } {
-  const found = measure(steps, emphasis);
-  const units = [...Map.groupBy(steps, groupOf).values()]
-    .flatMap((group) => (group.length > groupMax ? group.map((step) => [step]) : [group]))
-    .map((members) => ({ members, distance: Math.min(...members.map((step) => found.get(step)!)) }))
-    .sort((a, b) => a.distance - b.distance);
-  const positions = new Map(steps.map((step, position) => [step, position]));
-  let open = new Set<number>();
-  const isShort = steps.filter((step) => found.get(step)! < distances.settled).length <= wholeMax;
-  let limit = isShort ? wholeMax : openMax;
-  for (const { members, distance } of units) {
-    const wider = withShortStretches([...open, ...members.map((step) => positions.get(step)!)], steps.length);
-    if (distance >= distances.settled) limit = openMax;
-    if (distance === 0) limit = Math.max(limit, wider.size + openMax / 2);
-    else if (wider.size > limit || (distance >= distances.repeat && steps.length > openMax)) break;
-    open = wider;
-  }
-  const nearestFirst = units.flatMap(({ members }) => members);
-  return Object.groupBy(nearestFirst, (step) => (open.has(positions.get(step)!) ? "open" : "folded"));
+  { landmarks, quiet, partOf = () => "" }: Emphasis,
+): Set<Candidate> {
+  const isLandmark = ({ events }: Candidate) => events.some((id) => landmarks.has(id));
+  const repeats = findRepeats(steps.length > shortMax ? steps : [], isLandmark);
+  const distinct = steps.filter((step) => !repeats.has(step) && !quiet?.has(step));
+  const open = new Set([
+    ...steps.filter(isLandmark),
+    ...[...Map.groupBy(distinct, partOf)].flatMap(([name, part]) => (name === null ? part : endsOf(part))),
+    ...endsOf(distinct.filter(({ kind, isNotable }) => kind === "fault" || isNotable)),
+    ...endsOf(distinct.filter(({ arrow }) => arrow?.lost)),
+    ...endsOf(distinct.filter(({ isWrite }) => isWrite)),
+  ]);
+  const positions = steps.flatMap((step, position) => (open.has(step) ? position : []));
+  const wider = withShortStretches(positions, steps.length);
+  return new Set(steps.filter((_, position) => wider.has(position)));
+}
+
+/** A statement and its answer as two rows. */
+function splitAnswer({ answer = "", ...step }: Candidate, reply: number): Candidate[] {
+  const { from, to, lost } = step.arrow!;
+  const { effects: _effects, ...common } = step;
+  const back = { from: to, to: from, ...(lost && { lost: "message" as const }) };
+  return [
+    { ...step, arrow: { from, to } },
+    { ...common, text: `answer to ${step.text}`, answer, arrow: back, arrival: reply },
+  ];
 }
 
 function withinLimits(steps: readonly Candidate[]): Candidate[] {
@@ -161,16 +111,18 @@ function withinLimits(steps: readonly Candidate[]): Candidate[] {
 
 /** Puts candidates into the order of time, and folds them. */
 export function foldSteps(
-  eventLog: Pick<EventLog, "first"> & { event(id: number): { id: number; at: number } | undefined },
+  eventLog: Pick<EventLog, "first"> & { event(id: number): Moment | undefined },
   rule: string,
   candidates: readonly Candidate[],
   emphasis: Emphasis,
 ): StepList {
-  const moments = new Map(candidates.map((step) => [step, eventLog.event(step.events[0]!)!]));
-  const all = candidates.toSorted((a, b) => timeOrder(moments.get(a)!, moments.get(b)!));
+  const momentOf = (step: Candidate) => eventLog.event(placeOf(step))!;
+  const byTime = (a: Candidate, b: Candidate) => timeOrder(momentOf(a), momentOf(b));
+  const all = candidates.toSorted(byTime);
   const related = new Set(touching(all));
-  const { open = [], folded = [] } = divide([...related], emphasis);
-  const kept = new Map<Candidate, Fold | null>(open.map((step) => [step, null]));
+  const open = findOpen([...related], emphasis);
+  const folded = [...related].filter((step) => !open.has(step));
+  const kept = new Map<Candidate, Fold | null>([...open].map((step) => [step, null]));
   const omitted: Partial<Record<Fold, number>> = {};
   const keep = (fold: Fold, steps: readonly Candidate[]) => {
     const some = withinLimits(steps);
@@ -182,19 +134,32 @@ export function foldSteps(
     "unrelated",
     all.filter((step) => !related.has(step)),
   );
-  const steps = all.flatMap((candidate): Step[] => {
-    const fold = kept.get(candidate);
-    if (fold === undefined) return [];
+  const statements = all.filter((step) => step.kind === "statement" && kept.has(step));
+  const openStatements = statements.filter((step) => open.has(step));
+  const rowsOf = (step: Candidate): Candidate[] => {
+    if (step.reply === undefined) return [step];
+    const others = open.has(step) ? openStatements : statements;
+    const next = others[lowerBound(others, (other) => byTime(other, step) <= 0)];
+    const isLate = next !== undefined && timeOrder(momentOf(next), eventLog.event(step.reply)!) < 0;
+    return isLate ? splitAnswer(step, step.reply) : [step];
+  };
+  const rows = all
+    .filter((step) => kept.has(step))
+    .flatMap((step) => rowsOf(step).map((candidate) => ({ candidate, fold: kept.get(step) })))
+    .sort((a, b) => byTime(a.candidate, b.candidate));
+  const steps = rows.map(({ candidate, fold }): Step => {
     const {
       touches: _touches,
       group: _group,
       likeness: _likeness,
       isNotable: _isNotable,
       isWrite: _isWrite,
+      arrival: _arrival,
+      reply: _reply,
       ...step
     } = candidate;
-    const at = Math.round((moments.get(candidate)!.at - eventLog.first) * 1_000) / 1_000;
-    return [{ ...step, at, ...(fold && { fold }) }];
+    const at = Math.round((momentOf(candidate).at - eventLog.first) * 1_000) / 1_000;
+    return { ...step, at, ...(fold && { fold }) };
   });
   const lanes = new Set(
     steps.flatMap(({ lane, arrow }) => [lane ?? [], arrow ? [arrow.from, arrow.to] : []].flat()),

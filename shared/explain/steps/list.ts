@@ -1,23 +1,17 @@
 /**
- * The rule that chooses the steps of a proof: all that touched the violated key or element since its last right answer,
- * at every node, with the faults of that time. It knows no particular bug, and no kind of node.
+ * Chooses the steps of a proof. A small run is shown whole. A long one shows the steps that name the violated key or
+ * element, what each node did during the cited operations, and each node's last crash. Neither rule knows a kind of node.
  */
-import { isWrite } from "../../checks/touches.ts";
+import type { History } from "../../checks/types.ts";
 import { type EventLog, lowerBound, timeOrder } from "../../trace/event-log.ts";
 import { blindnessOf } from "../../trace/outside.ts";
 import { describeFocus, type Focus } from "./focus.ts";
-import { foldSteps, touching } from "./fold.ts";
+import { foldSteps, placeOf, touching } from "./fold.ts";
 import { operationSteps, traceOperations } from "./operations.ts";
-import {
-  type Candidate,
-  isEverything,
-  isServing,
-  type Scope,
-  type StepSource,
-  type TracedOperation,
-} from "./source.ts";
-import { faultSteps, logDelayMs, logSteps } from "./surroundings.ts";
+import { type Candidate, isServing, type Scope, type StepSource, type TracedOperation } from "./source.ts";
+import { faultSteps, lastCrashes, logDelayMs, logSteps } from "./surroundings.ts";
 import type { StepList } from "./types.ts";
+import { topicMatcher } from "./words.ts";
 
 /** The kind's steps in a scope, with the faults and the log lines. */
 export function gatherSteps(
@@ -39,87 +33,148 @@ export function gatherSteps(
 const eventsOf = (operations: readonly TracedOperation[]): Set<number> =>
   new Set(operations.flatMap(({ request, reply }) => [request.id, reply.id]));
 
-/** Number of writes at each end of the span whose steps fold late. */
-const outerWritesMax = 3;
+/** The limits of a small run. Final reads and folded rows do not count. */
+const smallMax = { operations: 16, rows: 160 };
 
-/** The first writes after the last right answer, and the last before the end. */
-function outerWrites(operations: readonly TracedOperation[], { lastRight }: Focus): TracedOperation[] {
-  const writes = operations.filter(({ operation }) => isWrite(operation));
-  const next = writes.filter(({ operation }) => lastRight && operation.returned > lastRight.invoked);
-  return [...next.slice(0, outerWritesMax), ...writes.slice(-outerWritesMax)];
-}
+const startOf = (operations: readonly TracedOperation[]): number =>
+  operations.reduce((least, { request }) => Math.min(least, request.at), Infinity);
 
-/** Tells whether a step lies before the last right answer, and serves neither the prior write nor one still under way then. */
-function settledTest(
+const endOf = (operations: readonly TracedOperation[]): number =>
+  operations.reduce((most, { reply }) => Math.max(most, reply.at), -Infinity);
+
+const isDuring = (operations: readonly TracedOperation[], at: number): boolean =>
+  operations.some(({ request, reply }) => request.at <= at && at <= reply.at);
+
+const timeOf = (eventLog: EventLog, { events }: Candidate): number => eventLog.event(events[0]!)!.at;
+
+const caveatOf = (eventLog: EventLog, from: number, to: number): string =>
+  blindnessOf(eventLog, from, to) === null ? "" : " The recording may lack some of them.";
+
+/** Adds the rows of the operations. */
+function withCalls(
+  eventLog: EventLog,
+  focus: Focus,
   operations: readonly TracedOperation[],
-  { lastRight, priorWrite }: Focus,
-): (step: Candidate, at: number) => boolean {
-  const answer = operations.find(({ operation }) => operation === lastRight);
-  if (answer === undefined) return () => false;
-  const pending = operations.filter(
-    ({ operation }) =>
-      operation === priorWrite || (isWrite(operation) && operation.returned > answer.operation.returned),
-  );
-  return ({ kind, lane }, at) => kind !== "fault" && at < answer.request.at && !isServing(pending, lane, at);
-}
-
-/** Number of steps that a cited operation brings from its own node, although they do not touch the topic. */
-const servedMax = 8;
-
-/** Adds what a node did while it served a cited operation: a query need not name the element that it misses. */
-function withContext(
   steps: readonly Candidate[],
-  cited: readonly TracedOperation[],
-  timeOf: (step: Candidate) => number,
 ): Candidate[] {
-  const related = new Set(touching(steps));
-  const others = steps.filter((step) => !related.has(step));
-  const servedFor = (traced: TracedOperation, among: Iterable<Candidate>) =>
-    [...among].filter((step) => isServing([traced], step.lane, timeOf(step))).slice(0, servedMax);
-  // Where some of its steps name the topic, the others are likely to be for other requests.
-  const unexplained = cited.filter((each) => !servedFor(each, related).some(({ arrow }) => arrow));
-  const added = new Set(unexplained.flatMap((each) => servedFor(each, others)));
-  return steps.map((step) => (added.has(step) ? { ...step, touches: true } : step));
-}
-
-/** The list is empty when the recording has none of the cited operations. */
-export function listSteps(eventLog: EventLog, focus: Focus, source: StepSource | undefined): StepList {
-  const { topic, first, lastRight, priorWrite } = focus;
-  const operations = traceOperations(eventLog, focus.operations);
-  const cited = operations.filter(
-    ({ operation }) => operation === lastRight || operation === priorWrite || focus.cited.includes(operation),
-  );
-  if (cited.length === 0)
-    return { rule: "The recording has none of the steps.", unit: "ms", lanes: [], steps: [] };
-  const from = operations.reduce((least, { request }) => Math.min(least, request.at), Infinity);
-  const to = Math.max(...cited.map(({ reply }) => reply.at));
-  const momentOf = ({ events }: Candidate) => eventLog.event(events[0]!)!;
-  // An operation from before the span brings only the steps of its own time.
-  const earlier = operations.filter(({ operation }) => operation.invoked < first!.invoked);
-  const start = operations[earlier.length]?.request.at ?? from;
-  const isInTime = (at: number) =>
-    at >= start || earlier.some(({ request, reply }) => request.at <= at && at <= reply.at);
-  const gathered = gatherSteps(eventLog, { topic, from, to, operations }, source, cited).filter(
-    (step) => step.kind === "fault" || momentOf(step).at < from || isInTime(momentOf(step).at),
-  );
-  const doubted = cited.filter(({ operation }) => operation !== lastRight);
-  const steps = withContext(gathered, doubted, (step) => momentOf(step).at);
   const moments = [
-    ...touching(steps).map(momentOf),
+    ...touching(steps).map((step) => eventLog.event(placeOf(step))!),
     ...operations.flatMap(({ request, reply }) => [request, reply]),
   ].sort(timeOrder);
   const calls = operations.flatMap((traced) => {
     const next = moments[lowerBound(moments, (each) => timeOrder(each, traced.request) <= 0)];
     return operationSteps(traced, focus, next !== undefined && timeOrder(next, traced.reply) < 0);
   });
-  const inQuestion = [...doubted, ...outerWrites(operations, focus)];
-  const serving = steps.filter((step) => isServing(inQuestion, step.lane, momentOf(step).at));
-  const isSettled = settledTest(operations, focus);
-  const caveat = blindnessOf(eventLog, from, to) === null ? "" : " The recording may lack some of them.";
-  return foldSteps(eventLog, describeFocus(focus, !isEverything(topic)) + caveat, [...calls, ...steps], {
-    landmarks: eventsOf(cited),
-    serving: new Set(serving),
-    settled: new Set(steps.filter((step) => isSettled(step, momentOf(step).at))),
-    minor: eventsOf(operations.filter(({ operation }) => !isWrite(operation))),
+  return [...calls, ...steps];
+}
+
+/** Shows a step that does not touch the topic. An equal statement after it is polling, and counts as a repeat. */
+const shown = (step: Candidate): Candidate => ({
+  ...(step.kind === "statement" && { likeness: `${step.text} ${step.answer}` }),
+  ...step,
+  touches: true,
+});
+
+/** Null if the run is not small. */
+function listWhole(
+  eventLog: EventLog,
+  focus: Focus,
+  history: History,
+  source: StepSource | undefined,
+): StepList | null {
+  if (history.filter(({ isFinal }) => !isFinal).length > smallMax.operations) return null;
+  const operations = traceOperations(eventLog, history);
+  const [start, to] = [startOf(operations), endOf(operations)];
+  const span = { topic: focus.topic, from: eventLog.first, to, operations };
+  const steps = gatherSteps(eventLog, span, source, operations).map((step) => {
+    const at = timeOf(eventLog, step);
+    if (step.kind === "fault" || isServing(operations, step.lane, at)) return { ...step, touches: true };
+    // A blocking read may be sent at the start-up, and answered much later.
+    if (eventLog.event(step.reply ?? placeOf(step))!.at < start)
+      return { ...step, touches: step.isNotable === true };
+    return step.touches || step.kind === "log" ? step : shown(step);
   });
+  const rule = "These are all steps of this small run. Only start-up, idle logs and repeats fold.";
+  const list = foldSteps(
+    eventLog,
+    rule + caveatOf(eventLog, start, to),
+    withCalls(eventLog, focus, operations, steps),
+    {
+      landmarks: eventsOf(operations),
+      partOf: () => null,
+    },
+  );
+  return list.steps.filter(({ fold }) => fold === undefined).length <= smallMax.rows ? list : null;
+}
+
+/** The middle of a burst of log lines, and the rest of a replicated transaction, unless they name the topic. */
+function findQuiet(eventLog: EventLog, { topic }: Focus, steps: readonly Candidate[]): Set<Candidate> {
+  const names = topicMatcher(topic);
+  const ordered = touching(steps).sort((a, b) => timeOf(eventLog, a) - timeOf(eventLog, b));
+  const inBursts = [...Map.groupBy(ordered, ({ lane }) => lane).values()].flatMap((own) =>
+    own.filter((_, index) => [-1, 0, 1].every((offset) => own[index + offset]?.kind === "log")),
+  );
+  const replicated = ordered.filter(
+    ({ transaction, answer }) => transaction !== undefined && answer === undefined,
+  );
+  return new Set([...inBursts, ...replicated].filter(({ text }) => !names(text)));
+}
+
+function listLong(
+  eventLog: EventLog,
+  focus: Focus,
+  cited: readonly TracedOperation[],
+  source: StepSource | undefined,
+): StepList {
+  const operations = traceOperations(eventLog, focus.operations);
+  const [from, to, firstCited] = [startOf(operations), endOf(cited), startOf(cited)];
+  const earlier = operations.filter(({ operation }) => operation.invoked < focus.first!.invoked);
+  const start = operations[earlier.length]?.request.at ?? from;
+  // An operation from before the span brings the steps of its own time. A cited one also brings the statements after it.
+  const gathered = gatherSteps(eventLog, { topic: focus.topic, from, to, operations }, source, cited).filter(
+    (step) => {
+      const at = timeOf(eventLog, step);
+      if (step.kind === "fault" || (step.kind === "statement" && at >= firstCited)) return true;
+      return at < from || at >= start || isDuring(earlier, at);
+    },
+  );
+  const doubted = cited.filter(({ operation }) => operation !== focus.lastRight);
+  const named = new Set(touching(gathered));
+  const parts = new Map(
+    gathered.map((step): [Candidate, string] => {
+      const at = timeOf(eventLog, step);
+      const isServed = isServing(doubted, step.lane, at);
+      if (named.has(step)) return [step, isServed ? "named and served" : at < start ? "earlier" : "named"];
+      if (isServed) return [{ ...step, touches: true }, "served"];
+      const times = [at, eventLog.event(step.reply ?? placeOf(step))!.at];
+      const isMeanwhile = step.kind !== "log" && times.some((time) => isDuring(doubted, time));
+      return [isMeanwhile ? shown(step) : step, "meanwhile"];
+    }),
+  );
+  const taken = new Set(gathered.map(placeOf));
+  const crashes = lastCrashes(eventLog, from).filter((step) => !taken.has(placeOf(step)));
+  const rule = `${describeFocus(focus)}, what each node did during the cited operations, and each node's last crash.`;
+  const steps = withCalls(eventLog, focus, operations, [...crashes, ...parts.keys()]);
+  return foldSteps(eventLog, rule + caveatOf(eventLog, from, to), steps, {
+    landmarks: eventsOf(cited),
+    partOf: (step) => parts.get(step) ?? "named",
+    quiet: findQuiet(eventLog, focus, steps),
+  });
+}
+
+/** The list is empty when the recording has none of the cited operations. */
+export function listSteps(
+  eventLog: EventLog,
+  focus: Focus,
+  history: History,
+  source: StepSource | undefined,
+): StepList {
+  const named = new Set([...focus.cited, focus.lastRight, focus.priorWrite]);
+  const cited = traceOperations(
+    eventLog,
+    focus.operations.filter((each) => named.has(each)),
+  );
+  if (cited.length === 0)
+    return { rule: "The recording has none of the steps.", unit: "ms", lanes: [], steps: [] };
+  return listWhole(eventLog, focus, history, source) ?? listLong(eventLog, focus, cited, source);
 }

@@ -97,6 +97,7 @@ export function operationSteps(traced: TracedOperation, focus: Focus, isSplit: b
   const common = {
     kind: "operation",
     lane: node,
+    ...(!operation.isFinal && { client: operation.process }),
     touches: true,
     // The checker names the place of the client, which may have dialled another server.
     ...(node !== request.node && { fields: `the client at ${request.node} asks ${node}` }),

@@ -32,11 +32,15 @@ export interface Scope {
   readonly operations: readonly TracedOperation[];
 }
 
-/** A step that may get a row. It stands at the time of its first event. */
+/** A step that may get a row. */
 export interface Candidate extends Omit<Step, "at" | "fold"> {
+  /** The event at whose time it stands. By default it is the first of `events`. */
+  readonly arrival?: number;
+  /** The event at which the server answered. The answer gets its own row if another statement stands before that. */
+  readonly reply?: number;
   /** It names a key or element of the topic, or concerns all of them, as a change of the leader does. */
   readonly touches: boolean;
-  /** If one step of a group touches the topic, all do, and they fold together. By default it is the `transaction`. */
+  /** If one step of a group touches the topic, all do. By default it is the `transaction`. */
   readonly group?: string;
   /** A step repeats an earlier one with the same text here, and is folded first. By default it is all that the row says. */
   readonly likeness?: string;

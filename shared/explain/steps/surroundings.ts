@@ -1,4 +1,5 @@
 /** The steps that all kinds of node have in common: faults and log lines. */
+import { linksSentence } from "../../faults/describe-network.ts";
 import { faultSentence } from "../../faults/table.ts";
 import { isSameJson } from "../../text/canonical.ts";
 import { bands } from "../../trace/bands.ts";
@@ -36,24 +37,57 @@ function joinFaults(eventLog: EventLog, faults: readonly RecordedEvent[]): Recor
   return groups;
 }
 
+function coversAllLinks({ lanes }: EventLog, faults: readonly RecordedEvent[]): boolean {
+  const nodes = lanes.filter((lane) => lane !== labLane).length;
+  const links = new Set(faults.map((each) => detailOf(each, "link")).map(({ from, to }) => `${from}>${to}`));
+  return nodes > 1 && links.size === nodes * (nodes - 1);
+}
+
+const ofProcesses = new Set(["kill", "stop", "exited", "restart", "pause", "resume"]);
+
+/** A run heals the network before its final reads, also when it has only hit processes. */
+function isIdleHeal(eventLog: EventLog, { name, at }: RecordedEvent): boolean {
+  if (name !== "heal") return false;
+  const earlier = eventLog.lab.filter((each) => each.at <= at && each.name !== "heal" && isFault(each));
+  return earlier.every((each) => ofProcesses.has(each.name));
+}
+
+/** The last crash of each node before a time, and its restart. */
+export function lastCrashes(eventLog: EventLog, before: number): Candidate[] {
+  const downs = bands(eventLog).filter((band) => band.kind === "down");
+  const last = new Map(downs.filter(({ from }) => from < before).map((band) => [band.node, band.from]));
+  return faultSteps(eventLog, { from: Math.min(before, ...last.values()), to: before }).filter(
+    ({ lane, events }) => {
+      const { name, at } = eventLog.event(events[0]!)!;
+      return ofProcesses.has(name) && at >= (last.get(lane ?? "") ?? Infinity);
+    },
+  );
+}
+
 /** The faults that begin or end in the scope, and those in force at its beginning. */
 export function faultSteps(eventLog: EventLog, { from, to }: Pick<Scope, "from" | "to">): Candidate[] {
-  const events = eventLog.lab.filter(({ at }) => from <= at && at <= to);
+  const events = eventLog.lab.filter(
+    (each) => from <= each.at && each.at <= to && !isIdleHeal(eventLog, each),
+  );
   const inForce = bands(eventLog)
     .filter((band) => band.from < from && (band.to ?? Infinity) > from)
     .flatMap(({ event }) => eventLog.event(event) ?? []);
   return joinFaults(eventLog, [...new Set([...inForce, ...events])].filter(isFault)).map((joined) => {
     const [first, ...others] = joined.map((event) => sentenceOf(event, eventLog).replace(/\.$/, ""));
+    const isAll = coversAllLinks(eventLog, joined);
     return {
       kind: "fault",
       events: joined.map(({ id }) => id),
       lane: fieldOf(joined[0], "node") ?? null,
-      text: first!,
+      text: isAll
+        ? linksSentence("all links", detailOf(joined[0], "link").settings).replace(/\.$/, "")
+        : first!,
       touches: true,
-      ...(others.length > 0 && {
-        notes: [`and ${counted(others.length, "other link")} likewise`],
-        details: [["other links", others.join("\n")]],
-      }),
+      ...(others.length > 0 &&
+        !isAll && {
+          notes: [`and ${counted(others.length, "other link")} likewise`],
+          details: [["other links", others.join("\n")]],
+        }),
     };
   });
 }

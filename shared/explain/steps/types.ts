@@ -33,6 +33,8 @@ export interface Step {
   readonly text: string;
   /** The fields of a message: "term 4, length 1". */
   readonly fields?: string;
+  /** The client of an operation, as the checker names it. */
+  readonly client?: string;
   readonly answer?: string;
   /** Lines below the text: "outputs index 1, value v1". */
   readonly effects?: readonly string[];
@@ -51,7 +53,7 @@ export interface Step {
 }
 
 export interface StepList {
-  /** The rule that chose the steps, as a sentence: "These are all steps that name acct-4 since its last right answer." */
+  /** The rule that chose the steps, as a sentence: "These are the steps that name acct-4 since its last right answer." */
   readonly rule: string;
   readonly unit: "step" | "line" | "ms";
   /** From left to right. */

@@ -75,13 +75,14 @@ export function laneText({ lane, arrow }: Step): string {
   return escapeLine(lane === arrow.to ? `${arrow.to} ← ${arrow.from}` : `${arrow.from} → ${arrow.to}`);
 }
 
-export function stepText({ kind, text, fields, answer, arrow, verdict }: Step): string {
+export function stepText({ kind, text, fields, client, answer, arrow, verdict }: Step): string {
   return [
     kind === "log" ? `log: ${text}` : text,
     fields && `(${fields})`,
     answer && `⇒ ${answer}`,
     arrow?.lost && `[${arrow.lost} lost]`,
     verdict === "last right" && "[the last right answer]",
+    client && `[by ${client}]`,
   ]
     .filter(Boolean)
     .join(" ");

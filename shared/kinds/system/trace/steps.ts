@@ -28,7 +28,7 @@ import { isNote } from "./session.ts";
 import { hasStatements, readStatements, type Statement } from "./statements.ts";
 import { callerText, sentText } from "./words.ts";
 
-/** A row stands at the time of its send, so it mentions a delay of this length. */
+/** A row mentions a delay of this length. */
 const notableDelayMs = 200;
 /** A statement that gets such an answer again and again is waiting for something, such as a lock. */
 const emptyAnswer = /^(?:0|0 rows|nil|nothing)$/u;
@@ -70,7 +70,7 @@ function describeDelay(eventLog: EventLog, send: RecordedEvent, since = send): s
     return `is held, and never reaches ${send.peer}${isClosed ? ": the socket closes first" : ""}`;
   }
   const ms = delivery.at - since.at;
-  const arrival = `reaches ${send.peer} ${duration(ms)} later`;
+  const arrival = `reaches ${send.peer} ${duration(ms)} ${hasStatements(send) ? "after the statement was sent" : "later"}`;
   if (isHeld(send)) return `is held, and ${arrival}`;
   return ms < notableDelayMs ? null : arrival;
 }
@@ -145,6 +145,8 @@ function describeStatement(eventLog: EventLog, statement: Statement): Omit<Candi
   return {
     kind: "statement",
     events: reply === undefined ? [send.id] : [send.id, reply.id],
+    ...(delivery && { arrival: delivery.id }),
+    ...(reply && { reply: reply.id }),
     lane: send.node,
     text,
     arrow: { ...arrowOf(eventLog, send), ...(isAnswerLost && { lost: "answer" }) },
@@ -198,6 +200,7 @@ function messageSteps(eventLog: EventLog, scope: Scope, statements: readonly Can
       events: [send.id],
       lane: send.node,
       text: `sends ${text}`,
+      ...(send.name === "DATA" && { fields: "not decoded" }),
       arrow: arrowOf(eventLog, send),
       touches: following.has(send) || names(text) || concernsAllKeys.test(text),
       ...(delay !== null && { effects: [delay] }),

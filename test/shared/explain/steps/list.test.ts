@@ -7,8 +7,20 @@ const write = (value: number) => ({ kind: "write", key: 3, value });
 const read = { kind: "read", key: 3 };
 const add = (delta: number) => ({ kind: "add", delta });
 
+/** Begins with more operations than a small run has. */
+function longRun(workload: "lin-kv" | "g-counter", nodes: number): Stage {
+  const stage = new Stage(workload, nodes);
+  for (let count = 0; count < 17; count++)
+    stage.call(
+      "n0",
+      workload === "lin-kv" ? { ...write(1), key: 9 } : { kind: "read" },
+      workload === "lin-kv" ? null : 0,
+    );
+  return stage;
+}
+
 function staleRead(between: (stage: Stage) => void): Stage {
-  const stage = new Stage("lin-kv", 2);
+  const stage = longRun("lin-kv", 2);
   stage.call("n0", write(1));
   stage.call("n0", write(2));
   between(stage);
@@ -17,7 +29,7 @@ function staleRead(between: (stage: Stage) => void): Stage {
 }
 
 it("begins at the last right answer, with the writes that were under way or of unknown outcome", () => {
-  const stage = new Stage("g-counter", 1);
+  const stage = longRun("g-counter", 1);
   stage.fail(stage.ask("n0", add(1_000)));
   stage.call("n0", add(1));
   const slow = stage.ask("n0", add(20));
@@ -68,19 +80,36 @@ it("folds the middle of a long span as one stretch", () => {
   expect(folds.join("")).toMatch(/^o{15,25}-+o{15,25}$/);
 });
 
-it("folds what precedes the last right answer before any step that follows it", () => {
-  const stage = new Stage("g-counter", 3);
-  const gossip = (type: string) => {
-    for (let count = 0; count < 50; count++) stage.pass("n1", "n2", { type, count });
-  };
-  const slow = stage.ask("n0", add(20));
-  gossip("early");
-  stage.call("n0", { kind: "read" }, 0);
-  gossip("late");
-  stage.answer(slow);
-  stage.call("n0", { kind: "read", final: true }, 0);
-  const count = (type: string) => stage.openSteps().filter(({ text }) => text.includes(type)).length;
-  expect([count("EARLY"), count("LATE")]).toEqual([0, 50]);
+it("shows a small run whole, with its clients", () => {
+  const stage = new Stage("lin-kv", 2);
+  stage.call("n0", write(1));
+  stage.call("n0", write(2));
+  for (let count = 0; count < 100; count++) stage.pass("n0", "n1", { type: "copy", key: 4, count });
+  stage.call("n1", read, 1);
+  expect(stage.openSteps()).toHaveLength(103);
+  expect(stage.transcript()).toMatch(/all steps of this small run.*\n.*\[by c\d\]/);
+});
+
+it("shows an old crash in a long run, and what other nodes did during a cited operation", () => {
+  const stage = longRun("lin-kv", 3);
+  stage.lab("kill", { node: "n1" });
+  stage.lab("restart", { node: "n1" });
+  stage.call("n0", write(1));
+  stage.call("n0", write(2), null, () => stage.pass("n2", "n1", { type: "during", key: 4 }));
+  stage.pass("n2", "n1", { type: "between", key: 4 });
+  stage.call("n1", read, 1);
+  expect(stage.openSteps().filter(({ kind }) => kind === "fault")).toHaveLength(2);
+  expect(stage.transcript()).toContain("DURING");
+  expect(stage.transcript()).not.toMatch(/BETWEEN|all steps/);
+});
+
+it("folds the middle of a burst of log lines, and names a fault of all links so", () => {
+  const stage = staleRead((run) => {
+    run.lab("link", { from: "n0", to: "n1", settings: { loss: 0.5 } });
+    run.lab("link", { from: "n1", to: "n0", settings: { loss: 0.5 } });
+    run.local("n1", "log", { text: "a\nb\nc\nd\ne", note: "sync" });
+  });
+  expect(stage.transcript()).toMatch(/changed all links: loss 50 %\n.*log: a\n.*3 log lines.*\n.*log: e/);
 });
 
 it("leads with a refused write that took effect, and calls no answer stale", () => {
@@ -115,7 +144,7 @@ it("marks both reads when a write of unknown outcome could excuse either, and sh
 });
 
 it("shows the cas that changed a value, and not only a later one that left it as it was", () => {
-  const stage = new Stage("g-counter", 3);
+  const stage = longRun("g-counter", 3);
   const cas = (node: string, from: number, to: number) => () =>
     stage.use(node, "seq-kv", { type: "cas", key: "sum", from, to });
   stage.call("n0", add(130), null, cas("n0", 0, 130));
@@ -151,7 +180,7 @@ it("shows what a node asked for a wrong answer, although that does not name the 
   );
   const open = stage.openSteps();
   expect(open.map(({ fields }) => fields)).toContain("key b");
-  expect(open.filter(({ kind }) => kind === "fault")).toHaveLength(1);
+  expect(open.filter(({ kind }) => kind === "fault")).toEqual([]);
 });
 
 it("finds a key only as a whole word", () => {

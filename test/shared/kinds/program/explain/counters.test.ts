@@ -104,5 +104,7 @@ it("shows the add for which two cas succeeded", () => {
     stage.use("n1", "seq-kv", cas(7, 9));
   });
   stage.readAll(9, 9);
-  expect(stage.transcript()).toMatch(/add 2 is called\n.*from 5, to 7.*\n.*from 7, to 9.*\n.*add 2 returns/);
+  expect(stage.transcript()).toMatch(
+    /add 2 is called.*\n.*from 5, to 7.*\n.*from 7, to 9.*\n.*add 2 returns/,
+  );
 });

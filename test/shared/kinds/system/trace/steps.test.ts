@@ -91,7 +91,27 @@ it("keeps the writes open, however many other statements lie around them", () =>
   const { steps } = foldSteps(run.eventLog, "", run.stepsSince(first), { landmarks: new Set([first.id]) });
   const open = steps.filter(({ fold }) => fold === undefined);
   expect(open.filter(({ text }) => text.startsWith("UPDATE"))).toHaveLength(3);
-  expect(open).toHaveLength(40);
+  expect(open).toHaveLength(43);
+});
+
+it("lists statements as the server got them, and gives a late answer its own row", () => {
+  const run = new DatabaseRun();
+  const first = run.ask(1, "DEL acct-4", "1");
+  run.ask(2, "GET acct-4", "nil");
+  const steps = run.stepsSince(first);
+  const textsIfLate = (...late: (number | undefined)[]) => {
+    const event = (id: number) => ({ id, at: late.includes(id) ? id + 100 : id });
+    return foldSteps({ first: 0, event }, "", steps, { landmarks: new Set() }).steps.map(({ text }) => text);
+  };
+  const { arrival, reply } = steps[0]!;
+  expect(textsIfLate()).toEqual(["DEL acct-4", "GET acct-4"]);
+  expect(textsIfLate(arrival, reply)).toEqual(["GET acct-4", "DEL acct-4"]);
+  expect(textsIfLate(reply)).toEqual(["DEL acct-4", "GET acct-4", "answer to DEL acct-4"]);
+});
+
+it("says that bytes of an unknown protocol are not decoded", () => {
+  const run = new DatabaseRun();
+  expect(run.stepsSince(run.send("A", "B", "DATA", "acct-4"))).toMatchObject([{ fields: "not decoded" }]);
 });
 
 it("has both leaders of a split brain that began earlier", () => {
@@ -126,7 +146,9 @@ it("says when held bytes arrive, however soon the cut heals", () => {
   const run = new DatabaseRun();
   const send = run.ask(1, "UPDATE 'acct-4'");
   Object.assign(send.detail!, { held: true, bytes: 50 });
-  expect(run.stepsSince(send)[0]!.effects?.[0]).toMatch(/^is held, and reaches B .* later$/);
+  expect(run.stepsSince(send)[0]!.effects?.[0]).toMatch(
+    /^is held, and reaches B .* after the statement was sent$/,
+  );
 });
 
 it("says why held bytes do not arrive after the heal", () => {
