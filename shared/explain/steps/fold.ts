@@ -136,12 +136,15 @@ export function foldSteps(
   );
   const statements = all.filter((step) => step.kind === "statement" && kept.has(step));
   const openStatements = statements.filter((step) => open.has(step));
+  // The answers of a pipeline may come in one piece, and must keep their order.
+  const lateReplies = new Set<number>();
   const rowsOf = (step: Candidate): Candidate[] => {
     if (step.reply === undefined) return [step];
     const others = open.has(step) ? openStatements : statements;
     const next = others[lowerBound(others, (other) => byTime(other, step) <= 0)];
     const isLate = next !== undefined && timeOrder(momentOf(next), eventLog.event(step.reply)!) < 0;
-    return isLate ? splitAnswer(step, step.reply) : [step];
+    if (isLate && open.has(step)) lateReplies.add(step.reply);
+    return isLate || lateReplies.has(step.reply) ? splitAnswer(step, step.reply) : [step];
   };
   const rows = all
     .filter((step) => kept.has(step))
@@ -154,6 +157,7 @@ export function foldSteps(
       likeness: _likeness,
       isNotable: _isNotable,
       isWrite: _isWrite,
+      isSetup: _isSetup,
       arrival: _arrival,
       reply: _reply,
       ...step

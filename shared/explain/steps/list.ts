@@ -88,6 +88,9 @@ function listWhole(
   const span = { topic: focus.topic, from: eventLog.first, to, operations };
   const steps = gatherSteps(eventLog, span, source, operations).map((step) => {
     const at = timeOf(eventLog, step);
+    if (step.isSetup) return step;
+    if (at < start && eventLog.event(placeOf(step))!.name === "node-added")
+      return { ...step, touches: false };
     if (step.kind === "fault" || isServing(operations, step.lane, at)) return { ...step, touches: true };
     // A blocking read may be sent at the start-up, and answered much later.
     if (eventLog.event(step.reply ?? placeOf(step))!.at < start)
@@ -145,6 +148,7 @@ function listLong(
       const at = timeOf(eventLog, step);
       const isServed = isServing(doubted, step.lane, at);
       if (named.has(step)) return [step, isServed ? "named and served" : at < start ? "earlier" : "named"];
+      if (step.isSetup) return [step, "meanwhile"];
       if (isServed) return [{ ...step, touches: true }, "served"];
       const times = [at, eventLog.event(step.reply ?? placeOf(step))!.at];
       const isMeanwhile = step.kind !== "log" && times.some((time) => isDuring(doubted, time));

@@ -46,6 +46,8 @@ export interface Candidate extends Omit<Step, "at" | "fold"> {
   readonly likeness?: string;
   /** It is among the last to be folded, as a new leader is. */
   readonly isNotable?: boolean;
+  /** It only prepares a connection or a statement, so it folds as start-up unless it touches the topic. */
+  readonly isSetup?: boolean;
   /** It writes a key or element of the topic, so it is folded later than the reads and the waiting around it. */
   readonly isWrite?: boolean;
 }

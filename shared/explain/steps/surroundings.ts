@@ -49,7 +49,7 @@ const ofProcesses = new Set(["kill", "stop", "exited", "restart", "pause", "resu
 function isIdleHeal(eventLog: EventLog, { name, at }: RecordedEvent): boolean {
   if (name !== "heal") return false;
   const earlier = eventLog.lab.filter((each) => each.at <= at && each.name !== "heal" && isFault(each));
-  return earlier.every((each) => ofProcesses.has(each.name));
+  return earlier.every((each) => each.name === "node-added" || ofProcesses.has(each.name));
 }
 
 /** The last crash of each node before a time, and its restart. */

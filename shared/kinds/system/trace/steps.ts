@@ -202,6 +202,7 @@ function messageSteps(eventLog: EventLog, scope: Scope, statements: readonly Can
       text: `sends ${text}`,
       ...(send.name === "DATA" && { fields: "not decoded" }),
       arrow: arrowOf(eventLog, send),
+      isSetup: isPreparation(send) && delay === null && isDelivered(eventLog, send),
       touches: following.has(send) || names(text) || concernsAllKeys.test(text),
       ...(delay !== null && { effects: [delay] }),
     };
