@@ -55,7 +55,9 @@ function isIdleHeal(eventLog: EventLog, { name, at }: RecordedEvent): boolean {
 /** The last crash of each node before a time, and its restart. */
 export function lastCrashes(eventLog: EventLog, before: number): Candidate[] {
   const downs = bands(eventLog).filter((band) => band.kind === "down");
-  const last = new Map(downs.filter(({ from }) => from < before).map((band) => [band.node, band.from]));
+  const last = new Map<string, number>(
+    downs.filter(({ from }) => from < before).map((band) => [band.node, band.from]),
+  );
   return faultSteps(eventLog, { from: Math.min(before, ...last.values()), to: before }).filter(
     ({ lane, events }) => {
       const { name, at } = eventLog.event(events[0]!)!;
