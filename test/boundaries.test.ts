@@ -44,6 +44,7 @@ const allowed: Record<string, readonly string[]> = {
   "shared/explain/claims": ["shared/trace/event.ts"],
   "shared/explain/episodes": ["shared/contract", "shared/explain", "shared/kinds/readers.ts", "shared/trace"],
   "shared/explain": [
+    "shared/faults/describe-network.ts",
     "shared/faults/table.ts",
     "shared/workloads",
     "shared/trace",
