@@ -50,12 +50,13 @@ const timeOf = (eventLog: EventLog, { events }: Candidate): number => eventLog.e
 const caveatOf = (eventLog: EventLog, from: number, to: number): string =>
   blindnessOf(eventLog, from, to) === null ? "" : " The recording may lack some of them.";
 
-/** Adds the rows of the operations. */
+/** Adds the rows of the operations. An operation during which its node takes one of the `served` steps is always split. */
 function withCalls(
   eventLog: EventLog,
   focus: Focus,
   operations: readonly TracedOperation[],
   steps: readonly Candidate[],
+  served: readonly Candidate[] = [],
 ): Candidate[] {
   const moments = [
     ...touching(steps).map((step) => eventLog.event(placeOf(step))!),
@@ -63,7 +64,10 @@ function withCalls(
   ].sort(timeOrder);
   const calls = operations.flatMap((traced) => {
     const next = moments[lowerBound(moments, (each) => timeOrder(each, traced.request) <= 0)];
-    return operationSteps(traced, focus, next !== undefined && timeOrder(next, traced.reply) < 0);
+    if (next === undefined || timeOrder(next, traced.reply) >= 0)
+      return operationSteps(traced, focus, "nothing");
+    const isServed = served.some((step) => isServing([traced], step.lane, timeOf(eventLog, step)));
+    return operationSteps(traced, focus, isServed ? "own steps" : "other steps");
   });
   return [...calls, ...steps];
 }
@@ -101,7 +105,7 @@ function listWhole(
   const list = foldSteps(
     eventLog,
     rule + caveatOf(eventLog, start, to),
-    withCalls(eventLog, focus, operations, steps),
+    withCalls(eventLog, focus, operations, steps, touching(steps)),
     {
       landmarks: eventsOf(operations),
       partOf: () => null,

@@ -88,8 +88,12 @@ export function describeOperationStep(
   };
 }
 
-/** One step, or the call and the return if other steps lie between them. */
-export function operationSteps(traced: TracedOperation, focus: Focus, isSplit: boolean): Candidate[] {
+/** One step, or the call and the return if other steps lie between them. Only its node's own steps split a routine read. */
+export function operationSteps(
+  traced: TracedOperation,
+  focus: Focus,
+  between: "nothing" | "other steps" | "own steps",
+): Candidate[] {
   const { operation, request, reply, node } = traced;
   const words = describeOperationStep(operation, focus);
   // One read with the element says as much as the next at the same node.
@@ -103,7 +107,7 @@ export function operationSteps(traced: TracedOperation, focus: Focus, isSplit: b
     ...(node !== request.node && { fields: `the client at ${request.node} asks ${node}` }),
     ...(isRoutine && { likeness: words.text }),
   } as const;
-  if (!isSplit || (isRoutine && !focus.cited.includes(operation)))
+  if (between === "nothing" || (between === "other steps" && isRoutine && !focus.cited.includes(operation)))
     return [{ ...common, ...words, events: [...new Set([request.id, reply.id])] }];
   return [
     { ...common, text: `${words.text} is called`, events: [request.id] },

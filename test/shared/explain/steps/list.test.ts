@@ -205,3 +205,12 @@ it("says which node a client asks, if that is not the node where the client is",
   ]);
   expect(stage.openSteps().at(-2)!.fields).toBeUndefined();
 });
+
+it("shows no answer above the steps that its node took for it", () => {
+  const stage = new Stage("g-set", 2);
+  stage.call("n0", { kind: "add", element: 7 });
+  stage.call("n0", { kind: "read" }, [7], () => stage.pass("n0", "n1", { type: "fetch" }));
+  stage.call("n0", { kind: "read" }, [7]);
+  stage.readAll([]);
+  expect(stage.transcript()).toMatch(/read is called.*FETCH.*read returns/s);
+});
