@@ -72,7 +72,7 @@ const modulesOf = (file: string) =>
 const slideIn = (page: Page, kind: string) =>
   page.locator(`[data-part="stage"][aria-busy="false"] [data-kind="${kind}"]`);
 
-  const questionIn = (shown: Page) => shown.locator("[data-slide]").getByText("What if A crashes");
+const questionIn = (shown: Page) => shown.locator("[data-slide]").getByText("What if A crashes");
 
 it("a lesson opens with its question on a phone, and plays to the run with one thing changed", async () => {
   const page = await open("lesson.html", phone);
