@@ -26,7 +26,7 @@ const looseEndRoom = 2;
 
 export interface DrawnDiagram extends Drawn, Picture {
   /** The horizontal position of a place on the story's axis. */
-  px(x: number): number;
+  readonly px: (x: number) => number;
   /** The pixels for one unit of the axis. */
   readonly unit: number;
 }

@@ -31,7 +31,7 @@ function toldTo({ call: { request }, answer }: CallRecord): Told {
   if (isRead) return { kind: "read", values: answer.values.toSorted() };
   // An action of an algorithm only returns its node's label.
   if (request.kind === "call" && "action" in request.request) return { kind: "ok" };
-  return { kind: "ok", result: answer.result ?? (answer.transaction as Json | undefined) };
+  return { kind: "ok", result: answer.result ?? answer.transaction };
 }
 
 const errorText = (code: string): string =>

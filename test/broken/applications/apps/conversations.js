@@ -8,19 +8,20 @@ const below = (count) => (state = (state * 48_271) % 2_147_483_647) % count;
 const one = (choices) => choices[below(choices.length)];
 const value = () => one(["7", "message", "zoë", "it's", "+OK", "x".repeat(1 + below(300))]);
 
+const command = (key = `key-${below(5)}`) =>
+  one([
+    ["set", key, value()],
+    ["get", key],
+    ["incr", key],
+    ["del", key],
+    ["rpush", key, value()],
+    ["lrange", key, 0, 3],
+    ["mget", key, "none"],
+    ["evalsha", "0".repeat(40), 1, key],
+  ]);
+
 async function talkToRedis() {
   const redis = new Redis(process.env.REDIS_URL);
-  const command = (key = `key-${below(5)}`) =>
-    one([
-      ["set", key, value()],
-      ["get", key],
-      ["incr", key],
-      ["del", key],
-      ["rpush", key, value()],
-      ["lrange", key, 0, 3],
-      ["mget", key, "none"],
-      ["evalsha", "0".repeat(40), 1, key],
-    ]);
   const received = [];
   for (let round = 0; round < 100; round += 1) {
     if (below(10) === 0) {
