@@ -77,8 +77,9 @@ it("the help lists each subcommand with the arguments that it has", async () => 
 const read = (file: string) => readFileSync(new URL(`dist/renderer/${file}`, root), "utf8");
 
 it("the window starts without the scenario parser, the checkers and the store's core", () => {
+  // These two scripts are made of no modules, so they have no map.
   const sources = read("index.html")
-    .match(/assets\/(?!rolldown-runtime)[\w.-]+\.js/g)!
+    .match(/assets\/(?!rolldown-runtime|failure-)[\w.-]+\.js/g)!
     .flatMap((script) => (JSON.parse(read(`${script}.map`)) as { sources: string[] }).sources);
   expect(matching(sources, /\/shell\/shell\.tsx$/)).toHaveLength(1);
   expect(matching(sources, /node_modules\/yaml\/|\/(scenario\/parse|model-table|replica)\.ts$/)).toEqual([]);
