@@ -15,6 +15,7 @@ it.each([
   { lesson: 30, change: "delay:APPEND_ACK:D:B:2:6000", words: "A–C, A–D, all links of E" },
   { lesson: 29, change: "delay:VOTE_REPLY:S1:S5:1:1500", words: "late" },
   { lesson: 29, change: "delay:APPEND:S5:S4:2:6000", words: "late" },
+  { lesson: 29, change: "drop:VOTE_REPLY:S4:S5:1", words: "not elected" },
   { lesson: 36, change: "drop:PREPARE:A:B:1", words: "lost" },
   { lesson: 34, change: "crash:C:236.869", words: "crashes" },
   { lesson: 35, change: "crash:Coordinator:31.68,", words: "Coordinator is down" },

@@ -117,7 +117,7 @@ describe("the checks find", () => {
       ).not.toEqual([]);
   });
 
-  it("a wrong quorum, and a difference that is none", () => {
+  it("a wrong quorum, and equal results that are said to differ", () => {
     const tried = lateAnswer();
     const found = (change: (row: Row) => Row) => tableIsDifference(withRows(tried, change)).join();
     expect(found((row) => ({ ...row, right: { ...row.right, quorum: row.left.quorum } }))).toContain(

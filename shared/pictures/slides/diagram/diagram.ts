@@ -25,8 +25,6 @@ const room = { before: 3, beforeWithCards: 2.4, behind: 3.2, unit: 6 };
 const looseEndRoom = 2;
 
 export interface DrawnDiagram extends Drawn, Picture {
-  /** The horizontal position of a place on the story's axis. */
-  readonly px: (x: number) => number;
   /** The pixels for one unit of the axis. */
   readonly unit: number;
 }

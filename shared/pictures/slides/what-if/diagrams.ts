@@ -46,11 +46,11 @@ function diagramFor({ scenario }: SettledRun, eventLog: EventLog, script: Script
     nodes: [node],
   }));
   const retreats = roles
-    .flatMap(({ node, to, turns }) =>
-      roles.some((next) => next.node === node && next.from === to) ? [] : turns.slice(1),
+    .filter(({ node, to }) => !roles.some((next) => next.node === node && next.from === to))
+    .flatMap(({ turns, isLeader }) =>
+      turns.slice(1).map(({ id }): [number, Said] => [id, { text: isLeader ? "steps down" : "not elected" }]),
     )
-    .filter(({ id }) => markOf.get(id)?.label === null)
-    .map(({ id }): [number, Said] => [id, { text: "steps down" }]);
+    .filter(([id]) => markOf.get(id)?.label === null);
   const worded = faults.flatMap((fault): [number, Said][] => {
     const text = faultWords(fault, eventLog);
     return text === null ? [] : [[fault.event, { text }]];

@@ -29,8 +29,6 @@ export interface WhatIfRuns extends Both<Played> {
   readonly scenario: Scenario;
   readonly seed: number;
   readonly whatIfs: readonly WhatIf[];
-  /** The number of events with which both runs begin. They are the same objects in both. */
-  readonly shared: number;
 }
 
 export const onBoth = <Value>(make: (side: Side) => Value): Both<Value> => ({
@@ -114,7 +112,7 @@ export function* playingWhatIfs(
     throw new Error(
       `This run has no moment at which ${describeWhatIf(whatIfs.at(-1)!, scenario, eventLog)}.`,
     );
-  return { scenario, seed, whatIfs, shared, left, right: { record, verdict, eventLog } };
+  return { scenario, seed, whatIfs, left, right: { record, verdict, eventLog } };
 }
 
 /** The changed run as a file. It has no slides and no expectations, because those speak of the original run. */
