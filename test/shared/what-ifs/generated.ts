@@ -8,6 +8,8 @@ import type { EventLog } from "../../../shared/trace/event-log.ts";
 import { runOf } from "../pictures/slides/decks.ts";
 import { tableIsDifference } from "./difference.ts";
 import { whatIfOn } from "./offers.ts";
+import { papersAreRight } from "./papers.ts";
+import { propertiesAreRight } from "./properties.ts";
 import { linksOpen, slidesShowRows } from "./slides.ts";
 
 const longKey = "customers/europe/north/accounts/settings/";
@@ -128,7 +130,13 @@ export function testGenerated(seeds: readonly number[]): void {
       if (next === null) continue;
       whatIfs.push(next);
       const tried = whatIfOn(text, ...whatIfs);
-      const checks = [tableIsDifference, slidesShowRows, ...(whatIfs.length === count ? [linksOpen] : [])];
+      const checks = [
+        tableIsDifference,
+        papersAreRight,
+        propertiesAreRight,
+        slidesShowRows,
+        ...(whatIfs.length === count ? [linksOpen] : []),
+      ];
       expect(
         checks.flatMap((check) => check(tried)),
         `${text}\n${JSON.stringify(whatIfs)}`,
