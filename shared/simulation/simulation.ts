@@ -26,7 +26,7 @@ const readyCheckUs = 1_000;
  * Most search states for all checks of one verdict. It is not a time limit, because then results would depend on the
  * machine.
  */
-const judgeStatesMax = 5_000_000;
+export const judgeStatesMax = 5_000_000;
 
 /** Most events that are kept for the record. A run with more events is ended before it uses all memory. */
 const keptEventsMax = 3_000_000;

@@ -88,7 +88,7 @@ function drawLinked(deck: Deck, index: number, canvas: Canvas, doing: Doing): Dr
   const write = (text: string, font: Font, fill: string, room = width - 2 * margin) => {
     const lines = wrap(text, font, room, measure);
     words.push(...paragraph(lines, margin, top, font, fill));
-    top += heightOf(lines, font) + 4;
+    top += heightOf(lines, font) + 8;
   };
   write(deck.title, { size: 24, weight: 650 }, "accent", width - 3 * margin - counter.width);
   const size =

@@ -91,5 +91,7 @@ export function plainSlideLabel(
   if (reply !== undefined && !hasBars && outcomeLabel(reply) !== "ok")
     return `${verbOf(reply.op)}: ${outcomeLabel(reply)}`;
   if (reply?.key !== undefined && !hasBars) return label ?? "ok";
+  // The arrow has the name already.
+  if (events[0]!.type === "receive" && label === nameLabel(events[0]!)) return null;
   return lead.op === "membership" && events.some(({ type }) => type !== "local") ? null : label;
 }

@@ -86,10 +86,20 @@ function told({ runs }: Compared, what: string, rows: readonly Row[], read: (run
 
 const isUp = ({ eventLog }: Run, node: string) => runningIn(eventLog.all).includes(node);
 
+/** The nodes that a what-if finds running, and crashes. */
+const crashedIn = ({ runs: { whatIfs, right } }: Compared): string[] =>
+  whatIfs.flatMap((whatIf) => {
+    if (!("crash" in whatIf)) return [];
+    const before = right.eventLog.all.filter(
+      ({ at }) => at < right.eventLog.first + whatIf.crash.at - 0.0005,
+    );
+    return runningIn(before).filter((node) => node === whatIf.crash.node);
+  });
+
 function* nodes(compared: Compared): Generator<string> {
   const { runs } = compared;
   yield* told(compared, "wrong nodes: down", rowsOf(compared, "down"), (run) =>
-    run.record.nodes.filter((node) => !isUp(run, node)),
+    run.record.nodes.filter((node) => !isUp(run, node) && !crashedIn(compared).includes(node)),
   );
   // Followers lag in a lesson that has stopped its timers.
   const withStrong = runs.scenario.cluster.replication?.raft?.electionTimeout === undefined;
@@ -169,11 +179,16 @@ function* commits(compared: Compared): Generator<string> {
   }
 }
 
-function* differences({ comparison }: Compared): Generator<string> {
-  for (const { topic, left, right, difference } of comparison.rows) {
+function* differences(compared: Compared): Generator<string> {
+  const isGone = (node: string) => crashedIn(compared).includes(node) && !isUp(compared.runs.right, node);
+  for (const { topic, left, right, difference } of compared.comparison.rows) {
     const isLate = Math.abs(left.waitedMs! - right.waitedMs!) >= 50;
     const lesser = isSame(left.quorum ?? [], right.quorum ?? []) ? (isLate ? "time" : "none") : "quorum";
-    const said = difference === "crash" && topic.about.kind === "down" ? "value" : difference;
+    const isLesser =
+      difference === "crash"
+        ? topic.about.nodes?.every(isGone) === true
+        : difference === "staging" && crashedIn(compared).length === 0;
+    const said = isLesser ? "value" : difference;
     yield* mismatch(
       `wrong difference: ${topic.name}`,
       said,

@@ -3,7 +3,7 @@ import type { Deck, Table } from "../../../shared/pictures/slides/types.ts";
 import type { WhatIfDeck } from "../../../shared/pictures/slides/what-if/deck.ts";
 import { wordsOn } from "../pictures/slides/decks.ts";
 
-type Shown = Pick<WhatIfDeck, "comparison" | "deck">;
+type Shown = Pick<WhatIfDeck, "comparison" | "deck" | "inquiry">;
 
 export const textsOf = ({ cells }: Table["rows"][number]): string[] => cells.map(({ text }) => text);
 
@@ -25,7 +25,7 @@ function* firstSlide({ comparison: { rows }, deck }: Shown): Generator<string> {
     yield `a lesser difference comes first: ${caption}`;
   const more =
     /(\d+) more results? differ/.exec(table!.notes?.map(({ text }) => text).join() ?? "")?.[1] ?? 0;
-  if (differing.filter((row) => !shown.includes(row)).length !== Number(more))
+  if (differing.filter((row) => !shown.includes(row) && row.difference !== "staging").length !== Number(more))
     yield `rows not counted: ${more} more`;
 }
 
@@ -43,7 +43,11 @@ function* cellFindings({ comparison: { rows }, deck }: Shown): Generator<string>
     if (/undefined|NaN|Infinity|\[object|^$| [ .,]/.test(text)) yield `broken words: ${text}`;
 }
 
-export const slidesShowRows = (shown: Shown): string[] => [...firstSlide(shown), ...cellFindings(shown)];
+export const slidesShowRows = (shown: Shown): string[] => [
+  ...firstSlide(shown),
+  ...cellFindings(shown),
+  ...shown.inquiry.refuted.map(({ text, why }) => `false claim: ${text} ${why}`),
+];
 
 /** Draws the first and the last slide behind each link and each row. */
 export function linksOpen({ deck }: Shown, rowsMax = Infinity): string[] {

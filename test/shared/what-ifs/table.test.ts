@@ -40,6 +40,12 @@ const staleRead = () =>
 const lateAnswer = () =>
   checked(shipped(12), "delay: { message: READ_REPLY, from: B, to: C, nth: 1, by: 6000 }");
 const leaderCrashes = () => checked(shipped(49), "crash: { node: B, at: 1064.108 }");
+/** B crashes in the lesson, when it stores the second copy. */
+const crashIsAvoided = () =>
+  checked(
+    own("k", put("k", "v"), "disk: { node: B, fail: { operation: sync } }", put("k", "w")),
+    lostCopy(2),
+  );
 const lostVote = () => checked(shipped(51), "drop: { message: VOTE, from: B, to: Coordinator, nth: 1 }");
 
 it("tells long values apart that differ only at their ends", () => {
@@ -86,6 +92,46 @@ it("has the successor of a crashed Raft leader on the first slide", () => {
   expect(wordsOn(deck, 0).join(" ")).toContain("leader");
 });
 
+it("tells the lesson's answer before what a crashed node no longer does", () => {
+  const { caption, lines } = checked(shipped(50), "crash: { node: B, at: 170.407 }");
+  expect(caption).toMatch(/milk.*chosen.*A and C/);
+  expect(lines).toContain("B outputs | “milk” | nothing");
+});
+
+it("does not blame the change for what any longer run would bring", () => {
+  const { caption, comparison, deck } = checked(
+    shipped(28),
+    "delay: { message: COMMIT, from: A, to: B, nth: 2, by: 6000 }",
+  );
+  const leaders = comparison.rows.find(({ topic }) => topic.about.kind === "leaders")!;
+  expect([leaders.difference, leaders.right.value]).toMatchObject(["staging", { isLedInEnd: false }]);
+  expect(caption).toMatch(/^The same answer/);
+  expect(wordsOn(deck, 0).join(" ")).toContain("That alone changes “the leader”");
+});
+
+it.each([
+  [
+    12,
+    "delay: { message: READ_REPLY, from: B, to: C, nth: 1, by: 6000 }",
+    /before the late.*A and C are enough/,
+  ],
+  [22, "delay: { message: REPLICATE, from: A, to: B, nth: 1, by: 100 }", /only once the late message/],
+  [22, "delay: { message: REPLICATE_ACK, from: B, to: A, nth: 1, by: 6000 }", /only A has answered/],
+  [10, "delay: { message: REPLICATE_ACK, from: B, to: A, nth: 2, by: 100 }", /late message arrives\.$/],
+  [51, "drop: { message: VOTE, from: B, to: Coordinator, nth: 1 }", /timer “timeout” of Coordinator/],
+  [50, "crash: { node: B, at: 170.407 }", /sent “promise”, and before “accept”.*A and C are enough/],
+  [2, "crash: { node: A, at: 44.318 }", /What A has sent still arrives/],
+  [36, "crash: { node: A, at: 164.293 }", /before A crashes/],
+  [34, "crash: { node: A, at: 437.044 }", /^(?!.*“answer” from C)/],
+  [36, "crash: { node: B, at: 31.286 }", /^(?!.*timer)/],
+  [8, "crash: { node: A, at: 30.339 }", /A is still down/],
+  [40, "drop: { message: LEADER, from: N3, to: N2, nth: 5 }", /In the lesson.*follows N3/],
+])("says in lesson %i what becomes of %s", (lesson, change, reason) => {
+  const { deck, inquiry } = checked(shipped(lesson), change);
+  expect(deck.slides[0]!.text).toMatch(reason);
+  expect(inquiry.refuted).toEqual([]);
+});
+
 const withRows = (tried: WhatIfDeck, change: (row: Row) => Row | Row[]) => ({
   ...tried,
   comparison: { ...tried.comparison, rows: tried.comparison.rows.flatMap(change) },
@@ -100,7 +146,7 @@ describe("the checks find", () => {
     ["request", staleRead],
     ["copies", staleRead],
     ["leaders", leaderCrashes],
-    ["down", leaderCrashes],
+    ["down", crashIsAvoided],
     ["outputs", lostVote],
     ["label", lostVote],
   ])("a row about %s that is missing, has swapped sides or hides its difference", (kind, play) => {

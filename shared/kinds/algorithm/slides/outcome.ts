@@ -38,22 +38,31 @@ function settledAt(events: readonly RecordedEvent[], from: TimeMs, end: TimeMs):
 }
 
 /** All that the algorithm states, whether or not the lesson expects them. */
-function algorithmProperties({ left }: Runs): Topic[] {
+function algorithmProperties({ left, right }: Runs): Topic[] {
   const { always, atEnd } = algorithmIn(left.eventLog)!;
   const brokenIn = oncePer(({ record, eventLog }: SettledRun) => {
     const check = new PropertyCheck(shippedAlgorithm(record.kind)!, record.nodes);
     const broken = eventLog.all.toSorted(timeOrder).flatMap((event) => check.see(event));
     return [...broken, ...atEnd.flatMap((name) => check.now("atEnd", name) ?? [])];
   });
-  return [...always, ...atEnd].map((name) =>
+  const gone = left.up.filter((node) => !right.up.includes(node));
+  const caveat =
+    gone.length === 0
+      ? undefined
+      : `A property may hold or fail only because ${withVerb(gone, "is", "are")} down, with nothing left but the disk.`;
+  const topics = [...always, ...atEnd].map((name) =>
     propertyTopic(
-      { name: `the property “${name}” holds`, denial: `The property “${name}” is broken` },
+      {
+        name: `the property “${name}” ${always.includes(name) ? "holds at every step" : "holds in the end"}`,
+        denial: `The property “${name}” is broken`,
+      },
       (run) => {
         const broken = brokenIn(run).find((each) => each.name === name);
         return { value: broken === undefined, events: broken?.proof ?? [] };
       },
     ),
   );
+  return topics.map((each) => ({ ...each, caveat }));
 }
 
 const outputsAt = (run: SettledRun, node: NodeId) => ({

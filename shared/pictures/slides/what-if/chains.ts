@@ -6,8 +6,7 @@ import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { sendOf } from "../../story/marks.ts";
 import { stepOf } from "../../story/steps.ts";
 import { earlierAnswers } from "../diagram/causes.ts";
-import type { Row } from "./comparison.ts";
-import type { SettledRun } from "./topic.ts";
+import type { Result, SettledRun } from "./topic.ts";
 
 /** With the messages that have set them off, up to this depth. An answer brings the others that were counted with it. */
 export function withChains(
@@ -29,8 +28,8 @@ export function withChains(
 }
 
 /** Those that have happened since the lesson began, in order. */
-export const eventsOfRow = ({ start }: SettledRun, { right }: Row): RecordedEvent[] =>
-  (right.events ?? [])
+export const eventsOfRow = ({ start }: SettledRun, { events = [] }: Result): RecordedEvent[] =>
+  events
     .filter((event) => event !== undefined)
     .filter(({ id }) => id > start.id)
     .sort(timeOrder);

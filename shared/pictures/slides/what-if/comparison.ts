@@ -1,6 +1,7 @@
 /** The comparison of the two runs of a what-if: a row for each topic, with both results. It looks at no words. */
 import type { NodeId } from "../../../ids.ts";
 import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
+import type { Scenario } from "../../../scenario/schema.ts";
 import { Abbreviations } from "../../../text/abbreviate.ts";
 import { canonicalText, isSameJson } from "../../../text/canonical.ts";
 import type { Both } from "../../../trace/compare/comparison.ts";
@@ -10,12 +11,16 @@ import { detailOf } from "../../../trace/typed.ts";
 import { Run } from "../shot.ts";
 import { hitBy, isUpAt } from "./aims.ts";
 import { withFailedRequests } from "./call-events.ts";
-import { onBoth, type WhatIfRuns } from "./runs.ts";
+import { onBoth, type Played, type WhatIfRuns } from "./runs.ts";
 import { type Result, type Runs, type SettledRun, topic, type Topic } from "./topic.ts";
 import { listedOr, withVerb } from "./words.ts";
 
-/** From the greatest to the least. "crash": a node is down that a what-if has crashed. */
-const differences = ["value", "quorum", "time", "crash", "none"] as const;
+/**
+ * From the greatest to the least.
+ * - "crash": only a node does less that a what-if has crashed for good.
+ * - "staging": the value differs in the same way without the what-ifs, once the run lasts longer and its timers run.
+ */
+const differences = ["value", "quorum", "time", "crash", "staging", "none"] as const;
 
 export interface Row extends Both<Result> {
   readonly topic: Topic;
@@ -36,23 +41,27 @@ export interface Comparison {
 const noticeableMs = 50;
 const lettersMax = 32;
 
+export const differsInValue = ({ left, right }: Both<Result>): boolean =>
+  canonicalText(left.value) !== canonicalText(right.value);
+
 export const differsInTime = ({ left, right }: Both<Result>): boolean =>
   Math.abs((left.waitedMs ?? NaN) - (right.waitedMs ?? NaN)) >= noticeableMs;
 
 function differenceOf({ left, right }: Both<Result>): Row["difference"] {
-  if (canonicalText(left.value) !== canonicalText(right.value)) return "value";
+  if (differsInValue({ left, right })) return "value";
   if (!isSameJson(left.quorum, right.quorum)) return "quorum";
   return differsInTime({ left, right }) ? "time" : "none";
 }
 
+function settledRun(scenario: Scenario, { record, eventLog: played }: Played): SettledRun {
+  const eventLog = withFailedRequests(played, record);
+  const up = record.nodes.filter((node) => isUpAt(eventLog, node, Infinity));
+  return { scenario, eventLog, record, up, start: new Run(scenario, eventLog).start };
+}
+
 function settled(played: WhatIfRuns): Runs {
   const { scenario, whatIfs } = played;
-  const both = onBoth((side): SettledRun => {
-    const { record } = played[side];
-    const eventLog = withFailedRequests(played[side].eventLog, record);
-    const up = record.nodes.filter((node) => isUpAt(eventLog, node, Infinity));
-    return { scenario, eventLog, record, up, start: new Run(scenario, eventLog).start };
-  });
+  const both = onBoth((side) => settledRun(scenario, played[side]));
   const forms = new Abbreviations(lettersMax);
   const short = (whole: string) =>
     forms.of(
@@ -68,32 +77,40 @@ function settled(played: WhatIfRuns): Runs {
   return { ...both, hits, short, quoted: (whole) => `“${short(whole)}”` };
 }
 
-const downIn = ({ record, up }: SettledRun): NodeId[] => record.nodes.filter((node) => !up.includes(node));
+const crashedIn = ({ hits }: Runs): string[] => hits.flatMap((hit) => detailOf(hit, "kill").node ?? []);
 
-function downRow(runs: Runs): Row {
-  const down = topic({
+/** The title names the nodes that the what-ifs crash. */
+function downTopic(runs: Runs): Topic {
+  const crashed = crashedIn(runs);
+  const other = crashed.length === 0 ? "" : "other ";
+  return topic({
     about: { kind: "down" },
-    name: "down in the end",
-    read: (run) => ({ value: downIn(run) }),
-    cell: (nodes) => listedOr(nodes, "no node"),
+    name: `${other}nodes down in the end`,
+    read: ({ record, up }) => ({
+      value: record.nodes.filter((node) => !up.includes(node) && !crashed.includes(node)),
+    }),
+    cell: (nodes) => listedOr(nodes, "none"),
     sentence: (nodes) =>
-      `In the end, ${nodes.length === 0 ? "no node is" : withVerb(nodes, "is", "are")} down`,
+      `In the end, ${nodes.length === 0 ? `no ${other}node is` : withVerb(nodes, "is", "are")} down`,
   });
-  const row = rowOf(runs, down, []);
-  const crashed = runs.hits.map((hit) => detailOf(hit, "kill").node);
-  const others = onBoth((side) =>
-    downIn(runs[side]).filter((node) => runs.right.up.includes(node) || !crashed.includes(node)),
-  );
-  return row.difference === "value" && isSameJson(others.left, others.right)
-    ? { ...row, difference: "crash" }
-    : row;
 }
 
 function rowOf(runs: Runs, asked: Topic, about: readonly RecordedEvent[]): Row {
   const results = onBoth((side) => asked.read(runs[side]));
   const isAsked =
     asked.isMain ?? about.some((event) => asked.answers?.(event) ?? results.left.events?.includes(event));
-  return { ...results, topic: asked, difference: differenceOf(results), isAsked };
+  const gone = crashedIn(runs).filter((node) => !runs.right.up.includes(node as NodeId));
+  const actors = [results.left, results.right].flatMap(({ events = [] }) =>
+    events.map((event) => event?.node),
+  );
+  const isOfGone = [...(asked.about.nodes ?? [undefined]), ...actors].every((node) => gone.includes(node!));
+  const difference = differenceOf(results);
+  return {
+    ...results,
+    topic: asked,
+    difference: difference === "value" && isOfGone && !isAsked ? "crash" : difference,
+    isAsked,
+  };
 }
 
 const rankOf = ({ difference, isAsked }: Row) => differences.indexOf(difference) * 2 + Number(!isAsked);
@@ -111,9 +128,20 @@ export function compare(played: WhatIfRuns): Comparison {
   const about = labels.flatMap((name) => lesson.labelled(name) ?? []);
   return {
     runs,
-    rows: [...topics.map((each) => rowOf(runs, each, about)), downRow(runs)].sort(
-      (a, b) => rankOf(a) - rankOf(b),
-    ),
+    rows: [...topics, downTopic(runs)]
+      .map((each) => rowOf(runs, each, about))
+      .sort((a, b) => rankOf(a) - rankOf(b)),
     broken: [...new Set(whatIfs.flatMap((whatIf) => kind.brokenAssumption?.(runs.right, whatIf) ?? []))],
   };
+}
+
+/** Marks the differences that the control has too. */
+export function withControl(comparison: Comparison, played: Played): Comparison {
+  const control = settledRun(comparison.runs.right.scenario, played);
+  const rows = comparison.rows.map((row): Row =>
+    row.difference === "value" && !differsInValue({ left: row.topic.read(control), right: row.right })
+      ? { ...row, difference: "staging" }
+      : row,
+  );
+  return { ...comparison, rows: rows.sort((a, b) => rankOf(a) - rankOf(b)) };
 }

@@ -1,14 +1,14 @@
 /** The slides of a what-if: the table of what has changed with a diagram of one row, and the lesson's own figures. */
 import { eventsOfRow } from "./chains.ts";
 import { lanesMax, rowDiagrams } from "./diagrams.ts";
-import { orderSentence } from "./order.ts";
+import { reasonOf } from "./reason.ts";
 import { firstDrawn, mayBeChance, tableRowsOf } from "./table-rows.ts";
 import type { Source } from "../../../contract/source.ts";
 import { questionsAbout } from "../../../explain/causes/questions.ts";
 import { eventsIn, type Explanation, Inquiry } from "../../../explain/explanation.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { listed } from "../../../text/listed.ts";
-import { plural, withCommas } from "../../../text/phrases.ts";
+import { withCommas } from "../../../text/phrases.ts";
 import { Causality } from "../../../trace/causality.ts";
 import type { Side } from "../../../trace/compare/comparison.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
@@ -16,26 +16,25 @@ import { sentenceOf } from "../../../trace/sentences.ts";
 import type { Work } from "../../../work.ts";
 import type { Deck, Slide, SlideLink, Table } from "../types.ts";
 import { describeWhatIf, hitBy } from "./aims.ts";
-import { compare, type Comparison, type Row } from "./comparison.ts";
+import { compare, type Comparison, type Row, withControl } from "./comparison.ts";
 import { runDiagrams, toldEvents } from "./diagrams.ts";
 import type { Drawing } from "./script.ts";
 import { ownFiguresOf } from "./own-figures.ts";
-import { playingWhatIfs, whatIfFile, type WhatIfRuns } from "./runs.ts";
-import { assumptionLine, cellsOf, headlineOf, resultColumns, sameLine } from "./table.ts";
+import { playingControl, playingWhatIfs, whatIfFile, type WhatIfRuns } from "./runs.ts";
+import { assumptionLine, cellsOf, headlineOf, resultColumns, restLine, stagingLine } from "./table.ts";
 
 export interface WhatIfDeck {
   readonly runs: WhatIfRuns;
   readonly comparison: Comparison;
   readonly deck: Deck;
+  /** Of the changed run. It has what Why has left out. */
+  readonly inquiry: Inquiry;
   /** The text of a scenario with the changed run. */
   file(): string;
 }
 
 /** The rows above a diagram, and on a slide of results or of steps. */
 const rowsMax = { shown: 4, results: 9, steps: 14 };
-
-/** A longer answer of Why would take the room of the diagram. Its link has it. */
-const answerMax = 220;
 
 const once = <Value>(make: () => Value): (() => Value) => {
   let made: Value | undefined;
@@ -51,7 +50,7 @@ const inPages = <Item>(items: readonly Item[], size: number): Item[][] =>
 class Views {
   readonly #played: WhatIfRuns;
   readonly #comparison: Comparison;
-  readonly #inquiry: Inquiry;
+  readonly inquiry: Inquiry;
   readonly #title: string;
   readonly #rows: readonly Row[];
 
@@ -59,7 +58,7 @@ class Views {
     const { eventLog, scenario } = comparison.runs.right;
     this.#played = played;
     this.#comparison = comparison;
-    this.#inquiry = new Inquiry(eventLog, new Causality(eventLog));
+    this.inquiry = new Inquiry(eventLog, new Causality(eventLog));
     const met = played.whatIfs.filter((whatIf) => hitBy(eventLog, whatIf) !== undefined);
     this.#title = `What if ${listed(met.map((whatIf) => describeWhatIf(whatIf, scenario, eventLog)))}?`;
     this.#rows = tableRowsOf(comparison);
@@ -105,24 +104,22 @@ class Views {
     const { rows, broken } = this.#comparison;
     const first = this.#rows.slice(0, rowsMax.shown);
     const shown = first.includes(chosen) ? first : [...first.slice(0, rowsMax.shown - 1), chosen];
-    const others = Map.groupBy(
-      rows.filter((row) => !shown.includes(row)),
-      ({ difference }) => difference === "none",
-    );
-    const more = others.get(false)?.length ?? 0;
+    const others = rows.filter((row) => !shown.includes(row) && row.difference !== "staging");
+    const more = others.filter(({ difference }) => difference !== "none").length;
     const rest = [
       ...new Set(shown.map(({ topic }) => topic.caveat ?? null)),
+      stagingLine(rows),
       shown.some((row) => mayBeChance(this.#comparison, row))
         ? "The first answers count; their order may vary by chance."
         : null,
-      more === 0 ? null : `${plural(more, "more result differs", "more results differ")}.`,
+      rows[0]!.difference === "none" ? null : restLine(more, others.length),
     ];
     const notes = [
       { text: rest.filter((line) => line !== null).join(" "), fill: "text-3" },
       { text: assumptionLine(broken) ?? "", fill: "danger" },
     ];
     return {
-      columns: resultColumns.with(0, { text: sameLine(others.get(true) ?? []), fill: "text-3" }),
+      columns: resultColumns,
       rows: this.#tableRows(shown, chosen),
       notes: notes.filter(({ text }) => text !== ""),
     };
@@ -133,22 +130,20 @@ class Views {
     const { rows, runs } = this.#comparison;
     const caption = headlineOf(told, rows);
     const table = this.#table(row);
-    const events = eventsOfRow(runs.right, row);
+    const events = eventsOfRow(runs.right, row.right);
     const [why] = events
       .toReversed()
-      .flatMap((event) => questionsAbout(this.#inquiry, event))
+      .flatMap((event) => questionsAbout(this.inquiry, event))
       .filter(({ kind }) => kind !== "knowledge");
     const explanation = why?.explain();
     const links = explanation === undefined ? [] : [{ text: "Why?", deck: () => this.#why(explanation) }];
-    // An answer about the lesson's own faults would seem to be about the change.
-    const isOfChange =
-      explanation !== undefined &&
-      row === told &&
-      row.difference === "value" &&
-      explanation.answer.length <= answerMax &&
-      runs.hits.some(({ id }) => eventsIn(explanation.sentences).includes(id));
-    const text = isOfChange ? explanation.answer : orderSentence(runs, row, row === told);
-    const stretches = rowDiagrams(this.#drawing("right"), [
+    const reason = reasonOf(this.inquiry, this.#comparison, row, {
+      why: explanation,
+      isHeadline: row === told,
+    });
+    const text = reason.map(({ words }) => words).join(" ") || null;
+    const cited = eventsIn(reason).flatMap((id) => runs.right.eventLog.event(id) ?? []);
+    const stretches = rowDiagrams({ ...this.#drawing("right"), cited }, [
       ...new Set([row, ...this.#rows.slice(0, rowsMax.shown)]),
     ]);
     const diagrams = stretches.map(({ figure, footnote }, index) => ({
@@ -157,13 +152,12 @@ class Views {
       panels: () => [{ heading: null, figure, isChanged: true }],
     }));
     const figures = ownFiguresOf(this.#played, events).map((panels) => ({ caption, panels: () => panels }));
-    // If no step of the row follows a crash, or among many nodes, a diagram says less than the lesson's own figure.
-    const isIdle = runs.hits.every(
-      (hit) =>
-        hit.name === "kill" &&
-        (runs.right.record.nodes.length > lanesMax || events.every(({ id }) => id < hit.id)),
-    );
-    const [first, ...others] = isIdle && figures.length > 0 ? figures : [...diagrams, ...figures];
+    // A figure shows a crash as well as a diagram does, and the class knows it. Only a diagram shows a message.
+    const isKnown =
+      runs.hits.every(({ name }) => name === "kill") && runs.right.scenario.picture?.diagram === undefined;
+    const [first, ...others] = isKnown
+      ? [...figures, ...(runs.right.record.nodes.length > lanesMax && figures.length > 0 ? [] : diagrams)]
+      : [...diagrams, ...figures];
     return this.#deck([{ ...first!, text, table }, ...others], links);
   }
 
@@ -222,7 +216,10 @@ export function* whatIfDeck(
   whatIfs: readonly WhatIf[],
 ): Work<WhatIfDeck> {
   const runs = yield* playingWhatIfs(source, recorded, whatIfs);
-  const comparison = compare(runs);
+  const plain = compare(runs);
+  const control = plain.rows[0]!.difference === "value" ? yield* playingControl(runs) : null;
+  const comparison = control === null ? plain : withControl(plain, control);
   yield 1;
-  return { runs, comparison, deck: new Views(runs, comparison).main(), file: () => whatIfFile(runs) };
+  const { main, inquiry } = new Views(runs, comparison);
+  return { runs, comparison, deck: main(), inquiry, file: () => whatIfFile(runs) };
 }

@@ -52,7 +52,7 @@ function diagramFor({ scenario }: SettledRun, eventLog: EventLog, script: Script
     )
     .filter(([id]) => markOf.get(id)?.label === null);
   const worded = faults.flatMap((fault): [number, Said][] => {
-    const text = faultWords(fault, eventLog);
+    const text = faultWords(fault, faults, eventLog);
     return text === null ? [] : [[fault.event, { text }]];
   });
   const fitted = { ...script, lanes, said: new Map([...retreats, ...worded, ...script.said!]) };
@@ -162,7 +162,9 @@ export function rowDiagrams(drawing: Drawing, rows: readonly Row[]): Stretch[] {
     hit,
     ...indexesOf(round).filter((index) => Math.abs(index - hit) < marksMax / 2),
   ];
-  const [own, ...others] = rows.map((row) => indexesOf(withChains(run, eventsOfRow(run, row), chainMax)));
+  const [own, ...others] = rows.map((row) =>
+    indexesOf(withChains(run, eventsOfRow(run, row.right), chainMax)),
+  );
   const fits = (indexes: readonly number[]) => Math.max(...indexes) - Math.min(...indexes) < marksMax;
   /** With as many of the wishes as have room. */
   const around = (needed: readonly number[], ...wishes: (readonly number[])[]) => {

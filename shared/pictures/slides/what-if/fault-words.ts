@@ -43,7 +43,8 @@ const isBridged = (cut: readonly string[], nodes: readonly string[]): boolean =>
     );
 
 /** Null where the usual words say enough. */
-export function faultWords(fault: DrawnFault, { lab, lanes }: EventLog): string | null {
+export function faultWords(fault: DrawnFault, all: readonly DrawnFault[], eventLog: EventLog): string | null {
+  const { lab, lanes } = eventLog;
   if (fault.kind === "partition")
     return isBridged(fault.cut, lanes) ? `cut: ${cutLinksLabel(fault.cut, lanes)}` : null;
   if (fault.kind !== "down") return null;
@@ -51,5 +52,11 @@ export function faultWords(fault: DrawnFault, { lab, lanes }: EventLog): string 
   const setting = acts.findLast(
     (act) => detailOf(act, "disk").tear !== undefined || act.name === "node-started",
   );
-  return detailOf(setting, "disk").tear === true ? "power cut" : null;
+  const text = detailOf(setting, "disk").tear === true ? "power cut" : null;
+  // Each has a column of its own, as if the nodes failed in turn.
+  const timeOf = ({ event }: DrawnFault) => eventLog.event(event)?.at;
+  const isRepeat = all.some(
+    (other) => other.kind === "down" && other.event < fault.event && timeOf(other) === timeOf(fault),
+  );
+  return isRepeat ? "at the same moment" : text;
 }

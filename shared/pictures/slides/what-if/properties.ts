@@ -1,6 +1,7 @@
 /** The topics of properties. Those that a lesson expects to hold or to fail are judged in both runs. */
 import { judge } from "../../../scenario/expectations/judge.ts";
 import type { Expectation } from "../../../scenario/schema/expectations.ts";
+import { judgeStatesMax } from "../../../simulation/simulation.ts";
 import { capitalised } from "../../../text/phrases.ts";
 import { type Result, type Runs, type SettledRun, type Topic, topic } from "./topic.ts";
 
@@ -27,7 +28,7 @@ export const propertyTopic = (
     isBad: (holds) => holds === false,
   });
 
-const limits = { states: 100_000, isTimeUp: () => false };
+const limits = { states: judgeStatesMax, isTimeUp: () => false };
 
 export function judgedIn(
   { scenario, record, eventLog }: SettledRun,

@@ -129,6 +129,8 @@ function requestTopic(runs: Runs, first: CallRecord, name: string, quorumName: Q
     },
     cell: (all) => seriesCell(runs, all),
     sentence(all) {
+      if (all.length > 1 && all.every((told) => isSameJson(told, all[0])))
+        return `${capitalised(name)} ${predicateOf(runs, all[0]!)} each time`;
       if (all.length > 1) return `${capitalised(name)}: ${seriesCell(runs, all)}`;
       return `${capitalised(name)} ${all.length === 0 ? "is never made" : predicateOf(runs, all[0]!)}`;
     },

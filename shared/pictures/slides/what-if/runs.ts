@@ -115,6 +115,25 @@ export function* playingWhatIfs(
   return { scenario, seed, whatIfs, left, right: { record, verdict, eventLog } };
 }
 
+/**
+ * The control of an experiment: the changed run with its longer wait and its running timers, but with every message on time.
+ * Null if a node crashes, because no crash is harmless.
+ */
+export function* playingControl({ scenario, seed, whatIfs, right }: WhatIfRuns): Work<Played | null> {
+  const messages = whatIfs.flatMap((whatIf) => messageIn(whatIf) ?? []);
+  if (messages.length < whatIfs.length) return null;
+  const whatIf = [
+    ...scenario.whatIf!.slice(0, -whatIfs.length),
+    ...messages.map((message) => ({ delay: { ...message, by: 0 } })),
+  ];
+  const { record, verdict } = yield* playing({ ...scenario, whatIf }, seed);
+  const events = record.events.slice(
+    0,
+    record.events.findLastIndex(({ at }) => at <= right.eventLog.last) + 1,
+  );
+  return { record, verdict, eventLog: EventLog.of(events) };
+}
+
 /** The changed run as a file. It has no slides and no expectations, because those speak of the original run. */
 export function whatIfFile({ scenario, seed, whatIfs, right }: WhatIfRuns): string {
   return scenarioToYaml({

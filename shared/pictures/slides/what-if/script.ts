@@ -6,9 +6,12 @@ import { scriptOf } from "../diagram/figure.ts";
 import type { Key } from "../../../ids.ts";
 import { styleOf } from "../../../kinds/stories.ts";
 import { formatDuration } from "../../../scenario/phrases.ts";
-import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
+import { filledIn } from "../diagram/fill-in.ts";
+import { Run } from "../shot.ts";
+import type { DiagramOptions, Said } from "../../../scenario/schema/pictures/diagram.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { isReply } from "../../../trace/requests.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { messageName } from "../diagram/words.ts";
 import { withOtherEnds } from "../../story/chosen.ts";
@@ -23,6 +26,8 @@ import type { SettledRun } from "./topic.ts";
 export interface Drawing {
   readonly run: SettledRun;
   readonly whatIfs: readonly WhatIf[];
+  /** The events of which the words above the diagram speak. */
+  readonly cited?: readonly RecordedEvent[];
 }
 
 /** A lesson slows its links down so that its messages come one by one. That is not a fault. */
@@ -51,11 +56,24 @@ export function changesIn({ run: { scenario, eventLog }, whatIfs }: Drawing): Ma
   );
 }
 
+/** The author's notes that only quote a field of their event, such as "stamp {wall}". They hold in every run. */
+function recordedNotes({ run }: Drawing, say: NonNullable<DiagramOptions["say"]>): [number, Said][] {
+  const { scenario, eventLog, start } = run;
+  const lesson = new Run(scenario, eventLog);
+  const shot = { scenario, eventLog, whole: eventLog, start, look: [], labelled: () => undefined };
+  return Object.entries(say).flatMap(([name, { note = "" }]): [number, Said][] => {
+    const event = lesson.labelled(name);
+    if (event === undefined || !/^\w+ \{[\w.]+\}$/.test(note)) return [];
+    const said = filledIn({ note }, event, shot);
+    return said.note === note ? [] : [[event.id, said]];
+  });
+}
+
 /** It has the lesson's look. It lacks the author's words for single events, which may not hold in another run. */
 export function scriptFor(drawing: Drawing, rows: readonly Row[]): Script {
-  const named = rows.flatMap((row) => eventsOfRow(drawing.run, row));
+  const named = rows.flatMap((row) => eventsOfRow(drawing.run, row.right));
   const { scenario, eventLog, start } = drawing.run;
-  const { keys, hide, also, colours, clocks, states, clients } = scenario.picture?.diagram ?? {};
+  const { keys, hide, also, colours, clocks, states, clients, say = {} } = scenario.picture?.diagram ?? {};
   const shot = { scenario, eventLog, whole: eventLog, start, look: [], labelled: () => undefined };
   const { whole: _, ...author } = scriptOf(
     withoutAbsent({ keys, hide, also, colours, clocks, states, clients }),
@@ -64,14 +82,19 @@ export function scriptFor(drawing: Drawing, rows: readonly Row[]): Script {
   const changes = changesIn(drawing);
   const own = [...named, ...changes.keys()];
   const rounds = [...changes.keys()].flatMap((hit) => roundOf(eventLog, hit));
-  const cited = [...withChains(drawing.run, named, 2), ...rounds];
+  const cited = [
+    ...withChains(drawing.run, named, 2),
+    ...rounds,
+    ...(drawing.cited ?? []).filter(({ node }) => node !== labLane),
+  ];
   const ends = [...own, ...cited].flatMap((event) => withOtherEnds(eventLog, event));
   const ownKeys = own.flatMap(
     (event) => event.key ?? (detailOf(event, "request-failed").key as Key | undefined) ?? [],
   );
-  const labels = rows.flatMap((row) =>
-    eventsOfRow(drawing.run, row).flatMap((event): [number, Said][] => {
-      const text = row.topic.label?.(event);
+  const labels = rows.flatMap(({ topic, right }) =>
+    eventsOfRow(drawing.run, right).flatMap((event): [number, Said][] => {
+      const text = topic.label?.(event);
+      if (isReply(event) && topic.isBad?.(right.value) === true) return [[event.id, { tone: "bad" }]];
       return text === undefined ? [] : [[event.id, { text }]];
     }),
   );
@@ -96,11 +119,16 @@ export function scriptFor(drawing: Drawing, rows: readonly Row[]): Script {
       ),
     ],
     also: [...author.also!, ...ends],
-    said: new Map([...labels, ...[...changes].map(([{ id }, said]) => [id, said] as const)]),
+    said: new Map([
+      ...recordedNotes(drawing, say),
+      ...labels,
+      ...[...changes].map(([{ id }, said]) => [id, said] as const),
+    ]),
     accented: [...changes.keys()].filter(({ type }) => type === "send"),
     complete: eventLog,
     colouredFrom: start,
     cited,
+    look: rows.slice(0, 1).flatMap((row) => withChains(drawing.run, eventsOfRow(drawing.run, row.right), 2)),
     namesAll: true,
     isCompact: true,
   };

@@ -5,7 +5,7 @@ import type { Comparison, Row } from "./comparison.ts";
 
 /** The first result of a quorum or a request after the change. */
 function nextDecided({ runs: { right, hits } }: Comparison, rows: readonly Row[]): Row | undefined {
-  const endOf = (row: Row) => eventsOfRow(right, row).at(-1)?.at ?? -Infinity;
+  const endOf = (row: Row) => eventsOfRow(right, row.right).at(-1)?.at ?? -Infinity;
   return rows
     .filter(
       (row) =>
@@ -19,7 +19,7 @@ const endInLesson = ({ left }: Row): number =>
 
 /** Those that differ, and the lesson's answer. It comes first if no value differs, with the next decision behind it. */
 export function tableRowsOf(comparison: Comparison): Row[] {
-  const { rows } = comparison;
+  const rows = comparison.rows.filter(({ difference, isAsked }) => isAsked || difference !== "staging");
   const differing = rows.filter(({ difference }) => difference !== "none");
   const asked = rows.filter(({ isAsked }) => isAsked);
   const answer =
@@ -28,7 +28,7 @@ export function tableRowsOf(comparison: Comparison): Row[] {
     differing[0]?.difference === "value"
       ? [differing[0], answer, ...differing]
       : [
-          answer ?? rows[0],
+          answer ?? rows[0] ?? comparison.rows[0],
           ...asked.filter(({ topic }) => topic.isMain),
           nextDecided(comparison, rows),
           ...differing,
@@ -49,7 +49,7 @@ export const firstDrawn = (comparison: Comparison, rows: readonly Row[]): Row =>
   (rows[0]!.difference === "value" ? undefined : nextDecided(comparison, rows)) ??
   (comparison.runs.hits[0]!.type === "send"
     ? rows.find(
-        (row) => eventsOfRow(comparison.runs.right, row).length > 0 && (row === rows[0] || row.isAsked),
+        (row) => eventsOfRow(comparison.runs.right, row.right).length > 0 && (row === rows[0] || row.isAsked),
       )
     : undefined) ??
   rows[0]!;

@@ -1,25 +1,27 @@
 /** The words of a comparison: its headline, and the cells of its table. */
 import { listed } from "../../../text/listed.ts";
-import { duration } from "../../../text/time.ts";
+import { plural, withCommas } from "../../../text/phrases.ts";
 import type { Side } from "../../../trace/compare/comparison.ts";
 import type { Cell, Table } from "../types.ts";
-import { differsInTime, type Row } from "./comparison.ts";
+import { differsInTime, differsInValue, type Row } from "./comparison.ts";
 import type { Result } from "./topic.ts";
 import { listedOr } from "./words.ts";
 
-const waitText = ({ waitedMs = 0 }: Result): string => `after ${duration(Math.round(waitedMs))}`;
+const waitText = ({ waitedMs = 0 }: Result): string => `after ${withCommas(Math.round(waitedMs))}\u00a0ms`;
 
 function cellOf(row: Row, side: Side): string {
   const { topic, [side]: result } = row;
   const { quorum = [] } = result;
   return [
-    ...(side === "right" && row.difference === "quorum" && quorum.length > 0
+    side === "right" && row.difference === "quorum" && quorum.length > 0
+      ? "the same"
+      : topic.cell(result.value),
+    ...(quorum.length === 0 || row.difference === "time"
       ? []
-      : [topic.cell(result.value)]),
-    ...(quorum.length === 0
-      ? []
-      : [`${topic.quorumWords} ${topic.isBad?.(result.value) === true ? "only " : ""}${listed(quorum)}`]),
-    ...(differsInTime(row) && row.difference !== "value" ? [waitText(result)] : []),
+      : [
+          `${side === "right" && row.difference === "quorum" ? "but " : ""}${topic.quorumWords} ${topic.isBad?.(result.value) === true ? "only " : ""}${listed(quorum)}`,
+        ]),
+    ...(differsInTime(row) && !differsInValue(row) ? [waitText(result)] : []),
   ].join(", ");
 }
 
@@ -44,16 +46,26 @@ export function cellsOf(row: Row): Cell[] {
 export function headlineOf(row: Row, all: readonly Row[]): string {
   const { topic, right, difference } = row;
   const sentence = topic.sentence(right.value);
-  if (difference === "value") return `${sentence}.`;
+  if (differsInValue(row)) return `${sentence}.`;
   if (difference === "time") return `${sentence} as before, but ${waitText(right)}.`;
   if (difference === "quorum")
     return `${sentence} as before, but ${topic.quorumWords} ${listedOr(right.quorum ?? [], "no node")}.`;
   if (all[0]!.difference === "none") return `The same outcome. ${sentence}.`;
-  return difference === "crash" ? `${sentence}.` : `${sentence}, as before.`;
+  return row.isAsked ? `The same answer. ${sentence}.` : `${sentence}, as before.`;
 }
 
-export const sameLine = ({ length }: readonly Row[]): string =>
-  length === 0 ? "" : `(${length} more unchanged)`;
+/** Of the `others` that a slide has no row for, `differing` differ. */
+export function restLine(differing: number, others: number): string | null {
+  if (differing > 0) return `${plural(differing, "more result differs", "more results differ")}.`;
+  return others === 0 ? null : `${plural(others, "other result is", "other results are")} the same.`;
+}
 
 export const assumptionLine = (broken: readonly string[]): string | null =>
   broken.length === 0 ? null : `This breaks an assumption of the protocol: ${broken.join(", and ")}.`;
+
+export function stagingLine(rows: readonly Row[]): string | null {
+  const names = rows.flatMap(({ topic, difference }) => (difference === "staging" ? `“${topic.name}”` : []));
+  if (names.length === 0) return null;
+  const subject = names.length > 2 ? `${names.length} results` : listed(names);
+  return `This run lasts longer than the lesson. That alone changes ${subject}.`;
+}

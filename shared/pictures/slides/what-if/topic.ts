@@ -58,6 +58,8 @@ export interface Topic<Value = unknown> {
   cell(value: Value): string;
   /** A sentence without its full stop. */
   sentence(value: Value): string;
+  /** The same for one of its events alone, where its sentence tells of several. */
+  sentenceAt?(event: RecordedEvent): string;
   /** True for a failure, or a broken property. */
   isBad?(value: Value): boolean;
   /** A sentence without which its row would mislead. It holds in every run. */

@@ -125,6 +125,17 @@ function leadersSentence({ terms, isLedInEnd }: Leaders, where: string): string 
   );
 }
 
+/** Without it, the change alone would seem to end a leadership, or to prevent an election. */
+function leadersCaveat({ record, eventLog }: SettledRun, { isLedInEnd }: Leaders): string | undefined {
+  const { length } = record.nodes;
+  const damaged = eventLog.all.find((event) => isLocal(event, "raft-amnesia", "raft-violation"));
+  const sentences = [
+    ...(damaged === undefined ? [] : [`${damaged.node} notices damage, and stops voting.`]),
+    ...(isLedInEnd ? [] : [`A leader needs ${Math.floor(length / 2) + 1} of the ${length} nodes.`]),
+  ];
+  return sentences.join(" ") || undefined;
+}
+
 export function leaderTopics(runs: Runs): Topic[] {
   const groups = inEither(runs, (run) => localsOf(run, "raft-role").map((event) => roleIn(event).group!));
   return groups.map((group) => {
@@ -141,8 +152,11 @@ export function leaderTopics(runs: Runs): Topic[] {
           " → ",
         ),
       sentence: (leaders) => leadersSentence(leaders, where),
+      sentenceAt: (event) =>
+        `${event.node} ${roleIn(event).role === "leader" ? `becomes the leader${where} in term ${roleIn(event).term}` : "starts an election"}`,
       isBad: ({ isLedInEnd }) => !isLedInEnd,
       quorumWords: "elected by",
+      caveat: isSameJson(left, right) ? undefined : leadersCaveat(runs.right, right),
       label: (event) =>
         isLocal(event, "raft-role") ? (roleIn(event).role === "leader" ? "elected" : "timeout") : undefined,
       answers: ({ name }) => name === "raft-role" || name.includes("VOTE"),
@@ -202,9 +216,9 @@ export function commitTopics(runs: Runs): Topic[] {
         about: { kind: "commit", key },
         name: `the entry ${entry}`,
         read: (run) => commitIn(run, key, value),
-        cell: (leader) => (leader === null ? "never takes effect" : `committed by ${leader}`),
+        cell: (leader) => (leader === null ? "not applied by any node" : `committed by ${leader}`),
         sentence: (leader) =>
-          leader === null ? `The entry ${entry} never takes effect` : `${leader} commits ${entry}`,
+          leader === null ? `No node applies the entry ${entry}` : `${leader} commits ${entry}`,
         quorumWords: "with the majority",
         caveat: sides.some((side) =>
           isOfEarlierTerm(runs[side], commitIn(runs[side], key, value).events?.[0]),
