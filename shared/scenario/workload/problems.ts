@@ -11,6 +11,16 @@ function answers({ functions }: Client, name: WorkloadName): boolean {
   return needed.every((f) => functions[type]?.includes(f));
 }
 
+function* replayProblems({ replay = [], clients }: NonNullable<Scenario["load"]>): Generator<Problem> {
+  for (const [index, { id, client }] of replay.entries()) {
+    const problem = (field: string, message: string) => ({ path: ["load", "replay", index, field], message });
+    if (replay.findIndex((other) => other.id === id) < index)
+      yield problem("id", `two operations have the id ${id}: give each its own`);
+    if (client > clients)
+      yield problem("client", `the load has no client ${client}: raise "clients", which is ${clients}`);
+  }
+}
+
 export function* workloadProblems(
   { load, cluster, expect }: Scenario,
   client: Client,
@@ -33,6 +43,7 @@ export function* workloadProblems(
       message: `a mix cannot be replayed: name a "workload", or leave "replay" out`,
     };
   if (load === undefined || (name ?? file) === undefined) return;
+  yield* replayProblems(load);
   for (const field of ["keys", "prefixes", "mix", "stick", "contexts", "retries"] as const)
     if (Object.hasOwn(source?.load ?? {}, field))
       yield {

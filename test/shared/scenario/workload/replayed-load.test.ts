@@ -31,3 +31,10 @@ it("is written as it is read", () => {
 it("has only operations of its workload", () => {
   expect(() => scenarioOf("g-set", 3, load)).toThrow('has no operation "echo"');
 });
+
+it.each([
+  ["client: 3", "client: 99", "no client 99"],
+  ["id: 9", "id: 3", "two operations have the id 3"],
+])("refuses a replay in which %s becomes %s", (right, wrong, message) => {
+  expect(() => scenarioOf("echo", 3, load.replace(right, wrong))).toThrow(message);
+});
