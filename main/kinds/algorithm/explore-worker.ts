@@ -20,7 +20,8 @@ const port = parentPort!;
 
 function answerTo(message: ToExplorer): FromExplorer {
   if ("task" in message) return { answer: expander.answer(message.task), rss: process.memoryUsage.rss() };
-  if ("seed" in message) return { found: searchBeyond(rules, message.seed), rss: process.memoryUsage.rss() };
+  if ("search" in message)
+    return { found: searchBeyond(rules, message.search), rss: process.memoryUsage.rss() };
   const story = storyOfTrails(expander, message.trails);
   return { story: story && minimisedToYaml(story) };
 }

@@ -1,5 +1,9 @@
 /** Runs an exploration on several cores. This process has its states, and guarded workers run the algorithm. */
-import { type FoundBeyond, seedsBeyond } from "../../../shared/kinds/algorithm/explore/beyond.ts";
+import {
+  type FoundBeyond,
+  type Search,
+  searchesBeyond,
+} from "../../../shared/kinds/algorithm/explore/beyond.ts";
 import type { GivenBounds } from "../../../shared/kinds/algorithm/explore/bounds.ts";
 import type { Answer, Task } from "../../../shared/kinds/algorithm/explore/expander.ts";
 import {
@@ -24,7 +28,7 @@ export interface ExploreSetup {
   readonly threads: number;
 }
 
-export type ToExplorer = { readonly task: Task } | { readonly trails: Trails } | { readonly seed: number };
+export type ToExplorer = { readonly task: Task } | { readonly trails: Trails } | { readonly search: Search };
 /** `story` is the text of a scenario by hand, or null when the simulator confirms none. */
 export type FromExplorer =
   | { readonly answer: Answer; readonly rss: number }
@@ -90,20 +94,20 @@ const storyFrom = (worker: GuardedWorker, trails: Trails) =>
 
 /** Runs the searches in turn, until one finds a failure. It ends early at the signal, or at the limit of memory. */
 async function searchesOf(
-  seeds: readonly number[],
+  wanted: readonly Search[],
   start: () => GuardedWorker,
   { signal, bytesMax }: ExploreOptions,
 ) {
   const searches: (FoundBeyond | null)[] = [];
-  if (seeds.length === 0 || signal.aborted) return searches;
+  if (wanted.length === 0 || signal.aborted) return searches;
   const worker = start();
   const finished = new Promise<void>((resolve, reject) => {
-    const ask = () => worker.postMessage({ seed: seeds[searches.length]! } satisfies ToExplorer);
+    const ask = () => worker.postMessage({ search: wanted[searches.length]! } satisfies ToExplorer);
     worker.on("error", reject).on("message", (message: FromExplorer) => {
       if (!("found" in message)) return;
       searches.push(message.found);
       const isFull = message.rss + process.memoryUsage.rss() > residentShare * bytesMax;
-      if (message.found !== null || searches.length === seeds.length || isFull) resolve();
+      if (message.found !== null || searches.length === wanted.length || isFull) resolve();
       else ask();
     });
     signal.addEventListener("abort", () => resolve());
@@ -139,7 +143,7 @@ export async function explore(
     const shortest = trails && (await Promise.race([failure, storyFrom(workers[0]!, trails)]));
     // Their memory is then free for the searches.
     await endWorkers();
-    const searches = await searchesOf(seedsBeyond(exploration), start, options);
+    const searches = await searchesOf(searchesBeyond(exploration), start, options);
     const story = shortest ?? searches.at(-1)?.story ?? null;
     const stop = signal.aborted ? (signal.reason as Stop) : "memory";
     const ending = { info: info!, maxDelay, stop, searches, isConfirmed: story !== null };

@@ -9,8 +9,8 @@ import type { Rules } from "../search/rules.ts";
 import { Searcher } from "../search/searcher.ts";
 import { storyOf } from "../search/story.ts";
 import { isNoneSet } from "./bounds.ts";
-import type { Exploration } from "./exploration.ts";
-import { stuckRun } from "./played-out.ts";
+import type { CutRuns, Exploration } from "./exploration.ts";
+import { stuckCutRun, stuckRandomRun } from "./played-out.ts";
 
 /** One for each setting of a search. */
 const seeds = [1, 2, 3, 4, 5, 6];
@@ -20,6 +20,9 @@ const seedsOfEnds = [7, 8, 9, 10, 11, 12];
 const effort = 30_000;
 /** In simulated runs. */
 const storyBudget = 200;
+
+/** A seed, or runs to play to their ends. */
+export type Search = number | CutRuns;
 
 /** A failure that the simulator has confirmed. */
 export interface FoundBeyond {
@@ -36,15 +39,18 @@ export const playsCutRuns = ({ given, finished, evidence }: Exploration): boolea
   finished.every(({ cut, needs }) => cut.length > 0 && needs.length === 0);
 
 /** The searches that the verdict needs. A user who sets a bound asks only about the runs within it. */
-export function seedsBeyond(exploration: Exploration): readonly number[] {
-  const { end, given, givenUp } = exploration;
+export function searchesBeyond(exploration: Exploration): readonly Search[] {
+  const { end, given, givenUp, cutRuns } = exploration;
   if (end !== "finished" || !isNoneSet(given)) return [];
-  return [...(givenUp.length > 0 ? seeds : []), ...(playsCutRuns(exploration) ? seedsOfEnds : [])];
+  return [
+    ...(givenUp.length > 0 ? seeds : []),
+    ...(playsCutRuns(exploration) ? [...cutRuns, ...seedsOfEnds] : []),
+  ];
 }
 
-export function searchBeyond(rules: Rules, seed: number): FoundBeyond | null {
-  if (seedsOfEnds.includes(seed)) {
-    const stuck = stuckRun(rules, seed);
+export function searchBeyond(rules: Rules, search: Search): FoundBeyond | null {
+  if (typeof search !== "number" || seedsOfEnds.includes(search)) {
+    const stuck = typeof search === "number" ? stuckRandomRun(rules, search) : stuckCutRun(rules, search);
     return (
       stuck && {
         broken: stuck.broken,
@@ -53,7 +59,7 @@ export function searchBeyond(rules: Rules, seed: number): FoundBeyond | null {
       }
     );
   }
-  const failing = new Searcher(rules).search(seed, undefined, effort)?.failing;
+  const failing = new Searcher(rules).search(search, undefined, effort)?.failing;
   if (failing === undefined) return null;
   const story = storyOf(failing, storyBudget);
   return story && { broken: failing.broken, steps: story.steps[1], story: minimisedToYaml(story.scenario) };

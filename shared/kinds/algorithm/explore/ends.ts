@@ -63,6 +63,15 @@ export class Ends {
     return null;
   }
 
+  /** Whether only timers can go on, while a property is false. */
+  isWaiting(state: State): boolean {
+    const { algorithm, info } = this.#model.rules;
+    const all = state.locals.map(({ seen }) => seen.observed);
+    return (
+      this.mayEnd(state) && info.atEnd.some((name) => !holdsFor(all, algorithm.definition.atEnd![name]!))
+    );
+  }
+
   #holds(name: string, { locals }: State): boolean {
     const all = locals.map(({ seen }) => this.#fields.watched(seen));
     return holdsFor(all, this.#model.rules.algorithm.definition.atEnd![name]!);

@@ -7,6 +7,7 @@ import { Model, type Step } from "../search/model.ts";
 import { type Detail, NeedsDetail, type Reaction } from "../search/reactions.ts";
 import type { Rules } from "../search/rules.ts";
 import type { BoundName, Bounds } from "./bounds.ts";
+import { CutStates } from "./cut-states.ts";
 import type { Observations } from "./evidence.ts";
 import { type Fingerprint, Fingerprints } from "./fingerprints.ts";
 import { StateJudge } from "./judge.ts";
@@ -61,6 +62,8 @@ export interface Expanded {
   readonly parts: readonly Part[];
   readonly violations: readonly Violation[];
   readonly cut: readonly BoundName[];
+  /** The thread's whole sample. */
+  readonly cutStates: readonly Fingerprint[];
   readonly evidence: Observations;
   /** All that the assumptions allow to run. */
   readonly handlers: readonly string[];
@@ -95,6 +98,7 @@ class Expansion {
   /** The handlers that have not run yet. */
   readonly #unreached: Set<string>;
   readonly #sent = new Recent();
+  readonly #cutStates = new CutStates();
   readonly #isForStory: boolean;
   readonly #packed = new ByteList();
 
@@ -145,7 +149,9 @@ class Expansion {
       this.#packing.unpack(chunk.author, chunk.bytes, (point) => {
         prints.take(point);
         ({ low, high } = prints);
-        this.#successors.each(point, visit);
+        const isCut = this.#successors.each(point, visit);
+        if (isCut && !this.#isForStory && this.#cutStates.wants(low) && this.#judge.isWaiting(point.state))
+          this.#cutStates.add([low, high]);
         return (isWhole = this.#bytes + this.#packed.length <= bytesMax);
       });
     return {
@@ -157,6 +163,7 @@ class Expansion {
       parts: isAlone ? [] : this.#packing.news(),
       violations,
       cut: [...this.#successors.cut],
+      cutStates: this.#cutStates.all,
       evidence: {
         ...this.#judge.evidence,
         handlers: new Set(this.#handlers.filter((name) => !this.#unreached.has(name))),
@@ -171,7 +178,7 @@ class Expansion {
   }
 
   /** Under symmetry the path may lead through renamed states, so each step is looked for again. */
-  stepsOf(path: readonly Fingerprint[], broken: string): { steps: Step[]; isAtEnd: boolean } {
+  stepsOf(path: readonly Fingerprint[], broken: string | null): { steps: Step[]; isAtEnd: boolean } {
     const prints = this.#fingerprints;
     const steps: Step[] = [];
     let point = this.#first();
@@ -184,7 +191,7 @@ class Expansion {
     };
     for (const [low, high] of path.slice(1))
       follow((next) => (prints.take(next), prints.low === low && prints.high === high));
-    if (path.length > 0) follow(({ state }) => this.#judge.brokenIn(state) === broken);
+    if (path.length > 0 && broken !== null) follow(({ state }) => this.#judge.brokenIn(state) === broken);
     const { state } = point;
     return {
       steps,
@@ -243,6 +250,12 @@ export class Expander {
   failing(attempt: Attempt, path: readonly Fingerprint[], broken: string) {
     const expansion = this.#of(attempt);
     return { model: expansion.model, ...expansion.stepsOf(path, broken), broken };
+  }
+
+  /** `path` ends with a state in which a bound has cut the run. */
+  cutRun(attempt: Attempt, path: readonly Fingerprint[]): { model: Model; steps: Step[] } {
+    const expansion = this.#of(attempt);
+    return { model: expansion.model, steps: expansion.stepsOf(path, null).steps };
   }
 
   #of(attempt: Attempt): Expansion {

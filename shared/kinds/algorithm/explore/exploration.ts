@@ -11,6 +11,7 @@
 import { moreDetail } from "../search/model.ts";
 import type { Detail, NeedsDetail } from "../search/reactions.ts";
 import { type BoundName, boundNames, type Bounds, type GivenBounds } from "./bounds.ts";
+import { CutStates } from "./cut-states.ts";
 import { type Observations, joined } from "./evidence.ts";
 import type { Answer, Attempt, Chunk, Expanded, Task, Violation } from "./expander.ts";
 import type { Fingerprint } from "./fingerprints.ts";
@@ -60,6 +61,9 @@ export interface Trails {
   readonly paths: readonly (readonly Fingerprint[])[];
 }
 
+/** Runs that a bound has cut while a property under `atEnd` was false. */
+export type CutRuns = Omit<Trails, "broken">;
+
 /** The numbers of `random()`, where they change more than timers. */
 const exploredSeed = 1;
 /** The simulator may find no lengths of timers for one counterexample, so some more are kept. */
@@ -99,6 +103,7 @@ class Findings {
   tasksOut = 0;
   violations: Violation[] = [];
   readonly cut = new Set<BoundName>();
+  readonly cutStates = new CutStates();
   last: Pick<Expanded, "alike" | "renamings" | "randomIn"> = { alike: [], renamings: 1, randomIn: null };
 
   constructor(threads: number) {
@@ -112,6 +117,8 @@ export class Exploration {
   readonly given: GivenBounds;
   /** The bounds within which it has seen all states, in the order of their trials. */
   readonly finished: Progress[] = [];
+  /** A sample for each of them that has any. */
+  readonly cutRuns: CutRuns[] = [];
   /** Those that had too many states. */
   readonly givenUp: Progress[] = [];
   /** Of the trials that have ended, in either way. */
@@ -217,6 +224,7 @@ export class Exploration {
     found.bytes += threads * (JSON.stringify(answer.parts).length - "[]".length) * 2;
     thread.bytes = answer.bytes;
     for (const name of answer.cut) found.cut.add(name);
+    for (const state of answer.cutStates) found.cutStates.add(state);
     thread.evidence = answer.evidence;
     this.handlers = answer.handlers;
     found.last = { alike, renamings, randomIn: found.last.randomIn ?? randomIn };
@@ -274,6 +282,12 @@ export class Exploration {
   #finish(): void {
     const { progress } = this;
     this.finished.push(progress);
+    const { cutStates, visited } = this.#found;
+    if (cutStates.all.length > 0)
+      this.cutRuns.push({
+        attempt: this.#attempt,
+        paths: cutStates.all.map((state) => visited.pathTo(state)),
+      });
     this.#nextTrial(progress);
   }
 

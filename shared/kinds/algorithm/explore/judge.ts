@@ -57,6 +57,10 @@ export class StateJudge {
     return broken;
   }
 
+  isWaiting(state: State): boolean {
+    return this.#ends.isWaiting(state);
+  }
+
   #judgeAlways({ locals }: State): string | null {
     const { always, algorithm } = this.#model.rules;
     const all = locals.map(({ seen }) => (this.#isForStory ? seen.observed : this.#fields.watched(seen)));

@@ -7,7 +7,7 @@ import { counted } from "../../../text/phrases.ts";
 import { replayed } from "../search/replay.ts";
 import { mistake } from "../search/verdicts.ts";
 import type { AlgorithmInfo } from "../types.ts";
-import { type FoundBeyond, playsCutRuns, seedsBeyond } from "./beyond.ts";
+import { type FoundBeyond, playsCutRuns, searchesBeyond } from "./beyond.ts";
 import type { Bounds } from "./bounds.ts";
 import { boundDoubts, propertyDoubts, type Untested, untestedOf } from "./evidence.ts";
 import type { Expander } from "./expander.ts";
@@ -208,7 +208,7 @@ function counterexampleOf({ trails }: Exploration, { isConfirmed, searches }: En
 
 function endOf(exploration: Exploration, { searches, stop }: Ending): Outcome["ended"] {
   if (searches.at(-1)) return "violated";
-  return searches.length < seedsBeyond(exploration).length ? stop : (exploration.end ?? stop);
+  return searches.length < searchesBeyond(exploration).length ? stop : (exploration.end ?? stop);
 }
 
 function factsOf(exploration: Exploration, ending: Ending): Facts {

@@ -2,12 +2,15 @@
  * Plays a sample of runs to their ends, where the simulator judges `atEnd`.
  *
  * A node that waits for ever while it sends keep-alives never comes to rest, so a bound cuts each such run before
- * ./ends.ts can judge it. Here a run is cut after some random steps. Then its nodes restart, and it gets the whole calm.
+ * ./ends.ts can judge it. Here its nodes restart, and it gets the whole calm. The sample has runs that the exploration has
+ * cut while a property was false. It also has random runs, which get further than the bounds.
  */
 import { handSeed } from "../../../contract/by-hand.ts";
 import { type Draw, drawFrom } from "../../../draw.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import { simulate } from "../../../simulation/simulate.ts";
+import { Expander } from "./expander.ts";
+import type { CutRuns } from "./exploration.ts";
 import { calmMsOf } from "../scenario/default.ts";
 import { leastDetail, Model, type State, type Step } from "../search/model.ts";
 import { scenarioOf } from "../search/replay.ts";
@@ -35,9 +38,15 @@ const usefulActions = (model: Model, state: State): Step[] =>
     return next !== state.locals[action.node] || sends.length > 0;
   });
 
-function cutRun(model: Model, length: number, draw: Draw): { steps: Step[]; state: State } {
-  const steps: Step[] = [];
-  let state = model.first;
+/** It goes on at random until it has `length` steps. */
+function cutRun(
+  model: Model,
+  first: readonly Step[],
+  length: number,
+  draw: Draw,
+): { steps: Step[]; state: State } {
+  const steps = [...first];
+  let state = steps.reduce((reached, step) => model.next(reached, step), model.first);
   const count = (kind: Step["kind"]) => steps.filter((step) => step.kind === kind).length;
   const takeAll = (offered: () => readonly Step[]) => {
     for (let all = offered(); all.length > 0 && !state.last?.isMistake; all = offered()) {
@@ -60,9 +69,9 @@ function cutRun(model: Model, length: number, draw: Draw): { steps: Step[]; stat
   return { steps, state };
 }
 
-function playOut(model: Model, length: number, draw: Draw): Stuck | null {
+function playOut(model: Model, first: readonly Step[], length: number, draw: Draw): Stuck | null {
   const { algorithm, info } = model.rules;
-  const { steps, state } = cutRun(model, length, draw);
+  const { steps, state } = cutRun(model, first, length, draw);
   const atStart = model.first.locals.map(({ seen }) => seen.observed);
   // A property that is false from the start may count on the actions that are left.
   const due = info.atEnd.filter(
@@ -91,12 +100,24 @@ function playOut(model: Model, length: number, draw: Draw): Stuck | null {
 }
 
 /** The short runs come first. Null when none fails, and where time matters, which rules out a pass anyway. */
-export function stuckRun(rules: Rules, seed: number): Stuck | null {
+export function stuckRandomRun(rules: Rules, seed: number): Stuck | null {
   const model = rules.maxDelay === null ? withinDetail(() => new Model(rules, leastDetail(rules))) : null;
   if (model === null) return null;
   const draw = drawFrom(seed);
   for (let run = 1; run <= runsPerSeed; run++) {
-    const stuck = withinDetail(() => playOut(model, 2 * run, draw));
+    const stuck = withinDetail(() => playOut(model, [], 2 * run, draw));
+    if (stuck !== null) return stuck;
+  }
+  return null;
+}
+
+export function stuckCutRun(rules: Rules, { attempt, paths }: CutRuns): Stuck | null {
+  if (rules.maxDelay !== null) return null;
+  const expander = new Expander(rules, { self: 0, threads: 1 });
+  const draw = drawFrom(paths.length);
+  for (const path of paths) {
+    const { model, steps } = expander.cutRun(attempt, path);
+    const stuck = withinDetail(() => playOut(model, steps, 0, draw));
     if (stuck !== null) return stuck;
   }
   return null;

@@ -61,20 +61,22 @@ export class Successors {
     this.#hasUniqueValues = model.rules.actions.some(({ values }) => values === "unique");
   }
 
-  /** Throws NeedsDetail and Refuted. */
-  each(point: Point, visit: Visit): void {
+  /** True when the bound on timeouts has kept a timer from firing. Throws NeedsDetail and Refuted. */
+  each(point: Point, visit: Visit): boolean {
     const model = this.#model;
     const { state } = point;
     const { actions, timeouts, crashes } = this.#bounds;
     const mayCrash = model.rules.crashes > 0 && model.mayCrash(state);
     const splits = mayCrash && point.crashes < crashes && model.rules.links !== "lossy";
     for (const message of model.deliveries(state)) this.#handle(point, message, 0, splits, visit);
+    let isCut = false;
     for (const timer of model.timers(state)) {
       const { longestMs } = state.locals[timer.node]!.timers.find(({ name }) => name === timer.name)!;
       const isCounted = timeouts !== Infinity && (longestMs >= 1 || state.clock !== null);
-      if (isCounted && point.timeouts >= timeouts) this.cut.add("timeouts");
+      if (isCounted && point.timeouts >= timeouts) isCut = true;
       else this.#handle(point, timer, Number(isCounted), splits, visit);
     }
+    if (isCut) this.cut.add("timeouts");
     if (state.acts.reduce((sum, count) => sum + count, 0) < actions)
       for (const action of model.actions(state)) this.#handle(point, action, 0, splits, visit);
     else if (!this.cut.has("actions") && model.actions(state).length > 0) this.cut.add("actions");
@@ -87,6 +89,7 @@ export class Successors {
     }
     const us = model.waitUs(state);
     if (us > 0) this.#take(point, { kind: "wait", us }, 0, 0, visit);
+    return isCut;
   }
 
   #fault(point: Point, input: Input, visit: Visit): void {

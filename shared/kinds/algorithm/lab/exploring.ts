@@ -5,7 +5,7 @@
 import type { JobParams, JobResults } from "../../../contract/algorithm.ts";
 import { minimisedToYaml } from "../../../scenario/write.ts";
 import { chunkStatesAlone, exploreAlone } from "../explore/alone.ts";
-import { type FoundBeyond, searchBeyond, seedsBeyond } from "../explore/beyond.ts";
+import { type FoundBeyond, searchBeyond, searchesBeyond } from "../explore/beyond.ts";
 import { Expander } from "../explore/expander.ts";
 import { Exploration } from "../explore/exploration.ts";
 import { outcomeOf, storyOfTrails, widthText } from "../explore/outcome.ts";
@@ -45,11 +45,11 @@ export function exploreOn(job: Job, params: Params): JobResults["algorithm.explo
   // It is of no use after an exception.
   endExploration();
   const untilMs = job.elapsedMs() + sliceMs;
-  const nextSeed = () => (searches.at(-1) ? undefined : seedsBeyond(exploration)[searches.length]);
-  const seed = nextSeed();
-  if (seed === undefined) exploreAlone(exploration, expander, () => job.elapsedMs() < untilMs);
-  else searches.push(searchBeyond(rules, seed));
-  const isOver = (exploration.end !== null && nextSeed() === undefined) || exploration.trails !== null;
+  const nextSearch = () => (searches.at(-1) ? undefined : searchesBeyond(exploration)[searches.length]);
+  const search = nextSearch();
+  if (search === undefined) exploreAlone(exploration, expander, () => job.elapsedMs() < untilMs);
+  else searches.push(searchBeyond(rules, search));
+  const isOver = (exploration.end !== null && nextSearch() === undefined) || exploration.trails !== null;
   if (!isOver) current = own;
   const story = exploration.trails && storyOfTrails(expander, exploration.trails);
   const scenario = story ? minimisedToYaml(story) : (searches.at(-1)?.story ?? null);

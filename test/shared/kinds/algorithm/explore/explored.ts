@@ -3,7 +3,7 @@ import { exploreAlone } from "../../../../../shared/kinds/algorithm/explore/alon
 import {
   type FoundBeyond,
   searchBeyond,
-  seedsBeyond,
+  searchesBeyond,
 } from "../../../../../shared/kinds/algorithm/explore/beyond.ts";
 import type { GivenBounds } from "../../../../../shared/kinds/algorithm/explore/bounds.ts";
 import { Expander } from "../../../../../shared/kinds/algorithm/explore/expander.ts";
@@ -25,7 +25,8 @@ export function explored(rules: Rules, bounds: GivenBounds, budget: StateBudget)
   const expander = new Expander(rules, { self: 0, threads: 1 });
   exploreAlone(exploration, expander, () => true);
   const searches: (FoundBeyond | null)[] = [];
-  for (const seed of seedsBeyond(exploration)) if (!searches.at(-1)) searches.push(searchBeyond(rules, seed));
+  for (const search of searchesBeyond(exploration))
+    if (!searches.at(-1)) searches.push(searchBeyond(rules, search));
   const story = exploration.trails ? storyOfTrails(expander, exploration.trails) : searches.at(-1);
   return outcomeOf(exploration, { ...rules, stop: "time", searches, isConfirmed: Boolean(story) });
 }

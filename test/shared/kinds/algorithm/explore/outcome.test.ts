@@ -303,3 +303,39 @@ it.each([
   expect(outcome.verdict).toBe(verdict);
   expect(outcome.sentences.join(" ")).toMatch(/apart from a sample|beyond the finished bounds/);
 });
+
+it.each([
+  [Infinity, "violated"],
+  [3, "holds"],
+])(
+  "plays its own cut runs: after one order in 720, a node waits for %d keep-alives, and that %s",
+  (needed, verdict) => {
+    const parts = [1, 2, 3, 4, 5, 6];
+    const definition: Algorithm<
+      { PART: { part: number } },
+      { seen: number; inOrder: boolean; beats: number }
+    > = {
+      nodes: ["A", "B"],
+      links: "unordered",
+      state: () => ({ seen: 0, inOrder: true, beats: 0 }),
+      inputs: { go: { nodes: ["A"], times: 1 } },
+      actions: { go: ({ send }) => parts.forEach((part) => send("B", "PART", { part })) },
+      on: {
+        PART({ state, after }, { part }) {
+          state.inOrder &&= part === parts.length - state.seen++;
+          if (part !== 1 || !state.inOrder) return;
+          state.beats = 1;
+          after(100, "beat");
+        },
+      },
+      timers: {
+        beat({ state, after }) {
+          state.beats = state.beats < needed ? state.beats + 1 : 0;
+          if (state.beats > 0) after(100, "beat");
+        },
+      },
+      atEnd: { "nobody waits": (all) => all.every(({ state }) => state.beats === 0) },
+    };
+    expect(explored(rulesFor(loaded(definition)), {}, smallBudget).verdict).toBe(verdict);
+  },
+);
