@@ -69,3 +69,10 @@ export function cutAtPassword(data: string): string {
   const end = found === null ? text.length : found.index + found[0].length;
   return end === text.length ? text : `${text.slice(0, end)} ${hidden}`;
 }
+
+/** The value of a setting as it is recorded. A switch and an empty text are not passwords. */
+export function hideSetting<Value>(name: string, value: Value): Value | string {
+  if (typeof value === "boolean" || value === "") return value;
+  if (mentionsPassword(name)) return hidden;
+  return typeof value === "string" ? hideInUrls(value) : value;
+}

@@ -4,10 +4,28 @@ import type { SimulatedKind } from "../../../lab/simulated/kind.ts";
 import type { KindSaving } from "../../../scenario/from-session/types.ts";
 import type { DetailOf } from "../../../trace/typed.ts";
 import { isSystemKind } from "../kind.ts";
+import { hideSetting } from "../passwords.ts";
 import type { SystemInfo } from "../schema.ts";
 import { systemNodes, systemRequests, systemTraits } from "../traits.ts";
 import { refusalForSystem } from "./refusals.ts";
 import { systemFeatures } from "./settings.ts";
+
+/** A session is shared, and no run is repeated from it. The window needs the real values, to start the servers again. */
+function withoutPasswords(settings: NamedSettings["settings"], system: SystemInfo) {
+  const given = Object.entries(settings).map(([name, value]) => [name, hideSetting(name, value)]);
+  const declared = Object.entries(system.settings).map(([name, setting]) => [
+    name,
+    {
+      ...setting,
+      default: hideSetting(name, setting.default),
+      ...(setting.choices && { choices: setting.choices.map((choice) => hideSetting(name, choice)) }),
+    },
+  ]);
+  return {
+    settings: Object.fromEntries(given),
+    system: { ...system, settings: Object.fromEntries(declared) },
+  };
+}
 
 /** Their settings come from the system file, which only the installed lab can read. */
 export const systemLab: KindLab<NamedSettings & { readonly system?: SystemInfo | undefined }> = {
@@ -17,8 +35,15 @@ export const systemLab: KindLab<NamedSettings & { readonly system?: SystemInfo |
   labKindOf(given) {
     const { kind, settings } = given;
     const system = given.system!;
+    const { state, recorded } = shownAs({
+      kind,
+      features: systemFeatures(system),
+      settings,
+      system: { ...system },
+    });
     return {
-      ...shownAs({ kind, features: systemFeatures(system), settings, system: { ...system } }),
+      state,
+      recorded: { ...recorded, ...withoutPasswords(settings, system) },
       requests: systemRequests,
       timers: null,
       refusal: (command, lacked, params) => refusalForSystem(system, command, lacked, params),

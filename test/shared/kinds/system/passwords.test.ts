@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { systemLab } from "../../../../shared/kinds/system/lab/lab.ts";
 import { hidePasswords, passwordHider } from "../../../../shared/kinds/system/passwords.ts";
 
 it.each([
@@ -40,4 +41,28 @@ it.each([
   'invalid input syntax for type integer: "hunter2"',
 ])("leaves %j as it is", (line) => {
   expect(hidePasswords(line)).toBe(line);
+});
+
+it("records no password of a setting, and keeps it for the next start", () => {
+  const settings = {
+    "db-password": "hunter2",
+    url: "redis://:hunter2@cache",
+    "asks-password": true,
+    mode: "fast",
+  };
+  const declared = { "db-password": { default: "hunter2", about: "", choices: ["hunter2", "hunter22"] } };
+  const system = {
+    name: "Shop",
+    about: "",
+    nodes: ["A"],
+    settings: declared,
+    operations: [],
+    leaders: [],
+    hasDriver: false,
+    hasUdp: false,
+  };
+  const { recorded, state } = systemLab.labKindOf({ kind: "/shop.yaml", settings, system });
+  expect(JSON.stringify(recorded)).not.toContain("hunter2");
+  expect(recorded).toMatchObject({ settings: { "db-password": "***", "asks-password": true, mode: "fast" } });
+  expect(state).toMatchObject({ settings });
 });
