@@ -11,7 +11,7 @@ import { listed } from "../text/listed.ts";
 import { type Band, bands } from "./bands.ts";
 import { detailOf, fieldOf } from "./typed.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
-import { EventLog } from "./event-log.ts";
+import { EventLog, lowerBound } from "./event-log.ts";
 import { type Hits, Traffic } from "./fault-hits.ts";
 import type { FaultImpact } from "./fault-impact.ts";
 import { faultIntervals, isSetting } from "./fault-intervals.ts";
@@ -68,6 +68,9 @@ export interface RecordedRun {
     readonly invokedAt: TimeMs;
     readonly returnedAt: TimeMs | null;
     readonly outcome?: string;
+    readonly call?: {
+      readonly request: { readonly kind: string; readonly request?: { readonly kind: string } };
+    };
     readonly answer?: { readonly request?: string } | null;
   }[];
   readonly span?: { readonly from: TimeMs; readonly to: TimeMs };
@@ -136,11 +139,39 @@ function caseOfAct(event: RecordedEvent, acts: readonly RecordedEvent[], traffic
   // A loss of answers lasts until the lab ends it, or until it has taken as many as it may.
   const loss = detailOf(event, "lose-answers");
   const lost = traffic.answersLostBy(event);
-  const carriedOut = lost.filter((each) => detailOf(each, "answer-lost").effect !== "refused");
+  const counted = lost.filter((each) => {
+    const { effect = "write" } = detailOf(each, "answer-lost");
+    return loss.after === undefined ? effect === "write" : effect !== "refused";
+  });
   const ending = acts.find((act) => detailOf(act, "end-answer-loss").ids?.includes(loss.id ?? 0));
-  const end = (carriedOut[(loss.times ?? Infinity) - 1] ?? ending)?.at ?? Infinity;
-  const source = { lostAnswers: carriedOut.length };
+  // One that has only met possible writes stays in force, but does nothing after its last answer.
+  const taken = counted.length > 0 ? counted : lost.filter(isOfPossibleWrite);
+  const end = (taken.length >= (loss.times ?? Infinity) ? taken.at(-1) : ending)?.at ?? Infinity;
+  const source = { lostAnswers: counted.length };
   return { name: describeAnswerLoss(loss), kind: "answers", event, end, links, source, lost };
+}
+
+export const isOfPossibleWrite = (lost: RecordedEvent): boolean =>
+  detailOf(lost, "answer-lost").effect === "unknown";
+
+/**
+ * Whether a loss that met only possible writes could have hit a known one: the operations that it met make such a write
+ * at other times, over the same link. If not, a function or a script may be their only way to write.
+ */
+function hasMissedWrite(lost: readonly RecordedEvent[], record: RecordedRun, traffic: Traffic): boolean {
+  const start = startOf(record);
+  const kindsAt = (times: readonly TimeMs[]) =>
+    new Set(
+      record.calls
+        .filter(({ invokedAt, returnedAt }) => {
+          const next = times[lowerBound(times, (at) => at < start + invokedAt)];
+          return next !== undefined && next <= start + (returnedAt ?? Infinity);
+        })
+        .map(({ call }) => call?.request.request?.kind ?? call?.request.kind),
+    );
+  const writes = traffic.writesBeside(lost).filter((at) => at >= start);
+  const met = kindsAt(lost.map(({ at }) => at));
+  return writes.length > 0 && (met.size === 0 || !met.isDisjointFrom(kindsAt(writes)));
 }
 
 function withHits(fault: Uncounted, record: RecordedRun, eventLog: EventLog, traffic: Traffic): FaultCase {
@@ -158,7 +189,9 @@ function withHits(fault: Uncounted, record: RecordedRun, eventLog: EventLog, tra
   // A pause also stops a node's timers, so it needs no traffic.
   const hasMissed = links.size > 0 && hits.messages === 0 && !hits.clientRequests && !isPartial;
   let impact: FaultImpact | undefined;
+  const possible = hits.lostAnswers === 0 ? named.lost!.filter(isOfPossibleWrite) : [];
   if (hasMissed && traffic.areIndependent) impact = "moot";
+  else if (possible.length > 0) impact = hasMissedWrite(possible, record, traffic) ? "idle" : "moot";
   else if (hasMissed || isUnused || (hits.lostAnswers ?? hits.resetConnections) === 0) impact = "idle";
   else if (event.name === "rule" && hits.messages) impact = "hit";
   else if (hits.lostAnswers || calls.some((call) => call.outcome === "unknown" && call.invokedAt < from))

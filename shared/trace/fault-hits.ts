@@ -16,7 +16,7 @@ export interface Hits {
   /** The operations whose client dialled another node over one of its links. Their bytes are not recorded. */
   readonly clientRequests?: number;
   readonly resetConnections?: number;
-  /** Without those to refused commands. */
+  /** Those to known writes, or to the requests that `after` names and that were carried out. */
   readonly lostAnswers?: number;
 }
 
@@ -107,6 +107,16 @@ export class Traffic {
   answersLostBy(loss: RecordedEvent): RecordedEvent[] {
     const { id } = detailOf(loss, "lose-answers");
     return this.#stopped.filter((event) => isLostAnswer(event) && detailOf(event, "answer-lost").loss === id);
+  }
+
+  /** When the callers of these lost answers have sent a known write to the same servers. */
+  writesBeside(lost: readonly RecordedEvent[]): TimeMs[] {
+    const links = new Set(lost.map((event) => `${detailOf(event, "answer-lost").caller}>${event.node}`));
+    return this.#events
+      .filter(
+        (event) => event.type === "send" && event.detail?.["write"] === true && links.has(linkOf(event)),
+      )
+      .map(({ at }) => at);
   }
 
   /** How many messages the rule that began with this act has dropped before its end. */

@@ -29,6 +29,8 @@ export interface Decoded {
   readonly isHeartbeat?: true;
   /** It only leads up to another message, which names a transfer that has both. */
   readonly isPreamble?: true;
+  /** A request that is known to ask for a change, such as an INSERT. */
+  readonly isWrite?: true;
   /** A whole statement or command with its parameters. Its number is 0 if no answer is due, as in replication. */
   readonly statement?: StatementPart;
   /** A statement can have several, such as a warning and a result. */

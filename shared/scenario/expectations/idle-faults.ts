@@ -2,7 +2,7 @@
  * Idle faults: names the faults of steps that tested nothing. A storm draws many faults, and some may miss. A fault
  * that somebody wrote is what the run is about, so no other fault makes up for it.
  */
-import { type FaultCase, faultsIn } from "../../trace/fault-cases.ts";
+import { type FaultCase, faultsIn, isOfPossibleWrite } from "../../trace/fault-cases.ts";
 import type { RunRecord, RunVerdict } from "../run.types.ts";
 
 /** One for each name. All faults of its action must be idle, and so must its repetitions. */
@@ -15,8 +15,10 @@ function idleByHand(faults: readonly FaultCase[], isIdle: (fault: FaultCase) => 
   return [...new Map(idle.map((fault) => [fault.name, fault])).values()];
 }
 
-function describeIdle({ name, kind, links, isUnused, impact }: FaultCase): string {
+function describeIdle({ name, kind, links, isUnused, impact, lost }: FaultCase): string {
   const fault = `The fault "${name}"`;
+  if (lost?.some(isOfPossibleWrite))
+    return `${fault} lost no answer to a known write, and the lab cannot tell whether the other requests wrote: name the write with "after"${impact === "idle" ? ', or give the fault "times" and more requests' : ""}.`;
   if (kind === "answers")
     return `${fault} lost no answer to a request that was carried out: check that "from" is the caller, "to" is the node that answers, and such a request is made meanwhile.`;
   if (impact === "moot") return `${fault} tested nothing, because the nodes never talk to each other.`;

@@ -7,7 +7,7 @@ const pay = { do: { call: { node: "api", request: { kind: "pay", key: "invoice-0
 const lostAnswer: Script = {
   name: "an answer is lost",
   loadFor: "2s",
-  steps: [{ after: "300ms", do: { "lose-answers": { from: "api", to: "db", times: 1 } } }, pay],
+  steps: [{ after: "300ms", do: { "lose-answers": { from: "api", to: "db", times: 1 } } }, pay, pay],
 };
 const outage: Script = {
   name: "the database restarts",
@@ -28,6 +28,13 @@ export const till = application("till", "postgres", [
   ["none", "valid", undefined, { script: lostAnswer, prints: /lost 1 answer/ }],
   ["retries-with", "invalid", /charged 2 times/, { script: lostAnswer }],
   ["retries-function", "invalid", /charged 2 times/, { script: lostAnswer }],
+  ["rounds-and-retries", "invalid", /charged 2 times/, { script: lostAnswer }],
+  [
+    "function",
+    "valid",
+    undefined,
+    { script: lostAnswer, prints: /0 of 1 tested.* warning .* cannot tell whether/ },
+  ],
   ["none", "valid", undefined, { script: outage, prints: /worker ended with exit code 1, and is started/ }],
   [
     "unhandled-error",

@@ -11,12 +11,22 @@ export interface Exchange {
   /** The text in which `after` is searched. It may have passwords, and is never recorded. */
   readonly words: string;
   readonly effect: Effect;
+  /** For "unknown": the functions, scripts or commands that may have written, without their arguments. Never recorded. */
+  readonly doubts?: readonly string[];
 }
 
 export type OnExchange = (exchange: Exchange) => void;
 
-/** The one that is more surely a write. Of two equal ones, the later. */
-export const stronger = <Each extends { readonly effect: Effect }>(
+/** The lab tells so many possible writes apart. */
+export const doubtsMax = 32;
+
+/** The one that is more surely a write. Of two equal ones the later, with the doubts of both. */
+export function stronger<Each extends Pick<Exchange, "effect" | "doubts">>(
   earlier: Each | undefined,
   later: Each,
-): Each => (earlier && effects.indexOf(earlier.effect) > effects.indexOf(later.effect) ? earlier : later);
+): Each {
+  if (earlier === undefined) return later;
+  if (effects.indexOf(earlier.effect) > effects.indexOf(later.effect)) return earlier;
+  if (earlier.doubts === undefined || later.effect !== "unknown") return later;
+  return { ...later, doubts: [...new Set([...earlier.doubts, ...(later.doubts ?? [])])].slice(0, doubtsMax) };
+}

@@ -27,6 +27,7 @@ const requestNames = new Map([
   [80_877_104, "GSS_REQUEST"],
 ]);
 const replicationCommand = /^(?:IDENTIFY_SYSTEM|START_REPLICATION|BASE_BACKUP|TIMELINE_HISTORY|\w+_SLOT)\b/u;
+const writingStatement = /^\s*(?:insert|update|delete|merge)\s/iu;
 /** The parts of an answer that come before its result. */
 const preambles = /^(?:PARSE_COMPLETE|BIND_COMPLETE|NO_DATA|COLUMNS|ROW)$/u;
 const keptBytes = 16_384;
@@ -102,7 +103,12 @@ function* frame(input: Input, names: ReadonlyMap<string, string>) {
 
 function requestOf(name: string, { number, text, isUnpaired }: Execution): Decoded {
   const statement = { ...statementPart(number, text), ...(isUnpaired && { unpaired: true as const }) };
-  return { name: replicationCommand.exec(text)?.[0] ?? name, text: readable(text).trimEnd(), statement };
+  return {
+    name: replicationCommand.exec(text)?.[0] ?? name,
+    text: readable(text).trimEnd(),
+    statement,
+    ...(writingStatement.test(text) && { isWrite: true }),
+  };
 }
 
 /** A pool has many connections, so the result of a bound statement names that statement. */

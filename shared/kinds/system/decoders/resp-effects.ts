@@ -1,6 +1,6 @@
 /** Tells what the commands of one connection to Redis have changed. */
 import type { Decoded } from "../types.ts";
-import { type Effect, type Exchange, type OnExchange, stronger } from "./effects.ts";
+import { type Exchange, type OnExchange, stronger } from "./effects.ts";
 
 /** Those with the flag `readonly` in the answer to COMMAND. */
 const reads = `BITCOUNT BITFIELD_RO BITPOS DBSIZE DUMP EVALSHA_RO EVAL_RO EXISTS EXPIRETIME FCALL_RO GEODIST GEOHASH
@@ -14,9 +14,20 @@ const reads = `BITCOUNT BITFIELD_RO BITPOS DBSIZE DUMP EVALSHA_RO EVAL_RO EXISTS
 const housekeeping = `ASKING AUTH CLIENT CLUSTER COMMAND CONFIG DISCARD ECHO HELLO INFO LASTSAVE MONITOR MULTI PING PSYNC
   PUBSUB QUIT READONLY READWRITE REPLCONF RESET ROLE SCRIPT SELECT SENTINEL SLOWLOG TIME UNWATCH WAIT WAITAOF WATCH`;
 const harmless = new Set(`${reads} ${housekeeping}`.split(/\s+/u));
+/**
+ * Those with the flag `write`, and those that publish. Some with that flag, such as SORT, write only with an option, and
+ * are left out. A command that is in neither list may be a write.
+ */
+export const writeCommands: ReadonlySet<string> = new Set(
+  `APPEND BITOP BLMOVE BLMPOP BLPOP BRPOP BRPOPLPUSH BZMPOP BZPOPMAX BZPOPMIN COPY DECR DECRBY DEL EXPIRE EXPIREAT
+  FLUSHALL FLUSHDB GEOADD GEOSEARCHSTORE GETDEL GETSET HDEL HINCRBY HINCRBYFLOAT HMSET HSET HSETNX INCR INCRBY
+  INCRBYFLOAT LINSERT LMOVE LMPOP LPOP LPUSH LPUSHX LREM LSET LTRIM MIGRATE MOVE MSET MSETNX PERSIST PEXPIRE PEXPIREAT
+  PFADD PFMERGE PSETEX RENAME RENAMENX RESTORE RPOP RPOPLPUSH RPUSH RPUSHX SADD SDIFFSTORE SET SETBIT SETEX SETNX
+  SETRANGE SINTERSTORE SMOVE SPOP SREM SUNIONSTORE SWAPDB UNLINK XACK XADD XAUTOCLAIM XCLAIM XDEL XREADGROUP XSETID
+  XTRIM ZADD ZDIFFSTORE ZINCRBY ZINTERSTORE ZMPOP ZPOPMAX ZPOPMIN ZRANGESTORE ZREM ZREMRANGEBYLEX ZREMRANGEBYRANK
+  ZREMRANGEBYSCORE ZUNIONSTORE PUBLISH SPUBLISH`.split(/\s+/u),
+);
 const script = /^(?:EVAL|EVALSHA|FCALL)$/u;
-/** They read or write, by their options. A dot marks the command of a module. */
-const ambiguous = /^(?:SORT|BITFIELD|GETEX|GEORADIUS\w*|ACL|FUNCTION)$|\./u;
 /** After another error, a script may have done a part of its work. */
 const notStarted = /^(?:NOSCRIPT|NOAUTH|NOPERM|LOADING|BUSY|READONLY|MASTERDOWN|MOVED|ASK|CLUSTERDOWN)$/u;
 /** With the answer nil, these have done nothing. */
@@ -29,9 +40,18 @@ interface Reply {
   readonly isNil: boolean;
 }
 
-function effectOf({ name, isHeartbeat }: Decoded): Effect {
-  if (isHeartbeat || harmless.has(name)) return "none";
-  return script.test(name) || ambiguous.test(name) ? "unknown" : "write";
+/** `first`: its first argument, which is the text, the hash or the name of a script. */
+type Command = Decoded & { readonly first: string | undefined };
+
+function effectOf(
+  { name, isHeartbeat, first, statement }: Command,
+  { isNil }: Reply,
+): Pick<Exchange, "effect" | "doubts"> {
+  if (isHeartbeat || harmless.has(name)) return { effect: "none" };
+  // Without the option GET, nil means that the condition of a SET has failed. The text may be cut before that option.
+  const mayHaveFailed = name === "SET" && isNil && !/ GET\b/iu.test(statement?.text ?? "");
+  if (writeCommands.has(name) && !mayHaveFailed) return { effect: "write" };
+  return { effect: "unknown", doubts: [script.test(name) ? `${name} ${first}` : name] };
 }
 
 /** An EXEC has the name and the effect of what was queued. */
@@ -44,10 +64,10 @@ export class RespEffects {
   }
 
   /** `command` is missing if too many were waiting. */
-  answered(command: Decoded | undefined, reply: Reply): void {
+  answered(command: Command | undefined, reply: Reply): void {
     const name = command?.name ?? "a request";
     const words = command?.statement?.text ?? "";
-    let exchange: Exchange = { name, words, effect: command ? effectOf(command) : "unknown" };
+    let exchange: Exchange = { name, words, ...(command ? effectOf(command, reply) : { effect: "unknown" }) };
     if (reply.name === "QUEUED") {
       this.#queued = stronger(this.#queued, exchange);
       return;
@@ -56,6 +76,8 @@ export class RespEffects {
     if (name === "MULTI" && !reply.isError) this.#queued = undefined;
     const isRefused = reply.isError && (!script.test(name) || notStarted.test(reply.name));
     const isIdle = reply.isNil && idleWithNil.test(name);
-    this.#onExchange({ ...exchange, effect: isRefused ? "refused" : isIdle ? "none" : exchange.effect });
+    this.#onExchange(
+      isRefused || isIdle ? { name: exchange.name, words, effect: isRefused ? "refused" : "none" } : exchange,
+    );
   }
 }

@@ -16,7 +16,7 @@ import {
   statementPart,
   Unanswered,
 } from "./input.ts";
-import { RespEffects } from "./resp-effects.ts";
+import { RespEffects, writeCommands } from "./resp-effects.ts";
 import { ReplyMode, subscription, Subscriptions } from "./resp-modes.ts";
 import { compactCode, latin1, readable, statementLettersMax } from "./text.ts";
 
@@ -52,7 +52,9 @@ export function respDecoder(onExchange?: OnExchange): Decoder {
   const effects = onExchange && new RespEffects(onExchange);
   const replyMode = new ReplyMode();
   let subscriptions = new Subscriptions();
-  const unanswered = new Unanswered<Command & { readonly arity: number }>();
+  const unanswered = new Unanswered<
+    Command & { readonly arity: number; readonly first: string | undefined }
+  >();
   let count = 0;
   /** The answer to EXEC has the answers to all commands since MULTI. */
   let hasSecretQueued = false;
@@ -75,7 +77,7 @@ export function respDecoder(onExchange?: OnExchange): Decoder {
       if (isPoll(message)) message = question(message);
       hasSecretQueued = message.name !== "MULTI" && (hasSecretQueued || message.isSecret === true);
       if (message.name === "EXEC") message = { ...message, isSecret: hasSecretQueued };
-      if (isAnswered && !unanswered.add({ ...message, arity: value.length - 1 })) {
+      if (isAnswered && !unanswered.add({ ...message, arity: value.length - 1, first: value.words[1] })) {
         // A count cannot stand for a command with several replies.
         demand(!subscription.test(message.name));
         if (message.statement) message = { ...message, statement: { ...message.statement, unpaired: true } };
@@ -205,6 +207,7 @@ function commandOf({ words }: Value, number: number): Command {
     text,
     statement: statementPart(subscription.test(name) ? 0 : number, wholeText(shown)),
     isSecret: hasPassword || words.some(mentionsPassword),
+    ...(writeCommands.has(name) && { isWrite: true }),
     // A transaction is one chunk, and is named after what it does.
     ...(name === "MULTI" && { isPreamble: true }),
   };

@@ -39,7 +39,7 @@ const requestsShownMax = 4;
 const effectNotes: Record<string, string> = {
   none: " that committed nothing",
   refused: " that the server refused",
-  unknown: " that may have only read",
+  unknown: " of which the lab cannot tell whether it wrote",
 };
 
 function countRequests(lost: readonly RecordedEvent[]): LostRequests[] {

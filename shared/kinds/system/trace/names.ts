@@ -27,6 +27,7 @@ const statementParts = optional(list(object({ number, text, unpaired: mark })));
  * `chunks`: under load, it stands for this many transfers, of which it was the last.
  * `statements` and `answers`: those of a database that end in it. An answer has the `connection` and the number of its
  * statement. The answer to an `unpaired` statement is not decoded, because too many were waiting.
+ * `write`: one of its statements is known to ask for a change.
  * `undecoded`: the number of its connection, if the decoder has given up on that here.
  */
 const transfer = {
@@ -37,6 +38,7 @@ const transfer = {
   messages: optional(number),
   heartbeat: mark,
   held: mark,
+  write: mark,
   connection: optional(number),
   statements: statementParts,
   answers: statementParts,

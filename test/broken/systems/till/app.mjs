@@ -14,7 +14,9 @@ const payments = {
   "retries-with":
     "with p as (insert into payments values ($1) on conflict (invoice) do update set charges = 2) select",
   "retries-function": "select pay($1)",
+  function: "select pay_once($1)",
 };
+payments["rounds-and-retries"] = payments["retries-with"];
 
 async function schema() {
   await db.query(
@@ -22,6 +24,8 @@ async function schema() {
   );
   await db.query(`create function pay(text) returns void language sql as
     'insert into payments values ($1) on conflict (invoice) do update set charges = 2'`);
+  await db.query(`create function pay_once(text) returns void language sql as
+    'insert into payments values ($1) on conflict do nothing'`);
   await db.end();
 }
 
@@ -29,6 +33,7 @@ async function answer({ method, url }) {
   const invoice = url.slice(1);
   if (method === "GET")
     return (await db.query("select charges from payments where invoice = $1", [invoice])).rows;
+  if (MISTAKE === "rounds-and-retries") await db.query("select round(39.9)");
   const pay = () => db.query(payments[MISTAKE] ?? payments.none, [invoice]);
   await pay().catch(pay);
   return "paid";

@@ -89,6 +89,9 @@ it.each([
   ["EVALSHA a 0", "-ERR in line 2", "unknown"],
   ["INCR k", "-READONLY No", "refused"],
   ["INCR k", ":-1", "write"],
+  ["VSIM k ELE a", "*0", "unknown"],
+  ["SET k 1 NX", "$-1", "unknown"],
+  ["SET k 1 GET", "$-1", "write"],
   ["ZCOUNT k 0 1", ":1", "none"],
   ["BRPOP k 1", "*-1", "none"],
   ["MULTI;GET k;EXEC", "+OK;+QUEUED;*1;:1", "none"],
@@ -136,4 +139,22 @@ it("finds whole words in any case, and has no wildcards", () => {
     false,
     false,
   ]);
+});
+
+it.each([
+  ["select round(a) from t where k = 'x1'", "SELECT 1", ["round"]],
+  ["select Pay(round(1)), count(*)", "SELECT 1", ["pay", "round"]],
+  ["call report(1)", "CALL", ["CALL", "report"]],
+  ["do $$ begin end $$", "DO", ["DO"]],
+  ["update jobs set a = 1 where false", "UPDATE 0", ["UPDATE"]],
+  ["insert into t values (1) on conflict do nothing", "INSERT 0 0", ["INSERT"]],
+])("cannot tell whether %s wrote, and names the reason without its values", (statement, tag, doubts) => {
+  expect(sql(statement, tag, "I")).toMatchObject({ effect: "unknown", doubts });
+});
+
+it("keeps all possible writes of a transaction, and tells scripts apart", () => {
+  const ask = connect("postgres");
+  for (const text of ["select pay(1)", "select round(1)"]) sql(text, "SELECT 1", "T", ask);
+  expect(sql("commit", "COMMIT", "I", ask)!.doubts).toEqual(["pay", "round"]);
+  expect(redis(["EVALSHA", "a1", "1", "k"])!.doubts).toEqual(["EVALSHA a1"]);
 });

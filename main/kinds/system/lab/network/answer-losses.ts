@@ -5,11 +5,14 @@
  * PostgreSQL's names a COMMIT, and tells whether a transaction is still open. Losing all bytes from the start would
  * stop the handshake, and no request would arrive.
  *
+ * Only a known write uses up `times`, or a request that `after` names. A function or a script may only read, and the write
+ * may come after it, or be another function. So each possible write has its own count, and then gets through.
+ *
  * A reset is the default: it needs no time-out in the caller. A silent connection is reset when the fault is ended, so
  * that a caller without a time-out recovers.
  */
 import type { AnswerLoss } from "../../../../../shared/faults/connections.ts";
-import type { Exchange } from "../../../../../shared/kinds/system/decoders/effects.ts";
+import { doubtsMax, type Exchange } from "../../../../../shared/kinds/system/decoders/effects.ts";
 import { matcherOf } from "../../../../../shared/kinds/system/exchange.ts";
 import type { Links, Party } from "./links.ts";
 import type { Target } from "./target.ts";
@@ -22,6 +25,8 @@ export interface LossInForce extends AnswerLoss {
   left: number;
   /** Refusals that `after` names have their own count, so that the request which follows them is still hit. */
   refusalsLeft: number;
+  /** How many answers it has taken of each possible write. */
+  readonly doubtsTaken: Map<string, number>;
 }
 
 export class AnswerLosses {
@@ -38,7 +43,14 @@ export class AnswerLosses {
 
   add(id: number, loss: AnswerLoss): void {
     const left = loss.times ?? Infinity;
-    this.#all.push({ ...loss, id, matches: matcherOf(loss.after), left, refusalsLeft: left });
+    this.#all.push({
+      ...loss,
+      id,
+      matches: matcherOf(loss.after),
+      left,
+      refusalsLeft: left,
+      doubtsTaken: new Map(),
+    });
     this.isActive = true;
   }
 
@@ -56,18 +68,12 @@ export class AnswerLosses {
   take(caller: Party, { server }: Target, exchange: Exchange): LossInForce | undefined {
     if (caller.kind === "node" && caller.node === server.node) return undefined;
     const [location, kind] = [this.#links.locationOf(caller), isClient(caller) ? "clients" : "nodes"];
-    const isRefused = exchange.effect === "refused";
-    const loss = this.#all.find(
-      ({ from = location, to = server.node, callers = kind, share = 1, left, refusalsLeft, matches }) =>
-        left > 0 &&
-        (!isRefused || refusalsLeft > 0) &&
-        from === location &&
-        to === server.node &&
-        callers === kind &&
-        matches(exchange) &&
-        Math.random() < share,
-    );
-    if (loss !== undefined) loss[isRefused ? "refusalsLeft" : "left"] -= 1;
+    const loss = this.#all.find((each) => {
+      const { from = location, to = server.node, callers = kind, share = 1, matches } = each;
+      const isOnWay = from === location && to === server.node && callers === kind;
+      return isOnWay && hasRoom(each, exchange) && matches(exchange) && Math.random() < share;
+    });
+    if (loss !== undefined) count(loss, exchange);
     return loss;
   }
 
@@ -91,3 +97,24 @@ export class AnswerLosses {
 }
 
 const isClient = ({ kind }: Party): boolean => kind === "client" || kind === "outsider";
+
+/** Null unless the loss takes the exchange as a possible write. */
+const doubtsOf = ({ after }: LossInForce, { name, effect, doubts = [name] }: Exchange) =>
+  after === undefined && effect === "unknown" ? doubts : null;
+
+function hasRoom(loss: LossInForce, exchange: Exchange): boolean {
+  const { left, refusalsLeft, doubtsTaken, times } = loss;
+  if (left === 0) return false;
+  if (exchange.effect === "refused") return refusalsLeft > 0;
+  if (times === undefined) return true;
+  const isOpen = (doubt: string) =>
+    doubtsTaken.has(doubt) ? doubtsTaken.get(doubt)! < times : doubtsTaken.size < doubtsMax;
+  return doubtsOf(loss, exchange)?.some(isOpen) ?? true;
+}
+
+function count(loss: LossInForce, exchange: Exchange): void {
+  if (loss.times === undefined) return;
+  const doubts = doubtsOf(loss, exchange);
+  if (doubts === null) loss[exchange.effect === "refused" ? "refusalsLeft" : "left"] -= 1;
+  else for (const doubt of doubts) loss.doubtsTaken.set(doubt, (loss.doubtsTaken.get(doubt) ?? 0) + 1);
+}

@@ -62,6 +62,7 @@ interface Summary {
   readonly name: string;
   readonly text: string | undefined;
   readonly isHeartbeat: boolean;
+  isWrite: boolean;
   readonly statements: readonly StatementPart[];
   readonly answers: readonly StatementPart[];
   readonly endsDecoding: boolean;
@@ -170,6 +171,7 @@ export class Journal {
       ...(chunks > 1 && { chunks }),
       ...(isHeartbeat && { heartbeat: true as const }),
       ...(isHeld && { held: true as const }),
+      ...(summary.isWrite && { write: true as const }),
       ...(hasStatements(summary) && { connection: this.#connectionNumber(stream.decoder!) }),
       ...(summary.endsDecoding &&
         this.#connections.has(stream.decoder!) && { undecoded: this.#connectionNumber(stream.decoder!) }),
@@ -215,6 +217,7 @@ function summaryOf({ stream: { decoder, direction, heartbeats }, chunk }: Send):
     name: shown?.name ?? "DATA",
     text: shown?.text,
     isHeartbeat,
+    isWrite: unfolded.some(({ isWrite }) => isWrite),
     statements: unfolded.flatMap(({ statement }) => statement ?? []),
     answers: unfolded.flatMap(({ answer, consequences }) => answer ?? consequences ?? []),
     endsDecoding: wasDecoding && decoder.hasStopped,
@@ -234,5 +237,6 @@ function merge(send: Send, latest: Map<string, Send>): void {
   summary.bytes += before.summary!.bytes;
   summary.messages += before.summary!.messages;
   summary.chunks += before.summary!.chunks;
+  summary.isWrite ||= before.summary!.isWrite;
   before.summary = null;
 }
