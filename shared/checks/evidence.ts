@@ -24,8 +24,9 @@ function phasesOf({ history, faults }: Observed): Tally[] {
   if (faults.length === 0) return [];
   const from = faults.reduce((first, fault) => Math.min(first, fault.from), Infinity);
   const to = faults.reduce((last, fault) => Math.max(last, fault.to), -Infinity);
+  const caught = new Set(faults.flatMap((fault) => fault.caught ?? []));
   const found = tallies(history, ({ invoked }) =>
-    invoked < from ? "before" : invoked < to ? "during" : "after",
+    invoked < from && !caught.has(invoked) ? "before" : invoked < to ? "during" : "after",
   );
   return ["before", "during", "after"].map(
     (name) => found.find((tally) => tally.name === name) ?? { name, ok: 0, failed: 0, unknown: 0 },

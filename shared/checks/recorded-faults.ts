@@ -4,7 +4,7 @@ import type { TimeMs } from "../ids.ts";
 import { labLane, type RecordedEvent, type TraceEvent } from "../trace/event.ts";
 import { lowerBound } from "../trace/event-log.ts";
 import { isBlindSpot } from "../trace/outside.ts";
-import { type FaultCase, faultsIn, nearlyMs, type RecordedRun } from "../trace/fault-cases.ts";
+import { type FaultCase, faultsIn, nearlyMs, type RecordedRun, startOf } from "../trace/fault-cases.ts";
 import { isDroppedByRule, isStopped, linksUsedBy } from "../trace/fault-hits.ts";
 
 /** The other faults are those of the network. */
@@ -22,6 +22,7 @@ export function placedFaults(
 ): FaultInterval[] {
   if (cases.length === 0) return [];
   const { calls } = record;
+  const start = startOf(record);
   const returns = calls
     .filter(({ returned, returnedAt }) => returnedAt !== null && returned !== Infinity)
     .sort((a, b) => a.returned - b.returned);
@@ -33,13 +34,18 @@ export function placedFaults(
       returns[lowerBound(returns, ({ returnedAt }) => returnedAt! <= at + nearlyMs)]?.returned ?? last;
     return Math.min(invoked, returned) - 0.5;
   };
-  return cases.map(({ name, kind, from, to, impact, action }) => ({
+  const caughtBy = (from: TimeMs, lost: RecordedEvent) =>
+    calls
+      .filter(({ invokedAt, returnedAt }) => invokedAt < from && (returnedAt ?? Infinity) >= lost.at - start)
+      .map(({ invoked }) => invoked);
+  return cases.map(({ name, kind, from, to, impact, action, lost }) => ({
     name,
     kind: kindsInHistory[kind] ?? "network",
     from: positionOf(from),
     to: positionOf(to),
     ...(kind === "other" && positionOf(to) > positionOf(from) && { isSetting: true }),
     ...(impact !== undefined && { impact }),
+    ...(lost?.[0] && { caught: caughtBy(from, lost[0]) }),
     ...(action !== undefined && { isByHand: true }),
   }));
 }

@@ -90,6 +90,8 @@ export interface FaultInterval {
   readonly from: number;
   readonly to: number;
   readonly impact?: FaultImpact;
+  /** `invoked` of the operations that began before it, and were still under way when it lost an answer. */
+  readonly caught?: readonly number[];
   /** Marks a fault that a step made, and not a storm. */
   readonly isByHand?: true;
   /** Marks a rule, a faulty disk or a wrong clock that lasted. A pass does not wait for its end. */
