@@ -46,7 +46,12 @@ export const idleFaults: Case[] = application("tally", undefined, [
       prints: noWarning("(\\d) of \\1 tested.* lost 1 answer"),
     },
   ],
-  ["slow", "valid", undefined, { script: lostUnderWay, prints: /1 of 1 tested.* lost 1 answer/ }],
+  [
+    "slow",
+    "valid",
+    undefined,
+    { script: lostUnderWay, prints: /during: \d.* 1 of 1 tested.* lost 1 answer/ },
+  ],
   [
     "retries",
     "unknown",
