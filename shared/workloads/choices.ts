@@ -18,6 +18,8 @@ export interface Drawing {
   /** The numbers of the answered operations. */
   readonly ids: Map<unknown, number>;
   lastUnique: number;
+  /** `unique()` skips these. */
+  readonly taken: Set<number>;
   answered(f: string): readonly Answer[];
 }
 
@@ -64,8 +66,11 @@ export class Choices {
         return [items[first]!, [...others, items[first]!][this.#indexIn(others)]!];
       },
       shuffled: (items) => shuffledBy((end) => this.#below(end), items),
-      unique: () =>
-        (drawing.lastUnique = this.#number(drawing.lastUnique + 1, Infinity, drawing.lastUnique + 1)),
+      unique: () => {
+        let fresh = drawing.lastUnique + 1;
+        while (drawing.taken.has(fresh)) fresh += 1;
+        return (drawing.lastUnique = this.#number(drawing.lastUnique + 1, Infinity, fresh));
+      },
       answered: (f) => {
         this.#seen.add(drawing.answered(f));
         return [...drawing.answered(f)];

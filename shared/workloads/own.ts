@@ -43,7 +43,10 @@ export function ownWorkloadOf(name: string, exported: unknown): OwnWorkload {
         definition,
         history.filter((each) => !isOfFinalClient(each)),
       ),
-    retry: ({ f }) => (operations[f]!.weight === 0 ? [] : [latest?.drawn(f) ?? []].flat()),
+    retry({ f }, _, history) {
+      latest?.avoid(history);
+      return operations[f]!.weight === 0 ? [] : [latest?.drawn(f) ?? []].flat();
+    },
   };
 }
 
@@ -61,6 +64,7 @@ class OwnGenerator implements Generator {
       random: draw,
       ids: new Map(),
       lastUnique: 0,
+      taken: new Set(),
       answered: (f) => {
         if (!this.#answered.has(f)) throw new TypeError(`there is no operation "${f}", but ${listed(names)}`);
         return this.#answered.get(f)!;
@@ -83,6 +87,13 @@ class OwnGenerator implements Generator {
       "no operation can be drawn: each has the weight 0, or an input that returns nothing",
       first,
     );
+  }
+
+  /** A scenario's steps name their own keys, such as invoice-1. A retry that drew the same would pay it twice. */
+  avoid(history: History): void {
+    for (const { key, input } of history)
+      for (const digits of `${key} ${canonical(input)}`.match(/\d+/g) ?? [])
+        this.#drawing.taken.add(Number(digits));
   }
 
   origin(): Origin {

@@ -94,7 +94,7 @@ export interface Workload<Model extends ModelName | OwnModel = ModelName> {
    * Another try of a write that has not succeeded, perhaps by bad luck. All its invocations must succeed, in order.
    * `unused` is a number that the run has not written. No earlier value may be overwritten, since that hides its loss.
    */
-  retry?(failed: Operation, unused: number): readonly Invocation[];
+  retry?(failed: Operation, unused: number, history: History): readonly Invocation[];
 }
 
 /** The lab knows a user's functions only by what they do to the data. That includes those which are never drawn. */

@@ -207,7 +207,8 @@ export class Ending {
       const { like } = retries;
       this.doing = `the clients try ${like.f} again`;
       for (let node = retries.next(false); node !== undefined; node = retries.next(this.#now >= latest)) {
-        const outcome = yield* this.#write(workload.retry!(like, (this.#unused += 2)), node, like);
+        const invocations = workload.retry!(like, (this.#unused += 2), this.#history(workload));
+        const outcome = yield* this.#write(invocations, node, like);
         retries.add(node, outcome);
         if (outcome !== "ok") yield* this.#wait(askEveryMs);
       }

@@ -1,5 +1,6 @@
 /** An operation of a user's workload is drawn anew in a smaller run. */
 import { expect, it } from "vitest";
+import type { Operation } from "../../../shared/checks/types.ts";
 import { drawFrom } from "../../../shared/draw.ts";
 import type { WorkloadDraw } from "../../../shared/workloads/define.ts";
 import { ownWorkloadOf } from "../../../shared/workloads/own.ts";
@@ -63,4 +64,18 @@ it.each<[string, Input]>([
   expect(value).toBe(`order-1-${used}`);
   expect(generatorOf(input, 2, [1, 2, 3, 8, used]).again!("use", origin)!.value).toBe(`order-2-${used}`);
   expect(generatorOf(input, 2).again!("use", origin)).toBeUndefined();
+});
+
+it("gives a retry no number that the scenario's own steps have used", () => {
+  const operations = {
+    pay: { key: (draw: WorkloadDraw) => `invoice-${draw.unique()}`, call },
+    read: { weight: 0, reads: true, call },
+  };
+  const workload = ownWorkloadOf("w.js", { operations, finalReads: ["read"], check: () => [] });
+  workload.generator({ draw: drawFrom(1), nodes: 1, clients: 1 });
+  const history = [1, 2, 4].map(
+    (number) => ({ f: "pay", key: `invoice-${number}`, input: null }) as Operation,
+  );
+  const retried = () => workload.retry!(history[0]!, 0, history)[0]!.key;
+  expect([retried(), retried()]).toEqual(["invoice-3", "invoice-5"]);
 });

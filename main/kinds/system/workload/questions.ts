@@ -32,7 +32,7 @@ export function answersOf({ file, exported }: PlugIn, onProgress: () => void) {
       for (const operation of since) generator.completed!(operation);
       return { invocation: generator.again!(f, earlier), origin: generator.origin!() };
     },
-    retry: (failed: Operation, unused: number) => workload.retry!(failed, unused),
+    retry: (failed: Operation, unused: number, history: History) => workload.retry!(failed, unused, history),
     finalReads: (history: History) => workload.finalReads(history),
     judge(history: History, states: number, timeMs: number, circumstances: Circumstances) {
       const deadline = performance.now() + timeMs;

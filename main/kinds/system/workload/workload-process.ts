@@ -77,7 +77,7 @@ export class WorkloadProcess {
         };
       },
       finalReads: (history) => this.#ask("finalReads", [history]),
-      retry: (failed, unused) => this.#ask("retry", [failed, unused]),
+      retry: (failed, unused, history) => this.#ask("retry", [failed, unused, history]),
     };
   }
 
