@@ -38,7 +38,9 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
         </p>
       )}
       {RequestFacts && event && <RequestFacts eventLog={eventLog} event={event} />}
-      {explanation?.list !== undefined && <Button onClick={() => showSteps(explanation)}>All steps</Button>}
+      {explanation?.list !== undefined && (
+        <Button onClick={() => showSteps(explanation)}>List the steps</Button>
+      )}
       {explanation !== null && explanation.list === undefined && explanation.sentences.length > 1 && (
         <Button onClick={() => showSteps(explanation)}>All {explanation.sentences.length} steps</Button>
       )}

@@ -1,4 +1,5 @@
 /** One row of a list of steps. A click or Enter shows its details. */
+import { clientOfRow } from "../../shared/explain/steps/words.ts";
 import { memo, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import type { Step } from "../../shared/explain/steps/types.ts";
@@ -121,7 +122,7 @@ function Text({ row: { step }, layout, transaction }: StepProps) {
     <div className={styles["text"]}>
       <span className={styles["name"]}>{step.kind === "log" ? `log: ${text}` : text}</span>
       {fields && <span className={styles["fields"]}> {fields}</span>}
-      {step.client && <small> by&nbsp;{step.client}</small>}
+      {clientOfRow(step) && <small> by&nbsp;{step.client}</small>}
       {route && (layout.lanes.length > 0 ? <Aloud>{route}</Aloud> : <small>{route}</small>)}
       {transaction !== undefined && <small> transaction&nbsp;{transaction}</small>}
       {arrow?.lost && <span className={styles["loss"]}> {arrow.lost}&nbsp;lost</span>}

@@ -104,8 +104,8 @@ export function listCoreFailure(eventLog: EventLog, failure: Failure): StepList 
     for (const { events } of related) landmarks.add(events[0]!);
   const rule =
     isMinimised || named.length === 0
-      ? `These are all steps of the ${isMinimised ? "minimised " : ""}run. The start of the cluster and messages without data are folded.`
-      : `These are all steps${keys.length > 0 ? ` that touch ${describeTopic(topic)}` : ""} since the first that the verdict names.`;
+      ? `These are ${isMinimised ? "all steps of the minimised" : "the steps of the"} run. The start of the cluster and messages without data are folded.`
+      : `These are the steps${keys.length > 0 ? ` that name ${describeTopic(topic)}` : ""} since the first that the verdict names.`;
   return foldSteps(eventLog, rule, steps, { landmarks });
 }
 

@@ -77,8 +77,9 @@ function findOpen(
   { landmarks, quiet, partOf = () => "" }: Emphasis,
 ): Set<Candidate> {
   const isLandmark = ({ events }: Candidate) => events.some((id) => landmarks.has(id));
-  const repeats = findRepeats(steps.length > shortMax ? steps : [], isLandmark);
-  const distinct = steps.filter((step) => !repeats.has(step) && !quiet?.has(step));
+  const repeats = findRepeats(steps, isLandmark);
+  const isRepeat = (step: Candidate) => repeats.has(step) && (steps.length > shortMax || step.lacksTopic);
+  const distinct = steps.filter((step) => !isRepeat(step) && !quiet?.has(step));
   const open = new Set([
     ...steps.filter(isLandmark),
     ...[...Map.groupBy(distinct, partOf)].flatMap(([name, part]) => (name === null ? part : endsOf(part))),
@@ -158,6 +159,9 @@ export function foldSteps(
       isNotable: _isNotable,
       isWrite: _isWrite,
       isSetup: _isSetup,
+      isChosen: _isChosen,
+      isUndecoded: _isUndecoded,
+      lacksTopic: _lacksTopic,
       arrival: _arrival,
       reply: _reply,
       ...step

@@ -3,7 +3,8 @@
  * element, what each node did during the cited operations, and each node's last crash. Neither rule knows a kind of node.
  */
 import type { History } from "../../checks/types.ts";
-import { type EventLog, lowerBound, timeOrder } from "../../trace/event-log.ts";
+import { listed } from "../../text/listed.ts";
+import { type EventLog, lowerBound, naturalOrder, timeOrder } from "../../trace/event-log.ts";
 import { blindnessOf } from "../../trace/outside.ts";
 import { describeFocus, type Focus } from "./focus.ts";
 import { foldSteps, placeOf, touching } from "./fold.ts";
@@ -11,7 +12,7 @@ import { operationSteps, traceOperations } from "./operations.ts";
 import { type Candidate, isServing, type Scope, type StepSource, type TracedOperation } from "./source.ts";
 import { faultSteps, lastCrashes, logDelayMs, logSteps } from "./surroundings.ts";
 import type { StepList } from "./types.ts";
-import { topicMatcher } from "./words.ts";
+import { describeTopic, topicMatcher } from "./words.ts";
 
 /** The kind's steps in a scope, with the faults and the log lines. */
 export function gatherSteps(
@@ -47,8 +48,31 @@ const isDuring = (operations: readonly TracedOperation[], at: number): boolean =
 
 const timeOf = (eventLog: EventLog, { events }: Candidate): number => eventLog.event(events[0]!)!.at;
 
-const caveatOf = (eventLog: EventLog, from: number, to: number): string =>
-  blindnessOf(eventLog, from, to) === null ? "" : " The recording may lack some of them.";
+/** The sentences that follow the rule: what the lab has not seen, and what it could not read. */
+function caveatsOf(eventLog: EventLog, from: number, to: number, steps: readonly Candidate[]): string {
+  const unread = touching(steps).flatMap(({ isUndecoded, arrow }) =>
+    isUndecoded && arrow ? [arrow.from, arrow.to] : [],
+  );
+  const nodes = listed([...new Set(unread)].sort(naturalOrder));
+  return [
+    blindnessOf(eventLog, from, to) === null ? "" : " The recording may lack some of them.",
+    unread.length === 0
+      ? ""
+      : ` A protocol between ${nodes} is not decoded, so the lab cannot tell what its messages name.`,
+  ].join("");
+}
+
+/** Says so if a node with a wrong answer got messages, and none of them with the element. */
+function describeAbsence({ topic }: Focus, steps: readonly Candidate[]): string {
+  const wrong = new Set(steps.flatMap(({ verdict, lane }) => (verdict === "wrong" && lane) || []));
+  const untold = [...wrong].filter((node) => {
+    const got = steps.filter(({ arrow, answer }) => arrow?.to === node || (arrow?.from === node && answer));
+    return got.length > 0 && got.every(({ lacksTopic }) => lacksTopic);
+  });
+  return untold.length === 0
+    ? ""
+    : ` None of the messages to ${listed(untold)} names ${describeTopic(topic)}.`;
+}
 
 /** Adds the rows of the operations. An operation during which its node takes one of the `served` steps is always split. */
 function withCalls(
@@ -79,6 +103,25 @@ const shown = (step: Candidate): Candidate => ({
   touches: true,
 });
 
+/**
+ * Bursts of log lines and the rest of a replicated transaction, unless they name the topic. Of the lines that a system's
+ * file has chosen, those at the ends of a burst stay.
+ */
+function findQuiet(eventLog: EventLog, { topic }: Focus, steps: readonly Candidate[]): Set<Candidate> {
+  const names = topicMatcher(topic);
+  const ordered = touching(steps).sort((a, b) => timeOf(eventLog, a) - timeOf(eventLog, b));
+  const inBursts = [...Map.groupBy(ordered, ({ lane }) => lane).values()].flatMap((own) => {
+    const isInside = (index: number) => [-1, 0, 1].every((offset) => own[index + offset]?.kind === "log");
+    return own.filter(
+      ({ isChosen }, index) => isInside(index) || (!isChosen && (isInside(index - 1) || isInside(index + 1))),
+    );
+  });
+  const replicated = ordered.filter(
+    ({ transaction, answer }) => transaction !== undefined && answer === undefined,
+  );
+  return new Set([...inBursts, ...replicated].filter(({ text }) => !names(text)));
+}
+
 /** Null if the run is not small. */
 function listWhole(
   eventLog: EventLog,
@@ -101,30 +144,15 @@ function listWhole(
       return { ...step, touches: step.isNotable === true };
     return step.touches || step.kind === "log" ? step : shown(step);
   });
-  const rule = "These are all steps of this small run. Only start-up, idle logs and repeats fold.";
-  const list = foldSteps(
-    eventLog,
-    rule + caveatOf(eventLog, start, to),
-    withCalls(eventLog, focus, operations, steps, touching(steps)),
-    {
-      landmarks: eventsOf(operations),
-      partOf: () => null,
-    },
-  );
+  const rule = "These are all steps of this small run. Only start-up, repeats, and idle or long logs fold.";
+  const all = withCalls(eventLog, focus, operations, steps, touching(steps));
+  const remarks = describeAbsence(focus, all) + caveatsOf(eventLog, start, to, all);
+  const list = foldSteps(eventLog, rule + remarks, all, {
+    landmarks: eventsOf(operations),
+    partOf: () => null,
+    quiet: findQuiet(eventLog, focus, all),
+  });
   return list.steps.filter(({ fold }) => fold === undefined).length <= smallMax.rows ? list : null;
-}
-
-/** The middle of a burst of log lines, and the rest of a replicated transaction, unless they name the topic. */
-function findQuiet(eventLog: EventLog, { topic }: Focus, steps: readonly Candidate[]): Set<Candidate> {
-  const names = topicMatcher(topic);
-  const ordered = touching(steps).sort((a, b) => timeOf(eventLog, a) - timeOf(eventLog, b));
-  const inBursts = [...Map.groupBy(ordered, ({ lane }) => lane).values()].flatMap((own) =>
-    own.filter((_, index) => [-1, 0, 1].every((offset) => own[index + offset]?.kind === "log")),
-  );
-  const replicated = ordered.filter(
-    ({ transaction, answer }) => transaction !== undefined && answer === undefined,
-  );
-  return new Set([...inBursts, ...replicated].filter(({ text }) => !names(text)));
 }
 
 function listLong(
@@ -163,7 +191,8 @@ function listLong(
   const crashes = lastCrashes(eventLog, from).filter((step) => !taken.has(placeOf(step)));
   const rule = `${describeFocus(focus)}, what each node did during the cited operations, and each node's last crash.`;
   const steps = withCalls(eventLog, focus, operations, [...crashes, ...parts.keys()]);
-  return foldSteps(eventLog, rule + caveatOf(eventLog, from, to), steps, {
+  const remarks = describeAbsence(focus, steps) + caveatsOf(eventLog, from, to, steps);
+  return foldSteps(eventLog, rule + remarks, steps, {
     landmarks: eventsOf(cited),
     partOf: (step) => parts.get(step) ?? "named",
     quiet: findQuiet(eventLog, focus, steps),

@@ -48,6 +48,12 @@ export interface Candidate extends Omit<Step, "at" | "fold"> {
   readonly isNotable?: boolean;
   /** It only prepares a connection or a statement, so it folds as start-up unless it touches the topic. */
   readonly isSetup?: boolean;
+  /** It is a log line that the system's file has chosen. */
+  readonly isChosen?: boolean;
+  /** It is a message of a protocol that the lab cannot read. */
+  readonly isUndecoded?: boolean;
+  /** It is a message that is listed although it lacks the element. Its repeats fold however short the list is. */
+  readonly lacksTopic?: boolean;
   /** It writes a key or element of the topic, so it is folded later than the reads and the waiting around it. */
   readonly isWrite?: boolean;
 }

@@ -112,6 +112,7 @@ export function logSteps({ topic, events }: Scope, cited: readonly TracedOperati
       events: [event.id],
       lane: event.node,
       text,
+      isChosen,
       touches: isChosen || isServing(cited, event.node, event.at, logDelayMs) || names(text),
     }));
   });

@@ -3,6 +3,7 @@ import { keyName } from "../../checks/describe.ts";
 import { canonical, isList, isMap, type Value } from "../../checks/value.ts";
 import { escapeLine } from "../../text/escape.ts";
 import { listed } from "../../text/listed.ts";
+import { messageOfLine } from "../../text/log-line.ts";
 import { withCommas, counted } from "../../text/phrases.ts";
 import { elapsed } from "../../text/time.ts";
 import { isEverything, type Topic } from "./source.ts";
@@ -44,8 +45,17 @@ const nouns: Readonly<Record<Step["kind"], string>> = {
   fault: "fault",
 };
 
-/** What a folded stretch holds: "12 messages, 3 lost messages and 1 log line". */
+const quotedLettersMax = 70;
+
+/** What a folded stretch holds: "12 messages, 3 lost messages and 1 log line". Of one node's log, it quotes the first line. */
 export function describeStretch(steps: readonly Step[]): string {
+  const [first] = steps;
+  if (first !== undefined && steps.every(({ kind, lane }) => kind === "log" && lane === first.lane)) {
+    const line = messageOfLine(first.text);
+    const quoted =
+      line.length > quotedLettersMax ? `${line.slice(0, quotedLettersMax).toWellFormed()}…` : line;
+    return escapeLine(`${counted(steps.length, "log line")} of ${first.lane}, starting with “${quoted}”`);
+  }
   const byNoun = Map.groupBy(steps, ({ kind, arrow }) => (arrow?.lost ? `lost ${arrow.lost}` : nouns[kind]));
   return listed([...byNoun].map(([noun, { length }]) => counted(length, noun)));
 }
@@ -75,7 +85,13 @@ export function laneText({ lane, arrow }: Step): string {
   return escapeLine(lane === arrow.to ? `${arrow.to} ← ${arrow.from}` : `${arrow.from} → ${arrow.to}`);
 }
 
-export function stepText({ kind, text, fields, client, answer, arrow, verdict }: Step): string {
+/** Null for a client that has only its place as a name, such as "at A": the row says that already. */
+export const clientOfRow = ({ client }: Step): string | null =>
+  client === undefined || client.startsWith("at ") ? null : client;
+
+export function stepText(step: Step): string {
+  const { kind, text, fields, answer, arrow, verdict } = step;
+  const client = clientOfRow(step);
   return [
     kind === "log" ? `log: ${text}` : text,
     fields && `(${fields})`,

@@ -106,7 +106,7 @@ function Broken({ eventLog, violation }: { readonly eventLog: EventLog; readonly
           “{name}” is {isAtEnd ? "false at the end" : "broken"}
         </h2>
         <p>{reason}</p>
-        <Link onClick={() => showProof(explainReported(eventLog, violation.event))}>List all steps</Link>
+        <Link onClick={() => showProof(explainReported(eventLog, violation.event))}>List the steps</Link>
       </header>
       {events.length > 0 && (
         <Section title={events.length === 1 ? "The step that led to it" : "The steps that led to it"}>

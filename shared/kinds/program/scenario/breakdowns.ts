@@ -85,7 +85,7 @@ export const proveStorm = (events: Events, summary: string): Proof =>
     const copies = largest(
       Map.groupBy(
         ofType.filter((send) => !isCut(send)),
-        describeBody,
+        (event) => describeBody(event),
       ),
     );
     const sends = copies.length > messagesShown ? copies : ofType;

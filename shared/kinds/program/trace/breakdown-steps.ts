@@ -1,4 +1,4 @@
-/** The steps of a crash, a storm or a failed request: all that its node got, sent and printed in that time. */
+/** The steps of a crash, a storm or a failed request: what its node got, sent and printed in that time. */
 import type { Failure } from "../../../explain/failure.types.ts";
 import { foldSteps } from "../../../explain/steps/fold.ts";
 import { gatherSteps } from "../../../explain/steps/list.ts";
@@ -63,6 +63,6 @@ export function listBreakdown(
     const touches = isAtNode || kind === "fault" || arrow?.lost !== undefined;
     return { ...step, touches, ...(events[0] === wrong && { verdict: "wrong" }) };
   });
-  const rule = `These are all steps of ${listed(stored.nodes)} in that time.`;
+  const rule = `These are the steps of ${listed(stored.nodes)} in the time of the failure, with the faults and lost messages.`;
   return foldSteps(eventLog, rule, steps, { landmarks: new Set(proof) });
 }

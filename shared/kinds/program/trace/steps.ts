@@ -7,9 +7,11 @@ import {
   isServing,
   type Scope,
   type StepSource,
+  type Topic,
 } from "../../../explain/steps/source.ts";
-import { describeFields, describeTopic, topicMatcher } from "../../../explain/steps/words.ts";
+import { describeFields, describeTopic, describeValue, topicMatcher } from "../../../explain/steps/words.ts";
 import { memoise } from "../../../memoise.ts";
+import { counted } from "../../../text/phrases.ts";
 import { duration } from "../../../text/time.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -32,20 +34,37 @@ export const parseBody = memoise((event: RecordedEvent): Body => {
   }
 });
 
-/** The fields of a body, without those of the protocol. */
-export function describeBody(event: RecordedEvent): string {
+/** A map with a longer text is shown by its part that has the violated keys. */
+const mapLettersMax = 60;
+
+function describePart(value: Value, keys: readonly string[]): string {
+  const whole = describeValue(value);
+  if (!isMap(value) || whole.length <= mapLettersMax) return whole;
+  const entries = Object.entries(value);
+  const own = entries.filter(([name]) => keys.includes(name));
+  if (own.length === 0 || own.length === entries.length) return whole;
+  return `{${describeFields(Object.fromEntries(own), ": ")}, and ${counted(entries.length - own.length, "other key")}}`;
+}
+
+/** The fields of a body, without those of the protocol. A large map that has some of the `keys` is reduced to them. */
+export function describeBody(event: RecordedEvent, keys: readonly string[] = []): string {
   if (isCut(event)) {
     const beginning = (bodyTextOf(event) ?? "").replaceAll(/^\{|"/g, "").replaceAll(/([,:]) ?/g, "$1 ");
     return `${beginning}… (the rest is not recorded)`;
   }
   const { type: _type, msg_id: _id, in_reply_to: _call, ...fields } = parseBody(event);
-  return describeFields(fields);
+  return Object.entries(fields)
+    .map(([name, value]) => `${name} ${describePart(value, keys)}`)
+    .join(", ");
 }
 
-export function describeReply(event: RecordedEvent): string {
+export function describeReply(event: RecordedEvent, keys: readonly string[] = []): string {
   const body = parseBody(event);
-  if (body["type"] !== "error") return describeBody(event) || "ok";
-  return failureOf(body).message.replaceAll(/^The node answered with |\.$/g, "");
+  if (body["type"] !== "error") return describeBody(event, keys) || "ok";
+  // A text may quote JSON, whose quotes would be escaped.
+  const { text = null } = body;
+  const plain = { ...body, text: typeof text === "string" ? text.replaceAll('"', "") : text };
+  return failureOf(plain).message.replaceAll(/^The node answered with |\.$/g, "");
 }
 
 const isService = (lane: string | undefined): boolean => serviceNames.some((name) => name === lane);
@@ -100,7 +119,9 @@ function callsOnBehalf({ events, operations }: Scope): Set<RecordedEvent> {
 }
 
 /** How the bodies of one step relate to the topic. */
-type Relate = (sends: readonly RecordedEvent[]) => Pick<Candidate, "touches" | "likeness" | "notes">;
+type Relate = (
+  sends: readonly RecordedEvent[],
+) => Pick<Candidate, "touches" | "likeness" | "notes" | "lacksTopic">;
 
 /** A message without any key, such as a vote, concerns all keys. Those of one type are repeats of each other. */
 function relateToKeys(scope: Scope): Relate {
@@ -115,6 +136,8 @@ function relateToKeys(scope: Scope): Relate {
     return { touches: onBehalf.has(send) || keys.some((key) => scope.topic.keys.includes(key)) };
   };
 }
+
+const hasList = (send: RecordedEvent) => send.type === "send" && bodyTextOf(send)?.includes("[") === true;
 
 /**
  * A list that lacks the element matters too, because it may replace one that has it. If no body shows the element, any
@@ -137,11 +160,13 @@ function relateToElements(eventLog: EventLog, { topic, events, operations }: Sco
       (event) => event.type === "send" && elements.some((each) => carriers.carries(event, each) !== "no"),
     ),
   );
+  const isReadable = carrying.size > 0 || events.some(hasList);
   return (sends) => {
     const { name } = sends[0]!;
     if (sends.some((send) => carrying.has(send))) return { touches: true, likeness: name };
-    const touches = carrying.size === 0 || sends.some((send) => bodyTextOf(send)?.includes("["));
-    return { touches, likeness: `${name} without`, notes: [`does not name ${describeTopic(topic)}`] };
+    const touches = carrying.size === 0 || sends.some(hasList);
+    const notes = [`does not name ${describeTopic(topic)}`];
+    return { touches, likeness: `${name} without`, lacksTopic: isReadable, notes };
   };
 }
 
@@ -162,6 +187,7 @@ function describeFate(eventLog: EventLog, send: RecordedEvent, subject = ""): st
 /** A call of a service stands where the service got it, because that is the order of the effects. */
 function messageStep(
   eventLog: EventLog,
+  { keys }: Topic,
   relate: Relate,
   send: RecordedEvent,
   answer?: RecordedEvent,
@@ -174,7 +200,10 @@ function messageStep(
     ...describeFate(eventLog, send),
     ...(answer ? describeFate(eventLog, answer, "the answer ") : []),
   ];
-  const fields = describeBody(send);
+  const fields = describeBody(send, keys);
+  const details = sends
+    .filter((each) => describeBody(each, keys) !== describeBody(each))
+    .map((each) => [each === send ? "message" : "answer", describeBody(each)] as const);
   return {
     kind: "message",
     events: [...(isCall ? eventLog.receives(send.message!) : []), ...sends].map(({ id }) => id),
@@ -185,7 +214,8 @@ function messageStep(
       ...(answer && arrowOf(eventLog, answer).lost && { lost: "answer" }),
     },
     ...(fields !== "" && { fields }),
-    ...(answer && { answer: describeReply(answer) }),
+    ...(answer && { answer: describeReply(answer, keys) }),
+    ...(details.length > 0 && { details }),
     ...(notes.length > 0 && { notes }),
     ...relation,
   };
@@ -209,9 +239,9 @@ export const programSteps: StepSource = (eventLog, scope) => {
       isService(send.peer) ||
       (describeBody(answer) === "" && answer.at - send.at <= promptMs)
     )
-      return messageStep(eventLog, relate, send, answer);
+      return messageStep(eventLog, scope.topic, relate, send, answer);
     return [send, answer].map((each) => ({
-      ...messageStep(eventLog, relate, each),
+      ...messageStep(eventLog, scope.topic, relate, each),
       group: `call ${send.id}`,
     }));
   });

@@ -115,7 +115,7 @@ function statementSteps(eventLog: EventLog, { topic, from, to, operations }: Sco
   const statements = all.filter(({ unit }) => units.has(unit));
   const groupsOnTopic = new Set(statements.filter(isOnTopic).map(({ unit }) => groups.get(unit)));
   const writes = operations.filter(({ operation }) => isWrite(operation));
-  return statements.map((statement) => {
+  const steps = statements.map((statement): Candidate => {
     const { send, text, answers, unit, isInTransaction } = statement;
     const touches = isOnTopic(statement);
     const isWarned =
@@ -131,6 +131,33 @@ function statementSteps(eventLog: EventLog, { topic, from, to, operations }: Sco
       isWrite: touches && writesInSql.test(text),
     };
   });
+  return joinQueued(steps);
+}
+
+/**
+ * A transaction of Redis that is sent in one piece is one step, with the answer of its EXEC. A command that was refused
+ * keeps its row, and so do those of a stream of replication, which have no answers.
+ */
+function joinQueued(steps: readonly Candidate[]): Candidate[] {
+  const pieces = Map.groupBy(
+    steps,
+    ({ events, transaction }) => transaction && `${events[0]} ${transaction}`,
+  );
+  const joined = new Map<Candidate, Candidate[]>();
+  for (const [name, piece] of pieces) {
+    const [first, last] = [piece[0]!, piece.at(-1)!];
+    if (name === undefined || !/^MULTI$/iu.test(first.text) || !/^EXEC$/iu.test(last.text)) continue;
+    if (!piece.slice(1, -1).every(({ answer }) => answer === "QUEUED") || last.answer === undefined) continue;
+    for (const step of piece) joined.set(step, []);
+    const { likeness: _likeness, ...rest } = last;
+    joined.get(last)!.push({
+      ...rest,
+      text: piece.map(({ text }) => text).join("; "),
+      touches: piece.some(({ touches }) => touches),
+      isNotable: piece.some(({ isNotable }) => isNotable),
+    });
+  }
+  return steps.flatMap((step) => joined.get(step) ?? step);
 }
 
 function describeStatement(eventLog: EventLog, statement: Statement): Omit<Candidate, "touches"> {
@@ -163,6 +190,7 @@ function describeStatement(eventLog: EventLog, statement: Statement): Omit<Candi
     }),
     ...(delays.length > 0 && { effects: [delays.join("; ")] }),
     ...(isInTransaction && { transaction: unit }),
+    isSetup: isPreparation(send) && answer === "OK" && delays.length === 0,
     ...(emptyAnswer.test(answer) && { likeness: text }),
   };
 }
@@ -200,7 +228,7 @@ function messageSteps(eventLog: EventLog, scope: Scope, statements: readonly Can
       events: [send.id],
       lane: send.node,
       text: `sends ${text}`,
-      ...(send.name === "DATA" && { fields: "not decoded" }),
+      ...(send.name === "DATA" && { fields: "not decoded", isUndecoded: true }),
       arrow: arrowOf(eventLog, send),
       isSetup: isPreparation(send) && delay === null && isDelivered(eventLog, send),
       touches: following.has(send) || names(text) || concernsAllKeys.test(text),
@@ -251,6 +279,7 @@ function noteStep(event: RecordedEvent): Candidate {
     lane: event.node,
     text: messageOfLine(line),
     details: [["line", line]],
+    isChosen: true,
     touches: true,
   };
 }

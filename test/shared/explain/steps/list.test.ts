@@ -112,6 +112,14 @@ it("folds the middle of a burst of log lines, and names a fault of all links so"
   expect(stage.transcript()).toMatch(/changed all links: loss 50 %\n.*log: a\n.*3 log lines.*\n.*log: e/);
 });
 
+it("folds a burst of raw log lines in a small run, but no line that names the key", () => {
+  const stage = new Stage("lin-kv", 2);
+  stage.call("n0", write(1));
+  stage.call("n0", write(2));
+  stage.call("n1", read, 1, () => stage.local("n1", "log", { text: "a\nb\nc\nd\nold copy of key 3" }));
+  expect(stage.transcript()).toMatch(/\(4 log lines of n1, starting with “a”\)\n.*log: old copy of key 3/);
+});
+
 it("leads with a refused write that took effect, and calls no answer stale", () => {
   const stage = new Stage("lin-kv", 2);
   stage.call("n0", write(1));
@@ -213,4 +221,16 @@ it("shows no answer above the steps that its node took for it", () => {
   stage.call("n0", { kind: "read" }, [7]);
   stage.readAll([]);
   expect(stage.transcript()).toMatch(/read is called.*FETCH.*read returns/s);
+});
+
+it("shows the violated key's part of a large map, and an error without escapes", () => {
+  const map = Object.fromEntries([1, 2, 3, 4, 5].map((key) => [key, [10, 20, 30, key]]));
+  const stage = staleRead((run) =>
+    run.use("n0", "lin-kv", { type: "cas", key: "root", from: map, to: 0 }, { code: 22, text: 'is {"1":2}' }),
+  );
+  expect(stage.openSteps().find(({ kind }) => kind === "message")).toMatchObject({
+    fields: "key root, from {3: [10, 20, 30, 3], and 4 other keys}, to 0",
+    answer: 'error 22 (precondition-failed): "is {1:2}"',
+    details: [["message", expect.stringContaining("5: [10, 20, 30, 5]")]],
+  });
 });

@@ -83,7 +83,7 @@ describe("an algorithm in the window", () => {
     await label("“one inside” is broken").waitFor();
     await label("A: inside; B: inside").waitFor();
     await panel("inspector").getByText("The steps that led to it").waitFor();
-    await real.button("List all steps").click();
+    await real.button("List the steps").click();
     await panel("timeline").locator('[data-judged="wrong"]').first().waitFor();
     expect(complaints).toEqual([]);
   });

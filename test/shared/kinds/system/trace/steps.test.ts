@@ -30,6 +30,7 @@ class DatabaseRun extends SystemRun {
   }
 }
 
+const numbered = (...texts: string[]) => texts.map((text, index) => ({ number: index + 1, text }));
 const textsOf = (steps: readonly Candidate[]) => steps.map(({ text }) => text);
 
 it.each([
@@ -107,6 +108,19 @@ it("lists statements as the server got them, and gives a late answer its own row
   expect(textsIfLate()).toEqual(["DEL acct-4", "GET acct-4"]);
   expect(textsIfLate(arrival, reply)).toEqual(["GET acct-4", "DEL acct-4"]);
   expect(textsIfLate(reply)).toEqual(["DEL acct-4", "GET acct-4", "answer to DEL acct-4"]);
+});
+
+it.each([
+  ["QUEUED", ["MULTI; SET acct-4 1; INCR n; EXEC"]],
+  ["ERR unknown", ["MULTI", "SET acct-4 1", "INCR n", "EXEC"]],
+])("gives a transaction in one piece one row, unless a command is refused: %s", (answer, rows) => {
+  const run = new DatabaseRun();
+  const send = run.ask(1, "MULTI");
+  const reply = run.events.findLast(({ type }) => type === "send")!;
+  Object.assign(send.detail!, { statements: numbered("MULTI", "SET acct-4 1", "INCR n", "EXEC") });
+  Object.assign(reply.detail!, { answers: numbered("OK", "QUEUED", answer, "OK 1") });
+  expect(textsOf(run.stepsSince(send))).toEqual(rows);
+  expect(run.stepsSince(send).at(-1)!.answer).toBe("OK 1");
 });
 
 it("says that bytes of an unknown protocol are not decoded", () => {
