@@ -1,4 +1,5 @@
 /** The focus of a proof: the violated key or element, its last right answer, and the operations on it since then. */
+import { asked } from "../../checks/describe.ts";
 import { nameOf } from "../../checks/edn.ts";
 import { isReading } from "../../checks/functions.ts";
 import { suspectsOf } from "../../checks/suspects.ts";
@@ -108,13 +109,16 @@ function findLastRight(
   return own.findLast((read) => isUpToDate(read, additions));
 }
 
-/** Goes back to the last right answer, or else to the answer before the cited ones, and to the writes under way then. */
+/**
+ * Goes back to the last right answer, or else to the answer before the cited ones, and to the writes under way then.
+ * Without such an answer, a read may depend on any earlier write, but writes that contradict each other need none.
+ */
 function findFirst(related: History, cited: History, lastRight: Operation | undefined): Operation {
   const earliest = cited[0]!;
   const start =
     lastRight ??
     related.findLast((each) => isAnswer(each) && each.returned < earliest.invoked && !each.isFinal) ??
-    related[0]!;
+    (cited.length > 1 && cited.every(isWrite) ? earliest : related[0]!);
   const isUnderWay = (each: Operation) =>
     isWrite(each) && each.outcome !== "unknown" && each.returned > start.invoked;
   return related.find((each) => each === start || isUnderWay(each))!;
@@ -124,6 +128,24 @@ function findFirst(related: History, cited: History, lastRight: Operation | unde
 function findPriorWrite(innocent: History, first: Operation): Operation | undefined {
   const last = innocent.findLast((each) => each.outcome === "ok" && isWrite(each));
   return last !== undefined && last.invoked < first.invoked ? last : undefined;
+}
+
+/** Maximum number of the operations of an order that a row names. */
+const orderedMax = 4;
+
+/** What a user's model expects depends on the order, where operations overlap. So the reason names its order. */
+function reasonOf({ operations, order, blame }: CounterExample): string {
+  const { reason } = blame!;
+  if (order === undefined || order.steps.length === 0 || reason !== order.blocked[0]!.reason) return reason;
+  const all = [...operations, ...(order.others ?? [])].sort((a, b) => a.invoked - b.invoked);
+  const overlap = all.some((each, index) => index > 0 && all[index - 1]!.returned > each.invoked);
+  if (!overlap || all[0]!.access === undefined) return reason;
+  const calls = order.steps.map(({ operation }) => {
+    const each = all.find(({ id }) => id === operation)!;
+    return `${asked(each)} by ${each.process}`;
+  });
+  const last = [...(calls.length > orderedMax ? ["…"] : []), ...calls.slice(-orderedMax)];
+  return `after the order “${last.join(", ")}”, it ${reason}; every other order fails too`;
 }
 
 /** Needs no events, so it serves a history file too. A checker may renumber operations, so they are found by their calls. */
@@ -142,7 +164,7 @@ export function focusOn(example: CounterExample, history: History): Focus {
   const suspects = originals(proof.length === 1 && blame === undefined ? proof : suspectsOf(example));
   // Of several suspects, none is known to have the wrong answer.
   const wrong = new Map(
-    suspects.map((each) => [each.id, each === blamed && suspects.length === 1 ? blame!.reason : null]),
+    suspects.map((each) => [each.id, each === blamed && suspects.length === 1 ? reasonOf(example) : null]),
   );
   const guilty = blamed ?? cited.at(-1);
   if (guilty === undefined) {

@@ -25,3 +25,23 @@ it.each([
   const { operations } = focusOn({ operations: reads, why: [], events: [], leftOut: 3 }, history);
   expect(operations.filter(({ f }) => f === "write").map(({ input }) => input)).toEqual(inputs);
 });
+
+it("begins at the cited operations if all of them are writes", () => {
+  const history = historyOf("A write 1; A ok; A write 2; A ok; A write 3; B write 3; A ok; B ok");
+  const { operations } = focusOn({ operations: history.slice(-2), why: [], events: [] }, history);
+  expect(operations.map(({ input }) => input)).toEqual([3, 3]);
+});
+
+it("names the order that an expected answer assumes, if operations overlap", () => {
+  const history = historyOf("A write 1; B write 2; A ok; B ok; B read; B ok 3").map((each) => ({
+    ...each,
+    access: each.f === "read" ? ("read" as const) : ("write" as const),
+  }));
+  const blame = { operation: history[2]!.id, reason: "must answer 2" };
+  const steps = history.slice(0, 2).map(({ id }) => ({ operation: id, state: "" }));
+  const order = { object: "x", steps, blocked: [blame] };
+  const { wrong } = focusOn({ operations: history, why: [], events: [], blame, order }, history);
+  expect(wrong.get(blame.operation)).toMatch(
+    /^after the order “write.* by A, write.* by B”, it must answer 2;/,
+  );
+});
