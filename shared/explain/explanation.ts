@@ -17,7 +17,10 @@ import type { ProofFigure } from "./figure/types.ts";
 import type { StepList } from "./steps/types.ts";
 
 /** What is printed and stored of a sentence, once its claims have been tested. */
-export type ShownSentence = Pick<Sentence, "words" | "events">;
+export interface ShownSentence extends Pick<Sentence, "words" | "events"> {
+  /** It belongs to a long argument that the figure sums up. The terminal prints the figure's words instead. */
+  readonly isDetail?: boolean;
+}
 
 const withoutClaims = ({ words, events }: Sentence): ShownSentence => ({ words, events });
 

@@ -81,7 +81,7 @@ const figureSchema = object({
 const explanationSchema = object({
   question: text,
   answer: text,
-  sentences: list(object({ words: text, events: list(number) })),
+  sentences: list(object({ words: text, events: list(number), isDetail: boolean })),
   list: listSchema,
   figure: figureSchema,
 });
@@ -120,7 +120,7 @@ export function storedExplanation(event: RecordedEvent): Explanation | null {
   return {
     question: read.question ?? "",
     answer: read.answer,
-    sentences: (read.sentences ?? []).map(({ words = "", events = [] }) => ({ words, events })),
+    sentences: (read.sentences ?? []).map((sentence) => ({ words: "", events: [], ...sentence })),
     ...(read.list && { list: completeList(read.list) }),
     ...(read.figure && { figure: completeFigure(read.figure) }),
   };
@@ -157,7 +157,7 @@ function explanationWithNewIds(
   };
   return {
     ...explanation,
-    sentences: explanation.sentences.map(({ words, events }) => ({ words, events: renumber(events) })),
+    sentences: explanation.sentences.map((each) => ({ ...each, events: renumber(each.events) })),
     ...(explanation.list && {
       list: { ...explanation.list, steps: explanation.list.steps.map(renumberStep) },
     }),

@@ -18,11 +18,21 @@ export function explainWithList(failure: Failure, makeList: () => StepList): Exp
   };
   try {
     const figure = failure.refuted && proofFigure(failure.refuted.checker, failure.refuted.counterExample);
-    return { ...explanation, list: bounded(makeList()), ...(figure && fitsEvent(figure) && { figure }) };
+    const drawn = figure && fitsEvent(figure) && { figure, sentences: markDetails(sentences, failure) };
+    return { ...explanation, list: bounded(makeList()), ...drawn };
   } catch (error) {
     const words = `Lightcone could not list the steps, because of a bug of its own: ${messageOf(error)}`;
     return { ...explanation, sentences: [...explanation.sentences, { words, events: [] }] };
   }
+}
+
+/** A checker's argument about orders is summed up if it has more sentences than this. */
+const argumentMax = 6;
+
+function markDetails(sentences: readonly ShownSentence[], { refuted }: Failure): readonly ShownSentence[] {
+  const { why = [], order } = refuted?.counterExample ?? {};
+  if (order === undefined || why.length <= argumentMax) return sentences;
+  return sentences.map((each) => (why.includes(each.words) ? { ...each, isDetail: true } : each));
 }
 
 function sentencesOf({ found, stored, refuted }: Failure): ShownSentence[] {

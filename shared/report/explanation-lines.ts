@@ -20,11 +20,23 @@ export const explanationLines = (explanation: Explanation, columns = Infinity): 
 ];
 
 /** What stands below the headline: the sentences, and the steps that are not folded. */
-export function proofLines({ sentences, list }: Explanation, columns = Infinity): string[] {
+export function proofLines(explanation: Explanation, columns = Infinity): string[] {
+  const { list } = explanation;
   return [
-    ...sentences.flatMap(({ words }) => wrapped(words, columns, "  ", "  ")),
+    ...reasoningOf(explanation).flatMap((words) => wrapped(words, columns, "  ", "  ")),
     ...(list === undefined || list.steps.length === 0 ? [] : ["", ...listLines(list, columns)]),
   ];
+}
+
+/** In place of a long argument about orders, the words of its figure: the longest order, and why nothing can follow. */
+function reasoningOf({ sentences, figure }: Explanation): string[] {
+  const others = sentences.filter(({ isDetail }) => !isDetail).map(({ words }) => words);
+  const [order] = figure?.chains ?? [];
+  if (figure === undefined || order === undefined || others.length === sentences.length)
+    return sentences.map(({ words }) => words);
+  const steps = order.links.slice(0, -1).map(({ text, note }) => `${text} (${note})`);
+  const lead = steps.length === 0 ? [] : [`${order.heading} ${steps.join("; ")}.`];
+  return [...[...lead, ...figure.objections, ...figure.notes].map(escapeLine), ...others];
 }
 
 function listLines(list: StepList, columns: number): string[] {

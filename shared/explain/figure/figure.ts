@@ -66,7 +66,7 @@ export function proofFigure(checker: string, example: CounterExample | undefined
     objections: [
       ...objections,
       ...failures.map(describeFailure),
-      ...(isAmbiguous ? ["These operations do not show which of the red ones is wrong."] : []),
+      ...(isAmbiguous ? ["These operations do not show which of the marked ones is wrong."] : []),
     ],
     notes: [
       ...notes,
