@@ -79,7 +79,12 @@ export class Stage extends ProgramRun {
   }
 
   /** A call to a service. `answer` is the value that it reads, or the code of an error. */
-  use(node: string, service: string, body: Body, answer: { value?: Json; code?: number } = {}): void {
+  use(
+    node: string,
+    service: string,
+    body: Body,
+    answer: { value?: Json; code?: number; text?: string } = {},
+  ): void {
     const id = this.events.length;
     this.pass(node, service, { ...body, msg_id: id });
     this.pass(service, node, {
