@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { lacksServers, readLibraryProofs } from "../broken/applications/libraries.ts";
 import { type Case, play } from "../broken/systems/case.ts";
 import { examineProof, type Showing } from "../broken/systems/fired.ts";
 import { cases } from "../broken/systems/table.ts";
@@ -40,5 +41,23 @@ export async function proofs(): Promise<void> {
     unit: "rows",
     target: 40,
     better: "lower",
+  });
+  if (!lacksServers()) await applicationProofs();
+}
+
+/** A long test demands that each of these shows its bug. Their length has no target: a proof is complete before it is short. */
+async function applicationProofs(): Promise<void> {
+  const readings = await readLibraryProofs();
+  const sizes = readings.map(({ rows }) => rows.length);
+  report({
+    bench: "proofs-open-rows-applications",
+    value: median(sizes),
+    unit: "rows",
+    better: "lower",
+    detail: {
+      proofs: readings.length,
+      longest: Math.max(...sizes),
+      missed: readings.filter(({ showsBug }) => !showsBug).map(({ scenario }) => scenario),
+    },
   });
 }

@@ -3,7 +3,8 @@ export interface Result {
   readonly bench: string;
   readonly value: number;
   readonly unit: string;
-  readonly target: number;
+  /** Absent for a figure that is only measured. */
+  readonly target?: number;
   /** Which side of the target is good. */
   readonly better: "lower" | "higher";
   readonly peer?: { readonly name: string; readonly value: number };
@@ -13,7 +14,8 @@ export interface Result {
 const round = (value: number) => (Math.abs(value) >= 100 ? Math.round(value) : Number(value.toPrecision(3)));
 
 export function report(result: Result): void {
-  const ok = result.better === "lower" ? result.value <= result.target : result.value >= result.target;
+  const { value, target, better } = result;
+  const ok = target === undefined || (better === "lower" ? value <= target : value >= target);
   const line = {
     bench: result.bench,
     value: round(result.value),
