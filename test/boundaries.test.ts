@@ -41,7 +41,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/kinds/readers.ts",
   ],
   // The checker of claims is a second opinion, so it may share nothing with an explainer.
-  "shared/explain/claims": ["shared/trace/event.ts"],
+  "shared/explain/claims": ["shared/events/event.ts"],
   "shared/explain/episodes": ["shared/contract", "shared/explain", "shared/kinds/readers.ts", "shared/trace"],
   "shared/explain": [
     "shared/faults/describe-network.ts",
@@ -442,8 +442,8 @@ const allowed: Record<string, readonly string[]> = {
   "shared/kinds/store/tables": ["shared/node"],
   "shared/kinds/store/membership": ["shared/node", "shared/trace"],
   "shared/kinds/store/replication": [
-    "shared/trace/names.ts",
-    "shared/trace/traced-value.ts",
+    "shared/events/names.ts",
+    "shared/events/traced-value.ts",
     "shared/node",
     "shared/kinds/store/ring",
     "shared/kinds/store/merkle",

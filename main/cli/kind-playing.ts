@@ -3,7 +3,7 @@ import type { Printed } from "../../shared/guard/types.ts";
 import type { Variant } from "../../shared/kinds/contracts.ts";
 import type { AlgorithmInfo } from "../../shared/kinds/formats.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { Playable } from "../scenario/locate-code.ts";
 import type { RealRunResult } from "../scenario/real-run.ts";
 import type { Played, Run, Watcher } from "../scenario/simulated-run.ts";

@@ -8,7 +8,7 @@ import { badInput } from "../../shared/contract/errors.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import { format } from "../../shared/clock/vector-clock.ts";
 import { Causality } from "../../shared/trace/causality.ts";
-import { operations, type RecordedEvent } from "../../shared/trace/event.ts";
+import { operations, type RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { escapeLine } from "../../shared/text/escape.ts";
 import { defaultDataDir } from "../lab/data-dir.ts";

@@ -15,7 +15,7 @@ import { badInput } from "../../shared/contract/errors.ts";
 import { isForeign } from "../../shared/pictures/story/steps.ts";
 import { Causality } from "../../shared/trace/causality.ts";
 import { carriesDataIn } from "../../shared/trace/data-messages.ts";
-import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
+import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
 import { faultsAt } from "../../shared/trace/faults.ts";
 import { describeGaps, gapsDuring } from "../../shared/trace/gaps.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";

@@ -6,7 +6,7 @@ import { setFlagsFromString } from "node:v8";
 import { parentPort, workerData } from "node:worker_threads";
 import { stepAt } from "../../shared/contract/runs.ts";
 import { keptChange, type Source } from "../../shared/contract/source.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { expand } from "../../shared/scenario/plan.ts";
 import { needsOwnAlgorithm, parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import { minimisedToYaml } from "../../shared/scenario/write.ts";

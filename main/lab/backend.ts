@@ -24,8 +24,8 @@ import { joinedObstacles } from "../../shared/lab/needs.ts";
 import type { NodeTime } from "../../shared/node/node-time.ts";
 import type { Proxies } from "../../shared/lab/network/network.ts";
 import type { CallAnswer, ClientCall, FaultAction } from "../../shared/scenario/run.types.ts";
-import type { RecordedEvent, TraceEvent } from "../../shared/trace/event.ts";
-import type { LabEventDetails } from "../../shared/trace/names.ts";
+import type { RecordedEvent, TraceEvent } from "../../shared/events/event.ts";
+import type { LabEventDetails } from "../../shared/events/names.ts";
 import type { NodeClient } from "../http/node-client.ts";
 import type { LabToNode, NodeToLab } from "../worker/control.ts";
 

@@ -22,7 +22,7 @@ import { ContextCheck } from "../../shared/lab/contexts.ts";
 import { Tempo } from "../../shared/lab/tempo.ts";
 import { UndoStack } from "../../shared/lab/undo.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { now } from "../time.ts";
 import type { DataDir } from "./data-dir.ts";
 import { DiskFaults } from "./disks/faults.ts";

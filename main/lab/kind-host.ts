@@ -5,7 +5,7 @@ import type { ClusterInfo, KindInfo } from "../../shared/contract/state.ts";
 import type { KindSettings } from "../../shared/kinds/labs.ts";
 import type { LabSupervisor, LabWorkload } from "../../shared/lab/types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { NodeBackend, NodeFinder } from "./backend.ts";
 import type { LabCluster } from "../../shared/lab/cluster.ts";
 

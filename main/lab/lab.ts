@@ -25,7 +25,7 @@ import type { StorageSettings } from "../../shared/contract/storage.ts";
 import { type KindSettings, kindSettingsFor } from "../../shared/kinds/labs.ts";
 import { checkByHand, checkCommand } from "../../shared/lab/needs.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { NodeBackend } from "./backend.ts";
 import { backendFor, hostOf } from "../kinds/hosts.ts";
 import type { Cluster } from "./cluster.ts";

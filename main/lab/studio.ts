@@ -6,7 +6,7 @@ import { type AlgorithmResults, algorithmSchemas } from "../../shared/contract/a
 import type { Handlers } from "../../shared/contract/handlers.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { StudioResults, StudioState } from "../../shared/contract/studio.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { Sessions } from "../sessions/sessions.ts";
 
 export interface Studio {

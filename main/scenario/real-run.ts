@@ -26,7 +26,7 @@ import type {
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import { listed } from "../../shared/text/listed.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { warningsIn } from "../../shared/trace/misbehaviour.ts";
 import type { NodeBackend } from "../lab/backend.ts";
 import { backendFor, kindSettingsOf } from "../kinds/hosts.ts";

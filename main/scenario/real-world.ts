@@ -14,7 +14,7 @@ import type {
 import { dialectOf, watchOf } from "../../shared/kinds/dialects.ts";
 import type { KindWatch } from "../../shared/scenario/run/kind-watch.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { Cluster } from "../lab/cluster.ts";
 import { DataDir } from "../lab/data-dir.ts";
 import type { ManagedNode } from "../lab/processes/managed-node.ts";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Explanation } from "../../shared/explain/explanation.ts";
 import { failuresIn } from "../../shared/explain/failure.ts";
 import { storedExplanation } from "../../shared/explain/stored.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { EventLog } from "../../shared/trace/event-log.ts";
 import { closing } from "../files/with-file.ts";
 import { SessionFile } from "../sessions/file.ts";

@@ -30,7 +30,7 @@ import { isOnlyReal } from "../../shared/scenario/only-real.ts";
 import type { RunRecord, RunVerdict } from "../../shared/scenario/run.types.ts";
 import { isMinimisedYaml } from "../../shared/scenario/write.ts";
 import type { SimulationResult } from "../../shared/simulation/types.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { markFolder } from "../files/mark.ts";
 import { closing } from "../files/with-file.ts";

@@ -5,7 +5,7 @@ import { pageEventsMax } from "../../shared/formats/html-page/blocks.ts";
 import type { WholeSession } from "../../shared/formats/import/session.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import { proofIn } from "../../shared/scenario/verdict-events.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { excerptOf } from "../../shared/trace/excerpt.ts";
 import { pageOf } from "../transfer/page-file.ts";
 

@@ -16,7 +16,7 @@ import { type Annotations, noAnnotations, parseAnnotations } from "../../shared/
 import { LabError } from "../../shared/contract/errors.ts";
 import { parseSource, type Source } from "../../shared/contract/source.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
-import { type RecordedEvent, type TraceEvent, traceVersion } from "../../shared/trace/event.ts";
+import { type RecordedEvent, type TraceEvent, traceVersion } from "../../shared/events/event.ts";
 import type { SessionIndex } from "../../shared/trace/session-index.ts";
 import { rename } from "../files/rename.ts";
 import { loadSqlite } from "../storage/sqlite-binary.ts";
@@ -33,7 +33,7 @@ import {
   type SessionMeta,
 } from "./validate.ts";
 import { isChecksumValid, writeChecksum } from "./checksum.ts";
-import { detailOf } from "../../shared/trace/typed.ts";
+import { detailOf } from "../../shared/events/typed.ts";
 
 export type { SessionMeta };
 

@@ -14,9 +14,9 @@
  * in the file. Only a joined cluster has events missing between them, and the lab's event "gap" says where.
  */
 import { messageOf } from "../../shared/text/phrases.ts";
-import { labLane, type RecordedEvent, type TraceEvent } from "../../shared/trace/event.ts";
+import { labLane, type RecordedEvent, type TraceEvent } from "../../shared/events/event.ts";
 import { now } from "../time.ts";
-import type { LabEventDetails } from "../../shared/trace/names.ts";
+import type { LabEventDetails } from "../../shared/events/names.ts";
 import type { SessionFile } from "./file.ts";
 import type { Loss } from "./file-watch.ts";
 

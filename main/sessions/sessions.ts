@@ -12,7 +12,7 @@ import type { CommandParams, CommandResults } from "../../shared/contract/contra
 import { badInput, LabError } from "../../shared/contract/errors.ts";
 import type { Source } from "../../shared/contract/source.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
-import type { RecordedEvent, TraceEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent, TraceEvent } from "../../shared/events/event.ts";
 import type { Key, TimeMs } from "../../shared/ids.ts";
 import { pieceAround, pieceBefore } from "../../shared/lab/pieces.ts";
 import type { Density } from "../../shared/trace/density.ts";

@@ -10,7 +10,7 @@ import { isHistory, onlyHistory } from "../../shared/checks/read-history.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { TransferProgress } from "../../shared/contract/transfer.ts";
 import { isNodeId } from "../../shared/ids.ts";
-import { eventTypes, operations, traceVersion } from "../../shared/trace/event.ts";
+import { eventTypes, operations, traceVersion } from "../../shared/events/event.ts";
 import { beginningOf, foreignKind, readAtMost } from "../files/text.ts";
 
 /** Columns of the table `events`. */

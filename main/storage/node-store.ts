@@ -22,7 +22,7 @@ import type { Tables } from "../../shared/node/tables/tables.ts";
 import type { Committed, Mutation, Position, Transaction } from "../../shared/node/tables/types.ts";
 import type { Disk } from "../../shared/node/types.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
-import type { TraceEvent } from "../../shared/trace/event.ts";
+import type { TraceEvent } from "../../shared/events/event.ts";
 import { ClockNote } from "./clock-note.ts";
 import { type MeasuredClockStore, measured } from "./clocks/measured.ts";
 import type { SqliteClockStore } from "./clocks/sqlite-clock-store.ts";

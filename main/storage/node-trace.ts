@@ -7,7 +7,7 @@
 import type Database from "better-sqlite3";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { NodeId } from "../../shared/ids.ts";
-import type { TraceEvent } from "../../shared/trace/event.ts";
+import type { TraceEvent } from "../../shared/events/event.ts";
 import { packEvents, packOperations, type TraceReader, traceReader, unpackList } from "./trace-blobs.ts";
 
 export interface TraceLimits {

@@ -8,7 +8,7 @@ import type Database from "better-sqlite3";
 import { Packr } from "msgpackr";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../../shared/ids.ts";
-import type { Detail, TraceEvent } from "../../shared/trace/event.ts";
+import type { Detail, TraceEvent } from "../../shared/events/event.ts";
 import { closing } from "../files/with-file.ts";
 import { openNodeDatabaseForReading } from "./node-database.ts";
 import { hasTable } from "./has-table.ts";

@@ -6,7 +6,7 @@ import type { Server } from "node:http";
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import type { PaceMessage, PaceTimers } from "../../shared/lab/pacer.ts";
 import type { Destination, Emitted, Envelope, IsSeen, NodeCore, NodeKind } from "../../shared/node/types.ts";
-import type { Detail } from "../../shared/trace/event.ts";
+import type { Detail } from "../../shared/events/event.ts";
 import type { DataLayout } from "../storage/data-layout.ts";
 import type { Notice } from "../terminal/notices.ts";
 import type { Host, HostHooks } from "./host.ts";

@@ -3,7 +3,7 @@
  * ends too.
  */
 import { Socket } from "node:net";
-import type { TraceEvent } from "../../shared/trace/event.ts";
+import type { TraceEvent } from "../../shared/events/event.ts";
 import type { LabToNode, NodeToLab } from "./control.ts";
 import { encodeFrame, FrameDecoder } from "./peers/frames.ts";
 import type { TraceSink } from "./trace-stream.ts";

@@ -9,7 +9,7 @@ import type { HandOrder } from "../../shared/lab/hand/types.ts";
 import type { OutgoingMessage } from "../../shared/node/types.ts";
 import type { LinkFaults } from "../../shared/lab/network/link.ts";
 import type { ActiveRule } from "../../shared/lab/network/rules.ts";
-import type { TraceEvent } from "../../shared/trace/event.ts";
+import type { TraceEvent } from "../../shared/events/event.ts";
 import type { PaceMessage } from "../../shared/lab/pacer.ts";
 
 export type LabToNode =

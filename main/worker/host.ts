@@ -37,7 +37,7 @@ import type {
   Reply,
   Tagged,
 } from "../../shared/node/types.ts";
-import type { TraceEvent } from "../../shared/trace/event.ts";
+import type { TraceEvent } from "../../shared/events/event.ts";
 import type { VectorClockStore } from "../storage/clocks/vector-clock-store.ts";
 import type { NodeStore } from "../storage/node-store.ts";
 import { LatencyHistogram } from "./http/metrics.ts";

@@ -5,7 +5,7 @@
  * few megabytes are queued. Then the stream stops, and continues from the node's own file once the connection has
  * drained. Nothing is lost, because every event is in the file before it is streamed.
  */
-import type { TraceEvent } from "../../shared/trace/event.ts";
+import type { TraceEvent } from "../../shared/events/event.ts";
 import type { TraceReader } from "../storage/trace-blobs.ts";
 
 export interface TraceSink {

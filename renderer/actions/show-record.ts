@@ -1,5 +1,5 @@
 /** Leads from a write in the timeline to its record in the view Storage, which follows the selected event. */
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { isSupported } from "../base/features.ts";
 import { refusalOf } from "../base/joined.ts";
 import { isSimulated, labStore, type LabStore, selectEvent } from "../base/store.ts";

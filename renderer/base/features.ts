@@ -1,7 +1,7 @@
 /** The features of the kind of node that is shown. A part of the window that needs another one is absent. */
 import { type Ability, type Feature, isAble, missingFeature } from "../../shared/node/features.ts";
 import { clusterIn, defaultCluster } from "../../shared/trace/cluster.ts";
-import { type EventOperation, operations } from "../../shared/trace/event.ts";
+import { type EventOperation, operations } from "../../shared/events/event.ts";
 import { isImported } from "./session/imported.ts";
 import { type LabStore, labStore, useLab } from "./store.ts";
 

@@ -1,5 +1,5 @@
 import type { LabState } from "../../shared/contract/contract.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { labStore } from "./store.ts";
 
 /** `window.__lightcone`, for programs that control the window. */

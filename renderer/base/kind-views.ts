@@ -11,7 +11,7 @@ import type { Feature } from "../../shared/node/features.ts";
 import type { ValueTone } from "../../shared/pictures/story/tones.ts";
 import type { Mark } from "../../shared/pictures/story/types.ts";
 import { clusterIn, defaultCluster } from "../../shared/trace/cluster.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import type { Subject } from "../../shared/trace/subject.ts";

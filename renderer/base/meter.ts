@@ -1,4 +1,4 @@
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { Rates } from "./store.ts";
 
 /**

@@ -2,7 +2,7 @@
 import type { TimeMs } from "../../shared/ids.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import type { Flow, FlowStep } from "../../shared/trace/requests.ts";
-import { detailOf } from "../../shared/trace/typed.ts";
+import { detailOf } from "../../shared/events/typed.ts";
 import { duration } from "./format.ts";
 
 export interface Fate {

@@ -5,7 +5,7 @@
 import type { RecordView } from "../../shared/contract/storage.ts";
 import { asNodeId, type RequestId } from "../../shared/ids.ts";
 import { lowerBound } from "../../shared/lists.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { requestOf } from "../../shared/trace/requests.ts";
 import { eventsOfRequest } from "../../shared/trace/subjects.ts";

@@ -1,7 +1,7 @@
 /** The moment that views show: that of the time cursor, or of the selected step where the kind of node follows it. */
 import type { TimeMs } from "../../shared/ids.ts";
 import { stepOf } from "../../shared/pictures/story/steps.ts";
-import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
+import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { kindIn } from "./kind-views.ts";
 import { selectedEvent, useLab } from "./store.ts";

@@ -5,7 +5,7 @@ import { momentOf } from "../../shared/explain/causes/moment.ts";
 import { explainPath } from "../../shared/explain/causes/path.ts";
 import type { Question } from "../../shared/explain/causes/question.ts";
 import type { Step } from "../../shared/explain/steps/types.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { subjectOfEvent } from "../../shared/trace/latest-request.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { showEvent, showEvents } from "../base/show-event.ts";

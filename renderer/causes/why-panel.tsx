@@ -3,7 +3,7 @@ import { Copy, LocateFixed } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
 import type { Explanation, ShownSentence } from "../../shared/explain/explanation.ts";
 import { explanationLines } from "../../shared/report/explanation-lines.ts";
-import { labLane } from "../../shared/trace/event.ts";
+import { labLane } from "../../shared/events/event.ts";
 import { describeTime } from "../../shared/trace/times.ts";
 import { useNodeColours } from "../base/colours.ts";
 import { showEvent, showEvents } from "../base/show-event.ts";

@@ -3,9 +3,9 @@
  * recorded sessions.
  */
 import { memoise } from "../../shared/memoise.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { Following, type EventLog, insertSorted, joined, lowerBound } from "../../shared/trace/event-log.ts";
-import { detailOf } from "../../shared/trace/typed.ts";
+import { detailOf } from "../../shared/events/typed.ts";
 import { pairName } from "../base/nodes.ts";
 
 interface Times {

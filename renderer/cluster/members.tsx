@@ -10,7 +10,7 @@ import {
 import type { NodeId } from "../../shared/ids.ts";
 import { isJoined } from "../../shared/trace/cluster.ts";
 import type { Belief } from "../../shared/trace/fold.ts";
-import type { MemberStatus } from "../../shared/trace/names.ts";
+import type { MemberStatus } from "../../shared/events/names.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { isDown } from "../../shared/trace/processes.ts";
 import { Aloud } from "../base/ui/aloud.tsx";

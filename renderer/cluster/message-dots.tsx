@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "react";
-import type { EventOperation, RecordedEvent } from "../../shared/trace/event.ts";
+import type { EventOperation, RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { isByHand } from "../actions/waiting.ts";
 import { isSupported } from "../base/features.ts";

@@ -1,7 +1,7 @@
 /** Calculates throughput, latency and numbers of messages from the events of a range of time. */
 import type { DataOperation } from "../../shared/node/types.ts";
-import type { EventOperation, RecordedEvent } from "../../shared/trace/event.ts";
-import { detailOf } from "../../shared/trace/typed.ts";
+import type { EventOperation, RecordedEvent } from "../../shared/events/event.ts";
+import { detailOf } from "../../shared/events/typed.ts";
 
 export const dataOperations = ["put", "get", "delete"] as const satisfies readonly DataOperation[];
 

@@ -1,5 +1,5 @@
 import { ChartNoAxesColumn } from "lucide-react";
-import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
+import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { useFeature } from "../base/features.ts";
 import { plural } from "../base/format.ts";

@@ -1,5 +1,5 @@
 import type { SessionModel } from "../../shared/trace/model.ts";
-import type { MemberStatus } from "../../shared/trace/names.ts";
+import type { MemberStatus } from "../../shared/events/names.ts";
 import { type News, newsOf } from "../../shared/trace/news.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { usePointed } from "../base/pointed.ts";

@@ -1,6 +1,6 @@
 import type { KeyboardEvent } from "react";
 import { abbreviate } from "../../shared/text/abbreviate.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { failureOf, guessesOf, isWritten } from "../../shared/trace/imported.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { laneName } from "../../shared/trace/sketched.ts";

@@ -5,7 +5,7 @@ import type { DataOperation } from "../../shared/node/types.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { type EventLog, lowerBound } from "../../shared/trace/event-log.ts";
 import { keyAsked, nodeAsked, opAsked } from "../../shared/trace/key-requests.ts";
-import { isLab, fieldOf } from "../../shared/trace/typed.ts";
+import { isLab, fieldOf } from "../../shared/events/typed.ts";
 import { readerFor } from "../../shared/kinds/readers.ts";
 import { isSupported } from "../base/features.ts";
 import { labStore } from "../base/store.ts";

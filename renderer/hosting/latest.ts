@@ -3,9 +3,9 @@ import type { TimeMs } from "../../shared/ids.ts";
 import { memoise } from "../../shared/memoise.ts";
 import { operationOf } from "../../shared/trace/clients.ts";
 import { listOf } from "../../shared/trace/event-list.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { type EventLog, lowerBound } from "../../shared/trace/event-log.ts";
-import { detailOf, isLocal } from "../../shared/trace/typed.ts";
+import { detailOf, isLocal } from "../../shared/events/typed.ts";
 import { linesOf } from "../../shared/trace/words.ts";
 
 const logsIn = memoise((eventLog: EventLog) => listOf(eventLog, (event) => isLocal(event, "log")));

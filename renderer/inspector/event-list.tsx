@@ -1,5 +1,5 @@
 /** Recorded events as a folded list. Each one opens at the level "messages". */
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Link } from "../base/ui/event-parts.tsx";

@@ -3,7 +3,7 @@ import { readerOf } from "../../shared/kinds/readers.ts";
 import { describePair } from "../../shared/explain/causes/pair.ts";
 import { ownCounter, showsOwnCounters } from "../../shared/pictures/story/numbering.ts";
 import { relationOf } from "../../shared/pictures/story/order.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { timeOrder } from "../../shared/trace/event-log.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
 import { eventsOfRequest } from "../../shared/trace/subjects.ts";

@@ -1,7 +1,7 @@
 /** The gaps of a recording in the inspector: those of a node, and the one that is selected. */
 import type { TimeMs } from "../../shared/ids.ts";
 import { type Gap, gapSentence, gapsDuring } from "../../shared/trace/gaps.ts";
-import { detailOf } from "../../shared/trace/typed.ts";
+import { detailOf } from "../../shared/events/typed.ts";
 import { elapsed } from "../base/format.ts";
 import { selectEvent, useLab } from "../base/store.ts";
 import { Fact, Link, Section } from "../base/ui/event-parts.tsx";

@@ -1,7 +1,7 @@
 /** The inspector of an imported session while nothing is selected: what happened in the trace, and the other traces. */
 import { useState } from "react";
 import { describeFailure } from "../../shared/explain/causes/failure.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { failuresIn, guessedIn, lacksMessages } from "../../shared/trace/highlights.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { failureOf, guessesOf } from "../../shared/trace/imported.ts";

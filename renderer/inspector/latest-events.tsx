@@ -1,5 +1,5 @@
 /** The newest events of a node or a key before the cursor. */
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { describeTime } from "../../shared/trace/times.ts";

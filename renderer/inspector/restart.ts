@@ -1,9 +1,9 @@
 /** A restart, with the node's own vector clock before and after it. */
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import { loadsClock } from "../../shared/pictures/story/numbering.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { detailOf } from "../../shared/trace/typed.ts";
+import { detailOf } from "../../shared/events/typed.ts";
 
 export interface Restart {
   /** At the last recorded event of its earlier lives; null when none is loaded. */

@@ -3,7 +3,7 @@ import { HardDrive } from "lucide-react";
 import { useEffect, useMemo, useReducer } from "react";
 import { guessedInCone } from "../../shared/explain/causes/guesses.ts";
 import { readerOf } from "../../shared/kinds/readers.ts";
-import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
+import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
 import { conesWithGaps, gapOf } from "../../shared/trace/gaps.ts";
 import { guessedMessage, guessesOf, isWritten, writtenAt } from "../../shared/trace/imported.ts";
 import { requestOf } from "../../shared/trace/requests.ts";

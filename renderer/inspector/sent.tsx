@@ -1,5 +1,5 @@
 /** The messages that a step sent, as a part of the inspector. */
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { messageText } from "../../shared/trace/words.ts";
 import { selectEvent } from "../base/store.ts";

@@ -3,7 +3,7 @@ import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import { readerOf } from "../../shared/kinds/readers.ts";
 import type { ValueTone } from "../../shared/pictures/story/tones.ts";
 import type { Mark, Story } from "../../shared/pictures/story/types.ts";
-import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
+import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { isWritten } from "../../shared/trace/imported.ts";
 import { laneName } from "../../shared/trace/sketched.ts";

@@ -1,7 +1,7 @@
 import type { CommandName, CommandParams, CommandResults, LabState } from "../../shared/contract/contract.ts";
 import type { NodeStatus } from "../../shared/contract/state.ts";
 import { asKey, asNodeId } from "../../shared/ids.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { readerFor } from "../../shared/kinds/readers.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { modelAt } from "../../shared/trace/model.ts";

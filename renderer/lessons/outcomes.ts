@@ -7,11 +7,11 @@ import { asKey } from "../../shared/ids.ts";
 import { readerOf } from "../../shared/kinds/readers.ts";
 import { outcomeLabel } from "../../shared/pictures/story/labels.ts";
 import { listed } from "../../shared/text/listed.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { type EventLog, naturalOrder } from "../../shared/trace/event-log.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import { eventsOfRequest } from "../../shared/trace/subjects.ts";
-import { fieldOf } from "../../shared/trace/typed.ts";
+import { fieldOf } from "../../shared/events/typed.ts";
 import { type Carrier, contentOf, copiesOf, type KeyCopies } from "../../shared/trace/versions.ts";
 import { duration, plural } from "../base/format.ts";
 

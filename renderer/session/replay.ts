@@ -1,6 +1,6 @@
 import { create } from "zustand";
 import type { TimeMs } from "../../shared/ids.ts";
-import { labLane, type TraceEvent } from "../../shared/trace/event.ts";
+import { labLane, type TraceEvent } from "../../shared/events/event.ts";
 import { type EventLog, lowerBound } from "../../shared/trace/event-log.ts";
 import { scaleOf } from "../../shared/trace/waits.ts";
 import { isImported } from "../base/session/imported.ts";

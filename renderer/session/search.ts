@@ -1,4 +1,4 @@
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { runCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";

@@ -6,7 +6,7 @@ import type { Source } from "../../shared/contract/source.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import { pieceAround, pieceBefore } from "../../shared/lab/pieces.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { plainTermsOf, queryOf, termsOf } from "../../shared/trace/query.ts";
 import { SessionIndex } from "../../shared/trace/session-index.ts";
 import type { MemorySession } from "../base/session/memory-session.ts";

@@ -3,7 +3,7 @@ import type { LabEvents } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { Handlers } from "../../shared/contract/handlers.ts";
 import { asKey } from "../../shared/ids.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { sessionHandlers } from "../base/session/memory-session.ts";
 import { Recording, type RecordingFacts } from "./recording.ts";
 

@@ -1,8 +1,8 @@
 import { HardDrive } from "lucide-react";
 import { asNodeId } from "../../shared/ids.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { fieldOf } from "../../shared/trace/typed.ts";
+import { fieldOf } from "../../shared/events/typed.ts";
 import { selectEvent, useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { useSteadyModel } from "../base/use-steady-model.ts";

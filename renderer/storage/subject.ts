@@ -1,7 +1,7 @@
 /** The subject of all views, in the terms of a log: its row, and the record that stands for it. */
 import type { CommandParams } from "../../shared/contract/contract.ts";
 import { type RowName, strongScope } from "../../shared/contract/log-contents.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { Subject } from "../../shared/trace/subject.ts";
 import { eventsOfKey } from "../../shared/trace/subjects.ts";
 import { type LabStore, selectedEvent } from "../base/store.ts";

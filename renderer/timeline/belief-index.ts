@@ -1,11 +1,11 @@
 /** What each node has believed about each other node over time, for the stripes under the lanes. */
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import { none } from "../../shared/lists.ts";
-import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
+import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
 import { Following, type EventLog } from "../../shared/trace/event-log.ts";
-import type { MemberStatus } from "../../shared/trace/names.ts";
+import type { MemberStatus } from "../../shared/events/names.ts";
 import { isDown, turnOf } from "../../shared/trace/processes.ts";
-import { detailOf } from "../../shared/trace/typed.ts";
+import { detailOf } from "../../shared/events/typed.ts";
 
 export interface BeliefChange {
   readonly at: TimeMs;

@@ -2,7 +2,7 @@
  * Combines events: events that are too close to tell apart become one mark, and a lane that is full of them becomes
  * columns.
  */
-import { type EventOperation, operations, type RecordedEvent } from "../../shared/trace/event.ts";
+import { type EventOperation, operations, type RecordedEvent } from "../../shared/events/event.ts";
 import { pxOf, valueAt } from "./navigation/view.ts";
 import type { View } from "./types.ts";
 import type { Track } from "./lanes/tracks.ts";

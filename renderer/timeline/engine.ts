@@ -8,7 +8,7 @@ import { shallow } from "zustand/shallow";
 import type { Note } from "../../shared/contract/annotations.ts";
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import { type Band, bands, bandsUntil } from "../../shared/trace/bands.ts";
-import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
+import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
 import { selectedId, selectedEvent } from "../base/store.ts";
 import { BeliefIndex } from "./belief-index.ts";
 import { Camera } from "./navigation/camera.ts";

@@ -1,7 +1,7 @@
 /** The finer levels of the timeline, "messages" and "everything", with data from the window's store. */
 import { type Ref, useCallback, useEffect, useMemo, useRef, useState } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { labLane } from "../../shared/trace/event.ts";
+import { labLane } from "../../shared/events/event.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { useShownAxis } from "../base/session/imported.ts";
 import { usePointed } from "../base/pointed.ts";

@@ -2,7 +2,7 @@ import { compare } from "../../shared/clock/vector-clock.ts";
 import { lacksMessages } from "../../shared/trace/highlights.ts";
 import { readerOf } from "../../shared/kinds/readers.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { coneCaveat } from "../../shared/trace/outside.ts";
 import { reasonOf } from "../../shared/trace/words.ts";

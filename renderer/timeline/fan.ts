@@ -5,7 +5,7 @@
  * If there is room, they stand in their order, the first at its true place. They are never moved so far that a message
  * would seem to arrive before it was sent; in that case they stay one mark.
  */
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import type { Cluster } from "./clusters.ts";
 import type { Track } from "./lanes/tracks.ts";

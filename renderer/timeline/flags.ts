@@ -1,13 +1,13 @@
 /** The flags above the lanes, for the lab's own actions. */
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import type { Band } from "../../shared/trace/bands.ts";
-import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
-import { detailOf, fieldOf, typed } from "../../shared/trace/typed.ts";
+import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
+import { detailOf, fieldOf, typed } from "../../shared/events/typed.ts";
 import { stepText } from "../base/format.ts";
 import { faultFlag } from "../../shared/faults/table.ts";
 import { smallerSide } from "../../shared/trace/network.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { requestNotes } from "../../shared/trace/names.ts";
+import { requestNotes } from "../../shared/events/names.ts";
 import type { Layout } from "./lanes/layout.ts";
 import type { Tracks } from "./lanes/tracks.ts";
 import type { View } from "./types.ts";

@@ -1,6 +1,6 @@
 import { readerOf } from "../../shared/kinds/readers.ts";
 import { isJoined } from "../../shared/trace/cluster.ts";
-import type { EventOperation } from "../../shared/trace/event.ts";
+import type { EventOperation } from "../../shared/events/event.ts";
 import { useFeature, useOperations } from "../base/features.ts";
 import { isImported } from "../base/session/imported.ts";
 import { useLab } from "../base/store.ts";

@@ -2,9 +2,9 @@
 import type { NodeId } from "../../shared/ids.ts";
 import { waitsByHand } from "../../shared/trace/hand.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
-import { labLane, type EventOperation, type RecordedEvent } from "../../shared/trace/event.ts";
+import { labLane, type EventOperation, type RecordedEvent } from "../../shared/events/event.ts";
 import { programOrder } from "../../shared/trace/event-log.ts";
-import { detailOf } from "../../shared/trace/typed.ts";
+import { detailOf } from "../../shared/events/typed.ts";
 import { type Cluster, type Column, columnPx, foldChains, leadingOp, lodOf } from "./clusters.ts";
 import { fanMaxMs, fanOut } from "./fan.ts";
 import { type Flag, flagsOf, type Stretch } from "./flags.ts";

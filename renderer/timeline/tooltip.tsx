@@ -1,7 +1,7 @@
 import { type Ref, useImperativeHandle, useState } from "react";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { Fact } from "../base/ui/event-parts.tsx";
 import { ClockLabel } from "./clock-label.tsx";

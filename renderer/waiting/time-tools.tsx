@@ -2,7 +2,7 @@
 import { passMsMax, passMsUsual } from "../../shared/contract/hand.ts";
 import { formatDuration } from "../../shared/scenario/phrases.ts";
 import { duration } from "../../shared/text/time.ts";
-import { detailOf } from "../../shared/trace/typed.ts";
+import { detailOf } from "../../shared/events/typed.ts";
 import { handOf } from "../actions/waiting.ts";
 import { findCommand, isEnabled, runCommand } from "../base/commands.ts";
 import { type LabStore, useLab } from "../base/store.ts";

@@ -1,6 +1,6 @@
 /** References from a history to the events of its session. */
 import type { NodeId } from "../ids.ts";
-import type { RecordedEvent } from "../trace/event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import type { EventLog } from "../trace/event-log.ts";
 import type { EventRef } from "./types.ts";
 

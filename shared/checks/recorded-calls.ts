@@ -1,7 +1,7 @@
 /** The calls of clients in a recorded session, and what a kind of node says about their meaning. */
-import { text } from "../trace/detail.ts";
-import type { TraceEvent } from "../trace/event.ts";
-import { detailOf } from "../trace/typed.ts";
+import { text } from "../events/detail.ts";
+import type { TraceEvent } from "../events/event.ts";
+import { detailOf } from "../events/typed.ts";
 import type { Operation } from "./types.ts";
 
 export interface Call {

@@ -1,7 +1,7 @@
 /** Places the recorded faults of a run or a session among the operations of its history. */
 import type { FaultInterval, History } from "./types.ts";
 import type { TimeMs } from "../ids.ts";
-import { labLane, type RecordedEvent, type TraceEvent } from "../trace/event.ts";
+import { labLane, type RecordedEvent, type TraceEvent } from "../events/event.ts";
 import { lowerBound } from "../trace/event-log.ts";
 import { isBlindSpot } from "../trace/outside.ts";
 import { type FaultCase, faultsIn, nearlyMs, type RecordedRun, startOf } from "../trace/fault-cases.ts";

@@ -11,7 +11,7 @@
 import { callReaderFor } from "../kinds/calls.ts";
 import { listed } from "../text/listed.ts";
 import { clusterOf } from "../trace/cluster.ts";
-import { labLane, type TraceEvent } from "../trace/event.ts";
+import { labLane, type TraceEvent } from "../events/event.ts";
 import { conditionIn } from "./conditions.ts";
 import { refOf } from "./event-refs.ts";
 import { HistoryError } from "./history-error.ts";
@@ -26,7 +26,7 @@ import {
 } from "./recorded-calls.ts";
 import { SessionFaults } from "./recorded-faults.ts";
 import type { FaultInterval, History, Operation, Verdict } from "./types.ts";
-import { detailOf, fieldOf, typed } from "../trace/typed.ts";
+import { detailOf, fieldOf, typed } from "../events/typed.ts";
 
 /**
  * Errors with which a request is refused before it has any effect. After any other error the operation may have had an

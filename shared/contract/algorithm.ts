@@ -8,7 +8,7 @@ import { z } from "zod";
 import { type AlgorithmInfo, boundsSchema, variantSchema } from "../kinds/contracts.ts";
 import type { Printed } from "../guard/types.ts";
 import type { RunVerdict } from "../scenario/run.types.ts";
-import type { RecordedEvent } from "../trace/event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { type HandChoices, type HandRun, handStepSchema, handStepsMax, type NamedStep } from "./by-hand.ts";
 import type { SessionInfo } from "./state.ts";
 

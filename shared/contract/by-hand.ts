@@ -2,7 +2,7 @@
 import { z } from "zod";
 import type { ActionInfo, Fields, Variant } from "../kinds/contracts.ts";
 import type { MessageId, NodeId, TimeMs } from "../ids.ts";
-import type { RecordedEvent } from "../trace/event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 
 export const handStepsMax = 2_000;
 /** The seed that the commands take by default, so a saved scenario needs no flag. */

@@ -9,7 +9,7 @@ import { answerLossSchema } from "../faults/connections.ts";
 import type { AlgorithmInfo, SystemInfo } from "../kinds/contracts.ts";
 import type { Feature } from "../node/features.ts";
 import { consistency, requestToken } from "../scenario/schema/terms.ts";
-import type { RecordedEvent } from "../trace/event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { type AlgorithmResults, algorithmSchemas, sourceSchema } from "./algorithm.ts";
 import type { SentError } from "./errors.ts";
 import { type AnnotationResults, annotationSchemas } from "./annotations.ts";

@@ -3,7 +3,7 @@ import { codeFilesOf } from "../scenario/code-files.ts";
 import { hasSlides } from "../scenario/has-slides.ts";
 import { isOnlyReal } from "../scenario/only-real.ts";
 import type { Scenario } from "../scenario/schema.ts";
-import type { RecordedEvent } from "../trace/event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { LabError } from "./errors.ts";
 import type { ScenarioInfo, ScenarioRunState, World } from "./studio.ts";
 

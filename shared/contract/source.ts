@@ -6,7 +6,7 @@ import { z } from "zod";
 import type { RunRecord, RunVerdict } from "../scenario/run.types.ts";
 import { showsFailure } from "../scenario/verdict-events.ts";
 import { parseJson } from "../text/json.ts";
-import { eventTypes, operations, type RecordedEvent } from "../trace/event.ts";
+import { eventTypes, operations, type RecordedEvent } from "../events/event.ts";
 
 const eventSchema = z.looseObject({
   id: z.int(),

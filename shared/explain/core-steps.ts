@@ -3,7 +3,7 @@ import { eventAt } from "../checks/event-refs.ts";
 import { suspectsOf } from "../checks/suspects.ts";
 import { readerOf } from "../kinds/readers.ts";
 import { duration } from "../text/time.ts";
-import { isOfClient, labLane, type RecordedEvent } from "../trace/event.ts";
+import { isOfClient, labLane, type RecordedEvent } from "../events/event.ts";
 import type { EventLog } from "../trace/event-log.ts";
 import { sentenceOf } from "../trace/sentences.ts";
 import type { Failure } from "./failure.types.ts";

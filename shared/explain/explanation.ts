@@ -9,7 +9,7 @@ import type { Causality } from "../trace/causality.ts";
 import { ClaimChecker } from "./claims/checker.ts";
 import type { Claim, Pattern } from "./claims/claim.ts";
 import { claiming, type Refuted, type Sentence, sift } from "./claims/sentence.ts";
-import type { RecordedEvent } from "../trace/event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { describeGaps, gapSentence, gapsDuring } from "../trace/gaps.ts";
 import { type EventLog, lowerBound, programOrder, timeOrder } from "../trace/event-log.ts";
 import { sentenceOf } from "../trace/sentences.ts";

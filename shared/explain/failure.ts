@@ -5,11 +5,11 @@
  * only a part of a long recording shows the same steps. A live or older session is explained from its events.
  */
 import { explainerOf } from "../kinds/questions.ts";
-import { labLane, type RecordedEvent } from "../trace/event.ts";
+import { labLane, type RecordedEvent } from "../events/event.ts";
 import type { EventLog } from "../trace/event-log.ts";
 import { isProof, proofOf, reportsFailure } from "../trace/proof.ts";
 import { sentenceOf } from "../trace/sentences.ts";
-import { detailOf } from "../trace/typed.ts";
+import { detailOf } from "../events/typed.ts";
 import type { Explanation } from "./explanation.ts";
 import type { Failure } from "./failure.types.ts";
 import { focusOn } from "./steps/focus.ts";

@@ -1,5 +1,5 @@
 /** An explanation as it is stored in the lab's event that reports a failure: limited in size, and validated when read. */
-import type { Json, RecordedEvent } from "../trace/event.ts";
+import type { Json, RecordedEvent } from "../events/event.ts";
 import { proofWithNewIds, reportsFailure } from "../trace/proof.ts";
 import {
   boolean,
@@ -12,7 +12,7 @@ import {
   type ReadBy,
   text,
   texts,
-} from "../trace/schema.ts";
+} from "../events/schema.ts";
 import type { Explanation } from "./explanation.ts";
 import { type ProofFigure, tones } from "./figure/types.ts";
 import type { Step, StepList } from "./steps/types.ts";

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { label, nodeId, share } from "../scenario/schema/terms.ts";
 import { plural } from "../text/phrases.ts";
 import type { Path, Problem } from "../text/settings/problem.ts";
-import type { DetailOf } from "../trace/typed.ts";
+import type { DetailOf } from "../events/typed.ts";
 import { termsOf } from "./describe-network.ts";
 import { linksText, pairProblems, someLinks } from "./network.ts";
 import { action, type MenuCall, row } from "./row.ts";

@@ -1,6 +1,6 @@
 /** Describes the lab's acts on a node's disk, for the timeline, the inspector and recordings. */
 import { ordinal } from "../text/phrases.ts";
-import type { DetailOf } from "../trace/typed.ts";
+import type { DetailOf } from "../events/typed.ts";
 
 export type DiskDetail = DetailOf<"disk">;
 

@@ -3,9 +3,9 @@ import { ordinal } from "../text/phrases.ts";
 import { formatDuration } from "../scenario/phrases.ts";
 import { bytesText } from "../text/size.ts";
 import { duration } from "../text/time.ts";
-import { isRecord, number } from "../trace/detail.ts";
-import type { Detail } from "../trace/event.ts";
-import type { DetailOf } from "../trace/typed.ts";
+import { isRecord, number } from "../events/detail.ts";
+import type { Detail } from "../events/event.ts";
+import type { DetailOf } from "../events/typed.ts";
 
 export function partitionSentence({ groups = [], cut = [] }: DetailOf<"partition">): string {
   const sides = groups.map((group) => group.join(", ")).join(" | ");

@@ -7,7 +7,7 @@ import { count, nodeId } from "../scenario/schema/terms.ts";
 import { duration, offset } from "../text/duration.ts";
 import { listed } from "../text/listed.ts";
 import { duration as durationText } from "../text/time.ts";
-import type { DetailOf } from "../trace/typed.ts";
+import type { DetailOf } from "../events/typed.ts";
 import { describeDamage, diskFlag, diskSentence, operationLabels } from "./describe-disk.ts";
 import { killFault, restart } from "./process.ts";
 import { action, nothingToDo, row } from "./row.ts";

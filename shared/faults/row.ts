@@ -3,8 +3,8 @@ import type { z } from "zod";
 import type { Requirement } from "../node/features.ts";
 import { nodeId } from "../scenario/schema/terms.ts";
 import { describeValue, type Path, type Problem } from "../text/settings/problem.ts";
-import type { LabEventDetails } from "../trace/names.ts";
-import type { DetailOf } from "../trace/typed.ts";
+import type { LabEventDetails } from "../events/names.ts";
+import type { DetailOf } from "../events/typed.ts";
 import type { StormChoice } from "./storm.ts";
 
 /** A backend causes all faults of a family, or none of them. */

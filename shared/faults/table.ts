@@ -8,8 +8,8 @@
 import type { z } from "zod";
 import type { NodeId } from "../ids.ts";
 import type { Path, Problem } from "../text/settings/problem.ts";
-import type { RecordedEvent } from "../trace/event.ts";
-import { fieldOf, typed } from "../trace/typed.ts";
+import type { RecordedEvent } from "../events/event.ts";
+import { fieldOf, typed } from "../events/typed.ts";
 import { connectionFaults } from "./connections.ts";
 import { dataFaults } from "./data.ts";
 import { machineFaults } from "./machine.ts";

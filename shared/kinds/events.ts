@@ -1,5 +1,5 @@
-/** The tables of all events: the common ones, and those that each kind of node brings. shared/trace/typed.ts joins them. */
-import { labEvents, nodeEvents, sketchedEvents } from "../trace/names.ts";
+/** The tables of all events: the common ones, and those that each kind of node brings. shared/events/typed.ts joins them. */
+import { labEvents, nodeEvents, sketchedEvents } from "../events/names.ts";
 import { algorithmEvents } from "./algorithm/trace/names.ts";
 import { programEvents } from "./program/trace/names.ts";
 import { storeEvents, storeMessages } from "./store/trace/names.ts";

@@ -1,6 +1,6 @@
 /** How a session of each kind of node is saved as a scenario. The store and the register take the usual way. */
 import type { KindSaving } from "../scenario/from-session/types.ts";
-import type { DetailOf } from "../trace/typed.ts";
+import type { DetailOf } from "../events/typed.ts";
 import { algorithmSaving } from "./algorithm/lab/saving.ts";
 import { programSaving } from "./program/lab/lab.ts";
 import { systemSaving } from "./system/lab/lab.ts";

@@ -7,8 +7,8 @@
  */
 import { parseDot } from "../clock/dotted.ts";
 import { badInput } from "../contract/errors.ts";
-import type { RecordedEvent } from "../trace/event.ts";
-import { detailOf } from "../trace/typed.ts";
+import type { RecordedEvent } from "../events/event.ts";
+import { detailOf } from "../events/typed.ts";
 
 export class ContextCheck {
   readonly #highest = new Map<string, number>();

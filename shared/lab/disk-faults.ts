@@ -2,7 +2,7 @@
 import { LabError } from "../contract/errors.ts";
 import type { LiveDiskFault } from "../contract/storage.ts";
 import { isSameJson } from "../text/canonical.ts";
-import type { LabEventDetails } from "../trace/names.ts";
+import type { LabEventDetails } from "../events/names.ts";
 import type { LabNode, LabRecorder } from "./types.ts";
 
 /** Call it before the fault takes effect. Throws LabError when the node does not run. */

@@ -1,7 +1,7 @@
 /** Cuts pieces out of a session for `events.piece`: from one keyframe to the next, with the state before them. */
 import type { CommandResults } from "../contract/contract.ts";
 import type { TimeMs } from "../ids.ts";
-import type { RecordedEvent } from "../trace/event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import type { Keyframes, PieceStart } from "../trace/keyframes.ts";
 
 type Piece = CommandResults["events.piece"];

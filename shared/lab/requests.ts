@@ -6,8 +6,8 @@ import type { DataAnswer } from "../contract/contract.ts";
 import { LabError } from "../contract/errors.ts";
 import { withoutAbsent } from "../fields.ts";
 import { isAble } from "../node/features.ts";
-import type { LabEventDetails } from "../trace/names.ts";
-import { tracedValue } from "../trace/traced-value.ts";
+import type { LabEventDetails } from "../events/names.ts";
+import { tracedValue } from "../events/traced-value.ts";
 import { NoAnswer } from "./answers.ts";
 import type { DataRequest, LabBackend, LabRecorder, LabSupervisor } from "./types.ts";
 

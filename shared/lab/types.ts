@@ -5,7 +5,7 @@ import type { LiveDiskFault, StorageSettings } from "../contract/storage.ts";
 import type { FaultFamily } from "../faults/row.ts";
 import type { Ability, Feature } from "../node/features.ts";
 import type { NodeKind, Tagged } from "../node/types.ts";
-import type { LabEventDetails } from "../trace/names.ts";
+import type { LabEventDetails } from "../events/names.ts";
 import type { PaceTimers } from "./pacer.ts";
 
 /** Records an act on the lab's own lane. */

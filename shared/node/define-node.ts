@@ -8,8 +8,8 @@
 import type { z } from "zod";
 import { emptyClock, type VectorClock } from "../clock/vector-clock.ts";
 import type { NodeId, RequestId, TimeMs } from "../ids.ts";
-import type { Detail } from "../trace/event.ts";
-import { isTracedWhole, tracedValue } from "../trace/traced-value.ts";
+import type { Detail } from "../events/event.ts";
+import { isTracedWhole, tracedValue } from "../events/traced-value.ts";
 import type { Feature } from "./features.ts";
 import { internal, Outbox } from "./outbox.ts";
 import type { Row } from "./tables/types.ts";

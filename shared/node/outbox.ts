@@ -10,7 +10,7 @@ import type { VectorClock } from "../clock/vector-clock.ts";
 import { asMessageId, type MessageId, type NodeId, type RequestId, type TimeMs } from "../ids.ts";
 import { none } from "../lists.ts";
 import type { Mutable } from "../mutable.ts";
-import { type Detail, isOfClient } from "../trace/event.ts";
+import { type Detail, isOfClient } from "../events/event.ts";
 import { Stamps } from "./stamps.ts";
 import type { Mutation } from "./tables/types.ts";
 import type {

@@ -1,6 +1,6 @@
 /** The trace event "recovered": what a start did with the data on the disk. The host puts it into the node's lane. */
 import type { TimeMs } from "../ids.ts";
-import type { Detail } from "../trace/event.ts";
+import type { Detail } from "../events/event.ts";
 import type { Emitted, NodeCore } from "./types.ts";
 
 /** If a node has more keys than this, the event leaves out the others, and readers keep the earlier state for them. */

@@ -21,7 +21,7 @@ import type { z } from "zod";
 import type { RarePaths } from "../buggify.ts";
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../ids.ts";
-import type { Detail, EventOperation, TraceEvent } from "../trace/event.ts";
+import type { Detail, EventOperation, TraceEvent } from "../events/event.ts";
 import type { Agreement } from "./agreement.ts";
 import type { Feature } from "./features.ts";
 import type { Tables } from "./tables/tables.ts";

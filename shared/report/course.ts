@@ -1,7 +1,7 @@
 /** Turns a history, or the events of a run without clients, into the bars that a report's page draws. */
 import { answered, asked } from "../checks/describe.ts";
 import type { FaultInterval, History, Operation } from "../checks/types.ts";
-import { labLane, type RecordedEvent } from "../trace/event.ts";
+import { labLane, type RecordedEvent } from "../events/event.ts";
 import { naturalOrder, timeOrder } from "../trace/event-log.ts";
 import { hasTimes } from "./timing.ts";
 import type { Band, Bar, Course } from "./types.ts";

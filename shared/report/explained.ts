@@ -7,7 +7,7 @@ import { clientOf, dialectOf } from "../kinds/dialects.ts";
 import type { ExpectationResult, RunRecord, RunVerdict } from "../scenario/run.types.ts";
 import { proofIn, reportOfResult, showsFailure, withReports } from "../scenario/verdict-events.ts";
 import { historiesOf } from "../scenario/workload/history.ts";
-import type { RecordedEvent } from "../trace/event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { EventLog } from "../trace/event-log.ts";
 import type { Proof } from "../trace/proof.ts";
 

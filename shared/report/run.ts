@@ -5,7 +5,7 @@ import { faultsIn, startOf } from "../trace/fault-cases.ts";
 import type { History } from "../checks/types.ts";
 import type { RunRecord, RunVerdict } from "../scenario/run.types.ts";
 import { showsFailure } from "../scenario/verdict-events.ts";
-import type { RecordedEvent } from "../trace/event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { EventLog } from "../trace/event-log.ts";
 import { sentenceOf } from "../trace/sentences.ts";
 import { later } from "./clock.ts";

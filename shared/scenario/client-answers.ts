@@ -1,6 +1,6 @@
 /** How the clients of a run interpret the answers of their node. It is the same in the simulator and over HTTP. */
 import type { Mutable } from "../mutable.ts";
-import type { Json } from "../trace/event.ts";
+import type { Json } from "../events/event.ts";
 import type { CallAnswer, CallSuccess, ClientCall } from "./run.types.ts";
 
 export const failed = (code: string, message: string, definite: boolean): CallAnswer => ({

@@ -1,7 +1,7 @@
 /** Matches events. Conditions, labels and expectations of scenarios all use this function. */
-import { labLane, type RecordedEvent } from "../trace/event.ts";
+import { labLane, type RecordedEvent } from "../events/event.ts";
 import type { EventMatch, Scenario } from "./schema.ts";
-import { fieldOf } from "../trace/typed.ts";
+import { fieldOf } from "../events/typed.ts";
 
 /** True when the event has all fields of the match. The caller must count matches for `nth`. */
 export function matches(event: RecordedEvent, match: EventMatch): boolean {

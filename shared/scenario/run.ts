@@ -11,7 +11,7 @@
  * An open run gets its steps one by one while it plays, from a test. It goes on until it is told that no more will come.
  */
 import type { NodeId, TimeMs } from "../ids.ts";
-import type { RecordedEvent, TraceEvent } from "../trace/event.ts";
+import type { RecordedEvent, TraceEvent } from "../events/event.ts";
 import { clientOf, dialectOf, watchOf } from "../kinds/dialects.ts";
 import { planOf, seedsOf } from "./plan.ts";
 import type { CallRecord, EndingRecord, NodeView, RunInput, RunOutput, RunRecord } from "./run.types.ts";

@@ -7,7 +7,7 @@
 import type { Evidence, Outcome, Verdict } from "../checks/types.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../ids.ts";
 import type { Tagged } from "../node/types.ts";
-import type { Json, RecordedEvent } from "../trace/event.ts";
+import type { Json, RecordedEvent } from "../events/event.ts";
 import type { KindAnswer, KindOptions, KindRequest } from "../kinds/formats.ts";
 import type { Action, Scenario, Show, Step } from "./schema.ts";
 import type { labActions } from "./schema/actions.ts";

@@ -3,10 +3,10 @@
  * ends with them, so that it shows the failure wherever it is opened, without the user's code. They are not a part of
  * the run's trace.
  */
-import { isRecord, text } from "../trace/detail.ts";
-import { type Detail, labLane, type RecordedEvent } from "../trace/event.ts";
+import { isRecord, text } from "../events/detail.ts";
+import { type Detail, labLane, type RecordedEvent } from "../events/event.ts";
 import { type Proof, proofOf } from "../trace/proof.ts";
-import { isLab } from "../trace/typed.ts";
+import { isLab } from "../events/typed.ts";
 import type { ExpectationResult, RunRecord, RunVerdict } from "./run.types.ts";
 
 interface Judged {

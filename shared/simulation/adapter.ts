@@ -6,7 +6,7 @@ import type { Emitted, KeyRequest, KeyResult, NodeKind, Tagged } from "../node/t
 import { callAnswered } from "../scenario/client-answers.ts";
 import type { ClientCall } from "../scenario/run.types.ts";
 import type { Scenario } from "../scenario/schema.ts";
-import type { Detail } from "../trace/event.ts";
+import type { Detail } from "../events/event.ts";
 import { heldDetail, recoveredEvent } from "../node/recovered-event.ts";
 import type { Translated } from "./clients.ts";
 import type { DiskLayout } from "./disk-recovery.ts";

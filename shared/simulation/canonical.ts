@@ -9,7 +9,7 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { VectorClock } from "../clock/vector-clock.ts";
-import type { TraceEvent } from "../trace/event.ts";
+import type { TraceEvent } from "../events/event.ts";
 import type { Emitted } from "../node/types.ts";
 
 /** Calculates SHA-256 from pieces. A host may have a faster one than the portable one here. */

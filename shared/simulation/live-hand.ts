@@ -3,7 +3,7 @@ import type { NodeId, TimeMs } from "../ids.ts";
 import { Hand } from "../lab/hand/hand.ts";
 import type { HandKind, HandOrder } from "../lab/hand/types.ts";
 import { NodeTime } from "../node/node-time.ts";
-import type { Detail } from "../trace/event.ts";
+import type { Detail } from "../events/event.ts";
 import type { SimulatedHost } from "./host.ts";
 import type { LinkTable } from "../lab/network/link-table.ts";
 import type { Machines } from "./machines.ts";

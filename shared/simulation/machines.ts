@@ -6,7 +6,7 @@
 import type { RarePaths } from "../buggify.ts";
 import type { NodeId } from "../ids.ts";
 import { storageDefaults } from "../scenario/schema/storage.ts";
-import type { Detail } from "../trace/event.ts";
+import type { Detail } from "../events/event.ts";
 import type { Emitted, Envelope, NodeContext, OutgoingMessage } from "../node/types.ts";
 import type { Cluster, KindAdapter } from "./adapter.ts";
 import { SimulatedDisk } from "./disk.ts";

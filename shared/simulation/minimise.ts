@@ -16,7 +16,7 @@ import { leaderFaultNames } from "../scenario/run/leader-faults.ts";
 import type { Action, Expectation, Scenario, Step } from "../scenario/schema.ts";
 import { dialectOf } from "../kinds/dialects.ts";
 import type { Dialect } from "../scenario/dialect.ts";
-import type { RecordedEvent } from "../trace/event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 
 export interface MinimiseOptions {
   readonly scenario: Scenario;

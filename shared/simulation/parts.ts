@@ -4,7 +4,7 @@ import type { Hand } from "../kinds/simulations.ts";
 import type { LinkTable } from "../lab/network/link-table.ts";
 import type { Network } from "../lab/network/network.ts";
 import type { Action } from "../scenario/schema.ts";
-import type { Detail } from "../trace/event.ts";
+import type { Detail } from "../events/event.ts";
 import type { DiskImage } from "./disk.ts";
 import type { LiveHand } from "./live-hand.ts";
 import type { Machines } from "./machines.ts";

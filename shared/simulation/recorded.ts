@@ -1,6 +1,6 @@
 /** Converts emitted events to events of a trace. */
 import type { NodeId } from "../ids.ts";
-import type { RecordedEvent } from "../trace/event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import type { Emitted } from "../node/types.ts";
 
 /**

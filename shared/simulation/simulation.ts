@@ -11,7 +11,7 @@ import { watchOf } from "../kinds/dialects.ts";
 import { ScenarioRun } from "../scenario/run.ts";
 import type { RunInput, RunOutput } from "../scenario/run.types.ts";
 import type { KindWatch } from "../scenario/run/kind-watch.ts";
-import type { RecordedEvent } from "../trace/event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import type { Emitted } from "../node/types.ts";
 import { portableHasher, TraceHash } from "./canonical.ts";
 import { recorded } from "./recorded.ts";

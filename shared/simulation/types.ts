@@ -3,7 +3,7 @@ import type { LoadedAlgorithm } from "../kinds/formats.ts";
 import type { Module } from "../node/tables/module.ts";
 import type { RunRecord, RunVerdict } from "../scenario/run.types.ts";
 import type { Scenario } from "../scenario/schema.ts";
-import type { RecordedEvent } from "../trace/event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import type { Hasher } from "./canonical.ts";
 import type { Waiting } from "../kinds/simulations.ts";
 

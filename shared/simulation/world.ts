@@ -14,7 +14,7 @@ import { LinkTable } from "../lab/network/link-table.ts";
 import { Network } from "../lab/network/network.ts";
 import { RuleTable } from "../lab/network/rule-table.ts";
 import type { Action, Scenario } from "../scenario/schema.ts";
-import { type Detail, labLane } from "../trace/event.ts";
+import { type Detail, labLane } from "../events/event.ts";
 import type { Emitted } from "../node/types.ts";
 import { adapterOf, type Hand, handOf } from "../kinds/simulations.ts";
 import type { KindAdapter } from "./adapter.ts";

@@ -2,12 +2,12 @@
 import type { TimeMs } from "../ids.ts";
 import { readerOf } from "../kinds/readers.ts";
 import { bandsAt, stopsLink } from "./bands.ts";
-import type { RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import type { EventLog } from "./event-log.ts";
 import { handPeriod, isOutstanding, momentAfter } from "./hand.ts";
 import { isReply, requestOf } from "./requests.ts";
 import { eventsOfRequest } from "./subjects.ts";
-import { detailOf } from "./typed.ts";
+import { detailOf } from "../events/typed.ts";
 
 interface Awaited {
   /** "waits, 1 of W = 2 copies" */

@@ -14,7 +14,7 @@
  * for the first time are updated.
  */
 import type { NodeId } from "../ids.ts";
-import type { RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { Following, type EventLog, insertSorted, joined, lowerBound, programOrder } from "./event-log.ts";
 import { isCut } from "./mismatch.ts";
 

@@ -14,7 +14,7 @@ import { descends, type VectorClock } from "../clock/vector-clock.ts";
 import type { NodeId } from "../ids.ts";
 import { CausalRows, type LanePosition } from "./causal-rows.ts";
 import { isJoined } from "./cluster.ts";
-import { labLane, type RecordedEvent } from "./event.ts";
+import { labLane, type RecordedEvent } from "../events/event.ts";
 import { type EventLog, lowerBound, programOrder } from "./event-log.ts";
 import { behind, type Mismatch, reused, withoutAbsent, withoutPruned } from "./mismatch.ts";
 

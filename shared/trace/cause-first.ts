@@ -1,5 +1,5 @@
 /** Merges lanes into one list in which every send comes before its receives, and otherwise the earlier event first. */
-import type { TraceEvent } from "./event.ts";
+import type { TraceEvent } from "../events/event.ts";
 
 type Sortable = Pick<TraceEvent, "node" | "at" | "type" | "message">;
 

@@ -1,8 +1,8 @@
 /** The names that clients give with a put, get or delete. A session that has only the first client does not show it. */
 import { oncePer } from "../memoise.ts";
-import type { RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { type EventLog, Following } from "./event-log.ts";
-import { fieldOf } from "./typed.ts";
+import { fieldOf } from "../events/typed.ts";
 
 export const numberedClient = (number: number): string => `client ${number}`;
 export const firstClient = numberedClient(1);

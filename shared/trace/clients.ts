@@ -1,9 +1,9 @@
 /** The operations of clients whose requests and replies are recorded as events of their own. */
-import type { RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import type { EventLog } from "./event-log.ts";
 import { isReply, isRequest } from "./requests.ts";
 import { eventsOfRequest } from "./subjects.ts";
-import { fieldOf } from "./typed.ts";
+import { fieldOf } from "../events/typed.ts";
 
 export const clientOf = (event: RecordedEvent): string => fieldOf(event, "client") ?? "a client";
 

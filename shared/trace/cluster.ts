@@ -1,9 +1,9 @@
 /** The kind of node that a session has, and its features, as the session's first event names them. */
 import { memoise } from "../memoise.ts";
 import { type Feature, featureNames } from "../node/features.ts";
-import { type Detail, labLane, type RecordedEvent, type TraceEvent } from "./event.ts";
+import { type Detail, labLane, type RecordedEvent, type TraceEvent } from "../events/event.ts";
 import type { EventLog } from "./event-log.ts";
-import { detailOf } from "./typed.ts";
+import { detailOf } from "../events/typed.ts";
 
 export interface Cluster {
   readonly name: string;

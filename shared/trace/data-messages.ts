@@ -3,7 +3,7 @@
  * If it counted as a cause, nearly every event would be before or after every other, and a lesson about data would show
  * nothing.
  */
-import type { RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import type { EventLog } from "./event-log.ts";
 import { readerOf } from "../kinds/readers.ts";
 

@@ -3,7 +3,7 @@
  * long it is. When the session outgrows its buckets, they become twice as wide.
  */
 import type { NodeId, TimeMs } from "../ids.ts";
-import { type EventOperation, operations, type RecordedEvent } from "./event.ts";
+import { type EventOperation, operations, type RecordedEvent } from "../events/event.ts";
 
 const bucketsMax = 512;
 const widthMin = 1_000;

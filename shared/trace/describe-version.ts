@@ -1,7 +1,7 @@
 /** Names a version of a key as people know it: by its value. Its dot means nothing to them. */
-import type { RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import type { Write } from "./versions.ts";
-import { detailOf } from "./typed.ts";
+import { detailOf } from "../events/typed.ts";
 
 /** The trace does not have long values. */
 export const describeVersion = ({ op, value, node }: Pick<Write, "op" | "value" | "node">): string =>

@@ -1,5 +1,5 @@
 /** Keeps the events of one kind in the order of time while an event log grows, so that nobody searches through all. */
-import type { RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { Following, type EventLog, insertSorted, joined, timeOrder } from "./event-log.ts";
 
 /** The returned function reads only the events that were added since its last call. */

@@ -15,8 +15,8 @@
  */
 import { lowerBound } from "../lists.ts";
 import type { MessageId, NodeId, TimeMs } from "../ids.ts";
-import { labLane, type EventOperation, type RecordedEvent } from "./event.ts";
-import { typed } from "./typed.ts";
+import { labLane, type EventOperation, type RecordedEvent } from "../events/event.ts";
+import { typed } from "../events/typed.ts";
 
 /** What is known about a session before all of its events have been read. */
 export interface Opening {

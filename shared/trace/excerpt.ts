@@ -1,10 +1,10 @@
 /** The excerpt of a long run for its page: the events of the proof, and as much of the time around them as is small. */
 import type { TimeMs } from "../ids.ts";
-import { type Detail, labLane, type RecordedEvent } from "./event.ts";
+import { type Detail, labLane, type RecordedEvent } from "../events/event.ts";
 import { clusterOf, startsCluster } from "./cluster.ts";
 import { timeOrder } from "./event-log.ts";
 import { readerFor } from "../kinds/readers.ts";
-import { fieldOf } from "./typed.ts";
+import { fieldOf } from "../events/typed.ts";
 
 /** A page with so many events, or as many characters of bodies and logs, opens at once. */
 export const excerptEventsMax = 40_000;

@@ -1,10 +1,10 @@
 /** Fault hits: counts the messages, bytes and answers that a fault met. */
 import type { TimeMs } from "../ids.ts";
 import { type Band, stopsLink } from "./bands.ts";
-import { isRecord, texts } from "./detail.ts";
-import type { RecordedEvent, TraceEvent } from "./event.ts";
+import { isRecord, texts } from "../events/detail.ts";
+import type { RecordedEvent, TraceEvent } from "../events/event.ts";
 import { bytesOf, isHeartbeat, isHeld } from "./outside.ts";
-import { detailOf, fieldOf, isLab, isLocal } from "./typed.ts";
+import { detailOf, fieldOf, isLab, isLocal } from "../events/typed.ts";
 
 /** A count is absent when the fault cannot have it. Only real servers have bytes and datagrams. */
 export interface Hits {

@@ -13,7 +13,7 @@ import type { NodeId, TimeMs } from "../ids.ts";
 import { oncePer } from "../memoise.ts";
 import type { Mutable } from "../mutable.ts";
 import { isSameJson } from "../text/canonical.ts";
-import { type Detail, labLane, type RecordedEvent } from "./event.ts";
+import { type Detail, labLane, type RecordedEvent } from "../events/event.ts";
 import { type EventLog, Following, insertSorted, type Moment, timeOrder } from "./event-log.ts";
 import {
   foldNetwork,
@@ -24,7 +24,7 @@ import {
   type NetworkState,
 } from "./network.ts";
 import { type DownStatus, isDown, type ModelNodeStatus, type ProcessTurn, turnOf } from "./processes.ts";
-import { type DetailOf, detailOf, typed } from "./typed.ts";
+import { type DetailOf, detailOf, typed } from "../events/typed.ts";
 
 export type Interval = {
   readonly from: TimeMs;

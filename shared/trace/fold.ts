@@ -1,19 +1,19 @@
 /**
  * The effect of one event on the state that sessions of every kind have: processes, beliefs, links, requests and keys.
  *
- * Any field of a detail may be missing (./typed.ts), so each is read with a fallback: a malformed event changes
+ * Any field of a detail may be missing (../events/typed.ts), so each is read with a fallback: a malformed event changes
  * nothing, instead of breaking the view of everything after it.
  */
 import type { Key, NodeId, TimeMs } from "../ids.ts";
 import type { DataOperation } from "../node/types.ts";
 import { type Cluster, clusterOf } from "./cluster.ts";
-import { labLane, type RecordedEvent } from "./event.ts";
+import { labLane, type RecordedEvent } from "../events/event.ts";
 import { reportedGroups } from "./holdings.ts";
-import type { MemberStatus } from "./names.ts";
+import type { MemberStatus } from "../events/names.ts";
 import { foldNetwork, type ModelPartition, type NetworkState } from "./network.ts";
 import { isPresent } from "./present.ts";
 import { isDown, type ModelNodeStatus, turnOf } from "./processes.ts";
-import { detailOf, typed } from "./typed.ts";
+import { detailOf, typed } from "../events/typed.ts";
 
 /** The period over which "per second" is computed. */
 export const rateWindowMs = 5_000;

@@ -15,9 +15,9 @@ import { plural } from "../text/phrases.ts";
 import { duration } from "../text/time.ts";
 import { type Band, bands } from "./bands.ts";
 import { isJoined } from "./cluster.ts";
-import type { RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import type { EventLog } from "./event-log.ts";
-import { detailOf } from "./typed.ts";
+import { detailOf } from "../events/typed.ts";
 
 export type Gap = Extract<Band, { readonly kind: "gap" }>;
 

@@ -6,9 +6,9 @@
 import type { TimeMs } from "../ids.ts";
 import { oncePer } from "../memoise.ts";
 import { listOf } from "./event-list.ts";
-import { labLane, type RecordedEvent } from "./event.ts";
+import { labLane, type RecordedEvent } from "../events/event.ts";
 import { type EventLog, type Moment, timeOrder } from "./event-log.ts";
-import { detailOf, fieldOf, isLab } from "./typed.ts";
+import { detailOf, fieldOf, isLab } from "../events/typed.ts";
 
 /** Whether the event stops or starts the nodes' time. */
 export const isTurnOfTime = (event: RecordedEvent): boolean =>

@@ -1,7 +1,7 @@
 /** What a reader of an imported session looks for first: its failures, its guesses, and where its messages are. */
 import { memoise } from "../memoise.ts";
 import { listOf } from "./event-list.ts";
-import type { RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import type { EventLog } from "./event-log.ts";
 import { failureOf, guessedMessage, guessedOrder, inferredOrder, guessesOf } from "./imported.ts";
 import { type Trace, tracesOf } from "./traces.ts";

@@ -3,9 +3,9 @@
  * reports what it found there, or it tells a lab its present state.
  */
 import type { Key, NodeId } from "../ids.ts";
-import { labLane, type RecordedEvent } from "./event.ts";
+import { labLane, type RecordedEvent } from "../events/event.ts";
 import { memoise } from "../memoise.ts";
-import { detailOf, fieldOf, isLab } from "./typed.ts";
+import { detailOf, fieldOf, isLab } from "../events/typed.ts";
 
 /** Whether the node holds nothing after this event. */
 export function isEmptying(event: RecordedEvent): boolean {

@@ -3,8 +3,8 @@
  * details, and views read them only through this module.
  */
 import type { RequestId } from "../ids.ts";
-import { number, text } from "./detail.ts";
-import type { TraceEvent } from "./event.ts";
+import { number, text } from "../events/detail.ts";
+import type { TraceEvent } from "../events/event.ts";
 import { isIdFor } from "./node-ids.ts";
 
 export const importDetail = {

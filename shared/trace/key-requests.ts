@@ -1,7 +1,7 @@
 /** A recorded put, get or delete: its parts, and its words in the outline and in pictures. */
-import { isRecord, text } from "./detail.ts";
-import { labLane, type RecordedEvent } from "./event.ts";
-import { fieldOf } from "./typed.ts";
+import { isRecord, text } from "../events/detail.ts";
+import { labLane, type RecordedEvent } from "../events/event.ts";
+import { fieldOf } from "../events/typed.ts";
 import { valueText } from "./words.ts";
 import { formatRequest } from "./operation-words.ts";
 

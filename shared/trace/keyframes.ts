@@ -8,14 +8,14 @@
  */
 import type { NodeId, TimeMs } from "../ids.ts";
 import { startsCluster } from "./cluster.ts";
-import { labLane, type EventOperation, type RecordedEvent } from "./event.ts";
+import { labLane, type EventOperation, type RecordedEvent } from "../events/event.ts";
 import { insertSorted, type Keyframe, lowerBound, type Opening, timeOrder } from "./event-log.ts";
 import { copyOf, emptyState, fold, lastingSubjectOf, pack, type State } from "./state.ts";
 import { isCut } from "./mismatch.ts";
 import { isBlindSpot } from "./outside.ts";
 import { isDown, turnOf } from "./processes.ts";
 import { isProof } from "./proof.ts";
-import { isLab } from "./typed.ts";
+import { isLab } from "../events/typed.ts";
 import { changesFaults } from "./fault-intervals.ts";
 import { isTurnOfTime } from "./hand.ts";
 

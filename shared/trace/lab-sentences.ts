@@ -2,9 +2,9 @@
 import { faultSentence } from "../faults/table.ts";
 import { listed } from "../text/listed.ts";
 import { plural } from "../text/phrases.ts";
-import { number, text } from "./detail.ts";
-import type { Detail, RecordedEvent } from "./event.ts";
-import { type DetailOf, fieldOf, typed } from "./typed.ts";
+import { number, text } from "../events/detail.ts";
+import type { Detail, RecordedEvent } from "../events/event.ts";
+import { type DetailOf, fieldOf, typed } from "../events/typed.ts";
 import { duration } from "../text/time.ts";
 
 /** `isSimulated`: the nodes are not processes. */

@@ -3,14 +3,14 @@ import type { Key, TimeMs } from "../ids.ts";
 import { readerOf } from "../kinds/readers.ts";
 import { memoise } from "../memoise.ts";
 import { listOf } from "./event-list.ts";
-import type { RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { type EventLog, lowerBound } from "./event-log.ts";
 import { kindOfKey } from "./key-kind.ts";
 import { modelAt } from "./model.ts";
 import { beginsStrong, isRequest, requestOf } from "./requests.ts";
 import { noSubject, type Subject } from "./subject.ts";
 import { eventsOfRequest } from "./subjects.ts";
-import { detailOf } from "./typed.ts";
+import { detailOf } from "../events/typed.ts";
 
 const arrives = ({ name, type, key }: RecordedEvent): boolean =>
   name === "request" && type === "local" && key !== undefined;

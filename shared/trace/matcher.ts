@@ -1,5 +1,5 @@
 /** Decides whether an event is what somebody searches for. */
-import type { EventOperation, RecordedEvent } from "./event.ts";
+import type { EventOperation, RecordedEvent } from "../events/event.ts";
 import type { EventLog } from "./event-log.ts";
 import { hostOf, traceOf } from "./imported.ts";
 import { queryOf, type QueryScope, termsOf } from "./query.ts";

@@ -1,7 +1,7 @@
 /** What a host has to say about a process that the product did not write: a program, or a real server. */
 import type { NodeId } from "../ids.ts";
-import type { RecordedEvent } from "./event.ts";
-import { detailOf } from "./typed.ts";
+import type { RecordedEvent } from "../events/event.ts";
+import { detailOf } from "../events/typed.ts";
 
 /** One kind of misbehaviour. `node` and `text` are those of the first case, and `count` is over all nodes. */
 export interface Misbehaviour {

@@ -10,9 +10,9 @@
  */
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { NodeId } from "../ids.ts";
-import type { RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { programOrder } from "./event-log.ts";
-import { detailOf } from "./typed.ts";
+import { detailOf } from "../events/typed.ts";
 
 /** How a node's clock contradicts the truth. `sentence` is for people. */
 export type Mismatch =

@@ -15,7 +15,7 @@
 import type { NodeId, TimeMs } from "../ids.ts";
 import { memoise } from "../memoise.ts";
 import type { DataOperation } from "../node/types.ts";
-import type { RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { Following, type EventLog, insertSorted, joined, lowerBound, timeOrder } from "./event-log.ts";
 import { type ModelNode, type OperationCounts, rateWindowMs } from "./fold.ts";
 import {

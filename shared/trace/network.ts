@@ -5,9 +5,9 @@
  * that ended with the last of its nodes, is over for all of them at the same time.
  */
 import type { NodeId } from "../ids.ts";
-import type { RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { naturalOrder } from "./event-log.ts";
-import { type DetailOf, typed } from "./typed.ts";
+import { type DetailOf, typed } from "../events/typed.ts";
 
 export interface NetworkState {
   partition: ModelPartition | null;

@@ -7,13 +7,13 @@
  * yet.
  */
 import type { NodeId, TimeMs } from "../ids.ts";
-import type { RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import type { Belief } from "./fold.ts";
 import type { EventLog } from "./event-log.ts";
-import type { MemberStatus } from "./names.ts";
+import type { MemberStatus } from "../events/names.ts";
 import { isRestated } from "./present.ts";
 import { eventsOfMember } from "./subjects.ts";
-import { detailOf } from "./typed.ts";
+import { detailOf } from "../events/typed.ts";
 
 export interface News {
   readonly about: NodeId;

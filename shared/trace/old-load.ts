@@ -1,7 +1,7 @@
 /** The load in recordings of version 0.1.0, which did not mark its requests. They are known by their keys and values. */
-import { text } from "./detail.ts";
-import type { RecordedEvent } from "./event.ts";
-import { detailOf, fieldOf } from "./typed.ts";
+import { text } from "../events/detail.ts";
+import type { RecordedEvent } from "../events/event.ts";
+import { detailOf, fieldOf } from "../events/typed.ts";
 
 const oldLoadKey = /^(cart|profile|score|lamp):(ada|alan|barbara|edsger|grace)$/;
 const oldLoadValue = /^\d [a-z]+$/;

@@ -6,9 +6,9 @@ import type { TimeMs } from "../ids.ts";
 import { memoise } from "../memoise.ts";
 import { bands } from "./bands.ts";
 import { listOf } from "./event-list.ts";
-import type { RecordedEvent, TraceEvent } from "./event.ts";
+import type { RecordedEvent, TraceEvent } from "../events/event.ts";
 import { type EventLog, timeOrder } from "./event-log.ts";
-import { detailOf, fieldOf, isLocal } from "./typed.ts";
+import { detailOf, fieldOf, isLocal } from "../events/typed.ts";
 
 export const isHeartbeat = ({ op, message }: RecordedEvent): boolean =>
   op === "membership" && message !== undefined;

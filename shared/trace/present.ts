@@ -5,8 +5,8 @@
  * in the event "present", which ends what was known of it, and then in the events that usually report each fact. These
  * are marked as restated, because nothing has changed at their moment.
  */
-import type { TraceEvent } from "./event.ts";
-import { fieldOf } from "./typed.ts";
+import type { TraceEvent } from "../events/event.ts";
+import { fieldOf } from "../events/typed.ts";
 
 export const isPresent = ({ type, name }: Pick<TraceEvent, "type" | "name">): boolean =>
   name === "present" && type === "local";

@@ -3,8 +3,8 @@
  * this module, so that a node is never down on the timeline while it runs on the map.
  */
 import type { NodeId } from "../ids.ts";
-import { labLane, type RecordedEvent } from "./event.ts";
-import { detailOf, fieldOf } from "./typed.ts";
+import { labLane, type RecordedEvent } from "../events/event.ts";
+import { detailOf, fieldOf } from "../events/typed.ts";
 
 export interface ProcessTurn {
   readonly node: NodeId;

@@ -2,9 +2,9 @@
  * The proof of a failure of programs or servers: a few sentences, and the few events that show it. A failed run's recording ends
  * with it, as the lab's event "workload-failed", and opens there. ./explain makes it.
  */
-import { type Json, labLane, type RecordedEvent } from "./event.ts";
-import { labEvents, type proofRoles } from "./names.ts";
-import { object } from "./schema.ts";
+import { type Json, labLane, type RecordedEvent } from "../events/event.ts";
+import { labEvents, type proofRoles } from "../events/names.ts";
+import { object } from "../events/schema.ts";
 import { withoutAbsent } from "../fields.ts";
 
 export type ProofRole = (typeof proofRoles)[number];

@@ -6,12 +6,12 @@
  */
 import { parseDuration } from "../text/parse-duration.ts";
 import type { Causality, Relation } from "./causality.ts";
-import { text, texts } from "./detail.ts";
-import { labLane, type RecordedEvent } from "./event.ts";
+import { text, texts } from "../events/detail.ts";
+import { labLane, type RecordedEvent } from "../events/event.ts";
 import { EventLog } from "./event-log.ts";
 import { failureOf, guessesOf, hostOf, traceOf } from "./imported.ts";
 import { laneName } from "./sketched.ts";
-import { detailOf, fieldOf, isLocal } from "./typed.ts";
+import { detailOf, fieldOf, isLocal } from "../events/typed.ts";
 import { withoutExplanation } from "./proof.ts";
 
 /** The session that is searched. Without `order`, causal relations cannot be asked for. */

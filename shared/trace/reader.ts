@@ -1,6 +1,6 @@
 /** How the events of one kind of node are read. Each kind fills this in, and ../kinds/readers.ts picks the session's. */
 import type { Key, NodeId, TimeMs } from "../ids.ts";
-import type { RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import type { EventLog } from "./event-log.ts";
 import type { SessionModel } from "./state.ts";
 import { type Carrier, type KeyCopies, type KeyVersions, orderedVersionsAt } from "./versions.ts";

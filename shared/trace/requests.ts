@@ -1,10 +1,10 @@
 /** A client's request: the events that begin and end it, and those that belong to it. */
 import type { RequestId } from "../ids.ts";
-import { text } from "./detail.ts";
-import type { RecordedEvent } from "./event.ts";
+import { text } from "../events/detail.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { type EventLog, timeOrder } from "./event-log.ts";
 import { eventsOfRequest } from "./subjects.ts";
-import { detailOf, fieldOf } from "./typed.ts";
+import { detailOf, fieldOf } from "../events/typed.ts";
 
 export const isRequest = ({ name, type }: RecordedEvent): boolean =>
   type === "local" && (name === "request" || name === "raft-request");

@@ -1,8 +1,8 @@
 /** Describes each event in one sentence, for reading and for screen readers. */
 import { isSimulatedLab } from "./cluster.ts";
 import { siblingsNote } from "./describe-version.ts";
-import { text } from "./detail.ts";
-import type { RecordedEvent } from "./event.ts";
+import { text } from "../events/detail.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { listed } from "../text/listed.ts";
 import type { EventLog } from "./event-log.ts";
 import { isWritten } from "./imported.ts";
@@ -16,7 +16,7 @@ import { shownClient } from "./client-names.ts";
 import { versionOf } from "./versions.ts";
 import { reasonOf } from "./words.ts";
 import { writtenSentence } from "./written.ts";
-import { detailOf, fieldOf, typed } from "./typed.ts";
+import { detailOf, fieldOf, typed } from "../events/typed.ts";
 import { waitsByHand } from "./hand.ts";
 
 export { stepText } from "./lab-sentences.ts";

@@ -5,13 +5,13 @@
  */
 import type { Key, MessageId, NodeId } from "../ids.ts";
 import { type Density, DensityCount } from "./density.ts";
-import { texts } from "./detail.ts";
-import type { RecordedEvent } from "./event.ts";
+import { texts } from "../events/detail.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { changesAllKeys } from "./holdings.ts";
 import { Keyframes } from "./keyframes.ts";
 import { OutlineFold } from "./outline/fold.ts";
 import type { OutlineUpdate } from "./outline/revisions.ts";
-import { fieldOf } from "./typed.ts";
+import { fieldOf } from "../events/typed.ts";
 
 /** Older events of a key tell nothing about its versions that newer ones do not tell. */
 const ofKeyMax = 5_000;

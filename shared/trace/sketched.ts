@@ -3,10 +3,10 @@
  * and its times mean nothing, so no sentence tells a duration.
  */
 import type { NodeId } from "../ids.ts";
-import { labLane, type RecordedEvent } from "./event.ts";
+import { labLane, type RecordedEvent } from "../events/event.ts";
 import type { EventLog } from "./event-log.ts";
 import { hostOf } from "./imported.ts";
-import { detailOf, fieldOf } from "./typed.ts";
+import { detailOf, fieldOf } from "../events/typed.ts";
 
 /** The first event of such a session names its lanes. */
 export const opensSketch = (event?: RecordedEvent): boolean =>

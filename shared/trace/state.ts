@@ -1,9 +1,9 @@
 /** The state of a session: the part that every kind of node has, and what kinds add to it. */
-import type { RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { type CommonModel, type CommonState, emptyCommonState, foldCommon } from "./fold.ts";
 import { ownFold } from "../kinds/folds.ts";
 import type { Keyframe } from "./event-log.ts";
-import { detailOf, isLocal } from "./typed.ts";
+import { detailOf, isLocal } from "../events/typed.ts";
 
 /** Raise it when the state gets another shape or meaning, so that stored keyframes are made again. */
 export const stateVersion = 4;

@@ -13,11 +13,11 @@
  */
 import type { Key, NodeId, RequestId } from "../ids.ts";
 import { oncePer } from "../memoise.ts";
-import { texts } from "./detail.ts";
-import type { RecordedEvent } from "./event.ts";
+import { texts } from "../events/detail.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { Following, type EventLog, insertSorted, joined, timeOrder } from "./event-log.ts";
 import { changesAllKeys, listsAllKeys } from "./holdings.ts";
-import { detailOf, fieldOf } from "./typed.ts";
+import { detailOf, fieldOf } from "../events/typed.ts";
 
 const none: readonly RecordedEvent[] = Object.freeze([]);
 

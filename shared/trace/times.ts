@@ -1,7 +1,7 @@
 /** Whether the time of an event was measured. Sketches and logs without times only have an order. */
 import { memoise } from "../memoise.ts";
 import { elapsed } from "../text/time.ts";
-import type { RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import type { EventLog } from "./event-log.ts";
 import { isUntimed, isWritten } from "./imported.ts";
 import { isSketched } from "./sketched.ts";

@@ -5,7 +5,7 @@
 import type { NodeId, RequestId, TimeMs } from "../ids.ts";
 import { memoise } from "../memoise.ts";
 import type { Mutable } from "../mutable.ts";
-import type { RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { Following, type EventLog, insertSorted, lowerBound, programOrder, timeOrder } from "./event-log.ts";
 import { endsSpan, failureOf, isExtraEnd, parentOf, spanDurationMs, spanOf, traceOf } from "./imported.ts";
 

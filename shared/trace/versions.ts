@@ -3,12 +3,12 @@
  * adopts with the event "stored". The store, whose nodes may hold several at once, has its own (store/trace/replicas).
  */
 import type { Key, NodeId, TimeMs } from "../ids.ts";
-import { text } from "./detail.ts";
-import type { RecordedEvent } from "./event.ts";
+import { text } from "../events/detail.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import { type EventLog, naturalOrder } from "./event-log.ts";
 import { holderOf, isEmptying, listsAllKeys, recoveredDots } from "./holdings.ts";
 import { eventsOfKey, eventsOfRequest, holdingsOf, inTime } from "./subjects.ts";
-import { fieldOf } from "./typed.ts";
+import { fieldOf } from "../events/typed.ts";
 
 /** One write of the key: a version came into being. */
 export interface Write {

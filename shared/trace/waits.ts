@@ -7,12 +7,12 @@
  * shortened only on request.
  */
 import type { TimeMs } from "../ids.ts";
-import { labLane, type RecordedEvent } from "./event.ts";
+import { labLane, type RecordedEvent } from "../events/event.ts";
 import { Following, type EventLog, lowerBound } from "./event-log.ts";
 import { isWritten } from "./imported.ts";
 import { hasTimes } from "./times.ts";
 import { durationOfTrace, tracesOf } from "./traces.ts";
-import { detailOf, fieldOf } from "./typed.ts";
+import { detailOf, fieldOf } from "../events/typed.ts";
 import { handPeriod } from "./hand.ts";
 
 export interface Wait {

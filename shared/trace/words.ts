@@ -1,7 +1,7 @@
 /** Values and messages in a few words, for any kind of node. */
-import { isRecord } from "./detail.ts";
-import type { Json, RecordedEvent } from "./event.ts";
-import { detailOf, fieldOf } from "./typed.ts";
+import { isRecord } from "../events/detail.ts";
+import type { Json, RecordedEvent } from "../events/event.ts";
+import { detailOf, fieldOf } from "../events/typed.ts";
 import type { Format } from "./operation-words.ts";
 import { truncated } from "../text/phrases.ts";
 

@@ -1,8 +1,8 @@
 /** The stamps by which last-write-wins orders versions, as a lab's nodes have recorded them. */
-import type { RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "../events/event.ts";
 import type { EventLog } from "./event-log.ts";
 import { eventsOfKey, eventsOfRequest } from "./subjects.ts";
-import { detailOf } from "./typed.ts";
+import { detailOf } from "../events/typed.ts";
 
 const dayMs = 86_400_000;
 const digits = (part: number, count: number) => String(Math.floor(part)).padStart(count, "0");

@@ -4,7 +4,7 @@
  */
 import { capitalised } from "../text/phrases.ts";
 import { duration } from "../text/time.ts";
-import type { RecordedEvent, TraceEvent } from "./event.ts";
+import type { RecordedEvent, TraceEvent } from "../events/event.ts";
 import type { EventLog } from "./event-log.ts";
 import {
   endsSpan,
@@ -15,7 +15,7 @@ import {
   otherGuess,
   spanKindOf,
 } from "./imported.ts";
-import { text } from "./detail.ts";
+import { text } from "../events/detail.ts";
 import { laneName } from "./sketched.ts";
 import { isTimed } from "./times.ts";
 import { durationOfSpan, type Span, spanAround, stepEventOf, type Trace } from "./traces.ts";

@@ -7,7 +7,7 @@
  */
 import { isList } from "../checks/value.ts";
 import type { Draw } from "../draw.ts";
-import type { Json } from "../trace/event.ts";
+import type { Json } from "../events/event.ts";
 import type { DataType, Generator } from "./types.ts";
 
 /** The type of each operation of a mix. */

@@ -6,7 +6,7 @@
  */
 import type { History } from "../checks/types.ts";
 import { canonical, isList } from "../checks/value.ts";
-import type { Json } from "../trace/event.ts";
+import type { Json } from "../events/event.ts";
 import { keyBeside, keyDefaults, KeyPool } from "./key-pool.ts";
 import type { Workload } from "./types.ts";
 import { keysWrittenBy } from "../checks/touches.ts";

@@ -8,7 +8,7 @@ import type { OwnModel } from "../checks/own/judge.ts";
 import type { ModelName } from "../checks/model-table.ts";
 import type { Access, History, Operation } from "../checks/types.ts";
 import type { Draw } from "../draw.ts";
-import type { Json } from "../trace/event.ts";
+import type { Json } from "../events/event.ts";
 import type { Value } from "../checks/value.ts";
 
 /**

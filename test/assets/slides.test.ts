@@ -16,7 +16,7 @@ import { judge } from "../../shared/scenario/expectations/judge.ts";
 import { parseLesson } from "../../shared/scenario/parse.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
 import { Diagram } from "../../shared/pictures/slides/diagram/diagram.ts";
-import { labLane } from "../../shared/trace/event.ts";
+import { labLane } from "../../shared/events/event.ts";
 import { EventLog } from "../../shared/trace/event-log.ts";
 import { faultsOfDeck, layOutWithMetrics } from "../renderer/slides/laid-out.ts";
 import { lessonOf } from "../shared/pictures/slides/decks.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { SessionFile } from "../../main/sessions/file.ts";
 import { Sessions } from "../../main/sessions/sessions.ts";
 import { asKey, asMessageId, asNodeId, asRequestId, type TimeMs } from "../../shared/ids.ts";
-import { labLane, type TraceEvent } from "../../shared/trace/event.ts";
+import { labLane, type TraceEvent } from "../../shared/events/event.ts";
 
 const nodes = Array.from({ length: 16 }, (_, index) => asNodeId(`node-${index + 1}`));
 const start = 1_700_000_000_000;

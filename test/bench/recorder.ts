@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { Recorder } from "../../main/sessions/recorder.ts";
 import { SessionFile } from "../../main/sessions/file.ts";
 import { asKey, asMessageId, asNodeId, asRequestId } from "../../shared/ids.ts";
-import type { TraceEvent } from "../../shared/trace/event.ts";
+import type { TraceEvent } from "../../shared/events/event.ts";
 import { report } from "./report.ts";
 
 const count = 300_000;

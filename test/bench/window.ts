@@ -3,7 +3,7 @@ import type { Page } from "playwright-core";
 import { WebSocket } from "ws";
 import { connectToLab } from "../../main/web/connect.ts";
 import type { LabConnection } from "../../shared/contract/contract.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
 import { launchBrowser } from "../browser.ts";
 import { showDetail } from "../renderer/shell/ways.ts";
 import { withShownLab } from "../shown-lab.ts";

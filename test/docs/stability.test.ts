@@ -9,7 +9,7 @@ import { sourceSchema } from "../../shared/contract/source.ts";
 import { pageVersion } from "../../shared/formats/html-page/blocks.ts";
 import { protocolVersion } from "../../main/worker/peers/handshake.ts";
 import { recordingFormat } from "../../shared/formats/recorded-lesson/format.ts";
-import { traceVersion } from "../../shared/trace/event.ts";
+import { traceVersion } from "../../shared/events/event.ts";
 import { textOfFile } from "./guides/guide.ts";
 
 it("docs/stability.md has the present number of each format", () => {

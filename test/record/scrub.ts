@@ -1,8 +1,8 @@
 /** Removes from a real run what tells of the machine that played it, and the log lines that no picture shows. */
 import { hostname, userInfo } from "node:os";
 import type { RunRecord } from "../../shared/scenario/run.types.ts";
-import { isRecord } from "../../shared/trace/detail.ts";
-import type { Detail, Json, RecordedEvent } from "../../shared/trace/event.ts";
+import { isRecord } from "../../shared/events/detail.ts";
+import type { Detail, Json, RecordedEvent } from "../../shared/events/event.ts";
 
 /** A path in one of the top folders of a Unix system, or on a drive. The paths of URLs begin otherwise. */
 const localPath =

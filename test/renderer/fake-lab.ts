@@ -14,7 +14,7 @@ import { storageDefaults } from "../../shared/contract/storage.ts";
 import { asNodeId } from "../../shared/ids.ts";
 import { EventLog } from "../../shared/trace/event-log.ts";
 import { outlineOf } from "../../shared/trace/outline/outline.ts";
-import type { RecordedEvent, TraceEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent, TraceEvent } from "../../shared/events/event.ts";
 import { Keyframes } from "../../shared/trace/keyframes.ts";
 
 export const sessionOf = (id: string, changes: Partial<SessionInfo> = {}): SessionInfo => ({

@@ -3,7 +3,7 @@ import { existsSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { plural } from "../../../shared/text/phrases.ts";
-import { labLane } from "../../../shared/trace/event.ts";
+import { labLane } from "../../../shared/events/event.ts";
 import { describeGaps } from "../../../shared/trace/gaps.ts";
 import { holderOf } from "../../../shared/trace/holdings.ts";
 import { isDamage } from "../../sessions/check.ts";

@@ -1,6 +1,6 @@
 /** What a test (`lightcone/test`) and the process of its lab say to each other. */
 import type { Evidence } from "../../../shared/checks/types.ts";
-import type { Json } from "../../../shared/trace/event.ts";
+import type { Json } from "../../../shared/events/event.ts";
 
 /**
  * With this argument and a channel to its parent, the `lightcone` command is the lab of a test. If the test has a process

@@ -16,7 +16,7 @@ import { algorithmSettingsFor, algorithmTimers } from "../../../shared/kinds/alg
 import type { Emitted } from "../../../shared/node/types.ts";
 import { sha256Hex } from "../../../shared/text/sha256.ts";
 import { canonicalText } from "../../../shared/text/canonical.ts";
-import type { Detail } from "../../../shared/trace/event.ts";
+import type { Detail } from "../../../shared/events/event.ts";
 import { readAlgorithm } from "./read.ts";
 import { TextError } from "../../files/text.ts";
 import type { Adapter, Extension, NodeCallbacks, NodeParts, NodeSetup } from "../../worker/adapter.ts";

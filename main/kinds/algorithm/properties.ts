@@ -6,7 +6,7 @@ import { parentPort, workerData } from "node:worker_threads";
 import { PropertyCheck } from "../../../shared/kinds/algorithm/properties.ts";
 import type { AlgorithmSource } from "../../../shared/kinds/algorithm/types.ts";
 import { brokenDetail } from "../../../shared/kinds/algorithm/lab/settings.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { loadGuarded } from "./load-guarded.ts";
 
 export interface Watched {

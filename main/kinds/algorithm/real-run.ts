@@ -12,7 +12,7 @@ import type { KindSettings } from "../../../shared/kinds/labs.ts";
 import { judge, judgeEndedEarly } from "../../../shared/scenario/expectations/judge.ts";
 import type { FaultAction, RunRecord, RunVerdict } from "../../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { describeAlgorithm, judgeAlgorithm } from "./jobs.ts";
 import { writeCopy } from "./lab/code.ts";
 

@@ -4,7 +4,7 @@
  */
 import { Allowance } from "../../../shared/allowance.ts";
 import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../../../shared/ids.ts";
-import type { Detail, EventOperation, TraceEvent } from "../../../shared/trace/event.ts";
+import type { Detail, EventOperation, TraceEvent } from "../../../shared/events/event.ts";
 import { now } from "../../time.ts";
 
 /** In a live lab, a limit grows back in this time. */

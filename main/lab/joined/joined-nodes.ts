@@ -23,7 +23,7 @@ import { joinedObstacles } from "../../../shared/lab/needs.ts";
 import type { Need } from "../../../shared/lab/types.ts";
 import { listed } from "../../../shared/text/listed.ts";
 import { naturalOrder } from "../../../shared/trace/event-log.ts";
-import { labLane } from "../../../shared/trace/event.ts";
+import { labLane } from "../../../shared/events/event.ts";
 import { CallError, type NodeClient } from "../../http/node-client.ts";
 import { now } from "../../time.ts";
 import type { FinderListener, NodeFinder } from "../backend.ts";

@@ -16,7 +16,7 @@ import { hostTime } from "../../time.ts";
 import type { Tagged } from "../../../shared/node/types.ts";
 import { callAnswered, failed } from "../../../shared/scenario/client-answers.ts";
 import type { CallAnswer, ClientCall } from "../../../shared/scenario/run.types.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import type { KindAction, NodeBackend, NodeLaunch, NodeFinder, NodeStarter } from "../backend.ts";
 import {
   dataRequest,

@@ -2,7 +2,7 @@
 import type { z } from "zod";
 import type { conditionSchemas, scenarioSchema } from "../../../shared/scenario/schema.ts";
 import type { ActionValues } from "../../../shared/scenario/schema/test-actions.ts";
-import type { Json } from "../../../shared/trace/event.ts";
+import type { Json } from "../../../shared/events/event.ts";
 import type { Answer, Outcome } from "../../cli/test-lab/messages.ts";
 
 /** Milliseconds, or a text like "250ms", "5s" or "2m". */

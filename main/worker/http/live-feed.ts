@@ -7,7 +7,7 @@
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import type { WebSocket, WebSocketServer } from "ws";
-import type { TraceEvent } from "../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../shared/events/event.ts";
 import type { Grant, Right } from "../access/rights.ts";
 
 const bufferedBytesMax = 1024 * 1024;

@@ -15,8 +15,8 @@ import { z } from "zod";
 import { linkCountsSchema, linkSettingsSchema, nodeIdSchema, paces } from "../../../shared/contract/state.ts";
 import { liveDiskFaultSchema } from "../../../shared/contract/storage.ts";
 import { ruleSchema } from "../../../shared/faults/network.ts";
-import { eventTypes, labLane, operations, type TraceEvent } from "../../../shared/trace/event.ts";
-import { isRecord } from "../../../shared/trace/detail.ts";
+import { eventTypes, labLane, operations, type TraceEvent } from "../../../shared/events/event.ts";
+import { isRecord } from "../../../shared/events/detail.ts";
 
 const whole = z.int().min(0);
 const sentence = z.string().max(2_000);

@@ -2,7 +2,7 @@
  * The newest events of a node, already encoded as messages for labs. All labs read from this one list, each at its own
  * speed, so a slow lab costs neither time nor more memory. The oldest events make room for new ones.
  */
-import type { TraceEvent } from "../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../shared/events/event.ts";
 import { lowerBound } from "../../../shared/trace/event-log.ts";
 
 /** The message "events" with the seqs from `first` to `last`. */

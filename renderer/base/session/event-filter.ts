@@ -1,7 +1,7 @@
 /**
  * Finds events by operation, node, key and text. It works in slices, so that a million events do not block the window.
  */
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { type EventLog, lowerBound } from "../../../shared/trace/event-log.ts";
 import { type FilterTerms, matcherOf } from "../../../shared/trace/matcher.ts";
 import type { Causality } from "../../../shared/trace/causality.ts";

@@ -1,5 +1,5 @@
 import type { TimeMs } from "../../../shared/ids.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import type { Keyframe, Opening } from "../../../shared/trace/event-log.ts";
 import type { PieceStart } from "../../../shared/trace/keyframes.ts";
 

@@ -3,7 +3,7 @@ import { type AnnotationChange, type Annotations, withChange } from "../../../sh
 import type { Handlers } from "../../../shared/contract/handlers.ts";
 import type { Source } from "../../../shared/contract/source.ts";
 import type { SessionInfo } from "../../../shared/contract/state.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 
 export interface MemorySession {
   readonly info: SessionInfo;

@@ -8,7 +8,7 @@ import { noAnnotations } from "../../../shared/contract/annotations.ts";
 import type { CommandName, LabConnection } from "../../../shared/contract/contract.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
 import type { SessionInfo } from "../../../shared/contract/state.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { type MemorySession, sessionHandlers } from "./memory-session.ts";
 
 export interface PageRun {

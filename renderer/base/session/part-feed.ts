@@ -1,5 +1,5 @@
 import type { TimeMs } from "../../../shared/ids.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import type { FeedSink, FeedSource, SessionFeed } from "./feed.ts";
 import { gestureRested } from "../gesture-rest.ts";
 

@@ -4,7 +4,7 @@ import type { SessionInfo } from "../../../shared/contract/state.ts";
 import type { Explanation } from "../../../shared/explain/explanation.ts";
 import { explainReported } from "../../../shared/explain/failure.ts";
 import { storedExplanation } from "../../../shared/explain/stored.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import { proofOf, reportsFailure } from "../../../shared/trace/proof.ts";
 

@@ -1,6 +1,6 @@
 import type { LabConnection } from "../../../shared/contract/contract.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { type EventLog, type Keyframe, lowerBound, type Opening } from "../../../shared/trace/event-log.ts";
 import type { PieceStart } from "../../../shared/trace/keyframes.ts";
 import { readerOf } from "../../../shared/kinds/readers.ts";

@@ -3,7 +3,7 @@
  * difference.
  */
 import { cross, onCircle, type Path, type Point } from "../../../shared/pictures/drawing/shapes.ts";
-import type { EventOperation } from "../../../shared/trace/event.ts";
+import type { EventOperation } from "../../../shared/events/event.ts";
 
 type Pen = Pick<Path2D, "moveTo" | "lineTo" | "closePath" | "arc" | "rect">;
 

@@ -1,5 +1,5 @@
 /** The signs of operations for use in text: PUT ▲, GET ●, DELETE ▼, membership ■, others ◆. */
-import { type EventOperation, operations } from "../../../shared/trace/event.ts";
+import { type EventOperation, operations } from "../../../shared/events/event.ts";
 import { traceGlyph } from "./glyphs.ts";
 
 interface Props {

@@ -1,8 +1,8 @@
 /** Sends any JSON body to a node of a program. */
 import { create } from "zustand";
 import { parseJson } from "../../../shared/text/json.ts";
-import { isRecord } from "../../../shared/trace/detail.ts";
-import type { Json } from "../../../shared/trace/event.ts";
+import { isRecord } from "../../../shared/events/detail.ts";
+import type { Json } from "../../../shared/events/event.ts";
 import { Field, TextArea } from "../../base/ui/field.tsx";
 import { requestKinds } from "../../hosting/actions.ts";
 import { RequestForm } from "../../hosting/request-form.tsx";

@@ -1,9 +1,9 @@
 /** A step of a program in the inspector: the body of its message, what it logged, and what it sent. All of it is text. */
 import { stepOf } from "../../../shared/pictures/story/steps.ts";
 import { operationOf } from "../../../shared/trace/clients.ts";
-import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../shared/events/event.ts";
 import { readableBody, sentText } from "../../../shared/kinds/program/trace/words.ts";
-import { detailOf, isLocal } from "../../../shared/trace/typed.ts";
+import { detailOf, isLocal } from "../../../shared/events/typed.ts";
 import { groupedCount, plural } from "../../base/format.ts";
 import type { EventProps } from "../../base/kind-views.ts";
 import { Section } from "../../base/ui/event-parts.tsx";

@@ -1,6 +1,6 @@
 /** What Maelstrom's programs add to the window. */
 import { outcomeText, requestText } from "../../../shared/kinds/program/trace/words.ts";
-import { detailOf } from "../../../shared/trace/typed.ts";
+import { detailOf } from "../../../shared/events/typed.ts";
 import type { Hosting, KindViews } from "../../base/kind-views.ts";
 import type { View } from "../../base/view.ts";
 import { hostedViews, requestsView } from "../../hosting/hosted-views.ts";

@@ -6,7 +6,7 @@ import type { EventLog } from "../../../shared/trace/event-log.ts";
 import { flowOf, type Leg, type RequestFlow } from "../../../shared/kinds/store/trace/flow.ts";
 import { type StrongFlow, strongFlowOf } from "../../../shared/kinds/store/trace/raft/flow.ts";
 import { formatIndex } from "../../../shared/kinds/store/trace/raft/state.ts";
-import { detailOf } from "../../../shared/trace/typed.ts";
+import { detailOf } from "../../../shared/events/typed.ts";
 import { duration } from "../../base/format.ts";
 import { describeOutcome, type Fate, type Way, type WayLine, wayOfSteps } from "../../base/request-way.ts";
 

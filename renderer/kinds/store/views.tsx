@@ -1,5 +1,5 @@
 /** What the store adds to the window. Its view Keys needs only keys, so the register has it too. */
-import { detailOf } from "../../../shared/trace/typed.ts";
+import { detailOf } from "../../../shared/events/typed.ts";
 import { commandItem, submenu } from "../../base/commands.ts";
 import type { KindViews } from "../../base/kind-views.ts";
 import { labStore } from "../../base/store.ts";

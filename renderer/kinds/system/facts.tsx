@@ -2,11 +2,11 @@
 import { structuredLine } from "../../../shared/text/log-line.ts";
 import { bands } from "../../../shared/trace/bands.ts";
 import { clientOf } from "../../../shared/trace/clients.ts";
-import { labLane } from "../../../shared/trace/event.ts";
+import { labLane } from "../../../shared/events/event.ts";
 import { heldAmount, heldBy } from "../../../shared/kinds/system/trace/held.ts";
 import { caveatOf } from "../../../shared/kinds/system/trace/sentences.ts";
 import { serverOf } from "../../../shared/kinds/system/trace/session.ts";
-import { detailOf } from "../../../shared/trace/typed.ts";
+import { detailOf } from "../../../shared/events/typed.ts";
 import { plural } from "../../base/format.ts";
 import type { EventProps } from "../../base/kind-views.ts";
 import { Fact, Section } from "../../base/ui/event-parts.tsx";

@@ -4,7 +4,7 @@ import { listed } from "../../../shared/text/listed.ts";
 import { bandsAt } from "../../../shared/trace/bands.ts";
 import { heldBy } from "../../../shared/kinds/system/trace/held.ts";
 import { roleSpans } from "../../../shared/kinds/system/trace/roles.ts";
-import { detailOf } from "../../../shared/trace/typed.ts";
+import { detailOf } from "../../../shared/events/typed.ts";
 import type { Held, MapMoment, NodeMarks } from "../../base/kind-views.ts";
 import { pairName, type ShownNode } from "../../base/nodes.ts";
 import type { LabStore } from "../../base/store.ts";

@@ -7,7 +7,7 @@ import { endsOf } from "../../../shared/trace/fault-labels.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
 import { type RoleSpan, roleSpans } from "../../../shared/kinds/system/trace/roles.ts";
 import { leadersIn } from "../../../shared/kinds/system/trace/session.ts";
-import { detailOf } from "../../../shared/trace/typed.ts";
+import { detailOf } from "../../../shared/events/typed.ts";
 import { rivalsText } from "./map.ts";
 import { latestExchanges } from "../../hosting/latest.ts";
 

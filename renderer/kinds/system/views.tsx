@@ -5,7 +5,7 @@ import { usualOperations } from "../../../shared/kinds/system/live-operations.ts
 import { outcomeText, requestText } from "../../../shared/kinds/system/trace/words.ts";
 import { servedAt } from "../../../shared/kinds/system/traits.ts";
 import { isSystemFile } from "../../../shared/text/code-file.ts";
-import { detailOf } from "../../../shared/trace/typed.ts";
+import { detailOf } from "../../../shared/events/typed.ts";
 import { startAgreed } from "../../base/allow-code.ts";
 import { confirm } from "../../base/ask.ts";
 import type { Hosting, KindViews } from "../../base/kind-views.ts";

@@ -2,7 +2,7 @@
 import type { LabState } from "../../../shared/contract/contract.ts";
 import type { Handlers } from "../../../shared/contract/handlers.ts";
 import { SimulatedLab } from "../../../shared/lab/simulated/lab.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { labClock } from "../../base/lab-clock.ts";
 import { labStore } from "../../base/store.ts";
 import { dateText, groupedCount } from "../../base/format.ts";

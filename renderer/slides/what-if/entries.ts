@@ -12,7 +12,7 @@ import {
 import { formatDuration } from "../../../shared/scenario/phrases.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
 import type { WhatIf } from "../../../shared/scenario/schema/what-if.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { type EventLog, timeOrder } from "../../../shared/trace/event-log.ts";
 import type { MenuEntry, MenuItem } from "../../base/ui/menu.tsx";
 import type { Slides } from "../store.ts";

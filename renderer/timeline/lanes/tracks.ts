@@ -9,7 +9,12 @@
  */
 import type { NodeId, TimeMs } from "../../../shared/ids.ts";
 import type { Causality } from "../../../shared/trace/causality.ts";
-import { labLane, operations, type EventOperation, type RecordedEvent } from "../../../shared/trace/event.ts";
+import {
+  labLane,
+  operations,
+  type EventOperation,
+  type RecordedEvent,
+} from "../../../shared/events/event.ts";
 import {
   Following,
   type EventLog,

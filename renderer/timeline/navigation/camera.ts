@@ -7,7 +7,7 @@
 import { shallow } from "zustand/shallow";
 import type { TimeMs } from "../../../shared/ids.ts";
 import { handPeriod, momentAfter } from "../../../shared/trace/hand.ts";
-import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../shared/events/event.ts";
 import { isPlayedInSteps, type Scale } from "../../../shared/trace/waits.ts";
 import { labClock } from "../../base/lab-clock.ts";
 import { selectedEvent } from "../../base/store.ts";

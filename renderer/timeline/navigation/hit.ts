@@ -1,6 +1,6 @@
 /** Finds the thing under the pointer. */
 import type { Note } from "../../../shared/contract/annotations.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { type Layout, rowAt, scrollBarPx } from "../lanes/layout.ts";
 import type { Flag } from "../flags.ts";
 import type { Arrow, Dot, Scene } from "../scene.ts";

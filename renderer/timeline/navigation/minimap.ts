@@ -3,7 +3,7 @@ import { columnPx } from "../clusters.ts";
 import { fillRect, hatch, type Pen, setStroke } from "../paint/canvas.ts";
 import { pxOf, spanOf } from "./view.ts";
 import { type Band, faultEndOf } from "../../../shared/trace/bands.ts";
-import { operations } from "../../../shared/trace/event.ts";
+import { operations } from "../../../shared/events/event.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
 import { failuresIn } from "../../../shared/trace/highlights.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";

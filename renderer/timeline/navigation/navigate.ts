@@ -4,7 +4,7 @@
  */
 import type { NodeId } from "../../../shared/ids.ts";
 import type { Causality } from "../../../shared/trace/causality.ts";
-import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../shared/events/event.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
 import { requestOf } from "../../../shared/trace/requests.ts";
 import type { Track, Tracks } from "../lanes/tracks.ts";

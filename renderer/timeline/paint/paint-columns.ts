@@ -1,5 +1,5 @@
 /** Paints lanes with too many events for marks, and the parts whose events are not in the page, as columns. */
-import { type EventOperation, operations } from "../../../shared/trace/event.ts";
+import { type EventOperation, operations } from "../../../shared/events/event.ts";
 import { mixOf } from "../clusters.ts";
 import type { Row } from "../lanes/layout.ts";
 import { type DensityColumn, paintUnread, unreadColumns } from "./paint-unread.ts";

@@ -1,5 +1,5 @@
 /** Paints cuts, such as those of cluster snapshots: a line that crosses every lane where that node cut. */
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import type { Cut } from "../../../shared/trace/reader.ts";
 import { pxAt } from "../navigation/view.ts";
 import type { Picture } from "./picture.ts";

@@ -3,13 +3,13 @@
  */
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import type { NodeId } from "../../../shared/ids.ts";
-import { text } from "../../../shared/trace/detail.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import { text } from "../../../shared/events/detail.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { failureOf, isExtraEnd, isWritten } from "../../../shared/trace/imported.ts";
 import { isPresent, isRestated } from "../../../shared/trace/present.ts";
 import { isRequest } from "../../../shared/trace/requests.ts";
 import { valuesFound } from "../../../shared/trace/sentences.ts";
-import { detailOf, fieldOf } from "../../../shared/trace/typed.ts";
+import { detailOf, fieldOf } from "../../../shared/events/typed.ts";
 import { prepareHalo } from "./canvas.ts";
 import type { FaultStrip } from "./paint-faults.ts";
 import type { TextBox } from "./paint-losses.ts";

@@ -6,7 +6,7 @@ import { type Gap, gapLabels } from "../../../shared/trace/gaps.ts";
 import { isOrderly } from "../../../shared/trace/processes.ts";
 import type { NodeId } from "../../../shared/ids.ts";
 import type { Band } from "../../../shared/trace/bands.ts";
-import type { MemberStatus } from "../../../shared/trace/names.ts";
+import type { MemberStatus } from "../../../shared/events/names.ts";
 import { paintSkull } from "../../base/ui/glyphs.ts";
 import type { PartitionBand, Row } from "../lanes/layout.ts";
 import { areApart, sideOf } from "../../../shared/trace/sides.ts";

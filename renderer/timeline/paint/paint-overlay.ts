@@ -2,7 +2,7 @@
  * Paints everything that changes with the pointer and the cursor on its own canvas, so that the picture below does not
  * have to be painted again.
  */
-import type { EventOperation } from "../../../shared/trace/event.ts";
+import type { EventOperation } from "../../../shared/events/event.ts";
 import { traceGlyph } from "../../base/ui/glyphs.ts";
 import type { Layout } from "../lanes/layout.ts";
 import type { Arrow, Dot, Scene } from "../scene.ts";

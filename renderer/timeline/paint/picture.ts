@@ -2,7 +2,7 @@
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../../shared/ids.ts";
 import type { Band } from "../../../shared/trace/bands.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
 import type { BeliefIndex } from "../belief-index.ts";
 import type { Layout, Row } from "../lanes/layout.ts";

@@ -1,6 +1,6 @@
 /** Mistakes in a user's workload. Whoever has loaded its file adds the line. */
 import { messageOf } from "../../text/phrases.ts";
-import type { Json } from "../../trace/event.ts";
+import type { Json } from "../../events/event.ts";
 import { depthMax, Numeral } from "../value.ts";
 
 export class Mistake extends Error {

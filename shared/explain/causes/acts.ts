@@ -1,8 +1,8 @@
 /** Finds the acts of the lab behind the state of a node: why its process ended, and what was wrong with its disk. */
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { intervalsAt } from "../../trace/faults.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
-import { detailOf, fieldOf, isLab, isLocal } from "../../trace/typed.ts";
+import { detailOf, fieldOf, isLab, isLocal } from "../../events/typed.ts";
 
 /** The beginning of a fault may lie before the events that are held. */
 export const eventOf = (eventLog: EventLog, id: number): RecordedEvent | undefined =>

@@ -2,12 +2,12 @@
 import type { Claim } from "../claims/claim.ts";
 import { claiming, type Sentence } from "../claims/sentence.ts";
 import { carriesDataIn } from "../../trace/data-messages.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { gapsBetween } from "../../trace/gaps.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { is, placeOf } from "../explanation.ts";
 import { obstacleOn } from "./undelivered.ts";
-import { detailOf } from "../../trace/typed.ts";
+import { detailOf } from "../../events/typed.ts";
 import { keptByHand } from "./by-hand.ts";
 
 /** A node passes news on at once, so only this many of its later events are searched for the message. */

@@ -1,8 +1,8 @@
 /** Names the messages that were missing because somebody held them back or dropped them by hand. */
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { handPeriod, isOutstanding } from "../../trace/hand.ts";
-import { detailOf } from "../../trace/typed.ts";
+import { detailOf } from "../../events/typed.ts";
 import { claiming, type Sentence } from "../claims/sentence.ts";
 import { inOrder, is, say } from "../explanation.ts";
 import { awaitedBy } from "../../trace/awaited.ts";

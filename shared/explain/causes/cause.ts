@@ -3,14 +3,14 @@ import { listed } from "../../text/listed.ts";
 import { duration } from "../../text/time.ts";
 import { type Band, bands } from "../../trace/bands.ts";
 import { claiming, type Sentence } from "../claims/sentence.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { hiddenEnd } from "../../trace/gaps.ts";
 import { type EventLog, naturalOrder } from "../../trace/event-log.ts";
 import { smallerSide } from "../../trace/network.ts";
 import { actBehind, eventOf } from "./acts.ts";
 import { effectiveIn } from "./undelivered.ts";
 import { readerOf } from "../../kinds/readers.ts";
-import { detailOf, fieldOf, isLab, typed } from "../../trace/typed.ts";
+import { detailOf, fieldOf, isLab, typed } from "../../events/typed.ts";
 
 /** With more causes than this, the sentence would be a list. The chain below it has them all. */
 const namedMax = 3;

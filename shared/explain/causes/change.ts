@@ -6,9 +6,9 @@
 import type { NodeId } from "../../ids.ts";
 import { listed } from "../../text/listed.ts";
 import { timeOrder } from "../../trace/event-log.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { isRequest } from "../../trace/requests.ts";
-import { detailOf, isLab, isLocal } from "../../trace/typed.ts";
+import { detailOf, isLab, isLocal } from "../../events/typed.ts";
 import type { Claim } from "../claims/claim.ts";
 import { claiming, type Sentence } from "../claims/sentence.ts";
 import { inOrder, type Inquiry, is, say } from "../explanation.ts";

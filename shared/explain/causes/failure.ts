@@ -1,6 +1,6 @@
 /** Explains a failure in an imported session. A trace tells what else failed below a span, but not what caused what. */
 import { duration } from "../../text/time.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { failureOf, isUnanswered } from "../../trace/imported.ts";
 import { laneName } from "../../trace/sketched.ts";

@@ -6,7 +6,7 @@
  * events that are further apart.
  */
 import type { Causality } from "../../trace/causality.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { hasGuessedOrder } from "../../trace/highlights.ts";
 import { type EventLog, lowerBound, programOrder } from "../../trace/event-log.ts";
 import { guessedMessage, guessedOrder, orderDoubtMs } from "../../trace/imported.ts";

@@ -2,7 +2,7 @@
 import { lacksMessages } from "../../trace/highlights.ts";
 import type { TimeMs } from "../../ids.ts";
 import type { Causality, Relation } from "../../trace/causality.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { describeGaps, gapsBetween } from "../../trace/gaps.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { isWritten } from "../../trace/imported.ts";

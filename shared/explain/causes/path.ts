@@ -15,7 +15,7 @@ import type { Claim } from "../claims/claim.ts";
 import { claiming, remark, type Sentence } from "../claims/sentence.ts";
 import { isJoined } from "../../trace/cluster.ts";
 import { carriesDataIn } from "../../trace/data-messages.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { describeGaps, gapsBetween, gapSentence } from "../../trace/gaps.ts";
 import { type EventLog, programOrder } from "../../trace/event-log.ts";
 import { guessedMessage, isWritten, traceOf } from "../../trace/imported.ts";

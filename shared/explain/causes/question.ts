@@ -1,5 +1,5 @@
 /** A question about an event. Its answer is worked out only when somebody asks for it. */
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import type { OutlineRow } from "../../trace/outline/types.ts";
 import type { Draft, Explanation, Inquiry } from "../explanation.ts";

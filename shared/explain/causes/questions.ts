@@ -1,6 +1,6 @@
 /** The questions that can be asked about an event, and the events of a session that call for an explanation. */
 import { claiming, remark } from "../claims/sentence.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { failureOf } from "../../trace/imported.ts";
 import { explainerOf } from "../../kinds/questions.ts";
 import { reasonOf } from "../../trace/words.ts";
@@ -14,7 +14,7 @@ import { lossesOf, rowQuestions } from "./row-questions.ts";
 import { explainReported } from "../failure.ts";
 import { reportsFailure } from "../../trace/proof.ts";
 import { readerOf } from "../../kinds/readers.ts";
-import { detailOf } from "../../trace/typed.ts";
+import { detailOf } from "../../events/typed.ts";
 
 /** The most pressing question comes first. A request has the questions of its reply. */
 export const questionsAbout = (inquiry: Inquiry, event: RecordedEvent): Question[] =>

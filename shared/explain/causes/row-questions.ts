@@ -1,12 +1,12 @@
 /** The questions that only the outline can raise: about lost writes, and about requests that the lab saw go unanswered. */
 import { explainerOf } from "../../kinds/questions.ts";
 import { memoise } from "../../memoise.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { outlineOf } from "../../trace/outline/outline.ts";
 import type { OutlineRow } from "../../trace/outline/types.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { isReply, isRequest } from "../../trace/requests.ts";
-import { fieldOf, isLab } from "../../trace/typed.ts";
+import { fieldOf, isLab } from "../../events/typed.ts";
 import type { Draft, Inquiry } from "../explanation.ts";
 import type { Question } from "./question.ts";
 import { explainUnanswered } from "./unanswered.ts";

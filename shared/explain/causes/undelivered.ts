@@ -3,13 +3,13 @@ import { duration } from "../../text/time.ts";
 import { type Band, bands, stopsLink } from "../../trace/bands.ts";
 import type { Claim } from "../claims/claim.ts";
 import { claiming, remark, type Sentence } from "../claims/sentence.ts";
-import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
+import { type Detail, labLane, type RecordedEvent } from "../../events/event.ts";
 import { intervalsAt } from "../../trace/faults.ts";
 import { blindSpot } from "../../trace/gaps.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { actBehind, diskFaultAt, eventOf } from "./acts.ts";
 import { inOrder, type Inquiry, is, say } from "../explanation.ts";
-import { detailOf } from "../../trace/typed.ts";
+import { detailOf } from "../../events/typed.ts";
 import { keptByHand } from "./by-hand.ts";
 import { handPeriod } from "../../trace/hand.ts";
 

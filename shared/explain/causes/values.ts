@@ -3,7 +3,7 @@ import type { Key } from "../../ids.ts";
 import { memoise } from "../../memoise.ts";
 import { claiming } from "../claims/sentence.ts";
 import { describeVersion } from "../../trace/describe-version.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { timeOrder } from "../../trace/event-log.ts";
 import { isReply, isRequest } from "../../trace/requests.ts";
 import { valuesFound } from "../../trace/sentences.ts";
@@ -14,7 +14,7 @@ import { type Draft, inOrder, type Inquiry, is } from "../explanation.ts";
 import { firstStored } from "./writes.ts";
 import { silenceOf } from "./undelivered.ts";
 import type { Question } from "./question.ts";
-import { detailOf, fieldOf } from "../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../events/typed.ts";
 import { describeAwaited, keptByHand } from "./by-hand.ts";
 
 export function valueQuestions(inquiry: Inquiry, asked: RecordedEvent): Question<Draft>[] {

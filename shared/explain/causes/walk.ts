@@ -2,7 +2,7 @@
 import { listed } from "../../text/listed.ts";
 import { elapsed } from "../../text/time.ts";
 import type { Causality } from "../../trace/causality.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { sentenceOf } from "../../trace/sentences.ts";
 import { laneName } from "../../trace/sketched.ts";

@@ -1,5 +1,5 @@
 /** Where a recording may lack events. Nothing follows from an event that is missing there. */
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { changesOfLink, lasts } from "./conditions.ts";
 import { inTimeOrder, type Recording } from "./recording.ts";
 

@@ -5,7 +5,7 @@
  * the obvious way to the fast one: a claim may cost a pass over all events, and only the few claims of the explanation
  * that is shown are tested. A claim that something did not happen fails wherever the recording may lack events.
  */
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { type BlindSpot, blindSpotsIn, isHarmless } from "./blind-spots.ts";
 import { type Chain, type Claim, eventsOf, type Lasting, type Pattern, type Span } from "./claim.ts";
 import { changesOfLink, changesOfProcess, lasts } from "./conditions.ts";

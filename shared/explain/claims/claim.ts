@@ -4,7 +4,7 @@
  * An explainer searches, guesses and uses indexes, so it can be wrong. A claim is plain data, which ./checker.ts tests
  * against the recorded events alone.
  */
-import type { Detail, EventType, Json } from "../../trace/event.ts";
+import type { Detail, EventType, Json } from "../../events/event.ts";
 
 /**
  * A sort of event. The content of an event is its JSON `body` if it has one, and otherwise its detail. A "receive" and a

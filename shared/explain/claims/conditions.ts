@@ -1,5 +1,5 @@
 /** The state of a link or a process at a moment, replayed from the first event for each claim. */
-import { type Json, labLane, type RecordedEvent } from "../../trace/event.ts";
+import { type Json, labLane, type RecordedEvent } from "../../events/event.ts";
 import { inTimeOrder, type Recording } from "./recording.ts";
 
 const listIn = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);

@@ -1,5 +1,5 @@
 /** Whether an event is of the sort that a claim names. */
-import type { Json, RecordedEvent } from "../../trace/event.ts";
+import type { Json, RecordedEvent } from "../../events/event.ts";
 import type { Pattern } from "./claim.ts";
 import type { Recording } from "./recording.ts";
 

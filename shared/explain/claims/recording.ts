@@ -1,5 +1,5 @@
 /** The recorded events as the checker of claims looks them up. It builds these tables itself, and trusts no other. */
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 
 const inLaneOrder = (a: RecordedEvent, b: RecordedEvent): number => a.life - b.life || a.seq - b.seq;
 

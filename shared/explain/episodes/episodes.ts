@@ -5,7 +5,7 @@
 import type { Note } from "../../contract/annotations.ts";
 import { badInput } from "../../contract/errors.ts";
 import type { TimeMs } from "../../ids.ts";
-import { labLane } from "../../trace/event.ts";
+import { labLane } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { subjectOfEvent } from "../../trace/latest-request.ts";
 import { outlineOf } from "../../trace/outline/outline.ts";

@@ -4,7 +4,7 @@ import type { EventLog } from "../../trace/event-log.ts";
 import { failureOf } from "../../trace/imported.ts";
 import type { OutlineRow } from "../../trace/outline/types.ts";
 import { isReply } from "../../trace/requests.ts";
-import { fieldOf } from "../../trace/typed.ts";
+import { fieldOf } from "../../events/typed.ts";
 import { writtenText } from "../../trace/written.ts";
 import { explainRow } from "../causes/rows.ts";
 import { eventsIn, type Inquiry } from "../explanation.ts";

@@ -10,7 +10,7 @@ import { modelAt } from "../../trace/model.ts";
 import type { Outline, OutlineRow, RowKind } from "../../trace/outline/types.ts";
 import { laneName } from "../../trace/sketched.ts";
 import { hasTimes } from "../../trace/times.ts";
-import { detailOf } from "../../trace/typed.ts";
+import { detailOf } from "../../events/typed.ts";
 import { describeKeys } from "./account.ts";
 import { describeRow, isUsersNote } from "./groups.ts";
 

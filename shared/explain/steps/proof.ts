@@ -6,7 +6,7 @@ import type { History, Verdict } from "../../checks/types.ts";
 import { inShort } from "../../checks/value.ts";
 import { messageOf } from "../../text/phrases.ts";
 import { EventLog, timeOrder } from "../../trace/event-log.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { Proof, ProofStep } from "../../trace/proof.ts";
 import { cut } from "../../trace/words.ts";
 import { ClaimChecker } from "../claims/checker.ts";

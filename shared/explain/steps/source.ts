@@ -3,7 +3,7 @@ import type { Operation } from "../../checks/types.ts";
 import type { Value } from "../../checks/value.ts";
 import type { TimeMs } from "../../ids.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { Arrow, Step } from "./types.ts";
 
 /** What was violated: some keys, or some elements. With neither, the workload has one object, which all steps touch. */

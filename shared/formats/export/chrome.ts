@@ -4,7 +4,7 @@
  * because they overlap.
  */
 import { jsonOf } from "../../text/escape.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { laneName } from "../../trace/sketched.ts";
 import { requestEnds } from "./requests.ts";
 import { inOrder, lanesOf, sendOf, slotsOf, type Source } from "./source.ts";

@@ -1,5 +1,5 @@
 import { jsonOf } from "../../text/escape.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import type { Source } from "./source.ts";
 import { faultsText, operationName } from "./labels.ts";

@@ -15,10 +15,10 @@ import type { History } from "../../checks/types.ts";
 import { isList, isMap, type Value } from "../../checks/value.ts";
 import type { TimeMs } from "../../ids.ts";
 import { plural } from "../../text/phrases.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { faultsAt, faultsDuring } from "../../trace/faults.ts";
 import { isRequest } from "../../trace/requests.ts";
-import { detailOf, fieldOf } from "../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../events/typed.ts";
 import { type Source } from "./source.ts";
 
 /** How a form writes the function and the value of a line. */

@@ -10,7 +10,7 @@ import {
   shortened,
 } from "../../pictures/story/labels.ts";
 import { escapeLine } from "../../text/escape.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { faultsAt } from "../../trace/faults.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { isWritten } from "../../trace/imported.ts";
@@ -19,7 +19,7 @@ import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { sentenceOf } from "../../trace/sentences.ts";
 import { endName, laneName, writtenName } from "../../trace/sketched.ts";
 import { eventsOfRequest } from "../../trace/subjects.ts";
-import { detailOf, fieldOf } from "../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../events/typed.ts";
 import { writtenHappening } from "../../trace/written.ts";
 
 /** Whether another program wrote the event, whose words then stand as they are. */

@@ -6,7 +6,7 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import { jsonOf } from "../../text/escape.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { guessesOf } from "../../trace/imported.ts";
 import { laneName } from "../../trace/sketched.ts";
 import { errorOf, requestEnds } from "./requests.ts";

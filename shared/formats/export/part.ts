@@ -3,7 +3,7 @@ import { badInput } from "../../contract/errors.ts";
 import type { SessionPart } from "../../contract/transfer.ts";
 import { Causality } from "../../trace/causality.ts";
 import { startsCluster } from "../../trace/cluster.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { EventLog } from "../../trace/event-log.ts";
 import { isInLane, isOfRequest } from "../../trace/matcher.ts";
 import { isCausal, queryOf, termsOf } from "../../trace/query.ts";

@@ -6,7 +6,7 @@
  * The numbers of fields are those of protos/perfetto/trace/perfetto_trace.proto.
  */
 import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { laneName } from "../../trace/sketched.ts";
 import { requestEnds } from "./requests.ts";
 import { inOrder, lanesOf, sendOf, slotsOf, type Source } from "./source.ts";

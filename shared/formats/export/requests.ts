@@ -1,10 +1,10 @@
 /** The clients' requests as viewers of traces need them: no end without its beginning, and a reason for each failure. */
 import { outcomeLabel } from "../../pictures/story/labels.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { failureOf } from "../../trace/imported.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
-import { fieldOf } from "../../trace/typed.ts";
+import { fieldOf } from "../../events/typed.ts";
 import { reasonOf } from "../../trace/words.ts";
 import { operationName, withKey } from "./labels.ts";
 

@@ -7,7 +7,7 @@
 import { hasGuessedOrder } from "../../trace/highlights.ts";
 import { readerOf } from "../../kinds/readers.ts";
 import { escapeLine } from "../../text/escape.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { coneCaveat } from "../../trace/outside.ts";
 import { laneName } from "../../trace/sketched.ts";

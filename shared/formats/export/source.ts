@@ -4,7 +4,7 @@ import type { SessionPart } from "../../contract/transfer.ts";
 import type { NodeId } from "../../ids.ts";
 import type { Causality } from "../../trace/causality.ts";
 import { causeFirst } from "../../trace/cause-first.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { sketchedLanes } from "../../trace/sketched.ts";
 

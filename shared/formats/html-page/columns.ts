@@ -6,7 +6,7 @@
  * that a correct node would have: the last one of its lane, merged with that of the send.
  */
 import type { VectorClock } from "../../clock/vector-clock.ts";
-import type { RecordedEvent, TraceEvent } from "../../trace/event.ts";
+import type { RecordedEvent, TraceEvent } from "../../events/event.ts";
 
 type Kind = readonly [
   TraceEvent["node"],

@@ -3,8 +3,8 @@
  * and a description of any number of lines. GoVector writes the description below the clock, ShiVector above it.
  */
 import type { VectorClock } from "../../clock/vector-clock.ts";
-import { isRecord } from "../../trace/detail.ts";
-import type { Detail, Json } from "../../trace/event.ts";
+import { isRecord } from "../../events/detail.ts";
+import type { Detail, Json } from "../../events/event.ts";
 import { brokenPlace, parseJson } from "./json.ts";
 import type { FileLocation, Problems } from "./problems.ts";
 import type { Stamp } from "./time.ts";

@@ -1,7 +1,7 @@
 /** Reads events in the lab's own form, as JSON Lines and exported pages hold them. Only `node` and `name` are required. */
 import { z } from "zod";
 import type { VectorClock } from "../../clock/vector-clock.ts";
-import { type Detail, eventTypes, operations } from "../../trace/event.ts";
+import { type Detail, eventTypes, operations } from "../../events/event.ts";
 import { importDetail, importedMessage } from "../../trace/imported.ts";
 import { countIn } from "./entries.ts";
 import { livesOf } from "./lives.ts";

@@ -1,5 +1,5 @@
 /** The events and notes that a reader has made of one run. It knows no reader, so the site loads only that of pages. */
-import type { TraceEvent } from "../../trace/event.ts";
+import type { TraceEvent } from "../../events/event.ts";
 import { Problems } from "./problems.ts";
 import { type Draft, settle } from "./settle.ts";
 

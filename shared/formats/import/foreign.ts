@@ -12,8 +12,8 @@ import {
   systemFileAdvice,
 } from "../../scenario/recognise.ts";
 import { listed } from "../../text/listed.ts";
-import { isRecord, text } from "../../trace/detail.ts";
-import type { Detail } from "../../trace/event.ts";
+import { isRecord, text } from "../../events/detail.ts";
+import type { Detail } from "../../events/event.ts";
 import { behindSpace, scan } from "./json.ts";
 import { valuesIn } from "./json-values.ts";
 import { type InputFile, Problems } from "./problems.ts";

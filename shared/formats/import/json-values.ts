@@ -6,7 +6,7 @@
  * `{"a": 1, "spans": [x]}` and `{"a": 1, "spans": [y]}`. So no reader knows of parts, the whole is never in memory, and
  * the reading can stop anywhere.
  */
-import type { Json } from "../../trace/event.ts";
+import type { Json } from "../../events/event.ts";
 import { behindSpace, depthMax, type Extent, membersOf, scan, valueOf } from "./json.ts";
 import type { Problems } from "./problems.ts";
 import type { Stream } from "./streams.ts";

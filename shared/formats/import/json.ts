@@ -1,5 +1,5 @@
 /** Checks JSON in an imported file: where a value ends, or the place at which it is broken. */
-import type { Json } from "../../trace/event.ts";
+import type { Json } from "../../events/event.ts";
 import { parseJson as parseUnknown } from "../../text/json.ts";
 import type { FileLocation } from "./problems.ts";
 

@@ -1,6 +1,6 @@
 /** Reads the files of an import. Their content tells their format. Several files are parts of the same run. */
 import { badInput, unsupportedFormat } from "../../contract/errors.ts";
-import { isRecord } from "../../trace/detail.ts";
+import { isRecord } from "../../events/detail.ts";
 import { isOrdered, ownDrafts } from "./events.ts";
 import { type Execution, executionOf } from "./execution.ts";
 import { onlyMetricsOrLogs, unknownJson } from "./foreign.ts";

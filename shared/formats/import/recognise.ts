@@ -1,7 +1,7 @@
 /** Tells the format of a text by the shapes of the values in it, wherever in the text they stand. */
 import { isHistory, onlyHistory } from "../../checks/read-history.ts";
-import { isRecord } from "../../trace/detail.ts";
-import type { Detail } from "../../trace/event.ts";
+import { isRecord } from "../../events/detail.ts";
+import type { Detail } from "../../events/event.ts";
 import { foreignText, foreignValue } from "./foreign.ts";
 import { type Found, valuesIn } from "./json-values.ts";
 import { isPlainLog } from "./plain/lines.ts";

@@ -1,7 +1,7 @@
 /** A whole session, in memory, on its way from one format into another. */
 import type { Annotations } from "../../contract/annotations.ts";
 import type { Source } from "../../contract/source.ts";
-import type { TraceEvent } from "../../trace/event.ts";
+import type { TraceEvent } from "../../events/event.ts";
 
 export interface WholeSession {
   readonly meta: { name: string; createdAt: number; recordedBy: string; note?: string };

@@ -5,7 +5,7 @@
  */
 import type { VectorClock } from "../../clock/vector-clock.ts";
 import { asMessageId, asNodeId, type Key, type RequestId } from "../../ids.ts";
-import type { Detail, Json } from "../../trace/event.ts";
+import type { Detail, Json } from "../../events/event.ts";
 import { importDetail, importedMessage, spanDetail } from "../../trace/imported.ts";
 import type { FileLocation } from "./problems.ts";
 import type { Draft } from "./settle.ts";

@@ -3,7 +3,7 @@
  * and the lines of several containers may alternate. So what each container has printed becomes a stream of its own.
  * The colours of a terminal are taken off too.
  */
-import { isRecord, text } from "../../trace/detail.ts";
+import { isRecord, text } from "../../events/detail.ts";
 import { parseJson } from "./json.ts";
 import type { InputFile, FileLocation } from "./problems.ts";
 

@@ -13,8 +13,8 @@ import { canonicalText } from "../../text/canonical.ts";
 import { flawOf } from "../../text/json-flaw.ts";
 import { parseJson } from "../../text/json.ts";
 import { parseText } from "../../text/settings/document.ts";
-import { isRecord, itemsOf } from "../../trace/detail.ts";
-import type { Json } from "../../trace/event.ts";
+import { isRecord, itemsOf } from "../../events/detail.ts";
+import type { Json } from "../../events/event.ts";
 import { type Columns, fromColumns, toColumns } from "../html-page/columns.ts";
 
 export const recordingFormat = 1;

@@ -7,7 +7,7 @@ import { explainRun } from "../../report/explained.ts";
 import { judge } from "../../scenario/expectations/judge.ts";
 import { parseLesson } from "../../scenario/parse.ts";
 import type { RunVerdict } from "../../scenario/run.types.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { WholeSession } from "../import/session.ts";
 import { type LessonRecording, recordingFileOf, scriptOf } from "./format.ts";
 

@@ -2,7 +2,7 @@
  * The blame for a false property: the steps and outputs without which it would hold, and the fields that it reads.
  * A property is only a function, so all of this is found by calling it with other arguments.
  */
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { ObservedNode } from "./define.ts";
 
 export type Observed = ObservedNode<object, object>;

@@ -15,7 +15,7 @@ import type { Row } from "../../node/tables/types.ts";
 import type { Destination, Disk, NodeContext, NodeCore, NodeInput, NodeOutput } from "../../node/types.ts";
 import { createRandom } from "../../random.ts";
 import { listed } from "../../text/listed.ts";
-import type { Detail } from "../../trace/event.ts";
+import type { Detail } from "../../events/event.ts";
 import { type Collected, Effects, type Send } from "./effects.ts";
 import {
   type CheckedSnapshot,

@@ -4,7 +4,7 @@
  * Handlers never wait. They change the node's state and collect effects, which take place when the handler has
  * returned. So the same file runs in the simulator and in real processes. docs/algorithms.md is the manual.
  */
-import type { Json } from "../../trace/event.ts";
+import type { Json } from "../../events/event.ts";
 
 /**
  * What the links promise. "fifo": every message to a running node arrives once, in the order of sending. "unordered":

@@ -1,7 +1,7 @@
 /** Describes why a property is false: by the outputs that contradict each other, or by what it has read of each node. */
-import { isRecord } from "../../trace/detail.ts";
-import type { Json, RecordedEvent } from "../../trace/event.ts";
-import { detailOf, isLocal } from "../../trace/typed.ts";
+import { isRecord } from "../../events/detail.ts";
+import type { Json, RecordedEvent } from "../../events/event.ts";
+import { detailOf, isLocal } from "../../events/typed.ts";
 import { valueText } from "../../trace/words.ts";
 import type { Moment, Reads } from "./blame.ts";
 import { truncated } from "../../text/phrases.ts";

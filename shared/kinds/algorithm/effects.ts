@@ -5,7 +5,7 @@
 import type { TimeMs } from "../../ids.ts";
 import { listed } from "../../text/listed.ts";
 import { suggestion } from "../../text/names.ts";
-import type { Json } from "../../trace/event.ts";
+import type { Json } from "../../events/event.ts";
 import { frozenFields, frozenJson } from "./json.ts";
 import type { AlgorithmInfo, AnyNode, Fields } from "./types.ts";
 

@@ -4,7 +4,7 @@
  * It empties a `Set` and turns `NaN` into null. The simulator would keep both, so the two worlds would disagree.
  */
 import { isFields } from "../../text/json.ts";
-import type { Json } from "../../trace/event.ts";
+import type { Json } from "../../events/event.ts";
 import type { Fields } from "./types.ts";
 
 /** Deeper values are taken for cycles. */

@@ -7,7 +7,7 @@
  * Outputs exist only in the recording. They stand for what the outside world has seen. A property such as "one value is
  * chosen" must still know a decision that a crash has erased.
  */
-import { labLane, type Json, type RecordedEvent } from "../../trace/event.ts";
+import { labLane, type Json, type RecordedEvent } from "../../events/event.ts";
 import { timeOrder } from "../../trace/event-log.ts";
 import { findNeeded, findReads, type Moment, type Observed } from "./blame.ts";
 import { describeBlame, noStepNeeded } from "./describe-blame.ts";
@@ -17,7 +17,7 @@ import { mistakeIn } from "./mistake.ts";
 import { firstSnapshot } from "./snapshot.ts";
 import type { AlgorithmEvents } from "./trace/names.ts";
 import type { LoadedAlgorithm } from "./types.ts";
-import { detailOf } from "../../trace/typed.ts";
+import { detailOf } from "../../events/typed.ts";
 
 export type PropertyGroup = "always" | "atEnd";
 

@@ -5,7 +5,7 @@ import { listed } from "../../text/listed.ts";
 import { suggestion } from "../../text/names.ts";
 import { messageOf } from "../../text/phrases.ts";
 import type { Problem } from "../../text/settings/problem.ts";
-import { labLane } from "../../trace/event.ts";
+import { labLane } from "../../events/event.ts";
 import type { ActionInput, Algorithm, Handlers } from "./define.ts";
 import { frozenFields, frozenJson } from "./json.ts";
 

@@ -2,7 +2,7 @@
 import type { ObservedNode } from "./define.ts";
 import { CodeError } from "../../guard/types.ts";
 import { messageOf } from "../../text/phrases.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { timeOrder } from "../../trace/event-log.ts";
 import { answerOf, PropertyCheck } from "./properties.ts";
 import type { LoadedAlgorithm } from "./types.ts";

@@ -1,6 +1,6 @@
 /** An algorithm as the lab has it: with its code, or only as a description. */
 import type { Printed, Source } from "../../guard/types.ts";
-import type { Json } from "../../trace/event.ts";
+import type { Json } from "../../events/event.ts";
 import type { Algorithm, AlgorithmNode, Assumptions } from "./define.ts";
 
 export type Fields = Readonly<Record<string, Json>>;

@@ -6,7 +6,7 @@
  */
 import type { Random } from "../../random.ts";
 import { canonicalText } from "../../text/canonical.ts";
-import type { Json } from "../../trace/event.ts";
+import type { Json } from "../../events/event.ts";
 import type { ProgramRequest, WorkloadContext } from "./types.ts";
 import { drawOf } from "../../draw.ts";
 import { type WorkloadName, workloads } from "../../workloads/all.ts";

@@ -5,7 +5,7 @@
 import type { Operation } from "../../checks/types.ts";
 import type { Value } from "../../checks/value.ts";
 import type { NodeId, RequestId, TimeMs } from "../../ids.ts";
-import type { Json } from "../../trace/event.ts";
+import type { Json } from "../../events/event.ts";
 import type { ProgramSettings } from "./settings.ts";
 import type { Invocation } from "../../workloads/types.ts";
 

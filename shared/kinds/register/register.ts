@@ -13,8 +13,8 @@
  */
 import { z } from "zod";
 import { asRequestId, type Key, type NodeId, type RequestId } from "../../ids.ts";
-import type { Detail } from "../../trace/event.ts";
-import { tracedValue } from "../../trace/traced-value.ts";
+import type { Detail } from "../../events/event.ts";
+import { tracedValue } from "../../events/traced-value.ts";
 import { defineNode, type Node } from "../../node/define-node.ts";
 import type { About, KeyRequest, KeyResult, Outcome } from "../../node/types.ts";
 

@@ -5,7 +5,7 @@
 import { operationFor } from "./operations.ts";
 import { drawOf } from "../../draw.ts";
 import type { Random } from "../../random.ts";
-import type { Json } from "../../trace/event.ts";
+import type { Json } from "../../events/event.ts";
 import { mixGenerator } from "../../workloads/mix.ts";
 import type { Generator } from "../../workloads/types.ts";
 import type { SystemOperation } from "./types.ts";

@@ -1,6 +1,6 @@
 /** What the operations of a system's driver mean to the checkers, in a run and in a recorded session alike. */
 import type { DataType } from "../../workloads/types.ts";
-import type { Json } from "../../trace/event.ts";
+import type { Json } from "../../events/event.ts";
 import type { Operation, Outcome } from "../../checks/types.ts";
 import type { Value } from "../../checks/value.ts";
 

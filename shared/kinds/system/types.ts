@@ -1,5 +1,5 @@
 /** What the parts of a lab of real servers give to each other: addresses, decoders, and operations. */
-import type { Json } from "../../trace/event.ts";
+import type { Json } from "../../events/event.ts";
 
 /** One port of one node, on 127.0.0.1. */
 export interface PortNumbers {

@@ -4,7 +4,7 @@ import type { NodeStatus } from "../../contract/state.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { NodeTime, TimeSetting } from "../../node/node-time.ts";
 import type { Emitted, NodeInput, NodeKind, Tagged } from "../../node/types.ts";
-import type { LabEventDetails } from "../../trace/names.ts";
+import type { LabEventDetails } from "../../events/names.ts";
 
 export interface Handling extends Pick<MessageContent, "words" | "values"> {
   /** "listed": it waits until it is chosen. "background": until time passes. "direct": it does not wait. */

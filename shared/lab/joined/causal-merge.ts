@@ -18,8 +18,8 @@
  * order that all readers rely on.
  */
 import type { MessageId, TimeMs } from "../../ids.ts";
-import type { TraceEvent } from "../../trace/event.ts";
-import type { LabEventDetails } from "../../trace/names.ts";
+import type { TraceEvent } from "../../events/event.ts";
+import type { LabEventDetails } from "../../events/names.ts";
 
 export const waitMsMax = 10_000;
 

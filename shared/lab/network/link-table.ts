@@ -11,7 +11,7 @@
 import { type LinkCounts, type LinkState, type PartitionState, restingLink } from "../../contract/state.ts";
 import { badInput, LabError } from "../../contract/errors.ts";
 import { isSameJson } from "../../text/canonical.ts";
-import type { LabEventDetails } from "../../trace/names.ts";
+import type { LabEventDetails } from "../../events/names.ts";
 import { type LinkFaults, noCounts } from "./link.ts";
 import { orderedPairs, pairName } from "./partition.ts";
 

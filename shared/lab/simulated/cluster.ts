@@ -20,7 +20,7 @@ import { recorded } from "../../simulation/recorded.ts";
 import { Streams } from "../../simulation/streams.ts";
 import { usOf } from "../../simulation/virtual-time.ts";
 import { World } from "../../simulation/world.ts";
-import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
+import { type Detail, labLane, type RecordedEvent } from "../../events/event.ts";
 import { SimulatedFaults } from "./faults.ts";
 import type { PropertyWatch } from "./kind.ts";
 import type { SimulatedSettings } from "./settings.ts";

@@ -1,7 +1,7 @@
 /** What a kind of node tells the simulated lab. ../../kinds/simulated-labs.ts has one for each kind that is not plain. */
 import type { Scenario } from "../../scenario/schema.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
-import type { LabEventDetails } from "../../trace/names.ts";
+import type { RecordedEvent } from "../../events/event.ts";
+import type { LabEventDetails } from "../../events/names.ts";
 import type { NamedSettings, NewCluster } from "../kind-lab.ts";
 import type { LabBackend, LabKind } from "../types.ts";
 import type { SimulatedParts } from "./faults.ts";

@@ -16,7 +16,7 @@ import { messageOf } from "../../text/phrases.ts";
 import { clusterHandlers } from "../commands.ts";
 import { checkByHand, checkCommand } from "../needs.ts";
 import { Streams } from "../../simulation/streams.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { type ClusterState, SimulatedCluster } from "./cluster.ts";
 import { settingsOf } from "./settings.ts";
 

@@ -3,9 +3,9 @@ import { LabError } from "../../contract/errors.ts";
 import type { Source } from "../../contract/source.ts";
 import { parseScenario, ScenarioError } from "../../scenario/parse.ts";
 import { validSketch } from "../sketch/parse.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import { detailOf, fieldOf } from "../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../events/typed.ts";
 
 /** By the event before which each stands. */
 export function captionsOf(source: Source | null, eventLog: EventLog): ReadonlyMap<RecordedEvent, string> {

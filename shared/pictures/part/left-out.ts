@@ -2,7 +2,7 @@
 import type { SessionPart } from "../../contract/transfer.ts";
 import { readerOf } from "../../kinds/readers.ts";
 import { duration } from "../../text/time.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { coneCaveat, isHeartbeat } from "../../trace/outside.ts";
 import { laneName } from "../../trace/sketched.ts";

@@ -12,7 +12,7 @@ import { type Shortener, shortenerOf } from "../story/labels.ts";
 import type { NodeStep } from "../story/marks.ts";
 import { storyOf } from "../story/story.ts";
 import type { Meaning, Story } from "../story/types.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { outlineOf } from "../../trace/outline/outline.ts";
 import { isReply, requestOf } from "../../trace/requests.ts";

@@ -7,7 +7,7 @@
  */
 import { emptyClock, merge, tick, type VectorClock } from "../../clock/vector-clock.ts";
 import { asMessageId, type MessageId, type NodeId } from "../../ids.ts";
-import { type Detail, labLane, type RecordedEvent, type TraceEvent } from "../../trace/event.ts";
+import { type Detail, labLane, type RecordedEvent, type TraceEvent } from "../../events/event.ts";
 import { stampsOf } from "./clocks.ts";
 import type { Item, Send, Sketch, SketchLane } from "./types.ts";
 

@@ -1,6 +1,6 @@
 /** Finds the lanes of a sketch: first those that are declared, then the others in the order in which they appear. */
 import { suggestion } from "../../text/names.ts";
-import { labLane } from "../../trace/event.ts";
+import { labLane } from "../../events/event.ts";
 import { nodeIdsFor } from "../../trace/node-ids.ts";
 import { namesIn, settings } from "./notation.ts";
 import type { Problems } from "./problems.ts";

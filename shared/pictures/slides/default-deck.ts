@@ -3,7 +3,7 @@ import type { Source } from "../../contract/source.ts";
 import type { Key } from "../../ids.ts";
 import type { Scenario } from "../../scenario/schema.ts";
 import { capitalised } from "../../text/phrases.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { outlineOf } from "../../trace/outline/outline.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";

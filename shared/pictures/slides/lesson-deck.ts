@@ -8,7 +8,7 @@ import { hasSlides } from "../../scenario/has-slides.ts";
 import { isOnlyReal } from "../../scenario/only-real.ts";
 import type { ShotOptions } from "../../scenario/schema/slides.ts";
 import { labelsOfSlides } from "../../scenario/slide-labels.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { EventLog } from "../../trace/event-log.ts";
 import { filledInSentence } from "./diagram/fill-in.ts";
 import { panelsOf } from "./figures.ts";

@@ -2,9 +2,9 @@
 import { labelled } from "../../scenario/match.ts";
 import type { Scenario } from "../../scenario/schema.ts";
 import { stepOf } from "../story/steps.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { EventLog, timeOrder } from "../../trace/event-log.ts";
-import { detailOf, fieldOf } from "../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../events/typed.ts";
 
 export interface Shot {
   readonly scenario: Scenario;

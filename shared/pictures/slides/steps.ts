@@ -1,10 +1,10 @@
 /** The steps of a scenario's run, read from its recording. */
 import type { Key, TimeMs } from "../../ids.ts";
 import { type Show, showSchema } from "../../scenario/schema/show.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { modelAt } from "../../trace/model.ts";
-import { detailOf } from "../../trace/typed.ts";
+import { detailOf } from "../../events/typed.ts";
 
 export interface RecordedStep {
   /** The lab's event with which it began. */

@@ -1,13 +1,13 @@
 /** Gives each step of a story its place and its clock, and each fault its edges between them. */
 import { merge, tick } from "../../clock/vector-clock.ts";
 import type { NodeId } from "../../ids.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { endsSpan } from "../../trace/imported.ts";
 import { isReply, isRequest } from "../../trace/requests.ts";
 import { isSketched, writtenLines } from "../../trace/sketched.ts";
 import { spanAround } from "../../trace/traces.ts";
-import { detailOf } from "../../trace/typed.ts";
+import { detailOf } from "../../events/typed.ts";
 import { Axis } from "./axis.ts";
 import type { Moment, TimedFault } from "./timed.ts";
 import type { NodeStep } from "./marks.ts";

@@ -2,10 +2,10 @@
 import type { MessageId } from "../../ids.ts";
 import { memoise } from "../../memoise.ts";
 import { listOf } from "../../trace/event-list.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { subjectOfEvent } from "../../trace/latest-request.ts";
-import { detailOf } from "../../trace/typed.ts";
+import { detailOf } from "../../events/typed.ts";
 import { type Search, withOtherEnds } from "./chosen.ts";
 
 const choicesIn = memoise((eventLog: EventLog) => listOf(eventLog, ({ name }) => name === "hand-choice"));

@@ -1,7 +1,7 @@
 /** What a story is asked to be about, and the events that are chosen for it. */
 import type { Key, TimeMs } from "../../ids.ts";
 import type { Band } from "../../trace/bands.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import type { TimeSpan } from "../../trace/subject.ts";
 import type { Trace } from "../../trace/traces.ts";

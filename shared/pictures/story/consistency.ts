@@ -1,6 +1,6 @@
 /** A strong and an eventual key of one name are two keys. Where a session uses both, each request says which it means. */
 import { oncePer } from "../../memoise.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { Following, type EventLog } from "../../trace/event-log.ts";
 import { beginsStrong } from "../../trace/requests.ts";
 

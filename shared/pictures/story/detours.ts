@@ -2,11 +2,11 @@
  * Leaves out the messages that tell nothing new. A node repeats a message until it gets through, and hands a write to
  * stand-ins when its owners do not answer. In a partition these detours outnumber the writes themselves.
  */
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { isReply, requestOf } from "../../trace/requests.ts";
 import { eventsOfRequest } from "../../trace/subjects.ts";
-import { detailOf, fieldOf } from "../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../events/typed.ts";
 import { stepOf } from "./steps.ts";
 import { messageStyleOf } from "../../kinds/messages.ts";
 

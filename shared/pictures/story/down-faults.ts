@@ -3,10 +3,10 @@ import type { NodeId, TimeMs } from "../../ids.ts";
 import { memoise } from "../../memoise.ts";
 import { type Band, bands } from "../../trace/bands.ts";
 import { listOf } from "../../trace/event-list.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { type EventLog, lowerBound, timeOrder } from "../../trace/event-log.ts";
 import { togetherMs } from "../../trace/network.ts";
-import { detailOf, fieldOf, isLab, isLocal } from "../../trace/typed.ts";
+import { detailOf, fieldOf, isLab, isLocal } from "../../events/typed.ts";
 import { actsDuring, momentsOf, type TimedFault } from "./timed.ts";
 
 type Down = Extract<Band, { kind: "down" }>;

@@ -6,7 +6,7 @@ import { faultIntervals, isSetting } from "../../trace/fault-intervals.ts";
 import { type Fault, listFaults, periodsOf, spansOf } from "../../trace/faults.ts";
 import { gapLabels } from "../../trace/gaps.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import { fieldOf } from "../../trace/typed.ts";
+import { fieldOf } from "../../events/typed.ts";
 import type { Chosen } from "./chosen.ts";
 import { downFaults, stoppingFaults } from "./down-faults.ts";
 import { linkActs, linkFault, partitionFaults } from "./network-faults.ts";

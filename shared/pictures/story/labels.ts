@@ -2,12 +2,12 @@
 import { oncePer } from "../../memoise.ts";
 import { Abbreviations, ellipsise } from "../../text/abbreviate.ts";
 import { listed } from "../../text/listed.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { nodesLabel } from "../../trace/fault-labels.ts";
 import { Following, type EventLog } from "../../trace/event-log.ts";
 import { isRequest } from "../../trace/requests.ts";
 import { writtenLines } from "../../trace/sketched.ts";
-import { detailOf, fieldOf, typed } from "../../trace/typed.ts";
+import { detailOf, fieldOf, typed } from "../../events/typed.ts";
 import { messageStyleOf } from "../../kinds/messages.ts";
 import { keyOutcome, valueAsked, valuesRead, verbOf } from "../../trace/key-requests.ts";
 import { formatRequest } from "../../trace/operation-words.ts";

@@ -1,6 +1,6 @@
 /** What the lanes of a story show besides its marks: the values that each node held. */
 import type { NodeId, TimeMs } from "../../ids.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { naturalOrder } from "../../trace/event-log.ts";
 import { listsAllKeys } from "../../trace/holdings.ts";
 import type { DrawnFault, Interval, Look, Value, ValueBand } from "./types.ts";

@@ -1,5 +1,5 @@
 /** Gathers the chosen events into the steps that become marks, in an order in which causes come first. */
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { type EventLog, programOrder, timeOrder } from "../../trace/event-log.ts";
 import type { Chosen } from "./chosen.ts";
 import { withoutDetours } from "./detours.ts";

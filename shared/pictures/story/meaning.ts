@@ -1,5 +1,5 @@
 /** What a step means to a reader: its sign, its words, and the event that stands for it. */
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { type EventLog, programOrder } from "../../trace/event-log.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { endName, isSketched } from "../../trace/sketched.ts";

@@ -1,5 +1,5 @@
 /** The style of a message: what a picture knows about it beyond its name. A kind declares it, for kinds/messages.ts. */
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 
 /** What a lesson calls a message, unless it has words of its own. */
 export interface LessonWords {

@@ -2,12 +2,12 @@
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { messageStyleOf } from "../../kinds/messages.ts";
 import { styleOf } from "../../kinds/stories.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { hiddenEnd } from "../../trace/gaps.ts";
 import { type EventLog, naturalOrder, timeOrder } from "../../trace/event-log.ts";
 import { isWritten } from "../../trace/imported.ts";
 import { togetherMs } from "../../trace/network.ts";
-import { detailOf } from "../../trace/typed.ts";
+import { detailOf } from "../../events/typed.ts";
 import type { Chosen } from "./chosen.ts";
 import { cutBy } from "./network-faults.ts";
 import type { Ends } from "./style.ts";

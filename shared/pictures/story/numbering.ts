@@ -3,8 +3,8 @@
  * At a restart, and where a node has lost its clock, the node's own counter is shown instead.
  */
 import type { NodeId } from "../../ids.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
-import { detailOf } from "../../trace/typed.ts";
+import type { RecordedEvent } from "../../events/event.ts";
+import { detailOf } from "../../events/typed.ts";
 import type { Mark, Story } from "./types.ts";
 
 /** A vector with more entries than this shows only the nodes that take part in the story. */

@@ -1,8 +1,8 @@
 /** The words for how many replicas stood behind the answer to a request. */
 import { plural } from "../../text/phrases.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { beginsStrong } from "../../trace/requests.ts";
-import { detailOf } from "../../trace/typed.ts";
+import { detailOf } from "../../events/typed.ts";
 
 export function quorumLabel(request: RecordedEvent, reply: RecordedEvent): string | null {
   const { replicas: owners = [], options } = detailOf(request, "request");

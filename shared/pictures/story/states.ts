@@ -1,6 +1,6 @@
 /** What a node holds after each of its steps, as fields that a slide can show beside the node's lane. */
-import { isRecord } from "../../trace/detail.ts";
-import type { Json, RecordedEvent } from "../../trace/event.ts";
+import { isRecord } from "../../events/detail.ts";
+import type { Json, RecordedEvent } from "../../events/event.ts";
 
 /** An entry of a log. */
 export interface Cell {

@@ -3,7 +3,7 @@
  * one step. The events of a step follow each other in their lane and have the same time.
  */
 import { readerOf } from "../../kinds/readers.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { type EventLog, lowerBound, programOrder } from "../../trace/event-log.ts";
 import { isExtraEnd } from "../../trace/imported.ts";
 import { stepEventOf } from "../../trace/traces.ts";

@@ -6,7 +6,7 @@ import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { messageStyleOf } from "../../kinds/messages.ts";
 import { memoise } from "../../memoise.ts";
 import { listOf } from "../../trace/event-list.ts";
-import type { Json, RecordedEvent } from "../../trace/event.ts";
+import type { Json, RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import type { Chosen, Plot, Search } from "./chosen.ts";
 import type { OwnFaults } from "./faults.ts";

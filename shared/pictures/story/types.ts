@@ -6,7 +6,7 @@
  */
 import type { VectorClock } from "../../clock/vector-clock.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../../ids.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { Point } from "../drawing/shapes.ts";
 import type { NodeTone, ValueTone } from "./tones.ts";
 

@@ -4,12 +4,12 @@
  */
 import type { NodeId, RequestId } from "../../ids.ts";
 import { bands } from "../../trace/bands.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { togetherMs } from "../../trace/network.ts";
 import { isReply, isRequest } from "../../trace/requests.ts";
 import { eventsOfRequest } from "../../trace/subjects.ts";
-import { detailOf, fieldOf } from "../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../events/typed.ts";
 import type { Chosen } from "./chosen.ts";
 import { requestLabel, shortenerOf } from "./labels.ts";
 import { actsDuring, type TimedFault } from "./timed.ts";

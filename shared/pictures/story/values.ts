@@ -1,10 +1,10 @@
 /** The versions of the followed key: their words and colours, and which node held which of them when. */
 import type { Key, NodeId, RequestId, TimeMs } from "../../ids.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { type EventLog, lowerBound, timeOrder } from "../../trace/event-log.ts";
 import { readerOf } from "../../kinds/readers.ts";
 import { requestOf } from "../../trace/requests.ts";
-import { detailOf, typed } from "../../trace/typed.ts";
+import { detailOf, typed } from "../../events/typed.ts";
 import { contentOf, contentText, copiesOf, versionOf } from "../../trace/versions.ts";
 import { tonesInTurn, valueTones } from "./tones.ts";
 import type { Value } from "./types.ts";

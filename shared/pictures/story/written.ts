@@ -1,7 +1,7 @@
 /** The story of another program: its own words at marks and arrows, and its spans as bars on the lanes. */
 import type { NodeId } from "../../ids.ts";
 import { duration } from "../../text/time.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import {
   failureOf,

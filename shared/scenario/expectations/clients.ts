@@ -1,7 +1,7 @@
 /** Expectations about the requests of clients and their answers. */
 import { finalClientAt, retryClientAt } from "../../checks/final-reads.ts";
-import { isRecord } from "../../trace/detail.ts";
-import type { Json } from "../../trace/event.ts";
+import { isRecord } from "../../events/detail.ts";
+import type { Json } from "../../events/event.ts";
 import { timeOrder } from "../../trace/event-log.ts";
 import { isSameJson } from "../../text/canonical.ts";
 import { formatDuration } from "../phrases.ts";

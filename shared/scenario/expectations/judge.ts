@@ -7,7 +7,7 @@
  */
 import type { Limits } from "../../checks/types.ts";
 import { sentence } from "../../text/settings/problem.ts";
-import { isOfClient } from "../../trace/event.ts";
+import { isOfClient } from "../../events/event.ts";
 import { dialectOf, dialects } from "../../kinds/dialects.ts";
 import { featureProblems } from "../parse/features.ts";
 import type { ExpectationResult, RunRecord, RunVerdict } from "../run.types.ts";

@@ -1,6 +1,6 @@
 /** Expectations about single events, and about which event happened before another. */
 import type { Relation } from "../../trace/causality.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { timeOrder } from "../../trace/event-log.ts";
 import { matches } from "../match.ts";
 import { listed } from "../../text/listed.ts";

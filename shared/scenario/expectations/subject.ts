@@ -2,7 +2,7 @@
 import { eventAt } from "../../checks/event-refs.ts";
 import type { EventRef, History, Limits, Verdict } from "../../checks/types.ts";
 import { Causality } from "../../trace/causality.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { EventLog, timeOrder } from "../../trace/event-log.ts";
 import { candidates } from "../match.ts";
 import type { CallRecord, ClientCall, ExpectationResult, NodeView, RunRecord } from "../run.types.ts";

@@ -2,8 +2,8 @@
 import type { NodeId } from "../../ids.ts";
 import type { KindRecording } from "../dialect.ts";
 import type { Action } from "../schema.ts";
-import { detailOf, typed } from "../../trace/typed.ts";
-import type { Detail, RecordedEvent } from "../../trace/event.ts";
+import { detailOf, typed } from "../../events/typed.ts";
+import type { Detail, RecordedEvent } from "../../events/event.ts";
 import { answerSeen } from "./outcomes.ts";
 import { type Request, sourceOf, valueOf } from "./requests.ts";
 import type { TimedStep, Warn } from "./types.ts";

@@ -1,8 +1,8 @@
 /** Turns delivery by hand into steps. */
 import { withoutAbsent } from "../../fields.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
-import { detailOf, isLab, typed } from "../../trace/typed.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
+import { detailOf, isLab, typed } from "../../events/typed.ts";
 import type { Action, Step } from "../schema.ts";
 import { labActions } from "../schema/actions.ts";
 import { isHandAction } from "../schema/by-hand.ts";

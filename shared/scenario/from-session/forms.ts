@@ -1,7 +1,7 @@
 /** The forms of a saved scenario: with short waits, or with the times of the session. */
 import type { NodeId } from "../../ids.ts";
 import { dialectOf } from "../../kinds/dialects.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { Expectation, Scenario } from "../schema.ts";
 import { batched } from "./batches.ts";
 import type { Clients } from "./clients.ts";

@@ -3,8 +3,8 @@
  * Most events of a long session are neither, so they never have to be in memory together.
  */
 import { hasMarkedLoad, looksLikeOldLoad } from "../../trace/old-load.ts";
-import { detailOf } from "../../trace/typed.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { detailOf } from "../../events/typed.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 
 export class HandEvents {
   /** In the order in which they were recorded. */

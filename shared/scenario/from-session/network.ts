@@ -6,8 +6,8 @@
  */
 import type { NodeId } from "../../ids.ts";
 import type { Action } from "../schema.ts";
-import { typed } from "../../trace/typed.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { typed } from "../../events/typed.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { foldNetwork, isOfNetwork, type ModelPartition, type NetworkState } from "../../trace/network.ts";
 import type { TimedStep } from "./types.ts";
 

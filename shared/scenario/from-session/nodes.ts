@@ -3,8 +3,8 @@ import { isActOnNode } from "../../faults/table.ts";
 import { withoutAbsent } from "../../fields.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Action } from "../schema.ts";
-import { type DetailOf, fieldOf, typed } from "../../trace/typed.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { type DetailOf, fieldOf, typed } from "../../events/typed.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import type { TimedStep, Warn } from "./types.ts";
 
 type DiskChange = Omit<Extract<Action, { readonly name: "disk" }>["value"], "node">;

@@ -1,8 +1,8 @@
 /** The outcomes that were seen in a session, as expectations. */
 import type { NodeId } from "../../ids.ts";
 import type { Expectation } from "../schema.ts";
-import { type DetailOf, detailOf } from "../../trace/typed.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import { type DetailOf, detailOf } from "../../events/typed.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { type Requests, valueOf } from "./requests.ts";
 
 /** Which of these errors a client gets depends on whether its node has noticed the fault yet. */

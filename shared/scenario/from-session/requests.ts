@@ -2,9 +2,9 @@
 import { faultEvent } from "../../faults/table.ts";
 import { withoutAbsent } from "../../fields.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
-import { text } from "../../trace/detail.ts";
-import { type DetailOf, detailOf, fieldOf, isLab, typed } from "../../trace/typed.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { text } from "../../events/detail.ts";
+import { type DetailOf, detailOf, fieldOf, isLab, typed } from "../../events/typed.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { isSeen, parseDot } from "../../clock/dotted.ts";
 
 export interface Request {

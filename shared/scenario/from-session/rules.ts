@@ -2,7 +2,7 @@
 import type { MessageRule } from "../../faults/network.ts";
 import { EventLog } from "../../trace/event-log.ts";
 import { faultIntervals } from "../../trace/fault-intervals.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import type { TimedStep } from "./types.ts";
 
 /** Rules that follow each other with the same name are one step. */

@@ -3,8 +3,8 @@
  * way, and the nodes have as long to notice it. Only long pauses are shortened.
  */
 import type { TimeMs } from "../../ids.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
-import { detailOf, isLab } from "../../trace/typed.ts";
+import type { RecordedEvent } from "../../events/event.ts";
+import { detailOf, isLab } from "../../events/typed.ts";
 import type { Plan, Scenario, Step } from "../schema.ts";
 import type { TimedStep } from "./types.ts";
 import { isExpiry, ofOwnClient } from "./waits.ts";

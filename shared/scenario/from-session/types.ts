@@ -1,6 +1,6 @@
 /** What the parts of this folder pass to each other. */
 import type { TimeMs } from "../../ids.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { Action, Expectation, Scenario } from "../schema.ts";
 
 /** One thing that was done in the session, as a step without its wait. */

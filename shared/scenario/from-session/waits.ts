@@ -8,9 +8,9 @@ import type { TimeMs } from "../../ids.ts";
 import { watchOf } from "../../kinds/dialects.ts";
 import { ClusterWatch } from "../run/cluster.ts";
 import type { Action, Scenario, Step } from "../schema.ts";
-import { texts } from "../../trace/detail.ts";
-import { detailOf, fieldOf, typed } from "../../trace/typed.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { texts } from "../../events/detail.ts";
+import { detailOf, fieldOf, typed } from "../../events/typed.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { foldNetwork, isOfNetwork, type NetworkState } from "../../trace/network.ts";
 import type { TimedStep } from "./types.ts";
 

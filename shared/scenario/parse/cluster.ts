@@ -1,6 +1,6 @@
 /** Checks whether the cluster, the load and the storm are possible. */
 import { workloadFileOf } from "../workload/named.ts";
-import { labLane } from "../../trace/event.ts";
+import { labLane } from "../../events/event.ts";
 import { isOnlyReal } from "../only-real.ts";
 import { formatDuration } from "../phrases.ts";
 import type { FaultKind, Scenario } from "../schema.ts";

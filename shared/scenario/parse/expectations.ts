@@ -5,8 +5,8 @@ import { operationNames } from "../schema/expectations.ts";
 import { labActions } from "../schema/actions.ts";
 import { suggestion } from "../../text/names.ts";
 import { type Path, type Problem } from "../../text/settings/problem.ts";
-import { isRecord } from "../../trace/detail.ts";
-import type { Json } from "../../trace/event.ts";
+import { isRecord } from "../../events/detail.ts";
+import type { Json } from "../../events/event.ts";
 import { type Names, undefinedName } from "./names.ts";
 
 /** The actions with an event of the same name on the lab's lane. */

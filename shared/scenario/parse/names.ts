@@ -1,5 +1,5 @@
 /** Collects the names that a scenario defines, and checks the names that it uses. */
-import { labLane } from "../../trace/event.ts";
+import { labLane } from "../../events/event.ts";
 import type { Action, EventMatch, Scenario } from "../schema.ts";
 import { suggestion } from "../../text/names.ts";
 import { type Path, type Problem, describeValue } from "../../text/settings/problem.ts";

@@ -5,10 +5,10 @@
  * effect of an action is never judged by the state before it.
  */
 import type { NodeId } from "../../ids.ts";
-import { labLane, type RecordedEvent, type TraceEvent } from "../../trace/event.ts";
+import { labLane, type RecordedEvent, type TraceEvent } from "../../events/event.ts";
 import type { FaultAction } from "../run.types.ts";
 import type { KindWatch } from "./kind-watch.ts";
-import { fieldOf } from "../../trace/typed.ts";
+import { fieldOf } from "../../events/typed.ts";
 
 export type NodeStatus = "running" | "paused" | "down";
 

@@ -1,5 +1,5 @@
 /** The condition for which a `when` waits. It only uses events while its step is the next one. */
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { matches } from "../match.ts";
 import type { Condition } from "../schema.ts";
 import type { Calls } from "./calls.ts";

@@ -1,7 +1,7 @@
 /** What a kind of node adds to a run: it follows its nodes by their events, and carries out its own actions. */
 import type { NodeId } from "../../ids.ts";
 import type { Mutable } from "../../mutable.ts";
-import type { RecordedEvent, TraceEvent } from "../../trace/event.ts";
+import type { RecordedEvent, TraceEvent } from "../../events/event.ts";
 import type { CallAnswer, DataRequest, NodeView } from "../run.types.ts";
 import type { Action, Condition, DataAction, KindAction, KindCondition } from "../schema.ts";
 import type { Calls, Made, Wanted } from "./calls.ts";

@@ -2,7 +2,7 @@
 import { faultNamed } from "../../faults/table.ts";
 import type { TimeMs } from "../../ids.ts";
 import { plural } from "../../text/phrases.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { CallAnswer } from "../run.types.ts";
 import type { Action, Show, Step } from "../schema.ts";
 import { describeAction, describeCondition, describeStep } from "../describe.ts";

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { isNodeId, type NodeId } from "../../ids.ts";
 import { duration } from "../../text/duration.ts";
 import { parseBytes } from "../../text/size.ts";
-import { eventTypes, operations } from "../../trace/event.ts";
+import { eventTypes, operations } from "../../events/event.ts";
 import { consistencyModels } from "../../checks/transactions/consistency.ts";
 
 export const nodeId = z

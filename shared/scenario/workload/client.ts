@@ -5,7 +5,7 @@
 import type { History, Operation, Verdict } from "../../checks/types.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Mutable } from "../../mutable.ts";
-import type { Json } from "../../trace/event.ts";
+import type { Json } from "../../events/event.ts";
 import type { Proof } from "../../trace/proof.ts";
 import type { WorkloadName } from "../../workloads/all.ts";
 import type { DataType, Invocation, KeySettings } from "../../workloads/types.ts";

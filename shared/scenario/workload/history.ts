@@ -1,7 +1,7 @@
 /** Converts the calls of a run to a history for the checkers. */
 import { refOf } from "../../checks/event-refs.ts";
 import type { Mutable } from "../../mutable.ts";
-import { isOfClient, type RecordedEvent } from "../../trace/event.ts";
+import { isOfClient, type RecordedEvent } from "../../events/event.ts";
 import type { History, Operation } from "../../checks/types.ts";
 import type { RunRecord } from "../run.types.ts";
 import { withFinalReads } from "../../checks/final-reads.ts";

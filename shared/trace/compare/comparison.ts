@@ -2,13 +2,13 @@
  * Compares two runs. The result is a list of rows, step by step through the scenario; each row has an event of the left
  * run, one of the right run, or both. Every compared event is in exactly one row.
  */
-import { isRecord } from "../detail.ts";
-import { type Detail, labLane, type RecordedEvent } from "../event.ts";
+import { isRecord } from "../../events/detail.ts";
+import { type Detail, labLane, type RecordedEvent } from "../../events/event.ts";
 import { isProof } from "../proof.ts";
 import { type EventLog, timeOrder } from "../event-log.ts";
 import { type Change, changesOf, isBackground, outcomeOf } from "./likeness.ts";
 import { type Entry, entryOf, outOfOrder, pair, rounds } from "./pairing.ts";
-import { detailOf, fieldOf } from "../typed.ts";
+import { detailOf, fieldOf } from "../../events/typed.ts";
 
 export const sides = ["left", "right"] as const;
 export type Side = (typeof sides)[number];

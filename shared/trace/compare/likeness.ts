@@ -4,9 +4,9 @@
  */
 import { canonicalText } from "../../text/canonical.ts";
 import { carriesDataIn } from "../data-messages.ts";
-import type { Detail, Json, RecordedEvent } from "../event.ts";
+import type { Detail, Json, RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../event-log.ts";
-import { detailOf, type FieldName } from "../typed.ts";
+import { detailOf, type FieldName } from "../../events/typed.ts";
 import { withoutExplanation } from "../proof.ts";
 
 const subjectFields: readonly FieldName[] = ["node", "about", "status", "text", "target"];

@@ -5,7 +5,7 @@
  * role within a step of the scenario, and order counts only within a lane. This takes O(n log n), however much differs.
  */
 import { canonicalText } from "../../text/canonical.ts";
-import type { RecordedEvent } from "../event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { lowerBound, programOrder } from "../event-log.ts";
 import { outcomeOf, roleOf } from "./likeness.ts";
 

@@ -4,11 +4,11 @@ import { describeLink } from "../../faults/describe-network.ts";
 import { chipOf, faultEvent, faultSentence } from "../../faults/table.ts";
 import { memoise } from "../../memoise.ts";
 import { capitalised } from "../../text/phrases.ts";
-import type { RecordedEvent } from "../event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { faultLabel } from "../fault-labels.ts";
 import { labSentence } from "../lab-sentences.ts";
 import { linkOf, partitionOf } from "../network.ts";
-import { type DetailOf, detailOf, fieldOf, typed } from "../typed.ts";
+import { type DetailOf, detailOf, fieldOf, typed } from "../../events/typed.ts";
 import type { RowKind } from "./types.ts";
 
 /** A fault has a name such as "disk node-1". An act ends those with one of its names, or with one as their first word. */

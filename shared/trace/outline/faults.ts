@@ -8,9 +8,9 @@
  */
 import type { TimeMs } from "../../ids.ts";
 import { duration } from "../../text/time.ts";
-import { labLane, type RecordedEvent } from "../event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { justBefore } from "../subject.ts";
-import { detailOf, fieldOf, isLab } from "../typed.ts";
+import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
 import { type Act, actOf, linksTitle } from "./acts.ts";
 import type { Cell, Journal, Table } from "./journal.ts";
 import type { Loads } from "./loads.ts";

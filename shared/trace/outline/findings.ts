@@ -1,7 +1,7 @@
 /** The rows for what followed from requests and faults. What a load causes is folded, except for losses. */
 import type { TimeMs } from "../../ids.ts";
 import { plural } from "../../text/phrases.ts";
-import type { RecordedEvent } from "../event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { noSubject } from "../subject.ts";
 import type { Cell, Journal } from "./journal.ts";
 import type { Request } from "./requests.ts";

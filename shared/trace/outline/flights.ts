@@ -1,8 +1,8 @@
 /** The messages in flight that may carry a copy of a write. */
 import type { TimeMs } from "../../ids.ts";
-import { texts } from "../detail.ts";
-import { labLane, type RecordedEvent } from "../event.ts";
-import { detailOf, fieldOf } from "../typed.ts";
+import { texts } from "../../events/detail.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
+import { detailOf, fieldOf } from "../../events/typed.ts";
 import { count, type Journal, type Table } from "./journal.ts";
 import type { HandMode } from "./hand-mode.ts";
 

@@ -7,11 +7,11 @@
  */
 import { outlinerFor } from "../../kinds/outliners.ts";
 import { clusterOf, defaultCluster, startsCluster } from "../cluster.ts";
-import { labLane, type RecordedEvent } from "../event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { lowerBound, timeOrder } from "../event-log.ts";
 import { endsSpan, failureOf } from "../imported.ts";
 import { isMisbehaviour } from "../misbehaviour.ts";
-import { detailOf } from "../typed.ts";
+import { detailOf } from "../../events/typed.ts";
 import { writtenText } from "../written.ts";
 import { Faults } from "./faults.ts";
 import { Findings } from "./findings.ts";

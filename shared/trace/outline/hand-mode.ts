@@ -1,7 +1,7 @@
 /** Whether messages are delivered by hand. Meanwhile nothing grows old: it may wait for as long as its user likes. */
 import type { TimeMs } from "../../ids.ts";
-import type { RecordedEvent } from "../event.ts";
-import { fieldOf, isLab } from "../typed.ts";
+import type { RecordedEvent } from "../../events/event.ts";
+import { fieldOf, isLab } from "../../events/typed.ts";
 import type { Cell, Journal } from "./journal.ts";
 
 export class HandMode {

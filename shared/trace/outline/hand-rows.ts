@@ -1,12 +1,12 @@
 /** The rows of delivery by hand. A choice stands under its request, and its span reaches to what became of the message. */
 import type { Key, TimeMs } from "../../ids.ts";
 import { duration } from "../../text/time.ts";
-import { labLane, type RecordedEvent } from "../event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { isStrongAsked, keyAsked } from "../key-requests.ts";
 import { choiceVerbs } from "../lab-sentences.ts";
 import { isRequest, requestOf } from "../requests.ts";
 import type { Subject } from "../subject.ts";
-import { detailOf, typed } from "../typed.ts";
+import { detailOf, typed } from "../../events/typed.ts";
 import type { Cell, Table } from "./journal.ts";
 import type { Parts, Watcher } from "./kind.ts";
 import { reaching, rowOf } from "./rows.ts";

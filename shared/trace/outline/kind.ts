@@ -1,6 +1,6 @@
 /** What one kind of node brings to the outline. ../../kinds/outliners.ts picks the session's. */
 import type { TimeMs } from "../../ids.ts";
-import type { RecordedEvent } from "../event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import type { Faults } from "./faults.ts";
 import type { Findings } from "./findings.ts";
 import type { Journal } from "./journal.ts";

@@ -6,10 +6,10 @@
  */
 import type { TimeMs } from "../../ids.ts";
 import { withCommas, counted } from "../../text/phrases.ts";
-import { text } from "../detail.ts";
-import type { RecordedEvent } from "../event.ts";
+import { text } from "../../events/detail.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { hasMarkedLoad, looksLikeOldLoad } from "../old-load.ts";
-import { fieldOf, typed } from "../typed.ts";
+import { fieldOf, typed } from "../../events/typed.ts";
 import type { Cell, Journal, Table } from "./journal.ts";
 import { type Draft, reaching, rowOf, type Rows } from "./rows.ts";
 import type { OutlineRow, RequestReader } from "./types.ts";

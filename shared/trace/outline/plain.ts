@@ -1,5 +1,5 @@
 /** The outliner of a kind that has only the common events. Its versions have one order, and a node holds one at a time. */
-import { detailOf, fieldOf } from "../typed.ts";
+import { detailOf, fieldOf } from "../../events/typed.ts";
 import { versionOrder } from "../versions.ts";
 import { Copies, holding, replacing } from "./copies.ts";
 import type { Outliner, Watcher } from "./kind.ts";

@@ -3,8 +3,8 @@
  * each write of its value had been replaced before the read began. A write without an answer may take effect at any time.
  */
 import type { TimeMs } from "../../ids.ts";
-import type { RecordedEvent } from "../event.ts";
-import { fieldOf } from "../typed.ts";
+import type { RecordedEvent } from "../../events/event.ts";
+import { fieldOf } from "../../events/typed.ts";
 import { keysMax } from "./copies.ts";
 import type { Table } from "./journal.ts";
 import type { Parts, Watcher } from "./kind.ts";

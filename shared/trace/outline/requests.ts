@@ -5,9 +5,9 @@
  * requests too (../../lab/requests.ts). Its events have no request id, and are matched by node, key, value and time.
  */
 import type { Key, TimeMs } from "../../ids.ts";
-import { labLane, type RecordedEvent } from "../event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { isReply, isRequest, requestOf } from "../requests.ts";
-import { detailOf, fieldOf, isLab } from "../typed.ts";
+import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
 import { Buckets } from "./buckets.ts";
 import type { Cell, Journal, Table } from "./journal.ts";
 import type { Loads } from "./loads.ts";

@@ -5,7 +5,7 @@
  * A row is worded only when somebody reads the outline, because most rows of a long load never are.
  */
 import type { TimeMs } from "../../ids.ts";
-import type { RecordedEvent } from "../event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { noSubject, type Subject } from "../subject.ts";
 import { count, type Journal, type Table } from "./journal.ts";
 import type { Outline, OutlineRow, RowKind } from "./types.ts";

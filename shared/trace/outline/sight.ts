@@ -1,7 +1,7 @@
 /** Whether the recording has all that the nodes do. No write may be called lost or missed across a gap in it. */
-import { labLane, type RecordedEvent } from "../event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { isPresent } from "../present.ts";
-import { fieldOf } from "../typed.ts";
+import { fieldOf } from "../../events/typed.ts";
 import type { Journal, Table } from "./journal.ts";
 
 export class Sight {

@@ -1,7 +1,7 @@
 /** The ways in which a scenario is made to fail. */
 import type { RunRecord } from "../../../shared/scenario/run.types.ts";
 import type { ScenarioSource } from "../../../shared/scenario/schema.ts";
-import type { Detail, RecordedEvent } from "../../../shared/trace/event.ts";
+import type { Detail, RecordedEvent } from "../../../shared/events/event.ts";
 
 type Steps = NonNullable<ScenarioSource["steps"]>;
 type Step = Steps[number];

@@ -7,7 +7,7 @@ import { SessionFile } from "../../../main/sessions/file.ts";
 import { storedExplanation } from "../../../shared/explain/stored.ts";
 import type { StepList } from "../../../shared/explain/steps/types.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
-import { type Detail, isOfClient, type Json, type RecordedEvent } from "../../../shared/trace/event.ts";
+import { type Detail, isOfClient, type Json, type RecordedEvent } from "../../../shared/events/event.ts";
 
 /** A message that a program got or sent. `body` may lack some fields. */
 interface MessageNote {

@@ -5,8 +5,8 @@ import { programEvents } from "../../../shared/kinds/program/trace/names.ts";
 import { storeEvents, storeMessages } from "../../../shared/kinds/store/trace/names.ts";
 import { raftEvents, raftMessages } from "../../../shared/kinds/store/trace/raft-names.ts";
 import { systemEvents } from "../../../shared/kinds/system/trace/names.ts";
-import { labEvents, nodeEvents, sketchedEvents } from "../../../shared/trace/names.ts";
-import type { EventTable } from "../../../shared/trace/schema.ts";
+import { labEvents, nodeEvents, sketchedEvents } from "../../../shared/events/names.ts";
+import type { EventTable } from "../../../shared/events/schema.ts";
 import { type Comments, readComments, requireComment } from "./comments.ts";
 import { bullets, code, codes, generatedNote, sentence } from "./fields.ts";
 

@@ -7,7 +7,7 @@ import { inProcess } from "../../command/in-process.ts";
 import { verdictOfFile } from "./file-verdict.ts";
 import { SessionFile } from "../../../main/sessions/file.ts";
 import { asKey, asNodeId, asRequestId } from "../../../shared/ids.ts";
-import type { Detail, TraceEvent } from "../../../shared/trace/event.ts";
+import type { Detail, TraceEvent } from "../../../shared/events/event.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-check-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));

@@ -9,7 +9,7 @@ import { SessionFile } from "../../../main/sessions/file.ts";
 import type { LineOrder } from "../../../shared/checks/line-order.ts";
 import type { Value } from "../../../shared/checks/value.ts";
 import { asKey, asNodeId, asRequestId } from "../../../shared/ids.ts";
-import type { Detail, TraceEvent } from "../../../shared/trace/event.ts";
+import type { Detail, TraceEvent } from "../../../shared/events/event.ts";
 
 const histories = join(import.meta.dirname, "histories");
 const dir = mkdtempSync(join(tmpdir(), "lightcone-histories-"));

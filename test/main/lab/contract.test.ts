@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { LabConnection } from "../../../shared/contract/contract.ts";
 import type { ClusterState } from "../../../shared/lab/simulated/cluster.ts";
 import { Readiness } from "../../../shared/kinds/store/lab/readiness.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { eventually, RunningLab } from "./running-lab.ts";
 import { DrivenLab } from "../../shared/lab/simulated/driven-lab.ts";
 import { sharedSetup } from "../../shared-setup.ts";

@@ -1,6 +1,6 @@
 /** Events to record, as a node would emit them. */
 import { asKey, asMessageId, asNodeId } from "../../../shared/ids.ts";
-import type { TraceEvent } from "../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../shared/events/event.ts";
 
 export function eventsOf(node: string, life: number, from: number, to: number): TraceEvent[] {
   const events: TraceEvent[] = [];

@@ -7,7 +7,7 @@ import { bands } from "../../../shared/trace/bands.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import type { PieceStart } from "../../../shared/trace/keyframes.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { aliveAt, eventually, isRunning, RunningLab } from "./running-lab.ts";
 import { sharedSetup } from "../../shared-setup.ts";
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { Pacer, travelFrom } from "../../../shared/lab/pacer.ts";
 import { restingLink } from "../../../shared/contract/state.ts";
-import { text } from "../../../shared/trace/detail.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import { text } from "../../../shared/events/detail.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { eventually, RunningLab } from "./running-lab.ts";
 import { sharedSetup } from "../../shared-setup.ts";
 

@@ -12,7 +12,7 @@ import type {
   LabState,
   NodeState,
 } from "../../../shared/contract/contract.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { eventually } from "../../eventually.ts";
 import { workerEntry } from "../../entries.ts";
 import { type InProcessLab, startLab } from "./in-process.ts";

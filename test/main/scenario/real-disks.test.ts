@@ -4,7 +4,7 @@ import { runScenario } from "../../../main/scenario/real-run.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import type { RunVerdict } from "../../../shared/scenario/run.types.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { workerEntry } from "../../entries.ts";
 
 /** What is done to disks here and there must come to the same. */

@@ -10,7 +10,7 @@ import { type RealRunResult, runScenario } from "../../../main/scenario/real-run
 import type { StoreView } from "../../../shared/kinds/store/scenario/answers.ts";
 import type { RunVerdict } from "../../../shared/scenario/run.types.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { skipped } from "../../skipped.ts";
 import { causalClient, expectSessionsKept } from "../../shared/scenario/causal-client.ts";
 import { isRunning } from "../lab/running-lab.ts";

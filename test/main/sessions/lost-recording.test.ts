@@ -18,7 +18,7 @@ import { takeLock } from "../../../main/lab/lock.ts";
 import { Recorder } from "../../../main/sessions/recorder.ts";
 import { SessionFile } from "../../../main/sessions/file.ts";
 import { Sessions } from "../../../main/sessions/sessions.ts";
-import type { RecordedEvent, TraceEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent, TraceEvent } from "../../../shared/events/event.ts";
 import { skipped } from "../../skipped.ts";
 import { eventsOf } from "../lab/events.ts";
 import { eventually } from "../lab/running-lab.ts";

@@ -6,7 +6,7 @@ import * as fc from "fast-check";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { Recorder } from "../../../main/sessions/recorder.ts";
 import { SessionFile } from "../../../main/sessions/file.ts";
-import type { RecordedEvent, TraceEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent, TraceEvent } from "../../../shared/events/event.ts";
 import { eventually } from "../../eventually.ts";
 import { eventsOf } from "../lab/events.ts";
 import { temporaryDir } from "../lab/temporary.ts";

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { SessionFile } from "../../../main/sessions/file.ts";
 import { findIn } from "../../../main/sessions/search.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
-import type { TraceEvent } from "../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../shared/events/event.ts";
 import { everything, matcherOf } from "../../../shared/trace/matcher.ts";
 import { temporaryDir } from "../lab/temporary.ts";
 

@@ -13,7 +13,7 @@ import { beforeEach, describe, expect, it, vi } from "vitest";
 import { SessionFile } from "../../../main/sessions/file.ts";
 import { Sessions } from "../../../main/sessions/sessions.ts";
 import type { LabError } from "../../../shared/contract/errors.ts";
-import { traceVersion } from "../../../shared/trace/event.ts";
+import { traceVersion } from "../../../shared/events/event.ts";
 import { eventsOf } from "../lab/events.ts";
 import { sessionFileIn } from "./session-file-in.ts";
 import { temporaryDir } from "../lab/temporary.ts";

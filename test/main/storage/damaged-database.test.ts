@@ -14,7 +14,7 @@ import { join } from "node:path";
 import { afterAll, afterEach, beforeEach, describe, expect, it } from "vitest";
 import { NodeStore, type NodeStoreOptions } from "../../../main/storage/node-store.ts";
 import { asKey } from "../../../shared/ids.ts";
-import type { TraceEvent } from "../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../shared/events/event.ts";
 import { breakHeader, breakPage, pagesOf } from "./database-pages.ts";
 import { entry, node } from "./entries.ts";
 import { restoredOf, withSeed, storeOptions, transaction } from "./store-options.ts";

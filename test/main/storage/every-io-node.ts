@@ -11,7 +11,7 @@ import { membershipPresets } from "../../../shared/kinds/store/membership/preset
 import { Replica } from "../../../shared/kinds/store/replica/replica.ts";
 import type { Input } from "../../../shared/kinds/store/replica/types.ts";
 import type { Transaction } from "../../../shared/node/tables/types.ts";
-import type { TraceEvent } from "../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../shared/events/event.ts";
 import { node } from "./entries.ts";
 import { accounts, balanceAtFirst, type Ledger } from "./every-io-ledger.ts";
 import { restoredOf, storeOptions } from "./store-options.ts";

@@ -11,7 +11,7 @@ import { NodeStoreError } from "../../../main/storage/node-store-error.ts";
 import { readTraceAfter } from "../../../main/storage/trace-blobs.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import type { OperationLogItem } from "../../../shared/kinds/store/replication/types.ts";
-import type { TraceEvent } from "../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../shared/events/event.ts";
 import { skipped } from "../../skipped.ts";
 import { eventually } from "../worker/cluster.ts";
 import { entry, node } from "./entries.ts";

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
 import type { Pace } from "../../../shared/contract/state.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { paste } from "../../docs/paste.ts";
 import { eventually, RunningLab } from "../lab/running-lab.ts";
 

@@ -6,7 +6,7 @@ import { asSessionFiles, readImport } from "../../../main/transfer/import.ts";
 import { noAnnotations } from "../../../shared/contract/annotations.ts";
 import type { WholeSession } from "../../../shared/formats/import/session.ts";
 import { asNodeId } from "../../../shared/ids.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { storm } from "../../shared/simulation/storm.ts";
 
 export const rendererDir = join(import.meta.dirname, "../../../dist/renderer");

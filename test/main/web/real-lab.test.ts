@@ -5,7 +5,7 @@ import { WebSocket } from "ws";
 import { connectToLab } from "../../../main/web/connect.ts";
 import { startWebHost, type WebHost } from "../../../main/web/host.ts";
 import type { LabConnection } from "../../../shared/contract/contract.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { RunningLab } from "../lab/running-lab.ts";
 import { makeRendererDir, type RendererDir } from "./renderer-dir.ts";
 

@@ -11,7 +11,7 @@ import { reservePorts } from "../../../main/lab/processes/ports.ts";
 import { withoutNotices } from "../../../main/terminal/notices.ts";
 import type { LabToNode, NodeToLab } from "../../../main/worker/control.ts";
 import { encodeFrame, FrameDecoder } from "../../../main/worker/peers/frames.ts";
-import type { TraceEvent } from "../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../shared/events/event.ts";
 import { workerEntry } from "../../entries.ts";
 import { eventually as untilPassing } from "../../eventually.ts";
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { TraceStream } from "../../../main/worker/trace-stream.ts";
 import { asNodeId } from "../../../shared/ids.ts";
-import type { TraceEvent } from "../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../shared/events/event.ts";
 
 const event = (seq: number): TraceEvent => ({
   node: asNodeId("node-1"),

@@ -19,7 +19,7 @@ import type { Entry } from "./entries.ts";
 import { partsOf, Signatures, spelledOut } from "./signatures.ts";
 
 const root = join(import.meta.dirname, "..", "..", "..");
-const jsonSource = join(root, "shared", "trace", "event.ts");
+const jsonSource = join(root, "shared", "events", "event.ts");
 
 /** A field of one line that only Lightcone itself uses. */
 const internalField = /^ *\/\*\* @internal .*\n.*\n/gm;

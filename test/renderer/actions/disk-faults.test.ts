@@ -12,10 +12,10 @@ import {
 } from "../../../renderer/actions/disk-faults.ts";
 import { liveDiskFaultSchema } from "../../../shared/contract/storage.ts";
 import { asNodeId } from "../../../shared/ids.ts";
-import { labLane, type TraceEvent } from "../../../shared/trace/event.ts";
+import { labLane, type TraceEvent } from "../../../shared/events/event.ts";
 import { eventOf } from "../fake-lab.ts";
 import { describeDiskFaults } from "../../../shared/faults/describe-disk.ts";
-import { detailOf } from "../../../shared/trace/typed.ts";
+import { detailOf } from "../../../shared/events/typed.ts";
 
 const lab = (id: number, name: string, detail: TraceEvent["detail"]) =>
   eventOf(id, { node: asNodeId(labLane), op: "lab", name, ...(detail === undefined ? {} : { detail }) });

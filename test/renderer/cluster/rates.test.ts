@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { latenciesOf, percentile, ratesOf } from "../../../renderer/cluster/rates.ts";
 import type { NodeId, RequestId } from "../../../shared/ids.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 
 let id = 0;
 const event = (at: number, over: Partial<RecordedEvent>): RecordedEvent => ({

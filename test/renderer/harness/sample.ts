@@ -1,6 +1,6 @@
 /** A made-up session with everything the panels draw: load, a cut, a kill, suspicion, siblings, a lost clock. */
-import type { Detail, EventType, EventOperation, RecordedEvent } from "../../../shared/trace/event.ts";
-import { labLane } from "../../../shared/trace/event.ts";
+import type { Detail, EventType, EventOperation, RecordedEvent } from "../../../shared/events/event.ts";
+import { labLane } from "../../../shared/events/event.ts";
 import { asKey, asMessageId, asNodeId, asRequestId } from "../../../shared/ids.ts";
 import { Ring } from "../../../shared/kinds/store/ring/ring.ts";
 

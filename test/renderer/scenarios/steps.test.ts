@@ -4,7 +4,7 @@ import { afterEach, expect, it } from "vitest";
 import { pointTo, usePointed } from "../../../renderer/base/pointed.ts";
 import { labStore, selectedId } from "../../../renderer/base/store.ts";
 import { showBeginning, showNeighbourStep } from "../../../renderer/scenarios/steps.ts";
-import { type Detail, labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
+import { type Detail, labLane, type RecordedEvent } from "../../../shared/events/event.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import { eventOf } from "../fake-lab.ts";
 

@@ -6,7 +6,7 @@ import { showBeginning, showNeighbourStep } from "../../../renderer/scenarios/st
 import { isRevealed, startRun, useStudio, watchRuns } from "../../../renderer/scenarios/studio.ts";
 import { openSession, pointAt } from "../../../renderer/scenarios/open.ts";
 import type { ScenarioRunState } from "../../../shared/contract/studio.ts";
-import { labLane } from "../../../shared/trace/event.ts";
+import { labLane } from "../../../shared/events/event.ts";
 import { eventually } from "../../eventually.ts";
 import { createFakeLab, eventOf, sessionOf } from "../fake-lab.ts";
 

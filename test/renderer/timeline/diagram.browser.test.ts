@@ -1,5 +1,5 @@
 /** The diagram in a real browser: what a hand does to it, and that it says when it has drawn everything. */
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

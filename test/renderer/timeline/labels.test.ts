@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { sentenceOf } from "../../../shared/trace/sentences.ts";
 import { shortName, stampOf } from "../../../renderer/timeline/paint/paint-labels.ts";
 import { asKey } from "../../../shared/ids.ts";
-import type { Detail, RecordedEvent } from "../../../shared/trace/event.ts";
+import type { Detail, RecordedEvent } from "../../../shared/events/event.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import { TraceBuilder } from "../../shared/trace/events.ts";
 

@@ -11,7 +11,7 @@ import type { AxisKind, TimelineSelection, View } from "../../../renderer/timeli
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import { bands } from "../../../shared/trace/bands.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import { TraceBuilder } from "../../shared/trace/events.ts";
 import { noise } from "./synthetic.ts";

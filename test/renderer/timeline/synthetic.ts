@@ -1,6 +1,6 @@
 /** Sessions that no cluster has lived through: a story with every sign in it, and noise of any length. */
 import { asKey, asRequestId } from "../../../shared/ids.ts";
-import type { EventOperation, RecordedEvent } from "../../../shared/trace/event.ts";
+import type { EventOperation, RecordedEvent } from "../../../shared/events/event.ts";
 import { TraceBuilder } from "../../shared/trace/events.ts";
 
 const keys = ["user:1", "user:2", "cart:7", "a"];

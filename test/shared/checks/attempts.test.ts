@@ -6,7 +6,7 @@ import { SessionHistory } from "../../../shared/checks/session-history.ts";
 import type { History } from "../../../shared/checks/types.ts";
 import { asKey, asNodeId, asRequestId } from "../../../shared/ids.ts";
 import { storeHistoryOf } from "../../../shared/kinds/store/scenario/client.ts";
-import type { Detail, TraceEvent } from "../../../shared/trace/event.ts";
+import type { Detail, TraceEvent } from "../../../shared/events/event.ts";
 import { callOf, get, put } from "../scenario/expectations/record.ts";
 import { failed } from "../scenario/scripted-world.ts";
 import { noLimits } from "./histories.ts";

@@ -3,7 +3,7 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { checkAnswers } from "../../../shared/checks/check-answers.ts";
 import type { History, ModelOptions, Operation } from "../../../shared/checks/types.ts";
-import type { Json } from "../../../shared/trace/event.ts";
+import type { Json } from "../../../shared/events/event.ts";
 import {
   anyCourse,
   noLimits,

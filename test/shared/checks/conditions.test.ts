@@ -10,7 +10,7 @@ import { storeHistoryOf } from "../../../shared/kinds/store/scenario/client.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import type { CallRecord } from "../../../shared/scenario/run.types.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
-import type { Detail, TraceEvent } from "../../../shared/trace/event.ts";
+import type { Detail, TraceEvent } from "../../../shared/events/event.ts";
 import { callOf, judged } from "../scenario/expectations/record.ts";
 import { TraceBuilder } from "../trace/events.ts";
 import { read as readFile } from "./history-files.ts";

@@ -1,6 +1,6 @@
 /** Small histories for tests: a line an operation, in the order it is written, nothing overlapping unless it says so. */
 import * as fc from "fast-check";
-import type { Json } from "../../../shared/trace/event.ts";
+import type { Json } from "../../../shared/events/event.ts";
 import type { Anomaly, History, Limits, Operation, Outcome, Verdict } from "../../../shared/checks/types.ts";
 
 export const noLimits: Limits = { states: 10_000_000, isTimeUp: () => false };

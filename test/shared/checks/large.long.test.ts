@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { checkAnswers } from "../../../shared/checks/check-answers.ts";
 import type { ModelName } from "../../../shared/checks/model-table.ts";
-import type { Json } from "../../../shared/trace/event.ts";
+import type { Json } from "../../../shared/events/event.ts";
 import { anomalyIn, noLimits, timed, type TimedOperation } from "./histories.ts";
 
 type Call = Pick<TimedOperation, "f" | "key" | "input" | "output" | "outcome" | "isFinal">;

@@ -5,7 +5,7 @@ import { checkAnswers } from "../../../shared/checks/check-answers.ts";
 import { checkModel } from "../../../shared/checks/check-model.ts";
 import { type ModelName, models } from "../../../shared/checks/model-table.ts";
 import type { ModelOptions } from "../../../shared/checks/types.ts";
-import type { Json } from "../../../shared/trace/event.ts";
+import type { Json } from "../../../shared/events/event.ts";
 import { anomalyIn, noLimits, sequential } from "./histories.ts";
 
 /** Undefined stands for no answer. The requests of echo are 0, 1, 2 and so on. */

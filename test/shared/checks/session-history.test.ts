@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { checkModel } from "../../../shared/checks/check-model.ts";
 import { SessionHistory } from "../../../shared/checks/session-history.ts";
 import { asKey, asNodeId, asRequestId } from "../../../shared/ids.ts";
-import { type Detail, labLane, type TraceEvent } from "../../../shared/trace/event.ts";
+import { type Detail, labLane, type TraceEvent } from "../../../shared/events/event.ts";
 
 let seq = 0;
 function event(at: number, op: TraceEvent["op"], name: string, request: string, detail: Detail): TraceEvent {

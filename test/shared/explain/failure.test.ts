@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { failuresIn } from "../../../shared/explain/failure.ts";
 import type { Step } from "../../../shared/explain/steps/types.ts";
 import { bounded, storedExplanation, withExplanation, withNewIds } from "../../../shared/explain/stored.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 
 function oldFailure(name: string) {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { faultFlag, faultSentence } from "../../../shared/faults/table.ts";
-import type { TraceEvent } from "../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../shared/events/event.ts";
 import { eventOf } from "../../renderer/fake-lab.ts";
 
 const lab = (name: string, detail: NonNullable<TraceEvent["detail"]>) =>

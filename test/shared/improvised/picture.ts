@@ -7,7 +7,7 @@ import { choose } from "../../../shared/pictures/story/choose.ts";
 import { latest, momentOf, type View } from "../../../shared/pictures/story/picture/view.ts";
 import { scopeOf } from "../../../shared/pictures/story/scope.ts";
 import { storyOf } from "../../../shared/pictures/story/story.ts";
-import { labLane } from "../../../shared/trace/event.ts";
+import { labLane } from "../../../shared/events/event.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import { outlineOf } from "../../../shared/trace/outline/outline.ts";
 import type { OutlineRow } from "../../../shared/trace/outline/types.ts";

@@ -6,7 +6,7 @@ import type { CommandName, CommandParams, DataAnswer } from "../../../shared/con
 import { LabError } from "../../../shared/contract/errors.ts";
 import type { NodeStatus, Pace } from "../../../shared/contract/state.ts";
 import { type Draw, drawFrom } from "../../../shared/draw.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { DrivenLab } from "../lab/simulated/driven-lab.ts";
 
 export interface Action {

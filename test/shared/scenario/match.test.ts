@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import { matches } from "../../../shared/scenario/match.ts";
 import { eventMatchSchema } from "../../../shared/scenario/schema.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 
 const event: RecordedEvent = {
   id: 1,

@@ -5,7 +5,7 @@ import { ScenarioRun } from "../../../shared/scenario/run.ts";
 import type { CallAnswer, FaultAction, RunInput, RunOutput } from "../../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
 import { describeAction } from "../../../shared/scenario/describe.ts";
-import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../shared/events/event.ts";
 
 const answerMs = 2;
 const actMs = 10;

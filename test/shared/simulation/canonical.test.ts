@@ -8,7 +8,7 @@ import {
   portableHasher,
   TraceHash,
 } from "../../../shared/simulation/canonical.ts";
-import type { TraceEvent } from "../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../shared/events/event.ts";
 
 const sample: TraceEvent = {
   node: asNodeId("B"),

@@ -12,7 +12,7 @@ import { type Scenario, scenarioSchema, type ScenarioSource } from "../../../sha
 import { TraceHash } from "../../../shared/simulation/canonical.ts";
 import { Streams } from "../../../shared/simulation/streams.ts";
 import { World } from "../../../shared/simulation/world.ts";
-import type { TraceEvent } from "../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../shared/events/event.ts";
 import { replicaOf } from "../../../shared/kinds/store/simulation/adapter.ts";
 import type { SimulatedHost } from "../../../shared/simulation/host.ts";
 

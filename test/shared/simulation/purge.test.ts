@@ -1,7 +1,7 @@
 /** Deletes, absences and full disks on whole simulated nodes: what was deleted stays deleted, what was acknowledged stays. */
 import { describe, expect, it } from "vitest";
 import { asKey } from "../../../shared/ids.ts";
-import type { TraceEvent } from "../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../shared/events/event.ts";
 import { recorded } from "../trace/events.ts";
 import { replicaOf } from "../../../shared/kinds/store/simulation/adapter.ts";
 import { sweep, sweepSeeds } from "../../sweep.ts";

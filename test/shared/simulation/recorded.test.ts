@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { asKey, asMessageId, asNodeId } from "../../../shared/ids.ts";
 import { recorded } from "../../../shared/simulation/recorded.ts";
-import type { EventOperation } from "../../../shared/trace/event.ts";
+import type { EventOperation } from "../../../shared/events/event.ts";
 import type { Emitted } from "../../../shared/node/types.ts";
 
 /** With any of the fields that may be absent, in the order in which the core writes them. */

@@ -6,7 +6,7 @@ import { canonicalLine, firstDifference } from "../../../shared/simulation/canon
 import { Simulation } from "../../../shared/simulation/simulation.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
 import type { SimulationOptions } from "../../../shared/simulation/types.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { sweep } from "../../sweep.ts";
 
 const source: ScenarioSource = {

@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { compare, format } from "../../../shared/clock/vector-clock.ts";
 import { asMessageId, asNodeId, type NodeId } from "../../../shared/ids.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
 import { EventLog, programOrder } from "../../../shared/trace/event-log.ts";
 import { TraceBuilder } from "./events.ts";

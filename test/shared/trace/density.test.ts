@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { asNodeId } from "../../../shared/ids.ts";
 import { countBetween, DensityCount } from "../../../shared/trace/density.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 
 const start = 1_700_000_000_123;
 const eventOf = (node: string, op: RecordedEvent["op"], at: number): RecordedEvent => ({

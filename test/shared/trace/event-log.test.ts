@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { asMessageId, asNodeId } from "../../../shared/ids.ts";
-import { labLane } from "../../../shared/trace/event.ts";
+import { labLane } from "../../../shared/events/event.ts";
 import { EventLog, naturalOrder } from "../../../shared/trace/event-log.ts";
 import { TraceBuilder } from "./events.ts";
 

@@ -2,7 +2,7 @@
 import { merge, tick, type VectorClock } from "../../../shared/clock/vector-clock.ts";
 import { asMessageId, asNodeId, type MessageId, type NodeId } from "../../../shared/ids.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
-import { labLane, type RecordedEvent, type TraceEvent } from "../../../shared/trace/event.ts";
+import { labLane, type RecordedEvent, type TraceEvent } from "../../../shared/events/event.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 
 /** As the lab records them. */

@@ -10,7 +10,7 @@ import { explainPath } from "../../../shared/explain/causes/path.ts";
 import { findingsOf, questionsAbout } from "../../../shared/explain/causes/questions.ts";
 import { explainCheck } from "../../../shared/explain/causes/check.ts";
 import { finish } from "../../../shared/work.ts";
-import { type Detail, labLane, type TraceEvent } from "../../../shared/trace/event.ts";
+import { type Detail, labLane, type TraceEvent } from "../../../shared/events/event.ts";
 import { standingFaults } from "../../../shared/trace/faults.ts";
 import { gapLabels, gapSentence, gapsDuring } from "../../../shared/trace/gaps.ts";
 import { copiesAt } from "../../../shared/trace/key-copies.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import { asMessageId, asNodeId } from "../../../shared/ids.ts";
-import type { Detail, TraceEvent } from "../../../shared/trace/event.ts";
+import type { Detail, TraceEvent } from "../../../shared/events/event.ts";
 import { recorded } from "./events.ts";
 
 let seq = 0;

@@ -1,6 +1,6 @@
 /** The words for requests and answers, in prose and as labels. */
 import { expect, it } from "vitest";
-import type { Json } from "../../../shared/trace/event.ts";
+import type { Json } from "../../../shared/events/event.ts";
 import { formatRead, formatRequest, formatSteps } from "../../../shared/trace/operation-words.ts";
 import { asLabel } from "../../../shared/trace/words.ts";
 

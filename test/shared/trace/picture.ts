@@ -10,7 +10,7 @@ import { bands, bandsUntil } from "../../../shared/trace/bands.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
 import { pairsOf, proofOf } from "../../../shared/kinds/store/trace/conflict.ts";
 import { dottedCopiesAt } from "../../../shared/kinds/store/trace/replicas/key-history.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { isCounted, type TopologyRecord } from "../../../shared/kinds/store/replication/rebalance/records.ts";
 import { Ring } from "../../../shared/kinds/store/ring/ring.ts";
 import type { Replication } from "../../../shared/kinds/store/trace/owners.ts";

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import { storedValues } from "../../../shared/pictures/story/values.ts";
-import type { Detail, EventOperation, RecordedEvent } from "../../../shared/trace/event.ts";
+import type { Detail, EventOperation, RecordedEvent } from "../../../shared/events/event.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
 import { dottedVersionsAt } from "../../../shared/kinds/store/trace/replicas/key-history.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import type { Detail } from "../../../shared/trace/event.ts";
-import type { LabEventDetails } from "../../../shared/trace/names.ts";
+import type { Detail } from "../../../shared/events/event.ts";
+import type { LabEventDetails } from "../../../shared/events/names.ts";
 import { sentenceOf } from "../../../shared/trace/sentences.ts";
 import { played } from "../explain/causes/played.ts";
 import { recorded, TraceBuilder } from "./events.ts";

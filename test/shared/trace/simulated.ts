@@ -1,7 +1,7 @@
 /** A simulated cluster that a trace is made of: by hand, or by a story drawn at random. */
 import * as fc from "fast-check";
 import { asNodeId } from "../../../shared/ids.ts";
-import { text } from "../../../shared/trace/detail.ts";
+import { text } from "../../../shared/events/detail.ts";
 import type { ScenarioSource } from "../../../shared/scenario/schema.ts";
 import { SimulatedLab } from "../simulation/lab.ts";
 

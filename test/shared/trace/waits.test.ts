@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { labLane } from "../../../shared/trace/event.ts";
+import { labLane } from "../../../shared/events/event.ts";
 import { isPlayedInSteps, Scale, scaleOf } from "../../../shared/trace/waits.ts";
 import { recorded, TraceBuilder } from "./events.ts";
 

@@ -14,7 +14,7 @@ import {
 } from "../../../shared/pictures/slides/what-if/aims.ts";
 import { whatIfDeck, type WhatIfDeck } from "../../../shared/pictures/slides/what-if/deck.ts";
 import { messageIn, type WhatIf } from "../../../shared/scenario/schema/what-if.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
 import { finish } from "../../../shared/work.ts";
 import { demonstrations, textOf } from "../../assets/scenarios.ts";

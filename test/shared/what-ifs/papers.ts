@@ -5,7 +5,7 @@
 import { isDeepStrictEqual as isSame } from "node:util";
 import type { WhatIfDeck } from "../../../shared/pictures/slides/what-if/deck.ts";
 import type { RunRecord } from "../../../shared/scenario/run.types.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { type Events, field, runningIn } from "./results.ts";
 
 export type Compared = Pick<WhatIfDeck, "runs" | "comparison">;

@@ -8,7 +8,7 @@
 import { isDeepStrictEqual as isSame } from "node:util";
 import type { CallRecord, DataRequest, RunRecord } from "../../../shared/scenario/run.types.ts";
 import type { Expectation } from "../../../shared/scenario/schema/expectations.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import * as paper from "./papers.ts";
 import { type Compared, only, type Run, upIn } from "./papers.ts";
 import { copiesAt, type Events, field, textsAt } from "./results.ts";

@@ -1,5 +1,5 @@
 /** Checks of what a what-if does. They read the plain events, and share no code with the product. */
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 import type { Tried } from "./offers.ts";
 import { type Events, field, leads, runningIn } from "./results.ts";
 

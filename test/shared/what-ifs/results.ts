@@ -1,6 +1,6 @@
 /** The results of a run, read from its plain calls, events and final views. It shares no code with the product. */
 import type { CallRecord, RunRecord } from "../../../shared/scenario/run.types.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/events/event.ts";
 
 export type Events = readonly RecordedEvent[];
 

@@ -2,7 +2,7 @@
 import type { Printed } from "../../../../shared/guard/types.ts";
 import { assumptionsOf } from "../../../../shared/kinds/algorithm/scenario/default.ts";
 import { plural } from "../../../../shared/text/phrases.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { shellWord } from "../../../files/path.ts";
 import type { NamedScenario } from "../../../cli/kind-playing.ts";
 

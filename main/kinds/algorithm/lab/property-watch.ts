@@ -5,8 +5,8 @@ import type { AlgorithmSource } from "../../../../shared/kinds/algorithm/types.t
 import { brokenDetail } from "../../../../shared/kinds/algorithm/lab/settings.ts";
 import type { LabCluster } from "../../../../shared/lab/cluster.ts";
 import { messageOf } from "../../../../shared/text/phrases.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
-import type { LabEventDetails } from "../../../../shared/trace/names.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
+import type { LabEventDetails } from "../../../../shared/events/names.ts";
 import { GuardedWorker, programAt } from "../guarded-worker.ts";
 import type { Watched } from "../properties.ts";
 import { now } from "../../../time.ts";

@@ -3,9 +3,9 @@
  * property that saw an effect before its cause would raise a false alarm.
  */
 import type { TimeMs } from "../../../../shared/ids.ts";
-import { labLane, type RecordedEvent } from "../../../../shared/trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../../shared/events/event.ts";
 import { timeOrder } from "../../../../shared/trace/event-log.ts";
-import { detailOf } from "../../../../shared/trace/typed.ts";
+import { detailOf } from "../../../../shared/events/typed.ts";
 
 export class SettledEvents {
   readonly #waiting: RecordedEvent[] = [];

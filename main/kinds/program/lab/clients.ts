@@ -12,7 +12,7 @@ import { failureOf } from "../../../../shared/kinds/program/errors.ts";
 import { type Message, nameOf } from "../../../../shared/kinds/program/host/message.ts";
 import { type strayReplies, strayReply } from "../../../../shared/kinds/program/host/sentences.ts";
 import type { Body, ClientLine, Completion, Exchange } from "../../../../shared/kinds/program/types.ts";
-import type { EventOperation } from "../../../../shared/trace/event.ts";
+import type { EventOperation } from "../../../../shared/events/event.ts";
 import { now } from "../../../time.ts";
 import type { Envelope } from "./envelope.ts";
 import type { Misbehaviours } from "../../../lab/hosting/misbehaviours.ts";

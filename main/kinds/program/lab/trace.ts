@@ -4,7 +4,7 @@
  * Guarantee: requests and replies are always recorded, and a "receive" or "lost" only after its "send".
  */
 import { asMessageId, type NodeId, type RequestId, type TimeMs } from "../../../../shared/ids.ts";
-import type { Detail, EventOperation, TraceEvent } from "../../../../shared/trace/event.ts";
+import type { Detail, EventOperation, TraceEvent } from "../../../../shared/events/event.ts";
 import type { ProgramEventDetails, TracedBody } from "../../../../shared/kinds/program/trace/names.ts";
 import { now } from "../../../time.ts";
 import { copyOf, eventChars, HostTrace, type LimitMark } from "../../../lab/hosting/trace.ts";

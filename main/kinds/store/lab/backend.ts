@@ -11,7 +11,7 @@ import type { DataRequest, LabNode } from "../../../../shared/lab/types.ts";
 import type { CallAnswer, ClientCall } from "../../../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../../../shared/scenario/schema.ts";
 import { quorumOf } from "../../../../shared/kinds/store/scenario/quorum.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import type { KindAction, NodeFinder, NodeLaunch } from "../../../lab/backend.ts";
 import { errorSchema, type HttpRequest, readBody, throwIfRefused } from "../../../lab/http.ts";
 import { WorkerBackend } from "../../../lab/processes/worker-backend.ts";

@@ -8,7 +8,7 @@ import {
 import type { CallAnswer, ClientCall, DataRequest } from "../../../../shared/scenario/run.types.ts";
 import { type Key, asKey, asNodeId, asRequestId } from "../../../../shared/ids.ts";
 import { type KeyState, parseDot } from "../../../../shared/clock/dotted.ts";
-import type { MemberStatus } from "../../../../shared/trace/names.ts";
+import type { MemberStatus } from "../../../../shared/events/names.ts";
 import { callAnswered, dataAnswered } from "../../../../shared/scenario/client-answers.ts";
 import type { ModuleRequest } from "../../../../shared/kinds/store/scenario/requests.ts";
 import { answerSchema, storeDataRequest } from "./data.ts";

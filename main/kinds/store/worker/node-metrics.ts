@@ -1,7 +1,7 @@
 /** The metrics of a node, for `/metrics`. */
 import type { OperationOutcome } from "../../../../shared/kinds/store/replication/types.ts";
 import type { Group } from "../../../../shared/kinds/store/strong/group.ts";
-import { texts } from "../../../../shared/trace/detail.ts";
+import { texts } from "../../../../shared/events/detail.ts";
 import {
   byLabel,
   counter,

@@ -6,7 +6,7 @@ import { formatDot, liveVersions } from "../../../../shared/clock/dotted.ts";
 import type { Replica } from "../../../../shared/kinds/store/replica/replica.ts";
 import { pageOf } from "../../../../shared/kinds/store/tables/page.ts";
 import { compareText } from "../../../../shared/text/canonical.ts";
-import type { MemberStatus } from "../../../../shared/trace/names.ts";
+import type { MemberStatus } from "../../../../shared/events/names.ts";
 import type { DataLimit } from "./data-limit.ts";
 import { warningShare } from "./memory-use.ts";
 import { membershipOf, type StoreOptions } from "./options.ts";

@@ -20,7 +20,7 @@ import type { PortTable, SystemOperation } from "../../../../shared/kinds/system
 import type { PortAddresses, SystemView } from "../../../../shared/kinds/system/view.ts";
 import { listed } from "../../../../shared/text/listed.ts";
 import { messageOf } from "../../../../shared/text/phrases.ts";
-import type { Json } from "../../../../shared/trace/event.ts";
+import type { Json } from "../../../../shared/events/event.ts";
 import type { Misbehaviour } from "../../../../shared/trace/misbehaviour.ts";
 import type {
   KindAction,

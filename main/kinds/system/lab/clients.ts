@@ -3,7 +3,7 @@ import { withoutAbsent } from "../../../../shared/fields.ts";
 import { asKey, asRequestId, type NodeId, type RequestId } from "../../../../shared/ids.ts";
 import { hidePasswords } from "../../../../shared/kinds/system/passwords.ts";
 import type { SystemOperation, SystemOutcome } from "../../../../shared/kinds/system/types.ts";
-import type { EventOperation } from "../../../../shared/trace/event.ts";
+import type { EventOperation } from "../../../../shared/events/event.ts";
 import type { OwnWorkload } from "../../../../shared/workloads/types.ts";
 import type { DriverHost } from "./driver/types.ts";
 import type { SystemTrace } from "./trace.ts";

@@ -5,7 +5,7 @@
  * roles are always recorded, and a "receive" or "lost" only after its "send".
  */
 import { asMessageId, type Key, type NodeId, type RequestId } from "../../../../shared/ids.ts";
-import type { Json, EventOperation, TraceEvent } from "../../../../shared/trace/event.ts";
+import type { Json, EventOperation, TraceEvent } from "../../../../shared/events/event.ts";
 import type { SystemEventDetails } from "../../../../shared/kinds/system/trace/names.ts";
 import { now } from "../../../time.ts";
 import { copyOf, eventChars, HostTrace, type TracedMessage } from "../../../lab/hosting/trace.ts";

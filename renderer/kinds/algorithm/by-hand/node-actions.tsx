@@ -6,7 +6,7 @@ import type { Choice } from "../../../../shared/contract/by-hand.ts";
 import type { NodeId } from "../../../../shared/ids.ts";
 import { describeAct } from "../../../../shared/kinds/algorithm/scenario/describe.ts";
 import { parseJson } from "../../../../shared/text/json.ts";
-import type { Json } from "../../../../shared/trace/event.ts";
+import type { Json } from "../../../../shared/events/event.ts";
 import { valueText } from "../../../../shared/trace/words.ts";
 import { Menu } from "../../../base/ui/menu.tsx";
 import { OfferButton } from "../../../waiting/offer-button.tsx";

@@ -2,7 +2,7 @@
 import { mistakeOf } from "../../../../shared/contract/algorithm.ts";
 import { type HandRun, handSeed, handStepsMax, type NamedStep } from "../../../../shared/contract/by-hand.ts";
 import { withJudged } from "../../../../shared/scenario/verdict-events.ts";
-import { labLane } from "../../../../shared/trace/event.ts";
+import { labLane } from "../../../../shared/events/event.ts";
 import { groupedCount, plural } from "../../../base/format.ts";
 import { pointAtNext } from "../../../base/offers.ts";
 import { labStore } from "../../../base/store.ts";

@@ -1,8 +1,8 @@
 /** Finds the lines of the handler that has made an event, so that the editor can mark them. It runs no code. */
 import { typescriptLanguage } from "@codemirror/lang-javascript";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { type EventLog, programOrder } from "../../../../shared/trace/event-log.ts";
-import { typed } from "../../../../shared/trace/typed.ts";
+import { typed } from "../../../../shared/events/typed.ts";
 
 /** Null for an event that does not begin a step. */
 function handlerBegunBy(event: RecordedEvent): string | null {

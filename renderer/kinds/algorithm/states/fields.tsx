@@ -9,9 +9,9 @@ import {
   snapshotAfter,
   snapshotBefore,
 } from "../../../../shared/kinds/algorithm/trace/states.ts";
-import { type Detail, labLane, type RecordedEvent } from "../../../../shared/trace/event.ts";
+import { type Detail, labLane, type RecordedEvent } from "../../../../shared/events/event.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
-import { detailOf, isLocal } from "../../../../shared/trace/typed.ts";
+import { detailOf, isLocal } from "../../../../shared/events/typed.ts";
 import { plural } from "../../../base/format.ts";
 import type { EventProps } from "../../../base/kind-views.ts";
 import { Aloud } from "../../../base/ui/aloud.tsx";

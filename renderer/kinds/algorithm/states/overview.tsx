@@ -11,8 +11,8 @@ import {
   violationsIn,
 } from "../../../../shared/kinds/algorithm/trace/verdicts.ts";
 import { clusterIn } from "../../../../shared/trace/cluster.ts";
-import { isRecord } from "../../../../shared/trace/detail.ts";
-import { type Detail, labLane } from "../../../../shared/trace/event.ts";
+import { isRecord } from "../../../../shared/events/detail.ts";
+import { type Detail, labLane } from "../../../../shared/events/event.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { sentenceOf } from "../../../../shared/trace/sentences.ts";
 import { valueText } from "../../../../shared/trace/words.ts";

@@ -1,7 +1,7 @@
 /** What the views and the inspector of an algorithm share. */
 import { labelTone } from "../../../../shared/kinds/algorithm/story/labels.ts";
 import type { NodeAt } from "../../../../shared/kinds/algorithm/trace/states.ts";
-import type { Json } from "../../../../shared/trace/event.ts";
+import type { Json } from "../../../../shared/events/event.ts";
 import { valueText } from "../../../../shared/trace/words.ts";
 import { colourOf } from "../../../base/colours.ts";
 import { useLab } from "../../../base/store.ts";

@@ -10,7 +10,7 @@ import {
   snapshotBefore,
 } from "../../../../shared/kinds/algorithm/trace/states.ts";
 import { inOwnOrder } from "../../../../shared/trace/cluster.ts";
-import type { Detail, Json } from "../../../../shared/trace/event.ts";
+import type { Detail, Json } from "../../../../shared/events/event.ts";
 import { timeOrder } from "../../../../shared/trace/event-log.ts";
 import { valueText } from "../../../../shared/trace/words.ts";
 import { useNodeColours } from "../../../base/colours.ts";

@@ -1,7 +1,7 @@
 /** Says what the step of an algorithm's event did. At the story level, a mark stands for the whole step. */
 import { stepOf } from "../../../../shared/pictures/story/steps.ts";
 import { effectSentence, handlerOf } from "../../../../shared/kinds/algorithm/trace/sentences.ts";
-import { labLane, type RecordedEvent } from "../../../../shared/trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../../shared/events/event.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { sentenceOf } from "../../../../shared/trace/sentences.ts";
 

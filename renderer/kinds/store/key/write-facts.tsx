@@ -4,7 +4,7 @@ import { basisOf, type WriteBasis } from "../../../../shared/kinds/store/trace/r
 import { ellipsise } from "../../../../shared/text/abbreviate.ts";
 import { listed } from "../../../../shared/text/listed.ts";
 import { operationOf } from "../../../../shared/trace/clients.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { contentText } from "../../../../shared/trace/versions.ts";
 import { firstStored, stampStored } from "../../../../shared/trace/write-stamps.ts";

@@ -7,7 +7,7 @@ import {
   wasReceived,
 } from "../../../../shared/kinds/store/trace/exchange.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
-import { detailOf } from "../../../../shared/trace/typed.ts";
+import { detailOf } from "../../../../shared/events/typed.ts";
 import { describeCarrier } from "../../../../shared/kinds/store/trace/replicas/carriers.ts";
 import { bytesText, plural } from "../../../base/format.ts";
 

@@ -7,7 +7,7 @@ import {
 } from "../../../../shared/kinds/store/trace/ring/changes.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
 import { eventsOfRequest } from "../../../../shared/trace/subjects.ts";
-import { detailOf } from "../../../../shared/trace/typed.ts";
+import { detailOf } from "../../../../shared/events/typed.ts";
 import { usePointed } from "../../../base/pointed.ts";
 import { currentOutline } from "../../../base/session/use-outline.ts";
 import { type ChosenSubject, labStore, selectedEvent, useLab } from "../../../base/store.ts";

@@ -3,7 +3,7 @@ import type { NodeId, TimeMs } from "../../../ids.ts";
 import { readerOf } from "../../../kinds/readers.ts";
 import type { Mark } from "../../../pictures/story/types.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
-import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import { nodesLabel } from "../../../trace/fault-labels.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { gapLabels, gapsDuring } from "../../../trace/gaps.ts";

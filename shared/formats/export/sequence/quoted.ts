@@ -2,7 +2,7 @@
 import type { Arrow, Mark } from "../../../pictures/story/types.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import { writtenMessageLabel } from "../../../pictures/story/written.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, lowerBound, programOrder } from "../../../trace/event-log.ts";
 import { writtenHappening, writtenText } from "../../../trace/written.ts";
 import { lineLettersMax } from "../labels.ts";

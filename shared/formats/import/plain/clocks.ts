@@ -1,7 +1,7 @@
 /** Orders the lines of a log by the vector clocks in their fields. A line without a usable clock keeps its place in its lane. */
 import type { VectorClock } from "../../../clock/vector-clock.ts";
-import { isRecord } from "../../../trace/detail.ts";
-import type { Json } from "../../../trace/event.ts";
+import { isRecord } from "../../../events/detail.ts";
+import type { Json } from "../../../events/event.ts";
 import { type ClockEntry, isClock } from "../entries.ts";
 import { parseJson } from "../json.ts";
 import { stepsOf } from "../log-steps.ts";

@@ -1,7 +1,7 @@
 /** Finds the time, the process, the request and the words of a log line among its fields, under the names that loggers use. */
 import { Cache } from "../../../memoise.ts";
-import { isRecord } from "../../../trace/detail.ts";
-import type { Detail, Json } from "../../../trace/event.ts";
+import { isRecord } from "../../../events/detail.ts";
+import type { Detail, Json } from "../../../events/event.ts";
 
 /** Names in lower case and without separators. The earlier name of a role wins. */
 const namesOf = {

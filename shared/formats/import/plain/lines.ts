@@ -1,6 +1,6 @@
 /** Finds the entries of a log that has no messages: by their times, as JSON objects, or with the user's pattern. */
 import type { Mutable } from "../../../mutable.ts";
-import { isRecord } from "../../../trace/detail.ts";
+import { isRecord } from "../../../events/detail.ts";
 import { valuesIn, valueTooLarge } from "../json-values.ts";
 import { type LogOptions, matchesIn, stampOf } from "../pattern.ts";
 import { type InputFile, Problems } from "../problems.ts";

@@ -1,6 +1,6 @@
 /** Reads logs that have no messages: plain text, logfmt and JSON Lines. Vector clocks give their order, or else it is inferred. */
 import { asKey } from "../../../ids.ts";
-import { text } from "../../../trace/detail.ts";
+import { text } from "../../../events/detail.ts";
 import { dayOf, midnightOf, writtenTime } from "../date.ts";
 import type { Problems } from "../problems.ts";
 import { bytesOf, eventBytes, type MemoryBudget } from "../room.ts";

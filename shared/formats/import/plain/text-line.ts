@@ -2,8 +2,8 @@
  * Takes a line of text apart: its time, what loggers write around the time (level, thread, host, program), its fields
  * as `name=value` or as JSON at the end, and its words. Nothing is dropped: what is not understood stays in the words.
  */
-import { isRecord, text } from "../../../trace/detail.ts";
-import type { Detail, Json } from "../../../trace/event.ts";
+import { isRecord, text } from "../../../events/detail.ts";
+import type { Detail, Json } from "../../../events/event.ts";
 import { parseJson, scan, valueOf } from "../json.ts";
 import type { FileLocation } from "../problems.ts";
 import type { Fields } from "../spans/details.ts";

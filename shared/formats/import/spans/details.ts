@@ -1,5 +1,5 @@
 /** The details of the events of a span. */
-import type { Detail, Json } from "../../../trace/event.ts";
+import type { Detail, Json } from "../../../events/event.ts";
 import { importDetail, spanDetail } from "../../../trace/imported.ts";
 import { identifying } from "./processes.ts";
 import { lengthOf, type SpanNode } from "./tree.ts";

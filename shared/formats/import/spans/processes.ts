@@ -4,7 +4,7 @@
  * Two resources of a service are different processes if they differ in an attribute that names a process or its place.
  * A resource that only lacks such attributes belongs to the process that it fits, if there is exactly one.
  */
-import type { Detail } from "../../../trace/event.ts";
+import type { Detail } from "../../../events/event.ts";
 import type { Span } from "./span.ts";
 
 /** The attributes that tell processes apart, under the names that SDKs use. The best for naming a lane come first. */

@@ -4,7 +4,7 @@
  * A file may hold a million spans, so readers share what repeats: one resource object for the spans of a process, and
  * `none` and `noAttributes` for what is empty.
  */
-import type { Detail } from "../../../trace/event.ts";
+import type { Detail } from "../../../events/event.ts";
 import type { FileLocation } from "../problems.ts";
 
 export type SpanKind = "internal" | "server" | "client" | "producer" | "consumer";

@@ -1,5 +1,5 @@
 /** Reads from the status of a call whether the answer of a server reached the caller. Times play no part in this. */
-import type { Json } from "../../../trace/event.ts";
+import type { Json } from "../../../events/event.ts";
 import type { Span } from "./span.ts";
 
 /** "unlikely" is a "no" that the file does not prove. */

@@ -1,5 +1,5 @@
 /** Reads the spans that the debug exporter of OpenTelemetry's Collector prints with `verbosity: detailed`. */
-import type { Detail, Json } from "../../../trace/event.ts";
+import type { Detail, Json } from "../../../events/event.ts";
 import { parseJson } from "../json.ts";
 import type { Problems } from "../problems.ts";
 import type { Span } from "../spans/span.ts";

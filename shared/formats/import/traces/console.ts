@@ -1,6 +1,6 @@
 /** Reads the spans that the console exporters of OpenTelemetry's SDKs for Python, Go and JavaScript print. */
-import { isRecord, number, text } from "../../../trace/detail.ts";
-import type { Detail, Json } from "../../../trace/event.ts";
+import { isRecord, number, text } from "../../../events/detail.ts";
+import type { Detail, Json } from "../../../events/event.ts";
 import { parseJson } from "../json.ts";
 import type { Found } from "../json-values.ts";
 import {

@@ -1,6 +1,6 @@
 /** What the readers of traces have in common. A field of the wrong type counts as missing. */
-import { isRecord, number, text } from "../../../trace/detail.ts";
-import type { Detail, Json } from "../../../trace/event.ts";
+import { isRecord, number, text } from "../../../events/detail.ts";
+import type { Detail, Json } from "../../../events/event.ts";
 import type { FileLocation } from "../problems.ts";
 import { noAttributes, none, type Span, type SpanKind } from "../spans/span.ts";
 import { shifted, timeOf } from "../time.ts";

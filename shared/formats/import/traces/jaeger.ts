@@ -1,7 +1,7 @@
 /** Reads Jaeger's JSON: the download of its window, an answer of its HTTP API, or single traces and spans of them. */
 import { memoise } from "../../../memoise.ts";
-import { isRecord, text } from "../../../trace/detail.ts";
-import type { Detail, Json } from "../../../trace/event.ts";
+import { isRecord, text } from "../../../events/detail.ts";
+import type { Detail, Json } from "../../../events/event.ts";
 import { none, type Span, type SpanEvent } from "../spans/span.ts";
 import {
   attributesOf,

@@ -1,6 +1,6 @@
 /** Finds what a file of traces holds beside the fields that its reader knows. That is kept as attributes, or reported. */
-import { isRecord } from "../../../trace/detail.ts";
-import type { Detail, Json } from "../../../trace/event.ts";
+import { isRecord } from "../../../events/detail.ts";
+import type { Detail, Json } from "../../../events/event.ts";
 import type { Span } from "../spans/span.ts";
 import { attributesOf, each } from "./fields.ts";
 

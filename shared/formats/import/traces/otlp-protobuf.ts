@@ -7,7 +7,7 @@
  */
 import { base64Encode, BinaryReader, WireType } from "@bufbuild/protobuf/wire";
 import { bytesToHex } from "@noble/hashes/utils.js";
-import type { Detail, Json } from "../../../trace/event.ts";
+import type { Detail, Json } from "../../../events/event.ts";
 import { type Found, valueTooLarge } from "../json-values.ts";
 import type { InputFile } from "../problems.ts";
 import { otherSignals } from "./omissions.ts";

@@ -4,8 +4,8 @@
  * names instead of numbers.
  */
 import { memoise } from "../../../memoise.ts";
-import { isRecord, text } from "../../../trace/detail.ts";
-import type { Detail, Json } from "../../../trace/event.ts";
+import { isRecord, text } from "../../../events/detail.ts";
+import type { Detail, Json } from "../../../events/event.ts";
 import type { Span, SpanEvent } from "../spans/span.ts";
 import {
   attributesIn,

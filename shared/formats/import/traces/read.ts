@@ -1,8 +1,8 @@
 /** Reads the spans in files of any trace format. Each value tells its own format, so one run may mix them. */
 import { eventAttribute } from "../../export/otel.ts";
 import { memoise } from "../../../memoise.ts";
-import { isRecord, text } from "../../../trace/detail.ts";
-import type { Detail, Json } from "../../../trace/event.ts";
+import { isRecord, text } from "../../../events/detail.ts";
+import type { Detail, Json } from "../../../events/event.ts";
 import { ownDrafts } from "../events.ts";
 import { parseJson } from "../json.ts";
 import { valuesIn } from "../json-values.ts";

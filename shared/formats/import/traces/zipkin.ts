@@ -1,6 +1,6 @@
 /** Reads a span in version 2 of Zipkin's JSON. A file is a list of them, or a list of traces that are such lists. */
-import { text } from "../../../trace/detail.ts";
-import type { Detail } from "../../../trace/event.ts";
+import { text } from "../../../events/detail.ts";
+import type { Detail } from "../../../events/event.ts";
 import { noAttributes, none } from "../spans/span.ts";
 import {
   attributesOf,

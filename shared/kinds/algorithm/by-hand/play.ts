@@ -22,7 +22,7 @@ import type { ExpectationResult } from "../../../scenario/run.types.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import { scenarioToYaml } from "../../../scenario/write.ts";
 import { sentence } from "../../../text/settings/problem.ts";
-import { labLane } from "../../../trace/event.ts";
+import { labLane } from "../../../events/event.ts";
 import { simulateForWindow } from "../../../simulation/simulate.ts";
 import type { SimulationResult } from "../../../simulation/types.ts";
 import { type Assumed, brokenAssumption } from "./assumptions.ts";

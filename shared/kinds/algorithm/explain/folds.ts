@@ -1,5 +1,5 @@
 /** Chooses the steps of a long run that stay open. The others are folded. */
-import { labLane } from "../../../trace/event.ts";
+import { labLane } from "../../../events/event.ts";
 import { changesNode, isHandler, nodeOf, type RunStep } from "./steps.ts";
 
 /** For each arrival and loss, the step that sent its message. */

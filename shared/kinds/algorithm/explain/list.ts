@@ -2,9 +2,9 @@
 import type { Failure } from "../../../explain/failure.types.ts";
 import type { Step, StepList } from "../../../explain/steps/types.ts";
 import { inOwnOrder } from "../../../trace/cluster.ts";
-import { labLane } from "../../../trace/event.ts";
+import { labLane } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import { isLocal } from "../../../events/typed.ts";
 import { noStepNeeded } from "../describe-blame.ts";
 import { algorithmIn } from "../trace/session.ts";
 import { nearestCauses, withoutRepetitions } from "./folds.ts";

@@ -1,6 +1,6 @@
 /** Finds the messages that overtake others on their link. The overtaken one may never get an open row of its own. */
 import { clusterIn } from "../../../trace/cluster.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { algorithmIn } from "../trace/session.ts";
 import type { RunStep } from "./steps.ts";

@@ -1,10 +1,10 @@
 /** The row of each step of an algorithm, in the words of its file. No text is shortened. */
 import type { Step } from "../../../explain/steps/types.ts";
 import { describeLink } from "../../../faults/describe-network.ts";
-import { type Detail, type Json, labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { type Detail, type Json, labLane, type RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { labSentence } from "../../../trace/lab-sentences.ts";
-import { detailOf, isLab, isLocal } from "../../../trace/typed.ts";
+import { detailOf, isLab, isLocal } from "../../../events/typed.ts";
 import { reasonOf, valueText } from "../../../trace/words.ts";
 import { fieldsText, outputText } from "../describe-blame.ts";
 import { handlerOf } from "../trace/sentences.ts";

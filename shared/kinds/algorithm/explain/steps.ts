@@ -1,8 +1,8 @@
 /** The steps of an algorithm's run: its events, grouped by handler, fault and loss. */
 import { canonicalText } from "../../../text/canonical.ts";
-import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
-import { detailOf, fieldOf, isLab, isLocal } from "../../../trace/typed.ts";
+import { detailOf, fieldOf, isLab, isLocal } from "../../../events/typed.ts";
 import { isEffect } from "../trace/session.ts";
 
 /** A handler's cause and its effects, a fault, or a loss. The lab's "exited" belongs to the step that ended the node. */

@@ -10,7 +10,7 @@
  * does the order of `send(peers, …)`, if a crash between two sends can show it. Rotations of a ring are not used, and
  * at most 120 renamings are.
  */
-import type { Json } from "../../../trace/event.ts";
+import type { Json } from "../../../events/event.ts";
 import type { Model } from "../search/model.ts";
 import { type Input, type Local, type Reaction, writtenLocal } from "../search/reactions.ts";
 import { Refuted } from "./refuted.ts";

@@ -9,8 +9,8 @@ import type { AlgorithmInfo } from "../types.ts";
 import { withoutAbsent } from "../../../fields.ts";
 import type { TimeMs } from "../../../ids.ts";
 import { algorithmInfoSchema, slowFactorOf } from "./settings.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
-import { type DetailOf, detailOf, isLab } from "../../../trace/typed.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
+import { type DetailOf, detailOf, isLab } from "../../../events/typed.ts";
 import type { Action, Step } from "../../../scenario/schema.ts";
 import type { KindSaving, SavedParts, TimedStep } from "../../../scenario/from-session/types.ts";
 

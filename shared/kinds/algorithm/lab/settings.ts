@@ -13,7 +13,7 @@ import { parsedOrRefused } from "../../../contract/handlers.ts";
 import { withoutAbsent } from "../../../fields.ts";
 import { variantSchema } from "../scenario/variant.ts";
 import { listed } from "../../../text/listed.ts";
-import type { LabEventDetails } from "../../../trace/names.ts";
+import type { LabEventDetails } from "../../../events/names.ts";
 import { type PaceTimers, travelMsMax } from "../../../lab/pacer.ts";
 
 const names = z.array(z.string());

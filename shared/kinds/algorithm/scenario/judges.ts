@@ -6,7 +6,7 @@ import { type Judges, perSubject, result, type Subject } from "../../../scenario
 import type { ExpectationResult, RunRecord } from "../../../scenario/run.types.ts";
 import type { LoadedAlgorithm } from "../types.ts";
 import type { algorithmFormat } from "./format.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 interface Checked {
   readonly algorithm: LoadedAlgorithm;

@@ -10,7 +10,7 @@ import { keptLabels, labelsMax, type Coverage } from "../../../simulation/covera
 import { HyperLogLog } from "../../../simulation/hyperloglog.ts";
 import { truncated } from "../../../text/phrases.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
-import { detailOf, isLocal } from "../../../trace/typed.ts";
+import { detailOf, isLocal } from "../../../events/typed.ts";
 import type { ObservedNode } from "../define.ts";
 import { handlersOf } from "../handlers.ts";
 import { PropertyCheck } from "../properties.ts";

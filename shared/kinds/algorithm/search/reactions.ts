@@ -6,7 +6,7 @@
  */
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import { createRandom, type Random } from "../../../random.ts";
-import type { Json } from "../../../trace/event.ts";
+import type { Json } from "../../../events/event.ts";
 import { exactSeedOf } from "../by-hand/hand.ts";
 import type { ObservedNode } from "../define.ts";
 import { type Collected, Effects } from "../effects.ts";

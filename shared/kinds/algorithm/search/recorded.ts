@@ -1,6 +1,6 @@
 /** Reads the steps of a recorded run, so that the model can follow a storm and shorten it (./follow.ts). */
-import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import { detailOf, isLab, isLocal } from "../../../trace/typed.ts";
+import { labLane, type RecordedEvent } from "../../../events/event.ts";
+import { detailOf, isLab, isLocal } from "../../../events/typed.ts";
 import { leastUs } from "./clock.ts";
 import { inputOf, type Model, type Step } from "./model.ts";
 import type { Input } from "./reactions.ts";

@@ -1,7 +1,7 @@
 /** What a search may do with an algorithm. It is read from a scenario with the field `search`. */
 import type { NodeId } from "../../../ids.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
-import type { Json } from "../../../trace/event.ts";
+import type { Json } from "../../../events/event.ts";
 import type { Assumed } from "../by-hand/assumptions.ts";
 import { infoOf } from "../info.ts";
 import { inOrder } from "../members.ts";

@@ -9,8 +9,8 @@
 import type { MessageRule } from "../../../faults/network.ts";
 import type { Trials } from "../../../scenario/dialect.ts";
 import type { Plan, Scenario } from "../../../scenario/schema.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 type FaultOfPlan = Plan["faults"][number];
 

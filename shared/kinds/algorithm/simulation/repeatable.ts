@@ -1,10 +1,10 @@
 /** Finds state that an algorithm keeps where its guard does not see it: the same seed then gives two different runs. */
 import type { LoadedAlgorithm } from "../types.ts";
 import { CodeError } from "../../../guard/types.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { firstDifference } from "../../../simulation/canonical.ts";
 import type { SimulationResult } from "../../../simulation/types.ts";
-import { typed } from "../../../trace/typed.ts";
+import { typed } from "../../../events/typed.ts";
 
 /** The runs are the first two after the file was loaded, with all their events. Throws CodeError when they differ. */
 export function assertSameRun(

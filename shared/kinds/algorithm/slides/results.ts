@@ -12,9 +12,9 @@ import {
 } from "../../../pictures/slides/what-if/topic.ts";
 import { inTurn, listedOr, withVerb } from "../../../pictures/slides/what-if/words.ts";
 import { canonicalText } from "../../../text/canonical.ts";
-import { isRecord, texts } from "../../../trace/detail.ts";
-import type { Detail, RecordedEvent } from "../../../trace/event.ts";
-import { detailOf, fieldOf } from "../../../trace/typed.ts";
+import { isRecord, texts } from "../../../events/detail.ts";
+import type { Detail, RecordedEvent } from "../../../events/event.ts";
+import { detailOf, fieldOf } from "../../../events/typed.ts";
 
 /** The field `text` of an output has only its beginning. */
 function textOf(event: RecordedEvent): string {

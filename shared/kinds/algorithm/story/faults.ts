@@ -1,10 +1,10 @@
 /** The faults that only an algorithm has: traitors, crashes between two sends, and mistakes in handlers. */
 import { memoise } from "../../../memoise.ts";
 import type { Chosen } from "../../../pictures/story/chosen.ts";
-import { detailOf, isLocal } from "../../../trace/typed.ts";
+import { detailOf, isLocal } from "../../../events/typed.ts";
 import { localText } from "../trace/words.ts";
 import { listOf } from "../../../trace/event-list.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, lowerBound, timeOrder } from "../../../trace/event-log.ts";
 import type { TimedFault } from "../../../pictures/story/timed.ts";
 

@@ -9,7 +9,7 @@ import { memoise } from "../../../memoise.ts";
 import type { Chosen } from "../../../pictures/story/chosen.ts";
 import { inOwnOrder } from "../../../trace/cluster.ts";
 import { listOf } from "../../../trace/event-list.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { blindSpot } from "../../../trace/gaps.ts";
 import { type EventLog, lowerBound } from "../../../trace/event-log.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
@@ -17,7 +17,7 @@ import { stepOf } from "../../../pictures/story/steps.ts";
 import type { ValueTone } from "../../../pictures/story/tones.ts";
 import type { Value } from "../../../pictures/story/types.ts";
 import type { Change, Values } from "../../../pictures/story/values.ts";
-import { detailOf, isLocal } from "../../../trace/typed.ts";
+import { detailOf, isLocal } from "../../../events/typed.ts";
 
 /** Green comes late, because a reader takes it for "good". */
 const tones: readonly ValueTone[] = ["value-3", "value-2", "value-4", "value-5", "value-1", "value-6"];

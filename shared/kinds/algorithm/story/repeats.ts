@@ -4,10 +4,10 @@
  * A round is a timer's step with all steps that its messages cause. It is idle if none of them changes anything. Where
  * the same idle round repeats, and nothing else happens meanwhile, only the first and the last are kept.
  */
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, lowerBound, timeOrder } from "../../../trace/event-log.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import { isLocal } from "../../../events/typed.ts";
 
 interface Round {
   readonly timer: RecordedEvent;

@@ -1,9 +1,9 @@
 /** The fields of an algorithm's node that a slide can show: those of its state and of its disk. */
 import type { NodeId } from "../../../ids.ts";
 import { type NodeState, none, type StateField, tupleText } from "../../../pictures/story/states.ts";
-import type { Detail, Json } from "../../../trace/event.ts";
+import type { Detail, Json } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import { isLocal } from "../../../events/typed.ts";
 import { snapshotAfter } from "../trace/states.ts";
 
 /** The line of a card has only one value, so the outermost list needs no brackets. */

@@ -1,10 +1,10 @@
 /** The broken properties of a story, each with the steps that broke it and a reason in a few words. */
-import { detailOf, fieldOf, isLocal } from "../../../trace/typed.ts";
+import { detailOf, fieldOf, isLocal } from "../../../events/typed.ts";
 import { noStepNeeded } from "../describe-blame.ts";
 import { nodeAt } from "../trace/states.ts";
 import type { Violation } from "../trace/verdicts.ts";
 import { localText } from "../trace/words.ts";
-import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";

@@ -14,7 +14,7 @@ import {
   text,
   texts,
   type WrittenDetails,
-} from "../../../trace/schema.ts";
+} from "../../../events/schema.ts";
 
 export const algorithmEvents = {
   /** One of the file's actions begins. */

@@ -2,7 +2,7 @@
 import { downAct } from "../../../trace/outline/acts.ts";
 import type { Outliner, Parts, Watcher } from "../../../trace/outline/kind.ts";
 import { plainOutliner } from "../../../trace/outline/plain.ts";
-import { fieldOf, isLocal } from "../../../trace/typed.ts";
+import { fieldOf, isLocal } from "../../../events/typed.ts";
 import { localText } from "./words.ts";
 
 const stepWatcher = ({ rows, requests, faults }: Parts): Watcher => ({

@@ -1,9 +1,9 @@
 /** Describes each event of an algorithm in a sentence, and a whole step in a few. */
 import { asNodeId } from "../../../ids.ts";
 import { listed } from "../../../text/listed.ts";
-import type { Detail, RecordedEvent } from "../../../trace/event.ts";
+import type { Detail, RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { detailOf, type EventName, fieldOf, isLocal, typed } from "../../../trace/typed.ts";
+import { detailOf, type EventName, fieldOf, isLocal, typed } from "../../../events/typed.ts";
 import { valueText } from "../../../trace/words.ts";
 import { fieldsBetween, snapshotAfter, snapshotBefore } from "./states.ts";
 import { localText } from "./words.ts";

@@ -1,10 +1,10 @@
 /** A session of an algorithm, as its events tell it (./names.ts). No reader needs the algorithm's code. */
-import { detailOf, isLocal } from "../../../trace/typed.ts";
+import { detailOf, isLocal } from "../../../events/typed.ts";
 import type { AlgorithmInfo } from "../types.ts";
 import { memoise } from "../../../memoise.ts";
 import { clusterIn, firstOfLab } from "../../../trace/cluster.ts";
-import { isRecord, number, text, texts } from "../../../trace/detail.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import { isRecord, number, text, texts } from "../../../events/detail.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 
 const runsAlgorithm = (eventLog: EventLog): boolean => clusterIn(eventLog).features.includes("algorithm");

@@ -3,10 +3,10 @@ import type { NodeId, TimeMs } from "../../../ids.ts";
 import { canonicalText } from "../../../text/canonical.ts";
 import { bands } from "../../../trace/bands.ts";
 import { clusterIn } from "../../../trace/cluster.ts";
-import { isRecord } from "../../../trace/detail.ts";
-import type { Detail, Json, RecordedEvent } from "../../../trace/event.ts";
+import { isRecord } from "../../../events/detail.ts";
+import type { Detail, Json, RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, lowerBound, programOrder, timeOrder } from "../../../trace/event-log.ts";
-import { detailOf, type EventName, isLocal } from "../../../trace/typed.ts";
+import { detailOf, type EventName, isLocal } from "../../../events/typed.ts";
 
 export interface Snapshot {
   readonly state: Detail;

@@ -2,9 +2,9 @@
 import type { TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
 import { listOf } from "../../../trace/event-list.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { detailOf, isLab, isLocal } from "../../../trace/typed.ts";
+import { detailOf, isLab, isLocal } from "../../../events/typed.ts";
 import { algorithmIn } from "./session.ts";
 
 const isVerdict = (event: RecordedEvent): boolean => isLab(event, "property-broken", "property-held");

@@ -3,7 +3,7 @@ import { parsedOrRefused } from "../../../contract/handlers.ts";
 import { type KindLab, type NamedSettings, plainLab, usualNodes } from "../../../lab/kind-lab.ts";
 import type { SimulatedKind } from "../../../lab/simulated/kind.ts";
 import type { KindSaving } from "../../../scenario/from-session/types.ts";
-import type { DetailOf } from "../../../trace/typed.ts";
+import type { DetailOf } from "../../../events/typed.ts";
 import {
   programKind,
   programNodes,

@@ -1,6 +1,6 @@
 /** The protocol of the workload lin-kv. */
 import { nameOf } from "../../../checks/edn.ts";
-import type { Json } from "../../../trace/event.ts";
+import type { Json } from "../../../events/event.ts";
 import type { Protocol } from "../types.ts";
 import { asHarmless, call, isWellFormed, operationOf, type Rpcs } from "./rpc.ts";
 import { anything } from "./shapes.ts";

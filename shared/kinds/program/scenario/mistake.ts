@@ -5,7 +5,7 @@ import { withNotes } from "../../../scenario/expectations/subject.ts";
 import type { ExpectationResult, RunRecord } from "../../../scenario/run.types.ts";
 import { proveCrash, proveStorm } from "./breakdowns.ts";
 import { resultFieldsOf } from "../../../trace/proof.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 export function programMistake(record: RunRecord): ExpectationResult | null {
   const event = record.events.find((each) => fatalIn(each) !== null);

@@ -1,8 +1,8 @@
 /** What the steps and messages of a program mean to a reader. */
 import { kindOf, lettersMax } from "../../../pictures/story/black-box.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import { isLocal } from "../../../events/typed.ts";
 import { linesOf } from "../../../trace/words.ts";
 import { outcomeText, programText, sentText } from "../trace/words.ts";
 import { nameLabel, shortened } from "../../../pictures/story/labels.ts";

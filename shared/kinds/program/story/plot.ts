@@ -9,10 +9,10 @@ import { isOperation, periodMs, roomFor, sampler } from "../../../pictures/story
 import { type Plot, type Search, type Way, withOtherEnds } from "../../../pictures/story/chosen.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import { listOf } from "../../../trace/event-list.ts";
-import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isWarning } from "../../../trace/outside.ts";
-import { detailOf, isLocal } from "../../../trace/typed.ts";
+import { detailOf, isLocal } from "../../../events/typed.ts";
 import { wayOfRequest } from "../trace/way.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";

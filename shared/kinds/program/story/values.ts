@@ -2,9 +2,9 @@
 import type { NodeId, RequestId } from "../../../ids.ts";
 import type { Chosen } from "../../../pictures/story/chosen.ts";
 import { operationOf } from "../../../trace/clients.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 import { valueText } from "../../../trace/words.ts";
 import { fieldsOf, workloadIn } from "../trace/session.ts";
 import { valueLabel } from "../../../pictures/story/labels.ts";

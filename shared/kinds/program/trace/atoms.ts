@@ -5,8 +5,8 @@
  * A field is a path without the parts that vary: `messages[]`, `seen.@[]` below a node's name, `acks.#` below a number,
  * `acks{}` for that number itself, and `pairs[][1]` in a short list within a list.
  */
-import type { RecordedEvent } from "../../../trace/event.ts";
-import { fieldOf } from "../../../trace/typed.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
+import { fieldOf } from "../../../events/typed.ts";
 
 const tokens = /"(?:[^"\\]|\\.)*"|[-+.\w]+|[[\]{}]/g;
 const tupleLengthMax = 3;

@@ -10,9 +10,9 @@
  */
 import type { TimeMs } from "../../../ids.ts";
 import { bodyTextOf, isCut, visitAtoms } from "./atoms.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { lowerBound } from "../../../trace/event-log.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 /** "maybe": the body was not recorded whole, or has the element in a doubtful field. */
 type Carrying = "yes" | "no" | "maybe";

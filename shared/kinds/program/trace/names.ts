@@ -14,7 +14,7 @@ import {
   text,
   type Written,
   type WrittenDetails,
-} from "../../../trace/schema.ts";
+} from "../../../events/schema.ts";
 
 /** A body as the JSON text that was sent. */
 const tracedBody = {

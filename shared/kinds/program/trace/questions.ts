@@ -4,10 +4,10 @@ import type { Draft, Inquiry } from "../../../explain/explanation.ts";
 import { explainUndelivered, obstacleSentences, outageOf } from "../../../explain/causes/undelivered.ts";
 import type { Question } from "../../../explain/causes/question.ts";
 import { operationOf } from "../../../trace/clients.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import { requestText } from "./words.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 const lostMax = 3;
 

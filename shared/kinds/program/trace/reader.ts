@@ -1,13 +1,13 @@
 /** How the events of programs are read. */
 import { escapeLine } from "../../../text/escape.ts";
-import { text } from "../../../trace/detail.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import { text } from "../../../events/detail.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { isProof } from "../../../trace/proof.ts";
 import { plainReader, type TraceReader } from "../../../trace/reader.ts";
 import { programSentence } from "./sentences.ts";
 import { beginsProgramStep } from "./session.ts";
 import { programText } from "./words.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 /** A body is printed as it was sent, and a proof as its sentences. */
 function programDetail(event: RecordedEvent): string {

@@ -2,11 +2,11 @@
 import { duration } from "../../../text/time.ts";
 import { clientOf, operationOf } from "../../../trace/clients.ts";
 import { cut, linesOf, valueText } from "../../../trace/words.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { fieldsOf } from "./session.ts";
 import { outcomeText, requestText } from "./words.ts";
-import { detailOf, fieldOf } from "../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../events/typed.ts";
 
 function askedText(request: RecordedEvent): string {
   const { key, msg } = fieldsOf(request);

@@ -1,11 +1,11 @@
 /** A session of programs, as its events tell it (names.ts). */
 import { memoise } from "../../../memoise.ts";
 import { clusterIn } from "../../../trace/cluster.ts";
-import { isRecord, text } from "../../../trace/detail.ts";
-import type { Detail, Json, RecordedEvent } from "../../../trace/event.ts";
+import { isRecord, text } from "../../../events/detail.ts";
+import type { Detail, Json, RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isWarning } from "../../../trace/outside.ts";
-import { fieldOf, isLocal } from "../../../trace/typed.ts";
+import { fieldOf, isLocal } from "../../../events/typed.ts";
 
 export const workloadIn = (eventLog: EventLog): string | null =>
   text(clusterIn(eventLog).settings["workload"]);

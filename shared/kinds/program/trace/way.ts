@@ -1,9 +1,9 @@
 /** The way of one request through the cluster, for a picture: the messages that carried its value, or that followed it. */
 import { oncePer } from "../../../memoise.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, lowerBound, programOrder, timeOrder } from "../../../trace/event-log.ts";
 import { Carriers, elementOf } from "./carriers.ts";
-import { fieldOf } from "../../../trace/typed.ts";
+import { fieldOf } from "../../../events/typed.ts";
 
 /** Only so many events are read, so that a click is answered at once in a session of any length. */
 const eventsMax = 100_000;

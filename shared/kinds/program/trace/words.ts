@@ -2,11 +2,11 @@
 import { plural } from "../../../text/phrases.ts";
 import { withOutcome } from "../../../trace/clients.ts";
 import { linesOf, messageText, valueText, asLabel } from "../../../trace/words.ts";
-import { isRecord, itemsOf } from "../../../trace/detail.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import { isRecord, itemsOf } from "../../../events/detail.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { fieldsOf } from "./session.ts";
-import { detailOf, fieldOf } from "../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../events/typed.ts";
 import { formatRead, formatRequest, formatSteps } from "../../../trace/operation-words.ts";
 
 const asProse: typeof asLabel = { ...asLabel, isCompact: false };

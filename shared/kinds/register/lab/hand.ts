@@ -1,6 +1,6 @@
 /** The register's messages in the list of those that wait. It has none that run in the background. */
 import type { HandKind } from "../../../lab/hand/types.ts";
-import { tracedValue } from "../../../trace/traced-value.ts";
+import { tracedValue } from "../../../events/traced-value.ts";
 import { type Message, register } from "../register.ts";
 
 const words = { READ: "ask", READ_REPLY: "answer", WRITE: "copy", WRITE_ACK: "ack" };

@@ -10,7 +10,7 @@ import {
   type Runs,
   type Topic,
 } from "../../../pictures/slides/what-if/topic.ts";
-import { fieldOf } from "../../../trace/typed.ts";
+import { fieldOf } from "../../../events/typed.ts";
 
 const registerCopies = (runs: Runs): Topic[] =>
   inEither(runs, (run) => localsOf(run, "stored").map(({ key }) => key!)).flatMap((key) =>

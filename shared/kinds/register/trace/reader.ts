@@ -2,7 +2,7 @@
 import { firstOfLab } from "../../../trace/cluster.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { type Need, type OpenRequest, plainReader, type TraceReader } from "../../../trace/reader.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 function needOf(eventLog: EventLog, { began, events }: OpenRequest): Need {
   const isWriting = events.some(({ name }) => name === "WRITE");

@@ -6,11 +6,11 @@
  * Source: Das, Gupta, Motivala 2002, "SWIM", §4.2.
  */
 import { plural } from "../../../text/phrases.ts";
-import type { TraceEvent } from "../../../trace/event.ts";
+import type { TraceEvent } from "../../../events/event.ts";
 import { refOf } from "../../../checks/event-refs.ts";
 import type { Verdict } from "../../../checks/types.ts";
 import { verdictsOf } from "../../../checks/describe.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 const checker = "beliefs";
 

@@ -15,14 +15,14 @@
  *   excuse its own verdicts: a node that wakes up and calls everybody dead has a bug.
  */
 import { plural } from "../../../text/phrases.ts";
-import { isRecord, number } from "../../../trace/detail.ts";
-import { type Detail, labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { isRecord, number } from "../../../events/detail.ts";
+import { type Detail, labLane, type RecordedEvent } from "../../../events/event.ts";
 import { EventLog } from "../../../trace/event-log.ts";
 import { changesFaults, faultIntervals, type Interval } from "../../../trace/fault-intervals.ts";
 import { refOf } from "../../../checks/event-refs.ts";
 import type { Verdict } from "../../../checks/types.ts";
 import { verdictsOf } from "../../../checks/describe.ts";
-import { detailOf, fieldOf } from "../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../events/typed.ts";
 
 export interface MembershipBounds {
   /** How long after a fault its effects may still appear. */

@@ -10,7 +10,7 @@
  * Source: Ongaro and Ousterhout 2014, "In Search of an Understandable Consensus Algorithm", figure 3 and §5.
  */
 import { plural } from "../../../text/phrases.ts";
-import type { Json } from "../../../trace/event.ts";
+import type { Json } from "../../../events/event.ts";
 import type { EventRef, Verdict } from "../../../checks/types.ts";
 import { canonical, inShort } from "../../../checks/value.ts";
 import { verdictsOf } from "../../../checks/describe.ts";

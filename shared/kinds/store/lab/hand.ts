@@ -1,8 +1,8 @@
 /** The store's messages when they are delivered by hand. Each that can carry data is listed. */
 import { liveValues } from "../../../clock/dotted.ts";
 import type { HandKind, Handling } from "../../../lab/hand/types.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
-import { tracedValue } from "../../../trace/traced-value.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
+import { tracedValue } from "../../../events/traced-value.ts";
 import { isPartMessage } from "../cluster-snapshots/cutter.ts";
 import { aboutMessage, sentDetail } from "../replica/describe.ts";
 import type { MessageBody } from "../replica/types.ts";

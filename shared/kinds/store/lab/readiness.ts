@@ -8,7 +8,7 @@
  */
 import type { NodeStatus } from "../../../contract/state.ts";
 import { Beliefs } from "../trace/beliefs.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 
 export class Readiness {
   readonly #gossip: boolean;

@@ -9,7 +9,7 @@
  */
 import type { RarePaths } from "../../../buggify.ts";
 import type { NodeId, TimeMs } from "../../../ids.ts";
-import type { MemberStatus } from "../../../trace/names.ts";
+import type { MemberStatus } from "../../../events/names.ts";
 import type { Awareness } from "./awareness.ts";
 import { incarnationMax, isActive, isValidClaim, supersedes } from "./claims.ts";
 import type { MemberTable } from "./members.ts";

@@ -9,7 +9,7 @@
  * Source: Das, Gupta, Motivala 2002, "SWIM", §4.2, with dead and left revocable by a higher incarnation.
  */
 import { isNodeId } from "../../../ids.ts";
-import type { MemberStatus } from "../../../trace/names.ts";
+import type { MemberStatus } from "../../../events/names.ts";
 import type { Claim } from "./types.ts";
 
 /** Above this an incarnation is not believed: no honest node gets there, and counting on must stay exact. */

@@ -1,6 +1,6 @@
 /** The messages of membership, its effects, and what it needs from its owner. */
 import type { NodeId, TimeMs } from "../../../ids.ts";
-import type { MemberStatus } from "../../../trace/names.ts";
+import type { MemberStatus } from "../../../events/names.ts";
 import type { Destination } from "../../../node/types.ts";
 
 /** One node as another node believes it to be. */

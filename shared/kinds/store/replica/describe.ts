@@ -4,11 +4,11 @@
  */
 import type { Mutable } from "../../../mutable.ts";
 import type { Claim } from "../membership/types.ts";
-import { isTracedWhole, tracedValue } from "../../../trace/traced-value.ts";
+import { isTracedWhole, tracedValue } from "../../../events/traced-value.ts";
 import type { AntiEntropyMessage } from "../replication/anti-entropy/messages.ts";
 import type { OperationOutcome } from "../replication/types.ts";
 import type { TopologyRecord } from "../replication/rebalance/records.ts";
-import type { Detail, Json } from "../../../trace/event.ts";
+import type { Detail, Json } from "../../../events/event.ts";
 import { valuesShown } from "../replication/shown.ts";
 import { aboutStrongMessage, strongMessageDetail } from "../strong/describe.ts";
 import { isStrongMessage } from "../strong/types.ts";

@@ -9,7 +9,7 @@ import type { BroadcastEffects } from "../broadcast/broadcast.ts";
 import type { RarePaths } from "../../../buggify.ts";
 import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { MessageId, NodeId, RequestId, TimeMs } from "../../../ids.ts";
-import type { Detail } from "../../../trace/event.ts";
+import type { Detail } from "../../../events/event.ts";
 import type { MembershipEffects } from "../membership/types.ts";
 import type { ReplicationEffects } from "../replication/effects.ts";
 import { hasData, isCounted } from "../replication/rebalance/records.ts";

@@ -2,7 +2,7 @@
 import { formatDot } from "../../../clock/dotted.ts";
 import type { TimeMs } from "../../../ids.ts";
 import type { Emitted } from "../../../node/types.ts";
-import type { Detail, EventOperation } from "../../../trace/event.ts";
+import type { Detail, EventOperation } from "../../../events/event.ts";
 import { isCounted } from "../replication/rebalance/records.ts";
 import type { Hint } from "../replication/types.ts";
 import { nodeOfMember, originOf } from "../strong/charter.ts";

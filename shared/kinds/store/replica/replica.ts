@@ -34,7 +34,7 @@ import type { LocalSnapshot } from "../cluster-snapshots/cut.ts";
 import { Cutter, isPartMessage } from "../cluster-snapshots/cutter.ts";
 import type { StrongStore } from "../strong/store.ts";
 import { isStrongMessage } from "../strong/types.ts";
-import type { Detail } from "../../../trace/event.ts";
+import type { Detail } from "../../../events/event.ts";
 import type { Destination, Envelope, NodeCore } from "../../../node/types.ts";
 import { internal } from "../../../node/outbox.ts";
 import { RequestOptions } from "./request-options.ts";

@@ -4,9 +4,9 @@
  */
 import { withoutAbsent } from "../../../fields.ts";
 import type { RequestId, TimeMs } from "../../../ids.ts";
-import { tracedValue } from "../../../trace/traced-value.ts";
+import { tracedValue } from "../../../events/traced-value.ts";
 import type { TransactionStep } from "../strong/operations.ts";
-import type { Detail } from "../../../trace/event.ts";
+import type { Detail } from "../../../events/event.ts";
 import type { Emitted } from "../../../node/types.ts";
 import type { DataRequest, Output, StoreRequest, StrongAsk } from "./types.ts";
 import { formatDot } from "../../../clock/dotted.ts";

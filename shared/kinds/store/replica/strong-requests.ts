@@ -14,7 +14,7 @@ import {
   isStrongKey,
   strongSettingsOf,
 } from "../replication/strong-settings.ts";
-import { isTracedWhole, tracedValue } from "../../../trace/traced-value.ts";
+import { isTracedWhole, tracedValue } from "../../../events/traced-value.ts";
 import type { ClientRequest } from "../replication/types.ts";
 import type { Module } from "../../../node/tables/module.ts";
 import { builtInModules } from "../tables/modules.ts";

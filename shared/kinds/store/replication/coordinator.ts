@@ -29,7 +29,7 @@ import { respondents, type OperationStart } from "./pending.ts";
 import { checkRequest, refusal, describePendingOwners, describeUncheckedRetry } from "./quorum.ts";
 import { ReadPath } from "./read-path.ts";
 import { RecentRequests } from "./recent-requests.ts";
-import { isTracedWhole, tracedValue } from "../../../trace/traced-value.ts";
+import { isTracedWhole, tracedValue } from "../../../events/traced-value.ts";
 import type {
   ClientRequest,
   ClusterView,

@@ -23,8 +23,8 @@ import type { ConflictStrategy } from "./settings.ts";
 import type { Behaviour } from "./strategies/behaviour.ts";
 import { behaviourOf, keepsSiblings, Strategies } from "./strategies/behaviours.ts";
 import { Losses } from "./strategies/last-write-wins.ts";
-import type { StoreReason } from "../../../trace/names.ts";
-import { isTracedWhole } from "../../../trace/traced-value.ts";
+import type { StoreReason } from "../../../events/names.ts";
+import { isTracedWhole } from "../../../events/traced-value.ts";
 import type { LogEntry, PurgedKey } from "./types.ts";
 
 /** Where a new state comes from. */

@@ -2,7 +2,7 @@
 import { formatDot, type KeyState } from "../../../clock/dotted.ts";
 import type { Key, NodeId } from "../../../ids.ts";
 import { firstHeld } from "../../../node/recovered-event.ts";
-import { isTracedWhole, valueBeginning } from "../../../trace/traced-value.ts";
+import { isTracedWhole, valueBeginning } from "../../../events/traced-value.ts";
 import { keepsSiblings, type Strategies } from "./strategies/behaviours.ts";
 import type { Hint } from "./types.ts";
 
@@ -26,7 +26,7 @@ function seenRow(key: Key, { context, versions }: KeyState): Row {
   return [key, ...others.map(([node, counter]) => formatDot({ node: node as NodeId, counter }))];
 }
 
-/** The fields of `holdings` in shared/trace/names.ts. Of `hints`, only the values are listed. */
+/** The fields of `holdings` in shared/events/names.ts. Of `hints`, only the values are listed. */
 export function listKeys(
   keys: ReadonlyMap<Key, KeyState>,
   strategies: Strategies,

@@ -2,7 +2,7 @@
 import type { History } from "../../../checks/types.ts";
 import { withoutAbsent } from "../../../fields.ts";
 import type { NodeId } from "../../../ids.ts";
-import type { Json } from "../../../trace/event.ts";
+import type { Json } from "../../../events/event.ts";
 import type { DataType, Invocation } from "../../../workloads/types.ts";
 import type { CallRecord, ClientCall, DataRequest, RunRecord } from "../../../scenario/run.types.ts";
 import type { Action } from "../../../scenario/schema.ts";

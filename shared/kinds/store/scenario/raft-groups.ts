@@ -4,10 +4,10 @@
  */
 import type { NodeId } from "../../../ids.ts";
 import { asksForRaft, strongSettingsOf } from "../replication/strong-settings.ts";
-import { labLane, type RecordedEvent, type TraceEvent } from "../../../trace/event.ts";
+import { labLane, type RecordedEvent, type TraceEvent } from "../../../events/event.ts";
 import type { RaftEventDetails } from "../trace/raft-names.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 export type RaftEvent = {
   [Name in keyof RaftEventDetails]: { readonly name: Name; readonly detail: RaftEventDetails[Name] };

@@ -3,7 +3,7 @@ import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { Act } from "../broadcast/types.ts";
 import type { Consistency, Expected, Quorum, Session } from "../replication/types.ts";
 import type { AdminCommand, Transaction, TransactionResult, TransactionStep } from "../strong/operations.ts";
-import type { Json } from "../../../trace/event.ts";
+import type { Json } from "../../../events/event.ts";
 import type { TransactionBody } from "./schema/actions.ts";
 
 /** The session as the world returns it: sealed by a real node, plain in the simulator. */

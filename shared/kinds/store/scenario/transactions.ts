@@ -6,7 +6,7 @@
  * which is what checks/transactions/lists.ts needs.
  */
 import type { TransactionResult } from "../strong/operations.ts";
-import type { Json } from "../../../trace/event.ts";
+import type { Json } from "../../../events/event.ts";
 import type { CallRecord } from "../../../scenario/run.types.ts";
 import { transactionOf, type TransactionRequest } from "./requests.ts";
 

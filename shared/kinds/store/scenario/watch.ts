@@ -1,7 +1,7 @@
 /** Follows the store's nodes in a run: their Raft groups, whom each sees alive, and which keys are moving. */
 import type { NodeId } from "../../../ids.ts";
 import type { KindActs, KindWatch, Performer } from "../../../scenario/run/kind-watch.ts";
-import { labLane, type RecordedEvent, type TraceEvent } from "../../../trace/event.ts";
+import { labLane, type RecordedEvent, type TraceEvent } from "../../../events/event.ts";
 import { Beliefs } from "../trace/beliefs.ts";
 import type { Condition, Scenario } from "../../../scenario/schema.ts";
 import { StoreActs } from "./acts.ts";

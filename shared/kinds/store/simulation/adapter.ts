@@ -21,7 +21,7 @@ import type { OperationResult } from "../replication/types.ts";
 import { writtenDot } from "../replication/written.ts";
 import type { TransactionResult } from "../strong/operations.ts";
 import { withUserModules } from "../tables/modules.ts";
-import type { Detail } from "../../../trace/event.ts";
+import type { Detail } from "../../../events/event.ts";
 import type { Cluster, KindAdapter } from "../../../simulation/adapter.ts";
 import type { Translated } from "../../../simulation/clients.ts";
 import type { DiskLayout } from "../../../simulation/disk-recovery.ts";

@@ -5,7 +5,7 @@
 import { sideFigure } from "../../../pictures/slides/side-figure.ts";
 import { plural } from "../../../text/phrases.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 import type { SpreadOptions } from "../scenario/schema/figures.ts";
 import type { Shot } from "../../../pictures/slides/shot.ts";
 import type { Figure } from "../../../pictures/slides/types.ts";

@@ -2,9 +2,9 @@
 import { withOtherEnds } from "../../../pictures/story/chosen.ts";
 import { sendOf } from "../../../pictures/story/marks.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, programOrder } from "../../../trace/event-log.ts";
-import { detailOf, fieldOf } from "../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../events/typed.ts";
 import { roleSpans } from "../trace/raft/role-spans.ts";
 
 const beginsCampaign = (event: RecordedEvent): boolean =>

@@ -1,9 +1,9 @@
 /** The answers that a Raft leader has counted, so that a diagram draws a majority whole and no more. */
 import { stepOf } from "../../../pictures/story/steps.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isReply } from "../../../trace/requests.ts";
-import { fieldOf } from "../../../trace/typed.ts";
+import { fieldOf } from "../../../events/typed.ts";
 
 /**
  * The earlier answers that have a part in what this one leads to. The repair of one follower's log needs none. After

@@ -3,11 +3,11 @@
  * write or confirms a read. Drawn alone, it would look as if two nodes were enough.
  */
 import { withOtherEnds } from "../../../pictures/story/chosen.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, lowerBound, programOrder } from "../../../trace/event-log.ts";
 import { isRestated } from "../../../trace/present.ts";
 import { requestOf } from "../../../trace/requests.ts";
-import { detailOf, fieldOf } from "../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../events/typed.ts";
 import { strongFlowOf } from "../trace/raft/flow.ts";
 
 /** The votes that each winner got since its candidacy. `elections` are in the order of time. */

@@ -1,7 +1,7 @@
 /** The styles of the store's messages, by their names. */
 import type { MessageStyle } from "../../../pictures/story/message-style.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
+import { detailOf } from "../../../events/typed.ts";
 import { withRefusal } from "../trace/raft/refusals.ts";
 
 const text = (end: RecordedEvent): string | undefined => detailOf(end, "BROADCAST", "TELL").text;

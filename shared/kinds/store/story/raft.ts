@@ -2,12 +2,12 @@
 import type { Key, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
 import { listOf } from "../../../trace/event-list.ts";
-import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { holderOf, isEmptying } from "../../../trace/holdings.ts";
 import { modelAt } from "../../../trace/model.ts";
 import { beginsStrong, isRequest } from "../../../trace/requests.ts";
-import { detailOf, fieldOf } from "../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../events/typed.ts";
 import { groupOfKey } from "../trace/raft/groups.ts";
 import { changesRole, roleSpans } from "../trace/raft/role-spans.ts";
 import { knownStrongVersions, versionAt } from "../trace/raft/versions.ts";

@@ -1,9 +1,9 @@
 /** The fields of a member of the first Raft group that a slide can show. */
 import type { NodeId } from "../../../ids.ts";
 import { type Cell, type NodeState, none, type StateField } from "../../../pictures/story/states.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, naturalOrder, timeOrder } from "../../../trace/event-log.ts";
-import { fieldOf } from "../../../trace/typed.ts";
+import { fieldOf } from "../../../events/typed.ts";
 import { foldRaft, formatIndex, noRaft, type RaftMember } from "../trace/raft/state.ts";
 
 const cellsMax = 3;

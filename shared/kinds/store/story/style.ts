@@ -5,11 +5,11 @@ import { type Ends, plainStyle, type StoryStyle } from "../../../pictures/story/
 import type { Arrow } from "../../../pictures/story/types.ts";
 import { carriedBy, heldAt, storedValues, type Values } from "../../../pictures/story/values.ts";
 import { writtenMessageLabel } from "../../../pictures/story/written.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isWritten } from "../../../trace/imported.ts";
 import { isReply } from "../../../trace/requests.ts";
-import { fieldOf } from "../../../trace/typed.ts";
+import { fieldOf } from "../../../events/typed.ts";
 import { campaignLabel } from "./campaigns.ts";
 import { isTold, storeContext, storePlot } from "./plot.ts";
 import { isOfStrongKey, roleBands, strongValues } from "./raft.ts";

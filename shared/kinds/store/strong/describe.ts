@@ -2,7 +2,7 @@
 import type { RaftLog } from "../raft/log.ts";
 import type { Configuration, Entry } from "../raft/types.ts";
 import { asKey, type TimeMs } from "../../../ids.ts";
-import type { Detail } from "../../../trace/event.ts";
+import type { Detail } from "../../../events/event.ts";
 import type { RaftEventDetails, TracedEntry } from "../trace/raft-names.ts";
 import { nodeOfMember } from "./charter.ts";
 import { type Command, keysOf, type Operation, type Proposal, type Versioned } from "./operations.ts";

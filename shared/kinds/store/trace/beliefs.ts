@@ -3,10 +3,10 @@
  * process begins without beliefs.
  */
 import type { NodeId } from "../../../ids.ts";
-import { texts } from "../../../trace/detail.ts";
-import type { RecordedEvent, TraceEvent } from "../../../trace/event.ts";
+import { texts } from "../../../events/detail.ts";
+import type { RecordedEvent, TraceEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { detailOf, fieldOf } from "../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../events/typed.ts";
 
 export interface Belief {
   /** Status by node; the node itself is not among them. */

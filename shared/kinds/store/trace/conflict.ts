@@ -28,7 +28,7 @@ import { isSeen, partsOf, seenOf } from "./replicas/contexts.ts";
 import { blindSpot } from "../../../trace/gaps.ts";
 import { type EventLog, programOrder } from "../../../trace/event-log.ts";
 import { eventsOfKey } from "../../../trace/subjects.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 /** Why a write had not seen the other one. */
 type Blindness =

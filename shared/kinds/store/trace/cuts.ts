@@ -1,8 +1,8 @@
 /** The cuts of cluster snapshots in a trace. */
 import { memoise } from "../../../memoise.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { Following, type EventLog } from "../../../trace/event-log.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 /** Null for an event that is not a cut. */
 export const epochOfCut = (event: RecordedEvent): number | null =>

@@ -7,11 +7,11 @@
  * without this list, an owner's answer counts when it reached the coordinator before the reply left.
  */
 import type { Key, NodeId, RequestId, TimeMs } from "../../../ids.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, programOrder } from "../../../trace/event-log.ts";
 import { beginsStrong } from "../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../trace/subjects.ts";
-import { detailOf, fieldOf } from "../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../events/typed.ts";
 
 /** The messages of a request, and the answer to each. */
 const answers = {

@@ -1,8 +1,8 @@
 /** The store's part of a session's state: its settings, Raft groups, siblings, discarded writes and moves. */
 import type { Key, NodeId } from "../../../ids.ts";
 import { isStore, startsCluster } from "../../../trace/cluster.ts";
-import { isRecord, text } from "../../../trace/detail.ts";
-import type { Detail, RecordedEvent } from "../../../trace/event.ts";
+import { isRecord, text } from "../../../events/detail.ts";
+import type { Detail, RecordedEvent } from "../../../events/event.ts";
 import type { CommonState, ModelNode } from "../../../trace/fold.ts";
 import { isPresent } from "../../../trace/present.ts";
 import type { Loss } from "../../../trace/versions.ts";
@@ -12,7 +12,7 @@ import type { ModelMove, Replication } from "./owners.ts";
 import { foldRaft, noRaft, numberIn, type RaftState } from "./raft/state.ts";
 import { conflictsOf, foldSiblings, type ModelConflict, type SiblingsState } from "./replicas/conflicts.ts";
 import { changesRole } from "./raft/role-spans.ts";
-import { type DetailOf, detailOf } from "../../../trace/typed.ts";
+import { type DetailOf, detailOf } from "../../../events/typed.ts";
 
 interface StoreState extends SiblingsState {
   /** Null unless the session has a cluster of the store. */

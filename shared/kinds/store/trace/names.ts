@@ -1,5 +1,5 @@
 /** The events of the store, with the fields of their `detail`. Those of Raft are in ./raft-names.ts. */
-import { copyChange, holdings, memberStatus } from "../../../trace/names.ts";
+import { copyChange, holdings, memberStatus } from "../../../events/names.ts";
 import {
   boolean,
   json,
@@ -14,7 +14,7 @@ import {
   text,
   texts,
   type WrittenDetails,
-} from "../../../trace/schema.ts";
+} from "../../../events/schema.ts";
 
 /** The clocks of the application. */
 const stamp = { vector: record(number), lamport: number, wall: number };

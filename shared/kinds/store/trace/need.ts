@@ -2,12 +2,12 @@
 import type { NodeId } from "../../../ids.ts";
 import { listed } from "../../../text/listed.ts";
 import { firstOfLab } from "../../../trace/cluster.ts";
-import { number } from "../../../trace/detail.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import { number } from "../../../events/detail.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import type { Need, OpenRequest } from "../../../trace/reader.ts";
 import { beginsStrong } from "../../../trace/requests.ts";
-import { detailOf, fieldOf } from "../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../events/typed.ts";
 import { strongNeedOf } from "./raft/need.ts";
 
 type Words = Omit<Need, "helpful">;

@@ -17,7 +17,7 @@ import {
   texts,
   type Written,
   type WrittenDetails,
-} from "../../../trace/schema.ts";
+} from "../../../events/schema.ts";
 import { voteRefusals } from "../raft/types.ts";
 
 const members = object({ voters: texts, outgoing: texts, learners: texts });

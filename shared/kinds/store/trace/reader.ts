@@ -11,7 +11,7 @@ import { isStrongIn, ringOwners } from "./owners.ts";
 import { describeLedGroups, groupOfKey, groupsOf, isStaleLeaderIn } from "./raft/groups.ts";
 import { strongCopies, knownStrongVersions } from "./raft/versions.ts";
 import { storeSentence } from "./sentences.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 import { needOf } from "./need.ts";
 
 /** The messages that belong to no request, but carry data or messages of an application. */

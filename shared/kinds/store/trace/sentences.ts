@@ -2,13 +2,13 @@
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
 import { siblingsNote, describeVersion } from "../../../trace/describe-version.ts";
-import { text } from "../../../trace/detail.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import { text } from "../../../events/detail.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, lowerBound } from "../../../trace/event-log.ts";
 import { eventsOfKey, eventsOfRequest } from "../../../trace/subjects.ts";
 import { cutSentence } from "./cuts.ts";
 import { raftMeaning, raftSentence } from "./raft/sentences.ts";
-import { type DetailOf, detailOf, typed } from "../../../trace/typed.ts";
+import { type DetailOf, detailOf, typed } from "../../../events/typed.ts";
 
 /** For a message, it says what the message means. Null for an event that needs no sentence of its own. */
 export const storeSentence = (event: RecordedEvent, eventLog: EventLog): string | null =>

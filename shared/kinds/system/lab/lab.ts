@@ -2,7 +2,7 @@
 import { type KindLab, type NamedSettings, plainLab, shownAs } from "../../../lab/kind-lab.ts";
 import type { SimulatedKind } from "../../../lab/simulated/kind.ts";
 import type { KindSaving } from "../../../scenario/from-session/types.ts";
-import type { DetailOf } from "../../../trace/typed.ts";
+import type { DetailOf } from "../../../events/typed.ts";
 import { isSystemKind } from "../kind.ts";
 import { hideSetting } from "../passwords.ts";
 import type { SystemInfo } from "../schema.ts";

@@ -1,7 +1,7 @@
 /** Real servers as a workload's client sees them: each function is an operation of their driver. */
 import { namesOf, operationFor, systemFunctions, systemMeaningOf, type SystemType } from "../operations.ts";
 import type { SystemOperation } from "../types.ts";
-import type { Json } from "../../../trace/event.ts";
+import type { Json } from "../../../events/event.ts";
 import type { ClientCall } from "../../../scenario/run.types.ts";
 import type { Action } from "../../../scenario/schema.ts";
 import { asText, type Client, type ClientSetting, dataAction } from "../../../scenario/workload/client.ts";

@@ -5,7 +5,7 @@ import { prove } from "../../../explain/steps/proof.ts";
 import type { ExpectationResult, RunRecord } from "../../../scenario/run.types.ts";
 import { quoted } from "../../../text/log.ts";
 import { duration } from "../../../text/time.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { type FaultCase, faultsIn, startOf } from "../../../trace/fault-cases.ts";
 import { fatalIn } from "../../../trace/misbehaviour.ts";
 import { type ProofStep, resultFieldsOf } from "../../../trace/proof.ts";

@@ -15,7 +15,7 @@ import { systemProblems } from "./problems.ts";
 import { systemStorm } from "./storm.ts";
 import { SystemWatch } from "./watch.ts";
 import { operationOf, systemClient } from "./client.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 type Mix = NonNullable<Scenario["load"]>["mix"];
 

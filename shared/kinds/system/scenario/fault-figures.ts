@@ -6,10 +6,10 @@ import { roughDuration } from "../../../scenario/phrases.ts";
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
 import { bytesText } from "../../../text/size.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { type FaultCase, type RecordedRun, startOf } from "../../../trace/fault-cases.ts";
 import { type Hits, isLostAnswer } from "../../../trace/fault-hits.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 /** All cases of one fault. */
 export interface FaultEffect extends Hits {

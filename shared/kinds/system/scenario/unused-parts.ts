@@ -4,8 +4,8 @@
  */
 import type { Gaps } from "../../../scenario/expectations/subject.ts";
 import { listed } from "../../../text/listed.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
-import { detailOf, isLocal } from "../../../trace/typed.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
+import { detailOf, isLocal } from "../../../events/typed.ts";
 import type { PartInfo } from "../schema.ts";
 
 function gap(nodes: readonly string[], name: string, hasConnected: boolean): string {

@@ -2,14 +2,14 @@
 import type { NodeId } from "../../../ids.ts";
 import type { KindActs, KindWatch, Performer } from "../../../scenario/run/kind-watch.ts";
 import { listed } from "../../../text/listed.ts";
-import type { RecordedEvent, TraceEvent } from "../../../trace/event.ts";
+import type { RecordedEvent, TraceEvent } from "../../../events/event.ts";
 import { hitLeader, isLeaderFault, type LeaderFaultName } from "../../../scenario/run/leader-faults.ts";
 import type { Action, Scenario } from "../../../scenario/schema.ts";
 import type { SystemInfo } from "../schema.ts";
 import { partAt } from "../traits.ts";
 import type { RoleCondition } from "./format.ts";
 import type { NodeView } from "../../../scenario/run.types.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 export class SystemWatch implements KindWatch {
   readonly isReady = true;

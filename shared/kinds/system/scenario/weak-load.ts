@@ -2,9 +2,9 @@
 import { isRetry } from "../../../checks/final-reads.ts";
 import { isWrite } from "../../../checks/touches.ts";
 import type { History } from "../../../checks/types.ts";
-import { isRecord, texts } from "../../../trace/detail.ts";
+import { isRecord, texts } from "../../../events/detail.ts";
 import { faultsIn, type RecordedRun } from "../../../trace/fault-cases.ts";
-import { detailOf, fieldOf, isLab } from "../../../trace/typed.ts";
+import { detailOf, fieldOf, isLab } from "../../../events/typed.ts";
 
 /** The kills of steps that met no operation. That of an included database tests its data and its clients even so. */
 export function quietKills(record: RecordedRun): string[] {

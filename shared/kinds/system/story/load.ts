@@ -7,10 +7,10 @@ import type { TimeMs } from "../../../ids.ts";
 import { bands, bandsAt } from "../../../trace/bands.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import { listOf } from "../../../trace/event-list.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 import { leadersAt } from "../trace/roles.ts";
 import { isOfLoad, leadersIn } from "../trace/session.ts";
 

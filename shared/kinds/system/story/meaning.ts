@@ -2,10 +2,10 @@
 import { kindOf, lettersMax } from "../../../pictures/story/black-box.ts";
 import type { Chosen } from "../../../pictures/story/chosen.ts";
 import type { Band } from "../../../trace/bands.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isLostAnswer } from "../../../trace/fault-hits.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import { isLocal } from "../../../events/typed.ts";
 import { heldAmount } from "../trace/held.ts";
 import { plainName } from "../trace/plain-names.ts";
 import { roleOf } from "../trace/roles.ts";

@@ -1,11 +1,11 @@
 /** Chooses the messages and notes of real servers that are news. Servers talk all the time, and most of it repeats. */
 import type { TimeMs } from "../../../ids.ts";
-import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isOfNetwork } from "../../../trace/network.ts";
 import { isLostAnswer } from "../../../trace/fault-hits.ts";
 import { bytesOf, isHeartbeat, isHeld } from "../../../trace/outside.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 import { isOfWrites, isPreparation, plainName } from "../trace/plain-names.ts";
 import { leadersAt } from "../trace/roles.ts";
 import { isNote, isOfLoad } from "../trace/session.ts";

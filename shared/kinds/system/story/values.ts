@@ -2,9 +2,9 @@
 import type { NodeId } from "../../../ids.ts";
 import type { Chosen } from "../../../pictures/story/chosen.ts";
 import { operationOf } from "../../../trace/clients.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 import { valueText } from "../../../trace/words.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import { roleOf, roleSpans, samplesIn } from "../trace/roles.ts";

@@ -7,8 +7,8 @@ import { faultSteps } from "../../../explain/steps/surroundings.ts";
 import type { StepList } from "../../../explain/steps/types.ts";
 import { crashLine } from "../../../text/log.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
-import { detailOf, isLocal } from "../../../trace/typed.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
+import { detailOf, isLocal } from "../../../events/typed.ts";
 import { systemSteps } from "./steps.ts";
 import { operationText } from "./words.ts";
 

@@ -4,7 +4,7 @@ import { memoise } from "../../../memoise.ts";
 import { bytesText } from "../../../text/size.ts";
 import type { Band } from "../../../trace/bands.ts";
 import { listOf } from "../../../trace/event-list.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, lowerBound } from "../../../trace/event-log.ts";
 import { isStoppedBy, totalBytes } from "../../../trace/fault-hits.ts";
 import { blindnessOf, isHeld } from "../../../trace/outside.ts";

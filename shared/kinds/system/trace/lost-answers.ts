@@ -1,10 +1,10 @@
 /** The answers of real servers that the lab has lost. */
 import type { TimeMs } from "../../../ids.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, lowerBound } from "../../../trace/event-log.ts";
 import { isLostAnswer } from "../../../trace/fault-hits.ts";
 import { lastingList } from "../../../trace/outside.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 const lostAnswersIn = lastingList(isLostAnswer);
 

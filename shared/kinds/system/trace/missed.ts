@@ -7,10 +7,10 @@ import { operationOf } from "../../../trace/clients.ts";
 import { lacksOperations } from "../../../trace/outside.ts";
 import { valueText } from "../../../trace/words.ts";
 import { listOf } from "../../../trace/event-list.ts";
-import type { Json, RecordedEvent } from "../../../trace/event.ts";
+import type { Json, RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isRequest } from "../../../trace/requests.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 export interface Write {
   readonly asked: RecordedEvent;

@@ -1,8 +1,8 @@
 /** Why the recording has no answer to a statement. It says that there was none only if the lab would have seen one. */
 import type { EventLog } from "../../../trace/event-log.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { lastingList } from "../../../trace/outside.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 const decodingEndsIn = lastingList(
   (event) => event.type === "send" && detailOf(event, "send").undecoded !== undefined,

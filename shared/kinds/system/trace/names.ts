@@ -18,7 +18,7 @@ import {
   optional,
   text,
   type WrittenDetails,
-} from "../../../trace/schema.ts";
+} from "../../../events/schema.ts";
 
 const statementParts = optional(list(object({ number, text, unpaired: mark })));
 

@@ -1,11 +1,11 @@
 /** The outline of real servers. The lab cannot see their copies, so a lost write shows only as a stale read. */
-import type { Json, RecordedEvent } from "../../../trace/event.ts";
+import type { Json, RecordedEvent } from "../../../events/event.ts";
 import { EventLog } from "../../../trace/event-log.ts";
 import type { Outliner, Parts, Watcher } from "../../../trace/outline/kind.ts";
 import { RegisterReads, type RegisterValues } from "../../../trace/outline/register-reads.ts";
 import type { Request } from "../../../trace/outline/requests.ts";
 import { reaching, rowOf } from "../../../trace/outline/rows.ts";
-import { detailOf, fieldOf } from "../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../events/typed.ts";
 import { valueText } from "../../../trace/words.ts";
 import { writtenBy } from "./missed.ts";
 import { isOfLoad, leadersIn, partNameIn } from "./session.ts";

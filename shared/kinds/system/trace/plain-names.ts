@@ -1,8 +1,8 @@
 /** The plain names of messages, for the story. The finer levels and the inspector keep the names of the protocol. */
 import { plural } from "../../../text/phrases.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { isHeartbeat } from "../../../trace/outside.ts";
-import { fieldOf } from "../../../trace/typed.ts";
+import { fieldOf } from "../../../events/typed.ts";
 import { sentName } from "./words.ts";
 
 /** The first pattern that matches a message's name and line gives its words. */

@@ -11,7 +11,7 @@ import type { Question } from "../../../explain/causes/question.ts";
 import type { Claim } from "../../../explain/claims/claim.ts";
 import { claiming, remark, type Sentence } from "../../../explain/claims/sentence.ts";
 import { operationOf } from "../../../trace/clients.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { blindnessOf, coneCaveat, isHeld, isObservation } from "../../../trace/outside.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
@@ -23,7 +23,7 @@ import { otherLeaders, roleSpans } from "./roles.ts";
 import { caveatOf } from "./sentences.ts";
 import { serverOf } from "./session.ts";
 import { requestText } from "./words.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 export function systemQuestions(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] {
   const { eventLog } = inquiry;

@@ -4,7 +4,7 @@
  * nodes talk past the lab.
  */
 import type { NodeId, TimeMs } from "../../../ids.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 
 /**

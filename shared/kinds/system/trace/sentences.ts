@@ -7,13 +7,13 @@ import { duration } from "../../../text/time.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import { bytesOf, isHeld } from "../../../trace/outside.ts";
 import { cut, linesOf, valueText } from "../../../trace/words.ts";
-import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { otherLeaders, roleOf } from "./roles.ts";
 import { leadersIn, serverOf } from "./session.ts";
 import { callerText, requestText, sentText } from "./words.ts";
 import { isProof } from "../../../trace/proof.ts";
-import { detailOf, fieldOf } from "../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../events/typed.ts";
 
 /** "“SET k 1” (31 B)", or only the size. */
 function contentOf(send: RecordedEvent): string {

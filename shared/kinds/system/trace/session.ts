@@ -1,12 +1,12 @@
 /** A session of real servers, as its events tell it (names.ts). No reader needs the system file. */
 import { operationOf } from "../../../trace/clients.ts";
 import { firstOfLab } from "../../../trace/cluster.ts";
-import { isRecord, text, texts } from "../../../trace/detail.ts";
+import { isRecord, text, texts } from "../../../events/detail.ts";
 import type { NodeId } from "../../../ids.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isHeartbeat, isHeld } from "../../../trace/outside.ts";
-import { detailOf, fieldOf, isLocal } from "../../../trace/typed.ts";
+import { detailOf, fieldOf, isLocal } from "../../../events/typed.ts";
 
 const infoIn = (eventLog: EventLog) => detailOf(firstOfLab(eventLog), "cluster").system ?? {};
 

@@ -1,7 +1,7 @@
 /** The recorded statements to databases, each with its answer and its transaction. */
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 export interface Statement {
   readonly send: RecordedEvent;

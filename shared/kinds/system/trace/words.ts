@@ -3,11 +3,11 @@ import { bytesText } from "../../../text/size.ts";
 import { messageOfLine } from "../../../text/log-line.ts";
 import { withOutcome } from "../../../trace/clients.ts";
 import { linesOf, asLabel } from "../../../trace/words.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { bytesOf } from "../../../trace/outside.ts";
 import { roleOf } from "./roles.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 import { formatRead, formatRequest, formatSteps } from "../../../trace/operation-words.ts";
 
 /** A shorter error of a read stands for its answer. */

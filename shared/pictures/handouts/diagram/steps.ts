@@ -2,7 +2,7 @@
 import { heightOf, paragraph, textAt, wrap } from "../../drawing/text.ts";
 import type { Shape } from "../../drawing/shapes.ts";
 import type { Column } from "../../story/types.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { lowerBound } from "../../../trace/event-log.ts";
 import { namesLeft, type Paper } from "./layout.ts";
 import { em, fonts } from "./sizes.ts";

@@ -11,11 +11,11 @@
  * Nobody knows why a real server sent something. Only the two ends of each of its messages are known to belong together.
  */
 import { readerOf } from "../../../kinds/readers.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { listsAllKeys } from "../../../trace/holdings.ts";
 import { isReply } from "../../../trace/requests.ts";
-import { detailOf, isLocal } from "../../../trace/typed.ts";
+import { detailOf, isLocal } from "../../../events/typed.ts";
 import type { Chosen } from "../../story/chosen.ts";
 import { idsOf } from "../../story/lanes.ts";
 import { sendOf } from "../../story/marks.ts";

@@ -6,7 +6,7 @@ import { type Frame, plotOf } from "../../story/picture/sheet.ts";
 import { descriptionOf } from "../../story/summary.ts";
 import type { Story } from "../../story/types.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { type Canvas, type Counts, type Drawn, type Figure, sizeMin } from "../types.ts";
 import { type Card, cardsOf, describeCard } from "./cards.ts";
 import { handlesOf } from "../handles.ts";

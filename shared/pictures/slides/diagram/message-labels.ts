@@ -3,7 +3,7 @@ import { quotedName } from "../../story/labels.ts";
 import { isDelayedByRule } from "../../../explain/causes/undelivered.ts";
 import { messageStyleOf } from "../../../kinds/messages.ts";
 import { styleOf } from "../../../kinds/stories.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { nodesLabel } from "../../../trace/fault-labels.ts";
 import type { Arrow, Story, Stub } from "../../story/types.ts";

@@ -2,7 +2,7 @@
 import type { Key, RequestId } from "../../../ids.ts";
 import type { DiagramOptions, Said, ShownField } from "../../../scenario/schema/pictures/diagram.ts";
 import type { Lane } from "../../story/picture/rows.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import type { ValueTone } from "../../story/tones.ts";
 

@@ -5,7 +5,7 @@ import { lamportClocks } from "../../story/numbering.ts";
 import type { Lane } from "../../story/picture/rows.ts";
 import type { Focus, Stressed } from "../../story/picture/sheet.ts";
 import type { Arrow, Mark, Story, Stub, Value } from "../../story/types.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { Script } from "./script.ts";
 
 /** The events at the ends of a message. */

@@ -2,7 +2,7 @@
 import { styleOf } from "../../../kinds/stories.ts";
 import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
 import { isReply, isRequest, requestOf } from "../../../trace/requests.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import { isLocal } from "../../../events/typed.ts";
 import { choose } from "../../story/choose.ts";
 import type { Chosen } from "../../story/chosen.ts";
 import type { NodeStep } from "../../story/marks.ts";
@@ -10,7 +10,7 @@ import { stepOf } from "../../story/steps.ts";
 import { storyOf } from "../../story/story.ts";
 import type { Meaning, Story } from "../../story/types.ts";
 import { carriesDataIn } from "../../../trace/data-messages.ts";
-import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { withCauses } from "./causes.ts";
 import { withMessageLabels } from "./message-labels.ts";

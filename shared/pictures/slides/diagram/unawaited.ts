@@ -1,11 +1,11 @@
 /** The messages that a request did not wait for. A lesson leaves them out, because they have no part in its result. */
 import { isDelayedByRule } from "../../../explain/causes/undelivered.ts";
 import { messageStyleOf } from "../../../kinds/messages.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { isReply, requestOf } from "../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../trace/subjects.ts";
-import { fieldOf } from "../../../trace/typed.ts";
+import { fieldOf } from "../../../events/typed.ts";
 
 /**
  * The sends of the answers that had not arrived when a request succeeded, and of a read's questions for them. If a

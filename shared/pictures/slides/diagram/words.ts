@@ -6,9 +6,9 @@ import { messageStyleOf } from "../../../kinds/messages.ts";
 import { styleOf } from "../../../kinds/stories.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import type { DiagramOptions } from "../../../scenario/schema/pictures/diagram.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { fieldOf } from "../../../trace/typed.ts";
+import { fieldOf } from "../../../events/typed.ts";
 import { filledInWords } from "./fill-in.ts";
 
 export type Words = NonNullable<DiagramOptions["words"]>;

@@ -1,5 +1,5 @@
 /** The rule that the class sees the deciding event happen before it reads why. That is the last one of the proof's `look`. */
-import { labLane } from "../../../trace/event.ts";
+import { labLane } from "../../../events/event.ts";
 import { stepOf } from "../../story/steps.ts";
 import type { Rule } from "./rule.ts";
 

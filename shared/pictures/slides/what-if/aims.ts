@@ -4,9 +4,9 @@ import { formatDuration } from "../../../scenario/phrases.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import { messageIn, type OneMessage, type WhatIf } from "../../../scenario/schema/what-if.ts";
 import { carriesDataIn } from "../../../trace/data-messages.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { fieldOf, isLocal } from "../../../trace/typed.ts";
+import { fieldOf, isLocal } from "../../../events/typed.ts";
 import { messageName } from "../diagram/words.ts";
 import { Run } from "../shot.ts";
 

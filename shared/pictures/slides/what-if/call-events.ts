@@ -4,7 +4,7 @@ import type { RequestId } from "../../../ids.ts";
 import { oncePer } from "../../../memoise.ts";
 import type { CallRecord, RunRecord } from "../../../scenario/run.types.ts";
 import { EventLog } from "../../../trace/event-log.ts";
-import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../trace/subjects.ts";
 import type { SettledRun } from "./topic.ts";

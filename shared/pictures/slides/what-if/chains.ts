@@ -2,7 +2,7 @@
 import { canHit } from "./aims.ts";
 import { styleOf } from "../../../kinds/stories.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
-import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import { sendOf } from "../../story/marks.ts";
 import { stepOf } from "../../story/steps.ts";
 import { earlierAnswers } from "../diagram/causes.ts";

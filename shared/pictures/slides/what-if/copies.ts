@@ -1,7 +1,7 @@
 /** The topic of what the running nodes hold of a key in the end. */
 import type { NodeId } from "../../../ids.ts";
 import { listed } from "../../../text/listed.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import { isLocal } from "../../../events/typed.ts";
 import { byNode, type Result, type Runs, type SettledRun, type Topic, upInBoth } from "./topic.ts";
 import { listedOr, withVerb } from "./words.ts";
 

@@ -1,6 +1,6 @@
 /** The words for a lesson's own faults in a what-if, where no caption explains them. */
 import type { EventLog } from "../../../trace/event-log.ts";
-import { detailOf, fieldOf } from "../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../events/typed.ts";
 import type { DrawnFault } from "../../story/types.ts";
 import { endsOf } from "../../../trace/fault-labels.ts";
 

@@ -4,8 +4,8 @@ import { eventsIn, type Explanation, Inquiry, type ShownSentence } from "../../.
 import { claiming } from "../../../explain/claims/sentence.ts";
 import { Causality } from "../../../trace/causality.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
-import { detailOf, isLocal } from "../../../trace/typed.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
+import { detailOf, isLocal } from "../../../events/typed.ts";
 import { messageName } from "../diagram/words.ts";
 import { eventsOfRow, withChains } from "./chains.ts";
 import type { Comparison, Row } from "./comparison.ts";

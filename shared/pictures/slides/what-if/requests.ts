@@ -6,10 +6,10 @@ import type { CallRecord, DataRequest, RunRecord } from "../../../scenario/run.t
 import { canonicalText, isSameJson } from "../../../text/canonical.ts";
 import { capitalised } from "../../../text/phrases.ts";
 import type { Both } from "../../../trace/compare/comparison.ts";
-import type { Json } from "../../../trace/event.ts";
+import type { Json } from "../../../events/event.ts";
 import { verbOf } from "../../../trace/key-requests.ts";
 import { isReply } from "../../../trace/requests.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 import { eventsOfCall } from "./call-events.ts";
 import { type Runs, type SettledRun, topic, type Topic } from "./topic.ts";
 import { inTurn, listedOr } from "./words.ts";

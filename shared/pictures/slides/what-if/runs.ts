@@ -13,7 +13,7 @@ import type { SimulationResult } from "../../../simulation/types.ts";
 import { listed } from "../../../text/listed.ts";
 import type { Work } from "../../../work.ts";
 import type { Both, Side } from "../../../trace/compare/comparison.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 import { EventLog } from "../../../trace/event-log.ts";
 import { describeWhatIf, hitBy } from "./aims.ts";
 import { unstaged, untilSettled, withTimeToSettle } from "./settling.ts";

@@ -10,9 +10,9 @@ import { kindOutcomeOf } from "../../../kinds/outcomes.ts";
 import type { RunRecord } from "../../../scenario/run.types.ts";
 import type { Scenario, Step } from "../../../scenario/schema.ts";
 import { messageIn, type WhatIf } from "../../../scenario/schema/what-if.ts";
-import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { fieldOf, isLab } from "../../../trace/typed.ts";
+import { fieldOf, isLab } from "../../../events/typed.ts";
 import { sendNamed } from "./aims.ts";
 
 /** More than the times of two runs differ by chance, and less than the shortest delay. */

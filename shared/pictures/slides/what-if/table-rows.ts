@@ -1,5 +1,5 @@
 /** Which rows of a comparison its first slide has, and which of them it draws. */
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 import { eventsOfRow } from "./chains.ts";
 import type { Comparison, Row } from "./comparison.ts";
 

@@ -10,7 +10,7 @@ import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { canonicalText } from "../../../text/canonical.ts";
 import { type Both, sides } from "../../../trace/compare/comparison.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 
 export interface SettledRun {
   readonly scenario: Scenario;

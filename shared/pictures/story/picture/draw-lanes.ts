@@ -1,6 +1,6 @@
 /** Draws the lanes of a story: their lines, the bands of what each node holds, and its roles in Raft. */
 import { priorities } from "./priorities.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 import { hasWordBands, outside } from "../lanes.ts";
 import type { Interval, RoleBand, Value, ValueBand } from "../types.ts";
 import { either, type Places } from "./labels.ts";

@@ -1,6 +1,6 @@
 /** Draws the marks of a story with their labels, and the clocks of the selected ones. */
 import { priorities } from "./priorities.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 import { hintsLabel, inLines } from "../labels.ts";
 import { shownClock } from "../numbering.ts";
 import type { Mark } from "../types.ts";

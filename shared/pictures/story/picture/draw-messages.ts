@@ -1,7 +1,7 @@
 /** Draws the messages of a story: arrows, and those that end before they arrive. */
 import { priorities } from "./priorities.ts";
 import { nodesLabel } from "../../../trace/fault-labels.ts";
-import { detailOf } from "../../../trace/typed.ts";
+import { detailOf } from "../../../events/typed.ts";
 import { orphansOf, relationOf, wayBetween } from "../order.ts";
 import type { Arrow, Mark, Stub, Value, Way } from "../types.ts";
 import { clearOfArrows, heightOf, reachOf, stopBeforeReceiver, stopOf } from "./cuts.ts";
@@ -21,7 +21,7 @@ import type { Sheet } from "./sheet.ts";
 import { type Obstacle, wayOf, wideWayOf } from "./way.ts";
 import { detourOf, drawHeld } from "./draw-detours.ts";
 import { messageStyleOf } from "../../../kinds/messages.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
 
 interface Pen {
   readonly colour: string;

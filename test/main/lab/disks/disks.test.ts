@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { CommandResults } from "../../../../shared/contract/contract.ts";
 import type { RecordView } from "../../../../shared/contract/storage.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { eventually, isRunning, RunningLab } from "../running-lab.ts";
 
 const three = ["node-1", "node-2", "node-3"];

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { HostTrace } from "../../../../main/lab/hosting/trace.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
-import type { TraceEvent } from "../../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../../shared/events/event.ts";
 
 const mark = { what: "messages", text: "Left out." };
 

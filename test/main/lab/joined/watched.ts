@@ -12,7 +12,7 @@ import type {
   CommandResults,
   LabState,
 } from "../../../../shared/contract/contract.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { workerEntry } from "../../../entries.ts";
 import { eventually } from "../../../eventually.ts";
 import { receiptsBeforeSends } from "../../../shared/lab/joined/order.ts";

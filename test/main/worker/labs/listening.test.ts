@@ -4,7 +4,7 @@ import { WebSocket } from "ws";
 import packageJson from "../../../../package.json" with { type: "json" };
 import { asKey, asNodeId } from "../../../../shared/ids.ts";
 import { labKindOf } from "../../../../shared/kinds/labs.ts";
-import { labLane, type TraceEvent } from "../../../../shared/trace/event.ts";
+import { labLane, type TraceEvent } from "../../../../shared/events/event.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../../shared/trace/model.ts";
 import { isPresent, isRestated } from "../../../../shared/trace/present.ts";

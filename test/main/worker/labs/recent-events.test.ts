@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { RecentEvents } from "../../../../main/worker/labs/recent-events.ts";
-import type { TraceEvent } from "../../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../../shared/events/event.ts";
 
 const events = (first: number, last: number, bytes = 10) =>
   Array.from(

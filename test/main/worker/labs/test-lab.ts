@@ -9,7 +9,7 @@ import {
   NodeConnection,
 } from "../../../../main/lab/joined/connection.ts";
 import { restingLink } from "../../../../shared/contract/state.ts";
-import type { TraceEvent } from "../../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../../shared/events/event.ts";
 import { eventually } from "../cluster.ts";
 
 export const cutTo = (node: string): JoinedOrder => ({

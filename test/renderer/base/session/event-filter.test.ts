@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { everything, matcherOf } from "../../../../shared/trace/matcher.ts";
 import { EventFilter } from "../../../../renderer/base/session/event-filter.ts";
 import { asKey, asNodeId } from "../../../../shared/ids.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 
 const event = (id: number, over: Partial<RecordedEvent> = {}): RecordedEvent => ({

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Feed } from "../../../../renderer/base/session/feed.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { eventOf } from "../../fake-lab.ts";
 
 const range = (from: number, to: number) =>

@@ -8,7 +8,7 @@ import { labStore } from "../../../../renderer/base/store.ts";
 import { useToasts } from "../../../../renderer/base/toasts.ts";
 import { useReplay } from "../../../../renderer/session/replay.ts";
 import { LabError } from "../../../../shared/contract/errors.ts";
-import { labLane, type RecordedEvent } from "../../../../shared/trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../../shared/events/event.ts";
 import { createFakeLab, eventOf, sessionOf } from "../../fake-lab.ts";
 
 const files: Files = {

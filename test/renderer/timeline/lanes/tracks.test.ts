@@ -6,7 +6,7 @@ import { passes, type Track, Tracks } from "../../../../renderer/timeline/lanes/
 import type { AxisKind, TimelineFilter } from "../../../../renderer/timeline/types.ts";
 import { asKey, asNodeId } from "../../../../shared/ids.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
-import { labLane, operations, type RecordedEvent } from "../../../../shared/trace/event.ts";
+import { labLane, operations, type RecordedEvent } from "../../../../shared/events/event.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { Keyframes } from "../../../../shared/trace/keyframes.ts";
 import { TraceBuilder } from "../../../shared/trace/events.ts";

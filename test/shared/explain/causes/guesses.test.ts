@@ -6,7 +6,7 @@ import { explainFailure } from "../../../../shared/explain/causes/failure.ts";
 import { guessedInCone } from "../../../../shared/explain/causes/guesses.ts";
 import { explainPath } from "../../../../shared/explain/causes/path.ts";
 import type { Span } from "../../../../shared/formats/import/spans/span.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { Execution } from "../../formats/import/spans/executions.ts";
 import { imported, span } from "../../formats/import/spans/spans.ts";
 import { recorded } from "../../trace/events.ts";

@@ -3,7 +3,7 @@ import { nativeHasher } from "../../../../main/scenario/native-hasher.ts";
 import { Inquiry } from "../../../../shared/explain/explanation.ts";
 import { scenarioSchema, type ScenarioSource } from "../../../../shared/scenario/schema.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { queryOf, termsOf } from "../../../../shared/trace/query.ts";
 import { sourceOf } from "../../../assets/scenarios.ts";
 import { recorded } from "../../trace/events.ts";

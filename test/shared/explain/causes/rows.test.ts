@@ -4,7 +4,7 @@ import { eventsIn, Inquiry } from "../../../../shared/explain/explanation.ts";
 import { findingsOf, questionsAbout } from "../../../../shared/explain/causes/questions.ts";
 import { explainRow } from "../../../../shared/explain/causes/rows.ts";
 import { finish } from "../../../../shared/work.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import type { RowKind } from "../../../../shared/trace/outline/types.ts";
 import { plant } from "../../improvised/causes/planted.ts";

@@ -2,7 +2,7 @@ import { describe, expect, expectTypeOf, it } from "vitest";
 import { ClaimChecker } from "../../../../shared/explain/claims/checker.ts";
 import { type Claim, eventsOf } from "../../../../shared/explain/claims/claim.ts";
 import { claiming, type Sentence, sift } from "../../../../shared/explain/claims/sentence.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { ProgramRun } from "../../pictures/story/program-run.ts";
 import { SystemRun } from "../../pictures/story/system-run.ts";
 

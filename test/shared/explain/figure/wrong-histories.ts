@@ -2,7 +2,7 @@
 import type { ModelName } from "../../../../shared/checks/model-table.ts";
 import type { History } from "../../../../shared/checks/types.ts";
 import type { Random } from "../../../../shared/random.ts";
-import type { Json } from "../../../../shared/trace/event.ts";
+import type { Json } from "../../../../shared/events/event.ts";
 import { timed, type TimedOperation } from "../../checks/histories.ts";
 
 type Call = Pick<TimedOperation, "f" | "key" | "input" | "output" | "isFinal">;

@@ -4,7 +4,7 @@ import { HistoryReader } from "../../../../shared/checks/read-history.ts";
 import { SessionHistory } from "../../../../shared/checks/session-history.ts";
 import { writers } from "../../../../shared/formats/export/writers.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { storm } from "../../simulation/storm.ts";
 import { recorded, TraceBuilder } from "../../trace/events.ts";

@@ -7,7 +7,7 @@ import { checkModel } from "../../../../shared/checks/check-model.ts";
 import { historyToJsonLines } from "../../../../shared/checks/json-lines.ts";
 import { SessionHistory } from "../../../../shared/checks/session-history.ts";
 import type { History } from "../../../../shared/checks/types.ts";
-import type { TraceEvent } from "../../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../../shared/events/event.ts";
 import { noLimits } from "../../checks/histories.ts";
 import { read } from "../../checks/history-files.ts";
 import { TraceBuilder } from "../../trace/events.ts";

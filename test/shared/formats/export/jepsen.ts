@@ -6,7 +6,7 @@ import { writers } from "../../../../shared/formats/export/writers.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import type { RunRecord } from "../../../../shared/scenario/run.types.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
-import type { RecordedEvent, TraceEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent, TraceEvent } from "../../../../shared/events/event.ts";
 import { recorded } from "../../trace/events.ts";
 
 export interface Op {

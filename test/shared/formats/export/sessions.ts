@@ -10,7 +10,7 @@ import { writers } from "../../../../shared/formats/export/writers.ts";
 import { readExecutions } from "../../../../shared/formats/import/read.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
-import type { TraceEvent } from "../../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../../shared/events/event.ts";
 import { demonstrations } from "../../../assets/scenarios.ts";
 import { recorded } from "../../trace/events.ts";
 

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { type Columns, fromColumns, toColumns } from "../../../../shared/formats/html-page/columns.ts";
-import { eventTypes, type TraceEvent } from "../../../../shared/trace/event.ts";
+import { eventTypes, type TraceEvent } from "../../../../shared/events/event.ts";
 
 const name = fc.constantFrom("a", "b", "c");
 const anyEvent = fc.record(

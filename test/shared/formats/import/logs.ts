@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { LogSyntax } from "../../../../shared/contract/transfer.ts";
 import type { Execution } from "../../../../shared/formats/import/execution.ts";
 import { readExecutions } from "../../../../shared/formats/import/read.ts";
-import type { TraceEvent } from "../../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../../shared/events/event.ts";
 import { guessedMessage } from "../../../../shared/trace/imported.ts";
 
 export const sample = (name: string): string =>

@@ -1,7 +1,7 @@
 /** Each rule of the check fails on an answer that was falsified for it. */
 import { beforeAll, expect, it } from "vitest";
 import type { Explanation } from "../../../../shared/explain/explanation.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
 import { judge, tell, type Told } from "./check.ts";
 

@@ -2,7 +2,7 @@
 import { type Explanation, Inquiry } from "../../../../shared/explain/explanation.ts";
 import { questionsAbout } from "../../../../shared/explain/causes/questions.ts";
 import { explainRow } from "../../../../shared/explain/causes/rows.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import type { OutlineRow } from "../../../../shared/trace/outline/types.ts";
 import { recorded } from "../../trace/events.ts";

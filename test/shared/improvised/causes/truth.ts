@@ -1,5 +1,5 @@
 /** The faults and the failed requests of a session, read from its plain events. */
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 
 type Events = readonly RecordedEvent[];
 

@@ -8,7 +8,7 @@ import { episodeSource } from "../../../../shared/pictures/part/episode.ts";
 import { storyOfPart } from "../../../../shared/pictures/part/story.ts";
 import type { Story } from "../../../../shared/pictures/story/types.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { measure } from "../labels/measure.ts";
 import { historyOf } from "../picture.ts";
 import type { Session } from "../session.ts";

@@ -1,7 +1,7 @@
 /** The words that a picture owes to each thing in its sight. */
 import type { Box } from "../../../../shared/pictures/drawing/shapes.ts";
 import type { Interval } from "../../../../shared/pictures/story/types.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { pointsAt, type Seen, type Text } from "./geometry.ts";
 
 const textsOf = ({ picture }: Seen): Text[] => picture.layers.flat().filter((shape) => shape.kind === "text");

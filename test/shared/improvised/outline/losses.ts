@@ -2,7 +2,7 @@
 import type { KeyState } from "../../../../shared/clock/dotted.ts";
 import { SimulatedSupervisor } from "../../../../shared/lab/simulated/supervisor.ts";
 import type { Tables } from "../../../../shared/node/tables/tables.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import type { OutlineRow } from "../../../../shared/trace/outline/types.ts";
 import type { Session } from "../session.ts";
 

@@ -4,7 +4,7 @@ import { hiddenLaneOf, sceneOf, spanOf } from "../../../../renderer/timeline/sto
 import { drawnTimes } from "../../../../renderer/timeline/story/shown-story.ts";
 import { drawFrom } from "../../../../shared/draw.ts";
 import { isSameStory } from "../../../../shared/pictures/story/story.ts";
-import { detailOf } from "../../../../shared/trace/typed.ts";
+import { detailOf } from "../../../../shared/events/typed.ts";
 import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
 import { storyOfKeys } from "../../pictures/story/draw-story.ts";
 import { historyOf, picturesOf } from "../picture.ts";

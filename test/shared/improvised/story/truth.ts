@@ -1,5 +1,5 @@
 /** What was true at each moment of a session, read from its plain events. */
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 
 export interface Moment {
   readonly at: number;

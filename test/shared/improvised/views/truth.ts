@@ -1,7 +1,7 @@
 /** What the nodes own and hold at each moment, replayed from plain events. Of the product it uses only the nodes' ring. */
 import type { Key, NodeId } from "../../../../shared/ids.ts";
 import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 
 /** Each event has some of these. */
 type Fields = Record<"node" | "about" | "kind" | "phase" | "dot" | "target" | "role" | "request", string> &

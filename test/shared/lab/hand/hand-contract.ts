@@ -1,6 +1,6 @@
 /** What delivery by hand promises, on real and on simulated nodes. */
 import { expect, it } from "vitest";
-import { detailOf } from "../../../../shared/trace/typed.ts";
+import { detailOf } from "../../../../shared/events/typed.ts";
 import { Instructor, type Subject } from "./instructor.ts";
 
 /** `open` gives a lab in slow motion. */

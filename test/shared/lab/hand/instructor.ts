@@ -4,7 +4,7 @@ import type { LabError } from "../../../../shared/contract/errors.ts";
 import type { ClusterState } from "../../../../shared/lab/simulated/cluster.ts";
 import { HandEvents } from "../../../../shared/scenario/from-session/hand-events.ts";
 import { savedScenario } from "../../../../shared/scenario/from-session/saved-scenario.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 
 export interface Subject {
   call: LabConnection["call"];

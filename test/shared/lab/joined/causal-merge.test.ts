@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { asMessageId, asNodeId } from "../../../../shared/ids.ts";
 import { CausalMerge, type Gap, waitMsMax } from "../../../../shared/lab/joined/causal-merge.ts";
-import type { TraceEvent } from "../../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../../shared/events/event.ts";
 import { receiptsBeforeSends } from "./order.ts";
 
 function event(node: string, seq: number, at: number, more: Partial<TraceEvent> = {}): TraceEvent {

@@ -1,5 +1,5 @@
 /** Judges the order of a recording. */
-import type { TraceEvent } from "../../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../../shared/events/event.ts";
 
 /** The receipts that stand before their sends, in the list or in time. */
 export function receiptsBeforeSends(events: readonly TraceEvent[]): TraceEvent[] {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { HandEvents } from "../../../../shared/scenario/from-session/hand-events.ts";
 import { savedScenario } from "../../../../shared/scenario/from-session/saved-scenario.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { DrivenLab } from "./driven-lab.ts";
 
 const named = (lab: DrivenLab, wanted: string) => lab.recorded().filter(({ name }) => name === wanted);

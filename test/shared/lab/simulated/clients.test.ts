@@ -10,7 +10,7 @@ import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { faultLabel } from "../../../../shared/trace/fault-labels.ts";
 import { standingFaults } from "../../../../shared/trace/faults.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
-import { detailOf } from "../../../../shared/trace/typed.ts";
+import { detailOf } from "../../../../shared/events/typed.ts";
 import { exported, sessionOf } from "../../formats/export/sessions.ts";
 import { pictureOfRow } from "../../improvised/picture.ts";
 import { textsIn } from "../../pictures/story/draw-story.ts";

@@ -5,7 +5,7 @@ import { paramsOf } from "../../../../shared/contract/handlers.ts";
 import type { Pace } from "../../../../shared/contract/state.ts";
 import type { ClusterState } from "../../../../shared/lab/simulated/cluster.ts";
 import { SimulatedLab } from "../../../../shared/lab/simulated/lab.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 
 const stepMs = 10;
 const waitMsMax = 120_000;

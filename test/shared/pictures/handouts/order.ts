@@ -3,7 +3,7 @@ import { expect } from "vitest";
 import type { DiagramSource } from "../../../../shared/pictures/handouts/diagram/diagram.ts";
 import { storyOfPart } from "../../../../shared/pictures/part/story.ts";
 import type { Causality } from "../../../../shared/trace/causality.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import type { Reading, Sign } from "./reader.ts";
 
 /** The story only names the signs: the third one on a lane stands for the events of the lane's third step or death. */

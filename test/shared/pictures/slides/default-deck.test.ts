@@ -10,7 +10,7 @@ import type { Measure } from "../../../../shared/pictures/drawing/shapes.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { withVerdicts } from "../../../../shared/scenario/verdict-events.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
-import { type Detail, labLane } from "../../../../shared/trace/event.ts";
+import { type Detail, labLane } from "../../../../shared/events/event.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { textOf } from "../../../assets/scenarios.ts";
 import { eventOf } from "../../../renderer/fake-lab.ts";

@@ -14,7 +14,7 @@ import type { Scenario } from "../../../../shared/scenario/schema.ts";
 import type { WhatIf } from "../../../../shared/scenario/schema/what-if.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
 import { finish } from "../../../../shared/work.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { textOf } from "../../../assets/scenarios.ts";
 import { lessonFiles, whatIfOn } from "../../what-ifs/offers.ts";

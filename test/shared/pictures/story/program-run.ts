@@ -1,5 +1,5 @@
 /** Writes the events of a run of programs by hand. */
-import type { Detail, RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { Detail, RecordedEvent } from "../../../../shared/events/event.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 
 type Body = { readonly type: string } & Detail;

@@ -1,7 +1,7 @@
 /** The timeline draws the majorities on which a Raft cluster acts. */
 import { describe, expect, it } from "vitest";
 import type { Mark } from "../../../../shared/pictures/story/types.ts";
-import { fieldOf } from "../../../../shared/trace/typed.ts";
+import { fieldOf } from "../../../../shared/events/typed.ts";
 import { played } from "../../explain/causes/played.ts";
 import { storyOfKeys } from "./draw-story.ts";
 

@@ -1,5 +1,5 @@
 /** Writes the events of a run of real servers by hand. */
-import type { Detail, Json, RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { Detail, Json, RecordedEvent } from "../../../../shared/events/event.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 
 const nodes = ["A", "B", "C"];

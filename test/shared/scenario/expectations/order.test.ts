@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { ApplicationTrace, judged, verdictOf, type Wanted } from "./record.ts";
 
 /** Lesson 1. `isSendLost`: the record lacks the send of m2. */

@@ -11,7 +11,7 @@ import type {
   RunVerdict,
 } from "../../../../shared/scenario/run.types.ts";
 import { scenarioSchema, type ScenarioSource } from "../../../../shared/scenario/schema.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { TraceBuilder } from "../../trace/events.ts";
 
 interface Sent {

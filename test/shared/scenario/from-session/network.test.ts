@@ -6,7 +6,7 @@ import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import type { Scenario } from "../../../../shared/scenario/schema.ts";
 import { scenarioToYaml } from "../../../../shared/scenario/write.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
-import { labLane, type RecordedEvent } from "../../../../shared/trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../../shared/events/event.ts";
 import { foldNetwork, type NetworkState } from "../../../../shared/trace/network.ts";
 import { sweep } from "../../../sweep.ts";
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { HandEvents } from "../../../../shared/scenario/from-session/hand-events.ts";
 import { savedScenario } from "../../../../shared/scenario/from-session/saved-scenario.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
-import type { Detail, RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { Detail, RecordedEvent } from "../../../../shared/events/event.ts";
 
 type Line = readonly [at: number, node: string, name: string, detail?: Detail, about?: object];
 

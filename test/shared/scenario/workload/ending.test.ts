@@ -5,7 +5,7 @@ import { failed } from "../../../../shared/scenario/client-answers.ts";
 import { judge } from "../../../../shared/scenario/expectations/judge.ts";
 import type { CallAnswer, CallRecord, ClientCall } from "../../../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../../../shared/scenario/schema.ts";
-import type { Json } from "../../../../shared/trace/event.ts";
+import type { Json } from "../../../../shared/events/event.ts";
 import { ownWorkloadOf } from "../../../../shared/workloads/own.ts";
 import { played, scenarioOf } from "../../kinds/program/scenario/scenarios.ts";
 import { scenarioOf as systemScenario } from "../../kinds/system/scenario/scenarios.ts";

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { recordingOf } from "../../../../main/scenario/recorded-lesson.ts";
 import type { CommandParams } from "../../../../shared/contract/contract.ts";
 import { replay } from "../../../../shared/formats/recorded-lesson/replay.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { faultLabel } from "../../../../shared/trace/fault-labels.ts";
 import { standingFaults } from "../../../../shared/trace/faults.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";

@@ -1,7 +1,7 @@
 /** The events of a node that an operator must hear of, each as one sentence. */
 import { nodeOfMember } from "../../../../../shared/kinds/store/strong/charter.ts";
 import { listed } from "../../../../../shared/text/listed.ts";
-import type { NodeEventDetails } from "../../../../../shared/trace/names.ts";
+import type { NodeEventDetails } from "../../../../../shared/events/names.ts";
 import type { StoreEventDetails } from "../../../../../shared/kinds/store/trace/names.ts";
 import type { RaftEventDetails } from "../../../../../shared/kinds/store/trace/raft-names.ts";
 import type { Emitted } from "../../../../../shared/node/types.ts";

@@ -1,6 +1,6 @@
 /** Checks what a driver's functions return. */
 import { inspect } from "node:util";
-import type { Json } from "../../../../../shared/trace/event.ts";
+import type { Json } from "../../../../../shared/events/event.ts";
 import { resultBytesMax } from "./lab-object.ts";
 import type { ExportName } from "./messages.ts";
 

@@ -2,7 +2,7 @@
 import { Mistake } from "../../../../../shared/checks/own/mistake.ts";
 import type { SystemOutcome } from "../../../../../shared/kinds/system/types.ts";
 import { messageOf } from "../../../../../shared/text/phrases.ts";
-import type { Json } from "../../../../../shared/trace/event.ts";
+import type { Json } from "../../../../../shared/events/event.ts";
 import type { WorkloadDefinition } from "../../../../../shared/workloads/define.ts";
 import type { PlugIn } from "../../../../plug-ins/plug-in.ts";
 import type { Answers } from "../../workload/questions.ts";

@@ -13,9 +13,9 @@ import { asMessageId, type NodeId } from "../../../../ids.ts";
 import type { VectorClock } from "../../../../clock/vector-clock.ts";
 import { memoise } from "../../../../memoise.ts";
 import { Causality } from "../../../../trace/causality.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { EventLog } from "../../../../trace/event-log.ts";
-import { detailOf, fieldOf } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../../events/typed.ts";
 
 /** One broadcast on one node: sent by it, or delivered there. */
 export interface Delivery {

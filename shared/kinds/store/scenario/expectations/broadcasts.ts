@@ -5,7 +5,7 @@
  * broadcast was sent to a node but never delivered there, every delivery that must follow it breaks the rule too.
  */
 import type { NodeId } from "../../../../ids.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import {
   applicationIn,
   broadcastOf,
@@ -17,7 +17,7 @@ import { plural } from "../../../../text/phrases.ts";
 import { amountOf, rangeOf, verdictOn } from "../../../../scenario/expectations/ranges.ts";
 import { result } from "../../../../scenario/expectations/subject.ts";
 import type { Judge, Subject } from "./subject.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { detailOf } from "../../../../events/typed.ts";
 
 const proofMax = 100;
 

@@ -14,7 +14,7 @@ import type { CallRecord, ExpectationResult } from "../../../../scenario/run.typ
 import { commonRing } from "./replicas.ts";
 import { asResult, result } from "../../../../scenario/expectations/subject.ts";
 import { type Judge, membershipOf, type Subject } from "./subject.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { detailOf } from "../../../../events/typed.ts";
 
 const isMint = ({ call: { request } }: CallRecord) => request.kind === "act" && request.act.kind === "mint";
 

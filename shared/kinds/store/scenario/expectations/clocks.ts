@@ -1,6 +1,6 @@
 /** Expectations about the three clocks of the application: what each says about order, and what it does not. */
 import { format, type VectorClock } from "../../../../clock/vector-clock.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { applicationIn, lamportOf, vectorOf, wallOf } from "./application.ts";
 import { plural } from "../../../../text/phrases.ts";
 import {

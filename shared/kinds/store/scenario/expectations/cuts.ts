@@ -4,12 +4,12 @@
  */
 import type { MessageId } from "../../../../ids.ts";
 import { cutsIn, epochOfCut } from "../../trace/cuts.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
 import { plural } from "../../../../text/phrases.ts";
 import { result } from "../../../../scenario/expectations/subject.ts";
 import type { Judge } from "./subject.ts";
-import { fieldOf } from "../../../../trace/typed.ts";
+import { fieldOf } from "../../../../events/typed.ts";
 
 const text = "no message is sent after the cut of a snapshot and received before it";
 /** After these acts of the lab, a node cannot know that it has cut. */

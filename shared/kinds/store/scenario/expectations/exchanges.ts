@@ -3,7 +3,7 @@ import { plural } from "../../../../text/phrases.ts";
 import { rangeOf, verdictOn } from "../../../../scenario/expectations/ranges.ts";
 import { result } from "../../../../scenario/expectations/subject.ts";
 import type { Judge } from "./subject.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { detailOf } from "../../../../events/typed.ts";
 
 export const judgeExchange: Judge<"exchange"> = (
   { node, with: peer, nth, outcome, keys, hashes },

@@ -9,9 +9,9 @@
  * runs under its name. Nobody waits for a node that is taken out.
  */
 import type { Key } from "../../../../ids.ts";
-import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../../events/event.ts";
 import { holderOf, isEmptying } from "../../../../trace/holdings.ts";
-import { typed } from "../../../../trace/typed.ts";
+import { typed } from "../../../../events/typed.ts";
 
 interface Copies {
   readonly key: Key;

@@ -6,14 +6,14 @@
  * then, such as two leaders in one term.
  */
 import { checkRaft, type RaftFact } from "../../checks/raft.ts";
-import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../../events/event.ts";
 import type { RaftEventDetails } from "../../trace/raft-names.ts";
 import { type RaftEvent, raftEventOf } from "../raft-groups.ts";
 import type { Scenario } from "../../../../scenario/schema.ts";
 import { plural } from "../../../../text/phrases.ts";
 import { asResult, result } from "../../../../scenario/expectations/subject.ts";
 import type { Judge } from "./subject.ts";
-import { fieldOf, typed } from "../../../../trace/typed.ts";
+import { fieldOf, typed } from "../../../../events/typed.ts";
 
 type Source = Pick<RaftFact, "node" | "event">;
 

@@ -7,7 +7,7 @@
  * "Epidemic Algorithms", §1.3), and a slow machine does not change it.
  */
 import type { NodeId } from "../../../../ids.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { tellerOf } from "../../trace/beliefs.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
 import { listed } from "../../../../text/listed.ts";

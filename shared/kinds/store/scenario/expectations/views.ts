@@ -1,10 +1,10 @@
 /** The states of a member as another node saw them, from its "member" events. */
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
 import { listed } from "../../../../text/listed.ts";
 import { result } from "../../../../scenario/expectations/subject.ts";
 import type { Judge } from "./subject.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { detailOf } from "../../../../events/typed.ts";
 
 export const isBelief = (event: RecordedEvent, about: string) =>
   event.name === "member" && event.type === "local" && detailOf(event, "member").about === about;

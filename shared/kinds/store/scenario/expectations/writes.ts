@@ -12,13 +12,13 @@ import type { Access } from "../../checks/fresh-reads.ts";
 import { isNameOf, parseDot } from "../../../../clock/dotted.ts";
 import { emptyClock, merge, type VectorClock } from "../../../../clock/vector-clock.ts";
 import type { NodeId } from "../../../../ids.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { storeHistoryOf } from "../client.ts";
 import type { CallRecord } from "../../../../scenario/run.types.ts";
 import { isWrite } from "../../../../scenario/expectations/clients.ts";
 import { perSubject } from "../../../../scenario/expectations/subject.ts";
 import type { Subject } from "./subject.ts";
-import { detailOf, fieldOf } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../../events/typed.ts";
 
 /** The puts, gets and deletes in the order of invocation, each with its operation in the history. */
 export const dataCallsOf = perSubject(({ record }: Subject) => {

@@ -13,7 +13,7 @@ import { isStrong } from "../strong.ts";
 import type { Draw } from "../../../../draw.ts";
 import type { LoadWriter } from "../../../../scenario/workload/planned-load.ts";
 import { storeClient } from "../client.ts";
-import type { Json } from "../../../../trace/event.ts";
+import type { Json } from "../../../../events/event.ts";
 
 type Load = NonNullable<Scenario["load"]>;
 type Where = Partial<Mutable<Quorum>> & {

@@ -2,7 +2,7 @@
 import type { NodeId } from "../../../../ids.ts";
 import { type Box, cross, type Point, towards } from "../../../../pictures/drawing/shapes.ts";
 import { aimedAt, type ShapeBuilder, fonts } from "../../../../pictures/drawing/shape-builder.ts";
-import { fieldOf } from "../../../../trace/typed.ts";
+import { fieldOf } from "../../../../events/typed.ts";
 import type { Band, Bands } from "./bands.ts";
 import { isEnd, type Moment } from "./moments.ts";
 

@@ -5,7 +5,7 @@ import type { Illustration } from "../../../../pictures/handouts/episodes/illust
 import { nodeTone } from "../../../../pictures/story/tones.ts";
 import { listed } from "../../../../text/listed.ts";
 import { counted, percent, truncated, withCommas } from "../../../../text/phrases.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
 import { nodesLabel } from "../../../../trace/fault-labels.ts";
 import { modelAt } from "../../../../trace/model.ts";

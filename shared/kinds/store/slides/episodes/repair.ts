@@ -2,7 +2,7 @@
 import type { Key } from "../../../../ids.ts";
 import type { Illustration } from "../../../../pictures/handouts/episodes/illustration.ts";
 import { counted, truncated, withCommas } from "../../../../text/phrases.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
 import { modelAt } from "../../../../trace/model.ts";
 import { justBefore } from "../../../../trace/subject.ts";

@@ -4,7 +4,7 @@ import { Ring } from "../../ring/ring.ts";
 import { valueLabel } from "../../../../pictures/story/labels.ts";
 import { stepOf } from "../../../../pictures/story/steps.ts";
 import { dottedCopiesAt } from "../../trace/replicas/key-history.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import {
   type Branch,
   type ExchangeMessage,
@@ -16,7 +16,7 @@ import {
 } from "../../trace/exchange.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { detailOf } from "../../../../events/typed.ts";
 
 export interface TreeNode {
   readonly verdict: Verdict;

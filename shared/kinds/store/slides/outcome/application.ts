@@ -15,8 +15,8 @@ import { inTurn, listedOr, withVerb } from "../../../../pictures/slides/what-if/
 import { withOtherEnds } from "../../../../pictures/story/chosen.ts";
 import { labelled } from "../../../../scenario/match.ts";
 import { listed } from "../../../../text/listed.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
-import { fieldOf, isLocal } from "../../../../trace/typed.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
+import { fieldOf, isLocal } from "../../../../events/typed.ts";
 
 const textOf = (event: RecordedEvent): string => String(fieldOf(event, "text"));
 const textsIn = (events: readonly RecordedEvent[]): Result<string[]> => ({

@@ -13,8 +13,8 @@ import {
 import { timesText } from "../../../../pictures/slides/what-if/words.ts";
 import { listed } from "../../../../text/listed.ts";
 import { plural } from "../../../../text/phrases.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
-import { detailOf, fieldOf } from "../../../../trace/typed.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
+import { detailOf, fieldOf } from "../../../../events/typed.ts";
 import { tellerOf } from "../../trace/beliefs.ts";
 import { rumourOf } from "../spread/rounds.ts";
 

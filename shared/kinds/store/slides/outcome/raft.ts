@@ -18,8 +18,8 @@ import {
 } from "../../../../pictures/slides/what-if/topic.ts";
 import { stepOf } from "../../../../pictures/story/steps.ts";
 import { canonicalText } from "../../../../text/canonical.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
-import { detailOf, isLocal } from "../../../../trace/typed.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
+import { detailOf, isLocal } from "../../../../events/typed.ts";
 import { isStrong } from "../../scenario/strong.ts";
 import { countedAnswers } from "../../story/counted-answers.ts";
 import { strongValues } from "../../story/raft.ts";

@@ -1,13 +1,13 @@
 /** The members of a shot's first Raft group: the role and the vote of each, and the event that gave it to them. */
 import type { NodeId } from "../../../../ids.ts";
 import { type NodeTone, nodeTone } from "../../../../pictures/story/tones.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { modelAt } from "../../../../trace/model.ts";
 import { isDown, turnOf } from "../../../../trace/processes.ts";
 import { groupsOf } from "../../trace/raft/groups.ts";
 import type { RaftMember } from "../../trace/raft/state.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
-import { fieldOf } from "../../../../trace/typed.ts";
+import { fieldOf } from "../../../../events/typed.ts";
 
 export interface Actor {
   readonly node: NodeId;

@@ -6,7 +6,7 @@ import { type TextRun, heightOfLines } from "../../../../pictures/drawing/text.t
 import { type Box, middleOf, type Point } from "../../../../pictures/drawing/shapes.ts";
 import { boxOf, footHeight, type Grid } from "./draw-cells.ts";
 import type { LogTable } from "./log-table.ts";
-import { fieldOf } from "../../../../trace/typed.ts";
+import { fieldOf } from "../../../../events/typed.ts";
 import type { RaftBuilder } from "./builder.ts";
 import { type Remark, describeRemark } from "./remarks.ts";
 

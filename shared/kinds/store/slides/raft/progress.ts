@@ -8,7 +8,7 @@ import { duration } from "../../../../text/time.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
 import { roleSpans } from "../../trace/raft/role-spans.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
-import { detailOf, fieldOf } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../../events/typed.ts";
 import type { RaftBuilder } from "./builder.ts";
 
 interface Chip {

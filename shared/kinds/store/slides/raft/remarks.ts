@@ -1,10 +1,10 @@
 /** What a slide points at in a figure of Raft: words at a node, and messages between two nodes. */
 import type { Said } from "../../../../scenario/schema/pictures/diagram.ts";
 import { outcomeLabel, requestLabel } from "../../../../pictures/story/labels.ts";
-import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../../events/event.ts";
 import { filledIn } from "../../../../pictures/slides/diagram/fill-in.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
-import { fieldOf } from "../../../../trace/typed.ts";
+import { fieldOf } from "../../../../events/typed.ts";
 
 interface Message {
   readonly from: string;

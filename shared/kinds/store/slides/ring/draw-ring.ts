@@ -3,7 +3,7 @@ import type { NodeId } from "../../../../ids.ts";
 import { aimedAt, fonts, type ShapeBuilder } from "../../../../pictures/drawing/shape-builder.ts";
 import { type Look, onCircle, type Point } from "../../../../pictures/drawing/shapes.ts";
 import type { TextRun } from "../../../../pictures/drawing/text.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { placeDiscs, placeKeys } from "../../layout/ring.ts";
 import { type Arc, turnOf } from "../../ring/arcs.ts";
 import type { Band } from "../../ring/change.ts";

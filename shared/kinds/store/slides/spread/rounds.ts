@@ -2,7 +2,7 @@
 import type { NodeId } from "../../../../ids.ts";
 import { membershipWith } from "../../membership/settings.ts";
 import { isBelief, statusOf } from "../../scenario/expectations/views.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
 import { carries, tellerOf } from "../../trace/beliefs.ts";

@@ -9,10 +9,10 @@ import { inOrder, type Inquiry, is, say } from "../../../../explain/explanation.
 import { obstacleOn, obstacleSentences, outageOf } from "../../../../explain/causes/undelivered.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
-import { detailOf, isLab, isLocal } from "../../../../trace/typed.ts";
+import { detailOf, isLab, isLocal } from "../../../../events/typed.ts";
 import { explainSuspicion } from "./suspicion.ts";
 
 /** Why a node did not count on another one between two of its events of a request, as far as its beliefs tell. */

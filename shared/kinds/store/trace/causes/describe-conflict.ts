@@ -3,7 +3,7 @@ import { duration } from "../../../../text/time.ts";
 import type { Write } from "../../../../trace/versions.ts";
 import type { ConflictProof, Reason, Side } from "../conflict.ts";
 import { eventsOfKey } from "../../../../trace/subjects.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { describeWrite, describeVersion } from "../../../../trace/describe-version.ts";
 import { faultBetween } from "../../../../explain/causes/apart.ts";
 import { inOrder, type Inquiry, is, say } from "../../../../explain/explanation.ts";
@@ -11,7 +11,7 @@ import { obstacleOn, obstacleSentences } from "../../../../explain/causes/undeli
 import type { Claim } from "../../../../explain/claims/claim.ts";
 import { claiming, remark, type Sentence } from "../../../../explain/claims/sentence.ts";
 import { storing, writeClaims } from "../../../../explain/causes/writes.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { detailOf } from "../../../../events/typed.ts";
 
 /** `outcome`: what follows, unless both versions stay. */
 export function describeConflict(

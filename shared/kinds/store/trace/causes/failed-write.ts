@@ -3,10 +3,10 @@ import type { RequestId } from "../../../../ids.ts";
 import { type Inquiry, is } from "../../../../explain/explanation.ts";
 import { interruptionOf } from "../../../../explain/causes/unanswered.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { isReply, isRequest } from "../../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
-import { fieldOf } from "../../../../trace/typed.ts";
+import { fieldOf } from "../../../../events/typed.ts";
 import { nounOf } from "./write.ts";
 
 /** `version` tells it from the others, if the read found several. */

@@ -5,7 +5,7 @@ import type { Inquiry } from "../../../../explain/explanation.ts";
 import type { Write } from "../../../../trace/versions.ts";
 import type { Holding } from "../replicas/contexts.ts";
 import { keyPast, type KeyPast } from "../replicas/key-history.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { firstOfLab } from "../../../../trace/cluster.ts";
 import { flowOf, type RequestFlow } from "../flow.ts";
 import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
@@ -13,7 +13,7 @@ import { eventsOfKey, eventsOfRequest, holdingsOf } from "../../../../trace/subj
 import { OutlineFold } from "../../../../trace/outline/fold.ts";
 import { isReply } from "../../../../trace/requests.ts";
 import { copiesIn, reportOf } from "../replicas/reports.ts";
-import { detailOf, fieldOf } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../../events/typed.ts";
 
 export interface Acknowledged {
   readonly write: Write;

@@ -6,7 +6,7 @@ import type { Key } from "../../../../ids.ts";
 import { listed } from "../../../../text/listed.ts";
 import type { Write } from "../../../../trace/versions.ts";
 import { isSeen } from "../replicas/contexts.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
 import { describeVersion } from "../../../../trace/describe-version.ts";
 import { type Draft, inOrder, type Inquiry, is, say } from "../../../../explain/explanation.ts";
@@ -17,7 +17,7 @@ import { otherKeyOf } from "./other-key.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
 import { claiming, remark, type Sentence } from "../../../../explain/claims/sentence.ts";
 import { firstStored, writeClaims } from "../../../../explain/causes/writes.ts";
-import { detailOf, fieldOf } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../../events/typed.ts";
 
 const means: ReadonlyMap<string, string> = new Map([
   ["REPLICATE", "replication"],

@@ -2,7 +2,7 @@
 import type { Key } from "../../../../ids.ts";
 import { inOrder, type Inquiry, is } from "../../../../explain/explanation.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { eventsOfKey } from "../../../../trace/subjects.ts";
 import { strongVersions } from "../raft/versions.ts";
 

@@ -3,7 +3,7 @@ import type { Key } from "../../../../ids.ts";
 import { type Draft, type Inquiry, is } from "../../../../explain/explanation.ts";
 import type { Question } from "../../../../explain/causes/question.ts";
 import { describeVersion } from "../../../../trace/describe-version.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
 import { isRestated } from "../../../../trace/present.ts";
 import { beginsStrong, isReply, isRequest, requestOf } from "../../../../trace/requests.ts";
@@ -26,7 +26,7 @@ import { explainSuspicion, isSuspicion, rumourFor } from "./suspicion.ts";
 import { explainWrite } from "./write.ts";
 import { interruptionOf } from "../../../../explain/causes/unanswered.ts";
 import { claiming, remark } from "../../../../explain/claims/sentence.ts";
-import { detailOf, fieldOf, typed } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf, typed } from "../../../../events/typed.ts";
 import { stampsCompared } from "../../../../trace/write-stamps.ts";
 
 /** Names what an event finds, so that what several nodes report is listed once. Null when it finds nothing new. */

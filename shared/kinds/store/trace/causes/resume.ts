@@ -4,8 +4,8 @@ import { type Draft, type Inquiry, is } from "../../../../explain/explanation.ts
 import type { NodeId } from "../../../../ids.ts";
 import { listed } from "../../../../text/listed.ts";
 import { counted, withCommas } from "../../../../text/phrases.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
-import { detailOf, isLocal } from "../../../../trace/typed.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
+import { detailOf, isLocal } from "../../../../events/typed.ts";
 
 function keysIn(listing: RecordedEvent): number {
   const { held = [], more = 0 } = detailOf(listing, "recovered");

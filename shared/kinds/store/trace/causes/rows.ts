@@ -1,6 +1,6 @@
 /** Explains the store's rows of the outline that rest on several events: losses, stale reads, repairs, wipes and a resume. */
 import type { Draft, Inquiry } from "../../../../explain/explanation.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import type { OutlineRow } from "../../../../trace/outline/types.ts";
 import { keyStoryOf } from "./key-story.ts";
 import { explainLostWrite } from "./lost-write.ts";

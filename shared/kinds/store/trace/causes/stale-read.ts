@@ -17,7 +17,7 @@ import { flowOf } from "../flow.ts";
 import { type Acknowledged, type Answer, keyStoryOf, type Read } from "./key-story.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { detailOf } from "../../../../events/typed.ts";
 
 export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowledged): Draft {
   const { key, node } = read.flow;

@@ -1,6 +1,6 @@
 /** Explains strong requests: who stored a write, where a value came from, and why a read that skipped the leader was stale. */
 import type { Key } from "../../../../ids.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { lowerBound } from "../../../../trace/event-log.ts";
 import { type StrongFlow, strongFlowOf } from "../raft/flow.ts";
 import { formatIndex, indexIn, numberIn } from "../raft/state.ts";
@@ -10,7 +10,7 @@ import { nodeList } from "../../../../explain/causes/cause.ts";
 import { distinct, type Draft, inOrder, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { obstacleOn, obstacleSentences } from "../../../../explain/causes/undelivered.ts";
 import { claiming, remark, type Sentence } from "../../../../explain/claims/sentence.ts";
-import { detailOf, fieldOf } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../../events/typed.ts";
 import { describeFailedWrite } from "./failed-write.ts";
 import { otherKeyOf } from "./other-key.ts";
 import { nounOf } from "./write.ts";

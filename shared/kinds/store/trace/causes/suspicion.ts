@@ -4,7 +4,7 @@
  */
 import { listed } from "../../../../text/listed.ts";
 import { duration } from "../../../../text/time.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { distinct, type Draft, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import {
   type Obstacle,
@@ -16,7 +16,7 @@ import { blindSpot } from "../../../../trace/gaps.ts";
 import { isRestated } from "../../../../trace/present.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
 import { claiming, remark, type Sentence } from "../../../../explain/claims/sentence.ts";
-import { detailOf, fieldOf } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../../events/typed.ts";
 import { handPeriod } from "../../../../trace/hand.ts";
 
 const statusOf = (event: RecordedEvent) => detailOf(event, "member").status ?? null;

@@ -13,8 +13,8 @@ import {
   stallOf,
 } from "../../../../explain/causes/undelivered.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
+import { detailOf } from "../../../../events/typed.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
 import { eventsOfKey, eventsOfRequest } from "../../../../trace/subjects.ts";
 import type { Leg, RequestFlow } from "../flow.ts";

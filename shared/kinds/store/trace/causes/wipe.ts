@@ -6,10 +6,10 @@ import type { Key } from "../../../../ids.ts";
 import { listed } from "../../../../text/listed.ts";
 import { counted, truncated } from "../../../../text/phrases.ts";
 import { duration } from "../../../../text/time.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
 import { outlineOf } from "../../../../trace/outline/outline.ts";
-import { isLocal } from "../../../../trace/typed.ts";
+import { isLocal } from "../../../../events/typed.ts";
 import { describeCarrier } from "../replicas/carriers.ts";
 import { type Wiped, wipedBy } from "../replicas/wipe.ts";
 

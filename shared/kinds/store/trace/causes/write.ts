@@ -4,10 +4,10 @@ import { type Draft, inOrder, type Inquiry, is } from "../../../../explain/expla
 import { explainUndelivered, namesFault } from "../../../../explain/causes/undelivered.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { detailOf } from "../../../../events/typed.ts";
 import type { RequestFlow } from "../flow.ts";
 import { avoidanceOf } from "./absence.ts";
 

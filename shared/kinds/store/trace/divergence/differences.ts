@@ -7,13 +7,13 @@
  * Where a copy is unknown, a comparison that the two nodes made themselves can still prove that they are equal.
  */
 import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
 import { eventsOfRequest, exchangeEvents } from "../../../../trace/subjects.ts";
 import { type Change, type StoredDots, type Ledger, ledgerOf } from "../replicas/ledger.ts";
 import { isOwnedBy, type Pair, type LeafPosition, type Placement, type Range } from "./placement.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { detailOf } from "../../../../events/typed.ts";
 import { handPeriod, momentAfter } from "../../../../trace/hand.ts";
 
 type KeyVerdict = "equal" | "differs" | "under way" | "unknown";

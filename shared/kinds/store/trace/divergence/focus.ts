@@ -6,7 +6,7 @@
  * else two equal replicas. Among equals, the pair that was shown before stays, so that the picture is steady.
  */
 import type { Key, TimeMs } from "../../../../ids.ts";
-import { texts } from "../../../../trace/detail.ts";
+import { texts } from "../../../../events/detail.ts";
 import { type MerkleExchange, exchangesAt, foundIn, type ExchangeMessage } from "../exchange.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
 import type { SessionModel } from "../../../../trace/model.ts";
@@ -22,7 +22,7 @@ import {
   type Placement,
   placementIn,
 } from "./placement.ts";
-import { fieldOf } from "../../../../trace/typed.ts";
+import { fieldOf } from "../../../../events/typed.ts";
 import { refillOf } from "../owners.ts";
 import { changesUntil } from "../ring/changes.ts";
 import { type Repair, repairWith } from "./repair.ts";

@@ -1,10 +1,10 @@
 /** The rows of conflicts. What several replicas report is listed once. */
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { type Copies, keysMax } from "../../../../trace/outline/copies.ts";
 import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";
 import { rowOf } from "../../../../trace/outline/rows.ts";
 import { isRestated } from "../../../../trace/present.ts";
-import { detailOf, fieldOf } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../../events/typed.ts";
 
 /** So many conflicts of a key are remembered. */
 const listedMax = 16;

@@ -3,11 +3,11 @@
  * leader begins at the fault that struck the last one, or else when that one stepped down or was first missed.
  */
 import type { TimeMs } from "../../../../ids.ts";
-import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../../events/event.ts";
 import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";
 import { rowOf } from "../../../../trace/outline/rows.ts";
 import { isRestated } from "../../../../trace/present.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { detailOf } from "../../../../events/typed.ts";
 
 interface Office {
   readonly node: string;

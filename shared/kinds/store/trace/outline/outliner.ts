@@ -1,11 +1,11 @@
 /** The outline of the store. */
-import { isRecord } from "../../../../trace/detail.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import { isRecord } from "../../../../events/detail.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { Copies } from "../../../../trace/outline/copies.ts";
 import type { Outliner } from "../../../../trace/outline/kind.ts";
 import { plainOutliner } from "../../../../trace/outline/plain.ts";
 import { keyOutcome, keyTitle } from "../../../../trace/key-requests.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { detailOf } from "../../../../events/typed.ts";
 import { keptApartName } from "../divergence/kept-apart.ts";
 import { reportingEvents } from "../replicas/reports.ts";
 import { conflictWatcher } from "./conflicts.ts";

@@ -5,14 +5,14 @@
  */
 import type { Key, TimeMs } from "../../../../ids.ts";
 import { plural } from "../../../../text/phrases.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { nodesLabel } from "../../../../trace/fault-labels.ts";
 import { type Copies, keysMax } from "../../../../trace/outline/copies.ts";
 import type { Table } from "../../../../trace/outline/journal.ts";
 import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";
 import { reaching, rowOf } from "../../../../trace/outline/rows.ts";
 import type { Upkeep } from "../../../../trace/outline/types.ts";
-import { detailOf, isLab } from "../../../../trace/typed.ts";
+import { detailOf, isLab } from "../../../../events/typed.ts";
 import { refillAfter } from "../owners.ts";
 import { inferReason } from "../replicas/old-recordings.ts";
 import { type CopyReport, type Reason, type Report, reportOf } from "../replicas/reports.ts";

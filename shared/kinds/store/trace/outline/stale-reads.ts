@@ -1,9 +1,9 @@
 /** The stale reads of eventual keys: no replica that answered had a write which was acknowledged before the read began. */
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { type Copies, isAmong, type KeyState, type Write } from "../../../../trace/outline/copies.ts";
 import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";
 import { isStrongAsked, valueAsked, valuesRead } from "../../../../trace/key-requests.ts";
-import { fieldOf } from "../../../../trace/typed.ts";
+import { fieldOf } from "../../../../events/typed.ts";
 
 interface Read {
   readonly asked: RecordedEvent;

@@ -7,7 +7,7 @@
 import { nodeOf } from "../../../../clock/dotted.ts";
 import type { TimeMs } from "../../../../ids.ts";
 import { none } from "../../../../lists.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
 import {
   type Copies,
@@ -20,7 +20,7 @@ import {
 } from "../../../../trace/outline/copies.ts";
 import type { Table } from "../../../../trace/outline/journal.ts";
 import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";
-import { type DetailOf, detailOf, fieldOf } from "../../../../trace/typed.ts";
+import { type DetailOf, detailOf, fieldOf } from "../../../../events/typed.ts";
 import { isSeen, partsOf, seenOf } from "../replicas/contexts.ts";
 import { inferStored } from "../replicas/old-recordings.ts";
 import { type CopyReport, type Report, reportOf } from "../replicas/reports.ts";

@@ -6,15 +6,15 @@
  * group, term, index and round.
  */
 import type { NodeId, RequestId } from "../../../../ids.ts";
-import { texts } from "../../../../trace/detail.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import { texts } from "../../../../events/detail.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { type EventLog, lowerBound, programOrder } from "../../../../trace/event-log.ts";
 import { modelAt } from "../../../../trace/model.ts";
 import { beginsStrong, type Flow, type FlowStep, isReply } from "../../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
 import { groupOfKey } from "./groups.ts";
 import { formatIndex, indexIn, numberIn } from "./state.ts";
-import { detailOf, fieldOf } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../../events/typed.ts";
 import { handPeriod, momentAfter } from "../../../../trace/hand.ts";
 
 export interface StrongFlow extends Flow {

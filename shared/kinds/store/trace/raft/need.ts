@@ -1,13 +1,13 @@
 /** What an open strong request still needs: a leader, a majority, or the news of either. */
 import type { TimeMs } from "../../../../ids.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
 import { handPeriod, momentAfter } from "../../../../trace/hand.ts";
 import { modelAt } from "../../../../trace/model.ts";
 import { isDown } from "../../../../trace/processes.ts";
 import type { Need, OpenRequest } from "../../../../trace/reader.ts";
 import { requestOf } from "../../../../trace/requests.ts";
-import { detailOf, fieldOf } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../../events/typed.ts";
 import { type StrongFlow, strongFlowOf } from "./flow.ts";
 import { matchOf, nodeOf, type RaftMember } from "./state.ts";
 

@@ -1,6 +1,6 @@
 /** The words for the reason that a node has recorded when it refused a vote or a pre-vote. */
-import type { RecordedEvent } from "../../../../trace/event.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
+import { detailOf } from "../../../../events/typed.ts";
 import type { VoteRefusal } from "../../raft/types.ts";
 
 const words: Readonly<Record<VoteRefusal, { readonly label: string; readonly clause: string }>> = {

@@ -1,7 +1,7 @@
 /** The spans of time in which each node was a leader, a candidate or a pre-candidate, by its own belief. */
 import type { NodeId, TimeMs } from "../../../../ids.ts";
 import { memoise } from "../../../../memoise.ts";
-import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../../events/event.ts";
 import { Following, type EventLog, insertSorted, timeOrder } from "../../../../trace/event-log.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
 import { isDown, turnOf } from "../../../../trace/processes.ts";

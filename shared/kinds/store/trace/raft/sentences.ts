@@ -1,9 +1,9 @@
 /** The events and messages of Raft in plain sentences, and in a few words for the timeline. */
 import { listed } from "../../../../text/listed.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { withRefusal } from "./refusals.ts";
 import { formatIndex, indexIn, nodeIn, numberIn, roleIn } from "./state.ts";
-import { detailOf, type FieldName, fieldOf, typed } from "../../../../trace/typed.ts";
+import { detailOf, type FieldName, fieldOf, typed } from "../../../../events/typed.ts";
 
 const describeEntry = (first: number, count: number): string =>
   count === 1

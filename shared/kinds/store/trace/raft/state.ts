@@ -5,9 +5,9 @@
  * with the texts of only its newest entries, so the state stays small however long the log gets.
  */
 import type { NodeId, TimeMs } from "../../../../ids.ts";
-import { number } from "../../../../trace/detail.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
-import { type DetailOf, detailOf, type FieldName, fieldOf, typed } from "../../../../trace/typed.ts";
+import { number } from "../../../../events/detail.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
+import { type DetailOf, detailOf, type FieldName, fieldOf, typed } from "../../../../events/typed.ts";
 import { isTurnOfTime } from "../../../../trace/hand.ts";
 
 export type RaftRole = NonNullable<DetailOf<"raft-role">["role"]>;

@@ -1,14 +1,14 @@
 /** The versions of a strong key. Every node applies the same log, so its commit index says which version it has. */
 import type { Key, RequestId, TimeMs } from "../../../../ids.ts";
-import { text } from "../../../../trace/detail.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import { text } from "../../../../events/detail.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { type EventLog, naturalOrder } from "../../../../trace/event-log.ts";
 import { reportedGroups } from "../../../../trace/holdings.ts";
 import { eventsOfKey, eventsOfRequest, listingsFor } from "../../../../trace/subjects.ts";
 import type { Copy, KeyCopies, Write } from "../../../../trace/versions.ts";
 import { groupOfKey } from "./groups.ts";
 import type { RaftMember, RaftState } from "./state.ts";
-import { detailOf, fieldOf } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../../events/typed.ts";
 
 export interface StrongVersion {
   readonly index: number;

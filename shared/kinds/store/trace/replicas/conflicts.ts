@@ -5,7 +5,7 @@
  * on its disk. A former owner may keep old siblings until its cleanup, but no read asks it.
  */
 import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { type CopyReport, reportOf } from "./reports.ts";
 
 export interface ModelConflict {

@@ -1,6 +1,6 @@
 /** Dots and contexts as events write them. */
-import type { RecordedEvent } from "../../../../trace/event.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
+import { detailOf } from "../../../../events/typed.ts";
 
 /** The writes that a reader or replica has seen, as a counter for each node. */
 export type Context = ReadonlyMap<string, number>;

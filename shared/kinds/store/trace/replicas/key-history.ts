@@ -7,7 +7,7 @@
  */
 import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
 import { none } from "../../../../lists.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { type EventLog, lowerBound, naturalOrder, timeOrder } from "../../../../trace/event-log.ts";
 import { reportedContext, reportedValues } from "../../../../trace/holdings.ts";
 import { firstOfLab } from "../../../../trace/cluster.ts";
@@ -23,7 +23,7 @@ import {
   type Write,
   writeOf,
 } from "../../../../trace/versions.ts";
-import { detailOf, isLocal } from "../../../../trace/typed.ts";
+import { detailOf, isLocal } from "../../../../events/typed.ts";
 import { type Context, type Holding, isSeen, merged, noContext, partsOf, seenOf } from "./contexts.ts";
 import { inferHandover, inferStored } from "./old-recordings.ts";
 import { copiesIn, type CopyReport, ownCopyIn, type Report, reportOf } from "./reports.ts";

@@ -12,7 +12,7 @@ import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
 import { none } from "../../../../lists.ts";
 import { oncePer } from "../../../../memoise.ts";
 import { isJoined } from "../../../../trace/cluster.ts";
-import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../../events/event.ts";
 import {
   Following,
   type EventLog,
@@ -24,7 +24,7 @@ import {
 import { holderOf, isEmptying } from "../../../../trace/holdings.ts";
 import { packedIn } from "../../../../trace/state.ts";
 import { justBefore } from "../../../../trace/subject.ts";
-import { detailOf, fieldOf } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../../events/typed.ts";
 import type { Carrier } from "../../../../trace/versions.ts";
 import { dottedCopiesAt } from "./key-history.ts";
 import { inferReason } from "./old-recordings.ts";

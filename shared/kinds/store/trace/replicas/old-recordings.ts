@@ -2,9 +2,9 @@
  * What recordings of 0.6.0 and earlier leave out of their reports, inferred from the events around them: the versions
  * after a handover, and the reason of a change.
  */
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { type EventLog, lowerBound, programOrder, timeOrder } from "../../../../trace/event-log.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { detailOf } from "../../../../events/typed.ts";
 import { type Holding, isSeen } from "./contexts.ts";
 import type { Reason } from "./reports.ts";
 

@@ -8,10 +8,10 @@
 import type { Key, NodeId } from "../../../../ids.ts";
 import { none } from "../../../../lists.ts";
 import { oncePer } from "../../../../memoise.ts";
-import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../../events/event.ts";
 import { holderOf, isEmptying } from "../../../../trace/holdings.ts";
-import type { StoreReason } from "../../../../trace/names.ts";
-import { type DetailOf, detailOf, typed } from "../../../../trace/typed.ts";
+import type { StoreReason } from "../../../../events/names.ts";
+import { type DetailOf, detailOf, typed } from "../../../../events/typed.ts";
 
 export interface CopyReport {
   readonly key: Key;

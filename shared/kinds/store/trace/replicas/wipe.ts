@@ -1,10 +1,10 @@
 /** What a wipe took from a node, and what came back before its disk was replaced again or the node was removed. */
 import type { Key, TimeMs } from "../../../../ids.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { type EventLog, naturalOrder, timeOrder } from "../../../../trace/event-log.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
 import { justBefore } from "../../../../trace/subject.ts";
-import { isLab } from "../../../../trace/typed.ts";
+import { isLab } from "../../../../events/typed.ts";
 import { type Change, ledgerOf } from "./ledger.ts";
 
 export interface Wiped {

@@ -1,11 +1,11 @@
 /** What one write replaces, and which of the newest versions it has not seen. */
 import type { ConflictStrategy } from "../../replication/settings.ts";
 import { asKey } from "../../../../ids.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
 import { modelAt } from "../../../../trace/model.ts";
 import { eventsOfKey } from "../../../../trace/subjects.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { detailOf } from "../../../../events/typed.ts";
 import { type Content, contentOf } from "../../../../trace/versions.ts";
 import { firstStored } from "../../../../trace/write-stamps.ts";
 import { Strategies } from "../../replication/strategies/behaviours.ts";

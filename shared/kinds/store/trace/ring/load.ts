@@ -1,10 +1,10 @@
 /** The load of each node: the keys that it owns, the keys that it stores, and the requests that it has served. */
 import type { NodeId, RequestId, TimeMs } from "../../../../ids.ts";
 import { oncePer } from "../../../../memoise.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { type EventLog, Following, insertSorted, lowerBound } from "../../../../trace/event-log.ts";
 import type { SessionModel } from "../../../../trace/model.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { detailOf } from "../../../../events/typed.ts";
 import { Ring } from "../../ring/ring.ts";
 import { ledgerOf } from "../replicas/ledger.ts";
 import { type Replication, ringNodes } from "../owners.ts";

@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
-import type { Json, RecordedEvent } from "../../../../../shared/trace/event.ts";
+import type { Json, RecordedEvent } from "../../../../../shared/events/event.ts";
 import { eventually, type RunningLab } from "../../../lab/running-lab.ts";
 
 export const probe = `import { algorithm } from "lightcone";

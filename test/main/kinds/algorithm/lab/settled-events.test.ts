@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { SettledEvents } from "../../../../../main/kinds/algorithm/lab/settled-events.ts";
-import type { RecordedEvent } from "../../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../../shared/events/event.ts";
 
 const event = (node: string, at: number, more: object = {}) =>
   ({ id: at, node, at, type: "local", name: "state", ...more }) as RecordedEvent;

@@ -9,7 +9,7 @@ import type { HostOptions } from "../../../../../main/kinds/program/lab/host.ts"
 import { Sessions } from "../../../../../main/sessions/sessions.ts";
 import { programNodes, type ProgramSettings } from "../../../../../shared/kinds/program/settings.ts";
 import type { ProgramRequest } from "../../../../../shared/kinds/program/types.ts";
-import type { RecordedEvent } from "../../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../../shared/events/event.ts";
 
 export const puppet = [process.execPath, join(import.meta.dirname, "puppet.mjs")];
 

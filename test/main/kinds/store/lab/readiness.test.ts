@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { Readiness } from "../../../../../shared/kinds/store/lab/readiness.ts";
 import type { NodeStatus } from "../../../../../shared/contract/state.ts";
 import { asNodeId } from "../../../../../shared/ids.ts";
-import type { RecordedEvent } from "../../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../../shared/events/event.ts";
 import { RunningLab } from "../../../lab/running-lab.ts";
 
 type Said = readonly [node: string, name: string, about?: string, word?: string];

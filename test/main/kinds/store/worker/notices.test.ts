@@ -4,7 +4,7 @@ import { withoutNotices } from "../../../../../main/terminal/notices.ts";
 import { Notices } from "../../../../../main/kinds/store/worker/notices/notices.ts";
 import { OneWay } from "../../../../../main/kinds/store/worker/notices/one-way.ts";
 import { asNodeId } from "../../../../../shared/ids.ts";
-import type { Detail } from "../../../../../shared/trace/event.ts";
+import type { Detail } from "../../../../../shared/events/event.ts";
 import type { Emitted } from "../../../../../shared/node/types.ts";
 
 const event = (name: string, detail: Detail): Emitted => ({

@@ -10,7 +10,7 @@ import { SystemBackend } from "../../../../../main/kinds/system/lab/backend.ts";
 import type { HostOptions } from "../../../../../main/kinds/system/lab/host.ts";
 import { Sessions } from "../../../../../main/sessions/sessions.ts";
 import type { systemSchema } from "../../../../../shared/kinds/system/schema.ts";
-import type { RecordedEvent } from "../../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../../shared/events/event.ts";
 
 export type SystemFile = Partial<z.input<typeof systemSchema>>;
 

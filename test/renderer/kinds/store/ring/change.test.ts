@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { changeAt, nextName } from "../../../../../renderer/kinds/store/ring/change.ts";
 import { changesUntil } from "../../../../../shared/kinds/store/trace/ring/changes.ts";
-import { type Detail, labLane } from "../../../../../shared/trace/event.ts";
+import { type Detail, labLane } from "../../../../../shared/events/event.ts";
 import { modelAt } from "../../../../../shared/trace/model.ts";
 import { recorded, TraceBuilder } from "../../../../shared/trace/events.ts";
 

@@ -1,7 +1,7 @@
 /** Makes up what really happened in a system of services, and the spans that its processes would write about it. */
 import type { Span } from "../../../../../shared/formats/import/spans/span.ts";
 import { createRandom } from "../../../../../shared/random.ts";
-import type { Detail } from "../../../../../shared/trace/event.ts";
+import type { Detail } from "../../../../../shared/events/event.ts";
 import { span } from "./spans.ts";
 
 interface Process {

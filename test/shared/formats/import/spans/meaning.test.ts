@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { readExecutions } from "../../../../../shared/formats/import/read.ts";
 import type { Span } from "../../../../../shared/formats/import/spans/span.ts";
-import type { Detail } from "../../../../../shared/trace/event.ts";
+import type { Detail } from "../../../../../shared/events/event.ts";
 import {
   failureOf,
   guessedOrder,

@@ -3,7 +3,7 @@ import { surestWay } from "../../../../../shared/explain/causes/guesses.ts";
 import { type Execution, executionOf } from "../../../../../shared/formats/import/execution.ts";
 import { draftsOfSpans } from "../../../../../shared/formats/import/spans/drafts.ts";
 import type { Span } from "../../../../../shared/formats/import/spans/span.ts";
-import type { Detail, TraceEvent } from "../../../../../shared/trace/event.ts";
+import type { Detail, TraceEvent } from "../../../../../shared/events/event.ts";
 import { guessedMessage } from "../../../../../shared/trace/imported.ts";
 import { recorded } from "../../../trace/events.ts";
 

@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { surestWay } from "../../../../../shared/explain/causes/guesses.ts";
-import type { TraceEvent } from "../../../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../../../shared/events/event.ts";
 import {
   guessedMessage,
   guessedOrder,

@@ -2,9 +2,9 @@
 import type { Algorithm } from "../../../../../shared/kinds/algorithm/define.ts";
 import type { Variant } from "../../../../../shared/kinds/algorithm/scenario/default.ts";
 import type { AnyNode, LoadedAlgorithm } from "../../../../../shared/kinds/algorithm/types.ts";
-import type { RecordedEvent } from "../../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../../shared/events/event.ts";
 import type { EventLog } from "../../../../../shared/trace/event-log.ts";
-import { detailOf, isLocal } from "../../../../../shared/trace/typed.ts";
+import { detailOf, isLocal } from "../../../../../shared/events/typed.ts";
 
 type Handler = (node: AnyNode, ...given: unknown[]) => unknown;
 

@@ -8,8 +8,8 @@ import { infoOf } from "../../../../../shared/kinds/algorithm/info.ts";
 import { inOrder, neighboursOf } from "../../../../../shared/kinds/algorithm/members.ts";
 import { firstSnapshot } from "../../../../../shared/kinds/algorithm/snapshot.ts";
 import { canonicalText } from "../../../../../shared/text/canonical.ts";
-import type { Json } from "../../../../../shared/trace/event.ts";
-import { detailOf, isLab, isLocal } from "../../../../../shared/trace/typed.ts";
+import type { Json } from "../../../../../shared/events/event.ts";
+import { detailOf, isLab, isLocal } from "../../../../../shared/events/typed.ts";
 import type { Story } from "./wrong.ts";
 
 type Handler = (node: object, ...given: unknown[]) => unknown;

@@ -1,6 +1,6 @@
 /** Answers that contradict each other: of echo, unique-ids, lin-kv, transactions and Kafka. */
 import { expect, it } from "vitest";
-import type { Json } from "../../../../../shared/trace/event.ts";
+import type { Json } from "../../../../../shared/events/event.ts";
 import { expectTranscripts, Stage } from "./stage.ts";
 
 const generate = { kind: "generate" };

@@ -1,6 +1,6 @@
 /** How an element of a set was lost, for each way to lose one and each way to write it into a body. */
 import { expect, it } from "vitest";
-import type { Detail } from "../../../../../shared/trace/event.ts";
+import type { Detail } from "../../../../../shared/events/event.ts";
 import { expectTranscripts, Stage } from "./stage.ts";
 
 type Wording = (value: number) => Detail;

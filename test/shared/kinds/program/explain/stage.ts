@@ -12,7 +12,7 @@ import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { programNodes } from "../../../../../shared/kinds/program/settings.ts";
 import type { Completion, ProgramRequest } from "../../../../../shared/kinds/program/types.ts";
 import { protocols } from "../../../../../shared/kinds/program/protocols/all.ts";
-import type { Detail, Json, RecordedEvent } from "../../../../../shared/trace/event.ts";
+import type { Detail, Json, RecordedEvent } from "../../../../../shared/events/event.ts";
 import { type Proof, resultFieldsOf } from "../../../../../shared/trace/proof.ts";
 import { ProgramRun } from "../../../pictures/story/program-run.ts";
 import type { WorkloadName } from "../../../../../shared/workloads/all.ts";

@@ -5,7 +5,7 @@ import type { ProgramRequest } from "../../../../../shared/kinds/program/types.t
 import { failed } from "../../../../../shared/scenario/client-answers.ts";
 import { judge } from "../../../../../shared/scenario/expectations/judge.ts";
 import type { CallAnswer, ClientCall } from "../../../../../shared/scenario/run.types.ts";
-import type { Detail, RecordedEvent } from "../../../../../shared/trace/event.ts";
+import type { Detail, RecordedEvent } from "../../../../../shared/events/event.ts";
 import { answered, played, scenarioOf } from "./scenarios.ts";
 
 interface Case {

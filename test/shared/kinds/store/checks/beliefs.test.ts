@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { checkBeliefs } from "../../../../../shared/kinds/store/checks/beliefs.ts";
 import { asNodeId } from "../../../../../shared/ids.ts";
-import type { TraceEvent } from "../../../../../shared/trace/event.ts";
+import type { TraceEvent } from "../../../../../shared/events/event.ts";
 
 const believed = (...changes: [status: string, incarnation: number, life?: number][]): TraceEvent[] =>
   changes.map(([status, incarnation, life = 1], index) => ({

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { checkAccuracy, checkCompleteness } from "../../../../../shared/kinds/store/checks/membership.ts";
 import { asNodeId } from "../../../../../shared/ids.ts";
-import { type Detail, labLane, type RecordedEvent } from "../../../../../shared/trace/event.ts";
+import { type Detail, labLane, type RecordedEvent } from "../../../../../shared/events/event.ts";
 
 const bounds = { settleMs: 1_000, noticeMs: 3_000, slowMs: 50 };
 

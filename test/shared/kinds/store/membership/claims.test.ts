@@ -9,7 +9,7 @@ import {
 import { Membership } from "../../../../../shared/kinds/store/membership/membership.ts";
 import { membershipPresets } from "../../../../../shared/kinds/store/membership/presets.ts";
 import type { Claim, MembershipEffects } from "../../../../../shared/kinds/store/membership/types.ts";
-import type { MemberStatus } from "../../../../../shared/trace/names.ts";
+import type { MemberStatus } from "../../../../../shared/events/names.ts";
 import { randomFrom } from "./driver.ts";
 
 const statuses: readonly MemberStatus[] = ["alive", "suspect", "dead", "left"];

@@ -12,7 +12,7 @@ import type {
   MembershipEffects,
   MembershipMessage,
 } from "../../../../../shared/kinds/store/membership/types.ts";
-import type { MemberStatus } from "../../../../../shared/trace/names.ts";
+import type { MemberStatus } from "../../../../../shared/events/names.ts";
 import type { Destination } from "../../../../../shared/node/types.ts";
 import { DeliveryQueue } from "../delivery-queue.ts";
 

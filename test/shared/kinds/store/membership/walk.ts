@@ -21,7 +21,7 @@ import type {
   MembershipEffects,
   MembershipMessage,
 } from "../../../../../shared/kinds/store/membership/types.ts";
-import type { MemberStatus } from "../../../../../shared/trace/names.ts";
+import type { MemberStatus } from "../../../../../shared/events/names.ts";
 import { randomFrom } from "./driver.ts";
 
 function parseClaim(text: string): Claim {

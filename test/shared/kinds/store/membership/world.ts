@@ -20,7 +20,7 @@ import type {
   MembershipMessage,
   Preset,
 } from "../../../../../shared/kinds/store/membership/types.ts";
-import type { MemberStatus } from "../../../../../shared/trace/names.ts";
+import type { MemberStatus } from "../../../../../shared/events/names.ts";
 import { createRandom } from "../../../../../shared/random.ts";
 import { Streams } from "../../../../../shared/simulation/streams.ts";
 import { epochMs, usOf, VirtualTime } from "../../../../../shared/simulation/virtual-time.ts";

@@ -8,7 +8,7 @@ import {
   proofOf,
   questionOf,
 } from "../../../../../shared/kinds/store/trace/conflict.ts";
-import { text, texts } from "../../../../../shared/trace/detail.ts";
+import { text, texts } from "../../../../../shared/events/detail.ts";
 import type { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { recorded, TraceBuilder } from "../../../trace/events.ts";
 import { Driver, nodes, play, story } from "../../../trace/simulated.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { asKey, asNodeId } from "../../../../../shared/ids.ts";
 import { Ring } from "../../../../../shared/kinds/store/ring/ring.ts";
-import type { Detail } from "../../../../../shared/trace/event.ts";
+import type { Detail } from "../../../../../shared/events/event.ts";
 import {
   type Branch,
   type MerkleExchange,

@@ -4,7 +4,7 @@ import { bands } from "../../../../../shared/trace/bands.ts";
 import { Causality } from "../../../../../shared/trace/causality.ts";
 import { Inquiry } from "../../../../../shared/explain/explanation.ts";
 import { questionsAbout } from "../../../../../shared/explain/causes/questions.ts";
-import type { RecordedEvent } from "../../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../../shared/events/event.ts";
 import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { excerptOf } from "../../../../../shared/trace/excerpt.ts";
 import { heldAmount } from "../../../../../shared/kinds/system/trace/held.ts";

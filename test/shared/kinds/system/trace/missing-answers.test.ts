@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { describeMissingAnswer } from "../../../../../shared/kinds/system/trace/missing-answers.ts";
-import type { Detail } from "../../../../../shared/trace/event.ts";
+import type { Detail } from "../../../../../shared/events/event.ts";
 import { SystemRun } from "../../../pictures/story/system-run.ts";
 
 it("says “no answer” only where the lab would have seen one", () => {

@@ -4,7 +4,7 @@ import { Inquiry } from "../../../../../shared/explain/explanation.ts";
 import { explainPath } from "../../../../../shared/explain/causes/path.ts";
 import { findingsOf, questionsAbout } from "../../../../../shared/explain/causes/questions.ts";
 import { finish } from "../../../../../shared/work.ts";
-import type { RecordedEvent } from "../../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../../shared/events/event.ts";
 import { outlineOf } from "../../../../../shared/trace/outline/outline.ts";
 import { blindnessOf } from "../../../../../shared/trace/outside.ts";
 import { sentenceOf } from "../../../../../shared/trace/sentences.ts";

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { foldSteps, touching } from "../../../../../shared/explain/steps/fold.ts";
 import type { Candidate, TracedOperation } from "../../../../../shared/explain/steps/source.ts";
 import { systemSteps } from "../../../../../shared/kinds/system/trace/steps.ts";
-import type { Detail, RecordedEvent } from "../../../../../shared/trace/event.ts";
+import type { Detail, RecordedEvent } from "../../../../../shared/events/event.ts";
 import { historyOf } from "../../../checks/linearizability/histories.ts";
 import { SystemRun } from "../../../pictures/story/system-run.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { RecordedEvent } from "../../../../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../../../../shared/events/event.ts";
 import { ApplicationTrace, judged, viewOf } from "../../../../scenario/expectations/record.ts";
 
 const names = Array.from({ length: 8 }, (_, index) => `node-${index + 1}`);

@@ -9,7 +9,7 @@ import {
 import { type Pair, placementIn } from "../../../../../../shared/kinds/store/trace/divergence/placement.ts";
 import { asNodeId, type NodeId, type TimeMs } from "../../../../../../shared/ids.ts";
 import type { ScenarioSource } from "../../../../../../shared/scenario/schema.ts";
-import { type Detail, labLane, type TraceEvent } from "../../../../../../shared/trace/event.ts";
+import { type Detail, labLane, type TraceEvent } from "../../../../../../shared/events/event.ts";
 import { EventLog } from "../../../../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../../../../shared/trace/model.ts";
 import { SimulatedLab } from "../../../../simulation/lab.ts";

@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { questionsAbout } from "../../../../../../shared/explain/causes/questions.ts";
 import { carriesDataIn } from "../../../../../../shared/trace/data-messages.ts";
-import { texts } from "../../../../../../shared/trace/detail.ts";
-import type { RecordedEvent } from "../../../../../../shared/trace/event.ts";
+import { texts } from "../../../../../../shared/events/detail.ts";
+import type { RecordedEvent } from "../../../../../../shared/events/event.ts";
 import { EventLog } from "../../../../../../shared/trace/event-log.ts";
 import { Keyframes } from "../../../../../../shared/trace/keyframes.ts";
 import { modelAt } from "../../../../../../shared/trace/model.ts";

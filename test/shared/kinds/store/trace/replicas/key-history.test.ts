@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { formatDot } from "../../../../../../shared/clock/dotted.ts";
 import { asKey, asNodeId } from "../../../../../../shared/ids.ts";
-import { text } from "../../../../../../shared/trace/detail.ts";
+import { text } from "../../../../../../shared/events/detail.ts";
 import { dottedCopiesAt } from "../../../../../../shared/kinds/store/trace/replicas/key-history.ts";
 import { recorded, TraceBuilder } from "../../../../trace/events.ts";
 import { Driver, nodes, play, story } from "../../../../trace/simulated.ts";

@@ -8,15 +8,15 @@ import { SessionFile } from "../../../main/sessions/file.ts";
 import { eventTables } from "../../../shared/kinds/events.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
-import type { Detail, TraceEvent } from "../../../shared/trace/event.ts";
-import type { EventTable } from "../../../shared/trace/schema.ts";
-import { detailOf, fieldOf, typed } from "../../../shared/trace/typed.ts";
+import type { Detail, TraceEvent } from "../../../shared/events/event.ts";
+import type { EventTable } from "../../../shared/events/schema.ts";
+import { detailOf, fieldOf, typed } from "../../../shared/events/typed.ts";
 import { files, pathOf, recordedLessons } from "../../assets/scenarios.ts";
 import { bands } from "../../../shared/trace/bands.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
 import { sentenceOf } from "../../../shared/trace/sentences.ts";
-import { TraceBuilder } from "./events.ts";
+import { TraceBuilder } from "../trace/events.ts";
 
 /** What the events have that their schemas do not allow, each once. The messages of an algorithm are free. */
 function flawsOf(events: readonly TraceEvent[]): string[] {
