@@ -54,7 +54,7 @@ const allowed: Record<string, readonly string[]> = {
   ],
   "shared/faults": [
     "shared/node/features.ts",
-    "shared/scenario/phrases.ts",
+    "shared/text/settings/phrases.ts",
     "shared/scenario/schema/terms.ts",
     "shared/trace",
   ],

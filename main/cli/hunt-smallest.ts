@@ -1,5 +1,5 @@
 /** The words for the smallest plan of a failure on real processes. They say what was seen, and promise no repetition. */
-import { formatDuration } from "../../shared/scenario/phrases.ts";
+import { formatDuration } from "../../shared/text/settings/phrases.ts";
 import type { Reduction } from "../../shared/scenario/smaller/reduction.ts";
 import { plural } from "../../shared/text/phrases.ts";
 import type { MinimisedFailure, SmallestPlan } from "../hunt/ledger-file.ts";

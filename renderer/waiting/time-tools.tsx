@@ -1,6 +1,6 @@
 /** Deliver all and Let time pass, and the line that says what the nodes' time does. */
 import { passMsMax, passMsUsual } from "../../shared/contract/hand.ts";
-import { formatDuration } from "../../shared/scenario/phrases.ts";
+import { formatDuration } from "../../shared/text/settings/phrases.ts";
 import { duration } from "../../shared/text/time.ts";
 import { detailOf } from "../../shared/events/typed.ts";
 import { handOf } from "../actions/waiting.ts";

@@ -1,6 +1,6 @@
 /** The faults of real servers' connections: a reset, and the loss of the answer to a request that was carried out. */
 import { z } from "zod";
-import { label, nodeId, share } from "../scenario/schema/terms.ts";
+import { label, nodeId, share } from "../text/settings/terms.ts";
 import { plural } from "../text/phrases.ts";
 import type { Path, Problem } from "../text/settings/problem.ts";
 import type { DetailOf } from "../events/typed.ts";

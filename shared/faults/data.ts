@@ -1,7 +1,7 @@
 /** The faults that replace the data of a node while it is down. */
 import { z } from "zod";
-import { quoted } from "../scenario/phrases.ts";
-import { label, nodeId } from "../scenario/schema/terms.ts";
+import { quoted } from "../text/settings/phrases.ts";
+import { label, nodeId } from "../text/settings/terms.ts";
 import { killFault, restart } from "./process.ts";
 import { action, row } from "./row.ts";
 import { onNode } from "./storm.ts";

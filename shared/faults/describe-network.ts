@@ -1,6 +1,6 @@
 /** Describes the lab's acts on the network, for the timeline, the inspector and recordings. */
 import { ordinal } from "../text/phrases.ts";
-import { formatDuration } from "../scenario/phrases.ts";
+import { formatDuration } from "../text/settings/phrases.ts";
 import { bytesText } from "../text/size.ts";
 import { duration } from "../text/time.ts";
 import { isRecord, number } from "../events/detail.ts";

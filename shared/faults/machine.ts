@@ -2,8 +2,8 @@
 import { z } from "zod";
 import type { Draw } from "../draw.ts";
 import type { NodeId } from "../ids.ts";
-import { formatDuration } from "../scenario/phrases.ts";
-import { count, nodeId } from "../scenario/schema/terms.ts";
+import { formatDuration } from "../text/settings/phrases.ts";
+import { count, nodeId } from "../text/settings/terms.ts";
 import { duration, offset } from "../text/duration.ts";
 import { listed } from "../text/listed.ts";
 import { duration as durationText } from "../text/time.ts";

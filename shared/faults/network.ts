@@ -1,7 +1,7 @@
 /** The faults of the links between nodes, and of single messages. */
 import { z } from "zod";
-import { formatDuration, quoted } from "../scenario/phrases.ts";
-import { key, label, type Latency, link, nodeId, nodeIds } from "../scenario/schema/terms.ts";
+import { formatDuration, quoted } from "../text/settings/phrases.ts";
+import { key, label, type Latency, link, nodeId, nodeIds } from "../text/settings/terms.ts";
 import { duration } from "../text/duration.ts";
 import { listed } from "../text/listed.ts";
 import { describeValue, type Path, type Problem } from "../text/settings/problem.ts";

@@ -1,7 +1,7 @@
 /** The faults that end, freeze and start the process of a node, and those that add and remove nodes. */
 import { z } from "zod";
 import type { NodeId } from "../ids.ts";
-import { nodeId } from "../scenario/schema/terms.ts";
+import { nodeId } from "../text/settings/terms.ts";
 import { action, row } from "./row.ts";
 import { onCluster, onNode } from "./storm.ts";
 

@@ -1,7 +1,7 @@
 /** A row of the table of faults: all that is known of one fault, except how a backend applies it. */
 import type { z } from "zod";
 import type { Requirement } from "../node/features.ts";
-import { nodeId } from "../scenario/schema/terms.ts";
+import { nodeId } from "../text/settings/terms.ts";
 import { describeValue, type Path, type Problem } from "../text/settings/problem.ts";
 import type { LabEventDetails } from "../events/names.ts";
 import type { DetailOf } from "../events/typed.ts";

@@ -7,7 +7,7 @@ import type { z } from "zod";
 import type { Draw } from "../draw.ts";
 import type { NodeId, TimeMs } from "../ids.ts";
 import type { Requirement } from "../node/features.ts";
-import type { link } from "../scenario/schema/terms.ts";
+import type { link } from "../text/settings/terms.ts";
 
 /** One choice for `faults` in a storm. */
 export interface StormChoice<Action> {

@@ -2,7 +2,7 @@
 import { describeFault, isFault } from "../faults/table.ts";
 import { kindFormat } from "../kinds/formats.ts";
 import { describeMatch } from "./expectations/describe-match.ts";
-import { quoted } from "./phrases.ts";
+import { quoted } from "../text/settings/phrases.ts";
 import type { Action, Condition, Step } from "./schema.ts";
 import { describeHandAction, isHandAction } from "./schema/by-hand.ts";
 

@@ -23,7 +23,7 @@ import { type Progress, Steps } from "./run/steps.ts";
 import { Timers } from "./run/timers.ts";
 import type { Scenario } from "./schema.ts";
 import { listed } from "../text/listed.ts";
-import { formatDuration } from "./phrases.ts";
+import { formatDuration } from "../text/settings/phrases.ts";
 import { Ending } from "./workload/ending.ts";
 import { FreeLoad } from "./workload/free-load.ts";
 import { ReplayedLoad } from "./workload/replayed-load.ts";

@@ -1,5 +1,5 @@
 /** Writes a scenario as YAML in the way people write it: short forms, durations with units, and no default values. */
-import type { Latency } from "./schema/terms.ts";
+import type { Latency } from "../text/settings/terms.ts";
 import { parseDuration } from "../text/parse-duration.ts";
 import {
   type Action,

@@ -9,7 +9,7 @@ import {
   nameOfSend,
   sendsAround,
 } from "../../../shared/pictures/slides/what-if/aims.ts";
-import { formatDuration } from "../../../shared/scenario/phrases.ts";
+import { formatDuration } from "../../../shared/text/settings/phrases.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
 import type { WhatIf } from "../../../shared/scenario/schema/what-if.ts";
 import type { RecordedEvent } from "../../../shared/events/event.ts";

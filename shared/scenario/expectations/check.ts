@@ -9,7 +9,7 @@ import { resultFieldsOf } from "../../trace/proof.ts";
 import { workloadOfModel } from "../../workloads/all.ts";
 import type { DataType } from "../../workloads/types.ts";
 import type { ExpectationResult } from "../run.types.ts";
-import { formatDuration } from "../phrases.ts";
+import { formatDuration } from "../../text/settings/phrases.ts";
 import { catchUpMs, finalReadersOf } from "../workload/final-readers.ts";
 import { placedFaults } from "../../checks/recorded-faults.ts";
 import { checkedType } from "../workload/named.ts";

@@ -4,7 +4,7 @@ import { isRecord } from "../../events/detail.ts";
 import type { Json } from "../../events/event.ts";
 import { timeOrder } from "../../trace/event-log.ts";
 import { isSameJson } from "../../text/canonical.ts";
-import { formatDuration } from "../phrases.ts";
+import { formatDuration } from "../../text/settings/phrases.ts";
 import type { CallRecord, ClientCall } from "../run.types.ts";
 import { operationsFound, describeOperations } from "./describe-operations.ts";
 import { rangeOf, rangeOfShare, verdictOn } from "./ranges.ts";

@@ -2,7 +2,7 @@
 import { workloadFileOf } from "../workload/named.ts";
 import { labLane } from "../../events/event.ts";
 import { isOnlyReal } from "../only-real.ts";
-import { formatDuration } from "../phrases.ts";
+import { formatDuration } from "../../text/settings/phrases.ts";
 import type { FaultKind, Scenario } from "../schema.ts";
 import { settingWithoutFiles } from "../schema/storage.ts";
 import { latencyProblems } from "../../faults/network.ts";

@@ -3,7 +3,7 @@ import type { Action, Scenario, Step } from "../schema.ts";
 import { familyOf } from "../../kinds/formats.ts";
 import { labActions } from "../schema/actions.ts";
 import { isHandAction } from "../schema/by-hand.ts";
-import { formatDuration } from "../phrases.ts";
+import { formatDuration } from "../../text/settings/phrases.ts";
 import type { Path, Problem } from "../../text/settings/problem.ts";
 import { actionsOf, type Names, undefinedName } from "./names.ts";
 

@@ -4,7 +4,7 @@
 import type { Key, NodeId } from "../../ids.ts";
 import type { Mutable } from "../../mutable.ts";
 import { describeAction } from "../describe.ts";
-import { formatDuration } from "../phrases.ts";
+import { formatDuration } from "../../text/settings/phrases.ts";
 import type { DataRequest, FaultAction, NodeView, RunOutput } from "../run.types.ts";
 import type { Action, DataAction, KindAction } from "../schema.ts";
 import { labActions } from "../schema/actions.ts";

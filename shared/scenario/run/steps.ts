@@ -6,7 +6,7 @@ import type { RecordedEvent } from "../../events/event.ts";
 import type { CallAnswer } from "../run.types.ts";
 import type { Action, Show, Step } from "../schema.ts";
 import { describeAction, describeCondition, describeStep } from "../describe.ts";
-import { formatDuration } from "../phrases.ts";
+import { formatDuration } from "../../text/settings/phrases.ts";
 import type { Acts } from "./acts.ts";
 import type { ClusterWatch } from "./cluster.ts";
 import { Watch } from "./conditions.ts";

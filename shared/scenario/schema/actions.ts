@@ -3,7 +3,8 @@ import { z } from "zod";
 import { faultSchemas } from "../../faults/table.ts";
 import { kindFormat } from "../../kinds/formats.ts";
 import { handActions } from "./by-hand.ts";
-import { caller, key, label, oneOf } from "./terms.ts";
+import { key, label } from "../../text/settings/terms.ts";
+import { caller, oneOf } from "./terms.ts";
 
 const request = { node: caller.node, key, client: caller.client, as: caller.as };
 const manyKeys = {

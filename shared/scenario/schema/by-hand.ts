@@ -3,8 +3,8 @@ import { z } from "zod";
 import { listed } from "../../text/listed.ts";
 import { duration } from "../../text/duration.ts";
 import type { ActionOf } from "../format.ts";
-import { formatDuration } from "../phrases.ts";
-import { key, nodeId } from "./terms.ts";
+import { formatDuration } from "../../text/settings/phrases.ts";
+import { key, nodeId } from "../../text/settings/terms.ts";
 
 const waitingMessage = z.strictObject({
   message: z.string().min(1).max(200).describe("The type of the message."),

@@ -2,7 +2,8 @@
 import { z } from "zod";
 import { duration } from "../../text/duration.ts";
 import { kindFormat } from "../../kinds/formats.ts";
-import { eventMatchSchema, isolationLevels, key, label, nodeId, numbers, oneOf, share } from "./terms.ts";
+import { key, label, nodeId, share } from "../../text/settings/terms.ts";
+import { eventMatchSchema, isolationLevels, numbers, oneOf } from "./terms.ts";
 
 const modelNames = [
   "register",

@@ -1,6 +1,6 @@
 /** The panel that a window shows beside the timeline during a step. It does not change the run. */
 import { z } from "zod";
-import { nodeId } from "./terms.ts";
+import { nodeId } from "../../text/settings/terms.ts";
 
 const shownPanels = ["key", "links", "members", "merkle", "raft", "ring", "storage"] as const;
 

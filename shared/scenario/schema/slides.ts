@@ -3,7 +3,8 @@ import { z } from "zod";
 import { kindFormat } from "../../kinds/formats.ts";
 import { expectationSchema } from "./expectations.ts";
 import { diagramSchema } from "./pictures/diagram.ts";
-import { label, labelsSchema } from "./terms.ts";
+import { label } from "../../text/settings/terms.ts";
+import { labelsSchema } from "./terms.ts";
 
 /** A longer headline does not fit on a slide in type that the last row can read. */
 const captionLengthMax = 170;

@@ -1,41 +1,8 @@
-/** Schemas that several parts of a scenario use: names, numbers, settings of links, and matches for events. */
+/** Schemas that several parts of a scenario use: callers, counts, and matches for events. */
 import { z } from "zod";
-import { isNodeId, type NodeId } from "../../ids.ts";
-import { duration } from "../../text/duration.ts";
-import { parseBytes } from "../../text/size.ts";
+import { count, key, label, nodeId } from "../../text/settings/terms.ts";
 import { eventTypes, operations } from "../../events/event.ts";
 import { consistencyModels } from "../../checks/transactions/consistency.ts";
-
-export const nodeId = z
-  .string()
-  .refine((text): boolean => isNodeId(text), "must be 1 to 63 letters, digits, dots, dashes or underscores")
-  .transform((text) => text as NodeId);
-export const nodeIds = z.array(nodeId).min(1).max(1_000);
-const shareError = "must be a share from 0 to 1, like 0.3";
-export const share = z.number(shareError).min(0, shareError).max(1, shareError);
-export const count = z.number().int().min(0).max(1_000_000);
-export const key = z.string().min(1).max(1_024);
-export const label = z.string().min(1).max(100);
-
-const latency = z.union([
-  duration.transform((ms) => ({ kind: "constant" as const, ms })),
-  z
-    .strictObject({ min: duration, max: duration })
-    .transform(({ min, max }) => ({ kind: "uniform" as const, minMs: min, maxMs: max })),
-  z
-    .strictObject({ mean: duration })
-    .transform(({ mean }) => ({ kind: "exponential" as const, meanMs: mean })),
-]);
-
-const bandwidthError = "must be the bytes of one second, from 1 to 10GB, like 500 or 10KB";
-const bandwidth = z.union([z.number(), z.string()], bandwidthError).transform((given, context) => {
-  const bytes = typeof given === "number" ? given : parseBytes(given.replace(/\/s$/u, ""), 1000);
-  if (bytes !== null && bytes >= 1 && bytes <= 1e10) return bytes;
-  context.addIssue({ code: "custom", message: bandwidthError });
-  return z.NEVER;
-});
-
-export type Latency = z.infer<typeof latency>;
 
 /** Who sends a request, and to which node. */
 export const caller = {
@@ -49,19 +16,6 @@ export const caller = {
 
 /** The exact number of matches, or a range. Without any of them, at least one. */
 export const numbers = { count: count.optional(), "at-least": count.optional(), "at-most": count.optional() };
-
-/** Settings of an ordered link. Absent ones do not change. */
-export const link = {
-  latency: latency.nullable().optional().describe("A duration, { min, max } or { mean }. Null: no delay."),
-  loss: share.optional().describe("The share of messages that are lost."),
-  duplicate: share.optional().describe("The share of messages that arrive twice."),
-  reorder: share.optional().describe("The share of messages that are overtaken."),
-  blocked: z.boolean().optional().describe("Whether the link is cut."),
-  bandwidth: bandwidth
-    .nullable()
-    .optional()
-    .describe("For real servers: bytes a second, like 10KB. Null: no limit."),
-};
 
 /** Chooses events of the trace. */
 export const eventMatchSchema = z.strictObject({

@@ -1,7 +1,8 @@
 /** What-ifs: single faults that leave a simulated run exactly as it was up to their moment. */
 import { z } from "zod";
 import { duration } from "../../text/duration.ts";
-import { nodeId, oneOf } from "./terms.ts";
+import { nodeId } from "../../text/settings/terms.ts";
+import { oneOf } from "./terms.ts";
 
 const oneMessage = z.strictObject({
   message: z.string().min(1).max(100).describe("The kind of message, as on the timeline."),

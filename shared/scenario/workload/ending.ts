@@ -15,7 +15,7 @@ import type { History, Limits, Operation, Outcome, Verdict } from "../../checks/
 import { canonical, isList } from "../../checks/value.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Invocation } from "../../workloads/types.ts";
-import { formatDuration } from "../phrases.ts";
+import { formatDuration } from "../../text/settings/phrases.ts";
 import type { Acts } from "../run/acts.ts";
 import type { ClusterWatch } from "../run/cluster.ts";
 import { Planned } from "../run/planned.ts";

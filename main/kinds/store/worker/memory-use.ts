@@ -1,7 +1,7 @@
 /** What fills a node's memory, and how to make room. The log, refusals, status and metrics all show these figures. */
 import type { NodeId } from "../../../../shared/ids.ts";
 import type { ReplicationSettings } from "../../../../shared/kinds/store/replication/settings.ts";
-import { formatDuration } from "../../../../shared/scenario/phrases.ts";
+import { formatDuration } from "../../../../shared/text/settings/phrases.ts";
 import { listed } from "../../../../shared/text/listed.ts";
 import { bytesText } from "../../../../shared/text/size.ts";
 import { largerHeap } from "../../../files/installation.ts";

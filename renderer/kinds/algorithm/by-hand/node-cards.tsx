@@ -2,7 +2,7 @@
 import { Power, Timer, TriangleAlert, VenetianMask } from "lucide-react";
 import type { HandRun, NodeChoices } from "../../../../shared/contract/by-hand.ts";
 import { labelTone } from "../../../../shared/kinds/algorithm/story/labels.ts";
-import { formatDuration } from "../../../../shared/scenario/phrases.ts";
+import { formatDuration } from "../../../../shared/text/settings/phrases.ts";
 import type { OfferedMessage } from "../../../base/offers.ts";
 import { useLab } from "../../../base/store.ts";
 import { Chip, Inbox, Inboxes, Quiet, WideOffer } from "../../../waiting/inboxes.tsx";

@@ -3,7 +3,7 @@
  * learns why the assumption is needed. But a property that fails after it does not show a mistake of the algorithm.
  */
 import type { AlgorithmInfo } from "../types.ts";
-import { formatDuration } from "../../../scenario/phrases.ts";
+import { formatDuration } from "../../../text/settings/phrases.ts";
 import type { Action } from "../../../scenario/schema.ts";
 import { plural } from "../../../text/phrases.ts";
 import type { Waiting } from "./hand.ts";

@@ -1,6 +1,6 @@
 /** Scenarios by hand: messages and timers wait, and the steps say which one goes next. */
 import { z } from "zod";
-import { nodeId } from "../../../scenario/schema/terms.ts";
+import { nodeId } from "../../../text/settings/terms.ts";
 import type { Texts } from "../../../scenario/format.ts";
 
 const name = z.string().min(1).max(200);

@@ -1,6 +1,7 @@
 /** Everything that algorithms add to the format of scenario files. */
 import { z } from "zod";
-import { caller, count, nodeId, nodeIds } from "../../../scenario/schema/terms.ts";
+import { count, nodeId, nodeIds } from "../../../text/settings/terms.ts";
+import { caller } from "../../../scenario/schema/terms.ts";
 import type { ActionOf, KindFormat, Texts } from "../../../scenario/format.ts";
 import { plural } from "../../../text/phrases.ts";
 import { algorithmTraits } from "../settings.ts";

@@ -1,7 +1,7 @@
 /** A variant of an algorithm's scenario. */
 import { z } from "zod";
 import { algorithmSettings } from "../settings.ts";
-import { count } from "../../../scenario/schema/terms.ts";
+import { count } from "../../../text/settings/terms.ts";
 
 /** What a user may change for one run or hunt, such as an assumption that is taken away. */
 export const variantSchema = algorithmSettings.extend({

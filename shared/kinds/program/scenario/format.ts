@@ -1,7 +1,8 @@
 /** Everything that programs add to the format of scenario files. */
 import { z } from "zod";
 import { duration } from "../../../text/duration.ts";
-import { isolationLevels, share } from "../../../scenario/schema/terms.ts";
+import { share } from "../../../text/settings/terms.ts";
+import { isolationLevels } from "../../../scenario/schema/terms.ts";
 import type { KindFormat, NamedKind } from "../../../scenario/format.ts";
 import { commandText } from "../../../text/command-text.ts";
 import { programKind, programNodes, programSettingsSchema, programTraits } from "../settings.ts";

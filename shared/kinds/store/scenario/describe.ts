@@ -1,7 +1,7 @@
 /** Describes the store's actions, for the player and for messages. */
 import type { z } from "zod";
 import type { Texts } from "../../../scenario/format.ts";
-import { formatDuration, quoted } from "../../../scenario/phrases.ts";
+import { formatDuration, quoted } from "../../../text/settings/phrases.ts";
 import { listed } from "../../../text/listed.ts";
 import { keysOf } from "../strong/operations.ts";
 import { transactionOf } from "./requests.ts";

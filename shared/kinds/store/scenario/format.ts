@@ -5,7 +5,7 @@ import { presets } from "../membership/types.ts";
 import { settingsSchema } from "../replication/settings.ts";
 import { codeFileEnding } from "../../../text/code-file.ts";
 import { duration } from "../../../text/duration.ts";
-import { nodeIds, share } from "../../../scenario/schema/terms.ts";
+import { nodeIds, share } from "../../../text/settings/terms.ts";
 import {
   group,
   quorum,

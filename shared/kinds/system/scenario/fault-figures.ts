@@ -2,7 +2,7 @@
 import { isWrite } from "../../../checks/touches.ts";
 import type { History } from "../../../checks/types.ts";
 import type { TimeMs } from "../../../ids.ts";
-import { roughDuration } from "../../../scenario/phrases.ts";
+import { roughDuration } from "../../../text/settings/phrases.ts";
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
 import { bytesText } from "../../../text/size.ts";

@@ -1,6 +1,6 @@
 /** Everything that real servers add to the format of scenario files. */
 import { z } from "zod";
-import { nodeId, nodeIds } from "../../../scenario/schema/terms.ts";
+import { nodeId, nodeIds } from "../../../text/settings/terms.ts";
 import type { SystemInfo } from "../schema.ts";
 import type { KindFormat, NamedKind } from "../../../scenario/format.ts";
 import { listed } from "../../../text/listed.ts";

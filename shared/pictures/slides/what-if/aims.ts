@@ -1,6 +1,6 @@
 /** What a what-if can aim at in a run, and the names by which a scenario finds it again. */
 import type { NodeId, TimeMs } from "../../../ids.ts";
-import { formatDuration } from "../../../scenario/phrases.ts";
+import { formatDuration } from "../../../text/settings/phrases.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import { messageIn, type OneMessage, type WhatIf } from "../../../scenario/schema/what-if.ts";
 import { carriesDataIn } from "../../../trace/data-messages.ts";

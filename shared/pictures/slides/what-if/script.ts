@@ -5,7 +5,7 @@ import { withoutAbsent } from "../../../fields.ts";
 import { scriptOf } from "../diagram/figure.ts";
 import type { Key } from "../../../ids.ts";
 import { styleOf } from "../../../kinds/stories.ts";
-import { formatDuration } from "../../../scenario/phrases.ts";
+import { formatDuration } from "../../../text/settings/phrases.ts";
 import { filledIn } from "../diagram/fill-in.ts";
 import { Run } from "../shot.ts";
 import type { DiagramOptions, Said } from "../../../scenario/schema/pictures/diagram.ts";

@@ -1,6 +1,7 @@
 /** The options of a slide's space-time diagram. Events are named by their labels. */
 import { z } from "zod";
-import { eventMatchSchema, key, label, nodeIds } from "../terms.ts";
+import { key, label, nodeIds } from "../../../text/settings/terms.ts";
+import { eventMatchSchema } from "../terms.ts";
 
 const phrase = z.string().max(60);
 

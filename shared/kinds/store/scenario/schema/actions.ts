@@ -2,15 +2,8 @@
 import { z } from "zod";
 import { broadcastOrders } from "../../broadcast/types.ts";
 import { duration } from "../../../../text/duration.ts";
-import {
-  caller,
-  consistency,
-  key,
-  label,
-  nodeId,
-  nodeIds,
-  requestToken,
-} from "../../../../scenario/schema/terms.ts";
+import { key, label, nodeId, nodeIds } from "../../../../text/settings/terms.ts";
+import { caller, consistency, requestToken } from "../../../../scenario/schema/terms.ts";
 
 export const quorum = {
   n: z.number().int().min(1).optional().describe("The number of replicas of a key."),

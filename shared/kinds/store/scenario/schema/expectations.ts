@@ -1,7 +1,8 @@
 /** The store's expectations. */
 import { z } from "zod";
 import { broadcastOrders } from "../../broadcast/types.ts";
-import { count, key, label, nodeId, numbers, share } from "../../../../scenario/schema/terms.ts";
+import { count, key, label, nodeId, share } from "../../../../text/settings/terms.ts";
+import { numbers } from "../../../../scenario/schema/terms.ts";
 import { group, someNode } from "./actions.ts";
 
 const yes = (description: string) => z.literal(true).describe(description);

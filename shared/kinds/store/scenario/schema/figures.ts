@@ -1,7 +1,7 @@
 /** The store's figures on slides, each with its options. */
 import { z } from "zod";
 import { diagramSchema, saidSchema } from "../../../../scenario/schema/pictures/diagram.ts";
-import { key, label, nodeId } from "../../../../scenario/schema/terms.ts";
+import { key, label, nodeId } from "../../../../text/settings/terms.ts";
 
 /** The options of the figure that shows which nodes of a Raft group reach each other. */
 const linksSchema = z

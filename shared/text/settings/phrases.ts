@@ -1,5 +1,5 @@
 /** Small phrases that the descriptions of actions, problems and results share. */
-import type { TimeMs } from "../ids.ts";
+import type { TimeMs } from "../../ids.ts";
 
 const textMax = 60;
 
