@@ -1,8 +1,8 @@
 /** Exports a session as the scenario of what was done in it by hand. */
 import { badInput } from "../../shared/contract/errors.ts";
 import type { SessionPart } from "../../shared/contract/transfer.ts";
-import { HandEvents } from "../../shared/scenario/from-session/hand-events.ts";
-import { savedScenario } from "../../shared/scenario/from-session/saved-scenario.ts";
+import { HandEvents } from "../../shared/formats/saved-scenario/hand-events.ts";
+import { savedScenario } from "../../shared/formats/saved-scenario/saved-scenario.ts";
 import type { SessionFile } from "../sessions/file.ts";
 import { batchEvents, type Report } from "./recording.ts";
 

@@ -11,8 +11,8 @@ import {
 import { choosePart } from "../../shared/formats/export/part.ts";
 import { tikz } from "../../shared/formats/export/tikz.ts";
 import { needsOrder, writers } from "../../shared/formats/export/writers.ts";
-import { HandEvents } from "../../shared/scenario/from-session/hand-events.ts";
-import { savedScenario } from "../../shared/scenario/from-session/saved-scenario.ts";
+import { HandEvents } from "../../shared/formats/saved-scenario/hand-events.ts";
+import { savedScenario } from "../../shared/formats/saved-scenario/saved-scenario.ts";
 import type { EpisodesHandoutWish } from "../../shared/pictures/handouts/handout.ts";
 import style from "../base/tokens.css?raw";
 import { needsInstall } from "./lab.ts";

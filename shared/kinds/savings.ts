@@ -1,5 +1,5 @@
 /** How a session of each kind of node is saved as a scenario. The store and the register take the usual way. */
-import type { KindSaving } from "../scenario/from-session/types.ts";
+import type { KindSaving } from "../formats/saved-scenario/types.ts";
 import type { DetailOf } from "../events/typed.ts";
 import { algorithmSaving } from "./algorithm/lab/saving.ts";
 import { programSaving } from "./program/lab/lab.ts";

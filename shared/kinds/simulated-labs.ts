@@ -1,6 +1,6 @@
-/** The kinds of node in the simulated lab. Each fills in a `SimulatedKind` (../lab/simulated/kind.ts). */
+/** The kinds of node in the simulated lab. Each fills in a `SimulatedKind` (../simulation/lab/kind.ts). */
 import type { NewCluster } from "../lab/kind-lab.ts";
-import type { SimulatedKind } from "../lab/simulated/kind.ts";
+import type { SimulatedKind } from "../simulation/lab/kind.ts";
 import { simulatedAlgorithm } from "./algorithm/lab/simulated.ts";
 import type { KindSettings } from "./labs.ts";
 import { simulatedProgram } from "./program/lab/lab.ts";

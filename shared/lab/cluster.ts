@@ -1,6 +1,6 @@
 /**
  * A running cluster as the commands of the contract see it. `main/lab` has one of real processes, and
- * `shared/lab/simulated` one on virtual time. The modules of this folder work on both.
+ * `shared/simulation/lab` one on virtual time. The modules of this folder work on both.
  */
 import type { LabEvents } from "../contract/contract.ts";
 import type { LiveDiskFault } from "../contract/storage.ts";

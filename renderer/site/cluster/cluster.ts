@@ -1,7 +1,7 @@
 /** The simulated cluster as a part of the site's lab: it gives it time, and keeps a bounded number of its events. */
 import type { LabState } from "../../../shared/contract/contract.ts";
 import type { Handlers } from "../../../shared/contract/handlers.ts";
-import { SimulatedLab } from "../../../shared/lab/simulated/lab.ts";
+import { SimulatedLab } from "../../../shared/simulation/lab/lab.ts";
 import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { labClock } from "../../base/lab-clock.ts";
 import { labStore } from "../../base/store.ts";

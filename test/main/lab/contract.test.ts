@@ -1,11 +1,11 @@
 /** The same commands give the same answers, refusals, states and recorded acts on real and on simulated nodes. */
 import { describe, expect, it } from "vitest";
 import type { LabConnection } from "../../../shared/contract/contract.ts";
-import type { ClusterState } from "../../../shared/lab/simulated/cluster.ts";
+import type { ClusterState } from "../../../shared/simulation/lab/cluster.ts";
 import { Readiness } from "../../../shared/kinds/store/lab/readiness.ts";
 import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { eventually, RunningLab } from "./running-lab.ts";
-import { DrivenLab } from "../../shared/lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../shared/simulation/lab/driven-lab.ts";
 import { sharedSetup } from "../../shared-setup.ts";
 
 interface Subject {

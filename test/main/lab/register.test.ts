@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { HandEvents } from "../../../shared/scenario/from-session/hand-events.ts";
-import { savedScenario } from "../../../shared/scenario/from-session/saved-scenario.ts";
+import { HandEvents } from "../../../shared/formats/saved-scenario/hand-events.ts";
+import { savedScenario } from "../../../shared/formats/saved-scenario/saved-scenario.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { backendFor } from "../../../main/kinds/hosts.ts";
 import { workerEntry } from "../../entries.ts";

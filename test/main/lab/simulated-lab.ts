@@ -6,7 +6,7 @@ import { expect } from "vitest";
 import { Follower } from "../../../renderer/site/cluster/follower.ts";
 import { SiteLab } from "../../../renderer/site/lab.ts";
 import type { CommandName } from "../../../shared/contract/contract.ts";
-import { SimulatedLab } from "../../../shared/lab/simulated/lab.ts";
+import { SimulatedLab } from "../../../shared/simulation/lab/lab.ts";
 import { connectable, type InProcessLab } from "./in-process.ts";
 import { eventually, RunningLab } from "./running-lab.ts";
 

@@ -9,7 +9,7 @@ import { useToasts } from "../../../renderer/base/toasts.ts";
 import { commandSchemas } from "../../../shared/contract/contract.ts";
 import { nodeStatuses } from "../../../shared/contract/state.ts";
 import { sessionOf, stateOf } from "../fake-lab.ts";
-import { DrivenLab } from "../../shared/lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../shared/simulation/lab/driven-lab.ts";
 
 const lab = stateOf(3, sessionOf("live"));
 const withStatus = (status: (typeof nodeStatuses)[number]) => ({

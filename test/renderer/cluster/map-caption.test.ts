@@ -3,7 +3,7 @@ import { shownKey } from "../../../renderer/base/shown-key.ts";
 import { mapCaption } from "../../../renderer/cluster/map-caption.ts";
 import { asKey } from "../../../shared/ids.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
-import { DrivenLab } from "../../shared/lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../shared/simulation/lab/driven-lab.ts";
 import { recorded } from "../../shared/trace/events.ts";
 
 it("leaves out the sides where they would be cut", async () => {

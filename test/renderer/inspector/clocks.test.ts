@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { restartOf } from "../../../renderer/inspector/restart.ts";
 import { namedApart } from "../../../renderer/inspector/shown-event.ts";
 import { historyOf } from "../../shared/improvised/picture.ts";
-import { DrivenLab } from "../../shared/lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../shared/simulation/lab/driven-lab.ts";
 
 it.each(["keep", "lose", "wipe"] as const)(
   "a restart has the node's own clock before and after: %s",

@@ -4,7 +4,7 @@ import { labStore, emptyHistory } from "../../../renderer/base/store.ts";
 import { guide } from "../../../renderer/lessons/guide.ts";
 import { type Lesson, lessons } from "../../../renderer/lessons/lessons.ts";
 import type { CommandParams, LabConnection, LabState } from "../../../shared/contract/contract.ts";
-import { DrivenLab } from "../../shared/lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../shared/simulation/lab/driven-lab.ts";
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] }));
 afterEach(() => void vi.useRealTimers());

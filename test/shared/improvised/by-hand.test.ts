@@ -12,7 +12,7 @@ import { Inquiry } from "../../../shared/explain/explanation.ts";
 import { beyondOf } from "../../../shared/pictures/story/picture/beyond.ts";
 import { bands, faultEndOf } from "../../../shared/trace/bands.ts";
 import { outlineOf } from "../../../shared/trace/outline/outline.ts";
-import { DrivenLab } from "../lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../simulation/lab/driven-lab.ts";
 import { textsIn } from "../pictures/story/draw-story.ts";
 import { recorded } from "../trace/events.ts";
 import { pictureOfRow } from "./picture.ts";

@@ -7,7 +7,7 @@ import { LabError } from "../../../shared/contract/errors.ts";
 import type { NodeStatus, Pace } from "../../../shared/contract/state.ts";
 import { type Draw, drawFrom } from "../../../shared/draw.ts";
 import type { RecordedEvent } from "../../../shared/events/event.ts";
-import { DrivenLab } from "../lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../simulation/lab/driven-lab.ts";
 
 export interface Action {
   readonly name: CommandName;

@@ -1,7 +1,7 @@
 /** Kinds of node in a lab: how they are listed and chosen, and what is refused for them. */
 import { beforeAll, describe, expect, it } from "vitest";
 import type { CommandName, CommandParams } from "../../../shared/contract/contract.ts";
-import { DrivenLab } from "./simulated/driven-lab.ts";
+import { DrivenLab } from "../simulation/lab/driven-lab.ts";
 
 it("kind.list has the store first, and describes the settings of the others", async () => {
   const { kinds } = await new DrivenLab().call("kind.list", {});

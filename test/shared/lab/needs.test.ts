@@ -2,7 +2,7 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { faultTable } from "../../../shared/faults/table.ts";
 import type { Feature } from "../../../shared/node/features.ts";
-import { DrivenLab } from "./simulated/driven-lab.ts";
+import { DrivenLab } from "../simulation/lab/driven-lab.ts";
 
 afterEach(() => vi.restoreAllMocks());
 

@@ -10,7 +10,7 @@ import { modelAt } from "../../../shared/trace/model.ts";
 import { outlineOf } from "../../../shared/trace/outline/outline.ts";
 import type { RowKind } from "../../../shared/trace/outline/types.ts";
 import { pictureOfRow } from "../improvised/picture.ts";
-import { DrivenLab } from "../lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../simulation/lab/driven-lab.ts";
 import { recorded } from "./events.ts";
 
 const key = "cart";

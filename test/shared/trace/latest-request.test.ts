@@ -8,7 +8,7 @@ import {
   usedKeys,
 } from "../../../shared/trace/latest-request.ts";
 import { Traffic } from "../../bench/long-session.ts";
-import { DrivenLab } from "../lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../simulation/lab/driven-lab.ts";
 
 it("among busy clients, the followed request stays for seconds", () => {
   const eventLog = EventLog.of(

@@ -12,7 +12,7 @@ import { algorithmInfoSchema, slowFactorOf } from "./settings.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type DetailOf, detailOf, isLab } from "../../../events/typed.ts";
 import type { Action, Step } from "../../../scenario/schema.ts";
-import type { KindSaving, SavedParts, TimedStep } from "../../../scenario/from-session/types.ts";
+import type { KindSaving, SavedParts, TimedStep } from "../../../formats/saved-scenario/types.ts";
 
 /** About how long a message takes in slow motion. */
 const travelMs = 400;

@@ -1,6 +1,6 @@
 /** Algorithms in the simulated lab, which runs the shipped ones and watches their properties. */
 import type { NewCluster } from "../../../lab/kind-lab.ts";
-import type { SimulatedKind } from "../../../lab/simulated/kind.ts";
+import type { SimulatedKind } from "../../../simulation/lab/kind.ts";
 import { isAlgorithmFile } from "../../../text/code-file.ts";
 import { PropertyCheck } from "../properties.ts";
 import { shippedAlgorithm } from "../shipped.ts";

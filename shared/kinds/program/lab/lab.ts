@@ -1,8 +1,8 @@
 /** Programs as the lab knows them. */
 import { parsedOrRefused } from "../../../contract/handlers.ts";
 import { type KindLab, type NamedSettings, plainLab, usualNodes } from "../../../lab/kind-lab.ts";
-import type { SimulatedKind } from "../../../lab/simulated/kind.ts";
-import type { KindSaving } from "../../../scenario/from-session/types.ts";
+import type { SimulatedKind } from "../../../simulation/lab/kind.ts";
+import type { KindSaving } from "../../../formats/saved-scenario/types.ts";
 import type { DetailOf } from "../../../events/typed.ts";
 import {
   programKind,

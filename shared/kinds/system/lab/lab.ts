@@ -1,7 +1,7 @@
 /** Real servers as the lab knows them. Their `kind` is the name of a shipped system, or the full path of a system file. */
 import { type KindLab, type NamedSettings, plainLab, shownAs } from "../../../lab/kind-lab.ts";
-import type { SimulatedKind } from "../../../lab/simulated/kind.ts";
-import type { KindSaving } from "../../../scenario/from-session/types.ts";
+import type { SimulatedKind } from "../../../simulation/lab/kind.ts";
+import type { KindSaving } from "../../../formats/saved-scenario/types.ts";
 import type { DetailOf } from "../../../events/typed.ts";
 import { isSystemKind } from "../kind.ts";
 import { hideSetting } from "../passwords.ts";

@@ -9,7 +9,7 @@ import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import type { RowKind } from "../../../../shared/trace/outline/types.ts";
 import { plant } from "../../improvised/causes/planted.ts";
 import { improvise } from "../../improvised/session.ts";
-import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { recorded, TraceBuilder } from "../../trace/events.ts";
 
 const node = "node-1";

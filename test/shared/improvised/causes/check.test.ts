@@ -2,7 +2,7 @@
 import { beforeAll, expect, it } from "vitest";
 import type { Explanation } from "../../../../shared/explain/explanation.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
-import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { judge, tell, type Told } from "./check.ts";
 
 let events: readonly RecordedEvent[];

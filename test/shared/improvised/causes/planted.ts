@@ -1,6 +1,6 @@
 /** A session with exactly one fault, so that nothing else can be the cause of a failure. */
 import { drawFrom } from "../../../../shared/draw.ts";
-import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { faults, type Session, User } from "../session.ts";
 
 function mend(user: User): void {

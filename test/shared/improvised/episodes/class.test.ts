@@ -16,7 +16,7 @@ import { Causality } from "../../../../shared/trace/causality.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { pathOf, textOf } from "../../../assets/scenarios.ts";
 import { importedSamples, lesson, sample, sessionOf } from "../../formats/export/sessions.ts";
-import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { measure } from "../labels/measure.ts";
 import { improvise } from "../session.ts";
 import { sweepOver } from "../../../sweep.ts";

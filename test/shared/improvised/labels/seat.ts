@@ -4,7 +4,7 @@ import { noAnnotations } from "../../../../shared/contract/annotations.ts";
 import { drawFrom } from "../../../../shared/draw.ts";
 import { latest } from "../../../../shared/pictures/story/picture/view.ts";
 import type { Story } from "../../../../shared/pictures/story/types.ts";
-import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { storyOfKeys } from "../../pictures/story/draw-story.ts";
 import { historyOf } from "../picture.ts";
 import { faults, User } from "../session.ts";

@@ -1,6 +1,6 @@
 /** Sessions that lose writes often: few nodes, many cuts, wipes and removals, and sometimes last-write-wins. */
 import { drawFrom } from "../../../../shared/draw.ts";
-import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { faults, type Session, User } from "../session.ts";
 
 export async function harshSession(seed: number): Promise<Session> {

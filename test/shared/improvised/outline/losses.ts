@@ -1,6 +1,6 @@
 /** The rows of losses against what the simulated disks really hold at the end. */
 import type { KeyState } from "../../../../shared/clock/dotted.ts";
-import { SimulatedSupervisor } from "../../../../shared/lab/simulated/supervisor.ts";
+import { SimulatedSupervisor } from "../../../../shared/simulation/lab/supervisor.ts";
 import type { Tables } from "../../../../shared/node/tables/tables.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import type { OutlineRow } from "../../../../shared/trace/outline/types.ts";

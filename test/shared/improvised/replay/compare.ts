@@ -4,7 +4,7 @@
  */
 import type { DataAnswer } from "../../../../shared/contract/contract.ts";
 import { refusalOf } from "../../../../shared/lab/answers.ts";
-import type { SavedScenario } from "../../../../shared/scenario/from-session/saved-scenario.ts";
+import type { SavedScenario } from "../../../../shared/formats/saved-scenario/saved-scenario.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import type { CallRecord } from "../../../../shared/scenario/run.types.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";

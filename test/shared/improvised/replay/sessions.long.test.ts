@@ -1,7 +1,7 @@
 /** The figure in docs/figures.md. */
 import { expect, it } from "vitest";
-import { HandEvents } from "../../../../shared/scenario/from-session/hand-events.ts";
-import { savedScenario } from "../../../../shared/scenario/from-session/saved-scenario.ts";
+import { HandEvents } from "../../../../shared/formats/saved-scenario/hand-events.ts";
+import { savedScenario } from "../../../../shared/formats/saved-scenario/saved-scenario.ts";
 import { improvise } from "../session.ts";
 import { replay } from "./compare.ts";
 

@@ -1,10 +1,10 @@
 /** Improvised sessions, saved as scenarios and played again. */
 import { expect, it } from "vitest";
 import { drawFrom } from "../../../../shared/draw.ts";
-import { HandEvents } from "../../../../shared/scenario/from-session/hand-events.ts";
-import { savedScenario } from "../../../../shared/scenario/from-session/saved-scenario.ts";
+import { HandEvents } from "../../../../shared/formats/saved-scenario/hand-events.ts";
+import { savedScenario } from "../../../../shared/formats/saved-scenario/saved-scenario.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
-import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { improvise, User } from "../session.ts";
 import { sweepOver } from "../../../sweep.ts";
 import { replay } from "./compare.ts";

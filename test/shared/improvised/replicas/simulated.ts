@@ -5,7 +5,7 @@ import { replicaOf } from "../../../../shared/kinds/store/simulation/adapter.ts"
 import type { Tables } from "../../../../shared/node/tables/tables.ts";
 import type { Machine } from "../../../../shared/simulation/machines.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
-import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { falsehoods } from "./compare.ts";
 import { clusterFor, drawStep, type Driver, stepNames, takeStep } from "./steps.ts";
 import { type NodeTruth, truthOf } from "./truth.ts";

@@ -5,7 +5,7 @@ import { drawnTimes } from "../../../../renderer/timeline/story/shown-story.ts";
 import { drawFrom } from "../../../../shared/draw.ts";
 import { isSameStory } from "../../../../shared/pictures/story/story.ts";
 import { detailOf } from "../../../../shared/events/typed.ts";
-import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { storyOfKeys } from "../../pictures/story/draw-story.ts";
 import { historyOf, picturesOf } from "../picture.ts";
 import { faults, User } from "../session.ts";

@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from "vitest";
 import { asKey } from "../../../../shared/ids.ts";
 import { noSubject } from "../../../../shared/trace/subject.ts";
-import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { historyOf } from "../picture.ts";
 import { type Given, judge } from "./rules.ts";
 import { see } from "./see.ts";

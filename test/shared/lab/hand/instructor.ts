@@ -1,9 +1,9 @@
 /** Works on a real or simulated lab by hand. Nodes are named by their numbers. */
 import type { CommandParams, DataAnswer, LabConnection } from "../../../../shared/contract/contract.ts";
 import type { LabError } from "../../../../shared/contract/errors.ts";
-import type { ClusterState } from "../../../../shared/lab/simulated/cluster.ts";
-import { HandEvents } from "../../../../shared/scenario/from-session/hand-events.ts";
-import { savedScenario } from "../../../../shared/scenario/from-session/saved-scenario.ts";
+import type { ClusterState } from "../../../../shared/simulation/lab/cluster.ts";
+import { HandEvents } from "../../../../shared/formats/saved-scenario/hand-events.ts";
+import { savedScenario } from "../../../../shared/formats/saved-scenario/saved-scenario.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
 
 export interface Subject {

@@ -1,6 +1,6 @@
 /** A simulated lab for an instructor. */
 import type { Pace } from "../../../../shared/contract/state.ts";
-import { DrivenLab } from "../simulated/driven-lab.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import type { Subject } from "./instructor.ts";
 
 export function simulatedLab(seed = 1, pace: Pace = "slow"): Subject {

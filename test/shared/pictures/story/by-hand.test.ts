@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { overlaps } from "../../../../shared/pictures/drawing/shapes.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
-import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { drawn, storyOfKeys } from "./draw-story.ts";
 
 async function writing(nodes: number, isStrong: boolean) {

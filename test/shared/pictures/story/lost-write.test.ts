@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { drawFrom } from "../../../../shared/draw.ts";
 import { historyOf } from "../../improvised/picture.ts";
 import { faults, User } from "../../improvised/session.ts";
-import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { storyOfKeys } from "./draw-story.ts";
 
 test("the value that survives a lost write is not grey", async () => {

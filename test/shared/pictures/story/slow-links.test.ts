@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { historyOf } from "../../improvised/picture.ts";
-import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { drawn, storyOfKeys } from "./draw-story.ts";
 
 async function lineHeightOf(senders: readonly string[]): Promise<number[]> {

@@ -9,7 +9,7 @@ import { standingFaults } from "../../../../shared/trace/faults.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { spanDetail } from "../../../../shared/trace/imported.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
-import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { played } from "../../explain/causes/played.ts";
 import { TraceBuilder } from "../events.ts";
 

@@ -4,7 +4,7 @@ import { asKey } from "../../../../../shared/ids.ts";
 import { dottedCopiesAt } from "../../../../../shared/kinds/store/trace/replicas/key-history.ts";
 import { focusAt } from "../../../../../shared/kinds/store/trace/divergence/focus.ts";
 import { modelAt } from "../../../../../shared/trace/model.ts";
-import { DrivenLab } from "../../../../shared/lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../../../shared/simulation/lab/driven-lab.ts";
 import { recorded } from "../../../../shared/trace/events.ts";
 
 it("an owner is not the source of a repair that a third node's hint has made", async () => {

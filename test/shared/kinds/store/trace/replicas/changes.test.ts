@@ -12,7 +12,7 @@ import { EventLog } from "../../../../../../shared/trace/event-log.ts";
 import { copiesAt } from "../../../../../../shared/trace/key-copies.ts";
 import { modelAt } from "../../../../../../shared/trace/model.ts";
 import { outlineOf } from "../../../../../../shared/trace/outline/outline.ts";
-import { DrivenLab } from "../../../../lab/simulated/driven-lab.ts";
+import { DrivenLab } from "../../../../simulation/lab/driven-lab.ts";
 import { recorded, TraceBuilder } from "../../../../trace/events.ts";
 
 const node = "node-1";

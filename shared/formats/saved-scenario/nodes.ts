@@ -1,0 +1,175 @@
+/** Turns the lab's events about processes and disks into steps. */
+import { isActOnNode } from "../../faults/table.ts";
+import { withoutAbsent } from "../../fields.ts";
+import type { NodeId, TimeMs } from "../../ids.ts";
+import type { Action } from "../../scenario/schema.ts";
+import { type DetailOf, fieldOf, typed } from "../../events/typed.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
+import type { TimedStep, Warn } from "./types.ts";
+
+type DiskChange = Omit<Extract<Action, { readonly name: "disk" }>["value"], "node">;
+
+/** A restart or a removal ends the process first, and goes on within this time after its end. */
+const sameCommandMs = 150;
+
+interface Machine {
+  /** The faults of the disk. They end with the process in the lab, but not in a scenario. */
+  disk: DiskChange;
+  /** The steps that ended the last process, and when it was gone. */
+  ending: TimedStep[];
+  exitedAt: TimeMs | null;
+}
+
+export function nodeSteps(events: readonly RecordedEvent[], warn: Warn): TimedStep[] {
+  const reader = new NodeReader(warn);
+  for (const event of events) {
+    if (event.name === "request" || event.name.startsWith("hand-")) reader.keepEndings();
+    if (event.node === labLane) reader.see(event);
+  }
+  return [...reader.steps];
+}
+
+class NodeReader {
+  readonly steps = new Set<TimedStep>();
+  readonly #machines = new Map<NodeId, Machine>();
+  readonly #warn: Warn;
+
+  constructor(warn: Warn) {
+    this.#warn = warn;
+  }
+
+  see(event: RecordedEvent): void {
+    const { at } = event;
+    const { name, detail } = typed(event);
+    const node = fieldOf(event, "node") as NodeId;
+    const machine = this.#machines.get(node);
+    if (name === "cluster") for (const each of detail.nodes ?? []) this.#add(each as NodeId);
+    else if (name === "note") this.#step(at, { name, value: detail.text ?? name });
+    else if (machine !== undefined) this.#seeOf(node, machine, event);
+    else if (name === "node-added") {
+      this.#add(node);
+      this.#step(at, { name: "add", value: node });
+    }
+  }
+
+  /** A node that is down for a request or a delivery must not vanish into a quick restart. */
+  keepEndings(): void {
+    for (const each of this.#machines.values()) if (each.exitedAt !== null) each.ending = [];
+  }
+
+  #seeOf(node: NodeId, machine: Machine, event: RecordedEvent) {
+    const { at } = event;
+    const { name, detail } = typed(event);
+    // These need the node down, so its kill must not vanish into a quick restart.
+    if (name === "wipe" || name === "old-disk") machine.ending = [];
+    switch (name) {
+      case "kill":
+      case "stop":
+        machine.ending.push(this.#step(at, { name, value: node }));
+        if (name === "stop") machine.ending.at(-1)!.endedAt = Infinity;
+        break;
+      case "call":
+        this.keepEndings();
+        this.#step(at, { name, value: { node, request: detail.request } } as Action);
+        break;
+      case "exited":
+        this.#exited(node, machine, at, detail);
+        break;
+      case "restart": {
+        const clock = detail.clock === "lose" ? "lose" : "keep";
+        const begunAt = machine.ending.every(isKill) ? this.#takeEnding(machine, at) : at;
+        this.#step(begunAt, ...healed(node, machine.disk), { name, value: { node, clock } });
+        this.#add(node);
+        if (detail.storage !== undefined)
+          this.#warn(`${node} was restarted with other settings of storage. Here it keeps its settings.`, at);
+        break;
+      }
+      case "node-removed":
+        this.#step(this.#takeEnding(machine, at), { name: "remove", value: node }).endedAt = at;
+        this.#machines.delete(node);
+        break;
+      case "disk":
+        this.#disk(node, machine, at, detail);
+        break;
+      case "clock":
+        this.#step(at, { name, value: { node, offset: detail.offset ?? 0, drift: detail.drift ?? 0 } });
+        break;
+      case "disk-copy":
+        this.#step(at, { name: "snapshot", value: copyName(node, detail.label) });
+        break;
+      case "old-disk":
+        this.#step(at, { name, value: { node, of: copyName(node, detail.of) } });
+        break;
+      case "damage":
+        this.#warn(
+          `The file ${detail.file} of ${node} was damaged. That is left out: a scenario cannot name a file, but "disk: { rot: 1 }" damages a stored value.`,
+          at,
+        );
+        break;
+      default:
+        if (isActOnNode(event.name)) this.#step(at, { name: event.name, value: node });
+    }
+  }
+
+  #add(node: NodeId): void {
+    this.#machines.set(node, { disk: {}, ending: [], exitedAt: null });
+  }
+
+  #step(at: TimeMs, ...actions: Action[]): TimedStep {
+    const step = { at, actions };
+    if (actions.length > 0) this.steps.add(step);
+    return step;
+  }
+
+  /** Takes back the steps that belong to the command that is recorded `at`, and returns when that command began. */
+  #takeEnding({ ending, exitedAt }: Machine, at: TimeMs): TimeMs {
+    if (exitedAt === null || at - exitedAt > sameCommandMs) return at;
+    for (const step of ending) this.steps.delete(step);
+    return ending[0]?.at ?? at;
+  }
+
+  /** An end that the lab did not ask for came from another terminal, or from a fault of the disk. */
+  #exited(node: NodeId, machine: Machine, at: TimeMs, { expected, code, signal }: DetailOf<"exited">): void {
+    const isKnown = expected === true || machine.ending.length > 0 || machine.exitedAt !== null;
+    machine.exitedAt = at;
+    for (const step of machine.ending) if (step.endedAt === Infinity) step.endedAt = at;
+    if (isKnown || (signal === null && code !== 0 && Object.keys(machine.disk).length > 0)) return;
+    this.#step(at, { name: code === 0 ? "stop" : "kill", value: node });
+    if (signal === null && code !== 0) this.#warn(`${node} ended by itself. Here it is killed.`, at);
+  }
+
+  #disk(node: NodeId, machine: Machine, at: TimeMs, detail: DetailOf<"disk">): void {
+    if (detail["power-cut"] === true) {
+      machine.ending.push(
+        this.#step(at, { name: "disk", value: { node, tear: true } }, { name: "kill", value: node }),
+      );
+    } else if (detail.heal === true) {
+      const { only } = detail;
+      const faults = Object.entries(machine.disk);
+      const isEnded = ([name]: readonly [string, unknown]) => only === undefined || name in only;
+      const ended: DiskChange = Object.fromEntries(faults.filter(isEnded));
+      machine.disk = Object.fromEntries(faults.filter((fault) => !isEnded(fault)));
+      this.#step(at, ...healed(node, ended));
+      if (ended.fail !== undefined)
+        this.#warn(`A failure of the disk of ${node} was taken back. Here it lasts until the node ends.`, at);
+    } else {
+      const change = withoutAbsent({
+        slow: detail.slow,
+        full: detail.full === true || undefined,
+        fail: detail.fail as DiskChange["fail"],
+      });
+      machine.disk = { ...machine.disk, ...change };
+      this.#step(at, { name: "disk", value: { node, ...change } });
+    }
+  }
+}
+
+const isKill = ({ actions }: TimedStep) => actions[0]!.name === "kill";
+
+const copyName = (node: NodeId, label: string | undefined) => `${label} of ${node}`.slice(0, 100);
+
+function healed(node: NodeId, { slow, full }: DiskChange): Action[] {
+  if (slow === undefined && full === undefined) return [];
+  const change = { ...(slow !== undefined && { slow: 0 }), ...(full !== undefined && { full: false }) };
+  return [{ name: "disk", value: { node, ...change } }];
+}

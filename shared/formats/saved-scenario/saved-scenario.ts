@@ -1,0 +1,270 @@
+/**
+ * Saves what was done in a session as a scenario: faults and requests become steps, and the outcomes that were seen
+ * become expectations. If the outcomes do not depend on timing, pauses shrink to the waits that matter (./waits.ts).
+ * Otherwise every step keeps its time (./timetable.ts).
+ *
+ * Guarantees: whatever the file leaves out, and each outcome that differs when it is simulated with seed 1, is named in
+ * a comment and in the notes.
+ */
+import { badInput, type LabError } from "../../contract/errors.ts";
+import { loadLeftOut } from "../../contract/transfer.ts";
+import { isActOnNode } from "../../faults/table.ts";
+import { withoutAbsent } from "../../fields.ts";
+import { dialectOf } from "../../kinds/dialects.ts";
+import { savingOf } from "../../kinds/savings.ts";
+import { parseScenario, ScenarioError } from "../../scenario/parse.ts";
+import { type Scenario, scenarioSchema } from "../../scenario/schema.ts";
+import { storageDefaults } from "../../scenario/schema/storage.ts";
+import { scenarioToYaml } from "../../scenario/write.ts";
+import { simulatedAddress } from "../../simulation/network.ts";
+import { escapeLine } from "../../text/escape.ts";
+import { plural } from "../../text/phrases.ts";
+import { listed } from "../../text/listed.ts";
+import { elapsed } from "../../text/time.ts";
+import { detailOf, fieldOf } from "../../events/typed.ts";
+import { type Detail, labLane, type RecordedEvent } from "../../events/event.ts";
+import { requestNotes } from "../../events/names.ts";
+import { Clients, compareSteps } from "./clients.ts";
+import { beforePassing, deliverySteps } from "./deliveries.ts";
+import { fileOf } from "./file.ts";
+import { hasHold, type Parts, shortForm, timedForm } from "./forms.ts";
+import type { HandEvents } from "./hand-events.ts";
+import { networkSteps } from "./network.ts";
+import { nodeSteps } from "./nodes.ts";
+import { requestsOf } from "./requests.ts";
+import { ruleSteps } from "./rules.ts";
+import { hasInterruption } from "./timetable.ts";
+import { closest, steady, type Trial } from "./trial.ts";
+import type { KindSaving, Warn } from "./types.ts";
+
+export interface SavedScenario {
+  /** The YAML file. */
+  readonly text: string;
+  /** Sentences about what the file leaves out, or says in another way. */
+  readonly notes: readonly string[];
+}
+
+export interface SaveWish {
+  readonly name: string;
+  /** Leaves out the requests for other keys. */
+  readonly key?: string | undefined;
+  /** Leaves out everything later than so many milliseconds after the first event. */
+  readonly to?: number | undefined;
+}
+
+const notesMax = 5;
+/** Besides the acts on one node: the events of the lab that become steps, are named in a note, or do nothing to a cluster. */
+const knownActs: ReadonlySet<string> = new Set(
+  `cluster load pace note node-added node-started node-removed exited restart
+  disk disk-copy clock old-disk damage link partition heal rule end-rule call connected lease-ended property-broken
+  hand-mode hand-choice hand-all hand-pass hand-passed ${requestNotes.join(" ")}`.split(/\s+/),
+);
+const ofTimes =
+  "The steps keep their times, because outcomes depend on them. Another seed, or real processes, may give others.";
+const onCommand =
+  "Replicas are compared only where a step says so: a periodic comparison would repair them at another time in each run.";
+
+/** Throws LabError, with what to do, when the session has nothing that could be saved. */
+export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
+  const saving = savingOf(detailOf(hand.cluster, "cluster"));
+  if (saving.refusal !== undefined) throw badInput(saving.refusal);
+  const cluster = clusterOf(hand, saving);
+  const notes: string[] = [];
+  const warn: Warn = (sentence, at) =>
+    notes.push(at === undefined ? sentence : `At ${elapsed(at - hand.cluster!.at, 1_000)}: ${sentence}`);
+  const events = chosenEvents(hand, wish, warn);
+  const requests = requestsOf(events);
+  const keys = new Set(requests.all.map(({ key }) => key));
+  warnOfSession(hand, events, keys, warn);
+  const clients = new Clients(dialectOf(cluster).recording?.(cluster), hand.hasOptions, warn);
+  const timed = [
+    ...networkSteps(events),
+    ...ruleSteps(events),
+    ...nodeSteps(events, warn),
+    ...clients.dataSteps(requests.all),
+    ...clients.otherSteps(events),
+    ...compareSteps(events, keys.difference(hand.loadKeys)).map((step) => beforePassing(step, events)),
+    ...deliverySteps(events),
+  ].sort((a, b) => a.at - b.at);
+  if (timed.every(({ actions }) => ["note", "hold", "release"].includes(actions[0]!.name)))
+    throw nothingToSave(notes, saving.request ?? "write a key");
+  const parts = {
+    name: wish.name,
+    saving,
+    cluster,
+    events: untilClosing(events),
+    clients,
+    requests,
+    keys,
+    timed,
+    loadKeys: hand.loadKeys,
+  };
+  const { scenario, unmet, broken, differences } = checked(parts, warn);
+  const distinct = [...new Set(notes)];
+  const early = broken === null ? [] : [`The replay in the simulator ends early. ${broken}`];
+  const isOnCommand =
+    scenario.cluster.replication?.antiEntropyInterval !== cluster.replication?.antiEntropyInterval;
+  const hasTimes = scenario.steps.at(-1)?.at !== undefined;
+  const remarks = [...(hasTimes ? [ofTimes] : []), ...(isOnCommand ? [onCommand] : [])];
+  return {
+    text: fileOf(scenario, [...early, ...differences, ...distinct, ...remarks], unmet),
+    notes: [...shortened(distinct), ...early, ...differenceNote(differences)],
+  };
+}
+
+/** One note with a line for each, so that a window shows them together. */
+function differenceNote(differences: readonly string[]): string[] {
+  if (differences.length === 0) return [];
+  const count = plural(differences.length, "outcome differs", "outcomes differ");
+  return [[`${count} when the scenario is simulated:`, ...differences.map(escapeLine)].join("\n- ")];
+}
+
+const shortened = (notes: readonly string[]) =>
+  notes.length <= notesMax
+    ? notes
+    : [
+        ...notes.slice(0, notesMax - 1),
+        `The comments in the file have ${notes.length - notesMax + 1} more notes.`,
+      ];
+
+function nothingToSave(notes: readonly string[], request: string): LabError {
+  const leftOut = notes.find((note) => note.startsWith("At "));
+  const advice = `${request}, kill a node or cut the network, then save again.`;
+  const load = notes.includes(loadLeftOut) ? ` ${loadLeftOut}` : "";
+  return badInput(
+    leftOut === undefined
+      ? `Nothing was done by hand in this session: ${advice}${load}`
+      : `${leftOut} Nothing else was done by hand: ${advice}`,
+  );
+}
+
+function clusterOf({ cluster: event, kept }: HandEvents, { kind }: KindSaving): Scenario["cluster"] {
+  const {
+    name,
+    clockStore,
+    storage,
+    simulated: isByHand,
+    features: _,
+    joined: __,
+    algorithm: ___,
+    ...settings
+  } = detailOf(event, "cluster");
+  const chosen = Object.entries(storage ?? {});
+  const stores = withoutAbsent({
+    ...Object.fromEntries(chosen.filter(([kind, value]) => value !== (storageDefaults as Detail)[kind])),
+    clocks: clockStore !== "sqlite" && clockStore !== "memory" ? clockStore : undefined,
+  });
+  const { data: cluster } = scenarioSchema.shape.cluster.safeParse({
+    ...settings,
+    ...(kind !== undefined && { kind }),
+    ...(clockStore === "memory" && { clocks: clockStore }),
+    ...(Object.keys(stores).length > 0 && { storage: stores }),
+  });
+  if (cluster === undefined || cluster.nodes.length === 0)
+    throw badInput(
+      "This session is an imported log, which does not say what was done to a cluster: break a cluster in the lab, and save that.",
+    );
+  const isSimulated = kept.some((each) => fieldOf(each, "address") === simulatedAddress(cluster.nodes[0]!));
+  if ((isSimulated && isByHand !== true) || name === "scenario")
+    throw badInput(
+      "This session is a run of a scenario, so nothing in it was done by hand: pass on that scenario's file.",
+    );
+  const { replication = {}, ...others } = cluster;
+  return Object.keys(replication).length === 0 ? others : cluster;
+}
+
+const keyOf = (event: RecordedEvent) =>
+  event.key ?? detailOf(event, "request-sent", "request-failed", "hand-choice").key;
+
+/** The events in the order of time, up to the end of the wish or of the cluster. */
+function chosenEvents(
+  { kept, cluster, keepsLoad, requestsMax }: HandEvents,
+  { key, to = Infinity }: SaveWish,
+  warn: Warn,
+): RecordedEvent[] {
+  const inTime = kept.filter(({ at }) => at - cluster!.at <= to).sort((a, b) => a.at - b.at || a.id - b.id);
+  const events = inTime.filter((event) => key === undefined || (keyOf(event) ?? key) === key);
+  const counted = keepsLoad ? inTime : events;
+  const tooMany = counted.filter(({ name }) => name === "request" || name === "raft-request")[requestsMax];
+  if (tooMany === undefined) return events;
+  const advice = keepsLoad
+    ? "Save it without the load to get the rest."
+    : "Export one key, or a shorter time.";
+  warn(`The scenario ends here, after ${requestsMax} requests. ${advice}`, tooMany.at);
+  return events.filter(({ at }) => at < tooMany.at);
+}
+
+function warnOfSession(
+  hand: HandEvents,
+  events: readonly RecordedEvent[],
+  keys: ReadonlySet<string>,
+  warn: Warn,
+) {
+  const shared = [...keys.intersection(hand.loadKeys)];
+  if (hand.loadSize > 0) {
+    const wrote =
+      shared.length === 0 ? "" : ` It also wrote ${listed(shared)}, so reads may find other values.`;
+    warn(`${loadLeftOut}${wrote}`);
+  }
+  if (detailOf(hand.cluster, "cluster").joined !== undefined)
+    warn(
+      "The lab had joined a cluster that ran already. The scenario begins with new nodes and without data.",
+    );
+  if (!hand.hasOptions && keys.size + hand.loadSize > 0)
+    warn(
+      "Version 0.1.0 did not record the options of requests. R and W are taken from the answers, and the load is known by its keys.",
+    );
+  for (const { node, name, at } of events)
+    if (node === labLane && !knownActs.has(name) && !isActOnNode(name))
+      warn(`The lab's act "${name}" is left out.`, at);
+  const firstAct = events.find(({ node, name }) => node === labLane && name === "restart")?.at ?? Infinity;
+  if (
+    events.some(
+      (event) => event.name === "start" && event.at < firstAct && detailOf(event, "start").keys !== 0,
+    )
+  )
+    warn("The cluster began with the data of an earlier session. The scenario begins without data.");
+}
+
+/** When the lab closes a cluster, it ends the processes without a step for it. */
+function untilClosing(events: readonly RecordedEvent[]): readonly RecordedEvent[] {
+  const ended = new Set<string | undefined>();
+  const closing = events.findIndex((event) => {
+    const { node, name } = event;
+    if (name === "crash" || name === "error") ended.add(node);
+    const about = fieldOf(event, "node");
+    if (node !== labLane) return false;
+    if (name === "kill" || name === "stop" || detailOf(event, "disk")["power-cut"] === true) ended.add(about);
+    return name === "exited" && !ended.delete(about) && detailOf(event, "exited").expected === true;
+  });
+  return closing === -1 ? events : events.slice(0, closing);
+}
+
+/** Takes the short form if it repeats the session with every seed, and otherwise the one with times. */
+function checked(parts: Parts, warn: Warn): Trial {
+  const { saving, timed } = parts;
+  const scenario = timedForm(parts);
+  const untried = mistakeIn(scenario) ?? saving.untried;
+  if (untried !== undefined) {
+    warn(untried);
+    return { scenario, events: 0, broken: null, unmet: [], differences: [] };
+  }
+  const errors = new Map(timed.flatMap(({ request }) => (request?.failure ? [request.failure] : [])));
+  const needsTimes = saving.parts !== undefined || scenario.planned !== undefined || hasInterruption(timed);
+  if (needsTimes || hasHold(parts)) return closest(scenario, errors);
+  return (
+    steady(shortForm(parts, false), errors) ??
+    steady(shortForm(parts, true), errors) ??
+    closest(scenario, errors)
+  );
+}
+
+function mistakeIn(scenario: Scenario): string | undefined {
+  try {
+    parseScenario(scenarioToYaml(scenario), "the scenario");
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    return `The file needs a correction before it can be played: ${error.message.replace(/^.*?:\d+: /, "")}`;
+  }
+}

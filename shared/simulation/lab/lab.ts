@@ -1,0 +1,129 @@
+/**
+ * A lab whose cluster is simulated: the real core on virtual time, driven by the commands of the contract.
+ *
+ * Duties of the host:
+ * 1. Check the parameters of a command before its handler gets them, and begin with `cluster.new`.
+ * 2. Call `advance` again and again, and let promises go on between two calls. Commands end only while time passes.
+ * 3. Call `flush` now and then, and keep the events. The lab forgets each one when it has passed it on.
+ */
+import type { CommandName, CommandParams, LabEvents } from "../../contract/contract.ts";
+import { LabError } from "../../contract/errors.ts";
+import type { Handlers } from "../../contract/handlers.ts";
+import type { Pace } from "../../contract/state.ts";
+import type { TimeMs } from "../../ids.ts";
+import type { Machine } from "../machines.ts";
+import { messageOf } from "../../text/phrases.ts";
+import { clusterHandlers } from "../../lab/commands.ts";
+import { checkByHand, checkCommand } from "../../lab/needs.ts";
+import { Streams } from "../streams.ts";
+import type { RecordedEvent } from "../../events/event.ts";
+import { type ClusterState, SimulatedCluster } from "./cluster.ts";
+import { settingsOf } from "./settings.ts";
+
+export interface SimulatedLabOptions {
+  /** 0 to 2^53 − 1. With the commands and their virtual times, it determines everything. */
+  readonly seed: number;
+  /** The virtual time at which the first cluster begins. Each later one begins where the one before ended. */
+  readonly now: TimeMs;
+  /** Pace until somebody changes it. */
+  readonly pace: Pace;
+  /** A new cluster begins, and the ids of events count from 1 again. */
+  readonly onCluster: () => void;
+  readonly onEvents: (events: readonly RecordedEvent[]) => void;
+  /** Called when `state` may have changed. */
+  readonly onChange: () => void;
+  readonly onNotice: (notice: LabEvents["notice"]) => void;
+}
+
+export class SimulatedLab {
+  readonly handlers: Partial<Handlers> = this.#afterStart({
+    ...clusterHandlers(() => this.#running()),
+    "cluster.new": (params) => this.#newCluster(params),
+  });
+  readonly #options: SimulatedLabOptions;
+  #cluster: SimulatedCluster | null = null;
+  #clusters = 0;
+  /** Why the cluster cannot go on. */
+  #failure: string | null = null;
+  /** Settles when the cluster that is forming is ready. */
+  #starting: Promise<void> | null = null;
+
+  constructor(options: SimulatedLabOptions) {
+    this.#options = options;
+  }
+
+  /** True while a cluster forms. Nobody wants to wait for that, so a host may advance as fast as it can. */
+  get isStarting(): boolean {
+    return this.#starting !== null;
+  }
+
+  /** A node's process and disk, to look at. They must not be changed. */
+  machineOf(node: string): Machine {
+    return this.#running().supervisor.get(node).machine;
+  }
+
+  /** Null before the first cluster. */
+  state(): ClusterState | null {
+    return this.#cluster?.state() ?? null;
+  }
+
+  /** An error in the core leaves the world half way through a step. So the cluster ends, and a new one can be started. */
+  advance(virtualMs: number): void {
+    if (this.#failure !== null) return;
+    try {
+      this.#cluster?.advance(virtualMs);
+    } catch (error) {
+      this.#failure = `The simulated cluster has stopped because of an error in Lightcone (${messageOf(error)}): start a new cluster.`;
+      this.#cluster?.close();
+      this.#options.onNotice({ level: "error", text: this.#failure });
+    }
+  }
+
+  /** Passes on the events that have happened since the last call. */
+  flush(): void {
+    const events = this.#cluster?.takeEvents() ?? [];
+    if (events.length > 0) this.#options.onEvents(events);
+  }
+
+  /** If the settings are refused, the old cluster goes on. */
+  async #newCluster(params: CommandParams<"cluster.new">): Promise<void> {
+    const { seed, now, pace, onCluster, onChange, onNotice } = this.#options;
+    const old = this.#cluster;
+    const settings = settingsOf(`simulated-${this.#clusters + 1}`, params);
+    this.#clusters += 1;
+    this.#failure = null;
+    old?.close();
+    this.flush();
+    this.#cluster = new SimulatedCluster({
+      settings,
+      seed: new Streams(seed).seedOf(settings.name),
+      now: old?.now ?? now,
+      pace: old?.tempo.pace ?? pace,
+      onChange,
+      onNotice,
+    });
+    this.#starting = this.#cluster.start().finally(() => (this.#starting = null));
+    onCluster();
+    await this.#starting;
+  }
+
+  #running(): SimulatedCluster {
+    if (this.#failure !== null) throw new LabError("internal", this.#failure);
+    if (this.#cluster === null) throw new LabError("wrong_state", "No cluster runs: start one first.");
+    return this.#cluster;
+  }
+
+  /** Commands wait while a cluster forms, because the window shows its nodes already. Then they are checked. */
+  #afterStart(handlers: Partial<Handlers>): Partial<Handlers> {
+    const waiting = Object.entries(handlers).map(([name, handler]) => [
+      name,
+      async (params: never) => {
+        while (this.#starting !== null) await this.#starting;
+        if (this.#cluster !== null) checkCommand(this.#cluster.backend, name as CommandName, params);
+        if (this.#cluster?.hand?.isOn === true) checkByHand(name as CommandName);
+        return handler(params);
+      },
+    ]);
+    return Object.fromEntries(waiting) as Partial<Handlers>;
+  }
+}

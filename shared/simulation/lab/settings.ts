@@ -1,0 +1,55 @@
+/** The settings of a new simulated cluster: its world, and its backend. */
+import { LabError } from "../../contract/errors.ts";
+import { withoutAbsent } from "../../fields.ts";
+import { asNodeId } from "../../ids.ts";
+import { kindSettingsFor, labKindOf, nodesFor } from "../../kinds/labs.ts";
+import { simulatedKindOf } from "../../kinds/simulated-labs.ts";
+import type { NewCluster } from "../../lab/kind-lab.ts";
+import type { LabBackend } from "../../lab/types.ts";
+import { SimulatedBackend } from "./backend.ts";
+import { nodeName, noStorage, type SimulatedParts } from "./faults.ts";
+import type { SimulatedKind, WorldSettings } from "./kind.ts";
+
+export interface SimulatedSettings {
+  readonly name: string;
+  readonly kind: Pick<SimulatedKind, "watch" | "isPacedFromStart">;
+  readonly world: WorldSettings;
+  /** Operations a second, 0 for none. */
+  readonly load: number;
+  backend(parts: SimulatedParts): LabBackend;
+}
+
+/** A scenario has these for every kind. The time-out is that of a real node. */
+const defaults = {
+  preset: "lab",
+  virtualNodes: 150,
+  gossip: true,
+  requestTimeout: 2_000,
+  clocks: "durable",
+} as const;
+
+/** Throws LabError for what a simulated cluster cannot do. */
+export function settingsOf(name: string, params: NewCluster): SimulatedSettings {
+  const { storage = {}, clockStore, load = 0 } = params;
+  const kind = simulatedKindOf(params);
+  const refusal = kind.refusal?.(params) ?? null;
+  if (refusal !== null) throw new LabError("refused", refusal);
+  const settings = kindSettingsFor(params);
+  if (Object.keys(withoutAbsent({ ...storage, clockStore })).length > 0) throw noStorage();
+  const labKind = labKindOf(settings);
+  const wanted = nodesFor(params, settings);
+  const nodes =
+    typeof wanted === "number"
+      ? Array.from({ length: wanted }, (_, index) => nodeName(index + 1))
+      : wanted.map(asNodeId);
+  const named = settings.kind !== undefined && { kind: settings.kind, settings: settings.settings };
+  const world = { ...defaults, nodes, ...named };
+  return {
+    name,
+    kind,
+    load,
+    world: kind.world?.(world, settings) ?? world,
+    backend: (parts) =>
+      kind.backend?.(labKind, parts, name, settings) ?? new SimulatedBackend(labKind, parts),
+  };
+}

@@ -1,0 +1,81 @@
+/** A simulated lab with a host for tests: virtual time passes while a test waits. */
+import { setImmediate } from "node:timers/promises";
+import type { CommandName, CommandParams, CommandResults } from "../../../../shared/contract/contract.ts";
+import { paramsOf } from "../../../../shared/contract/handlers.ts";
+import type { Pace } from "../../../../shared/contract/state.ts";
+import type { ClusterState } from "../../../../shared/simulation/lab/cluster.ts";
+import { SimulatedLab } from "../../../../shared/simulation/lab/lab.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
+
+const stepMs = 10;
+const waitMsMax = 120_000;
+
+export class DrivenLab {
+  readonly lab: SimulatedLab;
+  readonly notices: string[] = [];
+  #events: RecordedEvent[] = [];
+
+  constructor(pace: Pace = "real", seed = 1) {
+    this.lab = new SimulatedLab({
+      seed,
+      pace,
+      now: Date.UTC(2026, 0, 1),
+      onCluster: () => (this.#events = []),
+      onEvents: (events) => this.#events.push(...events),
+      onChange: () => undefined,
+      onNotice: ({ text }) => this.notices.push(text),
+    });
+  }
+
+  /** Sends a command, and lets no time pass. */
+  async send<Name extends CommandName>(
+    name: Name,
+    params: CommandParams<Name>,
+  ): Promise<CommandResults[Name]> {
+    const result = await this.lab.handlers[name]!(paramsOf(name, params) as CommandParams<Name>);
+    return (result ?? {}) as CommandResults[Name];
+  }
+
+  async call<Name extends CommandName>(
+    name: Name,
+    params: CommandParams<Name>,
+  ): Promise<CommandResults[Name]> {
+    const answer = this.send(name, params);
+    let isSettled = false;
+    void Promise.allSettled([answer]).then(() => (isSettled = true));
+    await this.until(() => {
+      if (!isSettled) throw new Error(`${name} is not answered`);
+    });
+    return answer;
+  }
+
+  /** Lets time pass until `check` does not throw. */
+  async until(check: () => unknown): Promise<void> {
+    for (let waited = 0; ; waited += stepMs) {
+      await setImmediate();
+      try {
+        return void (await check());
+      } catch (error) {
+        if (waited > waitMsMax) throw error;
+      }
+      this.lab.advance(stepMs);
+    }
+  }
+
+  async pass(ms: number): Promise<void> {
+    for (let passed = 0; passed < ms; passed += stepMs) {
+      await setImmediate();
+      this.lab.advance(stepMs);
+    }
+  }
+
+  state(): ClusterState {
+    return this.lab.state()!;
+  }
+
+  /** The events of the running cluster. */
+  recorded(): readonly RecordedEvent[] {
+    this.lab.flush();
+    return this.#events;
+  }
+}
