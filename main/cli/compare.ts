@@ -18,7 +18,7 @@ import { badInput } from "../../shared/contract/errors.ts";
 import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
 import { EventLog } from "../../shared/trace/event-log.ts";
-import { sentenceOf } from "../../shared/trace/sentences.ts";
+import { sentenceOf } from "../../shared/trace/words/sentences.ts";
 import { nativeHasher } from "../scenario/native-hasher.ts";
 import { Library } from "../studio/library.ts";
 import { print, printJson } from "../terminal/print.ts";

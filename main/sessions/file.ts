@@ -17,7 +17,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import { parseSource, type Source } from "../../shared/contract/source.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import { type RecordedEvent, type TraceEvent, traceVersion } from "../../shared/events/event.ts";
-import type { SessionIndex } from "../../shared/trace/session-index.ts";
+import type { SessionIndex } from "../../shared/trace/state/session-index.ts";
 import { rename } from "../files/rename.ts";
 import { loadSqlite } from "../storage/sqlite-binary.ts";
 import { endNotes, endOf, openEnd, type SessionEnd } from "./end.ts";

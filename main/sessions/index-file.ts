@@ -10,12 +10,12 @@ import { deflateSync, inflateSync } from "node:zlib";
 import Database from "better-sqlite3";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { Key, TimeMs } from "../../shared/ids.ts";
-import type { Density } from "../../shared/trace/density.ts";
+import type { Density } from "../../shared/trace/state/density.ts";
 import type { Keyframe, Opening } from "../../shared/trace/event-log.ts";
-import type { Keyframes } from "../../shared/trace/keyframes.ts";
+import type { Keyframes } from "../../shared/trace/state/keyframes.ts";
 import { type OutlineUpdate, outlineVersion } from "../../shared/trace/outline/revisions.ts";
-import { stateVersion } from "../../shared/trace/state.ts";
-import { idsOfKey, type SessionIndex } from "../../shared/trace/session-index.ts";
+import { stateVersion } from "../../shared/trace/state/state.ts";
+import { idsOfKey, type SessionIndex } from "../../shared/trace/state/session-index.ts";
 import { closing } from "../files/with-file.ts";
 import type { SessionFile } from "./file.ts";
 

@@ -1,6 +1,6 @@
 /** Makes the index of a recorded session. Other work of the lab goes on in between. */
 import { setImmediate } from "node:timers/promises";
-import { SessionIndex } from "../../shared/trace/session-index.ts";
+import { SessionIndex } from "../../shared/trace/state/session-index.ts";
 import type { SessionFile } from "./file.ts";
 
 /** This many events take some 10 ms. */

@@ -2,7 +2,7 @@
 import { setImmediate } from "node:timers/promises";
 import type { CommandParams } from "../../shared/contract/contract.ts";
 import { badInput } from "../../shared/contract/errors.ts";
-import { plainTermsOf, queryOf, requiredWords, termsOf } from "../../shared/trace/query.ts";
+import { plainTermsOf, queryOf, requiredWords, termsOf } from "../../shared/trace/search/query.ts";
 import type { SessionFile } from "./file.ts";
 
 export type SessionSearch = Omit<CommandParams<"events.find">, "session">;

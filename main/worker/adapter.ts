@@ -117,7 +117,7 @@ export interface LabView {
   readonly timers: PaceTimers | null;
   /** The other members. `status` is this node's belief; null where the members are fixed. */
   members(): { node: string; address: string; status: string | null }[];
-  /** The kind's part of the detail of the event "present" (shared/trace/present.ts). */
+  /** The kind's part of the detail of the event "present" (shared/trace/state/present.ts). */
   presentDetail(): Detail;
   /** The events that follow it. */
   restated(at: TimeMs): readonly Emitted[];

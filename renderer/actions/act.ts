@@ -1,7 +1,7 @@
 /** Performs actions and builds menus of them. */
 import { featuresNeededBy } from "../../shared/contract/needs.ts";
 import type { Ability } from "../../shared/node/features.ts";
-import { standingFaults } from "../../shared/trace/faults.ts";
+import { standingFaults } from "../../shared/trace/faults/in-force.ts";
 import { confirm } from "../base/ask.ts";
 import { refusalOf } from "../base/joined.ts";
 import { labStore, type LabStore } from "../base/store.ts";

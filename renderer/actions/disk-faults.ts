@@ -1,7 +1,7 @@
 /** Faults of a running node's disk: the ones that one click causes, their descriptions, and which are active. */
 import type { LiveDiskFault } from "../../shared/contract/storage.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { standingFaults } from "../../shared/trace/faults.ts";
+import { standingFaults } from "../../shared/trace/faults/in-force.ts";
 import {
   describeDiskFailure,
   describeDiskFaults,

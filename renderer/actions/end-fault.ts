@@ -1,8 +1,8 @@
 /** The action that ends one fault and leaves all others in force. */
 import { liveDiskFaultSchema } from "../../shared/contract/storage.ts";
 import type { DiskDetail } from "../../shared/faults/describe-disk.ts";
-import { endsOf } from "../../shared/trace/fault-labels.ts";
-import type { Fault } from "../../shared/trace/faults.ts";
+import { endsOf } from "../../shared/trace/faults/labels.ts";
+import type { Fault } from "../../shared/trace/faults/in-force.ts";
 import { type Action, actionsFor, type Call, type Lab, setAll, unimpaired, withRefusal } from "./actions.ts";
 
 export type Ending = Pick<Action, "title" | "problem" | "refusal" | "calls">;

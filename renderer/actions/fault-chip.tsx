@@ -1,7 +1,7 @@
 /** A fault in force, with the button that ends it. */
 import { X } from "lucide-react";
-import { faultLabel } from "../../shared/trace/fault-labels.ts";
-import { type Fault, standingFaults } from "../../shared/trace/faults.ts";
+import { faultLabel } from "../../shared/trace/faults/labels.ts";
+import { type Fault, standingFaults } from "../../shared/trace/faults/in-force.ts";
 import { type LabStore, labStore, useLab } from "../base/store.ts";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { labOf, perform } from "./act.ts";

@@ -1,7 +1,7 @@
 /** The faults in force at the cursor, for views. */
 import { useMemo } from "react";
-import { type Fault, standingFaults } from "../../shared/trace/faults.ts";
-import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
+import { type Fault, standingFaults } from "../../shared/trace/faults/in-force.ts";
+import { modelAt, type SessionModel } from "../../shared/trace/state/model.ts";
 import { type LabStore, useLab } from "../base/store.ts";
 import { useAtCursor } from "../base/use-steady-model.ts";
 import { faultsInForce } from "./disk-faults.ts";

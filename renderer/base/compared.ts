@@ -1,7 +1,7 @@
 /** The events that a comparison is about, whether they were clicked in the story or in the outline. */
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { isReply, isRequest } from "../../shared/trace/requests.ts";
-import { eventsOfRequest } from "../../shared/trace/subjects.ts";
+import { isReply, isRequest } from "../../shared/trace/clients/requests.ts";
+import { eventsOfRequest } from "../../shared/trace/search/subjects.ts";
 
 function arrivalOf(eventLog: EventLog, id: number): number | undefined {
   const event = eventLog.event(id);

@@ -1,4 +1,4 @@
-export { stepText } from "../../shared/trace/sentences.ts";
+export { stepText } from "../../shared/trace/words/sentences.ts";
 // `elapsed` writes a moment of a session exactly: 12.504 s, 13:07.791.
 export { duration, elapsed } from "../../shared/text/time.ts";
 export { bytesText } from "../../shared/text/size.ts";

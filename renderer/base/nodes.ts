@@ -1,9 +1,9 @@
 /** The nodes and links of the cluster for all views. */
 import { useState } from "react";
 import type { LinkSettings } from "../../shared/contract/state.ts";
-import type { ModelNode } from "../../shared/trace/fold.ts";
-import type { SessionModel } from "../../shared/trace/model.ts";
-import type { ModelNodeStatus } from "../../shared/trace/processes.ts";
+import type { ModelNode } from "../../shared/trace/state/fold.ts";
+import type { SessionModel } from "../../shared/trace/state/model.ts";
+import type { ModelNodeStatus } from "../../shared/trace/faults/processes.ts";
 
 type ShownStatus = Exclude<ModelNodeStatus, "removed">;
 

@@ -1,7 +1,7 @@
 /** The way of a request as the inspector shows it: a sentence, and one line for each of its parts. */
 import type { TimeMs } from "../../shared/ids.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import type { Flow, FlowStep } from "../../shared/trace/requests.ts";
+import type { Flow, FlowStep } from "../../shared/trace/clients/requests.ts";
 import { detailOf } from "../../shared/events/typed.ts";
 import { duration } from "./format.ts";
 

@@ -2,9 +2,9 @@
 import type { Key, NodeId, TimeMs } from "../../shared/ids.ts";
 import { readerOf } from "../../shared/kinds/readers.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { copiesAt } from "../../shared/trace/key-copies.ts";
-import type { SessionModel } from "../../shared/trace/model.ts";
-import type { KeyCopies } from "../../shared/trace/versions.ts";
+import { copiesAt } from "../../shared/trace/keys/copies.ts";
+import type { SessionModel } from "../../shared/trace/state/model.ts";
+import type { KeyCopies } from "../../shared/trace/keys/versions.ts";
 import { valueLabel } from "../../shared/pictures/story/labels.ts";
 import { shownNodes } from "./nodes.ts";
 

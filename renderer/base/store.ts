@@ -11,12 +11,12 @@ import type {
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import { asKey, type TimeMs } from "../../shared/ids.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
-import { Causality } from "../../shared/trace/causality.ts";
+import { Causality } from "../../shared/trace/order/causality.ts";
 import { isSimulatedLab } from "../../shared/trace/cluster.ts";
-import { carriesDataIn } from "../../shared/trace/data-messages.ts";
+import { carriesDataIn } from "../../shared/trace/order/data-messages.ts";
 import { EventLog, type Opening } from "../../shared/trace/event-log.ts";
-import { subjectOfKey } from "../../shared/trace/latest-request.ts";
-import type { Subject } from "../../shared/trace/subject.ts";
+import { subjectOfKey } from "../../shared/trace/clients/latest-request.ts";
+import type { Subject } from "../../shared/trace/search/subject.ts";
 import type { Files } from "./host/files.ts";
 import { isKindPlace, type PlaceName } from "./places.ts";
 import { firstPrefs, type Prefs, type Theme } from "./prefs.ts";

@@ -7,8 +7,8 @@ import { asNodeId, type RequestId } from "../../shared/ids.ts";
 import { lowerBound } from "../../shared/lists.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { requestOf } from "../../shared/trace/requests.ts";
-import { eventsOfRequest } from "../../shared/trace/subjects.ts";
+import { requestOf } from "../../shared/trace/clients/requests.ts";
+import { eventsOfRequest } from "../../shared/trace/search/subjects.ts";
 import { stepMsMax } from "../../shared/contract/log-contents.ts";
 import { kindIn } from "./kind-views.ts";
 

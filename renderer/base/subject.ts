@@ -9,8 +9,8 @@ import {
   latestRequest,
   subjectOfEvent,
   subjectOfKey,
-} from "../../shared/trace/latest-request.ts";
-import { noSubject, type Subject } from "../../shared/trace/subject.ts";
+} from "../../shared/trace/clients/latest-request.ts";
+import { noSubject, type Subject } from "../../shared/trace/search/subject.ts";
 import { usePointed } from "./pointed.ts";
 import { currentOutline } from "./session/use-outline.ts";
 import { type ChosenSubject, labStore, type LabStore, selectedEvent, useLab } from "./store.ts";

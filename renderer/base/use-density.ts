@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import type { Density } from "../../shared/trace/density.ts";
+import type { Density } from "../../shared/trace/state/density.ts";
 import { labStore, useLab } from "./store.ts";
 
 /** The lab closes a session that nobody has read for a minute. So asking also keeps it open. */

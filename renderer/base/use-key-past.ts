@@ -3,7 +3,7 @@ import { asKey } from "../../shared/ids.ts";
 import { oncePer } from "../../shared/memoise.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { isKeyComplete, addEarlierEvents } from "../../shared/trace/subjects.ts";
+import { isKeyComplete, addEarlierEvents } from "../../shared/trace/search/subjects.ts";
 import { noPartComing } from "./session/session-pager.ts";
 import { labStore, useLab } from "./store.ts";
 

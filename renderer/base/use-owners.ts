@@ -1,7 +1,7 @@
 import { useCallback, useMemo } from "react";
 import { asKey, asNodeId, type NodeId } from "../../shared/ids.ts";
 import { readerFor } from "../../shared/kinds/readers.ts";
-import type { SessionModel } from "../../shared/trace/model.ts";
+import type { SessionModel } from "../../shared/trace/state/model.ts";
 import { shownNodes, useNames } from "./nodes.ts";
 
 const nobody: readonly NodeId[] = [];

@@ -1,5 +1,5 @@
 import { use, useEffect, useMemo, useReducer } from "react";
-import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
+import { modelAt, type SessionModel } from "../../shared/trace/state/model.ts";
 import { type LabStore, ShownStore, useLab } from "./store.ts";
 
 /**

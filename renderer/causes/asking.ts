@@ -6,7 +6,7 @@ import { explainPath } from "../../shared/explain/causes/path.ts";
 import type { Question } from "../../shared/explain/causes/question.ts";
 import type { Step } from "../../shared/explain/steps/types.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
-import { subjectOfEvent } from "../../shared/trace/latest-request.ts";
+import { subjectOfEvent } from "../../shared/trace/clients/latest-request.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { showEvent, showEvents } from "../base/show-event.ts";
 import { currentProof, markedBy, useProof } from "../base/shown-proof.ts";

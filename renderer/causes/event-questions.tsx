@@ -3,7 +3,7 @@ import { type ReactNode, useMemo } from "react";
 import { questionTitles } from "../../shared/explain/causes/question.ts";
 import { questionsAbout } from "../../shared/explain/causes/questions.ts";
 import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
-import { eventsOfRequest } from "../../shared/trace/subjects.ts";
+import { eventsOfRequest } from "../../shared/trace/search/subjects.ts";
 import { runCommand } from "../base/commands.ts";
 import { useLab } from "../base/store.ts";
 import { Link } from "../base/ui/event-parts.tsx";

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef } from "react";
 import type { Explanation, ShownSentence } from "../../shared/explain/explanation.ts";
 import { explanationLines } from "../../shared/report/explanation-lines.ts";
 import { labLane } from "../../shared/events/event.ts";
-import { describeTime } from "../../shared/trace/times.ts";
+import { describeTime } from "../../shared/trace/imported/times.ts";
 import { useNodeColours } from "../base/colours.ts";
 import { showEvent, showEvents } from "../base/show-event.ts";
 import { markedBy } from "../base/shown-proof.ts";

@@ -1,6 +1,6 @@
 /** Compares the nodes' beliefs about each other with what the lab knows, and with each other. */
 import type { NodeId } from "../../shared/ids.ts";
-import type { SessionModel } from "../../shared/trace/model.ts";
+import type { SessionModel } from "../../shared/trace/state/model.ts";
 import type { MemberStatus } from "../../shared/events/names.ts";
 import type { ShownNode } from "../base/nodes.ts";
 

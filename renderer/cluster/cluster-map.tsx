@@ -1,7 +1,7 @@
 /** The cluster picture: the nodes, what they hold of the followed key, and the faults of the network. */
 import { Network } from "lucide-react";
 import { type ComponentProps, useMemo, useRef, useState } from "react";
-import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
+import { modelAt, type SessionModel } from "../../shared/trace/state/model.ts";
 import { act, linkRefusal } from "../actions/act.ts";
 import { useDiskFaults, useWrongClocks } from "../actions/use-faults.ts";
 import { colourOf } from "../base/colours.ts";

@@ -1,5 +1,5 @@
 /** Finds out what a stroke over the map means for the network. */
-import { nodesLabel } from "../../shared/trace/fault-labels.ts";
+import { nodesLabel } from "../../shared/trace/faults/labels.ts";
 import type { Call } from "../actions/actions.ts";
 import { pairName } from "../base/nodes.ts";
 import { type Point, strokeCrosses } from "./geometry.ts";

@@ -1,7 +1,7 @@
 import { Ban, Grid3x3, SlidersHorizontal } from "lucide-react";
 import { type KeyboardEvent, useState } from "react";
 import { type LinkSettings, restingLink } from "../../shared/contract/state.ts";
-import type { SessionModel } from "../../shared/trace/model.ts";
+import type { SessionModel } from "../../shared/trace/state/model.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { cx } from "../base/ui/cx.ts";

@@ -1,5 +1,5 @@
 /** The visible cluster picture. It is hidden from screen readers, which get the same in words. */
-import type { SessionModel } from "../../shared/trace/model.ts";
+import type { SessionModel } from "../../shared/trace/state/model.ts";
 import { useNodeColours } from "../base/colours.ts";
 import { cx } from "../base/ui/cx.ts";
 import type { Size } from "../base/ui/use-size.ts";

@@ -9,10 +9,10 @@ import {
 } from "lucide-react";
 import type { NodeId } from "../../shared/ids.ts";
 import { isJoined } from "../../shared/trace/cluster.ts";
-import type { Belief } from "../../shared/trace/fold.ts";
+import type { Belief } from "../../shared/trace/state/fold.ts";
 import type { MemberStatus } from "../../shared/events/names.ts";
-import type { SessionModel } from "../../shared/trace/model.ts";
-import { isDown } from "../../shared/trace/processes.ts";
+import type { SessionModel } from "../../shared/trace/state/model.ts";
+import { isDown } from "../../shared/trace/faults/processes.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { isSimulated, labStore, select, useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";

@@ -1,6 +1,6 @@
 /** The state of the network at the time of the cursor. */
 import { type LinkSettings, linkSettingsSchema, restingLink } from "../../shared/contract/state.ts";
-import type { SessionModel } from "../../shared/trace/model.ts";
+import type { SessionModel } from "../../shared/trace/state/model.ts";
 import { type NodePair } from "./cut.ts";
 import { pairName } from "../base/nodes.ts";
 

@@ -1,7 +1,7 @@
 /** Everything that the cluster picture says about a node, for the eye and for screen readers. */
 import { readerFor } from "../../shared/kinds/readers.ts";
-import { statusLabel } from "../../shared/trace/fault-labels.ts";
-import type { SessionModel } from "../../shared/trace/model.ts";
+import { statusLabel } from "../../shared/trace/faults/labels.ts";
+import type { SessionModel } from "../../shared/trace/state/model.ts";
 import type { NodeMarks } from "../base/kind-views.ts";
 import { type ShownNode, shownNodes, mayRun } from "../base/nodes.ts";
 import type { ShownKey } from "../base/shown-key.ts";

@@ -1,6 +1,6 @@
 /** The label beside a node: its values as chips, and what is unusual about it in words. */
-import { nodesLabel, statusLabel } from "../../shared/trace/fault-labels.ts";
-import { isDown } from "../../shared/trace/processes.ts";
+import { nodesLabel, statusLabel } from "../../shared/trace/faults/labels.ts";
+import { isDown } from "../../shared/trace/faults/processes.ts";
 import { shortName } from "../base/nodes.ts";
 import { doubtText } from "./beliefs.ts";
 import { byOwners, type ValueChip } from "./value-chips.ts";

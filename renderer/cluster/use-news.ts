@@ -1,6 +1,6 @@
-import type { SessionModel } from "../../shared/trace/model.ts";
+import type { SessionModel } from "../../shared/trace/state/model.ts";
 import type { MemberStatus } from "../../shared/events/names.ts";
-import { type News, newsOf } from "../../shared/trace/news.ts";
+import { type News, newsOf } from "../../shared/trace/state/news.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { usePointed } from "../base/pointed.ts";
 import { useAtCursor } from "../base/use-steady-model.ts";

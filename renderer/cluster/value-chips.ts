@@ -2,7 +2,7 @@
 import type { NodeId } from "../../shared/ids.ts";
 import { valueLabel } from "../../shared/pictures/story/labels.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
-import { contentOf, type KeyCopies } from "../../shared/trace/versions.ts";
+import { contentOf, type KeyCopies } from "../../shared/trace/keys/versions.ts";
 
 /** One version, or the fact that there is none. */
 export interface ValueChip {

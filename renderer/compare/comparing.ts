@@ -9,13 +9,13 @@ import {
   type Row,
 } from "../../shared/trace/compare/comparison.ts";
 import type { Pair, PairedRun } from "../../shared/trace/compare/pairs.ts";
-import { Causality } from "../../shared/trace/causality.ts";
+import { Causality } from "../../shared/trace/order/causality.ts";
 import { EventLog } from "../../shared/trace/event-log.ts";
 import { inSlices } from "../base/slices.ts";
 import { callAgreed } from "../base/allow-code.ts";
 import { labStore } from "../base/store.ts";
 import { groupedCount } from "../base/format.ts";
-import { carriesDataIn } from "../../shared/trace/data-messages.ts";
+import { carriesDataIn } from "../../shared/trace/order/data-messages.ts";
 
 interface Recording {
   readonly title: string;

@@ -1,7 +1,7 @@
 import { ChevronDown, ChevronUp, X } from "lucide-react";
 import { useEffect } from "react";
 import { type DifferenceKind, sides, summaryOf } from "../../shared/trace/compare/comparison.ts";
-import { sentenceOf } from "../../shared/trace/sentences.ts";
+import { sentenceOf } from "../../shared/trace/words/sentences.ts";
 import { registerCommands, type WindowCommand } from "../base/commands.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { Button, IconButton } from "../base/ui/button.tsx";

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef } from "react";
 import { isStep, type Row, rowsOfKind, type Side, sides } from "../../shared/trace/compare/comparison.ts";
 import { valuesOf } from "../../shared/trace/compare/likeness.ts";
-import { sentenceOf } from "../../shared/trace/sentences.ts";
+import { sentenceOf } from "../../shared/trace/words/sentences.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { Link } from "../base/ui/event-parts.tsx";
 import { ScrollPart } from "../base/ui/scroll-part.tsx";

@@ -2,7 +2,7 @@
 import { ChevronDown } from "lucide-react";
 import { useState } from "react";
 import { faultMenus } from "../../shared/faults/table.ts";
-import { modelAt } from "../../shared/trace/model.ts";
+import { modelAt } from "../../shared/trace/state/model.ts";
 import type { Link } from "../actions/actions.ts";
 import { diskEntries } from "../actions/disk-commands.ts";
 import { actionOf, linkRefusal, perform, actionEntries } from "../actions/act.ts";

@@ -1,6 +1,6 @@
 /** Kill, Pause, Restart and Heal. Each acts at once when it is clear on what, and otherwise offers a choice. */
 import { useCallback, useRef } from "react";
-import { standingFaults } from "../../shared/trace/faults.ts";
+import { standingFaults } from "../../shared/trace/faults/in-force.ts";
 import { actionOf, perform } from "../actions/act.ts";
 import type { Action } from "../actions/actions.ts";
 import { openForm } from "../actions/disk-commands.ts";

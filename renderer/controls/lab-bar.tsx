@@ -1,7 +1,7 @@
 /** The row above the timeline: the cluster, what can be done to it, and the faults in force. */
 import { useEffect, useLayoutEffect, useState } from "react";
-import { faultLabel } from "../../shared/trace/fault-labels.ts";
-import type { Fault } from "../../shared/trace/faults.ts";
+import { faultLabel } from "../../shared/trace/faults/labels.ts";
+import type { Fault } from "../../shared/trace/faults/in-force.ts";
 import { useFaults } from "../actions/use-faults.ts";
 import { registerCommands } from "../base/commands.ts";
 import { useFeature } from "../base/features.ts";

@@ -2,7 +2,7 @@
 import { ChevronRight } from "lucide-react";
 import { useState } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { nodesLabel } from "../../shared/trace/fault-labels.ts";
+import { nodesLabel } from "../../shared/trace/faults/labels.ts";
 import { act, actionOf, needsOf, perform } from "../actions/act.ts";
 import { selectedNode } from "../actions/fault-commands.ts";
 import { forEachNode } from "../actions/node-entries.ts";

@@ -2,8 +2,8 @@
 import type { DataAnswer } from "../../shared/contract/contract.ts";
 import type { DataOperation } from "../../shared/node/types.ts";
 import { listed } from "../../shared/text/listed.ts";
-import { linksOf, nodesLabel } from "../../shared/trace/fault-labels.ts";
-import type { Fault } from "../../shared/trace/faults.ts";
+import { linksOf, nodesLabel } from "../../shared/trace/faults/labels.ts";
+import type { Fault } from "../../shared/trace/faults/in-force.ts";
 
 /** The context that a write is sent with. It decides which versions the write replaces and which stay beside it. */
 export type WriteMode = "coordinator" | "answer" | "read" | "blind";

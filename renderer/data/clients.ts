@@ -1,5 +1,5 @@
 /** Chooses and adds the clients of the form. Each keeps its node, and whether it has a causal session. */
-import { numberedClient } from "../../shared/trace/client-names.ts";
+import { numberedClient } from "../../shared/trace/clients/names.ts";
 import { useData } from "./operations.ts";
 
 export function chooseClient(next: string): void {

@@ -1,9 +1,9 @@
 /** The form of a write or a read: what most requests need is in sight, and the rest is folded. */
 import { asKey } from "../../shared/ids.ts";
 import { readerFor } from "../../shared/kinds/readers.ts";
-import { statusLabel } from "../../shared/trace/fault-labels.ts";
-import { standingFaults } from "../../shared/trace/faults.ts";
-import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
+import { statusLabel } from "../../shared/trace/faults/labels.ts";
+import { standingFaults } from "../../shared/trace/faults/in-force.ts";
+import { modelAt, type SessionModel } from "../../shared/trace/state/model.ts";
 import { useNodeColours } from "../base/colours.ts";
 import { useFeature } from "../base/features.ts";
 import { type ShownNode, shortName, shownNodes } from "../base/nodes.ts";

@@ -1,11 +1,11 @@
 import type { KeyboardEvent } from "react";
 import { abbreviate } from "../../shared/text/abbreviate.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
-import { failureOf, guessesOf, isWritten } from "../../shared/trace/imported.ts";
-import { sentenceOf } from "../../shared/trace/sentences.ts";
-import { laneName } from "../../shared/trace/sketched.ts";
-import { describeTime } from "../../shared/trace/times.ts";
-import { writtenHappening, writtenRemarks } from "../../shared/trace/written.ts";
+import { failureOf, guessesOf, isWritten } from "../../shared/trace/imported/imported.ts";
+import { sentenceOf } from "../../shared/trace/words/sentences.ts";
+import { laneName } from "../../shared/trace/imported/sketched.ts";
+import { describeTime } from "../../shared/trace/imported/times.ts";
+import { writtenHappening, writtenRemarks } from "../../shared/trace/imported/written.ts";
 import { labStore } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { FailedSign } from "../base/ui/failed-sign.tsx";

@@ -1,8 +1,8 @@
 /** The kind of a key in the form. A strong and an eventual key of one name are separate, so the wrong kind reads nothing. */
 import { asKey } from "../../shared/ids.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { beginsStrong, isRequest } from "../../shared/trace/requests.ts";
-import { eventsOfKey } from "../../shared/trace/subjects.ts";
+import { beginsStrong, isRequest } from "../../shared/trace/clients/requests.ts";
+import { eventsOfKey } from "../../shared/trace/search/subjects.ts";
 import { kindIn } from "../base/kind-views.ts";
 
 const kindName = (isStrong: boolean) => (isStrong ? "strong" : "eventual");

@@ -1,6 +1,6 @@
 import { useMemo, useState } from "react";
 import { isJoined } from "../../shared/trace/cluster.ts";
-import type { SessionModel } from "../../shared/trace/model.ts";
+import type { SessionModel } from "../../shared/trace/state/model.ts";
 import { naturalOrder } from "../../shared/trace/event-log.ts";
 import { select, useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";

@@ -1,7 +1,7 @@
 import { readerFor } from "../../shared/kinds/readers.ts";
 import { firstOfLab, isJoined } from "../../shared/trace/cluster.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import type { SessionModel } from "../../shared/trace/model.ts";
+import type { SessionModel } from "../../shared/trace/state/model.ts";
 import { detailOf } from "../../shared/events/typed.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { useLab } from "../base/store.ts";

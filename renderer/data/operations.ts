@@ -4,16 +4,16 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { DataOperation } from "../../shared/node/types.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { type EventLog, lowerBound } from "../../shared/trace/event-log.ts";
-import { keyAsked, nodeAsked, opAsked } from "../../shared/trace/key-requests.ts";
+import { keyAsked, nodeAsked, opAsked } from "../../shared/trace/keys/requests.ts";
 import { isLab, fieldOf } from "../../shared/events/typed.ts";
 import { readerFor } from "../../shared/kinds/readers.ts";
 import { isSupported } from "../base/features.ts";
 import { labStore } from "../base/store.ts";
 import type { Operation, Failure, WriteMode } from "./answers.ts";
-import { modelAt } from "../../shared/trace/model.ts";
+import { modelAt } from "../../shared/trace/state/model.ts";
 import { asKey } from "../../shared/ids.ts";
-import { kindOfKey } from "../../shared/trace/key-kind.ts";
-import { firstClient } from "../../shared/trace/client-names.ts";
+import { kindOfKey } from "../../shared/trace/keys/kind.ts";
+import { firstClient } from "../../shared/trace/clients/names.ts";
 import { type Context, type Memory, noMemory, remembering } from "./memory.ts";
 
 /** Settings of a request. For empty fields, the cluster's settings apply. */

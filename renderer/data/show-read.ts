@@ -1,5 +1,5 @@
 /** Reads a key at once, and opens the form Read, where the answer appears. */
-import { modelAt } from "../../shared/trace/model.ts";
+import { modelAt } from "../../shared/trace/state/model.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { labStore } from "../base/store.ts";
 import { ask, runningOf, useData } from "./operations.ts";

@@ -10,7 +10,7 @@ import { liveKind, type Request } from "../base/kind-views.ts";
 import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import type { MenuEntry, MenuItem } from "../base/ui/menu.tsx";
-import { formatRequest } from "../../shared/trace/operation-words.ts";
+import { formatRequest } from "../../shared/trace/clients/operation-words.ts";
 
 export interface Answer {
   readonly isOk: boolean;

@@ -1,12 +1,12 @@
 /** The latest requests and lines of output before the cursor. */
 import type { TimeMs } from "../../shared/ids.ts";
 import { memoise } from "../../shared/memoise.ts";
-import { operationOf } from "../../shared/trace/clients.ts";
+import { operationOf } from "../../shared/trace/clients/clients.ts";
 import { listOf } from "../../shared/trace/event-list.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import { type EventLog, lowerBound } from "../../shared/trace/event-log.ts";
 import { detailOf, isLocal } from "../../shared/events/typed.ts";
-import { linesOf } from "../../shared/trace/words.ts";
+import { linesOf } from "../../shared/trace/words/words.ts";
 
 const logsIn = memoise((eventLog: EventLog) => listOf(eventLog, (event) => isLocal(event, "log")));
 const requestsIn = memoise((eventLog: EventLog) =>

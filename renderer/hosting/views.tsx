@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import type { NodeId } from "../../shared/ids.ts";
 import { messageOfLine, structuredLine } from "../../shared/text/log-line.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
-import { describeTime } from "../../shared/trace/times.ts";
+import { describeTime } from "../../shared/trace/imported/times.ts";
 import { detailOf } from "../../shared/events/typed.ts";
 import { useNodeColours } from "../base/colours.ts";
 import { useKind } from "../base/kind-views.ts";

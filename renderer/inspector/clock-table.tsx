@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { clockNodes, ownCounter, showsOwnCounters } from "../../shared/pictures/story/numbering.ts";
 import type { Story } from "../../shared/pictures/story/types.ts";
 import { abbreviate } from "../../shared/text/abbreviate.ts";
-import { laneName } from "../../shared/trace/sketched.ts";
+import { laneName } from "../../shared/trace/imported/sketched.ts";
 import { colourOf, useNodeColours } from "../base/colours.ts";
 import { shortName } from "../base/nodes.ts";
 import { useLab } from "../base/store.ts";

@@ -1,9 +1,9 @@
 /** Says how a node is. */
 import { listed } from "../../shared/text/listed.ts";
-import { endsOf, linksOf } from "../../shared/trace/fault-labels.ts";
-import type { Fault } from "../../shared/trace/faults.ts";
-import type { ModelNode } from "../../shared/trace/fold.ts";
-import { isDown, type ModelNodeStatus } from "../../shared/trace/processes.ts";
+import { endsOf, linksOf } from "../../shared/trace/faults/labels.ts";
+import type { Fault } from "../../shared/trace/faults/in-force.ts";
+import type { ModelNode } from "../../shared/trace/state/fold.ts";
+import { isDown, type ModelNodeStatus } from "../../shared/trace/faults/processes.ts";
 
 const statusSentences: Readonly<Record<ModelNodeStatus, string>> = {
   starting: "It is starting.",

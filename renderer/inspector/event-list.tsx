@@ -1,6 +1,6 @@
 /** Recorded events as a folded list. Each one opens at the level "messages". */
 import type { RecordedEvent } from "../../shared/events/event.ts";
-import { sentenceOf } from "../../shared/trace/sentences.ts";
+import { sentenceOf } from "../../shared/trace/words/sentences.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Link } from "../base/ui/event-parts.tsx";
 import { Fold } from "../base/ui/fold.tsx";

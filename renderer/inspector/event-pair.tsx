@@ -5,9 +5,9 @@ import { ownCounter, showsOwnCounters } from "../../shared/pictures/story/number
 import { relationOf } from "../../shared/pictures/story/order.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import { timeOrder } from "../../shared/trace/event-log.ts";
-import { laneName } from "../../shared/trace/sketched.ts";
-import { eventsOfRequest } from "../../shared/trace/subjects.ts";
-import { isTimed, describeTime } from "../../shared/trace/times.ts";
+import { laneName } from "../../shared/trace/imported/sketched.ts";
+import { eventsOfRequest } from "../../shared/trace/search/subjects.ts";
+import { isTimed, describeTime } from "../../shared/trace/imported/times.ts";
 import { runCommand } from "../base/commands.ts";
 import { conesOf, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";

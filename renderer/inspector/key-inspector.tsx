@@ -1,8 +1,8 @@
 /** The inspector of a key: its values on its replicas, and why they differ. */
 import { useMemo } from "react";
 import { asKey } from "../../shared/ids.ts";
-import { eventsOfKey } from "../../shared/trace/subjects.ts";
-import { subjectOfEvent } from "../../shared/trace/latest-request.ts";
+import { eventsOfKey } from "../../shared/trace/search/subjects.ts";
+import { subjectOfEvent } from "../../shared/trace/clients/latest-request.ts";
 import { openKey, openWhy } from "../base/chosen-key.ts";
 import { colourOf } from "../base/colours.ts";
 import { labStore, useLab } from "../base/store.ts";

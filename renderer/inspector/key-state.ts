@@ -4,7 +4,7 @@ import type { NodeId } from "../../shared/ids.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import { listed } from "../../shared/text/listed.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { type Content, contentOf, contentText, type KeyCopies } from "../../shared/trace/versions.ts";
+import { type Content, contentOf, contentText, type KeyCopies } from "../../shared/trace/keys/versions.ts";
 import { abbreviateAll } from "../../shared/text/abbreviate.ts";
 import type { ShownKey } from "../base/shown-key.ts";
 

@@ -1,8 +1,8 @@
 /** The newest events of a node or a key before the cursor. */
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { sentenceOf } from "../../shared/trace/sentences.ts";
-import { describeTime } from "../../shared/trace/times.ts";
+import { sentenceOf } from "../../shared/trace/words/sentences.ts";
+import { describeTime } from "../../shared/trace/imported/times.ts";
 import { labStore } from "../base/store.ts";
 import { Link } from "../base/ui/event-parts.tsx";
 import styles from "../base/ui/inspector.module.css";

@@ -1,7 +1,7 @@
 /** The inspector of the link between two nodes: its faults, and the buttons that make and end them. */
 import { useCallback, useState } from "react";
-import { linksOf } from "../../shared/trace/fault-labels.ts";
-import type { Fault } from "../../shared/trace/faults.ts";
+import { linksOf } from "../../shared/trace/faults/labels.ts";
+import type { Fault } from "../../shared/trace/faults/in-force.ts";
 import { faultMenus } from "../../shared/faults/table.ts";
 import { actionOf, linkRefusal, perform } from "../actions/act.ts";
 import type { Link } from "../actions/actions.ts";

@@ -2,10 +2,10 @@
 import { ChevronDown } from "lucide-react";
 import type { NodeId } from "../../shared/ids.ts";
 import { isJoined } from "../../shared/trace/cluster.ts";
-import { concerns } from "../../shared/trace/fault-labels.ts";
-import type { Belief, ModelNode } from "../../shared/trace/fold.ts";
-import type { SessionModel } from "../../shared/trace/model.ts";
-import { laneName } from "../../shared/trace/sketched.ts";
+import { concerns } from "../../shared/trace/faults/labels.ts";
+import type { Belief, ModelNode } from "../../shared/trace/state/fold.ts";
+import type { SessionModel } from "../../shared/trace/state/model.ts";
+import { laneName } from "../../shared/trace/imported/sketched.ts";
 import { actionOf, perform } from "../actions/act.ts";
 import type { Action } from "../actions/actions.ts";
 import { showStorage } from "../actions/disk-commands.ts";

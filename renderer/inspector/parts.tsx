@@ -1,5 +1,5 @@
 /** What the inspectors of nodes, keys and links share. */
-import type { Fault } from "../../shared/trace/faults.ts";
+import type { Fault } from "../../shared/trace/faults/in-force.ts";
 import { FaultChips } from "../actions/fault-chip.tsx";
 import { useNodeColours } from "../base/colours.ts";
 import { select } from "../base/store.ts";

@@ -1,7 +1,7 @@
 /** The messages that a step sent, as a part of the inspector. */
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { messageText } from "../../shared/trace/words.ts";
+import { messageText } from "../../shared/trace/words/words.ts";
 import { selectEvent } from "../base/store.ts";
 import { Fact, Link, Section } from "../base/ui/event-parts.tsx";
 import styles from "../base/ui/inspector.module.css";

@@ -1,5 +1,5 @@
 /** The clock that a node keeps on its disk, before and after a restart. Its numbers are large, so each has a row. */
-import { laneName } from "../../shared/trace/sketched.ts";
+import { laneName } from "../../shared/trace/imported/sketched.ts";
 import { useLab } from "../base/store.ts";
 import styles from "./clock-table.module.css";
 import type { Restart } from "./restart.ts";

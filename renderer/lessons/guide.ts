@@ -4,9 +4,9 @@ import { asKey, asNodeId } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import { readerFor } from "../../shared/kinds/readers.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { modelAt } from "../../shared/trace/model.ts";
-import { isReply } from "../../shared/trace/requests.ts";
-import { eventsOfRequest } from "../../shared/trace/subjects.ts";
+import { modelAt } from "../../shared/trace/state/model.ts";
+import { isReply } from "../../shared/trace/clients/requests.ts";
+import { eventsOfRequest } from "../../shared/trace/search/subjects.ts";
 import { isSupported } from "../base/features.ts";
 import { conesOf, labStore, type LabStore } from "../base/store.ts";
 

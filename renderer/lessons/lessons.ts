@@ -3,7 +3,7 @@ import { listed } from "../../shared/text/listed.ts";
 import type { CommandName } from "../../shared/contract/contract.ts";
 import { asNodeId, type NodeId } from "../../shared/ids.ts";
 import { naturalOrder } from "../../shared/trace/event-log.ts";
-import { modelAt } from "../../shared/trace/model.ts";
+import { modelAt } from "../../shared/trace/state/model.ts";
 import { isSupported, type Needing } from "../base/features.ts";
 import { refusalOf } from "../base/joined.ts";
 import { labStore } from "../base/store.ts";

@@ -9,10 +9,10 @@ import { outcomeLabel } from "../../shared/pictures/story/labels.ts";
 import { listed } from "../../shared/text/listed.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import { type EventLog, naturalOrder } from "../../shared/trace/event-log.ts";
-import { modelAt } from "../../shared/trace/model.ts";
-import { eventsOfRequest } from "../../shared/trace/subjects.ts";
+import { modelAt } from "../../shared/trace/state/model.ts";
+import { eventsOfRequest } from "../../shared/trace/search/subjects.ts";
 import { fieldOf } from "../../shared/events/typed.ts";
-import { type Carrier, contentOf, copiesOf, type KeyCopies } from "../../shared/trace/versions.ts";
+import { type Carrier, contentOf, copiesOf, type KeyCopies } from "../../shared/trace/keys/versions.ts";
 import { duration, plural } from "../base/format.ts";
 
 /** A client's request that is over. */

@@ -2,7 +2,7 @@
 import { create } from "zustand";
 import { asKey } from "../../shared/ids.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
-import { modelAt } from "../../shared/trace/model.ts";
+import { modelAt } from "../../shared/trace/state/model.ts";
 import { mayWrite } from "../base/joined.ts";
 import { pointTo } from "../base/pointed.ts";
 import { labStore } from "../base/store.ts";

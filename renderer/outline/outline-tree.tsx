@@ -2,7 +2,7 @@
 import { ChevronRight } from "lucide-react";
 import { type KeyboardEvent, memo, type MouseEvent, useMemo, useState } from "react";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
-import { isRequest } from "../../shared/trace/requests.ts";
+import { isRequest } from "../../shared/trace/clients/requests.ts";
 import { compared } from "../base/compared.ts";
 import { minutesText, plural } from "../base/format.ts";
 import { useHasTimes } from "../base/session/imported.ts";

@@ -2,13 +2,13 @@
 import { useMemo } from "react";
 import type { TimeMs } from "../../shared/ids.ts";
 import { isForeign } from "../../shared/pictures/story/steps.ts";
-import { bands, faultEndOf } from "../../shared/trace/bands.ts";
+import { bands, faultEndOf } from "../../shared/trace/faults/bands.ts";
 import { clusterIn } from "../../shared/trace/cluster.ts";
-import { countBetween, type Density } from "../../shared/trace/density.ts";
-import { failuresIn } from "../../shared/trace/highlights.ts";
+import { countBetween, type Density } from "../../shared/trace/state/density.ts";
+import { failuresIn } from "../../shared/trace/imported/highlights.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import type { Outline } from "../../shared/trace/outline/types.ts";
-import type { TimeSpan } from "../../shared/trace/subject.ts";
+import type { TimeSpan } from "../../shared/trace/search/subject.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { useOutline } from "../base/session/use-outline.ts";
 import { useLab } from "../base/store.ts";

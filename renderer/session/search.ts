@@ -2,8 +2,8 @@ import type { RecordedEvent } from "../../shared/events/event.ts";
 import { runCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
-import { everything, matcherOf } from "../../shared/trace/matcher.ts";
-import { isCausal, type QueryScope } from "../../shared/trace/query.ts";
+import { everything, matcherOf } from "../../shared/trace/search/matcher.ts";
+import { isCausal, type QueryScope } from "../../shared/trace/search/query.ts";
 import { scopeOf } from "../base/session/searching.ts";
 import { showEvent } from "../base/show-event.ts";
 

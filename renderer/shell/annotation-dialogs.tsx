@@ -5,7 +5,7 @@ import {
   noteLengthMax,
 } from "../../shared/contract/annotations.ts";
 import { elapsed } from "../../shared/text/time.ts";
-import { sentenceOf } from "../../shared/trace/sentences.ts";
+import { sentenceOf } from "../../shared/trace/words/sentences.ts";
 import { annotate, useAnnotations } from "../base/session/annotations.ts";
 import { closeOverlay, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";

@@ -2,7 +2,7 @@
 import { useEffect, useState } from "react";
 import { shallow } from "zustand/shallow";
 import { type Feature, featureNames, isAble } from "../../shared/node/features.ts";
-import { modelAt } from "../../shared/trace/model.ts";
+import { modelAt } from "../../shared/trace/state/model.ts";
 import { featuresOf } from "../base/features.ts";
 import { shownKind } from "../base/kind-views.ts";
 import { isSimulated, labStore, type LabStore } from "../base/store.ts";

@@ -7,8 +7,8 @@ import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import { pieceAround, pieceBefore } from "../../shared/lab/pieces.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
-import { plainTermsOf, queryOf, termsOf } from "../../shared/trace/query.ts";
-import { SessionIndex } from "../../shared/trace/session-index.ts";
+import { plainTermsOf, queryOf, termsOf } from "../../shared/trace/search/query.ts";
+import { SessionIndex } from "../../shared/trace/state/session-index.ts";
 import type { MemorySession } from "../base/session/memory-session.ts";
 
 export interface RecordingFacts {

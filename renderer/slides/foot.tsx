@@ -1,7 +1,7 @@
 /** The row below a slide: the events that it speaks of, and the buttons of the clicker. */
 import { ChevronLeft, ChevronRight, Download, Undo2 } from "lucide-react";
 import { beats } from "../../shared/pictures/slides/draw-slide.ts";
-import { sentenceOf } from "../../shared/trace/sentences.ts";
+import { sentenceOf } from "../../shared/trace/words/sentences.ts";
 import { commandItem, runCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";

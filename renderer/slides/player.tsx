@@ -5,7 +5,7 @@
  */
 import { Cpu, TriangleAlert, X } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
-import { sentenceOf } from "../../shared/trace/sentences.ts";
+import { sentenceOf } from "../../shared/trace/words/sentences.ts";
 import { commandItem, runCommand } from "../base/commands.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";

@@ -7,7 +7,7 @@ import { selectEvent, useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { shownNodes } from "../base/nodes.ts";
-import { sentenceOf } from "../../shared/trace/sentences.ts";
+import { sentenceOf } from "../../shared/trace/words/sentences.ts";
 import { elapsed } from "../base/format.ts";
 import { faultsInForce } from "../actions/disk-faults.ts";
 import { NodeDiscs } from "./node-discs.tsx";

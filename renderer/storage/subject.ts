@@ -2,8 +2,8 @@
 import type { CommandParams } from "../../shared/contract/contract.ts";
 import { type RowName, strongScope } from "../../shared/contract/log-contents.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
-import type { Subject } from "../../shared/trace/subject.ts";
-import { eventsOfKey } from "../../shared/trace/subjects.ts";
+import type { Subject } from "../../shared/trace/search/subject.ts";
+import { eventsOfKey } from "../../shared/trace/search/subjects.ts";
 import { type LabStore, selectedEvent } from "../base/store.ts";
 import { stepRangeOf, storedKeyOf, storesOfEvent, storesOfRequest } from "../base/stored-writes.ts";
 import { subjectOf } from "../base/subject.ts";

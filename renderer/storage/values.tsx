@@ -2,7 +2,7 @@
 import { type ReactNode, useMemo } from "react";
 import { isSameRow, type RowName, type StoredValue } from "../../shared/contract/log-contents.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
-import { noSubject } from "../../shared/trace/subject.ts";
+import { noSubject } from "../../shared/trace/search/subject.ts";
 import { colourOf } from "../base/colours.ts";
 import { shownKey } from "../base/shown-key.ts";
 import { lateVersionOf } from "../base/stored-writes.ts";

@@ -4,7 +4,7 @@ import { none } from "../../shared/lists.ts";
 import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
 import { Following, type EventLog } from "../../shared/trace/event-log.ts";
 import type { MemberStatus } from "../../shared/events/names.ts";
-import { isDown, turnOf } from "../../shared/trace/processes.ts";
+import { isDown, turnOf } from "../../shared/trace/faults/processes.ts";
 import { detailOf } from "../../shared/events/typed.ts";
 
 export interface BeliefChange {

@@ -1,5 +1,5 @@
 import { readerOf } from "../../shared/kinds/readers.ts";
-import { lacksMessages } from "../../shared/trace/highlights.ts";
+import { lacksMessages } from "../../shared/trace/imported/highlights.ts";
 import { gapsDuring } from "../../shared/trace/gaps.ts";
 import { blindnessOf, coneCaveat } from "../../shared/trace/outside.ts";
 import { hasGossip } from "../base/features.ts";

@@ -6,10 +6,10 @@
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import { styleOf } from "../../shared/kinds/stories.ts";
-import type { Causality } from "../../shared/trace/causality.ts";
+import type { Causality } from "../../shared/trace/order/causality.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import { type EventLog, lowerBound } from "../../shared/trace/event-log.ts";
-import { isWritten } from "../../shared/trace/imported.ts";
+import { isWritten } from "../../shared/trace/imported/imported.ts";
 import type { Tracks } from "./lanes/tracks.ts";
 
 export interface Counting {

@@ -1,11 +1,11 @@
 /** The flags above the lanes, for the lab's own actions. */
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
-import type { Band } from "../../shared/trace/bands.ts";
+import type { Band } from "../../shared/trace/faults/bands.ts";
 import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
 import { detailOf, fieldOf, typed } from "../../shared/events/typed.ts";
 import { stepText } from "../base/format.ts";
 import { faultFlag } from "../../shared/faults/table.ts";
-import { smallerSide } from "../../shared/trace/network.ts";
+import { smallerSide } from "../../shared/trace/faults/network.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { requestNotes } from "../../shared/events/names.ts";
 import type { Layout } from "./lanes/layout.ts";

@@ -1,9 +1,9 @@
 /** The words of the ruler between two events. */
 import { surestWay } from "../../shared/explain/causes/guesses.ts";
 import { duration } from "../../shared/text/time.ts";
-import type { Causality } from "../../shared/trace/causality.ts";
+import type { Causality } from "../../shared/trace/order/causality.ts";
 import { gapsBetween } from "../../shared/trace/gaps.ts";
-import { isTimed } from "../../shared/trace/times.ts";
+import { isTimed } from "../../shared/trace/imported/times.ts";
 import type { EngineInput } from "./types.ts";
 
 /** "12 ms · concurrent", for the anchor and the selected event. Null unless these are two events. */

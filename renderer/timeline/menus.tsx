@@ -1,6 +1,6 @@
 import { Ellipsis } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
-import { laneName } from "../../shared/trace/sketched.ts";
+import { laneName } from "../../shared/trace/imported/sketched.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { commandItem } from "../base/commands.ts";
 import { labStore, useLab } from "../base/store.ts";

@@ -1,7 +1,7 @@
 import type { RequestId } from "../../shared/ids.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { messageFlowOf } from "../../shared/trace/requests.ts";
-import { awaitedBy } from "../../shared/trace/awaited.ts";
+import { messageFlowOf } from "../../shared/trace/clients/requests.ts";
+import { awaitedBy } from "../../shared/trace/clients/awaited.ts";
 import { handPeriod, passedMs } from "../../shared/trace/hand.ts";
 import { duration } from "../base/format.ts";
 import { kinds } from "../base/kind-views.ts";

@@ -1,7 +1,7 @@
 /** Collects everything that one frame shows, in px, before it is painted: marks, columns, arrows and flags. */
 import type { NodeId } from "../../shared/ids.ts";
 import { waitsByHand } from "../../shared/trace/hand.ts";
-import type { Causality } from "../../shared/trace/causality.ts";
+import type { Causality } from "../../shared/trace/order/causality.ts";
 import { labLane, type EventOperation, type RecordedEvent } from "../../shared/events/event.ts";
 import { programOrder } from "../../shared/trace/event-log.ts";
 import { detailOf } from "../../shared/events/typed.ts";

@@ -2,8 +2,8 @@
 import { ChevronDown } from "lucide-react";
 import { useMemo, useState } from "react";
 import { Command } from "cmdk";
-import { usedKeys } from "../../shared/trace/latest-request.ts";
-import type { Subject } from "../../shared/trace/subject.ts";
+import { usedKeys } from "../../shared/trace/clients/latest-request.ts";
+import type { Subject } from "../../shared/trace/search/subject.ts";
 import { minutesText, plural } from "../base/format.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { chooseKey, useSubject } from "../base/subject.ts";

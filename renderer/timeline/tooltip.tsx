@@ -1,13 +1,13 @@
 import { type Ref, useImperativeHandle, useState } from "react";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
-import type { Causality } from "../../shared/trace/causality.ts";
+import type { Causality } from "../../shared/trace/order/causality.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { Fact } from "../base/ui/event-parts.tsx";
 import { ClockLabel } from "./clock-label.tsx";
 import { mixOf } from "./clusters.ts";
-import { sentenceOf } from "../../shared/trace/sentences.ts";
-import { isTimed } from "../../shared/trace/times.ts";
+import { sentenceOf } from "../../shared/trace/words/sentences.ts";
+import { isTimed } from "../../shared/trace/imported/times.ts";
 import { eventUnder, type Hit } from "./navigation/hit.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import { elapsed } from "../base/format.ts";

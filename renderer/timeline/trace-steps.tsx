@@ -1,7 +1,7 @@
 /** Says which trace of an imported file the timeline shows, and leads to the others. */
 import { ChevronLeft, ChevronRight } from "lucide-react";
-import { tracesOf } from "../../shared/trace/traces.ts";
-import { traceName } from "../../shared/trace/written.ts";
+import { tracesOf } from "../../shared/trace/imported/traces.ts";
+import { traceName } from "../../shared/trace/imported/written.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import {
   followedTrace,

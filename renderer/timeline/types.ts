@@ -1,8 +1,8 @@
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { Annotations } from "../../shared/contract/annotations.ts";
 import type { TimeMs } from "../../shared/ids.ts";
-import type { Causality } from "../../shared/trace/causality.ts";
-import type { Density } from "../../shared/trace/density.ts";
+import type { Causality } from "../../shared/trace/order/causality.ts";
+import type { Density } from "../../shared/trace/state/density.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import type { Scale } from "../../shared/trace/waits.ts";

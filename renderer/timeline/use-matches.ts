@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { everything } from "../../shared/trace/matcher.ts";
+import { everything } from "../../shared/trace/search/matcher.ts";
 import { EventFilter } from "../base/session/event-filter.ts";
 import { conesOf, useLab } from "../base/store.ts";
 

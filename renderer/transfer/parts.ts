@@ -1,9 +1,9 @@
 /** The parts of the session that the window offers for an export. */
 import type { SessionPart } from "../../shared/contract/transfer.ts";
 import { elapsed } from "../../shared/text/time.ts";
-import { traceOf } from "../../shared/trace/imported.ts";
-import { isCausal, queryOf, termsOf } from "../../shared/trace/query.ts";
-import { laneName } from "../../shared/trace/sketched.ts";
+import { traceOf } from "../../shared/trace/imported/imported.ts";
+import { isCausal, queryOf, termsOf } from "../../shared/trace/search/query.ts";
+import { laneName } from "../../shared/trace/imported/sketched.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { currentOutline } from "../base/session/use-outline.ts";
 import { scopeOf } from "../base/session/searching.ts";

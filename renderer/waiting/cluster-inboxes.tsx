@@ -3,7 +3,7 @@ import { Fragment, useLayoutEffect } from "react";
 import { valueLabel } from "../../shared/pictures/story/labels.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import { naturalOrder } from "../../shared/trace/event-log.ts";
-import { nodesLabel } from "../../shared/trace/fault-labels.ts";
+import { nodesLabel } from "../../shared/trace/faults/labels.ts";
 import { useWaiting } from "../actions/waiting.ts";
 import { registerCommands, runCommand } from "../base/commands.ts";
 import { type ShownNode, shownNodes } from "../base/nodes.ts";

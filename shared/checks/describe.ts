@@ -1,5 +1,5 @@
 /** Words for operations and verdicts, the same in every checker. */
-import { formatRequest, type Format, formatRead } from "../trace/operation-words.ts";
+import { formatRequest, type Format, formatRead } from "../trace/clients/operation-words.ts";
 import { asRecorded, errorName, noSuchKey, preconditionFailed } from "./errors.ts";
 import { isReading, isUpdating, takesNoValue } from "./functions.ts";
 import { placeOf } from "./models/model.ts";

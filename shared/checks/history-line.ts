@@ -5,7 +5,7 @@
  * would be about another history. Any other is ignored with a note. A field with the value null counts as absent.
  * ./other-fields.ts looks at the fields that are not known.
  */
-import { faultImpacts } from "../trace/fault-impact.ts";
+import { faultImpacts } from "../trace/faults/impact.ts";
 import type { Mutable } from "../mutable.ts";
 import { conditionIn } from "./conditions.ts";
 import { nameOf } from "./edn.ts";

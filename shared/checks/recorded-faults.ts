@@ -4,8 +4,8 @@ import type { TimeMs } from "../ids.ts";
 import { labLane, type RecordedEvent, type TraceEvent } from "../events/event.ts";
 import { lowerBound } from "../trace/event-log.ts";
 import { isBlindSpot } from "../trace/outside.ts";
-import { type FaultCase, faultsIn, nearlyMs, type RecordedRun, startOf } from "../trace/fault-cases.ts";
-import { isDroppedByRule, isStopped, linksUsedBy } from "../trace/fault-hits.ts";
+import { type FaultCase, faultsIn, nearlyMs, type RecordedRun, startOf } from "../trace/faults/cases.ts";
+import { isDroppedByRule, isStopped, linksUsedBy } from "../trace/faults/hits.ts";
 
 /** The other faults are those of the network. */
 const kindsInHistory: Readonly<Partial<Record<FaultCase["kind"], FaultInterval["kind"]>>> = {

@@ -6,7 +6,7 @@
  * "Linearizability". The outcomes follow Jepsen: an operation that certainly failed never happened, and one that timed
  * out may have happened at any later time, or never.
  */
-import type { FaultImpact } from "../trace/fault-impact.ts";
+import type { FaultImpact } from "../trace/faults/impact.ts";
 import type { Value } from "./value.ts";
 
 export type Outcome = "ok" | "fail" | "unknown";

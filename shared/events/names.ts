@@ -100,7 +100,7 @@ export const nodeEvents = {
     moreHints: optional(number),
   },
   /**
-   * The node's state, for a lab that has missed events (../trace/present.ts). `onRing` are the nodes of the store that own
+   * The node's state, for a lab that has missed events (../trace/state/present.ts). `onRing` are the nodes of the store that own
    * keys, and `offRing` those that do not yet or any more.
    */
   present: {
@@ -124,7 +124,7 @@ export const nodeEvents = {
     previous: nullable(memberStatus),
     incarnation: number,
     address: text,
-    /** Any event that only repeats a fact after "present" has this (../trace/present.ts). */
+    /** Any event that only repeats a fact after "present" has this (../trace/state/present.ts). */
     restated: mark,
   },
   /** op put, get, delete: a client's request reached its first node. `key` and `request` are set. */

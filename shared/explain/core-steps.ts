@@ -5,7 +5,7 @@ import { readerOf } from "../kinds/readers.ts";
 import { duration } from "../text/time.ts";
 import { isOfClient, labLane, type RecordedEvent } from "../events/event.ts";
 import type { EventLog } from "../trace/event-log.ts";
-import { sentenceOf } from "../trace/sentences.ts";
+import { sentenceOf } from "../trace/words/sentences.ts";
 import type { Failure } from "./failure.types.ts";
 import { foldSteps } from "./steps/fold.ts";
 import { gatherSteps } from "./steps/list.ts";

@@ -5,14 +5,14 @@
  * An explainer writes a draft, whose sentences carry the claims that they rest on. A sentence with a claim that the
  * events do not bear out is left out of the explanation.
  */
-import type { Causality } from "../trace/causality.ts";
+import type { Causality } from "../trace/order/causality.ts";
 import { ClaimChecker } from "./claims/checker.ts";
 import type { Claim, Pattern } from "./claims/claim.ts";
 import { claiming, type Refuted, type Sentence, sift } from "./claims/sentence.ts";
 import type { RecordedEvent } from "../events/event.ts";
 import { describeGaps, gapSentence, gapsDuring } from "../trace/gaps.ts";
 import { type EventLog, lowerBound, programOrder, timeOrder } from "../trace/event-log.ts";
-import { sentenceOf } from "../trace/sentences.ts";
+import { sentenceOf } from "../trace/words/sentences.ts";
 import type { ProofFigure } from "./figure/types.ts";
 import type { StepList } from "./steps/types.ts";
 

@@ -8,7 +8,7 @@ import { explainerOf } from "../kinds/questions.ts";
 import { labLane, type RecordedEvent } from "../events/event.ts";
 import type { EventLog } from "../trace/event-log.ts";
 import { isProof, proofOf, reportsFailure } from "../trace/proof.ts";
-import { sentenceOf } from "../trace/sentences.ts";
+import { sentenceOf } from "../trace/words/sentences.ts";
 import { detailOf } from "../events/typed.ts";
 import type { Explanation } from "./explanation.ts";
 import type { Failure } from "./failure.types.ts";

@@ -2,7 +2,7 @@
 import type { CommandResults } from "../contract/contract.ts";
 import type { TimeMs } from "../ids.ts";
 import type { RecordedEvent } from "../events/event.ts";
-import type { Keyframes, PieceStart } from "../trace/keyframes.ts";
+import type { Keyframes, PieceStart } from "../trace/state/keyframes.ts";
 
 type Piece = CommandResults["events.piece"];
 

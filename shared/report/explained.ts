@@ -1,5 +1,5 @@
 /** Explains the failures of a finished run, once for its report and its recording. */
-import { startOf } from "../trace/fault-cases.ts";
+import { startOf } from "../trace/faults/cases.ts";
 import type { Explanation } from "../explain/explanation.ts";
 import { explainFailedRun } from "../explain/failure.ts";
 import { withExplanation } from "../explain/stored.ts";

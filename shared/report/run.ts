@@ -1,13 +1,13 @@
 /** Makes the report of a run, simulated or real. */
 import { refKey } from "../checks/event-refs.ts";
 import { evidenceRows } from "../checks/evidence/lines.ts";
-import { faultsIn, startOf } from "../trace/fault-cases.ts";
+import { faultsIn, startOf } from "../trace/faults/cases.ts";
 import type { History } from "../checks/types.ts";
 import type { RunRecord, RunVerdict } from "../scenario/run.types.ts";
 import { showsFailure } from "../scenario/verdict-events.ts";
 import type { RecordedEvent } from "../events/event.ts";
 import { EventLog } from "../trace/event-log.ts";
-import { sentenceOf } from "../trace/sentences.ts";
+import { sentenceOf } from "../trace/words/sentences.ts";
 import { later } from "./clock.ts";
 import { bandOf, courseOfEvents, courseOfHistory } from "./course.ts";
 import { byUrgency, type ExplainedRun, isFailure } from "./explained.ts";

@@ -419,6 +419,6 @@ export interface Keyframe {
   readonly from: number;
   /** The last event in the state, in the order of time. */
   readonly after: Pick<RecordedEvent, "at" | "id">;
-  /** Only ./state.ts knows its fields. */
+  /** Only ./state/state.ts knows its fields. */
   readonly state: object;
 }

@@ -13,7 +13,7 @@ import { memoise } from "../memoise.ts";
 import { listed } from "../text/listed.ts";
 import { plural } from "../text/phrases.ts";
 import { duration } from "../text/time.ts";
-import { type Band, bands } from "./bands.ts";
+import { type Band, bands } from "./faults/bands.ts";
 import { isJoined } from "./cluster.ts";
 import type { RecordedEvent } from "../events/event.ts";
 import type { EventLog } from "./event-log.ts";

@@ -4,7 +4,7 @@
  */
 import type { TimeMs } from "../ids.ts";
 import { memoise } from "../memoise.ts";
-import { bands } from "./bands.ts";
+import { bands } from "./faults/bands.ts";
 import { listOf } from "./event-list.ts";
 import type { RecordedEvent, TraceEvent } from "../events/event.ts";
 import { type EventLog, timeOrder } from "./event-log.ts";

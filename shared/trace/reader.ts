@@ -2,9 +2,9 @@
 import type { Key, NodeId, TimeMs } from "../ids.ts";
 import type { RecordedEvent } from "../events/event.ts";
 import type { EventLog } from "./event-log.ts";
-import type { SessionModel } from "./state.ts";
-import { type Carrier, type KeyCopies, type KeyVersions, orderedVersionsAt } from "./versions.ts";
-import { reasonOf } from "./words.ts";
+import type { SessionModel } from "./state/state.ts";
+import { type Carrier, type KeyCopies, type KeyVersions, orderedVersionsAt } from "./keys/versions.ts";
+import { reasonOf } from "./words/words.ts";
 
 /** A span of time in which a node has a role. A leader's is drawn filled, and any other dashed. */
 interface Role {
@@ -47,7 +47,7 @@ export interface TraceReader {
   readonly reportsItself: boolean;
   /** `before` is the event before it in its lane. */
   beginsStep(event: RecordedEvent, before: RecordedEvent): boolean;
-  /** Takes an end of a message (./data-messages.ts). */
+  /** Takes an end of a message (./order/data-messages.ts). */
   carriesData(end: RecordedEvent): boolean;
 
   /**
@@ -72,7 +72,7 @@ export interface TraceReader {
   lossReason(lost: RecordedEvent): string;
   /** The messages with which a node refuses a request, each with the reason as a clause. */
   readonly refusals: ReadonlyMap<string, string>;
-  /** For a kind whose messages can be delivered by hand (./awaited.ts). */
+  /** For a kind whose messages can be delivered by hand (./clients/awaited.ts). */
   readonly needOf?: (eventLog: EventLog, request: OpenRequest) => Need;
 
   roles(eventLog: EventLog, node: NodeId): Role[];

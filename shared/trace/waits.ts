@@ -9,9 +9,9 @@
 import type { TimeMs } from "../ids.ts";
 import { labLane, type RecordedEvent } from "../events/event.ts";
 import { Following, type EventLog, lowerBound } from "./event-log.ts";
-import { isWritten } from "./imported.ts";
-import { hasTimes } from "./times.ts";
-import { durationOfTrace, tracesOf } from "./traces.ts";
+import { isWritten } from "./imported/imported.ts";
+import { hasTimes } from "./imported/times.ts";
+import { durationOfTrace, tracesOf } from "./imported/traces.ts";
 import { detailOf, fieldOf } from "../events/typed.ts";
 import { handPeriod } from "./hand.ts";
 

@@ -5,7 +5,7 @@ import { Run } from "../../shared/pictures/slides/shot.ts";
 import { stepOf } from "../../shared/pictures/story/steps.ts";
 import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
 import { EventLog, timeOrder } from "../../shared/trace/event-log.ts";
-import { isReply, requestOf } from "../../shared/trace/requests.ts";
+import { isReply, requestOf } from "../../shared/trace/clients/requests.ts";
 
 const textsIn = (value: unknown): unknown[] =>
   typeof value === "object" && value !== null ? Object.values(value).flatMap(textsIn) : [value];

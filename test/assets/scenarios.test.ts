@@ -5,7 +5,7 @@ import { parseScenario } from "../../shared/scenario/parse.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import { scenarioSchema, type Scenario } from "../../shared/scenario/schema.ts";
 import { hasSlides } from "../../shared/scenario/has-slides.ts";
-import { Causality } from "../../shared/trace/causality.ts";
+import { Causality } from "../../shared/trace/order/causality.ts";
 import { EventLog } from "../../shared/trace/event-log.ts";
 import { isPlayedInSteps } from "../../shared/trace/waits.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";

@@ -15,7 +15,7 @@ import { asNodeId } from "../../shared/ids.ts";
 import { EventLog } from "../../shared/trace/event-log.ts";
 import { outlineOf } from "../../shared/trace/outline/outline.ts";
 import type { RecordedEvent, TraceEvent } from "../../shared/events/event.ts";
-import { Keyframes } from "../../shared/trace/keyframes.ts";
+import { Keyframes } from "../../shared/trace/state/keyframes.ts";
 
 export const sessionOf = (id: string, changes: Partial<SessionInfo> = {}): SessionInfo => ({
   id,

@@ -5,7 +5,7 @@ import { LabError } from "../../../shared/contract/errors.ts";
 import { plural } from "../../../shared/text/phrases.ts";
 import { labLane } from "../../../shared/events/event.ts";
 import { describeGaps } from "../../../shared/trace/gaps.ts";
-import { holderOf } from "../../../shared/trace/holdings.ts";
+import { holderOf } from "../../../shared/trace/keys/holdings.ts";
 import { isDamage } from "../../sessions/check.ts";
 import { SessionFile } from "../../sessions/file.ts";
 import { type FileReport, fileReport, type Finding, unreadable, wholeFile } from "./report.ts";

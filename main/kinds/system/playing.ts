@@ -7,7 +7,7 @@ import {
 import { quietKills, serialWrites } from "../../../shared/kinds/system/scenario/weak-load.ts";
 import { historiesOf } from "../../../shared/scenario/workload/history.ts";
 import { systemClient } from "../../../shared/kinds/system/scenario/client.ts";
-import { faultsIn } from "../../../shared/trace/fault-cases.ts";
+import { faultsIn } from "../../../shared/trace/faults/cases.ts";
 import type { KindPlaying } from "../../cli/kind-playing.ts";
 
 export const systemPlaying: KindPlaying = {

@@ -3,8 +3,8 @@
  */
 import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { type EventLog, lowerBound } from "../../../shared/trace/event-log.ts";
-import { type FilterTerms, matcherOf } from "../../../shared/trace/matcher.ts";
-import type { Causality } from "../../../shared/trace/causality.ts";
+import { type FilterTerms, matcherOf } from "../../../shared/trace/search/matcher.ts";
+import type { Causality } from "../../../shared/trace/order/causality.ts";
 
 /**
  * The events of an event log that match, in their order. If the event log began with the present, the newest are found

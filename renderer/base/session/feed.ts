@@ -1,7 +1,7 @@
 import type { TimeMs } from "../../../shared/ids.ts";
 import type { RecordedEvent } from "../../../shared/events/event.ts";
 import type { Keyframe, Opening } from "../../../shared/trace/event-log.ts";
-import type { PieceStart } from "../../../shared/trace/keyframes.ts";
+import type { PieceStart } from "../../../shared/trace/state/keyframes.ts";
 
 /** Receives the events of a feed. */
 export interface FeedSink {

@@ -3,10 +3,16 @@ import { useMemo } from "react";
 import { create } from "zustand";
 import { guessedInCone } from "../../../shared/explain/causes/guesses.ts";
 import { isForeign } from "../../../shared/pictures/story/steps.ts";
-import { firstTrace } from "../../../shared/trace/highlights.ts";
+import { firstTrace } from "../../../shared/trace/imported/highlights.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
-import { hasTimes } from "../../../shared/trace/times.ts";
-import { type Trace, traceAround, traceAt, tracesOf, traceWithId } from "../../../shared/trace/traces.ts";
+import { hasTimes } from "../../../shared/trace/imported/times.ts";
+import {
+  type Trace,
+  traceAround,
+  traceAt,
+  tracesOf,
+  traceWithId,
+} from "../../../shared/trace/imported/traces.ts";
 import { labStore, type LabStore, useLab } from "../store.ts";
 
 export const isImported = ({ mode, eventLog }: Pick<LabStore, "mode" | "eventLog">): boolean =>

@@ -1,7 +1,7 @@
 /** The episodes of an exported page. A lab has none. */
 import { create } from "zustand";
 import type { PageView } from "../../../shared/contract/transfer.ts";
-import type { Subject } from "../../../shared/trace/subject.ts";
+import type { Subject } from "../../../shared/trace/search/subject.ts";
 import { chooseSubject } from "../subject.ts";
 
 type PageEpisode = NonNullable<PageView["episodes"]>[number];

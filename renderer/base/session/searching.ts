@@ -1,4 +1,4 @@
-import { type QueryScope, withSelected } from "../../../shared/trace/query.ts";
+import { type QueryScope, withSelected } from "../../../shared/trace/search/query.ts";
 import { conesOf, type LabStore, labStore, selectedId } from "../store.ts";
 
 /** Causal terms of a search count the same messages as the light cone. */

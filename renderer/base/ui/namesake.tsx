@@ -1,6 +1,6 @@
 /** Says that a strong and an eventual key have the same name, and leads from one to the other. */
 import { asKey } from "../../../shared/ids.ts";
-import { eventsOfKey } from "../../../shared/trace/subjects.ts";
+import { eventsOfKey } from "../../../shared/trace/search/subjects.ts";
 import { openKey } from "../chosen-key.ts";
 import { useLab } from "../store.ts";
 import { Button } from "./button.tsx";

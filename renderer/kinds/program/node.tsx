@@ -2,7 +2,7 @@
 import type { NodeId, TimeMs } from "../../../shared/ids.ts";
 import { serviceNames } from "../../../shared/kinds/program/settings.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
-import type { SessionModel } from "../../../shared/trace/model.ts";
+import type { SessionModel } from "../../../shared/trace/state/model.ts";
 import { groupedCount } from "../../base/format.ts";
 import { Fact, Section } from "../../base/ui/event-parts.tsx";
 import inspector from "../../base/ui/inspector.module.css";

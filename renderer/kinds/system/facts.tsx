@@ -1,7 +1,7 @@
 /** An event of real servers in the inspector: all that was recorded of it, and what the lab does not know about it. */
 import { structuredLine } from "../../../shared/text/log-line.ts";
-import { bands } from "../../../shared/trace/bands.ts";
-import { clientOf } from "../../../shared/trace/clients.ts";
+import { bands } from "../../../shared/trace/faults/bands.ts";
+import { clientOf } from "../../../shared/trace/clients/clients.ts";
 import { labLane } from "../../../shared/events/event.ts";
 import { heldAmount, heldBy } from "../../../shared/kinds/system/trace/held.ts";
 import { caveatOf } from "../../../shared/kinds/system/trace/sentences.ts";

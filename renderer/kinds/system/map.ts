@@ -1,7 +1,7 @@
 /** What the cluster picture shows of real servers: their roles, their warnings, and the bytes that faults hold. */
 import type { TimeMs } from "../../../shared/ids.ts";
 import { listed } from "../../../shared/text/listed.ts";
-import { bandsAt } from "../../../shared/trace/bands.ts";
+import { bandsAt } from "../../../shared/trace/faults/bands.ts";
 import { heldBy } from "../../../shared/kinds/system/trace/held.ts";
 import { roleSpans } from "../../../shared/kinds/system/trace/roles.ts";
 import { detailOf } from "../../../shared/events/typed.ts";

@@ -2,8 +2,8 @@
 import type { TimeMs } from "../../../shared/ids.ts";
 import { listed } from "../../../shared/text/listed.ts";
 import { duration } from "../../../shared/text/time.ts";
-import { type Band, bands } from "../../../shared/trace/bands.ts";
-import { endsOf } from "../../../shared/trace/fault-labels.ts";
+import { type Band, bands } from "../../../shared/trace/faults/bands.ts";
+import { endsOf } from "../../../shared/trace/faults/labels.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
 import { type RoleSpan, roleSpans } from "../../../shared/kinds/system/trace/roles.ts";
 import { leadersIn } from "../../../shared/kinds/system/trace/session.ts";

@@ -1,4 +1,4 @@
-import { queryHelp, queryOf, termsOf } from "../../../shared/trace/query.ts";
+import { queryHelp, queryOf, termsOf } from "../../../shared/trace/search/query.ts";
 import { useLab } from "../../base/store.ts";
 import styles from "./search-help.module.css";
 import { scopeOf } from "../../base/session/searching.ts";

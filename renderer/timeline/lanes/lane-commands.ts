@@ -1,6 +1,6 @@
 /** The commands that arrange lanes and fold the diagram. Those for one lane take the selected node or event. */
 import { type Lanes, noAnnotations } from "../../../shared/contract/annotations.ts";
-import { laneName } from "../../../shared/trace/sketched.ts";
+import { laneName } from "../../../shared/trace/imported/sketched.ts";
 import { annotate, useAnnotations } from "../../base/session/annotations.ts";
 import type { WindowCommand } from "../../base/commands.ts";
 import { type LabStore, labStore } from "../../base/store.ts";

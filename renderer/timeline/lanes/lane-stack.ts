@@ -3,7 +3,7 @@ import type { Lanes } from "../../../shared/contract/annotations.ts";
 import type { NodeId } from "../../../shared/ids.ts";
 import { arranged } from "./lanes.ts";
 import { type Layout, layoutLanes, type PartitionBand, shifted, type Size } from "./layout.ts";
-import { orderLanes } from "../../../shared/trace/sides.ts";
+import { orderLanes } from "../../../shared/trace/faults/sides.ts";
 
 export class LaneStack {
   readonly #still = window.matchMedia("(prefers-reduced-motion: reduce)");

@@ -2,8 +2,8 @@
 import { type Lanes, noAnnotations } from "../../../shared/contract/annotations.ts";
 import type { NodeId, TimeMs } from "../../../shared/ids.ts";
 import { lettersWide } from "../../../shared/text/abbreviate.ts";
-import type { Band } from "../../../shared/trace/bands.ts";
-import { areApart } from "../../../shared/trace/sides.ts";
+import type { Band } from "../../../shared/trace/faults/bands.ts";
+import { areApart } from "../../../shared/trace/faults/sides.ts";
 import { type Group, groupOf } from "./lanes.ts";
 import type { Size as BoxSize } from "../../base/ui/use-size.ts";
 

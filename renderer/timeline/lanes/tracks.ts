@@ -8,7 +8,7 @@
  * lane without counting it again.
  */
 import type { NodeId, TimeMs } from "../../../shared/ids.ts";
-import type { Causality } from "../../../shared/trace/causality.ts";
+import type { Causality } from "../../../shared/trace/order/causality.ts";
 import {
   labLane,
   operations,

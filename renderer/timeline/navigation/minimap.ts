@@ -2,10 +2,10 @@
 import { columnPx } from "../clusters.ts";
 import { fillRect, hatch, type Pen, setStroke } from "../paint/canvas.ts";
 import { pxOf, spanOf } from "./view.ts";
-import { type Band, faultEndOf } from "../../../shared/trace/bands.ts";
+import { type Band, faultEndOf } from "../../../shared/trace/faults/bands.ts";
 import { operations } from "../../../shared/events/event.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
-import { failuresIn } from "../../../shared/trace/highlights.ts";
+import { failuresIn } from "../../../shared/trace/imported/highlights.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
 import { paintCrosses } from "../paint/paint-failures.ts";
 import { type DensityColumn, paintUnread, type Unread, unreadColumns } from "../paint/paint-unread.ts";

@@ -3,10 +3,10 @@
  * event.
  */
 import type { NodeId } from "../../../shared/ids.ts";
-import type { Causality } from "../../../shared/trace/causality.ts";
+import type { Causality } from "../../../shared/trace/order/causality.ts";
 import { labLane, type RecordedEvent } from "../../../shared/events/event.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
-import { requestOf } from "../../../shared/trace/requests.ts";
+import { requestOf } from "../../../shared/trace/clients/requests.ts";
 import type { Track, Tracks } from "../lanes/tracks.ts";
 import type { View } from "../types.ts";
 

@@ -1,6 +1,6 @@
 /** Paints a cross at each failed step of an imported session, also where its lane is too crowded for marks. */
 import type { RecordedEvent } from "../../../shared/events/event.ts";
-import { failuresIn } from "../../../shared/trace/highlights.ts";
+import { failuresIn } from "../../../shared/trace/imported/highlights.ts";
 import { traceCross } from "../../base/ui/glyphs.ts";
 import { setStroke, type Pen } from "./canvas.ts";
 import { pxAt } from "../navigation/view.ts";

@@ -1,6 +1,6 @@
 /** Paints the faults that one node has for a while, such as a slow disk or a blocked link, as a strip along its lane. */
-import { faultIntervals } from "../../../shared/trace/fault-intervals.ts";
-import { nodeFaultSpans } from "../../../shared/trace/faults.ts";
+import { faultIntervals } from "../../../shared/trace/faults/intervals.ts";
+import { nodeFaultSpans } from "../../../shared/trace/faults/in-force.ts";
 import type { Row } from "../lanes/layout.ts";
 import { fillRect } from "./canvas.ts";
 import { pxOfTime } from "./paint-lanes.ts";

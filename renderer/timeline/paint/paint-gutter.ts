@@ -1,10 +1,10 @@
 /** Paints the names of the lanes with their pins, groups and states, and the scroll bar. */
-import { isOrderly } from "../../../shared/trace/processes.ts";
+import { isOrderly } from "../../../shared/trace/faults/processes.ts";
 import { nodeTone } from "../../../shared/pictures/story/tones.ts";
 import { abbreviate } from "../../../shared/text/abbreviate.ts";
 import { partitionIn, type Row, scrollBarPx } from "../lanes/layout.ts";
-import { sideOf } from "../../../shared/trace/sides.ts";
-import { laneName } from "../../../shared/trace/sketched.ts";
+import { sideOf } from "../../../shared/trace/faults/sides.ts";
+import { laneName } from "../../../shared/trace/imported/sketched.ts";
 import { fillRect, setFont } from "./canvas.ts";
 import { cutToFit } from "./paint-notes.ts";
 import type { Picture } from "./picture.ts";

@@ -3,13 +3,13 @@
  * nodes.
  */
 import { type Gap, gapLabels } from "../../../shared/trace/gaps.ts";
-import { isOrderly } from "../../../shared/trace/processes.ts";
+import { isOrderly } from "../../../shared/trace/faults/processes.ts";
 import type { NodeId } from "../../../shared/ids.ts";
-import type { Band } from "../../../shared/trace/bands.ts";
+import type { Band } from "../../../shared/trace/faults/bands.ts";
 import type { MemberStatus } from "../../../shared/events/names.ts";
 import { paintSkull } from "../../base/ui/glyphs.ts";
 import type { PartitionBand, Row } from "../lanes/layout.ts";
-import { areApart, sideOf } from "../../../shared/trace/sides.ts";
+import { areApart, sideOf } from "../../../shared/trace/faults/sides.ts";
 import { fillRect, hatch, type Pen, prepareHalo, setFont, setStroke, strokeLine } from "./canvas.ts";
 import { pxAt } from "../navigation/view.ts";
 import type { Picture } from "./picture.ts";

@@ -1,5 +1,5 @@
 /** Paints the parts of a session whose events are not in the page: hatched, with the number of events over time. */
-import { countBetween, type Density } from "../../../shared/trace/density.ts";
+import { countBetween, type Density } from "../../../shared/trace/state/density.ts";
 import { type EventOperation, operations } from "../../../shared/events/event.ts";
 import { columnPx } from "../clusters.ts";
 import { fillRect, hatch, setStroke, type Pen } from "./canvas.ts";

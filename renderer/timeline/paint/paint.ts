@@ -12,7 +12,7 @@ import { paintCone, paintConeLanes, paintConeLabels } from "./paint-cone.ts";
 import { paintBands, paintLanes, paintStates, paintStripes } from "./paint-lanes.ts";
 import { pill } from "./paint-overlay.ts";
 import type { Arrow, Dot } from "../scene.ts";
-import { guessedMessage } from "../../../shared/trace/imported.ts";
+import { guessedMessage } from "../../../shared/trace/imported/imported.ts";
 import { paintFailures } from "./paint-failures.ts";
 import { paintRoles } from "./paint-roles.ts";
 import type { Picture } from "./picture.ts";

@@ -1,7 +1,7 @@
 /** What every painter of the timeline gets: the pen, the layout and the scene. */
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../../shared/ids.ts";
-import type { Band } from "../../../shared/trace/bands.ts";
+import type { Band } from "../../../shared/trace/faults/bands.ts";
 import type { RecordedEvent } from "../../../shared/events/event.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
 import type { BeliefIndex } from "../belief-index.ts";

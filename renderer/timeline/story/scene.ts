@@ -18,7 +18,7 @@ import type { Story } from "../../../shared/pictures/story/types.ts";
 import { lettersWide } from "../../../shared/text/abbreviate.ts";
 import { listed } from "../../../shared/text/listed.ts";
 import { naturalOrder } from "../../../shared/trace/event-log.ts";
-import { isRequest } from "../../../shared/trace/requests.ts";
+import { isRequest } from "../../../shared/trace/clients/requests.ts";
 import type { Size } from "../../base/ui/use-size.ts";
 import { arranged, groupOf } from "../lanes/lanes.ts";
 

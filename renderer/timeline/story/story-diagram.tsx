@@ -2,8 +2,8 @@
 import { useCallback, useEffect, useMemo, useState } from "react";
 import { growing, latest, momentOf, type View } from "../../../shared/pictures/story/picture/view.ts";
 import { isSameJson } from "../../../shared/text/canonical.ts";
-import { firstSight } from "../../../shared/trace/highlights.ts";
-import { hasBusyClients } from "../../../shared/trace/latest-request.ts";
+import { firstSight } from "../../../shared/trace/imported/highlights.ts";
+import { hasBusyClients } from "../../../shared/trace/clients/latest-request.ts";
 import { useByHand } from "../../base/offers.ts";
 import { useAnnotations } from "../../base/session/annotations.ts";
 import {

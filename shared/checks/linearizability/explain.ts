@@ -2,7 +2,7 @@
  * Explains in sentences why no order exists: which operations are ordered by their times, and where each possible order
  * fails. The explanation is meant for a small counter-example. For a large one it leaves out these details.
  */
-import { prepositionOf } from "../../trace/operation-words.ts";
+import { prepositionOf } from "../../trace/clients/operation-words.ts";
 import { asSentence, plural } from "../../text/phrases.ts";
 import { asked, keyName } from "../describe.ts";
 import { type CompiledObject, lost, type Model, shortened, workOn } from "../models/model.ts";

@@ -1,6 +1,6 @@
 /** Finds the acts of the lab behind the state of a node: why its process ended, and what was wrong with its disk. */
 import type { RecordedEvent } from "../../events/event.ts";
-import { intervalsAt } from "../../trace/faults.ts";
+import { intervalsAt } from "../../trace/faults/in-force.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { detailOf, fieldOf, isLab, isLocal } from "../../events/typed.ts";
 

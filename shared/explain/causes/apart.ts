@@ -1,7 +1,7 @@
 /** Names the fault that kept two concurrent events from knowing of each other. */
 import type { Claim } from "../claims/claim.ts";
 import { claiming, type Sentence } from "../claims/sentence.ts";
-import { carriesDataIn } from "../../trace/data-messages.ts";
+import { carriesDataIn } from "../../trace/order/data-messages.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { gapsBetween } from "../../trace/gaps.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";

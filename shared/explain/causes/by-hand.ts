@@ -5,7 +5,7 @@ import { handPeriod, isOutstanding } from "../../trace/hand.ts";
 import { detailOf } from "../../events/typed.ts";
 import { claiming, type Sentence } from "../claims/sentence.ts";
 import { inOrder, is, say } from "../explanation.ts";
-import { awaitedBy } from "../../trace/awaited.ts";
+import { awaitedBy } from "../../trace/clients/awaited.ts";
 
 /** One sentence if the hand had kept the message from arriving until the event `needed`, and otherwise none. */
 export function keptByHand(eventLog: EventLog, send: RecordedEvent, needed: RecordedEvent): Sentence[] {

@@ -1,12 +1,12 @@
 /** Names what made a request fail: "node-4 was cut off." */
 import { listed } from "../../text/listed.ts";
 import { duration } from "../../text/time.ts";
-import { type Band, bands } from "../../trace/bands.ts";
+import { type Band, bands } from "../../trace/faults/bands.ts";
 import { claiming, type Sentence } from "../claims/sentence.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { hiddenEnd } from "../../trace/gaps.ts";
 import { type EventLog, naturalOrder } from "../../trace/event-log.ts";
-import { smallerSide } from "../../trace/network.ts";
+import { smallerSide } from "../../trace/faults/network.ts";
 import { actBehind, eventOf } from "./acts.ts";
 import { effectiveIn } from "./undelivered.ts";
 import { readerOf } from "../../kinds/readers.ts";

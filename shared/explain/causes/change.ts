@@ -7,7 +7,7 @@ import type { NodeId } from "../../ids.ts";
 import { listed } from "../../text/listed.ts";
 import { timeOrder } from "../../trace/event-log.ts";
 import type { RecordedEvent } from "../../events/event.ts";
-import { isRequest } from "../../trace/requests.ts";
+import { isRequest } from "../../trace/clients/requests.ts";
 import { detailOf, isLab, isLocal } from "../../events/typed.ts";
 import type { Claim } from "../claims/claim.ts";
 import { claiming, type Sentence } from "../claims/sentence.ts";

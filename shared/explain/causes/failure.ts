@@ -2,10 +2,10 @@
 import { duration } from "../../text/time.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
-import { failureOf, isUnanswered } from "../../trace/imported.ts";
-import { laneName } from "../../trace/sketched.ts";
-import { type Span, spanAround } from "../../trace/traces.ts";
-import { describeNoAnswer, withFullStop, writtenText } from "../../trace/written.ts";
+import { failureOf, isUnanswered } from "../../trace/imported/imported.ts";
+import { laneName } from "../../trace/imported/sketched.ts";
+import { type Span, spanAround } from "../../trace/imported/traces.ts";
+import { describeNoAnswer, withFullStop, writtenText } from "../../trace/imported/written.ts";
 import { type Draft, type Inquiry, is } from "../explanation.ts";
 import { guessesBefore } from "./guesses.ts";
 import { claiming } from "../claims/sentence.ts";

@@ -5,14 +5,14 @@
  * proven, and so is the start of a span after that of its parent. Times that are too close to tell leave no doubt about
  * events that are further apart.
  */
-import type { Causality } from "../../trace/causality.ts";
+import type { Causality } from "../../trace/order/causality.ts";
 import type { RecordedEvent } from "../../events/event.ts";
-import { hasGuessedOrder } from "../../trace/highlights.ts";
+import { hasGuessedOrder } from "../../trace/imported/highlights.ts";
 import { type EventLog, lowerBound, programOrder } from "../../trace/event-log.ts";
-import { guessedMessage, guessedOrder, orderDoubtMs } from "../../trace/imported.ts";
-import { laneName } from "../../trace/sketched.ts";
-import { spanAround } from "../../trace/traces.ts";
-import { messageKindOf } from "../../trace/written.ts";
+import { guessedMessage, guessedOrder, orderDoubtMs } from "../../trace/imported/imported.ts";
+import { laneName } from "../../trace/imported/sketched.ts";
+import { spanAround } from "../../trace/imported/traces.ts";
+import { messageKindOf } from "../../trace/imported/written.ts";
 import { placeOf, say } from "../explanation.ts";
 import { type Sentence, remark } from "../claims/sentence.ts";
 

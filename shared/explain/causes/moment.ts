@@ -1,6 +1,6 @@
 /** The moment at which the cluster looked as a proof describes it. */
 import type { TimeMs } from "../../ids.ts";
-import { bands } from "../../trace/bands.ts";
+import { bands } from "../../trace/faults/bands.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 
 /**

@@ -1,15 +1,15 @@
 /** Says in a title and a sentence how two events are related. */
-import { lacksMessages } from "../../trace/highlights.ts";
+import { lacksMessages } from "../../trace/imported/highlights.ts";
 import type { TimeMs } from "../../ids.ts";
-import type { Causality, Relation } from "../../trace/causality.ts";
+import type { Causality, Relation } from "../../trace/order/causality.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { describeGaps, gapsBetween } from "../../trace/gaps.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import { isWritten } from "../../trace/imported.ts";
-import { copiesAt } from "../../trace/key-copies.ts";
-import { modelAt } from "../../trace/model.ts";
+import { isWritten } from "../../trace/imported/imported.ts";
+import { copiesAt } from "../../trace/keys/copies.ts";
+import { modelAt } from "../../trace/state/model.ts";
 import { blindnessOf, coneCaveat, isObservation } from "../../trace/outside.ts";
-import { laneName } from "../../trace/sketched.ts";
+import { laneName } from "../../trace/imported/sketched.ts";
 import { whyApart } from "./apart.ts";
 import { guessesAmong, surestWay } from "./guesses.ts";
 import { readerOf } from "../../kinds/readers.ts";

@@ -6,23 +6,23 @@
  *
  * That there is no path from a to b is proved by the edge of b's past in a's lane: it lies before a.
  */
-import { lacksMessages } from "../../trace/highlights.ts";
+import { lacksMessages } from "../../trace/imported/highlights.ts";
 import type { NodeId } from "../../ids.ts";
 import { plural } from "../../text/phrases.ts";
 import { duration } from "../../text/time.ts";
-import type { Causality } from "../../trace/causality.ts";
+import type { Causality } from "../../trace/order/causality.ts";
 import type { Claim } from "../claims/claim.ts";
 import { claiming, remark, type Sentence } from "../claims/sentence.ts";
 import { isJoined } from "../../trace/cluster.ts";
-import { carriesDataIn } from "../../trace/data-messages.ts";
+import { carriesDataIn } from "../../trace/order/data-messages.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { describeGaps, gapsBetween, gapSentence } from "../../trace/gaps.ts";
 import { type EventLog, programOrder } from "../../trace/event-log.ts";
-import { guessedMessage, isWritten, traceOf } from "../../trace/imported.ts";
+import { guessedMessage, isWritten, traceOf } from "../../trace/imported/imported.ts";
 import { blindnessOf, coneCaveat } from "../../trace/outside.ts";
-import { laneName, writtenName } from "../../trace/sketched.ts";
-import { isTimed } from "../../trace/times.ts";
-import { writtenText } from "../../trace/written.ts";
+import { laneName, writtenName } from "../../trace/imported/sketched.ts";
+import { isTimed } from "../../trace/imported/times.ts";
+import { writtenText } from "../../trace/imported/written.ts";
 import { type Draft, type Explanation, type Inquiry, is, placeOf, say } from "../explanation.ts";
 import { guessesAmong, surestWay } from "./guesses.ts";
 import { readerOf } from "../../kinds/readers.ts";

@@ -1,9 +1,9 @@
 /** The questions that can be asked about an event, and the events of a session that call for an explanation. */
 import { claiming, remark } from "../claims/sentence.ts";
 import type { RecordedEvent } from "../../events/event.ts";
-import { failureOf } from "../../trace/imported.ts";
+import { failureOf } from "../../trace/imported/imported.ts";
 import { explainerOf } from "../../kinds/questions.ts";
-import { reasonOf } from "../../trace/words.ts";
+import { reasonOf } from "../../trace/words/words.ts";
 import { actBehind } from "./acts.ts";
 import { claimedCause } from "./cause.ts";
 import { type Draft, type Inquiry, is, withGaps } from "../explanation.ts";

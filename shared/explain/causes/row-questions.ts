@@ -5,7 +5,7 @@ import type { RecordedEvent } from "../../events/event.ts";
 import { outlineOf } from "../../trace/outline/outline.ts";
 import type { OutlineRow } from "../../trace/outline/types.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import { isReply, isRequest } from "../../trace/requests.ts";
+import { isReply, isRequest } from "../../trace/clients/requests.ts";
 import { fieldOf, isLab } from "../../events/typed.ts";
 import type { Draft, Inquiry } from "../explanation.ts";
 import type { Question } from "./question.ts";

@@ -1,11 +1,11 @@
 /** Explains a request that has no reply, because the node that owed it was killed, crashed or is paused. */
-import { bands } from "../../trace/bands.ts";
+import { bands } from "../../trace/faults/bands.ts";
 import { claiming, type Sentence } from "../claims/sentence.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { blindSpot } from "../../trace/gaps.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import type { OutlineRow } from "../../trace/outline/types.ts";
-import { isReply } from "../../trace/requests.ts";
+import { isReply } from "../../trace/clients/requests.ts";
 import { fieldOf, isLab } from "../../events/typed.ts";
 import { eventOf } from "./acts.ts";
 import { claimedCause } from "./cause.ts";

@@ -1,10 +1,10 @@
 /** Why a message did not arrive in time: what became of it, and which fault was in its way. */
 import { duration } from "../../text/time.ts";
-import { type Band, bands, stopsLink } from "../../trace/bands.ts";
+import { type Band, bands, stopsLink } from "../../trace/faults/bands.ts";
 import type { Claim } from "../claims/claim.ts";
 import { claiming, remark, type Sentence } from "../claims/sentence.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../events/event.ts";
-import { intervalsAt } from "../../trace/faults.ts";
+import { intervalsAt } from "../../trace/faults/in-force.ts";
 import { blindSpot } from "../../trace/gaps.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { actBehind, diskFaultAt, eventOf } from "./acts.ts";

@@ -2,13 +2,13 @@
 import type { Key } from "../../ids.ts";
 import { memoise } from "../../memoise.ts";
 import { claiming } from "../claims/sentence.ts";
-import { describeVersion } from "../../trace/describe-version.ts";
+import { describeVersion } from "../../trace/keys/describe-version.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { timeOrder } from "../../trace/event-log.ts";
-import { isReply, isRequest } from "../../trace/requests.ts";
-import { valuesFound } from "../../trace/sentences.ts";
-import { eventsOfKey, eventsOfRequest } from "../../trace/subjects.ts";
-import { orderedVersionsAt, versionOrder, type Write } from "../../trace/versions.ts";
+import { isReply, isRequest } from "../../trace/clients/requests.ts";
+import { valuesFound } from "../../trace/words/sentences.ts";
+import { eventsOfKey, eventsOfRequest } from "../../trace/search/subjects.ts";
+import { orderedVersionsAt, versionOrder, type Write } from "../../trace/keys/versions.ts";
 import { claimedCause } from "./cause.ts";
 import { type Draft, inOrder, type Inquiry, is } from "../explanation.ts";
 import { firstStored } from "./writes.ts";

@@ -1,12 +1,12 @@
 /** Describes an event as a place in the causal graph, for people who walk it with keys and hear it read out. */
 import { listed } from "../../text/listed.ts";
 import { elapsed } from "../../text/time.ts";
-import type { Causality } from "../../trace/causality.ts";
+import type { Causality } from "../../trace/order/causality.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import { sentenceOf } from "../../trace/sentences.ts";
-import { laneName } from "../../trace/sketched.ts";
-import { isTimed } from "../../trace/times.ts";
+import { sentenceOf } from "../../trace/words/sentences.ts";
+import { laneName } from "../../trace/imported/sketched.ts";
+import { isTimed } from "../../trace/imported/times.ts";
 import { guessesBefore } from "./guesses.ts";
 import { readerOf } from "../../kinds/readers.ts";
 

@@ -1,8 +1,8 @@
 /** What an explanation says about a write, with the claims that this makes. */
 import type { Claim } from "../claims/claim.ts";
 import { claiming, type Sentence } from "../claims/sentence.ts";
-import { describeWrite } from "../../trace/describe-version.ts";
-import type { Write } from "../../trace/versions.ts";
+import { describeWrite } from "../../trace/keys/describe-version.ts";
+import type { Write } from "../../trace/keys/versions.ts";
 import { inOrder, is } from "../explanation.ts";
 
 /** The sort of event at which a node stores the version. */

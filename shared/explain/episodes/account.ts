@@ -5,7 +5,7 @@ import { withCommas, counted } from "../../text/phrases.ts";
 import { elapsed } from "../../text/time.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { reportsFailure } from "../../trace/proof.ts";
-import { hasTimes } from "../../trace/times.ts";
+import { hasTimes } from "../../trace/imported/times.ts";
 import { explainRow } from "../causes/rows.ts";
 import type { Inquiry, ShownSentence } from "../explanation.ts";
 import { explainReported } from "../failure.ts";

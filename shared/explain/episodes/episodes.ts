@@ -7,12 +7,12 @@ import { badInput } from "../../contract/errors.ts";
 import type { TimeMs } from "../../ids.ts";
 import { labLane } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import { subjectOfEvent } from "../../trace/latest-request.ts";
+import { subjectOfEvent } from "../../trace/clients/latest-request.ts";
 import { outlineOf } from "../../trace/outline/outline.ts";
 import { reaching, foldedIn } from "../../trace/outline/rows.ts";
 import type { Outline, OutlineRow, RowKind } from "../../trace/outline/types.ts";
-import { justBefore, noSubject } from "../../trace/subject.ts";
-import { sentenceOf } from "../../trace/sentences.ts";
+import { justBefore, noSubject } from "../../trace/search/subject.ts";
+import { sentenceOf } from "../../trace/words/sentences.ts";
 import { Inquiry } from "../explanation.ts";
 import { describeRow, type Group, groupsOf, isUsersNote, withInnerRows } from "./groups.ts";
 

@@ -1,11 +1,11 @@
 /** Groups of findings: the rows of an outline that report trouble, joined where they have one cause. */
 import { withCommas } from "../../text/phrases.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import { failureOf } from "../../trace/imported.ts";
+import { failureOf } from "../../trace/imported/imported.ts";
 import type { OutlineRow } from "../../trace/outline/types.ts";
-import { isReply } from "../../trace/requests.ts";
+import { isReply } from "../../trace/clients/requests.ts";
 import { fieldOf } from "../../events/typed.ts";
-import { writtenText } from "../../trace/written.ts";
+import { writtenText } from "../../trace/imported/written.ts";
 import { explainRow } from "../causes/rows.ts";
 import { eventsIn, type Inquiry } from "../explanation.ts";
 

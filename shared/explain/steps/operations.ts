@@ -1,5 +1,5 @@
 /** The clients' operations as steps: finds their events, and words their calls and answers in full. */
-import { formatSteps } from "../../trace/operation-words.ts";
+import { formatSteps } from "../../trace/clients/operation-words.ts";
 import { answered, describeRequest, inProse } from "../../checks/describe.ts";
 import { refKey } from "../../checks/event-refs.ts";
 import { isReading } from "../../checks/functions.ts";

@@ -8,7 +8,7 @@ import { messageOf } from "../../text/phrases.ts";
 import { EventLog, timeOrder } from "../../trace/event-log.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import type { Proof, ProofStep } from "../../trace/proof.ts";
-import { cut } from "../../trace/words.ts";
+import { cut } from "../../trace/words/words.ts";
 import { ClaimChecker } from "../claims/checker.ts";
 import { eventsOf } from "../claims/claim.ts";
 import { remark, type Sentence, sift } from "../claims/sentence.ts";

@@ -2,12 +2,12 @@
 import { linksSentence } from "../../faults/describe-network.ts";
 import { faultSentence } from "../../faults/table.ts";
 import { isSameJson } from "../../text/canonical.ts";
-import { bands } from "../../trace/bands.ts";
+import { bands } from "../../trace/faults/bands.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
-import { sentenceOf } from "../../trace/sentences.ts";
+import { sentenceOf } from "../../trace/words/sentences.ts";
 import { detailOf, fieldOf, isLocal } from "../../events/typed.ts";
-import { linesOf } from "../../trace/words.ts";
+import { linesOf } from "../../trace/words/words.ts";
 import { type Candidate, isServing, type Scope, type TracedOperation } from "./source.ts";
 import { topicMatcher } from "./words.ts";
 import { counted } from "../../text/phrases.ts";

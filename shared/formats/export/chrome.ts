@@ -5,7 +5,7 @@
  */
 import { jsonOf } from "../../text/escape.ts";
 import type { RecordedEvent } from "../../events/event.ts";
-import { laneName } from "../../trace/sketched.ts";
+import { laneName } from "../../trace/imported/sketched.ts";
 import { requestEnds } from "./requests.ts";
 import { inOrder, lanesOf, sendOf, slotsOf, type Source } from "./source.ts";
 import { eventText, faultsField } from "./labels.ts";

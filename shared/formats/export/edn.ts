@@ -16,8 +16,8 @@ import { isList, isMap, type Value } from "../../checks/value.ts";
 import type { TimeMs } from "../../ids.ts";
 import { plural } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../../events/event.ts";
-import { faultsAt, faultsDuring } from "../../trace/faults.ts";
-import { isRequest } from "../../trace/requests.ts";
+import { faultsAt, faultsDuring } from "../../trace/faults/in-force.ts";
+import { isRequest } from "../../trace/clients/requests.ts";
 import { detailOf, fieldOf } from "../../events/typed.ts";
 import { type Source } from "./source.ts";
 

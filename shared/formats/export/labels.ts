@@ -11,16 +11,16 @@ import {
 } from "../../pictures/story/labels.ts";
 import { escapeLine } from "../../text/escape.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
-import { faultsAt } from "../../trace/faults.ts";
+import { faultsAt } from "../../trace/faults/in-force.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import { isWritten } from "../../trace/imported.ts";
+import { isWritten } from "../../trace/imported/imported.ts";
 import { coneCaveat, isHeld } from "../../trace/outside.ts";
-import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
-import { sentenceOf } from "../../trace/sentences.ts";
-import { endName, laneName, writtenName } from "../../trace/sketched.ts";
-import { eventsOfRequest } from "../../trace/subjects.ts";
+import { isReply, isRequest, requestOf } from "../../trace/clients/requests.ts";
+import { sentenceOf } from "../../trace/words/sentences.ts";
+import { endName, laneName, writtenName } from "../../trace/imported/sketched.ts";
+import { eventsOfRequest } from "../../trace/search/subjects.ts";
 import { detailOf, fieldOf } from "../../events/typed.ts";
-import { writtenHappening } from "../../trace/written.ts";
+import { writtenHappening } from "../../trace/imported/written.ts";
 
 /** Whether another program wrote the event, whose words then stand as they are. */
 export const hasOwnText = (eventLog: EventLog, event: RecordedEvent): boolean =>

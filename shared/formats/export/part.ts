@@ -1,14 +1,14 @@
 /** Chooses the part of a session that is exported. Events that the export does not need stay out of the memory. */
 import { badInput } from "../../contract/errors.ts";
 import type { SessionPart } from "../../contract/transfer.ts";
-import { Causality } from "../../trace/causality.ts";
+import { Causality } from "../../trace/order/causality.ts";
 import { startsCluster } from "../../trace/cluster.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { EventLog } from "../../trace/event-log.ts";
-import { isInLane, isOfRequest } from "../../trace/matcher.ts";
-import { isCausal, queryOf, termsOf } from "../../trace/query.ts";
+import { isInLane, isOfRequest } from "../../trace/search/matcher.ts";
+import { isCausal, queryOf, termsOf } from "../../trace/search/query.ts";
 import type { Source } from "./source.ts";
-import { changesFaults } from "../../trace/fault-intervals.ts";
+import { changesFaults } from "../../trace/faults/intervals.ts";
 
 const pageEvents = 10_000;
 

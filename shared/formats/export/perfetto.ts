@@ -7,7 +7,7 @@
  */
 import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
 import type { RecordedEvent } from "../../events/event.ts";
-import { laneName } from "../../trace/sketched.ts";
+import { laneName } from "../../trace/imported/sketched.ts";
 import { requestEnds } from "./requests.ts";
 import { inOrder, lanesOf, sendOf, slotsOf, type Source } from "./source.ts";
 import { eventText, faultsText } from "./labels.ts";

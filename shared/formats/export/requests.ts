@@ -2,10 +2,10 @@
 import { outcomeLabel } from "../../pictures/story/labels.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import { failureOf } from "../../trace/imported.ts";
-import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
+import { failureOf } from "../../trace/imported/imported.ts";
+import { isReply, isRequest, requestOf } from "../../trace/clients/requests.ts";
 import { fieldOf } from "../../events/typed.ts";
-import { reasonOf } from "../../trace/words.ts";
+import { reasonOf } from "../../trace/words/words.ts";
 import { operationName, withKey } from "./labels.ts";
 
 export interface RequestEnd {

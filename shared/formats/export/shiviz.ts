@@ -4,13 +4,13 @@
  * The clocks are those of the true order and not of the nodes, because ShiViz refuses clocks that repeat or leave out a
  * number, and those of a node that lost its clock do. They count only the events that are written.
  */
-import { hasGuessedOrder } from "../../trace/highlights.ts";
+import { hasGuessedOrder } from "../../trace/imported/highlights.ts";
 import { readerOf } from "../../kinds/readers.ts";
 import { escapeLine } from "../../text/escape.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { coneCaveat } from "../../trace/outside.ts";
-import { laneName } from "../../trace/sketched.ts";
+import { laneName } from "../../trace/imported/sketched.ts";
 import { Wording } from "./sequence/wording.ts";
 import { lanesOf, type Source } from "./source.ts";
 import { keysOf } from "../../pictures/part/story.ts";

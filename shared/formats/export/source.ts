@@ -2,11 +2,11 @@
 import type { Source as Origin } from "../../contract/source.ts";
 import type { SessionPart } from "../../contract/transfer.ts";
 import type { NodeId } from "../../ids.ts";
-import type { Causality } from "../../trace/causality.ts";
-import { causeFirst } from "../../trace/cause-first.ts";
+import type { Causality } from "../../trace/order/causality.ts";
+import { causeFirst } from "../../trace/order/cause-first.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import { sketchedLanes } from "../../trace/sketched.ts";
+import { sketchedLanes } from "../../trace/imported/sketched.ts";
 
 export interface Source {
   /** Name of the session. */

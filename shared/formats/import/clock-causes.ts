@@ -6,7 +6,7 @@
  */
 import type { Mutable } from "../../mutable.ts";
 import { lowerBound } from "../../trace/event-log.ts";
-import { importDetail } from "../../trace/imported.ts";
+import { importDetail } from "../../trace/imported/imported.ts";
 import { countIn } from "./entries.ts";
 import type { Problems } from "./problems.ts";
 import type { ForeignStep } from "./steps.ts";

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import type { VectorClock } from "../../clock/vector-clock.ts";
 import { type Detail, eventTypes, operations } from "../../events/event.ts";
-import { importDetail, importedMessage } from "../../trace/imported.ts";
+import { importDetail, importedMessage } from "../../trace/imported/imported.ts";
 import { countIn } from "./entries.ts";
 import { livesOf } from "./lives.ts";
 import type { FileLocation, Problems } from "./problems.ts";

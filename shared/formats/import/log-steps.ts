@@ -1,5 +1,5 @@
 /** Turns the entries of one run into steps: in the lives and the program order of each host, with times and causes. */
-import { importDetail } from "../../trace/imported.ts";
+import { importDetail } from "../../trace/imported/imported.ts";
 import { addCauses, type Life } from "./clock-causes.ts";
 import { countIn, type ClockEntry } from "./entries.ts";
 import { livesOf } from "./lives.ts";

@@ -7,11 +7,11 @@
 import { badInput } from "../../contract/errors.ts";
 import { asNodeId, isNodeId, type NodeId } from "../../ids.ts";
 import type { Mutable } from "../../mutable.ts";
-import { causeFirst } from "../../trace/cause-first.ts";
+import { causeFirst } from "../../trace/order/cause-first.ts";
 import { text } from "../../events/detail.ts";
 import { labLane, type TraceEvent } from "../../events/event.ts";
-import { importDetail } from "../../trace/imported.ts";
-import { freeNodeId } from "../../trace/node-ids.ts";
+import { importDetail } from "../../trace/imported/imported.ts";
+import { freeNodeId } from "../../trace/imported/node-ids.ts";
 import { Delays, noiseMs, noteShifts } from "./clock-offsets.ts";
 import type { FileLocation, Problems } from "./problems.ts";
 

@@ -6,7 +6,7 @@
 import type { VectorClock } from "../../clock/vector-clock.ts";
 import { asMessageId, asNodeId, type Key, type RequestId } from "../../ids.ts";
 import type { Detail, Json } from "../../events/event.ts";
-import { importDetail, importedMessage, spanDetail } from "../../trace/imported.ts";
+import { importDetail, importedMessage, spanDetail } from "../../trace/imported/imported.ts";
 import type { FileLocation } from "./problems.ts";
 import type { Draft } from "./settle.ts";
 

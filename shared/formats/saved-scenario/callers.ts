@@ -5,7 +5,7 @@
  * and then becomes several: "client 2", "client 2 (2)".
  */
 import type { TimeMs } from "../../ids.ts";
-import { isFurtherClient } from "../../trace/client-names.ts";
+import { isFurtherClient } from "../../trace/clients/names.ts";
 import type { Request } from "./requests.ts";
 import type { Warn } from "./types.ts";
 

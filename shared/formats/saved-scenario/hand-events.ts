@@ -2,7 +2,7 @@
  * Collects the events that a scenario is made of: those of the lab, and what nodes did for the chosen requests.
  * Most events of a long session are neither, so they never have to be in memory together.
  */
-import { hasMarkedLoad, looksLikeOldLoad } from "../../trace/old-load.ts";
+import { hasMarkedLoad, looksLikeOldLoad } from "../../trace/clients/old-load.ts";
 import { detailOf } from "../../events/typed.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 

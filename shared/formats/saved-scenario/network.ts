@@ -8,7 +8,12 @@ import type { NodeId } from "../../ids.ts";
 import type { Action } from "../../scenario/schema.ts";
 import { typed } from "../../events/typed.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
-import { foldNetwork, isOfNetwork, type ModelPartition, type NetworkState } from "../../trace/network.ts";
+import {
+  foldNetwork,
+  isOfNetwork,
+  type ModelPartition,
+  type NetworkState,
+} from "../../trace/faults/network.ts";
 import type { TimedStep } from "./types.ts";
 
 type Link = Omit<Extract<Action, { readonly name: "link" }>["value"], "from" | "to">;

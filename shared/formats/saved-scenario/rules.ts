@@ -1,7 +1,7 @@
 /** Turns the lab's message rules into steps. The lab makes some when two replicas are made to differ. */
 import type { MessageRule } from "../../faults/network.ts";
 import { EventLog } from "../../trace/event-log.ts";
-import { faultIntervals } from "../../trace/fault-intervals.ts";
+import { faultIntervals } from "../../trace/faults/intervals.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import type { TimedStep } from "./types.ts";
 

@@ -11,7 +11,7 @@ import type { Action, Scenario, Step } from "../../scenario/schema.ts";
 import { texts } from "../../events/detail.ts";
 import { detailOf, fieldOf, typed } from "../../events/typed.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
-import { foldNetwork, isOfNetwork, type NetworkState } from "../../trace/network.ts";
+import { foldNetwork, isOfNetwork, type NetworkState } from "../../trace/faults/network.ts";
 import type { TimedStep } from "./types.ts";
 
 type Wait = Pick<Step, "after" | "when" | "within">;

@@ -2,7 +2,7 @@
 import { isRecord } from "../../events/detail.ts";
 import type { Json, RecordedEvent } from "../../events/event.ts";
 import { detailOf, isLocal } from "../../events/typed.ts";
-import { valueText } from "../../trace/words.ts";
+import { valueText } from "../../trace/words/words.ts";
 import type { Moment, Reads } from "./blame.ts";
 import { truncated } from "../../text/phrases.ts";
 

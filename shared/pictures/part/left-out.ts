@@ -5,7 +5,7 @@ import { duration } from "../../text/time.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { coneCaveat, isHeartbeat } from "../../trace/outside.ts";
-import { laneName } from "../../trace/sketched.ts";
+import { laneName } from "../../trace/imported/sketched.ts";
 
 const counted = (count: number): string => `${count.toLocaleString("en")} event${count === 1 ? "" : "s"}`;
 

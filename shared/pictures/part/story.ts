@@ -15,7 +15,7 @@ import type { Meaning, Story } from "../story/types.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { outlineOf } from "../../trace/outline/outline.ts";
-import { isReply, requestOf } from "../../trace/requests.ts";
+import { isReply, requestOf } from "../../trace/clients/requests.ts";
 import { cutSentence, leftOutSentences } from "./left-out.ts";
 
 export interface StorySource {

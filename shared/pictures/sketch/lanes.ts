@@ -1,7 +1,7 @@
 /** Finds the lanes of a sketch: first those that are declared, then the others in the order in which they appear. */
 import { suggestion } from "../../text/names.ts";
 import { labLane } from "../../events/event.ts";
-import { nodeIdsFor } from "../../trace/node-ids.ts";
+import { nodeIdsFor } from "../../trace/imported/node-ids.ts";
 import { namesIn, settings } from "./notation.ts";
 import type { Problems } from "./problems.ts";
 import type { Numbered } from "./read.ts";

@@ -1,5 +1,5 @@
 /** Recognises the questions whose answers can be computed: how two events are related, and whether the cut is consistent. */
-import type { Relation } from "../../trace/causality.ts";
+import type { Relation } from "../../trace/order/causality.ts";
 import { itemCalled } from "./names.ts";
 import type { Item, Topic } from "./types.ts";
 

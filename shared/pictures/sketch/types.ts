@@ -1,6 +1,6 @@
 /** A sketch: a space-time diagram that somebody has written as text. docs/sketch.md describes the notation. */
 import type { NodeId } from "../../ids.ts";
-import type { Relation } from "../../trace/causality.ts";
+import type { Relation } from "../../trace/order/causality.ts";
 
 export const clockKinds = ["none", "lamport", "vector"] as const;
 export type ClockKind = (typeof clockKinds)[number];

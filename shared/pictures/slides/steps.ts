@@ -3,7 +3,7 @@ import type { Key, TimeMs } from "../../ids.ts";
 import { type Show, showSchema } from "../../scenario/schema/show.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import { modelAt } from "../../trace/model.ts";
+import { modelAt } from "../../trace/state/model.ts";
 import { detailOf } from "../../events/typed.ts";
 
 export interface RecordedStep {

@@ -1,7 +1,7 @@
 /** The clients' requests as bars. That of a request which one step takes and answers has no length. */
 import type { RequestId } from "../../ids.ts";
 import type { RecordedEvent } from "../../events/event.ts";
-import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
+import { isReply, isRequest, requestOf } from "../../trace/clients/requests.ts";
 import { fieldOf } from "../../events/typed.ts";
 import type { StoryStyle } from "./style.ts";
 import type { Bar, Mark, Story, Value } from "./types.ts";

@@ -1,6 +1,6 @@
 /** What the stories of programs and of real servers share. The lab sees only what goes into such a node and what comes out. */
 import type { RecordedEvent } from "../../events/event.ts";
-import { isReply, isRequest } from "../../trace/requests.ts";
+import { isReply, isRequest } from "../../trace/clients/requests.ts";
 import { detailOf, isLocal } from "../../events/typed.ts";
 import { plainStyle, type StoryStyle } from "./style.ts";
 import type { MarkKind } from "./types.ts";

@@ -4,7 +4,7 @@ import { memoise } from "../../memoise.ts";
 import { listOf } from "../../trace/event-list.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import { subjectOfEvent } from "../../trace/latest-request.ts";
+import { subjectOfEvent } from "../../trace/clients/latest-request.ts";
 import { detailOf } from "../../events/typed.ts";
 import { type Search, withOtherEnds } from "./chosen.ts";
 

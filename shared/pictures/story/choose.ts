@@ -5,15 +5,15 @@
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
 import { styleOf } from "../../kinds/stories.ts";
-import { bands, bandsUntil } from "../../trace/bands.ts";
+import { bands, bandsUntil } from "../../trace/faults/bands.ts";
 import { inOwnOrder } from "../../trace/cluster.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { type EventLog, lowerBound, timeOrder } from "../../trace/event-log.ts";
-import { goneDuring } from "../../trace/sides.ts";
-import { isSketched, opensSketch, sketchedLanes } from "../../trace/sketched.ts";
-import { eventsOfKey } from "../../trace/subjects.ts";
-import { isRestated } from "../../trace/present.ts";
-import { tracesOf } from "../../trace/traces.ts";
+import { goneDuring } from "../../trace/faults/sides.ts";
+import { isSketched, opensSketch, sketchedLanes } from "../../trace/imported/sketched.ts";
+import { eventsOfKey } from "../../trace/search/subjects.ts";
+import { isRestated } from "../../trace/state/present.ts";
+import { tracesOf } from "../../trace/imported/traces.ts";
 import { detailOf } from "../../events/typed.ts";
 import { handledEvents } from "./by-hand.ts";
 import { type Chosen, type Plot, type Scope, type Take, withOtherEnds } from "./chosen.ts";

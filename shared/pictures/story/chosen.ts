@@ -1,10 +1,10 @@
 /** What a story is asked to be about, and the events that are chosen for it. */
 import type { Key, TimeMs } from "../../ids.ts";
-import type { Band } from "../../trace/bands.ts";
+import type { Band } from "../../trace/faults/bands.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import type { TimeSpan } from "../../trace/subject.ts";
-import type { Trace } from "../../trace/traces.ts";
+import type { TimeSpan } from "../../trace/search/subject.ts";
+import type { Trace } from "../../trace/imported/traces.ts";
 import type { ValueTone } from "./tones.ts";
 import type { Breach, Mark, Waiting } from "./types.ts";
 

@@ -1,5 +1,5 @@
 /** The clients of a story that have rows of their own. */
-import { shownClient } from "../../trace/client-names.ts";
+import { shownClient } from "../../trace/clients/names.ts";
 import { type EventLog, naturalOrder } from "../../trace/event-log.ts";
 import type { Bar, Story } from "./types.ts";
 

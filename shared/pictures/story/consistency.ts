@@ -2,7 +2,7 @@
 import { oncePer } from "../../memoise.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { Following, type EventLog } from "../../trace/event-log.ts";
-import { beginsStrong } from "../../trace/requests.ts";
+import { beginsStrong } from "../../trace/clients/requests.ts";
 
 const usesIn = oncePer((eventLog: EventLog) => {
   const keys = { strong: new Set<string>(), eventual: new Set<string>() };

@@ -4,8 +4,8 @@
  */
 import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import { isReply, requestOf } from "../../trace/requests.ts";
-import { eventsOfRequest } from "../../trace/subjects.ts";
+import { isReply, requestOf } from "../../trace/clients/requests.ts";
+import { eventsOfRequest } from "../../trace/search/subjects.ts";
 import { detailOf, fieldOf } from "../../events/typed.ts";
 import { stepOf } from "./steps.ts";
 import { messageStyleOf } from "../../kinds/messages.ts";

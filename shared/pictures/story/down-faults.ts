@@ -1,11 +1,11 @@
 /** The time in which a node is down: how its process ended, what was done to it then, and how it came back. */
 import type { NodeId, TimeMs } from "../../ids.ts";
 import { memoise } from "../../memoise.ts";
-import { type Band, bands } from "../../trace/bands.ts";
+import { type Band, bands } from "../../trace/faults/bands.ts";
 import { listOf } from "../../trace/event-list.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { type EventLog, lowerBound, timeOrder } from "../../trace/event-log.ts";
-import { togetherMs } from "../../trace/network.ts";
+import { togetherMs } from "../../trace/faults/network.ts";
 import { detailOf, fieldOf, isLab, isLocal } from "../../events/typed.ts";
 import { actsDuring, momentsOf, type TimedFault } from "./timed.ts";
 

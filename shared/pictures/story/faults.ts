@@ -1,9 +1,9 @@
 /** The faults of a story, each with its words and the moments at which it begins and ends. */
 import type { NodeId } from "../../ids.ts";
-import type { Band } from "../../trace/bands.ts";
-import { diskLabel, faultLabel } from "../../trace/fault-labels.ts";
-import { faultIntervals, isSetting } from "../../trace/fault-intervals.ts";
-import { type Fault, listFaults, periodsOf, spansOf } from "../../trace/faults.ts";
+import type { Band } from "../../trace/faults/bands.ts";
+import { diskLabel, faultLabel } from "../../trace/faults/labels.ts";
+import { faultIntervals, isSetting } from "../../trace/faults/intervals.ts";
+import { type Fault, listFaults, periodsOf, spansOf } from "../../trace/faults/in-force.ts";
 import { gapLabels } from "../../trace/gaps.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { fieldOf } from "../../events/typed.ts";

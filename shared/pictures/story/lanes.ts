@@ -2,7 +2,7 @@
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { naturalOrder } from "../../trace/event-log.ts";
-import { listsAllKeys } from "../../trace/holdings.ts";
+import { listsAllKeys } from "../../trace/keys/holdings.ts";
 import type { DrawnFault, Interval, Look, Value, ValueBand } from "./types.ts";
 import type { Change, Values } from "./values.ts";
 

@@ -1,8 +1,8 @@
 /** What a step means to a reader: its sign, its words, and the event that stands for it. */
 import type { RecordedEvent } from "../../events/event.ts";
 import { type EventLog, programOrder } from "../../trace/event-log.ts";
-import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
-import { endName, isSketched } from "../../trace/sketched.ts";
+import { isReply, isRequest, requestOf } from "../../trace/clients/requests.ts";
+import { endName, isSketched } from "../../trace/imported/sketched.ts";
 import type { Chosen } from "./chosen.ts";
 import { withConsistency } from "./consistency.ts";
 import { emptyStartLabel } from "./down-faults.ts";
@@ -21,8 +21,8 @@ import {
   shortenerOf,
 } from "./labels.ts";
 import { writtenMeaning } from "./written.ts";
-import { verbOf } from "../../trace/key-requests.ts";
-import { firstStored, stampStored } from "../../trace/write-stamps.ts";
+import { verbOf } from "../../trace/keys/requests.ts";
+import { firstStored, stampStored } from "../../trace/keys/write-stamps.ts";
 
 const kinds: Readonly<Record<string, MarkKind>> = { start: "start", discarded: "discard" };
 

@@ -1,10 +1,10 @@
 /** The faults of the network in a story: partitions, and single links. */
 import type { NodeId, TimeMs } from "../../ids.ts";
-import type { Band } from "../../trace/bands.ts";
+import type { Band } from "../../trace/faults/bands.ts";
 import type { RecordedEvent } from "../../events/event.ts";
-import { nodesLabel, sidesLabel } from "../../trace/fault-labels.ts";
+import { nodesLabel, sidesLabel } from "../../trace/faults/labels.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import { isReplacement, linkOf, togetherMs } from "../../trace/network.ts";
+import { isReplacement, linkOf, togetherMs } from "../../trace/faults/network.ts";
 import { detailOf, isLab } from "../../events/typed.ts";
 import { actsDuring, momentsOf, type TimedFault } from "./timed.ts";
 import type { DrawnFault } from "./types.ts";

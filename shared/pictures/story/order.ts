@@ -1,6 +1,6 @@
 /** Happened-before among the marks of a story. It follows the lanes and the arrows that are drawn, and nothing else. */
 import type { NodeId } from "../../ids.ts";
-import type { Relation } from "../../trace/causality.ts";
+import type { Relation } from "../../trace/order/causality.ts";
 import type { Arrow, Mark, Story } from "./types.ts";
 
 const leadsTo = (a: Mark, b: Mark): boolean => (b.clock[a.node] ?? 0) >= a.clock[a.node]!;

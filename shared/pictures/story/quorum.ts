@@ -1,7 +1,7 @@
 /** The words for how many replicas stood behind the answer to a request. */
 import { plural } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../../events/event.ts";
-import { beginsStrong } from "../../trace/requests.ts";
+import { beginsStrong } from "../../trace/clients/requests.ts";
 import { detailOf } from "../../events/typed.ts";
 
 export function quorumLabel(request: RecordedEvent, reply: RecordedEvent): string | null {

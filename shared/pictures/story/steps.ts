@@ -5,8 +5,8 @@
 import { readerOf } from "../../kinds/readers.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { type EventLog, lowerBound, programOrder } from "../../trace/event-log.ts";
-import { isExtraEnd } from "../../trace/imported.ts";
-import { stepEventOf } from "../../trace/traces.ts";
+import { isExtraEnd } from "../../trace/imported/imported.ts";
+import { stepEventOf } from "../../trace/imported/traces.ts";
 
 /** A repair may store a thousand keys in one step. Its events beyond this number are not looked at. */
 const eventsMax = 2_000;

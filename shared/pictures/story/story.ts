@@ -8,16 +8,16 @@
  * So a reader can check the clocks against the arrows. They miss an order that only messages left out give, and the
  * comparison of two marks says so.
  */
-import { lacksMessages } from "../../trace/highlights.ts";
+import { lacksMessages } from "../../trace/imported/highlights.ts";
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { styleOf } from "../../kinds/stories.ts";
 import { isSameJson } from "../../text/canonical.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { blindSpot } from "../../trace/gaps.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
-import { bySides } from "../../trace/sides.ts";
-import { laneName } from "../../trace/sketched.ts";
-import { eventsOfKey } from "../../trace/subjects.ts";
+import { bySides } from "../../trace/faults/sides.ts";
+import { laneName } from "../../trace/imported/sketched.ts";
+import { eventsOfKey } from "../../trace/search/subjects.ts";
 import { detailOf } from "../../events/typed.ts";
 import { arrange } from "./arrange.ts";
 import { placeInOrder, placeOf } from "./axis.ts";
@@ -38,7 +38,7 @@ import { unansweredOf } from "./unanswered.ts";
 import { noValues, type Values } from "./values.ts";
 import { spanBarsOf } from "./written.ts";
 import { blindnessOf } from "../../trace/outside.ts";
-import { awaitedBy } from "../../trace/awaited.ts";
+import { awaitedBy } from "../../trace/clients/awaited.ts";
 import { withClient } from "./clients.ts";
 
 /** `newFrom` and `isStrong`: see `Chosen`. */

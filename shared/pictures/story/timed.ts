@@ -1,6 +1,6 @@
 /** A fault with the moments at which it begins and ends, before it has a place on the axis. */
 import type { TimeMs } from "../../ids.ts";
-import type { Band } from "../../trace/bands.ts";
+import type { Band } from "../../trace/faults/bands.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { type EventLog, lowerBound } from "../../trace/event-log.ts";
 import type { DrawnFault } from "./types.ts";

@@ -2,8 +2,8 @@
  * The colours of nodes and values, as names of the window's tokens. All views use these rules, so that a node and a
  * value each have one colour everywhere.
  */
-import { isService } from "../../trace/node-ids.ts";
-import type { KeyCopies } from "../../trace/versions.ts";
+import { isService } from "../../trace/imported/node-ids.ts";
+import type { KeyCopies } from "../../trace/keys/versions.ts";
 
 export const nodeTones = [
   "node-1",

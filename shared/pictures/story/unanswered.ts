@@ -3,12 +3,12 @@
  * and a node may die between deciding on its answer and sending it. So the node's own events cannot tell.
  */
 import type { NodeId, RequestId } from "../../ids.ts";
-import { bands } from "../../trace/bands.ts";
+import { bands } from "../../trace/faults/bands.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import { togetherMs } from "../../trace/network.ts";
-import { isReply, isRequest } from "../../trace/requests.ts";
-import { eventsOfRequest } from "../../trace/subjects.ts";
+import { togetherMs } from "../../trace/faults/network.ts";
+import { isReply, isRequest } from "../../trace/clients/requests.ts";
+import { eventsOfRequest } from "../../trace/search/subjects.ts";
 import { detailOf, fieldOf } from "../../events/typed.ts";
 import type { Chosen } from "./chosen.ts";
 import { requestLabel, shortenerOf } from "./labels.ts";

@@ -10,9 +10,9 @@ import {
   isExtraEnd,
   isUnanswered,
   isWritten,
-} from "../../trace/imported.ts";
-import { laneName } from "../../trace/sketched.ts";
-import { durationOfSpan, type Span, spanAround, stepEventOf } from "../../trace/traces.ts";
+} from "../../trace/imported/imported.ts";
+import { laneName } from "../../trace/imported/sketched.ts";
+import { durationOfSpan, type Span, spanAround, stepEventOf } from "../../trace/imported/traces.ts";
 import {
   abandonedCallOf,
   describeFailure,
@@ -20,7 +20,7 @@ import {
   messageKindOf,
   writtenHappening,
   writtenText,
-} from "../../trace/written.ts";
+} from "../../trace/imported/written.ts";
 import type { Arrow, Mark, Meaning, SpanBar } from "./types.ts";
 import { shortened } from "./labels.ts";
 

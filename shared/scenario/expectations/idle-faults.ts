@@ -2,7 +2,7 @@
  * Idle faults: names the faults of steps that tested nothing. A storm draws many faults, and some may miss. A fault
  * that somebody wrote is what the run is about, so no other fault makes up for it.
  */
-import { type FaultCase, faultsIn, isOfPossibleWrite } from "../../trace/fault-cases.ts";
+import { type FaultCase, faultsIn, isOfPossibleWrite } from "../../trace/faults/cases.ts";
 import type { RunRecord, RunVerdict } from "../run.types.ts";
 
 /** One for each name. All faults of its action must be idle, and so must its repetitions. */

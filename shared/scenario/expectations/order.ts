@@ -1,5 +1,5 @@
 /** Expectations about single events, and about which event happened before another. */
-import type { Relation } from "../../trace/causality.ts";
+import type { Relation } from "../../trace/order/causality.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { timeOrder } from "../../trace/event-log.ts";
 import { matches } from "../match.ts";

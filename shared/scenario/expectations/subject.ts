@@ -1,7 +1,7 @@
 /** The data that all expectations share: the record with its indexes, and the labelled events. */
 import { eventAt } from "../../checks/event-refs.ts";
 import type { EventRef, History, Limits, Verdict } from "../../checks/types.ts";
-import { Causality } from "../../trace/causality.ts";
+import { Causality } from "../../trace/order/causality.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { EventLog, timeOrder } from "../../trace/event-log.ts";
 import { candidates } from "../match.ts";
@@ -9,7 +9,7 @@ import type { CallRecord, ClientCall, ExpectationResult, NodeView, RunRecord } f
 import type { Expectation, ExpectationName, Scenario } from "../schema.ts";
 import type { DataType } from "../../workloads/types.ts";
 import { type Client, type ClientSetting, dataClient } from "../workload/client.ts";
-import { type FaultCase, faultsIn } from "../../trace/fault-cases.ts";
+import { type FaultCase, faultsIn } from "../../trace/faults/cases.ts";
 import type { KindRequest, LoadedAlgorithm } from "../../kinds/formats.ts";
 import type { Check } from "../schema/expectations.ts";
 

@@ -3,7 +3,7 @@
  * gossip, so a comparison of whole events would find only noise.
  */
 import { canonicalText } from "../../text/canonical.ts";
-import { carriesDataIn } from "../data-messages.ts";
+import { carriesDataIn } from "../order/data-messages.ts";
 import type { Detail, Json, RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../event-log.ts";
 import { detailOf, type FieldName } from "../../events/typed.ts";

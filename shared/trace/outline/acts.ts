@@ -5,9 +5,9 @@ import { chipOf, faultEvent, faultSentence } from "../../faults/table.ts";
 import { memoise } from "../../memoise.ts";
 import { capitalised } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../../events/event.ts";
-import { faultLabel } from "../fault-labels.ts";
-import { labSentence } from "../lab-sentences.ts";
-import { linkOf, partitionOf } from "../network.ts";
+import { faultLabel } from "../faults/labels.ts";
+import { labSentence } from "../words/lab-sentences.ts";
+import { linkOf, partitionOf } from "../faults/network.ts";
 import { type DetailOf, detailOf, fieldOf, typed } from "../../events/typed.ts";
 import type { RowKind } from "./types.ts";
 

@@ -8,7 +8,7 @@
 import type { TimeMs } from "../../ids.ts";
 import { none } from "../../lists.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
-import { holderOf, isEmptying, listsAllKeys } from "../holdings.ts";
+import { holderOf, isEmptying, listsAllKeys } from "../keys/holdings.ts";
 import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
 import { Flights } from "./flights.ts";
 import type { Table } from "./journal.ts";

@@ -9,7 +9,7 @@
 import type { TimeMs } from "../../ids.ts";
 import { duration } from "../../text/time.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
-import { justBefore } from "../subject.ts";
+import { justBefore } from "../search/subject.ts";
 import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
 import { type Act, actOf, linksTitle } from "./acts.ts";
 import type { Cell, Journal, Table } from "./journal.ts";

@@ -2,12 +2,12 @@
 import type { TimeMs } from "../../ids.ts";
 import { plural } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../../events/event.ts";
-import { noSubject } from "../subject.ts";
+import { noSubject } from "../search/subject.ts";
 import type { Cell, Journal } from "./journal.ts";
 import type { Request } from "./requests.ts";
 import { rowOf, type Rows } from "./rows.ts";
 import type { OutlineRow } from "./types.ts";
-import { assignmentOf, isStrongAsked } from "../key-requests.ts";
+import { assignmentOf, isStrongAsked } from "../keys/requests.ts";
 
 const subjectOf = (asked: RecordedEvent, from: TimeMs, to: TimeMs) => ({
   key: asked.key ?? null,

@@ -2,10 +2,10 @@
 import type { Key, TimeMs } from "../../ids.ts";
 import { duration } from "../../text/time.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
-import { isStrongAsked, keyAsked } from "../key-requests.ts";
-import { choiceVerbs } from "../lab-sentences.ts";
-import { isRequest, requestOf } from "../requests.ts";
-import type { Subject } from "../subject.ts";
+import { isStrongAsked, keyAsked } from "../keys/requests.ts";
+import { choiceVerbs } from "../words/lab-sentences.ts";
+import { isRequest, requestOf } from "../clients/requests.ts";
+import type { Subject } from "../search/subject.ts";
 import { detailOf, typed } from "../../events/typed.ts";
 import type { Cell, Table } from "./journal.ts";
 import type { Parts, Watcher } from "./kind.ts";

@@ -8,12 +8,12 @@ import type { TimeMs } from "../../ids.ts";
 import { withCommas, counted } from "../../text/phrases.ts";
 import { text } from "../../events/detail.ts";
 import type { RecordedEvent } from "../../events/event.ts";
-import { hasMarkedLoad, looksLikeOldLoad } from "../old-load.ts";
+import { hasMarkedLoad, looksLikeOldLoad } from "../clients/old-load.ts";
 import { fieldOf, typed } from "../../events/typed.ts";
 import type { Cell, Journal, Table } from "./journal.ts";
 import { type Draft, reaching, rowOf, type Rows } from "./rows.ts";
 import type { OutlineRow, RequestReader } from "./types.ts";
-import { keyAsked, nodeAsked, opAsked } from "../key-requests.ts";
+import { keyAsked, nodeAsked, opAsked } from "../keys/requests.ts";
 import type { HandMode } from "./hand-mode.ts";
 
 /** So many requests without a longer gap are a load. */

@@ -1,10 +1,10 @@
 /** The outliner of a kind that has only the common events. Its versions have one order, and a node holds one at a time. */
 import { detailOf, fieldOf } from "../../events/typed.ts";
-import { versionOrder } from "../versions.ts";
+import { versionOrder } from "../keys/versions.ts";
 import { Copies, holding, replacing } from "./copies.ts";
 import type { Outliner, Watcher } from "./kind.ts";
 import { keyValues, RegisterReads } from "./register-reads.ts";
-import { keyOutcome, keyTitle } from "../key-requests.ts";
+import { keyOutcome, keyTitle } from "../keys/requests.ts";
 
 const versionWatcher = (copies: Copies): Watcher => ({
   take(event) {

@@ -10,7 +10,7 @@ import type { Table } from "./journal.ts";
 import type { Parts, Watcher } from "./kind.ts";
 import type { Request } from "./requests.ts";
 import { Sight } from "./sight.ts";
-import { valueAsked, valuesRead } from "../key-requests.ts";
+import { valueAsked, valuesRead } from "../keys/requests.ts";
 
 /** Of each key, so many replaced writes are remembered. With as many that may still take effect, it is given up. */
 const writesMax = 128;

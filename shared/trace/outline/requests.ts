@@ -6,16 +6,16 @@
  */
 import type { Key, TimeMs } from "../../ids.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
-import { isReply, isRequest, requestOf } from "../requests.ts";
+import { isReply, isRequest, requestOf } from "../clients/requests.ts";
 import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
 import { Buckets } from "./buckets.ts";
 import type { Cell, Journal, Table } from "./journal.ts";
 import type { Loads } from "./loads.ts";
 import type { Draft, Rows } from "./rows.ts";
 import type { OutlineRow, RequestStatus, RequestReader } from "./types.ts";
-import { isStrongAsked, keyAsked, keyTitle, nodeAsked, opAsked, valueAsked } from "../key-requests.ts";
+import { isStrongAsked, keyAsked, keyTitle, nodeAsked, opAsked, valueAsked } from "../keys/requests.ts";
 import type { HandMode } from "./hand-mode.ts";
-import { isFurtherClient } from "../client-names.ts";
+import { isFurtherClient } from "../clients/names.ts";
 
 /** After this time a request counts as unanswered, until an answer comes. */
 const patienceMs = 20_000;

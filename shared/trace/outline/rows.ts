@@ -6,7 +6,7 @@
  */
 import type { TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../events/event.ts";
-import { noSubject, type Subject } from "../subject.ts";
+import { noSubject, type Subject } from "../search/subject.ts";
 import { count, type Journal, type Table } from "./journal.ts";
 import type { Outline, OutlineRow, RowKind } from "./types.ts";
 

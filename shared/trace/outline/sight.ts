@@ -1,6 +1,6 @@
 /** Whether the recording has all that the nodes do. No write may be called lost or missed across a gap in it. */
 import { labLane, type RecordedEvent } from "../../events/event.ts";
-import { isPresent } from "../present.ts";
+import { isPresent } from "../state/present.ts";
 import { fieldOf } from "../../events/typed.ts";
 import type { Journal, Table } from "./journal.ts";
 

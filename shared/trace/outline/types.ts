@@ -1,6 +1,6 @@
 /** The outline of a session: its requests, its faults, and what followed from them. It is plain JSON. */
 import type { TimeMs } from "../../ids.ts";
-import type { Subject, TimeSpan } from "../subject.ts";
+import type { Subject, TimeSpan } from "../search/subject.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 
 export type RowKind =

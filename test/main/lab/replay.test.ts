@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import type { CommandName, CommandParams } from "../../../shared/contract/contract.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
-import { modelAt } from "../../../shared/trace/model.ts";
+import { modelAt } from "../../../shared/trace/state/model.ts";
 import { RunningLab } from "./running-lab.ts";
 import { sharedSetup } from "../../shared-setup.ts";
 

@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { EventLog } from "../../../shared/trace/event-log.ts";
-import { modelAt } from "../../../shared/trace/model.ts";
+import { modelAt } from "../../../shared/trace/state/model.ts";
 import { eventually, RunningLab } from "./running-lab.ts";
 
 it("lab and nodes have one time line, also where the wall clock was set before a node started", async () => {

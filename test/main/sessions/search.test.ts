@@ -5,7 +5,7 @@ import { SessionFile } from "../../../main/sessions/file.ts";
 import { findIn } from "../../../main/sessions/search.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import type { TraceEvent } from "../../../shared/events/event.ts";
-import { everything, matcherOf } from "../../../shared/trace/matcher.ts";
+import { everything, matcherOf } from "../../../shared/trace/search/matcher.ts";
 import { temporaryDir } from "../lab/temporary.ts";
 
 const words = ["cart", "CART", "50%", "a_b", "ab", "Ärger", "ärger", "~", '"quoted"', "user:1"];

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { importedMessage } from "../../../shared/trace/imported.ts";
+import { importedMessage } from "../../../shared/trace/imported/imported.ts";
 import { launchBrowser } from "../../browser.ts";
 import { compared } from "../../shared/formats/export/order.ts";
 import { read, unspaced } from "../../shared/formats/export/reader.ts";

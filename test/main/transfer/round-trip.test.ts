@@ -8,7 +8,7 @@ import { writeRecording } from "../../../main/transfer/recording.ts";
 import type { ExportFormatName, SessionPart } from "../../../shared/contract/transfer.ts";
 import { blockTypes } from "../../../shared/formats/html-page/blocks.ts";
 import type { RecordedEvent } from "../../../shared/events/event.ts";
-import { faultsAt } from "../../../shared/trace/faults.ts";
+import { faultsAt } from "../../../shared/trace/faults/in-force.ts";
 import { lowerBound } from "../../../shared/trace/event-log.ts";
 import { recorded } from "../../shared/trace/events.ts";
 import { exportFile, importFile, markup, report, stormRecording } from "./recordings.ts";

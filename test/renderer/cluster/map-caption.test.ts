@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { shownKey } from "../../../renderer/base/shown-key.ts";
 import { mapCaption } from "../../../renderer/cluster/map-caption.ts";
 import { asKey } from "../../../shared/ids.ts";
-import { modelAt } from "../../../shared/trace/model.ts";
+import { modelAt } from "../../../shared/trace/state/model.ts";
 import { DrivenLab } from "../../shared/simulation/lab/driven-lab.ts";
 import { recorded } from "../../shared/trace/events.ts";
 

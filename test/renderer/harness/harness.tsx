@@ -23,7 +23,7 @@ import type { RecordPosition } from "../../../renderer/storage/pages.ts";
 import type { DataAnswer, LabConnection } from "../../../shared/contract/contract.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { type FileDamage, storageDefaults } from "../../../shared/contract/storage.ts";
-import { Causality } from "../../../shared/trace/causality.ts";
+import { Causality } from "../../../shared/trace/order/causality.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import styles from "./harness.module.css";
 import { sampleStorage } from "./sample-storage.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { findRow, linesOf, pageRows, type Unfolding } from "../../../renderer/outline/lines.ts";
 import type { OutlineRow } from "../../../shared/trace/outline/types.ts";
-import { noSubject } from "../../../shared/trace/subject.ts";
+import { noSubject } from "../../../shared/trace/search/subject.ts";
 
 const row = (id: string, more: Partial<OutlineRow> = {}): OutlineRow => ({
   id,

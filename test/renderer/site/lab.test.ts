@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { Feed } from "../../../renderer/base/session/feed.ts";
 import { SiteLab } from "../../../renderer/site/lab.ts";
-import type { PieceStart } from "../../../shared/trace/keyframes.ts";
+import type { PieceStart } from "../../../shared/trace/state/keyframes.ts";
 import { eventOf } from "../fake-lab.ts";
 
 const events = Array.from({ length: 5_000 }, (_, index) => eventOf(index + 1, { at: index * 10 }));

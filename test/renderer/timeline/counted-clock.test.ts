@@ -2,8 +2,8 @@ import { expect, it } from "vitest";
 import { countedClock } from "../../../renderer/timeline/counted-clock.ts";
 import { Tracks } from "../../../renderer/timeline/lanes/tracks.ts";
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
-import { Causality } from "../../../shared/trace/causality.ts";
-import { carriesDataIn } from "../../../shared/trace/data-messages.ts";
+import { Causality } from "../../../shared/trace/order/causality.ts";
+import { carriesDataIn } from "../../../shared/trace/order/data-messages.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import { TraceBuilder } from "../../shared/trace/events.ts";
 

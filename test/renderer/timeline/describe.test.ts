@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { sentenceOf } from "../../../shared/trace/sentences.ts";
+import { sentenceOf } from "../../../shared/trace/words/sentences.ts";
 import { BeliefIndex } from "../../../renderer/timeline/belief-index.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";

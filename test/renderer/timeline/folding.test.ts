@@ -4,7 +4,7 @@ import { foldChains } from "../../../renderer/timeline/clusters.ts";
 import { Thinning } from "../../../renderer/timeline/thinning.ts";
 import { Track, Tracks } from "../../../renderer/timeline/lanes/tracks.ts";
 import { asNodeId } from "../../../shared/ids.ts";
-import { Causality } from "../../../shared/trace/causality.ts";
+import { Causality } from "../../../shared/trace/order/causality.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import { IdleTime } from "../../../shared/trace/waits.ts";
 import { eventOf } from "../fake-lab.ts";

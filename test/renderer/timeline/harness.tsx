@@ -10,7 +10,7 @@ import { EventDetails, EventHeader } from "../../../renderer/timeline/event-insp
 import type { AxisKind, TimelineHandle, TimelineSelection } from "../../../renderer/timeline/types.ts";
 import { useTokens } from "../../../renderer/timeline/paint/use-tokens.ts";
 import { asMessageId } from "../../../shared/ids.ts";
-import { Causality } from "../../../shared/trace/causality.ts";
+import { Causality } from "../../../shared/trace/order/causality.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import { noise, story } from "./synthetic.ts";
 

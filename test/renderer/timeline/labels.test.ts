@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { sentenceOf } from "../../../shared/trace/sentences.ts";
+import { sentenceOf } from "../../../shared/trace/words/sentences.ts";
 import { shortName, stampOf } from "../../../renderer/timeline/paint/paint-labels.ts";
 import { asKey } from "../../../shared/ids.ts";
 import type { Detail, RecordedEvent } from "../../../shared/events/event.ts";

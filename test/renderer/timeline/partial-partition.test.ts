@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { areApart } from "../../../shared/trace/sides.ts";
+import { areApart } from "../../../shared/trace/faults/sides.ts";
 import { asNodeId } from "../../../shared/ids.ts";
 
 it("the torn line of a star is not drawn between the hub and a leaf", () => {

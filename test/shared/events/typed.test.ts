@@ -12,10 +12,10 @@ import type { Detail, TraceEvent } from "../../../shared/events/event.ts";
 import type { EventTable } from "../../../shared/events/schema.ts";
 import { detailOf, fieldOf, typed } from "../../../shared/events/typed.ts";
 import { files, pathOf, recordedLessons } from "../../assets/scenarios.ts";
-import { bands } from "../../../shared/trace/bands.ts";
+import { bands } from "../../../shared/trace/faults/bands.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
-import { modelAt } from "../../../shared/trace/model.ts";
-import { sentenceOf } from "../../../shared/trace/sentences.ts";
+import { modelAt } from "../../../shared/trace/state/model.ts";
+import { sentenceOf } from "../../../shared/trace/words/sentences.ts";
 import { TraceBuilder } from "../trace/events.ts";
 
 /** What the events have that their schemas do not allow, each once. The messages of an algorithm are free. */

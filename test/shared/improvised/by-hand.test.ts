@@ -10,7 +10,7 @@ import { questionsAbout } from "../../../shared/explain/causes/questions.ts";
 import { explainRow } from "../../../shared/explain/causes/rows.ts";
 import { Inquiry } from "../../../shared/explain/explanation.ts";
 import { beyondOf } from "../../../shared/pictures/story/picture/beyond.ts";
-import { bands, faultEndOf } from "../../../shared/trace/bands.ts";
+import { bands, faultEndOf } from "../../../shared/trace/faults/bands.ts";
 import { outlineOf } from "../../../shared/trace/outline/outline.ts";
 import { DrivenLab } from "../simulation/lab/driven-lab.ts";
 import { textsIn } from "../pictures/story/draw-story.ts";

@@ -1,7 +1,7 @@
 /** Builds traces by hand: lanes, messages and clocks as a test wants them, right or wrong. */
 import { merge, tick, type VectorClock } from "../../../shared/clock/vector-clock.ts";
 import { asMessageId, asNodeId, type MessageId, type NodeId } from "../../../shared/ids.ts";
-import { Causality } from "../../../shared/trace/causality.ts";
+import { Causality } from "../../../shared/trace/order/causality.ts";
 import { labLane, type RecordedEvent, type TraceEvent } from "../../../shared/events/event.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 

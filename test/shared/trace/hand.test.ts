@@ -6,7 +6,7 @@ import { describeRow } from "../../../shared/explain/episodes/groups.ts";
 import { Inquiry } from "../../../shared/explain/explanation.ts";
 import { groupsOf } from "../../../shared/kinds/store/trace/raft/groups.ts";
 import { passedMs } from "../../../shared/trace/hand.ts";
-import { modelAt } from "../../../shared/trace/model.ts";
+import { modelAt } from "../../../shared/trace/state/model.ts";
 import { outlineOf } from "../../../shared/trace/outline/outline.ts";
 import type { RowKind } from "../../../shared/trace/outline/types.ts";
 import { pictureOfRow } from "../improvised/picture.ts";

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { type Draw, drawFrom } from "../../../shared/draw.ts";
 import { canHit, crashAfter, delaysMs, nameOfSend } from "../../../shared/pictures/slides/what-if/aims.ts";
 import type { WhatIf } from "../../../shared/scenario/schema/what-if.ts";
-import { carriesDataIn } from "../../../shared/trace/data-messages.ts";
+import { carriesDataIn } from "../../../shared/trace/order/data-messages.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
 import { runOf } from "../pictures/slides/decks.ts";
 import { tableIsDifference } from "./difference.ts";

@@ -9,7 +9,7 @@ import type { AlgorithmInfo } from "../../../../shared/kinds/algorithm/types.ts"
 import { asNodeId } from "../../../../shared/ids.ts";
 import { capitalised } from "../../../../shared/text/phrases.ts";
 import { nodeAt } from "../../../../shared/kinds/algorithm/trace/states.ts";
-import { valueText } from "../../../../shared/trace/words.ts";
+import { valueText } from "../../../../shared/trace/words/words.ts";
 import type { WindowCommand } from "../../../base/commands.ts";
 import { plural } from "../../../base/format.ts";
 import { refusalOf } from "../../../base/joined.ts";

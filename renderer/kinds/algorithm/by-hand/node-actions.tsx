@@ -7,7 +7,7 @@ import type { NodeId } from "../../../../shared/ids.ts";
 import { describeAct } from "../../../../shared/kinds/algorithm/scenario/describe.ts";
 import { parseJson } from "../../../../shared/text/json.ts";
 import type { Json } from "../../../../shared/events/event.ts";
-import { valueText } from "../../../../shared/trace/words.ts";
+import { valueText } from "../../../../shared/trace/words/words.ts";
 import { Menu } from "../../../base/ui/menu.tsx";
 import { OfferButton } from "../../../waiting/offer-button.tsx";
 import styles from "./hand.module.css";

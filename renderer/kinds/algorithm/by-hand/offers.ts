@@ -1,7 +1,7 @@
 /** The choices of a run, as the list of waiting messages and the timeline offer them. */
 import type { Choice, HandRun } from "../../../../shared/contract/by-hand.ts";
 import { oncePer } from "../../../../shared/memoise.ts";
-import { valueText } from "../../../../shared/trace/words.ts";
+import { valueText } from "../../../../shared/trace/words/words.ts";
 import type { Offer, OfferedMessage } from "../../../base/offers.ts";
 import { choose } from "./stepping.ts";
 import { keyedChoices, readyChoices } from "./store.ts";

@@ -2,7 +2,7 @@
 import { labelTone } from "../../../../shared/kinds/algorithm/story/labels.ts";
 import type { NodeAt } from "../../../../shared/kinds/algorithm/trace/states.ts";
 import type { Json } from "../../../../shared/events/event.ts";
-import { valueText } from "../../../../shared/trace/words.ts";
+import { valueText } from "../../../../shared/trace/words/words.ts";
 import { colourOf } from "../../../base/colours.ts";
 import { useLab } from "../../../base/store.ts";
 import styles from "./states.module.css";

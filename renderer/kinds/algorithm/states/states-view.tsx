@@ -12,7 +12,7 @@ import {
 import { inOwnOrder } from "../../../../shared/trace/cluster.ts";
 import type { Detail, Json } from "../../../../shared/events/event.ts";
 import { timeOrder } from "../../../../shared/trace/event-log.ts";
-import { valueText } from "../../../../shared/trace/words.ts";
+import { valueText } from "../../../../shared/trace/words/words.ts";
 import { useNodeColours } from "../../../base/colours.ts";
 import { Aloud } from "../../../base/ui/aloud.tsx";
 import { EmptyState } from "../../../base/ui/empty-state.tsx";

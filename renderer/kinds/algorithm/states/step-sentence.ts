@@ -3,7 +3,7 @@ import { stepOf } from "../../../../shared/pictures/story/steps.ts";
 import { effectSentence, handlerOf } from "../../../../shared/kinds/algorithm/trace/sentences.ts";
 import { labLane, type RecordedEvent } from "../../../../shared/events/event.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
-import { sentenceOf } from "../../../../shared/trace/sentences.ts";
+import { sentenceOf } from "../../../../shared/trace/words/sentences.ts";
 
 /** The sentence for the event that began a step, without the body of a message. */
 export const causeSentence = (eventLog: EventLog, cause: RecordedEvent): string =>

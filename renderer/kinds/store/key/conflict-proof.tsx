@@ -7,7 +7,7 @@ import { asKey } from "../../../../shared/ids.ts";
 import { pairsOf, proofOf } from "../../../../shared/kinds/store/trace/conflict.ts";
 import { dottedCopiesAt } from "../../../../shared/kinds/store/trace/replicas/key-history.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
-import { describeVersion } from "../../../../shared/trace/describe-version.ts";
+import { describeVersion } from "../../../../shared/trace/keys/describe-version.ts";
 import { useAskedWhy } from "../../../base/chosen-key.ts";
 import { showEvent, showEvents } from "../../../base/show-event.ts";
 import { labStore, useLab } from "../../../base/store.ts";

@@ -1,7 +1,7 @@
 import { GitFork } from "lucide-react";
-import type { SessionModel } from "../../../../shared/trace/model.ts";
+import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import type { ModelConflict } from "../../../../shared/kinds/store/trace/replicas/conflicts.ts";
-import type { Loss } from "../../../../shared/trace/versions.ts";
+import type { Loss } from "../../../../shared/trace/keys/versions.ts";
 import { selectEvent, useLab } from "../../../base/store.ts";
 import { Button } from "../../../base/ui/button.tsx";
 import { agoText } from "../../../base/format.ts";

@@ -1,13 +1,13 @@
 import { CircleCheck, GitFork, TriangleAlert } from "lucide-react";
 import type { NodeId } from "../../../../shared/ids.ts";
-import type { SessionModel } from "../../../../shared/trace/model.ts";
+import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import {
   type Content,
   contentOf,
   contentText,
   type Copy,
   type KeyCopies,
-} from "../../../../shared/trace/versions.ts";
+} from "../../../../shared/trace/keys/versions.ts";
 import { useFeature } from "../../../base/features.ts";
 import { select, selectEvent, useLab } from "../../../base/store.ts";
 import { cx } from "../../../base/ui/cx.ts";
@@ -16,7 +16,7 @@ import { isHalted } from "../../../base/nodes.ts";
 import { Sign } from "../../../base/ui/sign.tsx";
 import { TableHead } from "../../../base/ui/table-head.tsx";
 import styles from "./key.module.css";
-import { stampStored } from "../../../../shared/trace/write-stamps.ts";
+import { stampStored } from "../../../../shared/trace/keys/write-stamps.ts";
 
 /** Every replica of the key with its versions. Shows which replicas are owners and which are behind. */
 export function CopiesTable(props: {

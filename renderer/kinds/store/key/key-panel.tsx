@@ -1,8 +1,8 @@
 import { KeyRound } from "lucide-react";
 import { asKey } from "../../../../shared/ids.ts";
-import { copiesAt } from "../../../../shared/trace/key-copies.ts";
-import type { SessionModel } from "../../../../shared/trace/model.ts";
-import type { KeyCopies } from "../../../../shared/trace/versions.ts";
+import { copiesAt } from "../../../../shared/trace/keys/copies.ts";
+import type { SessionModel } from "../../../../shared/trace/state/model.ts";
+import type { KeyCopies } from "../../../../shared/trace/keys/versions.ts";
 import { useSubject } from "../../../base/subject.ts";
 import { selectEvent, useLab } from "../../../base/store.ts";
 import { EmptyState } from "../../../base/ui/empty-state.tsx";

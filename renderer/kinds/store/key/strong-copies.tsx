@@ -1,4 +1,4 @@
-import type { SessionModel } from "../../../../shared/trace/model.ts";
+import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import { groupOfKey, groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import { formatIndex } from "../../../../shared/kinds/store/trace/raft/state.ts";
 import {

@@ -3,11 +3,11 @@ import { useMemo } from "react";
 import { basisOf, type WriteBasis } from "../../../../shared/kinds/store/trace/replicas/write-basis.ts";
 import { ellipsise } from "../../../../shared/text/abbreviate.ts";
 import { listed } from "../../../../shared/text/listed.ts";
-import { operationOf } from "../../../../shared/trace/clients.ts";
+import { operationOf } from "../../../../shared/trace/clients/clients.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
-import { contentText } from "../../../../shared/trace/versions.ts";
-import { firstStored, stampStored } from "../../../../shared/trace/write-stamps.ts";
+import { contentText } from "../../../../shared/trace/keys/versions.ts";
+import { firstStored, stampStored } from "../../../../shared/trace/keys/write-stamps.ts";
 import { Fact } from "../../../base/ui/event-parts.tsx";
 import styles from "../../../base/ui/inspector.module.css";
 

@@ -5,8 +5,8 @@ import type { Focus } from "../../../../shared/kinds/store/trace/divergence/focu
 import type { Key, TimeMs } from "../../../../shared/ids.ts";
 import { dottedCopiesAt } from "../../../../shared/kinds/store/trace/replicas/key-history.ts";
 import { lowerBound } from "../../../../shared/trace/event-log.ts";
-import { eventsOfKey, holdingsOf } from "../../../../shared/trace/subjects.ts";
-import type { KeyCopies } from "../../../../shared/trace/versions.ts";
+import { eventsOfKey, holdingsOf } from "../../../../shared/trace/search/subjects.ts";
+import type { KeyCopies } from "../../../../shared/trace/keys/versions.ts";
 import { colourOf } from "../../../base/colours.ts";
 import { useLab } from "../../../base/store.ts";
 import { Aloud } from "../../../base/ui/aloud.tsx";

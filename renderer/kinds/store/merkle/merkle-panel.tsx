@@ -1,8 +1,8 @@
 /** The Merkle diff: where two replicas differ, the comparison that finds it, and the repair. */
 import { GitCompareArrows } from "lucide-react";
 import { useState } from "react";
-import type { SessionModel } from "../../../../shared/trace/model.ts";
-import { noSubject } from "../../../../shared/trace/subject.ts";
+import type { SessionModel } from "../../../../shared/trace/state/model.ts";
+import { noSubject } from "../../../../shared/trace/search/subject.ts";
 import { useLab } from "../../../base/store.ts";
 import { cx } from "../../../base/ui/cx.ts";
 import { EmptyState } from "../../../base/ui/empty-state.tsx";

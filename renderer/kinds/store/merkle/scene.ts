@@ -16,7 +16,7 @@ import type { Pair } from "../../../../shared/kinds/store/trace/divergence/place
 import { asKey } from "../../../../shared/ids.ts";
 import { type MerkleExchange, foundIn, treesAfter } from "../../../../shared/kinds/store/trace/exchange.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
-import type { SessionModel } from "../../../../shared/trace/model.ts";
+import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import type { Repair } from "../../../../shared/kinds/store/trace/divergence/repair.ts";
 import { refillOf } from "../../../../shared/kinds/store/trace/owners.ts";
 import { listed } from "../../../../shared/text/listed.ts";

@@ -4,7 +4,7 @@ import { create } from "zustand";
 import { type Focus, focusAt } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
 import type { Pair } from "../../../../shared/kinds/store/trace/divergence/placement.ts";
 import { type MerkleExchange, exchangeOf } from "../../../../shared/kinds/store/trace/exchange.ts";
-import type { SessionModel } from "../../../../shared/trace/model.ts";
+import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import { useSubject } from "../../../base/subject.ts";
 import { useLab } from "../../../base/store.ts";
 import { useSteadyModel } from "../../../base/use-steady-model.ts";

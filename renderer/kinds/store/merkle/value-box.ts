@@ -7,8 +7,8 @@ import { type ValueTone, valueTones } from "../../../../shared/pictures/story/to
 import { abbreviateAll } from "../../../../shared/text/abbreviate.ts";
 import { isJoined } from "../../../../shared/trace/cluster.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
-import { isKeyComplete } from "../../../../shared/trace/subjects.ts";
-import { contentOf, type KeyCopies } from "../../../../shared/trace/versions.ts";
+import { isKeyComplete } from "../../../../shared/trace/search/subjects.ts";
+import { contentOf, type KeyCopies } from "../../../../shared/trace/keys/versions.ts";
 import { shortName } from "../../../base/nodes.ts";
 import { fitted, textWidth } from "../../../cluster/labels.ts";
 import { recentValues } from "../../../base/shown-key.ts";

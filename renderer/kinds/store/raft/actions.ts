@@ -1,5 +1,5 @@
 /** The actions on a Raft group and on its members, for the Raft panel, the menus of nodes and the palette. */
-import { modelAt } from "../../../../shared/trace/model.ts";
+import { modelAt } from "../../../../shared/trace/state/model.ts";
 import { groupsOf, type RaftGroup } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import { nodeOf } from "../../../../shared/kinds/store/trace/raft/state.ts";
 import { commandItem, type WindowCommand } from "../../../base/commands.ts";

@@ -1,5 +1,5 @@
 import { Crown, Ellipsis } from "lucide-react";
-import type { SessionModel } from "../../../../shared/trace/model.ts";
+import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import type { RaftGroup } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import type { RaftMember } from "../../../../shared/kinds/store/trace/raft/state.ts";
 import { type MarkedEntry, marksIn } from "../../../../shared/kinds/store/trace/raft/marked.ts";

@@ -1,7 +1,7 @@
 /** The words of the ring: in its middle, below it and above it. */
 import { groupedCount, plural } from "../../../base/format.ts";
 import { shortName } from "../../../base/nodes.ts";
-import { nodesInOrder, nodesLabel } from "../../../../shared/trace/fault-labels.ts";
+import { nodesInOrder, nodesLabel } from "../../../../shared/trace/faults/labels.ts";
 import { ownersOn } from "../../../../shared/kinds/store/ring/arcs.ts";
 import {
   describeChange,

@@ -3,7 +3,7 @@ import { asNodeId, type NodeId } from "../../../../shared/ids.ts";
 import type { MemberChange } from "../../../../shared/kinds/store/ring/change.ts";
 import type { ModelMove } from "../../../../shared/kinds/store/trace/owners.ts";
 import type { RecordedChange } from "../../../../shared/kinds/store/trace/ring/changes.ts";
-import type { SessionModel } from "../../../../shared/trace/model.ts";
+import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import { isHalted } from "../../../base/nodes.ts";
 
 export interface RingChange extends MemberChange {

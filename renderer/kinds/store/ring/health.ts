@@ -2,7 +2,7 @@
 import type { Key } from "../../../../shared/ids.ts";
 import type { Quorum } from "../../../../shared/kinds/store/replication/types.ts";
 import type { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
-import type { SessionModel } from "../../../../shared/trace/model.ts";
+import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import { shownNodes } from "../../../base/nodes.ts";
 
 /** The health of one side of a partition, or of all nodes without a partition. */

@@ -1,7 +1,7 @@
 /** For each node: the keys that it owns and stores, and the requests that it has received and served. */
 import type { Replication } from "../../../../shared/kinds/store/trace/owners.ts";
 import { type Count, loadOf } from "../../../../shared/kinds/store/trace/ring/load.ts";
-import type { SessionModel } from "../../../../shared/trace/model.ts";
+import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import { groupedCount } from "../../../base/format.ts";
 import { useAtCursor } from "../../../base/use-steady-model.ts";
 import styles from "./ring.module.css";

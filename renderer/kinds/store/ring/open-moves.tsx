@@ -1,6 +1,6 @@
 /** The joins, leaves and refills that are under way, and the nodes that each waits for. */
-import { nodesLabel } from "../../../../shared/trace/fault-labels.ts";
-import type { SessionModel } from "../../../../shared/trace/model.ts";
+import { nodesLabel } from "../../../../shared/trace/faults/labels.ts";
+import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import { selectEvent } from "../../../base/store.ts";
 import { openMoves } from "./change.ts";
 import styles from "./ring.module.css";

@@ -5,7 +5,7 @@ import { asNodeId, type Key } from "../../../../shared/ids.ts";
 import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import { describeRange, groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import { nodeOf } from "../../../../shared/kinds/store/trace/raft/state.ts";
-import type { SessionModel } from "../../../../shared/trace/model.ts";
+import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import { type Replication, ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
 import { shownNodes } from "../../../base/nodes.ts";
 import { labStore, useLab, select } from "../../../base/store.ts";

@@ -1,7 +1,7 @@
 /** The hash ring: small as a picture with a caption, large with a headline, figures and controls. */
 import { CircleDashed } from "lucide-react";
 import { useId, useState } from "react";
-import type { SessionModel } from "../../../../shared/trace/model.ts";
+import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import { type Replication, ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
 import { shownNodes } from "../../../base/nodes.ts";
 import { usePointed } from "../../../base/pointed.ts";

@@ -1,5 +1,5 @@
 /** What the ring is about at the moment: its nodes, the walk from a key, or a join or leave. */
-import { statusLabel } from "../../../../shared/trace/fault-labels.ts";
+import { statusLabel } from "../../../../shared/trace/faults/labels.ts";
 import type { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import type { RingChange } from "./change.ts";
 import { type WalkStep, walk } from "../../../../shared/kinds/store/ring/arcs.ts";
@@ -9,7 +9,7 @@ import type { Progress } from "../../../../shared/kinds/store/trace/ring/progres
 import { ringKeyOf } from "../../../../shared/kinds/store/strong/charter.ts";
 import { groupOfKey, groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import type { Replication } from "../../../../shared/kinds/store/trace/owners.ts";
-import type { SessionModel } from "../../../../shared/trace/model.ts";
+import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import type { Key } from "../../../../shared/ids.ts";
 import { memoise } from "../../../../shared/memoise.ts";
 import { isHalted, shownNodes } from "../../../base/nodes.ts";

@@ -5,8 +5,8 @@ import {
   changesUntil,
   type RecordedChange,
 } from "../../../../shared/kinds/store/trace/ring/changes.ts";
-import type { SessionModel } from "../../../../shared/trace/model.ts";
-import { eventsOfRequest } from "../../../../shared/trace/subjects.ts";
+import type { SessionModel } from "../../../../shared/trace/state/model.ts";
+import { eventsOfRequest } from "../../../../shared/trace/search/subjects.ts";
 import { detailOf } from "../../../../shared/events/typed.ts";
 import { usePointed } from "../../../base/pointed.ts";
 import { currentOutline } from "../../../base/session/use-outline.ts";

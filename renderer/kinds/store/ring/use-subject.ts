@@ -2,7 +2,7 @@
 import { useMemo, useState } from "react";
 import type { Key } from "../../../../shared/ids.ts";
 import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
-import type { SessionModel } from "../../../../shared/trace/model.ts";
+import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import { useSubject } from "../../../base/subject.ts";
 import { useLab } from "../../../base/store.ts";
 import { useCopies } from "../../../cluster/use-copies.ts";

@@ -1,16 +1,16 @@
 /** The rows for what the lab did: faults in the words of the window's chips, a scenario's steps, and notes. */
 import type { NodeId } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
-import { faultLabel, nodesLabel } from "../../../trace/fault-labels.ts";
-import { type Fault, standingAt } from "../../../trace/faults.ts";
+import { faultLabel, nodesLabel } from "../../../trace/faults/labels.ts";
+import { type Fault, standingAt } from "../../../trace/faults/in-force.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { requestNotes } from "../../../events/names.ts";
-import { isDown } from "../../../trace/processes.ts";
-import { sentenceOf, stepText } from "../../../trace/sentences.ts";
-import { isSketched, laneName } from "../../../trace/sketched.ts";
+import { isDown } from "../../../trace/faults/processes.ts";
+import { sentenceOf, stepText } from "../../../trace/words/sentences.ts";
+import { isSketched, laneName } from "../../../trace/imported/sketched.ts";
 import { detailOf } from "../../../events/typed.ts";
 import type { CaptionRow, FaultRow } from "./types.ts";
-import { changesFaults } from "../../../trace/fault-intervals.ts";
+import { changesFaults } from "../../../trace/faults/intervals.ts";
 
 /** The marks and the faults say all that these events do. */
 const silent: ReadonlySet<string> = new Set([

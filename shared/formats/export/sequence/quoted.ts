@@ -4,7 +4,7 @@ import { shortened } from "../../../pictures/story/labels.ts";
 import { writtenMessageLabel } from "../../../pictures/story/written.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, lowerBound, programOrder } from "../../../trace/event-log.ts";
-import { writtenHappening, writtenText } from "../../../trace/written.ts";
+import { writtenHappening, writtenText } from "../../../trace/imported/written.ts";
 import { lineLettersMax } from "../labels.ts";
 import type { Message } from "./types.ts";
 

@@ -6,15 +6,15 @@ import { quorumLabel } from "../../../pictures/story/quorum.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { hiddenEnd } from "../../../trace/gaps.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { isWritten } from "../../../trace/imported.ts";
-import { isReply, isRequest } from "../../../trace/requests.ts";
+import { isWritten } from "../../../trace/imported/imported.ts";
+import { isReply, isRequest } from "../../../trace/clients/requests.ts";
 import { fieldOf, isLocal } from "../../../events/typed.ts";
 import type { PartStory } from "../../../pictures/part/story.ts";
 import { hasOwnText, noteText, requestFor, describeInStory } from "../labels.ts";
 import { isRestart, quotedLines, quotedMessage } from "./quoted.ts";
 import type { Message, StepRow, Work } from "./types.ts";
 import { type Holding, Wording } from "./wording.ts";
-import { shownClient } from "../../../trace/client-names.ts";
+import { shownClient } from "../../../trace/clients/names.ts";
 
 /** A message that does not arrive in the story. `end` is its loss, or null while it is under way. */
 export interface Unarrived {

@@ -1,6 +1,6 @@
 /** One entry of a log that has no messages, whether it was written as text, as logfmt or as JSON. */
 import type { Detail, Json } from "../../../events/event.ts";
-import { importDetail } from "../../../trace/imported.ts";
+import { importDetail } from "../../../trace/imported/imported.ts";
 import { attributeFields } from "../spans/details.ts";
 import type { Stamp } from "../time.ts";
 import { attributesOf } from "../traces/fields.ts";

@@ -4,7 +4,7 @@
  * Where a request goes on in another lane, a message is drawn. Clocks may be wrong and a request may fork, so each such
  * message is marked as a guess. Only the order in which one process wrote its lines into one file is a fact.
  */
-import { inferredOrder } from "../../../trace/imported.ts";
+import { inferredOrder } from "../../../trace/imported/imported.ts";
 import { asRequestId, type RequestId } from "../../../ids.ts";
 import { plural } from "../../../text/phrases.ts";
 import type { Problems } from "../problems.ts";

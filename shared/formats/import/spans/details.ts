@@ -1,6 +1,6 @@
 /** The details of the events of a span. */
 import type { Detail, Json } from "../../../events/event.ts";
-import { importDetail, spanDetail } from "../../../trace/imported.ts";
+import { importDetail, spanDetail } from "../../../trace/imported/imported.ts";
 import { identifying } from "./processes.ts";
 import { lengthOf, type SpanNode } from "./tree.ts";
 

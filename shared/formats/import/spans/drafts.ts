@@ -3,7 +3,7 @@
  * its start from the start of its parent and of each span that it links to, and its answer leads to its parent's end.
  */
 import { asRequestId } from "../../../ids.ts";
-import { importDetail, spanDetail } from "../../../trace/imported.ts";
+import { importDetail, spanDetail } from "../../../trace/imported/imported.ts";
 import type { Problems } from "../problems.ts";
 import type { Draft } from "../settle.ts";
 import { draftsOf, type ForeignStep } from "../steps.ts";

@@ -2,7 +2,7 @@
  * Marks the steps that may not follow the step before them in their lane: because their times are too close to tell, or
  * because the lane may hold several replicas of a service.
  */
-import { importDetail } from "../../../trace/imported.ts";
+import { importDetail } from "../../../trace/imported/imported.ts";
 import type { Problems } from "../problems.ts";
 import type { ForeignStep } from "../steps.ts";
 import type { Visits } from "./replicas.ts";

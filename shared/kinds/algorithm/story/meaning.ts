@@ -1,7 +1,7 @@
 /** What each step of an algorithm means to a reader. */
 import type { Chosen } from "../../../pictures/story/chosen.ts";
 import { detailOf, isLocal } from "../../../events/typed.ts";
-import { valueText } from "../../../trace/words.ts";
+import { valueText } from "../../../trace/words/words.ts";
 import { diskAtStart } from "../trace/states.ts";
 import { violationsIn } from "../trace/verdicts.ts";
 import { localText } from "../trace/words.ts";

@@ -1,6 +1,6 @@
 /** How the events of an algorithm are read. */
 import { plainReader, type TraceReader } from "../../../trace/reader.ts";
-import { messageText } from "../../../trace/words.ts";
+import { messageText } from "../../../trace/words/words.ts";
 import { algorithmSentence, exitSentence } from "./sentences.ts";
 import { algorithmIn, isEffect } from "./session.ts";
 import { diskAtStart } from "./states.ts";

@@ -4,7 +4,7 @@ import { listed } from "../../../text/listed.ts";
 import type { Detail, RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { detailOf, type EventName, fieldOf, isLocal, typed } from "../../../events/typed.ts";
-import { valueText } from "../../../trace/words.ts";
+import { valueText } from "../../../trace/words/words.ts";
 import { fieldsBetween, snapshotAfter, snapshotBefore } from "./states.ts";
 import { localText } from "./words.ts";
 import { truncated } from "../../../text/phrases.ts";

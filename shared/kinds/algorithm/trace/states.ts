@@ -1,7 +1,7 @@
 /** The state and the disk of an algorithm's node at any event, and what a step has changed. */
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import { canonicalText } from "../../../text/canonical.ts";
-import { bands } from "../../../trace/bands.ts";
+import { bands } from "../../../trace/faults/bands.ts";
 import { clusterIn } from "../../../trace/cluster.ts";
 import { isRecord } from "../../../events/detail.ts";
 import type { Detail, Json, RecordedEvent } from "../../../events/event.ts";

@@ -1,7 +1,7 @@
 /** A few words for each event of an algorithm. They are those of its file: "propose milk", "ACCEPT ballot=3". */
 import { listed } from "../../../text/listed.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
-import { valueText } from "../../../trace/words.ts";
+import { valueText } from "../../../trace/words/words.ts";
 import { typed } from "../../../events/typed.ts";
 
 /** The words for a local event; null when it is not one of an algorithm, or has none. */

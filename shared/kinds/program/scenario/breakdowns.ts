@@ -5,7 +5,7 @@ import { is } from "../../../explain/explanation.ts";
 import { traceOperations } from "../../../explain/steps/operations.ts";
 import { type ProofParts, prove } from "../../../explain/steps/proof.ts";
 import type { TracedOperation } from "../../../explain/steps/source.ts";
-import { bands } from "../../../trace/bands.ts";
+import { bands } from "../../../trace/faults/bands.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { blindnessOf } from "../../../trace/outside.ts";

@@ -9,7 +9,7 @@ import { countsIn } from "../counts.ts";
 import { plural } from "../../../text/phrases.ts";
 import type { Subject } from "../../../scenario/expectations/subject.ts";
 import type { RunRecord } from "../../../scenario/run.types.ts";
-import { type FaultCase, faultsIn } from "../../../trace/fault-cases.ts";
+import { type FaultCase, faultsIn } from "../../../trace/faults/cases.ts";
 import { type CutFault, nemesisFaults, type NemesisFault } from "./format.ts";
 
 export interface Effect {

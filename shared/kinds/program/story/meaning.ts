@@ -3,7 +3,7 @@ import { kindOf, lettersMax } from "../../../pictures/story/black-box.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isLocal } from "../../../events/typed.ts";
-import { linesOf } from "../../../trace/words.ts";
+import { linesOf } from "../../../trace/words/words.ts";
 import { outcomeText, programText, sentText } from "../trace/words.ts";
 import { nameLabel, shortened } from "../../../pictures/story/labels.ts";
 import type { NodeStep } from "../../../pictures/story/marks.ts";

@@ -7,14 +7,14 @@ import type { TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
 import { isOperation, periodMs, roomFor, sampler } from "../../../pictures/story/black-box.ts";
 import { type Plot, type Search, type Way, withOtherEnds } from "../../../pictures/story/chosen.ts";
-import { operationOf } from "../../../trace/clients.ts";
+import { operationOf } from "../../../trace/clients/clients.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isWarning } from "../../../trace/outside.ts";
 import { detailOf, isLocal } from "../../../events/typed.ts";
 import { wayOfRequest } from "../trace/way.ts";
-import { isReply, isRequest } from "../../../trace/requests.ts";
+import { isReply, isRequest } from "../../../trace/clients/requests.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
 import { operationText } from "../trace/words.ts";
 

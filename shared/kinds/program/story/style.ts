@@ -1,7 +1,7 @@
 /** The style of the stories of programs. */
 import { blackBoxStyle } from "../../../pictures/story/black-box.ts";
 import type { StoryStyle } from "../../../pictures/story/style.ts";
-import { clientOf } from "../../../trace/clients.ts";
+import { clientOf } from "../../../trace/clients/clients.ts";
 import { programMeaning, programMessageWords, programOutcome } from "./meaning.ts";
 import { programPlot } from "./plot.ts";
 import { programValues } from "./values.ts";

@@ -1,16 +1,16 @@
 /** The values that the lanes of programs show. A program's state is unknown, so a band says what has reached its node. */
 import type { NodeId, RequestId } from "../../../ids.ts";
 import type { Chosen } from "../../../pictures/story/chosen.ts";
-import { operationOf } from "../../../trace/clients.ts";
+import { operationOf } from "../../../trace/clients/clients.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { detailOf } from "../../../events/typed.ts";
-import { valueText } from "../../../trace/words.ts";
+import { valueText } from "../../../trace/words/words.ts";
 import { fieldsOf, workloadIn } from "../trace/session.ts";
 import { valueLabel } from "../../../pictures/story/labels.ts";
 import type { Value } from "../../../pictures/story/types.ts";
 import type { Change, Values } from "../../../pictures/story/values.ts";
-import { isRequest } from "../../../trace/requests.ts";
+import { isRequest } from "../../../trace/clients/requests.ts";
 
 const tones = ["value-1", "value-2", "value-3", "value-4", "value-5", "value-6"] as const;
 

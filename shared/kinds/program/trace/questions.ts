@@ -3,9 +3,9 @@ import { claimedCause } from "../../../explain/causes/cause.ts";
 import type { Draft, Inquiry } from "../../../explain/explanation.ts";
 import { explainUndelivered, obstacleSentences, outageOf } from "../../../explain/causes/undelivered.ts";
 import type { Question } from "../../../explain/causes/question.ts";
-import { operationOf } from "../../../trace/clients.ts";
+import { operationOf } from "../../../trace/clients/clients.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
-import { isReply, isRequest } from "../../../trace/requests.ts";
+import { isReply, isRequest } from "../../../trace/clients/requests.ts";
 import { requestText } from "./words.ts";
 import { detailOf } from "../../../events/typed.ts";
 

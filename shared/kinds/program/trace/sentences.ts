@@ -1,7 +1,7 @@
 /** The sentences about the events of programs. */
 import { duration } from "../../../text/time.ts";
-import { clientOf, operationOf } from "../../../trace/clients.ts";
-import { cut, linesOf, valueText } from "../../../trace/words.ts";
+import { clientOf, operationOf } from "../../../trace/clients/clients.ts";
+import { cut, linesOf, valueText } from "../../../trace/words/words.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { fieldsOf } from "./session.ts";

@@ -16,7 +16,7 @@ import { duration } from "../../../text/time.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { isLocal } from "../../../events/typed.ts";
-import { reasonOf } from "../../../trace/words.ts";
+import { reasonOf } from "../../../trace/words/words.ts";
 import { failureOf } from "../errors.ts";
 import { serviceNames } from "../settings.ts";
 import type { Body } from "../types.ts";

@@ -1,13 +1,13 @@
 /** A few words for each event of a program. They are those of its workload: "broadcast 7", "read: 12 values". */
 import { plural } from "../../../text/phrases.ts";
-import { withOutcome } from "../../../trace/clients.ts";
-import { linesOf, messageText, valueText, asLabel } from "../../../trace/words.ts";
+import { withOutcome } from "../../../trace/clients/clients.ts";
+import { linesOf, messageText, valueText, asLabel } from "../../../trace/words/words.ts";
 import { isRecord, itemsOf } from "../../../events/detail.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { fieldsOf } from "./session.ts";
 import { detailOf, fieldOf } from "../../../events/typed.ts";
-import { formatRead, formatRequest, formatSteps } from "../../../trace/operation-words.ts";
+import { formatRead, formatRequest, formatSteps } from "../../../trace/clients/operation-words.ts";
 
 const asProse: typeof asLabel = { ...asLabel, isCompact: false };
 

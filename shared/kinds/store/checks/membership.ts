@@ -18,7 +18,7 @@ import { plural } from "../../../text/phrases.ts";
 import { isRecord, number } from "../../../events/detail.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../../events/event.ts";
 import { EventLog } from "../../../trace/event-log.ts";
-import { changesFaults, faultIntervals, type Interval } from "../../../trace/fault-intervals.ts";
+import { changesFaults, faultIntervals, type Interval } from "../../../trace/faults/intervals.ts";
 import { refOf } from "../../../checks/event-refs.ts";
 import type { Verdict } from "../../../checks/types.ts";
 import { verdictsOf } from "../../../checks/describe.ts";

@@ -1,4 +1,4 @@
-/** The present state of a node of the store, as events (shared/trace/present.ts). Reading it changes nothing. */
+/** The present state of a node of the store, as events (shared/trace/state/present.ts). Reading it changes nothing. */
 import { formatDot } from "../../../clock/dotted.ts";
 import type { TimeMs } from "../../../ids.ts";
 import type { Emitted } from "../../../node/types.ts";

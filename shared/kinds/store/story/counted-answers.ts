@@ -2,7 +2,7 @@
 import { stepOf } from "../../../pictures/story/steps.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { isReply } from "../../../trace/requests.ts";
+import { isReply } from "../../../trace/clients/requests.ts";
 import { fieldOf } from "../../../events/typed.ts";
 
 /**

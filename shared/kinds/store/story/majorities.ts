@@ -5,8 +5,8 @@
 import { withOtherEnds } from "../../../pictures/story/chosen.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, lowerBound, programOrder } from "../../../trace/event-log.ts";
-import { isRestated } from "../../../trace/present.ts";
-import { requestOf } from "../../../trace/requests.ts";
+import { isRestated } from "../../../trace/state/present.ts";
+import { requestOf } from "../../../trace/clients/requests.ts";
 import { detailOf, fieldOf } from "../../../events/typed.ts";
 import { strongFlowOf } from "../trace/raft/flow.ts";
 

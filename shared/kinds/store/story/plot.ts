@@ -2,13 +2,13 @@
 import { memoise } from "../../../memoise.ts";
 import type { Plot, Search } from "../../../pictures/story/chosen.ts";
 import { isForeign, stepOf } from "../../../pictures/story/steps.ts";
-import { bands } from "../../../trace/bands.ts";
+import { bands } from "../../../trace/faults/bands.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { isWritten } from "../../../trace/imported.ts";
-import { beginsStrong, requestOf } from "../../../trace/requests.ts";
-import { eventsOfKey, eventsOfRequest } from "../../../trace/subjects.ts";
+import { isWritten } from "../../../trace/imported/imported.ts";
+import { beginsStrong, requestOf } from "../../../trace/clients/requests.ts";
+import { eventsOfKey, eventsOfRequest } from "../../../trace/search/subjects.ts";
 import { detailOf } from "../../../events/typed.ts";
 import { campaignOf, isFollowing, stepsDown } from "./campaigns.ts";
 import { awaitedMessages, winningVotes } from "./majorities.ts";

@@ -1,5 +1,5 @@
 /** The style of the store's stories. Imports and sketches have it too, because they name no kind. */
-import { kindOfKey } from "../../../trace/key-kind.ts";
+import { kindOfKey } from "../../../trace/keys/kind.ts";
 import { messageLabel, readValues } from "../../../pictures/story/labels.ts";
 import { type Ends, plainStyle, type StoryStyle } from "../../../pictures/story/style.ts";
 import type { Arrow } from "../../../pictures/story/types.ts";
@@ -7,8 +7,8 @@ import { carriedBy, heldAt, storedValues, type Values } from "../../../pictures/
 import { writtenMessageLabel } from "../../../pictures/story/written.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { isWritten } from "../../../trace/imported.ts";
-import { isReply } from "../../../trace/requests.ts";
+import { isWritten } from "../../../trace/imported/imported.ts";
+import { isReply } from "../../../trace/clients/requests.ts";
 import { fieldOf } from "../../../events/typed.ts";
 import { campaignLabel } from "./campaigns.ts";
 import { isTold, storeContext, storePlot } from "./plot.ts";

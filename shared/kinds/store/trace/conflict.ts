@@ -20,14 +20,14 @@
  * Source: Preguiça et al. 2012, "Dotted Version Vectors", §3 (a version's past is what was read, not what was there).
  */
 import type { Key, TimeMs } from "../../../ids.ts";
-import { type Band, bandsAt, stopsLink } from "../../../trace/bands.ts";
-import type { Causality, Relation } from "../../../trace/causality.ts";
-import type { Write } from "../../../trace/versions.ts";
+import { type Band, bandsAt, stopsLink } from "../../../trace/faults/bands.ts";
+import type { Causality, Relation } from "../../../trace/order/causality.ts";
+import type { Write } from "../../../trace/keys/versions.ts";
 import { dottedCopiesAt } from "./replicas/key-history.ts";
 import { isSeen, partsOf, seenOf } from "./replicas/contexts.ts";
 import { blindSpot } from "../../../trace/gaps.ts";
 import { type EventLog, programOrder } from "../../../trace/event-log.ts";
-import { eventsOfKey } from "../../../trace/subjects.ts";
+import { eventsOfKey } from "../../../trace/search/subjects.ts";
 import { detailOf } from "../../../events/typed.ts";
 
 /** Why a write had not seen the other one. */

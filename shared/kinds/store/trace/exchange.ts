@@ -13,7 +13,7 @@ import type { NodeId, TimeMs } from "../../../ids.ts";
 import type { Mutable } from "../../../mutable.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { exchangeEvents } from "../../../trace/subjects.ts";
+import { exchangeEvents } from "../../../trace/search/subjects.ts";
 import { type DetailOf, detailOf, fieldOf, typed } from "../../../events/typed.ts";
 
 export type Verdict = "equal" | "differs" | "open";

@@ -9,8 +9,8 @@
 import type { Key, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, programOrder } from "../../../trace/event-log.ts";
-import { beginsStrong } from "../../../trace/requests.ts";
-import { eventsOfRequest } from "../../../trace/subjects.ts";
+import { beginsStrong } from "../../../trace/clients/requests.ts";
+import { eventsOfRequest } from "../../../trace/search/subjects.ts";
 import { detailOf, fieldOf } from "../../../events/typed.ts";
 
 /** The messages of a request, and the answer to each. */

@@ -6,7 +6,7 @@ import { number } from "../../../events/detail.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import type { Need, OpenRequest } from "../../../trace/reader.ts";
-import { beginsStrong } from "../../../trace/requests.ts";
+import { beginsStrong } from "../../../trace/clients/requests.ts";
 import { detailOf, fieldOf } from "../../../events/typed.ts";
 import { strongNeedOf } from "./raft/need.ts";
 

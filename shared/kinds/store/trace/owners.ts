@@ -1,6 +1,6 @@
 /** Where the store keeps a key at a moment of a session. */
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
-import type { CommonModel } from "../../../trace/fold.ts";
+import type { CommonModel } from "../../../trace/state/fold.ts";
 import { isStrongKey } from "../replication/strong-settings.ts";
 import { Ring } from "../ring/ring.ts";
 

@@ -4,7 +4,7 @@ import { plainReader, type TraceReader } from "../../../trace/reader.ts";
 import { cutsIn } from "./cuts.ts";
 import { roleSpans, startsWithLog } from "./raft/role-spans.ts";
 import { raftLabel } from "./raft/sentences.ts";
-import { importedMessage } from "../../../trace/imported.ts";
+import { importedMessage } from "../../../trace/imported/imported.ts";
 import { dottedVersionsAt } from "./replicas/key-history.ts";
 import { ledgerOf } from "./replicas/ledger.ts";
 import { isStrongIn, ringOwners } from "./owners.ts";

@@ -1,11 +1,11 @@
 /** Describes each of the store's own events in one sentence. */
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
-import { siblingsNote, describeVersion } from "../../../trace/describe-version.ts";
+import { siblingsNote, describeVersion } from "../../../trace/keys/describe-version.ts";
 import { text } from "../../../events/detail.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, lowerBound } from "../../../trace/event-log.ts";
-import { eventsOfKey, eventsOfRequest } from "../../../trace/subjects.ts";
+import { eventsOfKey, eventsOfRequest } from "../../../trace/search/subjects.ts";
 import { cutSentence } from "./cuts.ts";
 import { raftMeaning, raftSentence } from "./raft/sentences.ts";
 import { type DetailOf, detailOf, typed } from "../../../events/typed.ts";

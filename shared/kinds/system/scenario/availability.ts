@@ -10,7 +10,7 @@ import { isWrite, kindOf } from "../../../checks/touches.ts";
 import type { History, Operation } from "../../../checks/types.ts";
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
-import type { FaultCase } from "../../../trace/fault-cases.ts";
+import type { FaultCase } from "../../../trace/faults/cases.ts";
 
 type Faults = readonly Pick<FaultCase, "kind" | "from" | "to">[];
 

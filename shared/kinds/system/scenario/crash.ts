@@ -6,7 +6,7 @@ import type { ExpectationResult, RunRecord } from "../../../scenario/run.types.t
 import { quoted } from "../../../text/log.ts";
 import { duration } from "../../../text/time.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
-import { type FaultCase, faultsIn, startOf } from "../../../trace/fault-cases.ts";
+import { type FaultCase, faultsIn, startOf } from "../../../trace/faults/cases.ts";
 import { fatalIn } from "../../../trace/misbehaviour.ts";
 import { type ProofStep, resultFieldsOf } from "../../../trace/proof.ts";
 import { isCrash, lastWordsOf } from "../trace/crash.ts";

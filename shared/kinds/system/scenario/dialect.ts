@@ -4,7 +4,7 @@ import type { Dialect } from "../../../scenario/dialect.ts";
 import type { History } from "../../../checks/types.ts";
 import type { Gaps, Subject } from "../../../scenario/expectations/subject.ts";
 import { checksOf } from "../../../scenario/workload/defaults.ts";
-import { startOf } from "../../../trace/fault-cases.ts";
+import { startOf } from "../../../trace/faults/cases.ts";
 import type { Expectation, Scenario, ScenarioSource } from "../../../scenario/schema.ts";
 import { fatalIn, isMisbehaviour } from "../../../trace/misbehaviour.ts";
 import { clientNodesOf, systemNodes } from "../traits.ts";

@@ -7,8 +7,8 @@ import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
 import { bytesText } from "../../../text/size.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
-import { type FaultCase, type RecordedRun, startOf } from "../../../trace/fault-cases.ts";
-import { type Hits, isLostAnswer } from "../../../trace/fault-hits.ts";
+import { type FaultCase, type RecordedRun, startOf } from "../../../trace/faults/cases.ts";
+import { type Hits, isLostAnswer } from "../../../trace/faults/hits.ts";
 import { detailOf } from "../../../events/typed.ts";
 
 /** All cases of one fault. */

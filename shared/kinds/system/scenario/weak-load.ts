@@ -3,7 +3,7 @@ import { isRetry } from "../../../checks/final-reads.ts";
 import { isWrite } from "../../../checks/touches.ts";
 import type { History } from "../../../checks/types.ts";
 import { isRecord, texts } from "../../../events/detail.ts";
-import { faultsIn, type RecordedRun } from "../../../trace/fault-cases.ts";
+import { faultsIn, type RecordedRun } from "../../../trace/faults/cases.ts";
 import { detailOf, fieldOf, isLab } from "../../../events/typed.ts";
 
 /** The kills of steps that met no operation. That of an included database tests its data and its clients even so. */

@@ -4,12 +4,12 @@
  * network has its first successful write, its first failure, and its first read of an old value.
  */
 import type { TimeMs } from "../../../ids.ts";
-import { bands, bandsAt } from "../../../trace/bands.ts";
-import { operationOf } from "../../../trace/clients.ts";
+import { bands, bandsAt } from "../../../trace/faults/bands.ts";
+import { operationOf } from "../../../trace/clients/clients.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { isReply, isRequest } from "../../../trace/requests.ts";
+import { isReply, isRequest } from "../../../trace/clients/requests.ts";
 import { detailOf } from "../../../events/typed.ts";
 import { leadersAt } from "../trace/roles.ts";
 import { isOfLoad, leadersIn } from "../trace/session.ts";

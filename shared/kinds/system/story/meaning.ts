@@ -1,10 +1,10 @@
 /** What the steps, messages and faults of real servers mean to a reader. */
 import { kindOf, lettersMax } from "../../../pictures/story/black-box.ts";
 import type { Chosen } from "../../../pictures/story/chosen.ts";
-import type { Band } from "../../../trace/bands.ts";
+import type { Band } from "../../../trace/faults/bands.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { isLostAnswer } from "../../../trace/fault-hits.ts";
+import { isLostAnswer } from "../../../trace/faults/hits.ts";
 import { isLocal } from "../../../events/typed.ts";
 import { heldAmount } from "../trace/held.ts";
 import { plainName } from "../trace/plain-names.ts";

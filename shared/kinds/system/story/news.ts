@@ -2,8 +2,8 @@
 import type { TimeMs } from "../../../ids.ts";
 import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { isOfNetwork } from "../../../trace/network.ts";
-import { isLostAnswer } from "../../../trace/fault-hits.ts";
+import { isOfNetwork } from "../../../trace/faults/network.ts";
+import { isLostAnswer } from "../../../trace/faults/hits.ts";
 import { bytesOf, isHeartbeat, isHeld } from "../../../trace/outside.ts";
 import { detailOf } from "../../../events/typed.ts";
 import { isOfWrites, isPreparation, plainName } from "../trace/plain-names.ts";

@@ -5,7 +5,7 @@ import { shortened } from "../../../pictures/story/labels.ts";
 import type { StoryStyle } from "../../../pictures/story/style.ts";
 import type { Mark } from "../../../pictures/story/types.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { isReply } from "../../../trace/requests.ts";
+import { isReply } from "../../../trace/clients/requests.ts";
 import { roleSpans } from "../trace/roles.ts";
 import { operationText, outcomeText } from "../trace/words.ts";
 import { systemMeaning, systemMessageWords, withHeld, withLoner } from "./meaning.ts";

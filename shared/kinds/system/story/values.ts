@@ -1,12 +1,12 @@
 /** The colours of a story of real servers. Lanes show roles, because nobody knows what a server holds. */
 import type { NodeId } from "../../../ids.ts";
 import type { Chosen } from "../../../pictures/story/chosen.ts";
-import { operationOf } from "../../../trace/clients.ts";
+import { operationOf } from "../../../trace/clients/clients.ts";
 import { detailOf } from "../../../events/typed.ts";
-import { valueText } from "../../../trace/words.ts";
+import { valueText } from "../../../trace/words/words.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { isRequest } from "../../../trace/requests.ts";
+import { isRequest } from "../../../trace/clients/requests.ts";
 import { roleOf, roleSpans, samplesIn } from "../trace/roles.ts";
 import { isOfLoad } from "../trace/session.ts";
 import { shortened, valueLabel } from "../../../pictures/story/labels.ts";

@@ -2,11 +2,11 @@
 import type { TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
 import { bytesText } from "../../../text/size.ts";
-import type { Band } from "../../../trace/bands.ts";
+import type { Band } from "../../../trace/faults/bands.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, lowerBound } from "../../../trace/event-log.ts";
-import { isStoppedBy, totalBytes } from "../../../trace/fault-hits.ts";
+import { isStoppedBy, totalBytes } from "../../../trace/faults/hits.ts";
 import { blindnessOf, isHeld } from "../../../trace/outside.ts";
 
 const heldIn = memoise((eventLog: EventLog) => listOf(eventLog, isHeld));

@@ -2,7 +2,7 @@
 import type { TimeMs } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, lowerBound } from "../../../trace/event-log.ts";
-import { isLostAnswer } from "../../../trace/fault-hits.ts";
+import { isLostAnswer } from "../../../trace/faults/hits.ts";
 import { lastingList } from "../../../trace/outside.ts";
 import { detailOf } from "../../../events/typed.ts";
 

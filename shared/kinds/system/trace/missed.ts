@@ -3,13 +3,13 @@
  * outline's finding is not enough: that has one write, and the outline forgets old values to bound its memory.
  */
 import { memoise } from "../../../memoise.ts";
-import { operationOf } from "../../../trace/clients.ts";
+import { operationOf } from "../../../trace/clients/clients.ts";
 import { lacksOperations } from "../../../trace/outside.ts";
-import { valueText } from "../../../trace/words.ts";
+import { valueText } from "../../../trace/words/words.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { Json, RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { isRequest } from "../../../trace/requests.ts";
+import { isRequest } from "../../../trace/clients/requests.ts";
 import { detailOf } from "../../../events/typed.ts";
 
 export interface Write {

@@ -6,7 +6,7 @@ import { RegisterReads, type RegisterValues } from "../../../trace/outline/regis
 import type { Request } from "../../../trace/outline/requests.ts";
 import { reaching, rowOf } from "../../../trace/outline/rows.ts";
 import { detailOf, fieldOf } from "../../../events/typed.ts";
-import { valueText } from "../../../trace/words.ts";
+import { valueText } from "../../../trace/words/words.ts";
 import { writtenBy } from "./missed.ts";
 import { isOfLoad, leadersIn, partNameIn } from "./session.ts";
 import { outcomeText, requestText } from "./words.ts";

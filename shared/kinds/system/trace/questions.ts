@@ -2,7 +2,7 @@
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
 import { duration } from "../../../text/time.ts";
-import { type Band, bands } from "../../../trace/bands.ts";
+import { type Band, bands } from "../../../trace/faults/bands.ts";
 import { eventOf } from "../../../explain/causes/acts.ts";
 import { claimedCause } from "../../../explain/causes/cause.ts";
 import { type Draft, inOrder, is, type Inquiry, say } from "../../../explain/explanation.ts";
@@ -10,11 +10,11 @@ import { faultOn, obstacleOn, obstacleSentences } from "../../../explain/causes/
 import type { Question } from "../../../explain/causes/question.ts";
 import type { Claim } from "../../../explain/claims/claim.ts";
 import { claiming, remark, type Sentence } from "../../../explain/claims/sentence.ts";
-import { operationOf } from "../../../trace/clients.ts";
+import { operationOf } from "../../../trace/clients/clients.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { blindnessOf, coneCaveat, isHeld, isObservation } from "../../../trace/outside.ts";
-import { isReply, isRequest } from "../../../trace/requests.ts";
+import { isReply, isRequest } from "../../../trace/clients/requests.ts";
 import { heldAmount } from "./held.ts";
 import { lostAnswersTo } from "./lost-answers.ts";
 import { type Reading, readingOf, type Write, writtenBy } from "./missed.ts";

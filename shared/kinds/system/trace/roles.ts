@@ -1,6 +1,6 @@
 /** The roles of real servers over time. Each is a sample of what its node believes, so two nodes may lead at once. */
 import type { NodeId, TimeMs } from "../../../ids.ts";
-import { bands, bandsAt, stopsLink } from "../../../trace/bands.ts";
+import { bands, bandsAt, stopsLink } from "../../../trace/faults/bands.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { lastingList } from "../../../trace/outside.ts";

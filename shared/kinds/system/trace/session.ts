@@ -1,5 +1,5 @@
 /** A session of real servers, as its events tell it (names.ts). No reader needs the system file. */
-import { operationOf } from "../../../trace/clients.ts";
+import { operationOf } from "../../../trace/clients/clients.ts";
 import { firstOfLab } from "../../../trace/cluster.ts";
 import { isRecord, text, texts } from "../../../events/detail.ts";
 import type { NodeId } from "../../../ids.ts";

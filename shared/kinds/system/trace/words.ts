@@ -1,14 +1,14 @@
 /** A few words for each event of real servers: "put k = 1", "get k: 1", "SET k 1", "212 B". */
 import { bytesText } from "../../../text/size.ts";
 import { messageOfLine } from "../../../text/log-line.ts";
-import { withOutcome } from "../../../trace/clients.ts";
-import { linesOf, asLabel } from "../../../trace/words.ts";
+import { withOutcome } from "../../../trace/clients/clients.ts";
+import { linesOf, asLabel } from "../../../trace/words/words.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { bytesOf } from "../../../trace/outside.ts";
 import { roleOf } from "./roles.ts";
 import { detailOf } from "../../../events/typed.ts";
-import { formatRead, formatRequest, formatSteps } from "../../../trace/operation-words.ts";
+import { formatRead, formatRequest, formatSteps } from "../../../trace/clients/operation-words.ts";
 
 /** A shorter error of a read stands for its answer. */
 const errorLettersMax = 20;

@@ -1,7 +1,7 @@
 /** The sentences under a page of a diagram: how to read it, the faults in force, and what it does not show. */
 import type { TimeMs } from "../../../ids.ts";
 import { quotedList } from "../../../text/listed.ts";
-import { faultsDuring, spansOf } from "../../../trace/faults.ts";
+import { faultsDuring, spansOf } from "../../../trace/faults/in-force.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import type { DrawnStrip } from "./draw-strip.ts";
 

@@ -6,8 +6,8 @@
  */
 import { priorities } from "../../story/picture/priorities.ts";
 import type { TimeMs } from "../../../ids.ts";
-import { nodesLabel } from "../../../trace/fault-labels.ts";
-import { isRequest } from "../../../trace/requests.ts";
+import { nodesLabel } from "../../../trace/faults/labels.ts";
+import { isRequest } from "../../../trace/clients/requests.ts";
 import { heightOf, paragraph, textAt } from "../../drawing/text.ts";
 import { radiusOf } from "../../story/picture/draw-marks.ts";
 import { dashOf, drawHead, drawLine, labelFor } from "../../story/picture/draw-messages.ts";

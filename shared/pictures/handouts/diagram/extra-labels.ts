@@ -1,5 +1,5 @@
 /** Words that a diagram has beyond those of the window, because nobody can click on paper to learn more. */
-import { isRequest } from "../../../trace/requests.ts";
+import { isRequest } from "../../../trace/clients/requests.ts";
 import type { NodeStep } from "../../story/marks.ts";
 import type { Arrow, Meaning, Story } from "../../story/types.ts";
 import { eventLabel, messageLabel, requestLabel, type Shortener } from "../../story/labels.ts";

@@ -3,7 +3,7 @@
  * columns, and each strip goes on where the one above it ends.
  */
 import type { TimeMs } from "../../../ids.ts";
-import { isRequest } from "../../../trace/requests.ts";
+import { isRequest } from "../../../trace/clients/requests.ts";
 import type { Arrow, Column, Mark, Story, Interval } from "../../story/types.ts";
 
 export interface Strip {

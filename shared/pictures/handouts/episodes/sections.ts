@@ -5,7 +5,7 @@ import { actsOf, describeCounts } from "../../../explain/episodes/summary.ts";
 import type { Inquiry } from "../../../explain/explanation.ts";
 import { illustrationOf } from "../../../kinds/illustrations.ts";
 import { truncated, counted } from "../../../text/phrases.ts";
-import { hasTimes } from "../../../trace/times.ts";
+import { hasTimes } from "../../../trace/imported/times.ts";
 import { scaled } from "../../drawing/shapes.ts";
 import { episodeSource } from "../../part/episode.ts";
 import { diagramOf } from "../diagram/diagram.ts";

@@ -2,7 +2,7 @@
 import type { NodeId } from "../../../ids.ts";
 import { styleOf } from "../../../kinds/stories.ts";
 import type { ShownField } from "../../../scenario/schema/pictures/diagram.ts";
-import { bands } from "../../../trace/bands.ts";
+import { bands } from "../../../trace/faults/bands.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, programOrder, timeOrder } from "../../../trace/event-log.ts";
 import type { NodeState, StateField } from "../../story/states.ts";

@@ -13,8 +13,8 @@
 import { readerOf } from "../../../kinds/readers.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
-import { listsAllKeys } from "../../../trace/holdings.ts";
-import { isReply } from "../../../trace/requests.ts";
+import { listsAllKeys } from "../../../trace/keys/holdings.ts";
+import { isReply } from "../../../trace/clients/requests.ts";
 import { detailOf, isLocal } from "../../../events/typed.ts";
 import type { Chosen } from "../../story/chosen.ts";
 import { idsOf } from "../../story/lanes.ts";

@@ -6,7 +6,7 @@ import type { Scenario } from "../../../scenario/schema.ts";
 import type { DiagramOptions } from "../../../scenario/schema/pictures/diagram.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
-import { isRequest, requestOf } from "../../../trace/requests.ts";
+import { isRequest, requestOf } from "../../../trace/clients/requests.ts";
 import { detailOf } from "../../../events/typed.ts";
 import { Diagram } from "./diagram.ts";
 import { filledIn } from "./fill-in.ts";

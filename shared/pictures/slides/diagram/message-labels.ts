@@ -5,7 +5,7 @@ import { messageStyleOf } from "../../../kinds/messages.ts";
 import { styleOf } from "../../../kinds/stories.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { nodesLabel } from "../../../trace/fault-labels.ts";
+import { nodesLabel } from "../../../trace/faults/labels.ts";
 import type { Arrow, Story, Stub } from "../../story/types.ts";
 import type { Script } from "./script.ts";
 import { queryName, writtenFor } from "./words.ts";

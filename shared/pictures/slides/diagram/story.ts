@@ -1,7 +1,7 @@
 /** Builds the story that a script asks for: the story level's own choice of events, less and more as the script says. */
 import { styleOf } from "../../../kinds/stories.ts";
 import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
-import { isReply, isRequest, requestOf } from "../../../trace/requests.ts";
+import { isReply, isRequest, requestOf } from "../../../trace/clients/requests.ts";
 import { isLocal } from "../../../events/typed.ts";
 import { choose } from "../../story/choose.ts";
 import type { Chosen } from "../../story/chosen.ts";
@@ -9,7 +9,7 @@ import type { NodeStep } from "../../story/marks.ts";
 import { stepOf } from "../../story/steps.ts";
 import { storyOf } from "../../story/story.ts";
 import type { Meaning, Story } from "../../story/types.ts";
-import { carriesDataIn } from "../../../trace/data-messages.ts";
+import { carriesDataIn } from "../../../trace/order/data-messages.ts";
 import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { withCauses } from "./causes.ts";

@@ -3,8 +3,8 @@ import { isDelayedByRule } from "../../../explain/causes/undelivered.ts";
 import { messageStyleOf } from "../../../kinds/messages.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
-import { isReply, requestOf } from "../../../trace/requests.ts";
-import { eventsOfRequest } from "../../../trace/subjects.ts";
+import { isReply, requestOf } from "../../../trace/clients/requests.ts";
+import { eventsOfRequest } from "../../../trace/search/subjects.ts";
 import { fieldOf } from "../../../events/typed.ts";
 
 /**

@@ -3,7 +3,7 @@ import type { NodeId, TimeMs } from "../../../ids.ts";
 import { formatDuration } from "../../../text/settings/phrases.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import { messageIn, type OneMessage, type WhatIf } from "../../../scenario/schema/what-if.ts";
-import { carriesDataIn } from "../../../trace/data-messages.ts";
+import { carriesDataIn } from "../../../trace/order/data-messages.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { fieldOf, isLocal } from "../../../events/typed.ts";

@@ -5,8 +5,8 @@ import { oncePer } from "../../../memoise.ts";
 import type { CallRecord, RunRecord } from "../../../scenario/run.types.ts";
 import { EventLog } from "../../../trace/event-log.ts";
 import { labLane, type RecordedEvent } from "../../../events/event.ts";
-import { isReply, isRequest } from "../../../trace/requests.ts";
-import { eventsOfRequest } from "../../../trace/subjects.ts";
+import { isReply, isRequest } from "../../../trace/clients/requests.ts";
+import { eventsOfRequest } from "../../../trace/search/subjects.ts";
 import type { SettledRun } from "./topic.ts";
 
 /** The times of calls and of events differ by rounding. */

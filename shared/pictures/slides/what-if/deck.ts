@@ -9,10 +9,10 @@ import { eventsIn, type Explanation, Inquiry } from "../../../explain/explanatio
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { listed } from "../../../text/listed.ts";
 import { withCommas } from "../../../text/phrases.ts";
-import { Causality } from "../../../trace/causality.ts";
+import { Causality } from "../../../trace/order/causality.ts";
 import type { Side } from "../../../trace/compare/comparison.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { sentenceOf } from "../../../trace/sentences.ts";
+import { sentenceOf } from "../../../trace/words/sentences.ts";
 import type { Work } from "../../../work.ts";
 import type { Deck, Slide, SlideLink, Table } from "../types.ts";
 import { describeWhatIf, hitBy } from "./aims.ts";

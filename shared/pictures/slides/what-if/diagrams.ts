@@ -11,7 +11,7 @@ import type { Key } from "../../../ids.ts";
 import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { labLane, type RecordedEvent } from "../../../events/event.ts";
-import { eventsOfKey } from "../../../trace/subjects.ts";
+import { eventsOfKey } from "../../../trace/search/subjects.ts";
 import { isLab } from "../../../events/typed.ts";
 import { withOtherEnds } from "../../story/chosen.ts";
 import { Diagram } from "../diagram/diagram.ts";

@@ -2,7 +2,7 @@
 import type { EventLog } from "../../../trace/event-log.ts";
 import { detailOf, fieldOf } from "../../../events/typed.ts";
 import type { DrawnFault } from "../../story/types.ts";
-import { endsOf } from "../../../trace/fault-labels.ts";
+import { endsOf } from "../../../trace/faults/labels.ts";
 
 interface Link {
   readonly from: string;

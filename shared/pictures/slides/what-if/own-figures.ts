@@ -1,6 +1,6 @@
 /** A lesson's own figures, such as Raft's logs, at the end of both runs. They have none of the author's words. */
 import type { RecordedEvent } from "../../../events/event.ts";
-import { isReply } from "../../../trace/requests.ts";
+import { isReply } from "../../../trace/clients/requests.ts";
 import { panelsOf } from "../figures.ts";
 import { Run } from "../shot.ts";
 import type { Figure, Panel } from "../types.ts";

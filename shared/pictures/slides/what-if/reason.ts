@@ -2,7 +2,7 @@
 import { type Change, type ChangedResult, explainChange, leadsTo } from "../../../explain/causes/change.ts";
 import { eventsIn, type Explanation, Inquiry, type ShownSentence } from "../../../explain/explanation.ts";
 import { claiming } from "../../../explain/claims/sentence.ts";
-import { Causality } from "../../../trace/causality.ts";
+import { Causality } from "../../../trace/order/causality.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { detailOf, isLocal } from "../../../events/typed.ts";

@@ -11,7 +11,7 @@ import { Run } from "../shot.ts";
 import type { DiagramOptions, Said } from "../../../scenario/schema/pictures/diagram.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { labLane, type RecordedEvent } from "../../../events/event.ts";
-import { isReply } from "../../../trace/requests.ts";
+import { isReply } from "../../../trace/clients/requests.ts";
 import { detailOf } from "../../../events/typed.ts";
 import { messageName } from "../diagram/words.ts";
 import { withOtherEnds } from "../../story/chosen.ts";

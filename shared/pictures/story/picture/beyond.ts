@@ -1,6 +1,6 @@
 /** Says how much of a story lies beyond the edges of its picture. */
 import { plural } from "../../../text/phrases.ts";
-import { isRequest } from "../../../trace/requests.ts";
+import { isRequest } from "../../../trace/clients/requests.ts";
 import type { Story } from "../types.ts";
 import type { Picture } from "./picture.ts";
 import { baselineOf } from "../../drawing/shapes.ts";

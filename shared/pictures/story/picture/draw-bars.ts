@@ -1,6 +1,6 @@
 /** Draws the clients' requests as bars above the lanes, each with its outcome inside. */
 import { priorities } from "./priorities.ts";
-import { isRequest } from "../../../trace/requests.ts";
+import { isRequest } from "../../../trace/clients/requests.ts";
 import type { Bar } from "../types.ts";
 import { barFont, fitsBar, spanOfBar, withQuorum, wordsBeside } from "./bar-rows.ts";
 import { drawClients } from "./draw-clients.ts";

@@ -1,6 +1,6 @@
 /** Draws the messages of a story: arrows, and those that end before they arrive. */
 import { priorities } from "./priorities.ts";
-import { nodesLabel } from "../../../trace/fault-labels.ts";
+import { nodesLabel } from "../../../trace/faults/labels.ts";
 import { detailOf } from "../../../events/typed.ts";
 import { orphansOf, relationOf, wayBetween } from "../order.ts";
 import type { Arrow, Mark, Stub, Value, Way } from "../types.ts";

@@ -5,7 +5,7 @@
 import { oncePer } from "../../../memoise.ts";
 import { lettersWide } from "../../../text/abbreviate.ts";
 import { lowerBound } from "../../../trace/event-log.ts";
-import { isWritten } from "../../../trace/imported.ts";
+import { isWritten } from "../../../trace/imported/imported.ts";
 import { hasWordBands } from "../lanes.ts";
 import type { Bar, Interval, Story, ValueBand } from "../types.ts";
 

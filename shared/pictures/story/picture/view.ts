@@ -1,7 +1,7 @@
 /** Decides which part of a story is in sight, and how large it is drawn. */
 import type { TimeMs } from "../../../ids.ts";
 import { lowerBound } from "../../../trace/event-log.ts";
-import { isRequest } from "../../../trace/requests.ts";
+import { isRequest } from "../../../trace/clients/requests.ts";
 import { placeOf } from "../axis.ts";
 import type { Column, Story } from "../types.ts";
 import { margins, readableZoom, stretchOf } from "./stretch.ts";

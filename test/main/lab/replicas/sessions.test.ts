@@ -5,8 +5,8 @@ import { keyState } from "../../../../renderer/inspector/key-state.ts";
 import { drawFrom } from "../../../../shared/draw.ts";
 import { asKey } from "../../../../shared/ids.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
-import { subjectOfKey } from "../../../../shared/trace/latest-request.ts";
-import { modelAt } from "../../../../shared/trace/model.ts";
+import { subjectOfKey } from "../../../../shared/trace/clients/latest-request.ts";
+import { modelAt } from "../../../../shared/trace/state/model.ts";
 import { eventually, RunningLab } from "../running-lab.ts";
 import { lastingFalsehoods, takeRealStep } from "./real-session.ts";
 

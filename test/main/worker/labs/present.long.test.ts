@@ -1,6 +1,6 @@
 /** A lab joins a real cluster in which one node has left and another is dead. */
 import { afterAll, expect, it } from "vitest";
-import { isRestated } from "../../../../shared/trace/present.ts";
+import { isRestated } from "../../../../shared/trace/state/present.ts";
 import { eventually, TestCluster, type TestNode } from "../cluster.ts";
 import { closeLabs, TestLab } from "./test-lab.ts";
 

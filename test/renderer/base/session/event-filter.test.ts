@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { everything, matcherOf } from "../../../../shared/trace/matcher.ts";
+import { everything, matcherOf } from "../../../../shared/trace/search/matcher.ts";
 import { EventFilter } from "../../../../renderer/base/session/event-filter.ts";
 import { asKey, asNodeId } from "../../../../shared/ids.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";

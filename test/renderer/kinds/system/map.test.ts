@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { factsOf } from "../../../../renderer/cluster/node-facts.ts";
 import { describeAlarm, rolesAt } from "../../../../renderer/kinds/system/map.ts";
-import { modelAt } from "../../../../shared/trace/model.ts";
+import { modelAt } from "../../../../shared/trace/state/model.ts";
 import { SystemRun } from "../../../shared/pictures/story/system-run.ts";
 
 function captionOf({ eventLog }: SystemRun): string | null {

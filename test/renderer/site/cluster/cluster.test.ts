@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { SiteCluster } from "../../../../renderer/site/cluster/cluster.ts";
 import { SiteLab } from "../../../../renderer/site/lab.ts";
-import type { PieceStart } from "../../../../shared/trace/keyframes.ts";
+import type { PieceStart } from "../../../../shared/trace/state/keyframes.ts";
 
 const memory = { eventsMax: 8_000, eventsLeft: 6_000 };
 

@@ -5,10 +5,10 @@ import { densityOf } from "../../../../renderer/timeline/navigation/minimap.ts";
 import { passes, type Track, Tracks } from "../../../../renderer/timeline/lanes/tracks.ts";
 import type { AxisKind, TimelineFilter } from "../../../../renderer/timeline/types.ts";
 import { asKey, asNodeId } from "../../../../shared/ids.ts";
-import { Causality } from "../../../../shared/trace/causality.ts";
+import { Causality } from "../../../../shared/trace/order/causality.ts";
 import { labLane, operations, type RecordedEvent } from "../../../../shared/events/event.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
-import { Keyframes } from "../../../../shared/trace/keyframes.ts";
+import { Keyframes } from "../../../../shared/trace/state/keyframes.ts";
 import { TraceBuilder } from "../../../shared/trace/events.ts";
 import { noise, story } from "../synthetic.ts";
 

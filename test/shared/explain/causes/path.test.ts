@@ -2,8 +2,8 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { Inquiry } from "../../../../shared/explain/explanation.ts";
 import { explainPath, shortestPath } from "../../../../shared/explain/causes/path.ts";
-import { Causality } from "../../../../shared/trace/causality.ts";
-import { carriesDataIn } from "../../../../shared/trace/data-messages.ts";
+import { Causality } from "../../../../shared/trace/order/causality.ts";
+import { carriesDataIn } from "../../../../shared/trace/order/data-messages.ts";
 import { recorded, TraceBuilder } from "../../trace/events.ts";
 
 const node = fc.constantFrom("A", "B", "C", "D", "E");

@@ -4,7 +4,7 @@ import { Inquiry } from "../../../../shared/explain/explanation.ts";
 import { scenarioSchema, type ScenarioSource } from "../../../../shared/scenario/schema.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
-import { queryOf, termsOf } from "../../../../shared/trace/query.ts";
+import { queryOf, termsOf } from "../../../../shared/trace/search/query.ts";
 import { sourceOf } from "../../../assets/scenarios.ts";
 import { recorded } from "../../trace/events.ts";
 

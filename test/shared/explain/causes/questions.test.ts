@@ -3,7 +3,7 @@ import { eventsIn, type Explanation, Inquiry } from "../../../../shared/explain/
 import type { Question } from "../../../../shared/explain/causes/question.ts";
 import { findingsOf, questionsAbout } from "../../../../shared/explain/causes/questions.ts";
 import { momentOf } from "../../../../shared/explain/causes/moment.ts";
-import { faultsAt } from "../../../../shared/trace/faults.ts";
+import { faultsAt } from "../../../../shared/trace/faults/in-force.ts";
 import { explainVerdict } from "../../../../shared/explain/causes/verdict.ts";
 import { explainCheck } from "../../../../shared/explain/causes/check.ts";
 import { finish } from "../../../../shared/work.ts";

@@ -1,6 +1,6 @@
 /** What exported diagrams say. Their order is the matter of order.test.ts. */
 import { describe, expect, it } from "vitest";
-import { importedMessage } from "../../../../shared/trace/imported.ts";
+import { importedMessage } from "../../../../shared/trace/imported/imported.ts";
 import { readDiagram, tikzPages } from "../../pictures/handouts/reader.ts";
 import { TraceBuilder } from "../../trace/events.ts";
 import { lettersOf, unspaced } from "./reader.ts";

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { HistoryReader } from "../../../../shared/checks/read-history.ts";
 import { SessionHistory } from "../../../../shared/checks/session-history.ts";
 import { writers } from "../../../../shared/formats/export/writers.ts";
-import { Causality } from "../../../../shared/trace/causality.ts";
+import { Causality } from "../../../../shared/trace/order/causality.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { storm } from "../../simulation/storm.ts";

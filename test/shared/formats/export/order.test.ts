@@ -1,7 +1,7 @@
 /** No exported diagram shows an order that its session does not have. The long test goes through all lessons. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { importedMessage } from "../../../../shared/trace/imported.ts";
+import { importedMessage } from "../../../../shared/trace/imported/imported.ts";
 import { wrongOrders } from "../../pictures/handouts/order.ts";
 import { readDiagram, tikzPages } from "../../pictures/handouts/reader.ts";
 import { storm } from "../../simulation/storm.ts";

@@ -10,7 +10,7 @@ import { describeInStory } from "../../../../shared/formats/export/labels.ts";
 import { isForeign, stepOf } from "../../../../shared/pictures/story/steps.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { programOrder } from "../../../../shared/trace/event-log.ts";
-import { isReply, isRequest } from "../../../../shared/trace/requests.ts";
+import { isReply, isRequest } from "../../../../shared/trace/clients/requests.ts";
 import { read, type Reading, type Spot, unspaced } from "./reader.ts";
 import { type SequenceFormat, exported, type Session } from "./sessions.ts";
 

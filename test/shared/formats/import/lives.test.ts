@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { merge, tick, type VectorClock } from "../../../../shared/clock/vector-clock.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
 import type { Execution } from "../../../../shared/formats/import/execution.ts";
-import { guessedOrder } from "../../../../shared/trace/imported.ts";
+import { guessedOrder } from "../../../../shared/trace/imported/imported.ts";
 import { arrowsOf, entry, problemsOf, read, readAll, sample } from "./logs.ts";
 
 const laneOf = ({ events }: Execution, host: string) =>

@@ -5,7 +5,7 @@ import type { LogSyntax } from "../../../../shared/contract/transfer.ts";
 import type { Execution } from "../../../../shared/formats/import/execution.ts";
 import { readExecutions } from "../../../../shared/formats/import/read.ts";
 import type { TraceEvent } from "../../../../shared/events/event.ts";
-import { guessedMessage } from "../../../../shared/trace/imported.ts";
+import { guessedMessage } from "../../../../shared/trace/imported/imported.ts";
 
 export const sample = (name: string): string =>
   readFileSync(join(import.meta.dirname, "../../../samples", name), "utf8");

@@ -4,7 +4,7 @@ import type { Execution } from "../../../../shared/formats/import/execution.ts";
 import { readExecutions } from "../../../../shared/formats/import/read.ts";
 import { Inquiry } from "../../../../shared/explain/explanation.ts";
 import { explainPath } from "../../../../shared/explain/causes/path.ts";
-import { failureOf, guessedOrder } from "../../../../shared/trace/imported.ts";
+import { failureOf, guessedOrder } from "../../../../shared/trace/imported/imported.ts";
 import { recorded } from "../../trace/events.ts";
 import { arrowsOf, read } from "./logs.ts";
 

@@ -7,8 +7,8 @@ import type { LogSyntax } from "../../../../shared/contract/transfer.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
 import type { Execution } from "../../../../shared/formats/import/execution.ts";
 import { readExecutions } from "../../../../shared/formats/import/read.ts";
-import { bands } from "../../../../shared/trace/bands.ts";
-import { carriesDataIn } from "../../../../shared/trace/data-messages.ts";
+import { bands } from "../../../../shared/trace/faults/bands.ts";
+import { carriesDataIn } from "../../../../shared/trace/order/data-messages.ts";
 import { recorded } from "../../trace/events.ts";
 
 const sample = (name: string) => readFileSync(join(import.meta.dirname, "samples", name), "utf8");

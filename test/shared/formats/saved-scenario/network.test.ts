@@ -7,7 +7,7 @@ import type { Scenario } from "../../../../shared/scenario/schema.ts";
 import { scenarioToYaml } from "../../../../shared/scenario/write.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
 import { labLane, type RecordedEvent } from "../../../../shared/events/event.ts";
-import { foldNetwork, type NetworkState } from "../../../../shared/trace/network.ts";
+import { foldNetwork, type NetworkState } from "../../../../shared/trace/faults/network.ts";
 import { sweep } from "../../../sweep.ts";
 
 const nodes = ["A", "B", "C", "D"];

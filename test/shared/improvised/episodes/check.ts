@@ -7,7 +7,7 @@ import type { Sheet } from "../../../../shared/pictures/handouts/sheet.ts";
 import { episodeSource } from "../../../../shared/pictures/part/episode.ts";
 import { storyOfPart } from "../../../../shared/pictures/part/story.ts";
 import type { Story } from "../../../../shared/pictures/story/types.ts";
-import { Causality } from "../../../../shared/trace/causality.ts";
+import { Causality } from "../../../../shared/trace/order/causality.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { measure } from "../labels/measure.ts";
 import { historyOf } from "../picture.ts";

@@ -12,7 +12,7 @@ import { sheetOf } from "../../../../shared/pictures/handouts/sheet.ts";
 import { episodeSource } from "../../../../shared/pictures/part/episode.ts";
 import { storyOfPart } from "../../../../shared/pictures/part/story.ts";
 import { drawSlide, slideSize } from "../../../../shared/pictures/slides/draw-slide.ts";
-import { Causality } from "../../../../shared/trace/causality.ts";
+import { Causality } from "../../../../shared/trace/order/causality.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { pathOf, textOf } from "../../../assets/scenarios.ts";
 import { importedSamples, lesson, sample, sessionOf } from "../../formats/export/sessions.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Scene } from "../../../../renderer/timeline/story/scene.ts";
 import type { Shape } from "../../../../shared/pictures/drawing/shapes.ts";
-import { noSubject } from "../../../../shared/trace/subject.ts";
+import { noSubject } from "../../../../shared/trace/search/subject.ts";
 import { flawsOf } from "./check.ts";
 import { boxOf, type Text } from "./geometry.ts";
 import { sceneWith, seatStory } from "./seat.ts";

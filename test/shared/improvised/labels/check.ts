@@ -3,7 +3,7 @@
  * and what is out of sight is announced. Whether their stories are true is the subject of another check.
  */
 import { type Given, type Scene, sceneOf, typeSizeOf } from "../../../../renderer/timeline/story/scene.ts";
-import type { Subject } from "../../../../shared/trace/subject.ts";
+import type { Subject } from "../../../../shared/trace/search/subject.ts";
 import { historyOf, pictureOfRow, picturesOf } from "../picture.ts";
 import type { Session } from "../session.ts";
 import { coveredTexts, strayedRoles, widenedBars } from "./geometry.ts";

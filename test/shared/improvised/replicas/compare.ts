@@ -1,7 +1,7 @@
 /** Compares what the views say at the end of a recording with the nodes' own tables. */
 import { shownKey } from "../../../../renderer/base/shown-key.ts";
 import { chipsOf } from "../../../../renderer/cluster/value-chips.ts";
-import { kindOfKey } from "../../../../shared/trace/key-kind.ts";
+import { kindOfKey } from "../../../../shared/trace/keys/kind.ts";
 import { keyState } from "../../../../renderer/inspector/key-state.ts";
 import { formatDot, type KeyState } from "../../../../shared/clock/dotted.ts";
 import type { Key } from "../../../../shared/ids.ts";
@@ -10,7 +10,7 @@ import { dotsOf, ledgerOf } from "../../../../shared/kinds/store/trace/replicas/
 import { ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
 import { storedValues } from "../../../../shared/pictures/story/values.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
-import { modelAt, type SessionModel } from "../../../../shared/trace/model.ts";
+import { modelAt, type SessionModel } from "../../../../shared/trace/state/model.ts";
 import type { NodeTruth } from "./truth.ts";
 
 interface Moment {

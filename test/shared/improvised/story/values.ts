@@ -1,6 +1,6 @@
 /** Rules about the key: its bands, the roles in its Raft group, and its requests with their outcomes and numbers. */
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
-import type { Subject } from "../../../../shared/trace/subject.ts";
+import type { Subject } from "../../../../shared/trace/search/subject.ts";
 import {
   abbreviates,
   covers,

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from "vitest";
 import { asKey } from "../../../../shared/ids.ts";
-import { noSubject } from "../../../../shared/trace/subject.ts";
+import { noSubject } from "../../../../shared/trace/search/subject.ts";
 import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
 import { historyOf } from "../picture.ts";
 import { type Given, judge } from "./rules.ts";

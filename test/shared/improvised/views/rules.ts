@@ -1,7 +1,7 @@
 /** The rules for what the views show of one subject at one moment. */
 import type { Box } from "../../../../renderer/cluster/labels.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
-import type { Subject } from "../../../../shared/trace/subject.ts";
+import type { Subject } from "../../../../shared/trace/search/subject.ts";
 import { asKey, asNodeId } from "../../../../shared/ids.ts";
 import { ownersAmong, type Truth, ringOf } from "./truth.ts";
 import type { Drawing, Holding, Seen, SeenDiff } from "./types.ts";

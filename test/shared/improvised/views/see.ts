@@ -32,8 +32,8 @@ import { groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import { markedEntries, marksIn } from "../../../../shared/kinds/store/trace/raft/marked.ts";
 import { changesUntil } from "../../../../shared/kinds/store/trace/ring/changes.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
-import { modelAt, type SessionModel } from "../../../../shared/trace/model.ts";
-import type { Subject } from "../../../../shared/trace/subject.ts";
+import { modelAt, type SessionModel } from "../../../../shared/trace/state/model.ts";
+import type { Subject } from "../../../../shared/trace/search/subject.ts";
 import type { Drawing, Holding, Seen } from "./types.ts";
 
 const em = 13;

@@ -7,7 +7,7 @@ import type { SessionPart } from "../../../../shared/contract/transfer.ts";
 import type { DiagramSource } from "../../../../shared/pictures/handouts/diagram/diagram.ts";
 import { diagramHandoutOf } from "../../../../shared/pictures/handouts/handout.ts";
 import type { Press } from "../../../../shared/pictures/handouts/press.ts";
-import { Causality } from "../../../../shared/trace/causality.ts";
+import { Causality } from "../../../../shared/trace/order/causality.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { played } from "../../explain/causes/played.ts";
 import { exported, lesson, sample } from "../../formats/export/sessions.ts";

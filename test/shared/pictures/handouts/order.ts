@@ -2,7 +2,7 @@
 import { expect } from "vitest";
 import type { DiagramSource } from "../../../../shared/pictures/handouts/diagram/diagram.ts";
 import { storyOfPart } from "../../../../shared/pictures/part/story.ts";
-import type { Causality } from "../../../../shared/trace/causality.ts";
+import type { Causality } from "../../../../shared/trace/order/causality.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import type { Reading, Sign } from "./reader.ts";
 

@@ -6,8 +6,8 @@ import { answerOf, verdictOf } from "../../../../shared/pictures/sketch/answer.t
 import { stampsOf, stampText } from "../../../../shared/pictures/sketch/clocks.ts";
 import type { Item } from "../../../../shared/pictures/sketch/types.ts";
 import { runOf } from "../../../../shared/pictures/slides/sketch/diagram.ts";
-import { Causality } from "../../../../shared/trace/causality.ts";
-import { sentenceOf } from "../../../../shared/trace/sentences.ts";
+import { Causality } from "../../../../shared/trace/order/causality.ts";
+import { sentenceOf } from "../../../../shared/trace/words/sentences.ts";
 import { storyOfKeys } from "../story/draw-story.ts";
 import { crossing, pastsOf, sketchOf, validTexts } from "./sketches.ts";
 

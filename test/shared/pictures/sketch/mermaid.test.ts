@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { writers } from "../../../../shared/formats/export/writers.ts";
 import { runOf } from "../../../../shared/pictures/slides/sketch/diagram.ts";
-import { Causality } from "../../../../shared/trace/causality.ts";
+import { Causality } from "../../../../shared/trace/order/causality.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { played } from "../../explain/causes/played.ts";
 import { named, outline, problems, sketchOf, withBreaks } from "./sketches.ts";

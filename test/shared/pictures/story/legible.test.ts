@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { Scene } from "../../../../renderer/timeline/story/scene.ts";
 import { noAnnotations } from "../../../../shared/contract/annotations.ts";
 import { moved } from "../../../../shared/pictures/story/picture/view.ts";
-import { noSubject } from "../../../../shared/trace/subject.ts";
+import { noSubject } from "../../../../shared/trace/search/subject.ts";
 import { flawsOf } from "../../improvised/labels/check.ts";
 import { sceneWith, seatStory } from "../../improvised/labels/seat.ts";
 import { textsIn } from "./draw-story.ts";

@@ -1,7 +1,7 @@
 /** The story of programs. */
 import { describe, expect, it } from "vitest";
 import { readableBody } from "../../../../shared/kinds/program/trace/words.ts";
-import { sentenceOf } from "../../../../shared/trace/sentences.ts";
+import { sentenceOf } from "../../../../shared/trace/words/sentences.ts";
 import { drawn, storyOfKeys, textsIn } from "./draw-story.ts";
 import { ProgramRun } from "./program-run.ts";
 

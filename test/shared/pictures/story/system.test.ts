@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { drawLegend } from "../../../../shared/pictures/handouts/diagram/legend.ts";
 import { relationOf } from "../../../../shared/pictures/story/order.ts";
 import type { Story } from "../../../../shared/pictures/story/types.ts";
-import { Causality } from "../../../../shared/trace/causality.ts";
+import { Causality } from "../../../../shared/trace/order/causality.ts";
 import { drawn, measure, storyOfKeys, textsIn } from "./draw-story.ts";
 import { lostWrites, staleRead, SystemRun } from "./system-run.ts";
 

@@ -5,10 +5,10 @@ import { relationOf, wayBetween } from "../../../../shared/pictures/story/order.
 import { type Box, overlaps } from "../../../../shared/pictures/drawing/shapes.ts";
 import type { Mark, Story } from "../../../../shared/pictures/story/types.ts";
 import { shortenerOf, valueLabel } from "../../../../shared/pictures/story/labels.ts";
-import { Causality } from "../../../../shared/trace/causality.ts";
-import { carriesDataIn } from "../../../../shared/trace/data-messages.ts";
+import { Causality } from "../../../../shared/trace/order/causality.ts";
+import { carriesDataIn } from "../../../../shared/trace/order/data-messages.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
-import { modelAt } from "../../../../shared/trace/model.ts";
+import { modelAt } from "../../../../shared/trace/state/model.ts";
 import { strongVersions, versionAt } from "../../../../shared/kinds/store/trace/raft/versions.ts";
 import { played } from "../../explain/causes/played.ts";
 import { sweep, sweepOver } from "../../../sweep.ts";

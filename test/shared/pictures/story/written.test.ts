@@ -2,9 +2,9 @@
 import { expect, it } from "vitest";
 import type { Span } from "../../../../shared/formats/import/spans/span.ts";
 import { abbreviate } from "../../../../shared/text/abbreviate.ts";
-import { firstTrace } from "../../../../shared/trace/highlights.ts";
-import { queryOf, termsOf } from "../../../../shared/trace/query.ts";
-import { sentenceOf } from "../../../../shared/trace/sentences.ts";
+import { firstTrace } from "../../../../shared/trace/imported/highlights.ts";
+import { queryOf, termsOf } from "../../../../shared/trace/search/query.ts";
+import { sentenceOf } from "../../../../shared/trace/words/sentences.ts";
 import { evenScale, scaleOf } from "../../../../shared/trace/waits.ts";
 import { read, sample } from "../../formats/import/logs.ts";
 import { epoch, imported, span } from "../../formats/import/spans/spans.ts";

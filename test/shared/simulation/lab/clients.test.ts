@@ -7,8 +7,8 @@ import { basisOf } from "../../../../shared/kinds/store/trace/replicas/write-bas
 import { HandEvents } from "../../../../shared/formats/saved-scenario/hand-events.ts";
 import { savedScenario } from "../../../../shared/formats/saved-scenario/saved-scenario.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
-import { faultLabel } from "../../../../shared/trace/fault-labels.ts";
-import { standingFaults } from "../../../../shared/trace/faults.ts";
+import { faultLabel } from "../../../../shared/trace/faults/labels.ts";
+import { standingFaults } from "../../../../shared/trace/faults/in-force.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import { detailOf } from "../../../../shared/events/typed.ts";
 import { exported, sessionOf } from "../../formats/export/sessions.ts";

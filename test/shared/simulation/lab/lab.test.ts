@@ -6,7 +6,7 @@ import { Replica } from "../../../../shared/kinds/store/replica/replica.ts";
 import { HandEvents } from "../../../../shared/formats/saved-scenario/hand-events.ts";
 import { savedScenario } from "../../../../shared/formats/saved-scenario/saved-scenario.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
-import { sentenceOf } from "../../../../shared/trace/sentences.ts";
+import { sentenceOf } from "../../../../shared/trace/words/sentences.ts";
 import { DrivenLab } from "./driven-lab.ts";
 
 async function started(pace?: Pace, seed?: number): Promise<DrivenLab> {

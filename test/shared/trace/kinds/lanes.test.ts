@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { asNodeId } from "../../../../shared/ids.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
-import { modelAt } from "../../../../shared/trace/model.ts";
+import { modelAt } from "../../../../shared/trace/state/model.ts";
 import { TraceBuilder } from "../events.ts";
 import { readerFor } from "../../../../shared/kinds/readers.ts";
 

@@ -12,7 +12,7 @@
 import { asMessageId, type NodeId } from "../../../../ids.ts";
 import type { VectorClock } from "../../../../clock/vector-clock.ts";
 import { memoise } from "../../../../memoise.ts";
-import { Causality } from "../../../../trace/causality.ts";
+import { Causality } from "../../../../trace/order/causality.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { EventLog } from "../../../../trace/event-log.ts";
 import { detailOf, fieldOf } from "../../../../events/typed.ts";

@@ -10,7 +10,7 @@
  */
 import type { Key } from "../../../../ids.ts";
 import { labLane, type RecordedEvent } from "../../../../events/event.ts";
-import { holderOf, isEmptying } from "../../../../trace/holdings.ts";
+import { holderOf, isEmptying } from "../../../../trace/keys/holdings.ts";
 import { typed } from "../../../../events/typed.ts";
 
 interface Copies {

@@ -4,7 +4,7 @@ import { stepOf } from "../../../../pictures/story/steps.ts";
 import { keyPast } from "../../trace/replicas/key-history.ts";
 import { labLane, type RecordedEvent } from "../../../../events/event.ts";
 import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
-import { holderOf } from "../../../../trace/holdings.ts";
+import { holderOf } from "../../../../trace/keys/holdings.ts";
 import { detailOf, type DetailOf } from "../../../../events/typed.ts";
 
 /** The ways in which a process ends. After "failed flush", it has ended itself. */

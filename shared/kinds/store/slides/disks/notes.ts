@@ -5,12 +5,12 @@ import { outcomeLabel, requestLabel } from "../../../../pictures/story/labels.ts
 import { listed } from "../../../../text/listed.ts";
 import { labLane, type RecordedEvent } from "../../../../events/event.ts";
 import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
-import { holderOf } from "../../../../trace/holdings.ts";
+import { holderOf } from "../../../../trace/keys/holdings.ts";
 import { filledIn } from "../../../../pictures/slides/diagram/fill-in.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
 import { fieldOf } from "../../../../events/typed.ts";
 import type { Moment } from "./moments.ts";
-import { verbOf } from "../../../../trace/key-requests.ts";
+import { verbOf } from "../../../../trace/keys/requests.ts";
 
 export interface Note {
   readonly moment: Moment;

@@ -4,8 +4,8 @@ import type { Illustration } from "../../../../pictures/handouts/episodes/illust
 import { counted, truncated, withCommas } from "../../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
-import { modelAt } from "../../../../trace/model.ts";
-import { justBefore } from "../../../../trace/subject.ts";
+import { modelAt } from "../../../../trace/state/model.ts";
+import { justBefore } from "../../../../trace/search/subject.ts";
 import { type PairDiff, Survey } from "../../trace/divergence/differences.ts";
 import { ledgerOf } from "../../trace/replicas/ledger.ts";
 import { type Level, levelsOf } from "../../trace/divergence/levels.ts";

@@ -14,7 +14,7 @@ import { listedOr } from "../../../../pictures/slides/what-if/words.ts";
 import { listed } from "../../../../text/listed.ts";
 import { capitalised, plural } from "../../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
-import { eventsOfKey } from "../../../../trace/subjects.ts";
+import { eventsOfKey } from "../../../../trace/search/subjects.ts";
 import { detailOf, fieldOf, isLocal } from "../../../../events/typed.ts";
 import type { Replica } from "../../replica/replica.ts";
 import { isStrong } from "../../scenario/strong.ts";

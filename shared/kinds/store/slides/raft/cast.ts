@@ -2,8 +2,8 @@
 import type { NodeId } from "../../../../ids.ts";
 import { type NodeTone, nodeTone } from "../../../../pictures/story/tones.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
-import { modelAt } from "../../../../trace/model.ts";
-import { isDown, turnOf } from "../../../../trace/processes.ts";
+import { modelAt } from "../../../../trace/state/model.ts";
+import { isDown, turnOf } from "../../../../trace/faults/processes.ts";
 import { groupsOf } from "../../trace/raft/groups.ts";
 import type { RaftMember } from "../../trace/raft/state.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";

@@ -1,6 +1,6 @@
 /** The logs of a shot as a table: a column for each index that matters, and in it a cell for each node that has it. */
 import type { LogsOptions } from "../../scenario/schema/figures.ts";
-import { isRequest } from "../../../../trace/requests.ts";
+import { isRequest } from "../../../../trace/clients/requests.ts";
 import { tonesInTurn, type ValueTone } from "../../../../pictures/story/tones.ts";
 import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";

@@ -1,7 +1,7 @@
 /** The network of a shot as a graph: the links that work, and the place of each node in a picture. */
 import type { LinksOptions } from "../../scenario/schema/figures.ts";
 import { type Box, onCircle, type Point } from "../../../../pictures/drawing/shapes.ts";
-import { modelAt } from "../../../../trace/model.ts";
+import { modelAt } from "../../../../trace/state/model.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
 import type { Actor } from "./cast.ts";
 

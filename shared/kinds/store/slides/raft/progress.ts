@@ -1,7 +1,7 @@
 /** How a Raft group got on since a lesson began: its leaders one after the other, and what its clients were told. */
 import { middleOf, targetOf } from "../../../../pictures/drawing/shapes.ts";
-import { nodesLabel } from "../../../../trace/fault-labels.ts";
-import { isReply, isRequest, requestOf } from "../../../../trace/requests.ts";
+import { nodesLabel } from "../../../../trace/faults/labels.ts";
+import { isReply, isRequest, requestOf } from "../../../../trace/clients/requests.ts";
 import { nodeTone } from "../../../../pictures/story/tones.ts";
 import { outcomeLabel } from "../../../../pictures/story/labels.ts";
 import { duration } from "../../../../text/time.ts";

@@ -4,9 +4,9 @@ import { turnOf } from "../../ring/arcs.ts";
 import { moduloOwner, Ring } from "../../ring/ring.ts";
 import { nodeTone } from "../../../../pictures/story/tones.ts";
 import { listed } from "../../../../text/listed.ts";
-import { bands } from "../../../../trace/bands.ts";
+import { bands } from "../../../../trace/faults/bands.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
-import { holderOf } from "../../../../trace/holdings.ts";
+import { holderOf } from "../../../../trace/keys/holdings.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
 import { ledgerOf } from "../../trace/replicas/ledger.ts";
 

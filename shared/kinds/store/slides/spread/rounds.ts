@@ -4,7 +4,7 @@ import { membershipWith } from "../../membership/settings.ts";
 import { isBelief, statusOf } from "../../scenario/expectations/views.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
-import { holderOf } from "../../../../trace/holdings.ts";
+import { holderOf } from "../../../../trace/keys/holdings.ts";
 import { carries, tellerOf } from "../../trace/beliefs.ts";
 import { stepOf } from "../../../../pictures/story/steps.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";

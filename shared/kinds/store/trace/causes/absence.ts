@@ -3,7 +3,7 @@
  * entering or leaving the ring. Each of these outlasts the fault that caused it, so the fault is looked for in the past.
  */
 import type { NodeId } from "../../../../ids.ts";
-import { bands } from "../../../../trace/bands.ts";
+import { bands } from "../../../../trace/faults/bands.ts";
 import { actsOn, eventOf, orderToStop } from "../../../../explain/causes/acts.ts";
 import { inOrder, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { obstacleOn, obstacleSentences, outageOf } from "../../../../explain/causes/undelivered.ts";

@@ -1,10 +1,10 @@
 /** Explains a conflict: first why neither write knew of the other, then the chain of events that proves it. */
 import { duration } from "../../../../text/time.ts";
-import type { Write } from "../../../../trace/versions.ts";
+import type { Write } from "../../../../trace/keys/versions.ts";
 import type { ConflictProof, Reason, Side } from "../conflict.ts";
-import { eventsOfKey } from "../../../../trace/subjects.ts";
+import { eventsOfKey } from "../../../../trace/search/subjects.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
-import { describeWrite, describeVersion } from "../../../../trace/describe-version.ts";
+import { describeWrite, describeVersion } from "../../../../trace/keys/describe-version.ts";
 import { faultBetween } from "../../../../explain/causes/apart.ts";
 import { inOrder, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { obstacleOn, obstacleSentences } from "../../../../explain/causes/undelivered.ts";

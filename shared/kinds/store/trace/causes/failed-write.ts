@@ -4,8 +4,8 @@ import { type Inquiry, is } from "../../../../explain/explanation.ts";
 import { interruptionOf } from "../../../../explain/causes/unanswered.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
-import { isReply, isRequest } from "../../../../trace/requests.ts";
-import { eventsOfRequest } from "../../../../trace/subjects.ts";
+import { isReply, isRequest } from "../../../../trace/clients/requests.ts";
+import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
 import { fieldOf } from "../../../../events/typed.ts";
 import { nounOf } from "./write.ts";
 

@@ -2,16 +2,16 @@
 import type { Key, NodeId } from "../../../../ids.ts";
 import { memoise } from "../../../../memoise.ts";
 import type { Inquiry } from "../../../../explain/explanation.ts";
-import type { Write } from "../../../../trace/versions.ts";
+import type { Write } from "../../../../trace/keys/versions.ts";
 import type { Holding } from "../replicas/contexts.ts";
 import { keyPast, type KeyPast } from "../replicas/key-history.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { firstOfLab } from "../../../../trace/cluster.ts";
 import { flowOf, type RequestFlow } from "../flow.ts";
 import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
-import { eventsOfKey, eventsOfRequest, holdingsOf } from "../../../../trace/subjects.ts";
+import { eventsOfKey, eventsOfRequest, holdingsOf } from "../../../../trace/search/subjects.ts";
 import { OutlineFold } from "../../../../trace/outline/fold.ts";
-import { isReply } from "../../../../trace/requests.ts";
+import { isReply } from "../../../../trace/clients/requests.ts";
 import { copiesIn, reportOf } from "../replicas/reports.ts";
 import { detailOf, fieldOf } from "../../../../events/typed.ts";
 

@@ -6,9 +6,9 @@ import { type Draft, inOrder, type Inquiry, is } from "../../../../explain/expla
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
-import { holderOf } from "../../../../trace/holdings.ts";
-import { isReply } from "../../../../trace/requests.ts";
-import { eventsOfKey, eventsOfRequest } from "../../../../trace/subjects.ts";
+import { holderOf } from "../../../../trace/keys/holdings.ts";
+import { isReply } from "../../../../trace/clients/requests.ts";
+import { eventsOfKey, eventsOfRequest } from "../../../../trace/search/subjects.ts";
 import { detailOf, isLab } from "../../../../events/typed.ts";
 import { flowOf } from "../flow.ts";
 import { copiesIn, reportOf } from "../replicas/reports.ts";

@@ -4,11 +4,11 @@
  */
 import type { Key } from "../../../../ids.ts";
 import { listed } from "../../../../text/listed.ts";
-import type { Write } from "../../../../trace/versions.ts";
+import type { Write } from "../../../../trace/keys/versions.ts";
 import { isSeen } from "../replicas/contexts.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
-import { eventsOfRequest } from "../../../../trace/subjects.ts";
-import { describeVersion } from "../../../../trace/describe-version.ts";
+import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
+import { describeVersion } from "../../../../trace/keys/describe-version.ts";
 import { type Draft, inOrder, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { isJoined } from "../../../../trace/cluster.ts";
 import { keyStoryOf, type Read } from "./key-story.ts";

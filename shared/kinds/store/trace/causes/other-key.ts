@@ -3,7 +3,7 @@ import type { Key } from "../../../../ids.ts";
 import { inOrder, type Inquiry, is } from "../../../../explain/explanation.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
-import { eventsOfKey } from "../../../../trace/subjects.ts";
+import { eventsOfKey } from "../../../../trace/search/subjects.ts";
 import { strongVersions } from "../raft/versions.ts";
 
 /** Empty unless the other key had been written before the reply. */

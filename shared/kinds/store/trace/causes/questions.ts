@@ -2,12 +2,12 @@
 import type { Key } from "../../../../ids.ts";
 import { type Draft, type Inquiry, is } from "../../../../explain/explanation.ts";
 import type { Question } from "../../../../explain/causes/question.ts";
-import { describeVersion } from "../../../../trace/describe-version.ts";
+import { describeVersion } from "../../../../trace/keys/describe-version.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
-import { isRestated } from "../../../../trace/present.ts";
-import { beginsStrong, isReply, isRequest, requestOf } from "../../../../trace/requests.ts";
-import { eventsOfRequest } from "../../../../trace/subjects.ts";
+import { isRestated } from "../../../../trace/state/present.ts";
+import { beginsStrong, isReply, isRequest, requestOf } from "../../../../trace/clients/requests.ts";
+import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
 import { pairsOf, proofOf } from "../conflict.ts";
 import { flowOf } from "../flow.ts";
 import { describeAmnesia, describeConflict } from "./describe-conflict.ts";
@@ -27,7 +27,7 @@ import { explainWrite } from "./write.ts";
 import { interruptionOf } from "../../../../explain/causes/unanswered.ts";
 import { claiming, remark } from "../../../../explain/claims/sentence.ts";
 import { detailOf, fieldOf, typed } from "../../../../events/typed.ts";
-import { stampsCompared } from "../../../../trace/write-stamps.ts";
+import { stampsCompared } from "../../../../trace/keys/write-stamps.ts";
 
 /** Names what an event finds, so that what several nodes report is listed once. Null when it finds nothing new. */
 export function findingOf(inquiry: Inquiry, event: RecordedEvent): string | null {

@@ -5,8 +5,8 @@
 import { listed } from "../../../../text/listed.ts";
 import { duration } from "../../../../text/time.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
-import { eventsOfRequest } from "../../../../trace/subjects.ts";
-import { describeVersion } from "../../../../trace/describe-version.ts";
+import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
+import { describeVersion } from "../../../../trace/keys/describe-version.ts";
 import { type Draft, inOrder, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { claimedCause } from "../../../../explain/causes/cause.ts";
 import { avoidanceOf } from "./absence.ts";

@@ -5,7 +5,7 @@ import { lowerBound } from "../../../../trace/event-log.ts";
 import { type StrongFlow, strongFlowOf } from "../raft/flow.ts";
 import { formatIndex, indexIn, numberIn } from "../raft/state.ts";
 import { type StrongVersion, strongVersions } from "../raft/versions.ts";
-import { eventsOfKey, eventsOfRequest } from "../../../../trace/subjects.ts";
+import { eventsOfKey, eventsOfRequest } from "../../../../trace/search/subjects.ts";
 import { nodeList } from "../../../../explain/causes/cause.ts";
 import { distinct, type Draft, inOrder, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { obstacleOn, obstacleSentences } from "../../../../explain/causes/undelivered.ts";

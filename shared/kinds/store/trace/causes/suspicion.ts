@@ -13,7 +13,7 @@ import {
   silenceOf,
 } from "../../../../explain/causes/undelivered.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
-import { isRestated } from "../../../../trace/present.ts";
+import { isRestated } from "../../../../trace/state/present.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
 import { claiming, remark, type Sentence } from "../../../../explain/claims/sentence.ts";
 import { detailOf, fieldOf } from "../../../../events/typed.ts";

@@ -16,7 +16,7 @@ import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts"
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { detailOf } from "../../../../events/typed.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
-import { eventsOfKey, eventsOfRequest } from "../../../../trace/subjects.ts";
+import { eventsOfKey, eventsOfRequest } from "../../../../trace/search/subjects.ts";
 import type { Leg, RequestFlow } from "../flow.ts";
 import { avoidanceOf, lastOutageOf, unreadinessOf } from "./absence.ts";
 import { keptByHand } from "../../../../explain/causes/by-hand.ts";

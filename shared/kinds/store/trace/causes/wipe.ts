@@ -7,7 +7,7 @@ import { listed } from "../../../../text/listed.ts";
 import { counted, truncated } from "../../../../text/phrases.ts";
 import { duration } from "../../../../text/time.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
-import { holderOf } from "../../../../trace/holdings.ts";
+import { holderOf } from "../../../../trace/keys/holdings.ts";
 import { outlineOf } from "../../../../trace/outline/outline.ts";
 import { isLocal } from "../../../../events/typed.ts";
 import { describeCarrier } from "../replicas/carriers.ts";

@@ -6,7 +6,7 @@ import type { Claim } from "../../../../explain/claims/claim.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
-import { eventsOfRequest } from "../../../../trace/subjects.ts";
+import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
 import { detailOf } from "../../../../events/typed.ts";
 import type { RequestFlow } from "../flow.ts";
 import { avoidanceOf } from "./absence.ts";

@@ -10,7 +10,7 @@ import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
-import { eventsOfRequest, exchangeEvents } from "../../../../trace/subjects.ts";
+import { eventsOfRequest, exchangeEvents } from "../../../../trace/search/subjects.ts";
 import { type Change, type StoredDots, type Ledger, ledgerOf } from "../replicas/ledger.ts";
 import { isOwnedBy, type Pair, type LeafPosition, type Placement, type Range } from "./placement.ts";
 import { detailOf } from "../../../../events/typed.ts";

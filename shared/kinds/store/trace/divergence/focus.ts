@@ -9,9 +9,9 @@ import type { Key, TimeMs } from "../../../../ids.ts";
 import { texts } from "../../../../events/detail.ts";
 import { type MerkleExchange, exchangesAt, foundIn, type ExchangeMessage } from "../exchange.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
-import type { SessionModel } from "../../../../trace/model.ts";
+import type { SessionModel } from "../../../../trace/state/model.ts";
 import { type Difference, type PairDiff, Survey, surveyAt } from "./differences.ts";
-import { justBefore } from "../../../../trace/subject.ts";
+import { justBefore } from "../../../../trace/search/subject.ts";
 import { type Change, ledgerOf } from "../replicas/ledger.ts";
 import {
   isOwnedBy,

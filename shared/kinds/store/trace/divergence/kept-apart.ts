@@ -5,7 +5,7 @@
  */
 import type { Key, NodeId } from "../../../../ids.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
-import { faultIntervals } from "../../../../trace/fault-intervals.ts";
+import { faultIntervals } from "../../../../trace/faults/intervals.ts";
 
 export const keptApartName = "keep the difference";
 

@@ -4,9 +4,9 @@
  */
 import type { TimeMs } from "../../../../ids.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
-import type { Carrier } from "../../../../trace/versions.ts";
+import type { Carrier } from "../../../../trace/keys/versions.ts";
 import { type PairDiff, Survey, surveyAt } from "./differences.ts";
-import { justBefore } from "../../../../trace/subject.ts";
+import { justBefore } from "../../../../trace/search/subject.ts";
 import { type Change, ledgerOf } from "../replicas/ledger.ts";
 import { isOwnedBy, type Pair } from "./placement.ts";
 

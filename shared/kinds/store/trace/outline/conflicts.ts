@@ -3,7 +3,7 @@ import type { RecordedEvent } from "../../../../events/event.ts";
 import { type Copies, keysMax } from "../../../../trace/outline/copies.ts";
 import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";
 import { rowOf } from "../../../../trace/outline/rows.ts";
-import { isRestated } from "../../../../trace/present.ts";
+import { isRestated } from "../../../../trace/state/present.ts";
 import { detailOf, fieldOf } from "../../../../events/typed.ts";
 
 /** So many conflicts of a key are remembered. */

@@ -6,7 +6,7 @@ import type { TimeMs } from "../../../../ids.ts";
 import { labLane, type RecordedEvent } from "../../../../events/event.ts";
 import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";
 import { rowOf } from "../../../../trace/outline/rows.ts";
-import { isRestated } from "../../../../trace/present.ts";
+import { isRestated } from "../../../../trace/state/present.ts";
 import { detailOf } from "../../../../events/typed.ts";
 
 interface Office {

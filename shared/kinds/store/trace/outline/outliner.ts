@@ -4,7 +4,7 @@ import type { RecordedEvent } from "../../../../events/event.ts";
 import { Copies } from "../../../../trace/outline/copies.ts";
 import type { Outliner } from "../../../../trace/outline/kind.ts";
 import { plainOutliner } from "../../../../trace/outline/plain.ts";
-import { keyOutcome, keyTitle } from "../../../../trace/key-requests.ts";
+import { keyOutcome, keyTitle } from "../../../../trace/keys/requests.ts";
 import { detailOf } from "../../../../events/typed.ts";
 import { keptApartName } from "../divergence/kept-apart.ts";
 import { reportingEvents } from "../replicas/reports.ts";

@@ -6,7 +6,7 @@
 import type { Key, TimeMs } from "../../../../ids.ts";
 import { plural } from "../../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
-import { nodesLabel } from "../../../../trace/fault-labels.ts";
+import { nodesLabel } from "../../../../trace/faults/labels.ts";
 import { type Copies, keysMax } from "../../../../trace/outline/copies.ts";
 import type { Table } from "../../../../trace/outline/journal.ts";
 import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";

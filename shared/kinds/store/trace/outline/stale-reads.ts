@@ -2,7 +2,7 @@
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { type Copies, isAmong, type KeyState, type Write } from "../../../../trace/outline/copies.ts";
 import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";
-import { isStrongAsked, valueAsked, valuesRead } from "../../../../trace/key-requests.ts";
+import { isStrongAsked, valueAsked, valuesRead } from "../../../../trace/keys/requests.ts";
 import { fieldOf } from "../../../../events/typed.ts";
 
 interface Read {

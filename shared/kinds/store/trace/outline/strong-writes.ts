@@ -1,12 +1,12 @@
 /** The losses and stale reads of strong keys. The latest acknowledged write of a key is lost when no log has its entry. */
 import type { RecordedEvent } from "../../../../events/event.ts";
-import { holderOf } from "../../../../trace/holdings.ts";
+import { holderOf } from "../../../../trace/keys/holdings.ts";
 import { keysMax } from "../../../../trace/outline/copies.ts";
 import type { Cell, Table } from "../../../../trace/outline/journal.ts";
 import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";
 import { keyValues, RegisterReads } from "../../../../trace/outline/register-reads.ts";
 import { Sight } from "../../../../trace/outline/sight.ts";
-import { isStrongAsked } from "../../../../trace/key-requests.ts";
+import { isStrongAsked } from "../../../../trace/keys/requests.ts";
 import { type DetailOf, detailOf, typed } from "../../../../events/typed.ts";
 
 interface Log {

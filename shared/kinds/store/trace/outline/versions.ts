@@ -8,7 +8,7 @@ import { nodeOf } from "../../../../clock/dotted.ts";
 import type { TimeMs } from "../../../../ids.ts";
 import { none } from "../../../../lists.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
-import { holderOf } from "../../../../trace/holdings.ts";
+import { holderOf } from "../../../../trace/keys/holdings.ts";
 import {
   type Copies,
   holding,

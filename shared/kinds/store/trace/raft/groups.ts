@@ -1,6 +1,6 @@
 /** The Raft groups at one moment, as only the lab can see them: with all members at once. */
-import type { SessionModel } from "../../../../trace/model.ts";
-import { isDown } from "../../../../trace/processes.ts";
+import type { SessionModel } from "../../../../trace/state/model.ts";
+import { isDown } from "../../../../trace/faults/processes.ts";
 import type { RaftConfiguration, RaftMember, RaftState } from "./state.ts";
 
 export interface RaftGroup {

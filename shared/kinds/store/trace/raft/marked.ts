@@ -1,11 +1,11 @@
 /** The entries of the Raft logs that a subject is about: those of its write, or else of its key's newest version. */
 import type { TimeMs } from "../../../../ids.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
-import { conditionOf } from "../../../../trace/key-requests.ts";
-import { isRequest } from "../../../../trace/requests.ts";
+import { conditionOf } from "../../../../trace/keys/requests.ts";
+import { isRequest } from "../../../../trace/clients/requests.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
-import type { Subject } from "../../../../trace/subject.ts";
-import { eventsOfRequest } from "../../../../trace/subjects.ts";
+import type { Subject } from "../../../../trace/search/subject.ts";
+import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
 import { detailOf } from "../../../../events/typed.ts";
 import { type RaftMember, termAt } from "./state.ts";
 import { strongVersions } from "./versions.ts";

@@ -3,8 +3,8 @@ import type { NodeId, TimeMs } from "../../../../ids.ts";
 import { memoise } from "../../../../memoise.ts";
 import { labLane, type RecordedEvent } from "../../../../events/event.ts";
 import { Following, type EventLog, insertSorted, timeOrder } from "../../../../trace/event-log.ts";
-import { holderOf } from "../../../../trace/holdings.ts";
-import { isDown, turnOf } from "../../../../trace/processes.ts";
+import { holderOf } from "../../../../trace/keys/holdings.ts";
+import { isDown, turnOf } from "../../../../trace/faults/processes.ts";
 import { numberIn, type RaftRole, roleIn } from "./state.ts";
 
 interface RoleSpan {

@@ -1,5 +1,5 @@
 /** The ways by which a version reaches a replica, in words. */
-import type { Carrier } from "../../../../trace/versions.ts";
+import type { Carrier } from "../../../../trace/keys/versions.ts";
 
 const carriers: Readonly<Record<Carrier, readonly [one: string, many: string]>> = {
   hint: ["a hint", "hints"],

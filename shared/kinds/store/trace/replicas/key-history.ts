@@ -9,9 +9,9 @@ import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
 import { none } from "../../../../lists.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { type EventLog, lowerBound, naturalOrder, timeOrder } from "../../../../trace/event-log.ts";
-import { reportedContext, reportedValues } from "../../../../trace/holdings.ts";
+import { reportedContext, reportedValues } from "../../../../trace/keys/holdings.ts";
 import { firstOfLab } from "../../../../trace/cluster.ts";
-import { holdingsOf, eventsOfKey, inTime } from "../../../../trace/subjects.ts";
+import { holdingsOf, eventsOfKey, inTime } from "../../../../trace/search/subjects.ts";
 import {
   copiesOf,
   type Content,
@@ -22,7 +22,7 @@ import {
   type Stored,
   type Write,
   writeOf,
-} from "../../../../trace/versions.ts";
+} from "../../../../trace/keys/versions.ts";
 import { detailOf, isLocal } from "../../../../events/typed.ts";
 import { type Context, type Holding, isSeen, merged, noContext, partsOf, seenOf } from "./contexts.ts";
 import { inferHandover, inferStored } from "./old-recordings.ts";

@@ -21,11 +21,11 @@ import {
   lowerBound,
   timeOrder,
 } from "../../../../trace/event-log.ts";
-import { holderOf, isEmptying } from "../../../../trace/holdings.ts";
-import { packedIn } from "../../../../trace/state.ts";
-import { justBefore } from "../../../../trace/subject.ts";
+import { holderOf, isEmptying } from "../../../../trace/keys/holdings.ts";
+import { packedIn } from "../../../../trace/state/state.ts";
+import { justBefore } from "../../../../trace/search/subject.ts";
 import { detailOf, fieldOf } from "../../../../events/typed.ts";
-import type { Carrier } from "../../../../trace/versions.ts";
+import type { Carrier } from "../../../../trace/keys/versions.ts";
 import { dottedCopiesAt } from "./key-history.ts";
 import { inferReason } from "./old-recordings.ts";
 import { ownCopyIn, type Reason, type Report, reportOf } from "./reports.ts";

@@ -9,7 +9,7 @@ import type { Key, NodeId } from "../../../../ids.ts";
 import { none } from "../../../../lists.ts";
 import { oncePer } from "../../../../memoise.ts";
 import { labLane, type RecordedEvent } from "../../../../events/event.ts";
-import { holderOf, isEmptying } from "../../../../trace/holdings.ts";
+import { holderOf, isEmptying } from "../../../../trace/keys/holdings.ts";
 import type { StoreReason } from "../../../../events/names.ts";
 import { type DetailOf, detailOf, typed } from "../../../../events/typed.ts";
 

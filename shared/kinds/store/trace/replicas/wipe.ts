@@ -2,8 +2,8 @@
 import type { Key, TimeMs } from "../../../../ids.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { type EventLog, naturalOrder, timeOrder } from "../../../../trace/event-log.ts";
-import { holderOf } from "../../../../trace/holdings.ts";
-import { justBefore } from "../../../../trace/subject.ts";
+import { holderOf } from "../../../../trace/keys/holdings.ts";
+import { justBefore } from "../../../../trace/search/subject.ts";
 import { isLab } from "../../../../events/typed.ts";
 import { type Change, ledgerOf } from "./ledger.ts";
 

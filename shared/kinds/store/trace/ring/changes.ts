@@ -10,7 +10,7 @@ import type { Mutable } from "../../../../mutable.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { listOf } from "../../../../trace/event-list.ts";
 import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
-import type { SessionModel } from "../../../../trace/model.ts";
+import type { SessionModel } from "../../../../trace/state/model.ts";
 import { detailOf, isLab, isLocal } from "../../../../events/typed.ts";
 import type { MemberChange } from "../../ring/change.ts";
 import { refillAfter, ringNodes } from "../owners.ts";

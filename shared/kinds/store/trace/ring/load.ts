@@ -3,7 +3,7 @@ import type { NodeId, RequestId, TimeMs } from "../../../../ids.ts";
 import { oncePer } from "../../../../memoise.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { type EventLog, Following, insertSorted, lowerBound } from "../../../../trace/event-log.ts";
-import type { SessionModel } from "../../../../trace/model.ts";
+import type { SessionModel } from "../../../../trace/state/model.ts";
 import { detailOf } from "../../../../events/typed.ts";
 import { Ring } from "../../ring/ring.ts";
 import { ledgerOf } from "../replicas/ledger.ts";

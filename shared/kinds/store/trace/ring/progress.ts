@@ -6,8 +6,8 @@
  */
 import type { Key, NodeId } from "../../../../ids.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
-import type { SessionModel } from "../../../../trace/model.ts";
-import { justBefore } from "../../../../trace/subject.ts";
+import type { SessionModel } from "../../../../trace/state/model.ts";
+import { justBefore } from "../../../../trace/search/subject.ts";
 import type { ChangedRing } from "../../ring/change.ts";
 import { Ring } from "../../ring/ring.ts";
 import { ledgerOf, type StoredDots } from "../replicas/ledger.ts";

@@ -1,6 +1,6 @@
 /** A join or leave in words, for the window and for exports. */
 import { counted, withCommas } from "../../../../text/phrases.ts";
-import { nodesLabel } from "../../../../trace/fault-labels.ts";
+import { nodesLabel } from "../../../../trace/faults/labels.ts";
 import type { ChangedRing } from "../../ring/change.ts";
 import { type KeyStage, type Progress, tallyOf } from "./progress.ts";
 

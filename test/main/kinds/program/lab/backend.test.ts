@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { asNodeId } from "../../../../../shared/ids.ts";
 import { EventLog } from "../../../../../shared/trace/event-log.ts";
-import { sentenceOf } from "../../../../../shared/trace/sentences.ts";
+import { sentenceOf } from "../../../../../shared/trace/words/sentences.ts";
 import { eventually } from "../../../../eventually.ts";
 import { flawsOf, ProgramCluster } from "./cluster.ts";
 import { sharedSetup } from "../../../../shared-setup.ts";

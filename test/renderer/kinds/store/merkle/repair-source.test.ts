@@ -3,7 +3,7 @@ import { arrowHeads, comparedIn } from "../../../../../renderer/kinds/store/merk
 import { asKey } from "../../../../../shared/ids.ts";
 import { dottedCopiesAt } from "../../../../../shared/kinds/store/trace/replicas/key-history.ts";
 import { focusAt } from "../../../../../shared/kinds/store/trace/divergence/focus.ts";
-import { modelAt } from "../../../../../shared/trace/model.ts";
+import { modelAt } from "../../../../../shared/trace/state/model.ts";
 import { DrivenLab } from "../../../../shared/simulation/lab/driven-lab.ts";
 import { recorded } from "../../../../shared/trace/events.ts";
 

@@ -14,7 +14,7 @@ import {
 import { type Focus, focusAt } from "../../../../../shared/kinds/store/trace/divergence/focus.ts";
 import { asKey, asNodeId } from "../../../../../shared/ids.ts";
 import { exchangesAt } from "../../../../../shared/kinds/store/trace/exchange.ts";
-import { modelAt } from "../../../../../shared/trace/model.ts";
+import { modelAt } from "../../../../../shared/trace/state/model.ts";
 import { onlyComparisons, pair, Watched } from "../../../../shared/kinds/store/trace/divergence/watched.ts";
 
 const nodes = ["A", "B", "C"];

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { factsOf } from "../../../../../renderer/cluster/node-facts.ts";
 import { describeGroup } from "../../../../../renderer/kinds/store/raft/describe.ts";
-import { modelAt } from "../../../../../shared/trace/model.ts";
+import { modelAt } from "../../../../../shared/trace/state/model.ts";
 import { groupsOf } from "../../../../../shared/kinds/store/trace/raft/groups.ts";
 import { Watched } from "../../../../shared/kinds/store/trace/divergence/watched.ts";
 

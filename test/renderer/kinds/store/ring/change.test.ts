@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { changeAt, nextName } from "../../../../../renderer/kinds/store/ring/change.ts";
 import { changesUntil } from "../../../../../shared/kinds/store/trace/ring/changes.ts";
 import { type Detail, labLane } from "../../../../../shared/events/event.ts";
-import { modelAt } from "../../../../../shared/trace/model.ts";
+import { modelAt } from "../../../../../shared/trace/state/model.ts";
 import { recorded, TraceBuilder } from "../../../../shared/trace/events.ts";
 
 describe("the join or leave that the ring shows", () => {

@@ -10,8 +10,8 @@ import {
   guessesOf,
   isUnanswered,
   writtenAt,
-} from "../../../../../shared/trace/imported.ts";
-import { isOfRequest } from "../../../../../shared/trace/matcher.ts";
+} from "../../../../../shared/trace/imported/imported.ts";
+import { isOfRequest } from "../../../../../shared/trace/search/matcher.ts";
 import { recorded } from "../../../trace/events.ts";
 import {
   arrowsOf,

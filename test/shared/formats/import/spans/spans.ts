@@ -4,7 +4,7 @@ import { type Execution, executionOf } from "../../../../../shared/formats/impor
 import { draftsOfSpans } from "../../../../../shared/formats/import/spans/drafts.ts";
 import type { Span } from "../../../../../shared/formats/import/spans/span.ts";
 import type { Detail, TraceEvent } from "../../../../../shared/events/event.ts";
-import { guessedMessage } from "../../../../../shared/trace/imported.ts";
+import { guessedMessage } from "../../../../../shared/trace/imported/imported.ts";
 import { recorded } from "../../../trace/events.ts";
 
 export const epoch = 1_735_732_800_000;

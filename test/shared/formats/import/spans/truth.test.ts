@@ -8,7 +8,7 @@ import {
   guessedOrder,
   isUnanswered,
   spanDetail,
-} from "../../../../../shared/trace/imported.ts";
+} from "../../../../../shared/trace/imported/imported.ts";
 import { recorded } from "../../../trace/events.ts";
 import { type Conditions, Execution } from "./executions.ts";
 import { arrowsOf, imported, named } from "./spans.ts";

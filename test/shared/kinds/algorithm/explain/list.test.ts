@@ -1,7 +1,7 @@
 /** The list of a failed run has the step in which the bug fires, and marks only what the property needs. */
 import { describe, expect, it } from "vitest";
 import { failuresIn } from "../../../../../shared/explain/failure.ts";
-import { sentenceOf } from "../../../../../shared/trace/sentences.ts";
+import { sentenceOf } from "../../../../../shared/trace/words/sentences.ts";
 import { drawn, storyOfKeys, textsIn } from "../../../pictures/story/draw-story.ts";
 import { act, played, waits } from "../trace/runs.ts";
 import { sweepOver } from "../../../../sweep.ts";

@@ -4,10 +4,10 @@ import { asNodeId } from "../../../../../shared/ids.ts";
 import { fieldsBetween, nodeAt } from "../../../../../shared/kinds/algorithm/trace/states.ts";
 import { heldIn, violationsIn } from "../../../../../shared/kinds/algorithm/trace/verdicts.ts";
 import { EventLog } from "../../../../../shared/trace/event-log.ts";
-import { traceOf } from "../../../../../shared/trace/imported.ts";
-import { Keyframes } from "../../../../../shared/trace/keyframes.ts";
-import { modelAt } from "../../../../../shared/trace/model.ts";
-import { sentenceOf } from "../../../../../shared/trace/sentences.ts";
+import { traceOf } from "../../../../../shared/trace/imported/imported.ts";
+import { Keyframes } from "../../../../../shared/trace/state/keyframes.ts";
+import { modelAt } from "../../../../../shared/trace/state/model.ts";
+import { sentenceOf } from "../../../../../shared/trace/words/sentences.ts";
 import { act, played, waits } from "./runs.ts";
 
 const [A, B] = [asNodeId("A"), asNodeId("B")];

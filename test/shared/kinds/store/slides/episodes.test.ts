@@ -6,7 +6,7 @@ import { episodeDeck } from "../../../../../shared/pictures/handouts/episodes/de
 import { pagesOf } from "../../../../../shared/pictures/handouts/episodes/pages.ts";
 import { episodeSource } from "../../../../../shared/pictures/part/episode.ts";
 import { storyOfPart } from "../../../../../shared/pictures/part/story.ts";
-import { Causality } from "../../../../../shared/trace/causality.ts";
+import { Causality } from "../../../../../shared/trace/order/causality.ts";
 import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { layoutFlaws, wordsOf } from "../../../improvised/episodes/check.ts";
 import { measure } from "../../../improvised/labels/measure.ts";

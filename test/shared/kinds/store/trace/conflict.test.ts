@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { asKey, type Key } from "../../../../../shared/ids.ts";
-import type { Causality } from "../../../../../shared/trace/causality.ts";
+import type { Causality } from "../../../../../shared/trace/order/causality.ts";
 import {
   type ConflictProof,
   pairsOf,

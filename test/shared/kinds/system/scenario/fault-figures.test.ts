@@ -7,7 +7,7 @@ import { evidenceOf } from "../../../../../shared/checks/evidence.ts";
 import { placedFaults } from "../../../../../shared/checks/recorded-faults.ts";
 import type { Operation } from "../../../../../shared/checks/types.ts";
 import type { RecordedEvent } from "../../../../../shared/events/event.ts";
-import { faultsIn } from "../../../../../shared/trace/fault-cases.ts";
+import { faultsIn } from "../../../../../shared/trace/faults/cases.ts";
 import { SystemRun } from "../../../pictures/story/system-run.ts";
 
 const exit = (run: SystemRun, node: string, expected = true) =>

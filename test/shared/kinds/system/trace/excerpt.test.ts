@@ -1,7 +1,7 @@
 /** The page of a long run of real servers lacks most of their bytes, and must not take that for silence. */
 import { expect, it } from "vitest";
-import { bands } from "../../../../../shared/trace/bands.ts";
-import { Causality } from "../../../../../shared/trace/causality.ts";
+import { bands } from "../../../../../shared/trace/faults/bands.ts";
+import { Causality } from "../../../../../shared/trace/order/causality.ts";
 import { Inquiry } from "../../../../../shared/explain/explanation.ts";
 import { questionsAbout } from "../../../../../shared/explain/causes/questions.ts";
 import type { RecordedEvent } from "../../../../../shared/events/event.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from "vitest";
-import { Causality } from "../../../../../shared/trace/causality.ts";
+import { Causality } from "../../../../../shared/trace/order/causality.ts";
 import { Inquiry } from "../../../../../shared/explain/explanation.ts";
 import { explainPath } from "../../../../../shared/explain/causes/path.ts";
 import { findingsOf, questionsAbout } from "../../../../../shared/explain/causes/questions.ts";
@@ -7,7 +7,7 @@ import { finish } from "../../../../../shared/work.ts";
 import type { RecordedEvent } from "../../../../../shared/events/event.ts";
 import { outlineOf } from "../../../../../shared/trace/outline/outline.ts";
 import { blindnessOf } from "../../../../../shared/trace/outside.ts";
-import { sentenceOf } from "../../../../../shared/trace/sentences.ts";
+import { sentenceOf } from "../../../../../shared/trace/words/sentences.ts";
 import { lostWrites, staleRead, SystemRun } from "../../../pictures/story/system-run.ts";
 
 const inquiryOf = ({ eventLog }: SystemRun) => new Inquiry(eventLog, new Causality(eventLog));

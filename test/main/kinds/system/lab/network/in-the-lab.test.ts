@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { asNodeId } from "../../../../../../shared/ids.ts";
 import { faultEffectsOf } from "../../../../../../shared/kinds/system/scenario/fault-figures.ts";
-import { faultsIn } from "../../../../../../shared/trace/fault-cases.ts";
+import { faultsIn } from "../../../../../../shared/trace/faults/cases.ts";
 import { eventually } from "../../../../../eventually.ts";
 import { SystemCluster } from "../cluster.ts";
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { isOwnedBy } from "../../../../../../shared/kinds/store/trace/divergence/placement.ts";
 import { asNodeId } from "../../../../../../shared/ids.ts";
 import { EventLog } from "../../../../../../shared/trace/event-log.ts";
-import { Keyframes } from "../../../../../../shared/trace/keyframes.ts";
+import { Keyframes } from "../../../../../../shared/trace/state/keyframes.ts";
 import { storm } from "../../../../simulation/storm.ts";
 import { replicaOf } from "../../../../../../shared/kinds/store/simulation/adapter.ts";
 import { sweep, sweepSeeds } from "../../../../../sweep.ts";

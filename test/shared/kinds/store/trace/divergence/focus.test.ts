@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { focusAt } from "../../../../../../shared/kinds/store/trace/divergence/focus.ts";
 import { asKey } from "../../../../../../shared/ids.ts";
-import { modelAt } from "../../../../../../shared/trace/model.ts";
+import { modelAt } from "../../../../../../shared/trace/state/model.ts";
 import { played } from "../../../../explain/causes/played.ts";
 
 it("at the cursor, a write that has reached only one replica is a difference", () => {

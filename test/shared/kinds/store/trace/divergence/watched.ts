@@ -11,7 +11,7 @@ import { asNodeId, type NodeId, type TimeMs } from "../../../../../../shared/ids
 import type { ScenarioSource } from "../../../../../../shared/scenario/schema.ts";
 import { type Detail, labLane, type TraceEvent } from "../../../../../../shared/events/event.ts";
 import { EventLog } from "../../../../../../shared/trace/event-log.ts";
-import { modelAt } from "../../../../../../shared/trace/model.ts";
+import { modelAt } from "../../../../../../shared/trace/state/model.ts";
 import { SimulatedLab } from "../../../../simulation/lab.ts";
 
 type Replication = NonNullable<NonNullable<ScenarioSource["cluster"]>["replication"]>;

@@ -4,7 +4,7 @@ import { parse } from "yaml";
 import { nativeHasher } from "../../../../../../main/scenario/native-hasher.ts";
 import { scenarioSchema } from "../../../../../../shared/scenario/schema.ts";
 import { simulate } from "../../../../../../shared/simulation/simulate.ts";
-import { sentenceOf } from "../../../../../../shared/trace/sentences.ts";
+import { sentenceOf } from "../../../../../../shared/trace/words/sentences.ts";
 import { raftLabel } from "../../../../../../shared/kinds/store/trace/raft/sentences.ts";
 import { recorded } from "../../../../trace/events.ts";
 

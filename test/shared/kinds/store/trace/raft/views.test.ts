@@ -1,12 +1,12 @@
 /** What the views derive from a trace of Raft, checked against what the nodes say in other events. */
 import { describe, expect, it } from "vitest";
 import { questionsAbout } from "../../../../../../shared/explain/causes/questions.ts";
-import { carriesDataIn } from "../../../../../../shared/trace/data-messages.ts";
+import { carriesDataIn } from "../../../../../../shared/trace/order/data-messages.ts";
 import { texts } from "../../../../../../shared/events/detail.ts";
 import type { RecordedEvent } from "../../../../../../shared/events/event.ts";
 import { EventLog } from "../../../../../../shared/trace/event-log.ts";
-import { Keyframes } from "../../../../../../shared/trace/keyframes.ts";
-import { modelAt } from "../../../../../../shared/trace/model.ts";
+import { Keyframes } from "../../../../../../shared/trace/state/keyframes.ts";
+import { modelAt } from "../../../../../../shared/trace/state/model.ts";
 import { strongFlowOf } from "../../../../../../shared/kinds/store/trace/raft/flow.ts";
 import { groupsOf } from "../../../../../../shared/kinds/store/trace/raft/groups.ts";
 import { roleSpans, startsWithLog } from "../../../../../../shared/kinds/store/trace/raft/role-spans.ts";

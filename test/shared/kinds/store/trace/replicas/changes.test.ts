@@ -9,8 +9,8 @@ import { ledgerOf } from "../../../../../../shared/kinds/store/trace/replicas/le
 import { choose } from "../../../../../../shared/pictures/story/choose.ts";
 import { knownAt, storedValues } from "../../../../../../shared/pictures/story/values.ts";
 import { EventLog } from "../../../../../../shared/trace/event-log.ts";
-import { copiesAt } from "../../../../../../shared/trace/key-copies.ts";
-import { modelAt } from "../../../../../../shared/trace/model.ts";
+import { copiesAt } from "../../../../../../shared/trace/keys/copies.ts";
+import { modelAt } from "../../../../../../shared/trace/state/model.ts";
 import { outlineOf } from "../../../../../../shared/trace/outline/outline.ts";
 import { DrivenLab } from "../../../../simulation/lab/driven-lab.ts";
 import { recorded, TraceBuilder } from "../../../../trace/events.ts";

@@ -18,7 +18,7 @@ import {
 } from "../../../../../../shared/kinds/store/trace/ring/words.ts";
 import type { FaultAction } from "../../../../../../shared/scenario/run.types.ts";
 import type { EventLog } from "../../../../../../shared/trace/event-log.ts";
-import { modelAt } from "../../../../../../shared/trace/model.ts";
+import { modelAt } from "../../../../../../shared/trace/state/model.ts";
 import { sweepSeeds } from "../../../../../sweep.ts";
 import { SimulatedLab } from "../../../../simulation/lab.ts";
 import { Watched } from "../divergence/watched.ts";

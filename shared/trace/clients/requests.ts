@@ -1,0 +1,53 @@
+/** A client's request: the events that begin and end it, and those that belong to it. */
+import type { RequestId } from "../../ids.ts";
+import { text } from "../../events/detail.ts";
+import type { RecordedEvent } from "../../events/event.ts";
+import { type EventLog, timeOrder } from "../event-log.ts";
+import { eventsOfRequest } from "../search/subjects.ts";
+import { detailOf, fieldOf } from "../../events/typed.ts";
+
+export const isRequest = ({ name, type }: RecordedEvent): boolean =>
+  type === "local" && (name === "request" || name === "raft-request");
+
+/** The request of an event. An event of Raft may serve several: then it is the first. */
+export function requestOf(event: RecordedEvent): RequestId | undefined {
+  const { request, op } = event;
+  if (request !== undefined || op !== "consensus") return request;
+  return (text(fieldOf(event, "request")) ?? fieldOf(event, "requests")?.[0]) as RequestId | undefined;
+}
+
+export const beginsStrong = (event: RecordedEvent): boolean =>
+  event.name === "raft-request" || detailOf(event, "request").consistency === "strong";
+
+export const isReply = ({ name }: RecordedEvent): boolean => name === "reply" || name === "raft-reply";
+
+export interface FlowStep {
+  readonly label: string;
+  /** A send, or a local event. */
+  readonly first: RecordedEvent;
+  /** The event that completed the step; undefined when there is none yet. */
+  readonly last: RecordedEvent | undefined;
+  /** True for an answer that came when a majority was already complete. */
+  readonly isLate?: boolean;
+}
+
+/** A request from its client to its answer. */
+export interface Flow {
+  readonly began: RecordedEvent;
+  readonly reply: RecordedEvent | undefined;
+  readonly steps: readonly FlowStep[];
+}
+
+/** One step for each message of the request. Null when the event log does not have its beginning. */
+export function messageFlowOf(eventLog: EventLog, request: RequestId): Flow | null {
+  const events = eventsOfRequest(eventLog, request);
+  const [began, reply] = [events.find(isRequest), events.find(isReply)];
+  const steps = events
+    .filter(({ type }) => type === "send")
+    .map((first): FlowStep => {
+      const [last] = eventLog.receives(first.message!);
+      const isLate = last !== undefined && reply !== undefined && timeOrder(last, reply) > 0;
+      return { label: `${first.name}, ${first.node} to ${first.peer ?? "a node"}`, first, last, isLate };
+    });
+  return began === undefined ? null : { began, reply, steps };
+}

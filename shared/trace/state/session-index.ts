@@ -1,0 +1,108 @@
+/**
+ * What the lab keeps in memory of a session, so that windows can read any part of it at once: states at intervals,
+ * where the events of each key are, the number of events over time, and the outline. For the session that is being
+ * recorded it grows with it; for a recorded one it is made when a window needs it.
+ */
+import type { Key, MessageId, NodeId } from "../../ids.ts";
+import { type Density, DensityCount } from "./density.ts";
+import { texts } from "../../events/detail.ts";
+import type { RecordedEvent } from "../../events/event.ts";
+import { changesAllKeys } from "../keys/holdings.ts";
+import { Keyframes } from "./keyframes.ts";
+import { OutlineFold } from "../outline/fold.ts";
+import type { OutlineUpdate } from "../outline/revisions.ts";
+import { fieldOf } from "../../events/typed.ts";
+
+/** Older events of a key tell nothing about its versions that newer ones do not tell. */
+const ofKeyMax = 5_000;
+/** Messages that hand over keys and may still arrive. */
+const sentMax = 1_000;
+
+export class SessionIndex {
+  readonly keyframes: Keyframes;
+  readonly #count = new DensityCount();
+  #outline: OutlineFold | undefined;
+  readonly #keys = new Map<string, number[]>();
+  /** For messages that hand over keys: the id of the send, and for each node the last one that arrived. */
+  readonly #sent = new Map<MessageId, number>();
+  readonly #arrived = new Map<NodeId, readonly number[]>();
+  /** Ids of the events that change everything a node holds. */
+  #holdings: number[] = [];
+
+  constructor(keyframes = new Keyframes()) {
+    this.keyframes = keyframes;
+  }
+
+  /** Takes events as they were recorded, in the order of ids and without gaps. */
+  take(events: readonly RecordedEvent[]): void {
+    this.keyframes.take(events);
+    if (events[0] !== undefined) (this.#outline ??= new OutlineFold(events[0])).take(events);
+    for (const event of events) {
+      this.#count.take(event);
+      if (changesAllKeys(event)) this.#holdings.push(event.id);
+      if (event.name === "HANDOVER") this.#carry(event);
+      if (event.type !== "local") continue;
+      const [{ key }, keys] = [event, fieldOf(event, "keys")];
+      if (key !== undefined) this.#add(key, event.id);
+      if (keys === undefined) continue;
+      // The keys that arrived are those that the sender held when it sent the message.
+      const message = event.name === "handover" ? (this.#arrived.get(event.node) ?? []) : [];
+      for (const each of new Set(texts(keys)))
+        if (each !== key) for (const id of [...message, event.id]) this.#add(each, id);
+    }
+  }
+
+  /** Forgets the events before the newest keyframe from which `id` can be read. Returns the first id that is left. */
+  forgetBefore(id: number): number {
+    const first = this.keyframes.forgetBefore(id);
+    const isLeft = (each: number) => each >= first;
+    for (const [key, ids] of this.#keys) this.#keys.set(key, ids.filter(isLeft));
+    this.#holdings = this.#holdings.filter(isLeft);
+    return first;
+  }
+
+  /** For a reader that has this revision, or 0. */
+  outlineSince(revision: number): OutlineUpdate {
+    return this.#outline?.read().since(revision) ?? { revision: 0, outline: null };
+  }
+
+  get density(): Density | null {
+    return this.#count.density;
+  }
+
+  /** Ids, in their order, of the newest events before `before` that tell which versions of the key a node holds. */
+  ofKey(key: Key, before: number): number[] {
+    return idsOfKey(this.#keys.get(key) ?? [], this.#holdings, before);
+  }
+
+  /** The ids from which `ofKey` chooses, so that they can be stored. */
+  get places(): {
+    readonly keys: ReadonlyMap<string, readonly number[]>;
+    readonly holdings: readonly number[];
+  } {
+    return { keys: this.#keys, holdings: this.#holdings };
+  }
+
+  #carry({ id, node, type, message }: RecordedEvent): void {
+    if (message === undefined) return;
+    if (type === "send") this.#sent.set(message, id);
+    // The network may duplicate a message, so it is remembered for a while.
+    if (this.#sent.size > sentMax) this.#sent.delete(this.#sent.keys().next().value!);
+    if (type !== "receive") return;
+    const send = this.#sent.get(message);
+    this.#arrived.set(node, send === undefined ? [] : [send, id]);
+  }
+
+  #add(key: string, id: number): void {
+    const ids = this.#keys.get(key);
+    if (ids === undefined) this.#keys.set(key, [id]);
+    else ids.push(id);
+  }
+}
+
+/** The newest events of a key before `before`, and the changes of all holdings. A key may be older than the session. */
+export function idsOfKey(ofKey: readonly number[], holdings: readonly number[], before: number): number[] {
+  const own = ofKey.filter((id) => id < before).slice(-ofKeyMax);
+  const since = holdings.filter((id) => id < before && (own.length < ofKeyMax || id >= own[0]!));
+  return [...new Set([...own, ...since])].sort((a, b) => a - b);
+}

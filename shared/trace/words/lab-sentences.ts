@@ -1,0 +1,134 @@
+/** Describes each of the lab's own events in one sentence. Those of faults have theirs in the table of faults. */
+import { faultSentence } from "../../faults/table.ts";
+import { listed } from "../../text/listed.ts";
+import { plural } from "../../text/phrases.ts";
+import { number, text } from "../../events/detail.ts";
+import type { Detail, RecordedEvent } from "../../events/event.ts";
+import { type DetailOf, fieldOf, typed } from "../../events/typed.ts";
+import { duration } from "../../text/time.ts";
+
+/** `isSimulated`: the nodes are not processes. */
+export function labSentence(event: RecordedEvent, isSimulated: boolean): string {
+  const { name, detail } = typed(event);
+  const node = fieldOf(event, "node") ?? "a node";
+  switch (name) {
+    case "cluster":
+      return `The lab ${detail.joined !== undefined ? "joined" : detail.resumed === true ? "resumed" : "started"} a cluster of ${(detail.nodes ?? []).length} nodes.`;
+    case "exited":
+      if (isSimulated) return `${node} ${detail.expected === false ? "failed" : "ended"}.`;
+      return `The process of ${node} ended${detail.signal == null ? ` with code ${detail.code ?? "unknown"}` : ` by ${detail.signal}`}${detail.expected === false ? ", which nobody had asked for" : ""}.`;
+    case "node-started":
+      return isSimulated ? `${node} runs.` : `The process of ${node} runs.`;
+    case "connected":
+      return `The lab hears ${node} from now on.`;
+    case "disconnected":
+      return `The lab lost its connection to ${node}, which may still run.`;
+    case "gap": {
+      const events = detail.events;
+      return `The recording lacks ${events == null ? "some events" : plural(events, "event")} of ${node}.`;
+    }
+    case "lease-ended":
+      return `The faults of ${node} ended by themselves, because it did not hear the lab.`;
+    case "property-broken":
+      return `A property is broken: ${detail.text ?? "the recording does not say which."}`;
+    case "property-held":
+      return `The property “${detail.name ?? "?"}” has held.`;
+    case "workload-failed":
+      return `The run has failed. ${detail.text ?? "The recording does not say why."}`;
+    case "effect":
+      return effectSentence(detail);
+    case "load":
+      return detail.running === true
+        ? `The lab started a load of ${plural(detail.opsPerSecond ?? 0, "request")} a second.`
+        : "The lab stopped the load.";
+    case "settings":
+      return settingsSentence(detail);
+    case "compare":
+      return `The lab asked ${node} to compare its keys with those of ${detail.with ?? "another node"}.`;
+    case "call":
+      return (
+        callSentence(node, detail.request) ??
+        `The lab sent ${node} the request ${JSON.stringify(detail.request ?? {})}.`
+      );
+    case "request-sent":
+      return `The lab asked ${node} to ${detail.op ?? "use"} ${detail.key ?? "a key"}.`;
+    case "request-failed":
+      return `The lab asked ${node} to ${detail.op ?? "use"} ${detail.key ?? "a key"}, and got ${detail.ms === undefined ? "an error" : "no answer"}.`;
+    case "demonstration":
+      return `The lab began to write keys of its own: ${detail.text ?? "a demonstration"}.`;
+    case "step":
+      return `Step ${detail.number ?? "?"} of the scenario: ${stepText(event.detail).replace(/\.$/, "")}.`;
+    case "pace":
+      return detail.pace === "slow"
+        ? "Slow motion begins: every message takes a third of a second or more."
+        : "Messages travel at real speed again.";
+    case "hand-mode":
+      return detail.on === true
+        ? "Delivery by hand begins: messages wait, and the nodes' timers stand still."
+        : "Delivery by hand ends: messages and timers go by themselves again.";
+    case "hand-choice":
+      return choiceSentence(detail);
+    case "hand-all":
+      return "The lab began to deliver all waiting messages, the oldest first.";
+    case "hand-pass":
+      return "The nodes' time begins to pass.";
+    case "hand-passed":
+      return `The nodes' time stands again after ${duration(detail.ms ?? 0)}${stopReasons[detail.until ?? "limit"]}.`;
+    case "note":
+      return detail.text ?? "A note.";
+    default:
+      return faultSentence(event, isSimulated) ?? `The lab: ${event.name}.`;
+  }
+}
+
+export const choiceVerbs = { deliver: "delivered", drop: "dropped", duplicate: "duplicated" } as const;
+
+const stopReasons = {
+  message: ", because a new message waits",
+  request: ", because a request has ended",
+  cancel: ", because it was stopped by hand",
+  limit: "",
+};
+
+function choiceSentence({
+  choice = "deliver",
+  words = "?",
+  key,
+  from = "a node",
+  to = "a node",
+}: DetailOf<"hand-choice">): string {
+  return `The message “${words}”${key === undefined ? "" : ` for key ${key}`} from ${from} to ${to} was ${choiceVerbs[choice]} by hand.`;
+}
+
+/** The requests that every algorithm takes. Null for any other. */
+function callSentence(node: string, { kind, action, sends }: Detail = {}): string | null {
+  if (kind === "act" && text(action) !== null)
+    return `The lab told ${node} to run the action “${text(action)}”.`;
+  if (kind === "crash" && number(sends) !== null)
+    return `The lab told ${node} to crash after ${plural(number(sends)!, "more message")}.`;
+  return kind === "betray" ? `The lab made ${node} a traitor.` : null;
+}
+
+function effectSentence(totals: DetailOf<"effect">): string {
+  const effects = (["blocked", "lost", "delayed"] as const).flatMap((verb) => {
+    const count = Object.values(totals[verb] ?? {}).reduce((sum, each) => sum + each, 0);
+    return count === 0 ? [] : `${verb} ${plural(count, "message")}`;
+  });
+  return `The faults in force have ${effects.length === 0 ? "touched no message" : listed(effects)} so far.`;
+}
+
+function settingsSentence(settings: DetailOf<"settings">): string {
+  const places = settings.virtualNodes;
+  const changes = [
+    ...(["n", "r", "w"] as const).flatMap((name) => {
+      const value = settings[name];
+      return value === undefined ? [] : `${name.toUpperCase()} ${value}`;
+    }),
+    ...(places === undefined ? [] : [`${plural(places, "place")} on the ring`]),
+  ];
+  return `The lab changed the settings of ${settings.node ?? "all nodes"}, from the next start on${changes.length === 0 ? "" : `: ${changes.join(", ")}`}.`;
+}
+
+/** The actions of a scenario's step. Where a note is followed by other actions, its full stop is left out. */
+export const stepText = (detail: Detail = {}): string =>
+  (fieldOf({ detail }, "words") ?? "step").replaceAll(".,", ",");

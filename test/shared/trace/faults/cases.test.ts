@@ -1,0 +1,99 @@
+import { expect, it } from "vitest";
+import { misaimedFaults } from "../../../../shared/scenario/expectations/idle-faults.ts";
+import { faultsIn, type RecordedRun } from "../../../../shared/trace/faults/cases.ts";
+import { SystemRun } from "../../pictures/story/system-run.ts";
+
+const faultsOf = ({ events }: SystemRun, more: Partial<RecordedRun> = {}) =>
+  faultsIn({ events, calls: [], ...more });
+const impactsOf = (run: SystemRun, more?: Partial<RecordedRun>) =>
+  faultsOf(run, more).map(({ impact }) => impact);
+
+it("tells a cut of unused links from one between nodes that never talk", () => {
+  const run = new SystemRun();
+  run.block("B", "C");
+  expect(impactsOf(run)).toEqual(["moot"]);
+  run.send("A", "B", "APPEND");
+  expect(faultsOf(run)).toMatchObject([{ impact: "idle", isUnused: true }]);
+  run.send("B", "C", "APPEND");
+  expect(faultsOf(run)).toMatchObject([{ impact: undefined, hits: { messages: 1, heldBytes: 50 } }]);
+});
+
+it("counts a client that dials over a cut", () => {
+  const run = new SystemRun();
+  run.send("A", "B", "APPEND");
+  const cut = run.isolate("C");
+  const reply = run.call("C", "get", null, { servedBy: "A" });
+  const call = {
+    invoked: 1,
+    returned: 2,
+    invokedAt: cut.at,
+    returnedAt: reply.at,
+    answer: { request: reply.request! },
+  };
+  expect(faultsOf(run, { calls: [call], span: { from: 0, to: Infinity } })).toMatchObject([
+    { impact: undefined, operations: 1, hits: { clientRequests: 1 } },
+  ]);
+});
+
+it("takes no set-up, replication or heartbeat for a use of an included database", () => {
+  const run = new SystemRun();
+  const [cluster] = run.events;
+  run.events[0] = { ...cluster!, detail: { ...cluster!.detail, system: { parts: [{ nodes: ["B", "C"] }] } } };
+  run.send("A", "B", "CREATE");
+  const span = { from: run.isolate("C").at, to: Infinity };
+  run.send("B", "C", "APPEND");
+  run.send("A", "B", "PING");
+  run.lab("kill", { node: "C" });
+  expect(impactsOf(run, { span })).toEqual(["idle", "idle"]);
+  run.send("A", "B", "INSERT");
+  expect(impactsOf(run, { span })).toEqual([undefined, undefined]);
+});
+
+it("calls a reset idle that ended no connection, but no cut whose traffic was left out", () => {
+  const run = new SystemRun();
+  run.local("A", "limited", { what: "messages", text: "" });
+  run.isolate("A");
+  run.lab("reset", { connections: 0 });
+  run.lab("reset", { connections: 1 });
+  expect(impactsOf(run)).toEqual([undefined, "idle", undefined]);
+});
+
+it("demands a hit of a step's fault, and not of a storm's beside it", () => {
+  const run = new SystemRun();
+  const { at } = run.lab("lose-answers", { id: 1, to: "A" });
+  run.idle(100);
+  run.lab("lose-answers", { id: 2, to: "B" });
+  const stepFaults = [{ from: at, to: at }];
+  expect(misaimedFaults(faultsOf(run, { stepFaults }))).toEqual([expect.stringContaining("answers of A")]);
+  run.loseAnswer("A", "B", "INSERT 0 1");
+  expect(misaimedFaults(faultsOf(run, { stepFaults }))).toEqual([]);
+});
+
+it("names a message rule by what it matches, so that a mistyped key shows", () => {
+  const run = new SystemRun();
+  run.lab("rule", { do: "drop", message: "REPLICATE", key: "typo" });
+  expect(faultsOf(run)).toMatchObject([{ name: "rule: drop every REPLICATE for typo" }]);
+});
+
+it.each([
+  ["rule", { do: "drop", name: "r" }, "end-rule", { name: "r" }],
+  ["disk", { node: "A", slow: 5 }, "disk", { node: "A", heal: true }],
+  ["clock", { node: "A", offset: 5, drift: 0 }, "clock", { node: "A", offset: 0, drift: 0 }],
+] as const)("lets a fault of a %s last until it is ended", (name, detail, ending, how) => {
+  const run = new SystemRun();
+  run.lab(name, detail);
+  expect(faultsOf(run)[0]!.to).toBe(Infinity);
+  run.idle(100);
+  const { at } = run.lab(ending, how);
+  expect(faultsOf(run)[0]!.to).toBe(at);
+});
+
+it("takes a lost message for a hit of the rule that matches it", () => {
+  const run = new SystemRun();
+  run.lab("rule", { do: "drop", to: "B" });
+  run.lab("rule", { do: "drop", to: "C" });
+  run.send("A", "B", "APPEND");
+  const send = run.events.find(({ type }) => type === "send")!;
+  run.events.push({ ...send, type: "lost", detail: { reason: "rule" } });
+  expect(impactsOf(run)).toEqual(["hit", undefined]);
+});
