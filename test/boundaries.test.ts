@@ -140,7 +140,7 @@ const allowed: Record<string, readonly string[]> = {
   "shared/pictures/sketch": ["shared/trace", "shared/contract"],
   "shared/pictures/slides": [
     "shared/pictures/drawing",
-    "shared/checks/event-refs.ts",
+    "shared/checks/recorded/event-refs.ts",
     "shared/checks/types.ts",
     "shared/explain",
     "shared/trace",
@@ -181,7 +181,7 @@ const allowed: Record<string, readonly string[]> = {
   ],
   "shared/formats/import": [
     "shared/trace",
-    "shared/checks/read-history.ts",
+    "shared/checks/reading/read-history.ts",
     "shared/scenario/recognise.ts",
     "shared/contract",
     "shared/pictures/sketch",

@@ -5,7 +5,7 @@ import { explainRefuted } from "../../shared/explain/causes/verdict.ts";
 import type { Checked } from "../../shared/report/history.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { EventLog } from "../../shared/trace/event-log.ts";
-import { eventAt } from "../../shared/checks/event-refs.ts";
+import { eventAt } from "../../shared/checks/recorded/event-refs.ts";
 import { readJsonFile } from "../files/json.ts";
 import { isSqlite } from "../files/text.ts";
 import { closing } from "../files/with-file.ts";

@@ -1,18 +1,18 @@
 /** `lightcone/check`: the checkers of `lightcone check`, for histories that a program has recorded. */
 import type { Rules, SequentialModel } from "../../shared/checks/own/types.ts";
 import { ownModelOf } from "../../shared/workloads/own.ts";
-import { stateBytes } from "../../shared/checks/causal-order.ts";
+import { stateBytes } from "../../shared/checks/consistency/causal-order.ts";
 import { checkModel, type ModelName } from "../../shared/checks/check-model.ts";
-import type { LineOrder } from "../../shared/checks/line-order.ts";
-import { HistoryReader } from "../../shared/checks/read-history.ts";
+import type { LineOrder } from "../../shared/checks/reading/line-order.ts";
+import { HistoryReader } from "../../shared/checks/reading/read-history.ts";
 import type { ConsistencyModel } from "../../shared/checks/transactions/consistency.ts";
 import type { History, Verdict } from "../../shared/checks/types.ts";
 import type { Value } from "../../shared/checks/value.ts";
-import { readerOf } from "../../shared/checks/entries.ts";
+import { readerOf } from "../../shared/checks/reading/entries.ts";
 import { withNotes } from "../../shared/checks/describe.ts";
 
 export type { ModelName } from "../../shared/checks/check-model.ts";
-export { HistoryError } from "../../shared/checks/history-error.ts";
+export { HistoryError } from "../../shared/checks/reading/history-error.ts";
 export type { ConsistencyModel } from "../../shared/checks/transactions/consistency.ts";
 export type { Anomaly, Evidence, History, Operation, Verdict } from "../../shared/checks/types.ts";
 export type { Value } from "../../shared/checks/value.ts";

@@ -22,7 +22,7 @@
 import { lstatSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { z } from "zod";
-import { historyToJsonLines } from "../../shared/checks/json-lines.ts";
+import { historyToJsonLines } from "../../shared/checks/reading/json-lines.ts";
 import { badInput, LabError } from "../../shared/contract/errors.ts";
 import { type Source, sourceOfRun } from "../../shared/contract/source.ts";
 import type { World } from "../../shared/contract/studio.ts";
@@ -55,7 +55,7 @@ import type { Report } from "../../shared/report/types.ts";
 import { writeReportFile } from "../transfer/report-file.ts";
 import { violationPage } from "./violation-page.ts";
 import { clientOf, dialectOf } from "../../shared/kinds/dialects.ts";
-import { placedFaults } from "../../shared/checks/recorded-faults.ts";
+import { placedFaults } from "../../shared/checks/recorded/faults.ts";
 import { historiesOf } from "../../shared/scenario/workload/history.ts";
 import type { Source as CodeSource } from "../../shared/guard/types.ts";
 

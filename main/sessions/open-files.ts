@@ -1,5 +1,5 @@
 /** Opens the session files that a person has named: by a double click, or after `lightcone lab`. */
-import { onlyHistory } from "../../shared/checks/read-history.ts";
+import { onlyHistory } from "../../shared/checks/reading/read-history.ts";
 import type { CommandParams } from "../../shared/contract/contract.ts";
 import type { LabError } from "../../shared/contract/errors.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";

@@ -6,7 +6,7 @@
 import { statSync } from "node:fs";
 import { basename } from "node:path";
 import type Database from "better-sqlite3";
-import { isHistory, onlyHistory } from "../../shared/checks/read-history.ts";
+import { isHistory, onlyHistory } from "../../shared/checks/reading/read-history.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { TransferProgress } from "../../shared/contract/transfer.ts";
 import { isNodeId } from "../../shared/ids.ts";

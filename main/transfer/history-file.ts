@@ -6,7 +6,7 @@
  */
 import { statSync } from "node:fs";
 import { basename, resolve } from "node:path";
-import { stateBytes } from "../../shared/checks/causal-order.ts";
+import { stateBytes } from "../../shared/checks/consistency/causal-order.ts";
 import { checkAnswers } from "../../shared/checks/check-answers.ts";
 import {
   checkModel,
@@ -17,12 +17,12 @@ import {
   stricterThanMaelstrom,
 } from "../../shared/checks/check-model.ts";
 import { verdictsOf, withNotes } from "../../shared/checks/describe.ts";
-import { givenValue } from "../../shared/checks/edn.ts";
+import { givenValue } from "../../shared/checks/reading/edn.ts";
 import { functionsOf, guessModel } from "../../shared/checks/guess-model.ts";
-import { type LikelyInitial, likelyInitial } from "../../shared/checks/initial.ts";
-import type { LineOrder } from "../../shared/checks/line-order.ts";
+import { type LikelyInitial, likelyInitial } from "../../shared/checks/answers/initial.ts";
+import type { LineOrder } from "../../shared/checks/reading/line-order.ts";
 import type { OwnModel } from "../../shared/checks/own/judge.ts";
-import { HistoryReader } from "../../shared/checks/read-history.ts";
+import { HistoryReader } from "../../shared/checks/reading/read-history.ts";
 import { isTransaction } from "../../shared/checks/transactions/steps.ts";
 import type { History, Limits, Verdict } from "../../shared/checks/types.ts";
 import { canonical, inShort, type Value } from "../../shared/checks/value.ts";
@@ -236,7 +236,7 @@ async function readSession(
 ): Promise<Read> {
   if (model === undefined) throw new Error("The model of a session is not guessed: name one.");
   const { SessionFile } = await import("../sessions/file.ts");
-  const { SessionHistory } = await import("../../shared/checks/session-history.ts");
+  const { SessionHistory } = await import("../../shared/checks/recorded/session-history.ts");
   const session = SessionFile.open(resolve(path), true);
   try {
     const reader = new SessionHistory(basename(path));

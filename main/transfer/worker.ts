@@ -1,6 +1,6 @@
 /** The process that carries out one export, import or check for a lab. It ends with its job, or with the lab. */
 import { setImmediate } from "node:timers/promises";
-import { givenValue } from "../../shared/checks/edn.ts";
+import { givenValue } from "../../shared/checks/reading/edn.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { historyPage } from "../../shared/report/history.ts";
 import { checkSession } from "../sessions/check.ts";

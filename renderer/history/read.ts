@@ -1,5 +1,5 @@
 /** Reads the two files of a check: the beginning of a history, and its report. It is loaded on demand. */
-import { isHistory } from "../../shared/checks/read-history.ts";
+import { isHistory } from "../../shared/checks/reading/read-history.ts";
 import { reportBlock, type ReportPage } from "../../shared/report/types.ts";
 import { fromBase64, roughTextOf } from "../base/bytes.ts";
 

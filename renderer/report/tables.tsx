@@ -1,6 +1,6 @@
 /** The tables of a report: its evidence, its latencies and its errors. */
 import type { ReactNode } from "react";
-import { describeError } from "../../shared/checks/error-counts.ts";
+import { describeError } from "../../shared/checks/evidence/error-counts.ts";
 import { labelled, msText } from "../../shared/report/timing.ts";
 import type { Report, Timing } from "../../shared/report/types.ts";
 import { capitalised } from "../../shared/text/phrases.ts";

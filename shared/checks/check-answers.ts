@@ -1,10 +1,10 @@
 /** Checks whether a model explains every answer of a history. ./check-model.ts also asks whether that proves anything. */
 import { plural } from "../text/phrases.ts";
-import { comparedWithRequests } from "./compare-answers.ts";
-import { oneWritePerToken, refuseSharedTokens } from "./attempts.ts";
-import { type Converted, isConditional, withConditionsAsCas } from "./conditions.ts";
+import { comparedWithRequests } from "./answers/compare-answers.ts";
+import { oneWritePerToken, refuseSharedTokens } from "./answers/attempts.ts";
+import { type Converted, isConditional, withConditionsAsCas } from "./answers/conditions.ts";
 import { did, verdictsOf, withNotes } from "./describe.ts";
-import { asRecorded, errorsAsReads } from "./errors.ts";
+import { asRecorded, errorsAsReads } from "./answers/errors.ts";
 import { type ModelName, models } from "./model-table.ts";
 import type { History, Limits, ModelOptions, Operation, Verdict } from "./types.ts";
 import type { Value } from "./value.ts";

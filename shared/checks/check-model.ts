@@ -5,10 +5,10 @@
  * could have made the missing reads. Nobody can add reads to a stored history, so there the gaps are warnings.
  */
 import { checkAnswers } from "./check-answers.ts";
-import { comparedWithRequests } from "./compare-answers.ts";
+import { comparedWithRequests } from "./answers/compare-answers.ts";
 import { withNotes } from "./describe.ts";
-import { errorsAsReads } from "./errors.ts";
-import { evidenceOf } from "./evidence.ts";
+import { errorsAsReads } from "./answers/errors.ts";
+import { evidenceOf } from "./evidence/evidence.ts";
 import { hasAnsweredRead } from "./evidence/missing.ts";
 import type { Circumstances } from "./evidence/types.ts";
 import { type ModelName, models } from "./model-table.ts";

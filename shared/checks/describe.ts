@@ -1,11 +1,11 @@
 /** Words for operations and verdicts, the same in every checker. */
 import { formatRequest, type Format, formatRead } from "../trace/clients/operation-words.ts";
-import { asRecorded, errorName, noSuchKey, preconditionFailed } from "./errors.ts";
+import { asRecorded, errorName, noSuchKey, preconditionFailed } from "./answers/errors.ts";
 import { isReading, isUpdating, takesNoValue } from "./functions.ts";
 import { placeOf } from "./models/model.ts";
 import { inShort, type Value, isMap, isSame } from "./value.ts";
 import type { Blame, EventRef, History, ModelOptions, Operation, Refutation, Verdict } from "./types.ts";
-import { nameOf } from "./edn.ts";
+import { nameOf } from "./reading/edn.ts";
 
 /** The format of a history's operations in sentences. */
 export const inProse = (value: (value: Value) => string): Format<Value> => ({

@@ -5,9 +5,9 @@
  * object: linearizability, and strict serializability for transactions. Only final reads are a sign that reads may be
  * stale. Whoever shows the verdict must say that its model is a guess.
  */
-import { bankFunctions } from "./bank.ts";
-import { isConditional } from "./conditions.ts";
-import { eventualCounterFunctions } from "./eventual-counter.ts";
+import { bankFunctions } from "./sums/bank.ts";
+import { isConditional } from "./answers/conditions.ts";
+import { eventualCounterFunctions } from "./sums/eventual-counter.ts";
 import { isRead } from "./functions.ts";
 import { kafkaFunctions } from "./kafka/check.ts";
 import type { ModelName } from "./model-table.ts";

@@ -1,16 +1,16 @@
 /** Every model that `--model` accepts, with its checker. */
-import { accessFunctions } from "./accesses.ts";
-import { bankFunctions, checkBank } from "./bank.ts";
-import { checkCausal } from "./causal.ts";
+import { accessFunctions } from "./consistency/accesses.ts";
+import { bankFunctions, checkBank } from "./sums/bank.ts";
+import { checkCausal } from "./consistency/causal.ts";
 import { checkEcho } from "./echo.ts";
-import { checkEventualCounter, eventualCounterFunctions } from "./eventual-counter.ts";
+import { checkEventualCounter, eventualCounterFunctions } from "./sums/eventual-counter.ts";
 import { checkKafka, kafkaFunctions } from "./kafka/check.ts";
 import { checkLinKv } from "./lin-kv.ts";
 import { checkLinearizable } from "./linearizability/check.ts";
 import { linearizableModels } from "./models/all.ts";
 import { type LinearizableModelName, unknownFunction } from "./models/model.ts";
-import { checkSession } from "./session.ts";
-import { checkSet } from "./set-full.ts";
+import { checkSession } from "./consistency/session.ts";
+import { checkSet } from "./sets/set-full.ts";
 import { checkTransactions } from "./transactions/check.ts";
 import { checkIsolation } from "./transactions/isolation.ts";
 import { isTransaction } from "./transactions/steps.ts";

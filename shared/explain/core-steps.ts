@@ -1,5 +1,5 @@
 /** The steps of nodes that record their own events, as those of the store and the register do. */
-import { eventAt } from "../checks/event-refs.ts";
+import { eventAt } from "../checks/recorded/event-refs.ts";
 import { suspectsOf } from "../checks/suspects.ts";
 import { readerOf } from "../kinds/readers.ts";
 import { duration } from "../text/time.ts";

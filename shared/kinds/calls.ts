@@ -1,5 +1,5 @@
 /** The reader of each kind's recorded calls. */
-import { type CallReader, plainCallReader } from "../checks/recorded-calls.ts";
+import { type CallReader, plainCallReader } from "../checks/recorded/calls.ts";
 import { type Cluster, entryFor } from "../trace/cluster.ts";
 import { systemCallReader } from "./system/recorded-calls.ts";
 

@@ -1,5 +1,5 @@
 /** Makes the report of a run, simulated or real. */
-import { refKey } from "../checks/event-refs.ts";
+import { refKey } from "../checks/recorded/event-refs.ts";
 import { evidenceRows } from "../checks/evidence/lines.ts";
 import { faultsIn, startOf } from "../trace/faults/cases.ts";
 import type { History } from "../checks/types.ts";

@@ -1,5 +1,5 @@
 /** The latencies of a history, and its errors. */
-import { countErrors, describeError } from "../checks/error-counts.ts";
+import { countErrors, describeError } from "../checks/evidence/error-counts.ts";
 import type { History } from "../checks/types.ts";
 import type { Latency, Row, Timing } from "./types.ts";
 

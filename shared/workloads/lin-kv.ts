@@ -5,7 +5,7 @@
  * write. The time to check a key grows exponentially with its unanswered writes, so each key is used only briefly. A
  * store that loses old keys therefore shows that only in the final reads.
  */
-import { writtenKeys } from "../checks/touches.ts";
+import { writtenKeys } from "../checks/evidence/touches.ts";
 import type { Invocation, Workload } from "./types.ts";
 import { keyBeside } from "./key-pool.ts";
 

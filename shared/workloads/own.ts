@@ -1,9 +1,9 @@
 /** Makes a workload of a user's definition. From here on, a run treats it like a shipped one. All of it throws Mistake. */
-import { isOfFinalClient } from "../checks/final-reads.ts";
+import { isOfFinalClient } from "../checks/evidence/final-reads.ts";
 import { recordedOf } from "../checks/own/invariants.ts";
 import { type OwnModel, ownModel } from "../checks/own/judge.ts";
 import { asJson, calling, isRecord, kindOfValue, Mistake } from "../checks/own/mistake.ts";
-import { writtenKeys } from "../checks/touches.ts";
+import { writtenKeys } from "../checks/evidence/touches.ts";
 import type { Access, History } from "../checks/types.ts";
 import { canonical } from "../checks/value.ts";
 import type { Draw } from "../draw.ts";

@@ -9,7 +9,7 @@ import { canonical, isList } from "../checks/value.ts";
 import type { Json } from "../events/event.ts";
 import { keyBeside, keyDefaults, KeyPool } from "./key-pool.ts";
 import type { Workload } from "./types.ts";
-import { keysWrittenBy } from "../checks/touches.ts";
+import { keysWrittenBy } from "../checks/evidence/touches.ts";
 
 /** The keys as the clients wrote them, since a node tells the number 1 from the text "1". */
 function writtenKeys(history: History): Json[] {

@@ -5,8 +5,8 @@
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { checkAnswers } from "../../shared/checks/check-answers.ts";
-import { evidenceOf } from "../../shared/checks/evidence.ts";
-import { HistoryReader } from "../../shared/checks/read-history.ts";
+import { evidenceOf } from "../../shared/checks/evidence/evidence.ts";
+import { HistoryReader } from "../../shared/checks/reading/read-history.ts";
 import type { History, ModelOptions } from "../../shared/checks/types.ts";
 
 export interface HistoryFile {

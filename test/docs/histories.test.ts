@@ -3,9 +3,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { checkModel, models } from "../../shared/checks/check-model.ts";
-import { givenValue } from "../../shared/checks/edn.ts";
-import { lineOrders } from "../../shared/checks/line-order.ts";
-import { HistoryReader } from "../../shared/checks/read-history.ts";
+import { givenValue } from "../../shared/checks/reading/edn.ts";
+import { lineOrders } from "../../shared/checks/reading/line-order.ts";
+import { HistoryReader } from "../../shared/checks/reading/read-history.ts";
 import { consistencyModels } from "../../shared/checks/transactions/consistency.ts";
 
 const page = readFileSync(join(import.meta.dirname, "..", "..", "docs", "histories.md"), "utf8");

@@ -1,5 +1,5 @@
 /** Which faults have tested something, and when the last of them had healed. */
-import { isWrite, keysReadBy } from "../touches.ts";
+import { isWrite, keysReadBy } from "./touches.ts";
 import type { FaultInterval, History } from "../types.ts";
 import { lowerBound } from "../../trace/event-log.ts";
 

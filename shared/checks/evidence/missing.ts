@@ -7,12 +7,12 @@
  */
 import { listed } from "../../text/listed.ts";
 import { plural } from "../../text/phrases.ts";
-import { hasSucceeded, isWrite, keysReadBy, keysWrittenBy, kindOf } from "../touches.ts";
+import { hasSucceeded, isWrite, keysReadBy, keysWrittenBy, kindOf } from "./touches.ts";
 import type { FaultInterval, History, Operation } from "../types.ts";
 import { canonical, isList, type Value } from "../value.ts";
 import { healedAt } from "./faults.ts";
 import type { Circumstances } from "./types.ts";
-import { isRetry, unluckyMax } from "../final-reads.ts";
+import { isRetry, unluckyMax } from "./final-reads.ts";
 
 /** A history as the rule sees it. */
 export interface Observed extends Circumstances {

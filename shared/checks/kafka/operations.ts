@@ -8,8 +8,8 @@
  *
  * A poll also commits its offsets. A commit of its own is `commit_offsets` with {key: offset}.
  */
-import { nameOf } from "../edn.ts";
-import { fractionOf } from "../exact.ts";
+import { nameOf } from "../reading/edn.ts";
+import { fractionOf } from "../sums/exact.ts";
 import { wrongShape } from "../models/model.ts";
 import type { Operation } from "../types.ts";
 import { isList, isMap, isNumber, type Value } from "../value.ts";

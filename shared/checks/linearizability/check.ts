@@ -8,7 +8,7 @@
  */
 import { plural } from "../../text/phrases.ts";
 import { beginningWith, type Model, type Pace } from "../models/model.ts";
-import { isWrite } from "../touches.ts";
+import { isWrite } from "../evidence/touches.ts";
 import type { History, Limits, ModelOptions, Operation, Refutation, Verdict } from "../types.ts";
 import { Budget, inTime } from "./budget.ts";
 import { readOutOfBoundsIn } from "./counter-bounds.ts";

@@ -6,7 +6,7 @@ import { prepositionOf } from "../../trace/clients/operation-words.ts";
 import { asSentence, plural } from "../../text/phrases.ts";
 import { asked, keyName } from "../describe.ts";
 import { type CompiledObject, lost, type Model, shortened, workOn } from "../models/model.ts";
-import { asRecorded } from "../errors.ts";
+import { asRecorded } from "../answers/errors.ts";
 import type { Blame, Operation, Order } from "../types.ts";
 import { listed } from "../../text/listed.ts";
 import { canonical } from "../value.ts";

@@ -1,9 +1,9 @@
 /** Makes the counter-example of a verdict that is already certain. It is short, also when the time is up. */
 import { listed } from "../../text/listed.ts";
 import { suspectsOf } from "../suspects.ts";
-import { refKey } from "../event-refs.ts";
+import { refKey } from "../recorded/event-refs.ts";
 import { answered, asked, blamed, describeAlternatives, withAlternatives } from "../describe.ts";
-import { asRecorded } from "../errors.ts";
+import { asRecorded } from "../answers/errors.ts";
 import { type Model, placeOf } from "../models/model.ts";
 import { cutShort } from "../shrink.ts";
 import type {

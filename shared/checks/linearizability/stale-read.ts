@@ -6,7 +6,7 @@
  */
 import { asSentence } from "../../text/phrases.ts";
 import { blamed, did } from "../describe.ts";
-import { asRecorded } from "../errors.ts";
+import { asRecorded } from "../answers/errors.ts";
 import { type Pace, placeOf, shortened } from "../models/model.ts";
 import { foundBy, writtenBy } from "../models/register.ts";
 import type { Operation, Refutation } from "../types.ts";

@@ -10,7 +10,7 @@
  * old value throughout.
  */
 import { listed } from "../../text/listed.ts";
-import { commonOver, type Fraction, fraction, fractionOf, valueOfFraction } from "../exact.ts";
+import { commonOver, type Fraction, fraction, fractionOf, valueOfFraction } from "../sums/exact.ts";
 import type { History, Operation } from "../types.ts";
 import { canonical, isNumber, type Numeral, type Value } from "../value.ts";
 import {

@@ -4,7 +4,7 @@
  */
 import { plural } from "../../text/phrases.ts";
 import { blamed } from "../describe.ts";
-import { nameOf } from "../edn.ts";
+import { nameOf } from "../reading/edn.ts";
 import { placeOf } from "../models/model.ts";
 import type { History, Operation, Refutation } from "../types.ts";
 import { inShort, isList, isSame, type Value } from "../value.ts";

@@ -1,7 +1,7 @@
 /** Checks the history of a session, and explains the verdict. It loads every checker, which ./verdict.ts does not need. */
 import { checkModel, models } from "../../checks/check-model.ts";
-import { eventAt } from "../../checks/event-refs.ts";
-import { SessionHistory } from "../../checks/session-history.ts";
+import { eventAt } from "../../checks/recorded/event-refs.ts";
+import { SessionHistory } from "../../checks/recorded/session-history.ts";
 import type { Limits } from "../../checks/types.ts";
 import type { Explanation, Inquiry } from "../explanation.ts";
 import { explainRefuted, explainVerdict } from "./verdict.ts";

@@ -1,5 +1,5 @@
 /** Explains the verdict of a checker, or on an expectation of a scenario, with the events that it rests on. */
-import { eventAt } from "../../checks/event-refs.ts";
+import { eventAt } from "../../checks/recorded/event-refs.ts";
 import type { History, Verdict } from "../../checks/types.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import type { Explanation, Inquiry } from "../explanation.ts";

@@ -1,9 +1,9 @@
 /** The focus of a proof: the violated key or element, its last right answer, and the operations on it since then. */
 import { asked } from "../../checks/describe.ts";
-import { nameOf } from "../../checks/edn.ts";
+import { nameOf } from "../../checks/reading/edn.ts";
 import { isReading } from "../../checks/functions.ts";
 import { suspectsOf } from "../../checks/suspects.ts";
-import { isWrite, keysReadBy } from "../../checks/touches.ts";
+import { isWrite, keysReadBy } from "../../checks/evidence/touches.ts";
 import type { CounterExample, History, Operation } from "../../checks/types.ts";
 import { isList, isMap, isSame, type Value } from "../../checks/value.ts";
 import { isEverything, type Topic } from "./source.ts";

@@ -1,9 +1,9 @@
 /** The clients' operations as steps: finds their events, and words their calls and answers in full. */
 import { formatSteps } from "../../trace/clients/operation-words.ts";
 import { answered, describeRequest, inProse } from "../../checks/describe.ts";
-import { refKey } from "../../checks/event-refs.ts";
+import { refKey } from "../../checks/recorded/event-refs.ts";
 import { isReading } from "../../checks/functions.ts";
-import { isWrite } from "../../checks/touches.ts";
+import { isWrite } from "../../checks/evidence/touches.ts";
 import type { History, Operation } from "../../checks/types.ts";
 import { isList, isSame } from "../../checks/value.ts";
 import type { EventLog } from "../../trace/event-log.ts";

@@ -12,7 +12,7 @@ import { cut } from "../../trace/words/words.ts";
 import { ClaimChecker } from "../claims/checker.ts";
 import { eventsOf } from "../claims/claim.ts";
 import { remark, type Sentence, sift } from "../claims/sentence.ts";
-import { isWrite } from "../../checks/touches.ts";
+import { isWrite } from "../../checks/evidence/touches.ts";
 import { type Focus, focusOn } from "./focus.ts";
 import { describeOperationStep, traceOperations } from "./operations.ts";
 import { faultSteps } from "./surroundings.ts";

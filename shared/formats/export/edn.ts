@@ -5,12 +5,12 @@
  *
  * Jepsen knows no tokens, so the attempts of a repeated write are one write. Faults are operations of the nemesis.
  */
-import { oneWritePerToken } from "../../checks/attempts.ts";
-import { type ConventionalLine, conventionalLines } from "../../checks/conventions.ts";
-import { isConditional } from "../../checks/conditions.ts";
-import { refKey } from "../../checks/event-refs.ts";
-import { HistoryError } from "../../checks/history-error.ts";
-import { SessionHistory } from "../../checks/session-history.ts";
+import { oneWritePerToken } from "../../checks/answers/attempts.ts";
+import { type ConventionalLine, conventionalLines } from "../../checks/reading/conventions.ts";
+import { isConditional } from "../../checks/answers/conditions.ts";
+import { refKey } from "../../checks/recorded/event-refs.ts";
+import { HistoryError } from "../../checks/reading/history-error.ts";
+import { SessionHistory } from "../../checks/recorded/session-history.ts";
 import type { History } from "../../checks/types.ts";
 import { isList, isMap, type Value } from "../../checks/value.ts";
 import type { TimeMs } from "../../ids.ts";

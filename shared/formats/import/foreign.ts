@@ -2,7 +2,7 @@
  * Names the texts that people try to import and that Lightcone does not read. Each answer follows the name of the file,
  * and says what the file is and what to do. A wrong name is worse than none, so only distinct signs count.
  */
-import { isHistory, onlyHistory } from "../../checks/read-history.ts";
+import { isHistory, onlyHistory } from "../../checks/reading/read-history.ts";
 import {
   clusterFileAdvice,
   hasScenarioEnding,

@@ -1,5 +1,5 @@
 /** Tells the format of a text by the shapes of the values in it, wherever in the text they stand. */
-import { isHistory, onlyHistory } from "../../checks/read-history.ts";
+import { isHistory, onlyHistory } from "../../checks/reading/read-history.ts";
 import { isRecord } from "../../events/detail.ts";
 import type { Detail } from "../../events/event.ts";
 import { foreignText, foreignValue } from "./foreign.ts";

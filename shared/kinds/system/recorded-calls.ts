@@ -1,5 +1,5 @@
 /** What the calls to real servers in a recorded session mean to the checkers. */
-import type { Call, CallReader, Part } from "../../checks/recorded-calls.ts";
+import type { Call, CallReader, Part } from "../../checks/recorded/calls.ts";
 import { detailOf } from "../../events/typed.ts";
 import { systemFunctions, systemMeaningOf } from "./operations.ts";
 

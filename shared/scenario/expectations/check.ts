@@ -1,7 +1,7 @@
 /** The expectation `check`, for every kind of node: the history under a model, with the evidence that the run gives. */
 import { checkModel, type ModelName } from "../../checks/check-model.ts";
 import { verdictsOf } from "../../checks/describe.ts";
-import { evidenceOf } from "../../checks/evidence.ts";
+import { evidenceOf } from "../../checks/evidence/evidence.ts";
 import type { Circumstances } from "../../checks/evidence/types.ts";
 import type { History, ModelOptions, Verdict } from "../../checks/types.ts";
 import { messageOf } from "../../text/phrases.ts";
@@ -11,13 +11,13 @@ import type { DataType } from "../../workloads/types.ts";
 import type { ExpectationResult } from "../run.types.ts";
 import { formatDuration } from "../../text/settings/phrases.ts";
 import { catchUpMs, finalReadersOf } from "../workload/final-readers.ts";
-import { placedFaults } from "../../checks/recorded-faults.ts";
+import { placedFaults } from "../../checks/recorded/faults.ts";
 import { checkedType } from "../workload/named.ts";
 import { historyFor, historyOf } from "../workload/history.ts";
 import { misaimedFaults } from "./idle-faults.ts";
 import { nameOfCall } from "./clients.ts";
 import { asResult, type Judge, perSubject, result, type Subject, withNotes } from "./subject.ts";
-import { hasSucceeded, isWrite } from "../../checks/touches.ts";
+import { hasSucceeded, isWrite } from "../../checks/evidence/touches.ts";
 import { inShort } from "../../checks/value.ts";
 import { mixTypes } from "../../workloads/mix.ts";
 

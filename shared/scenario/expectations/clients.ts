@@ -1,5 +1,5 @@
 /** Expectations about the requests of clients and their answers. */
-import { finalClientAt, retryClientAt } from "../../checks/final-reads.ts";
+import { finalClientAt, retryClientAt } from "../../checks/evidence/final-reads.ts";
 import { isRecord } from "../../events/detail.ts";
 import type { Json } from "../../events/event.ts";
 import { timeOrder } from "../../trace/event-log.ts";

@@ -1,5 +1,5 @@
 /** The data that all expectations share: the record with its indexes, and the labelled events. */
-import { eventAt } from "../../checks/event-refs.ts";
+import { eventAt } from "../../checks/recorded/event-refs.ts";
 import type { EventRef, History, Limits, Verdict } from "../../checks/types.ts";
 import { Causality } from "../../trace/order/causality.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";

@@ -8,9 +8,9 @@
  * Source: Kingsbury, Jepsen, for the final reads after the nemesis has stopped.
  */
 import { checkAnswers } from "../../checks/check-answers.ts";
-import { errorsAsReads } from "../../checks/errors.ts";
-import { finalClientAt, retryClientAt } from "../../checks/final-reads.ts";
-import { hasSucceeded, isWrite, keysReadBy, kindOf } from "../../checks/touches.ts";
+import { errorsAsReads } from "../../checks/answers/errors.ts";
+import { finalClientAt, retryClientAt } from "../../checks/evidence/final-reads.ts";
+import { hasSucceeded, isWrite, keysReadBy, kindOf } from "../../checks/evidence/touches.ts";
 import type { History, Limits, Operation, Outcome, Verdict } from "../../checks/types.ts";
 import { canonical, isList } from "../../checks/value.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";

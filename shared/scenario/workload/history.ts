@@ -1,11 +1,11 @@
 /** Converts the calls of a run to a history for the checkers. */
-import { refOf } from "../../checks/event-refs.ts";
+import { refOf } from "../../checks/recorded/event-refs.ts";
 import type { Mutable } from "../../mutable.ts";
 import { isOfClient, type RecordedEvent } from "../../events/event.ts";
 import type { History, Operation } from "../../checks/types.ts";
 import type { RunRecord } from "../run.types.ts";
-import { withFinalReads } from "../../checks/final-reads.ts";
-import { keyByKey } from "../../checks/key-by-key.ts";
+import { withFinalReads } from "../../checks/evidence/final-reads.ts";
+import { keyByKey } from "../../checks/answers/key-by-key.ts";
 import type { ModelName } from "../../checks/model-table.ts";
 import { workloadOfModel } from "../../workloads/all.ts";
 import type { DataType } from "../../workloads/types.ts";

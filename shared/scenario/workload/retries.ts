@@ -1,6 +1,6 @@
 /** Which writes the ending of a run tries again, and when a node has been asked often enough. */
-import { unluckyMax } from "../../checks/final-reads.ts";
-import { hasSucceeded } from "../../checks/touches.ts";
+import { unluckyMax } from "../../checks/evidence/final-reads.ts";
+import { hasSucceeded } from "../../checks/evidence/touches.ts";
 import type { History, Operation, Outcome } from "../../checks/types.ts";
 import type { NodeId } from "../../ids.ts";
 import type { Client } from "./client.ts";

@@ -6,7 +6,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { inProcess } from "../../command/in-process.ts";
 import { verdictOfFile } from "./file-verdict.ts";
 import { SessionFile } from "../../../main/sessions/file.ts";
-import type { LineOrder } from "../../../shared/checks/line-order.ts";
+import type { LineOrder } from "../../../shared/checks/reading/line-order.ts";
 import type { Value } from "../../../shared/checks/value.ts";
 import { asKey, asNodeId, asRequestId } from "../../../shared/ids.ts";
 import type { Detail, TraceEvent } from "../../../shared/events/event.ts";

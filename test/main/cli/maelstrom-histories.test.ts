@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { inProcess } from "../../command/in-process.ts";
 import { verdictOfFile } from "./file-verdict.ts";
-import { historyToJsonLines } from "../../../shared/checks/json-lines.ts";
+import { historyToJsonLines } from "../../../shared/checks/reading/json-lines.ts";
 import { anomalyIn } from "../../shared/checks/histories.ts";
 import { read } from "../../shared/checks/history-files.ts";
 import { workloadNames, type WorkloadName } from "../../../shared/workloads/all.ts";

@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { runScenario } from "../../../main/scenario/real-run.ts";
 import { leaveRun, realRun } from "../../../main/scenario/run-folder.ts";
 import { checkModel } from "../../../shared/checks/check-model.ts";
-import { JsonLinesReader } from "../../../shared/checks/json-lines.ts";
+import { JsonLinesReader } from "../../../shared/checks/reading/json-lines.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { codeBlocks, guideText } from "../../docs/guides/guide.ts";
 import { cliEntry } from "../../entries.ts";

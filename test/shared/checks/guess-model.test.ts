@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { checkAnswers } from "../../../shared/checks/check-answers.ts";
 import { guessModel } from "../../../shared/checks/guess-model.ts";
-import { HistoryReader, isHistory } from "../../../shared/checks/read-history.ts";
+import { HistoryReader, isHistory } from "../../../shared/checks/reading/read-history.ts";
 
 type Call = readonly [f: string, asked: unknown, answered?: unknown, more?: object];
 

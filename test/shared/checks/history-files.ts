@@ -1,7 +1,7 @@
 /** History files as text, read in pieces, and the sentences they are refused with. */
 import { expect } from "vitest";
-import { HistoryError } from "../../../shared/checks/history-error.ts";
-import { HistoryReader } from "../../../shared/checks/read-history.ts";
+import { HistoryError } from "../../../shared/checks/reading/history-error.ts";
+import { HistoryReader } from "../../../shared/checks/reading/read-history.ts";
 import type { History } from "../../../shared/checks/types.ts";
 
 export function read(text: string, file = "h.jsonl", pieceLength = text.length): History {

@@ -1,8 +1,8 @@
 /** Numbers that JavaScript would round, and values that only EDN has: read, compared and added exactly. */
 import { describe, expect, it } from "vitest";
 import { checkAnswers } from "../../../shared/checks/check-answers.ts";
-import { givenValue, parseEdn } from "../../../shared/checks/edn.ts";
-import { fractionOf, sumOf, valueOfFraction } from "../../../shared/checks/exact.ts";
+import { givenValue, parseEdn } from "../../../shared/checks/reading/edn.ts";
+import { fractionOf, sumOf, valueOfFraction } from "../../../shared/checks/sums/exact.ts";
 import { canonical, exactNumber, inShort, Numeral, parseJson } from "../../../shared/checks/value.ts";
 import { noLimits } from "./histories.ts";
 import { read } from "./history-files.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { checkModel } from "../../../shared/checks/check-model.ts";
-import { HistoryReader } from "../../../shared/checks/read-history.ts";
+import { HistoryReader } from "../../../shared/checks/reading/read-history.ts";
 import { historyPage } from "../../../shared/report/history.ts";
 
 function pageOf(...lines: string[]) {

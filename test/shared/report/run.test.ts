@@ -1,7 +1,7 @@
 /** The pages of the recorded runs of real servers. */
 import { expect, it } from "vitest";
 import { recordingOf } from "../../../main/scenario/recorded-lesson.ts";
-import { eventAt } from "../../../shared/checks/event-refs.ts";
+import { eventAt } from "../../../shared/checks/recorded/event-refs.ts";
 import { runHistory } from "../../../shared/kinds/dialects.ts";
 import { explainRun } from "../../../shared/report/explained.ts";
 import { runPage, runReport } from "../../../shared/report/run.ts";

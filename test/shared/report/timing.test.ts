@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { historyToJsonLines, JsonLinesReader } from "../../../shared/checks/json-lines.ts";
+import { historyToJsonLines, JsonLinesReader } from "../../../shared/checks/reading/json-lines.ts";
 import type { Operation } from "../../../shared/checks/types.ts";
 import { timingOf, timingRows } from "../../../shared/report/timing.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { nativeHasher } from "../../../main/scenario/native-hasher.ts";
-import { checkCausal } from "../../../shared/checks/causal.ts";
-import { checkSession } from "../../../shared/checks/session.ts";
+import { checkCausal } from "../../../shared/checks/consistency/causal.ts";
+import { checkSession } from "../../../shared/checks/consistency/session.ts";
 import { storeHistoryOf } from "../../../shared/kinds/store/scenario/client.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import type { RunRecord } from "../../../shared/scenario/run.types.ts";

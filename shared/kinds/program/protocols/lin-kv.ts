@@ -1,5 +1,5 @@
 /** The protocol of the workload lin-kv. */
-import { nameOf } from "../../../checks/edn.ts";
+import { nameOf } from "../../../checks/reading/edn.ts";
 import type { Json } from "../../../events/event.ts";
 import type { Protocol } from "../types.ts";
 import { asHarmless, call, isWellFormed, operationOf, type Rpcs } from "./rpc.ts";

@@ -2,7 +2,7 @@
  * What a program must answer, beyond what its model demands. A history of failures alone is valid for any model, and for
  * other kinds of node it is "unknown". But a program is graded, so here it is a failure, as in Maelstrom.
  */
-import { unluckyMax } from "../../../checks/final-reads.ts";
+import { unluckyMax } from "../../../checks/evidence/final-reads.ts";
 import type { History } from "../../../checks/types.ts";
 import { plural } from "../../../text/phrases.ts";
 import { countedIn } from "./figures.ts";

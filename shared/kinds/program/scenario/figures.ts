@@ -2,7 +2,7 @@
  * The figures of a run of programs, under the names that Maelstrom gives them, so that an exercise's targets can be
  * looked up. They come from the clients' history and the host's counts, which are exact also in a limited recording.
  */
-import { setStatistics } from "../../../checks/grow-only-set.ts";
+import { setStatistics } from "../../../checks/sets/grow-only-set.ts";
 import type { History, Outcome } from "../../../checks/types.ts";
 import type { MessageCounts, ProgramCounts } from "../counts.ts";
 import type { WorkloadName } from "../../../workloads/all.ts";

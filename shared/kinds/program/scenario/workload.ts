@@ -1,6 +1,6 @@
 /** The expectation `workload`: the check of the workload's model, and what Maelstrom demands of a program besides. */
 import { passesMaelstrom, stricterThanMaelstrom } from "../../../checks/check-model.ts";
-import { isRetry } from "../../../checks/final-reads.ts";
+import { isRetry } from "../../../checks/evidence/final-reads.ts";
 import type { History } from "../../../checks/types.ts";
 import { fatalIn } from "../../../trace/misbehaviour.ts";
 import { workloads } from "../../../workloads/all.ts";

@@ -7,7 +7,7 @@
  */
 import { plural } from "../../../text/phrases.ts";
 import type { TraceEvent } from "../../../events/event.ts";
-import { refOf } from "../../../checks/event-refs.ts";
+import { refOf } from "../../../checks/recorded/event-refs.ts";
 import type { Verdict } from "../../../checks/types.ts";
 import { verdictsOf } from "../../../checks/describe.ts";
 import { detailOf } from "../../../events/typed.ts";

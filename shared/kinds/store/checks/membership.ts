@@ -19,7 +19,7 @@ import { isRecord, number } from "../../../events/detail.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../../events/event.ts";
 import { EventLog } from "../../../trace/event-log.ts";
 import { changesFaults, faultIntervals, type Interval } from "../../../trace/faults/intervals.ts";
-import { refOf } from "../../../checks/event-refs.ts";
+import { refOf } from "../../../checks/recorded/event-refs.ts";
 import type { Verdict } from "../../../checks/types.ts";
 import { verdictsOf } from "../../../checks/describe.ts";
 import { detailOf, fieldOf } from "../../../events/typed.ts";

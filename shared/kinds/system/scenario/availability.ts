@@ -4,9 +4,9 @@
  * A refusal is an answer. A correct system refuses a seat that is sold, a transaction that conflicts, or a write at a
  * standby, and the lab cannot tell those from a refusal without cause. So only errors and time-outs count as failures.
  */
-import { countErrors } from "../../../checks/error-counts.ts";
-import { isRetry } from "../../../checks/final-reads.ts";
-import { isWrite, kindOf } from "../../../checks/touches.ts";
+import { countErrors } from "../../../checks/evidence/error-counts.ts";
+import { isRetry } from "../../../checks/evidence/final-reads.ts";
+import { isWrite, kindOf } from "../../../checks/evidence/touches.ts";
 import type { History, Operation } from "../../../checks/types.ts";
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";

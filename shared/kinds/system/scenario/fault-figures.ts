@@ -1,5 +1,5 @@
 /** Fault figures: sums up what the faults of a run of real servers hit, for its report and for `--json`. */
-import { isWrite } from "../../../checks/touches.ts";
+import { isWrite } from "../../../checks/evidence/touches.ts";
 import type { History } from "../../../checks/types.ts";
 import type { TimeMs } from "../../../ids.ts";
 import { roughDuration } from "../../../text/settings/phrases.ts";

@@ -1,6 +1,6 @@
 /** Warnings for an application that has passed under a load that could not show a race, or work that a kill cuts off. */
-import { isRetry } from "../../../checks/final-reads.ts";
-import { isWrite } from "../../../checks/touches.ts";
+import { isRetry } from "../../../checks/evidence/final-reads.ts";
+import { isWrite } from "../../../checks/evidence/touches.ts";
 import type { History } from "../../../checks/types.ts";
 import { isRecord, texts } from "../../../events/detail.ts";
 import { faultsIn, type RecordedRun } from "../../../trace/faults/cases.ts";

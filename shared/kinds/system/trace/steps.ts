@@ -2,7 +2,7 @@
  * The steps of real servers, for the list of a proof: statements with their answers, other messages, lost answers to
  * clients, and changes of roles. Heartbeats have none.
  */
-import { isWrite } from "../../../checks/touches.ts";
+import { isWrite } from "../../../checks/evidence/touches.ts";
 import {
   arrowOf,
   type Candidate,

@@ -1,7 +1,7 @@
 /** Proofs stay short and say the right thing, however long the history is and whenever the time is up. */
 import { describe, expect, it } from "vitest";
 import { checkAnswers } from "../../../../shared/checks/check-answers.ts";
-import { likelyInitial } from "../../../../shared/checks/initial.ts";
+import { likelyInitial } from "../../../../shared/checks/answers/initial.ts";
 import type { ModelName } from "../../../../shared/checks/model-table.ts";
 import type { ModelOptions } from "../../../../shared/checks/types.ts";
 import { noLimits } from "../histories.ts";

@@ -1,7 +1,7 @@
 /** What other tools read from an exported session, compared with the session itself. */
 import { describe, expect, it } from "vitest";
-import { HistoryReader } from "../../../../shared/checks/read-history.ts";
-import { SessionHistory } from "../../../../shared/checks/session-history.ts";
+import { HistoryReader } from "../../../../shared/checks/reading/read-history.ts";
+import { SessionHistory } from "../../../../shared/checks/recorded/session-history.ts";
 import { writers } from "../../../../shared/formats/export/writers.ts";
 import { Causality } from "../../../../shared/trace/order/causality.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";

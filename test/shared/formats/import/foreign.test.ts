@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { onlyHistory } from "../../../../shared/checks/read-history.ts";
+import { onlyHistory } from "../../../../shared/checks/reading/read-history.ts";
 import { foreignText } from "../../../../shared/formats/import/foreign.ts";
 import { wholeOf } from "../../../../shared/formats/import/streams.ts";
 

@@ -5,7 +5,7 @@
  * Besides the reads of the run's clients, there is one more read for each key: the merged data of all nodes that run at
  * the end. It must show every write that was acknowledged with any quorum.
  */
-import { oneWritePerToken } from "../../../../checks/attempts.ts";
+import { oneWritePerToken } from "../../../../checks/answers/attempts.ts";
 import {
   checkExplainedReads,
   isAlwaysExplained,

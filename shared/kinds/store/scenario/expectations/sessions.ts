@@ -6,8 +6,8 @@
  * separate client. The same holds for a named write whose client made other causal requests before it succeeded: a retry
  * has the session of its first try, and the client keeps the newer one.
  */
-import { oneWritePerToken } from "../../../../checks/attempts.ts";
-import { checkSession } from "../../../../checks/session.ts";
+import { oneWritePerToken } from "../../../../checks/answers/attempts.ts";
+import { checkSession } from "../../../../checks/consistency/session.ts";
 import { Strategies } from "../../replication/strategies/behaviours.ts";
 import { storeHistoryOf } from "../client.ts";
 import type { CallRecord } from "../../../../scenario/run.types.ts";

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { checkCausal } from "../../../../../shared/checks/causal.ts";
-import { checkSession } from "../../../../../shared/checks/session.ts";
+import { checkCausal } from "../../../../../shared/checks/consistency/causal.ts";
+import { checkSession } from "../../../../../shared/checks/consistency/session.ts";
 import { absentKey, type KeyState, write } from "../../../../../shared/clock/dotted.ts";
 import { asKey, asNodeId } from "../../../../../shared/ids.ts";
 import {

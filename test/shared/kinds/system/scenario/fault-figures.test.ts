@@ -3,8 +3,8 @@ import {
   describeFaultEffect,
   faultEffectsOf,
 } from "../../../../../shared/kinds/system/scenario/fault-figures.ts";
-import { evidenceOf } from "../../../../../shared/checks/evidence.ts";
-import { placedFaults } from "../../../../../shared/checks/recorded-faults.ts";
+import { evidenceOf } from "../../../../../shared/checks/evidence/evidence.ts";
+import { placedFaults } from "../../../../../shared/checks/recorded/faults.ts";
 import type { Operation } from "../../../../../shared/checks/types.ts";
 import type { RecordedEvent } from "../../../../../shared/events/event.ts";
 import { faultsIn } from "../../../../../shared/trace/faults/cases.ts";
