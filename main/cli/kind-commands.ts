@@ -1,7 +1,7 @@
 /** What a kind of node brings to the command line. main/kinds/commands.ts has one for each kind that brings something. */
 import type { Command } from "commander";
 import { startLoadSchema } from "../../shared/lab/flags.ts";
-import { storageNames } from "./lab-storage.ts";
+import { storageNames } from "./lab/storage.ts";
 import { parsed } from "./typed-values.ts";
 
 export interface KindCommands {

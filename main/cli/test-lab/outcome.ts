@@ -8,8 +8,8 @@ import { runFiles } from "../../scenario/run-file-names.ts";
 import { type FinishedRun, reportOfRun } from "../../scenario/run-folder.ts";
 import { makeDirectory } from "../../storage/make-directory.ts";
 import type { NamedScenario } from "../kind-playing.ts";
-import { runLines } from "../report.ts";
-import { againCommand, withRunFolder } from "../scenario-run.ts";
+import { runLines } from "../run/report.ts";
+import { againCommand, withRunFolder } from "../run/scenario-run.ts";
 import type { Opening, Outcome } from "./messages.ts";
 
 type ToldRun = FinishedRun & { readonly told: CommandFacts };

@@ -15,9 +15,9 @@ import { messageOf } from "../../../shared/text/phrases.ts";
 import { ScenarioError } from "../../../shared/text/settings/problem.ts";
 import { scenarioIn } from "../../scenario/read-scenario.ts";
 import type { StepSource } from "../../scenario/real-run.ts";
-import { agreeToCode } from "../allow-code.ts";
+import { agreeToCode } from "../run/allow-code.ts";
 import type { NamedScenario } from "../kind-playing.ts";
-import { withCodeLoaded } from "../scenario-argument.ts";
+import { withCodeLoaded } from "../run/scenario-argument.ts";
 import { duration } from "../../../shared/text/duration.ts";
 import type { Answer, Asked, FromLab, Ready, Request } from "./messages.ts";
 

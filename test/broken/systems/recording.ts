@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, brotliDecompressSync, constants } from "node:zlib";
-import { exitCodes } from "../../../main/cli/report.ts";
+import { exitCodes } from "../../../main/cli/run/report.ts";
 import { commandWithFlags, type TestFlags } from "../../../main/kinds/program/cli/flags.ts";
 import { scenarioOfFlags } from "../../../main/kinds/program/cli/scenario.ts";
 import { realRun, reportOfRun } from "../../../main/scenario/run-folder.ts";

@@ -52,7 +52,7 @@ it.each(["--version", "--help"])("%s loads no subcommand, and no library but com
 
 it("a check of a history loads no lab, node, simulator, scenario parser or session", () => {
   const loaded = loadedBy(check);
-  expect(loaded).toContain("main/cli/check.ts");
+  expect(loaded).toContain("main/cli/check/check.ts");
   expect(matching(loaded, /^main\/(lab|worker|sessions|storage|kinds\/\w+)\//)).toEqual([]);
   expect(matching(loaded, /^shared\/(simulation\/|scenario\/parse)|node_modules\/(yaml|ws|zod)\//)).toEqual(
     [],

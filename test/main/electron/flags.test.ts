@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { labCommand } from "../../../main/cli/lab.ts";
+import { labCommand } from "../../../main/cli/lab/lab.ts";
 import { scriptFlag } from "../../../main/electron/flag-names.ts";
 import { readFlags } from "../../../main/electron/flags.ts";
 

@@ -7,7 +7,7 @@ import { shippedAlgorithms } from "../../../../shared/kinds/algorithm/shipped.ts
 import { hasScenarioEnding } from "../../../../shared/scenario/recognise.ts";
 import { isAlgorithmFile } from "../../../../shared/text/code-file.ts";
 import { typedPath } from "../../../cli/arguments.ts";
-import { commandLines, writeNew } from "../../../cli/new-files.ts";
+import { commandLines, writeNew } from "../../../cli/new/files.ts";
 import { refusing } from "../../../cli/refuse.ts";
 import type { NamedScenario } from "../../../cli/kind-playing.ts";
 import { installedPath } from "../../../files/installation.ts";

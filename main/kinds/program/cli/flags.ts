@@ -3,10 +3,10 @@ import { Command, Option, type ParseOptionsResult } from "commander";
 import type { ProgramSettings } from "../../../../shared/kinds/program/settings.ts";
 import { type NemesisFault, nemesisFaults } from "../../../../shared/kinds/program/scenario/format.ts";
 import { parseDuration } from "../../../../shared/text/parse-duration.ts";
-import { consistencyModelsOption, maelstromRulesOption } from "../../../cli/model-options.ts";
+import { consistencyModelsOption, maelstromRulesOption } from "../../../cli/check/model-options.ts";
 import { tell } from "../../../terminal/print.ts";
 import { choiceOf } from "../../../cli/arguments.ts";
-import { junitOption } from "../../../cli/junit.ts";
+import { junitOption } from "../../../cli/run/junit.ts";
 import { listOf, parsed, parseSeed, wholeNumber } from "../../../cli/typed-values.ts";
 import {
   binOption,

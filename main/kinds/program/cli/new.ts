@@ -3,7 +3,7 @@ import { basename, extname, isAbsolute } from "node:path";
 import { Command, Option } from "commander";
 import { badInput } from "../../../../shared/contract/errors.ts";
 import { typedPath } from "../../../cli/arguments.ts";
-import { writeNew } from "../../../cli/new-files.ts";
+import { writeNew } from "../../../cli/new/files.ts";
 import { refusing } from "../../../cli/refuse.ts";
 import { installedPath } from "../../../files/installation.ts";
 import { readText } from "../../../files/text.ts";

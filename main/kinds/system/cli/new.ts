@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import { Command } from "commander";
 import { badInput } from "../../../../shared/contract/errors.ts";
 import { typedPath } from "../../../cli/arguments.ts";
-import { commandLines, writeNew, writeNewFolder } from "../../../cli/new-files.ts";
+import { commandLines, writeNew, writeNewFolder } from "../../../cli/new/files.ts";
 import { refusing } from "../../../cli/refuse.ts";
 import { installedPath } from "../../../files/installation.ts";
 import { readText } from "../../../files/text.ts";

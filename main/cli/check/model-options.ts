@@ -1,0 +1,14 @@
+/** The flags that say how a history is judged. `check` and `maelstrom test` both have them. */
+import { Option } from "commander";
+import { consistencyModels } from "../../../shared/checks/transactions/consistency.ts";
+import { choiceOf } from "../arguments.ts";
+import { listOf } from "../typed-values.ts";
+
+export const consistencyModelsOption = (): Option =>
+  new Option(
+    "--consistency-models <names>",
+    "what transactions must satisfy, as a comma list (default: strict-serializable)",
+  ).argParser(listOf(choiceOf(consistencyModels)));
+
+export const maelstromRulesOption = (): Option =>
+  new Option("--maelstrom-rules", "judge by Maelstrom's rules, which ask for less evidence and pass more");

@@ -1,0 +1,45 @@
+/** The words for the smallest plan of a failure on real processes. They say what was seen, and promise no repetition. */
+import { formatDuration } from "../../../shared/text/settings/phrases.ts";
+import type { Reduction } from "../../../shared/scenario/smaller/reduction.ts";
+import { plural } from "../../../shared/text/phrases.ts";
+import type { MinimisedFailure, SmallestPlan } from "../../hunt/ledger-file.ts";
+
+export function cutText({ faults, from, to, operations }: Reduction): string {
+  const text = faults.length === 0 ? "no faults" : plural(faults.length, "fault");
+  if (operations !== undefined) return `${text}, ${plural(operations.length, "operation")}`;
+  return to > from ? `${text}, load for ${formatDuration(to - from)}` : text;
+}
+
+const searchEnds: Record<SmallestPlan["searchEnd"], string> = {
+  done: "",
+  budget: "; the --budget was spent first",
+  time: "; its share of --time was spent first",
+  stopped: "; the hunt ended first",
+};
+
+function rateText({ runs, failed, failedOtherwise, unjudged, isCutShort }: SmallestPlan): string {
+  if (runs === 0) return "how often it fails was not measured yet: --resume does that";
+  return [
+    `it failed in the same way in ${failed} of ${plural(runs, "new run")}`,
+    failedOtherwise > 0 && `${failedOtherwise} failed in another way`,
+    unjudged > 0 && `${unjudged} had no verdict`,
+    isCutShort && "--resume makes more",
+  ]
+    .filter((part) => part !== false)
+    .join("; ");
+}
+
+/** Nothing for a simulated run. */
+export function smallestTexts(small: MinimisedFailure | null): string[] {
+  if (small?.real === undefined) return [];
+  const { before, after, real } = small;
+  const [was, is] = real.loadMs.map(formatDuration);
+  const load = real.loadMs[0] > 0 ? `, load for ${was!} → ${is!}` : "";
+  const { operations } = real.cut;
+  const replayed = operations ? ` with ${plural(operations.length, "operation")}` : "";
+  const search = `${plural(real.tried, "run")} of smaller plans${searchEnds[real.searchEnd]}`;
+  return [
+    `smallest plan: ${before.faults} → ${plural(after.faults, "fault")}${load}${replayed} (${search})`,
+    rateText(real),
+  ];
+}

@@ -1,0 +1,94 @@
+/** `lightcone run`: plays a scenario on real processes, judges it, and leaves everything that happened in a folder. */
+import { join } from "node:path";
+import { Command } from "commander";
+import { idleFaultWarnings } from "../../../shared/scenario/expectations/idle-faults.ts";
+import { aboutSeeds } from "../../../shared/report/run.ts";
+import { isOnlyReal } from "../../../shared/scenario/only-real.ts";
+import { shellWord } from "../../files/path.ts";
+import { playingOf } from "../../kinds/playing.ts";
+import { assertPlayable, type RealRunOptions, runScenario } from "../../scenario/real-run.ts";
+import { realRun } from "../../scenario/run-folder.ts";
+import { print, printJson, tell } from "../../terminal/print.ts";
+import { abortOnInterrupt } from "../../worker/interrupts.ts";
+import { type JunitReport, withJunit } from "./junit.ts";
+import type { NamedScenario } from "../kind-playing.ts";
+import { refusing } from "../refuse.ts";
+import { exitCodes, runLines, terminalColumns } from "./report.ts";
+import { flagsOfArgument, scenarioFromArgument } from "./scenario-argument.ts";
+import { againCommand, leftJson, runCommandFor, type RunFlags, withRunFolder } from "./scenario-run.ts";
+import { programsDir } from "../places.ts";
+
+const furtherSeeds = 9;
+
+export function runCommand(version: string): Command {
+  return runCommandFor("run", "the seed of storm and load; processes and networks stay unpredictable")
+    .addHelpText(
+      "after",
+      "\nExit code 0: every expectation holds. 1: one is violated. 2: unknown, or the file cannot be used.",
+    )
+    .action(
+      refusing((file: string, flags: RunFlags) =>
+        withJunit(flags.junit, file, (report) => run(file, flags, version, report)),
+      ),
+    );
+}
+
+async function run(file: string, flags: RunFlags, version: string, report: JunitReport): Promise<number> {
+  const named = await scenarioFromArgument(file, flags, "real");
+  const typed = { ...named, file };
+  const { scenario } = named;
+  const { seed } = flags;
+  // Checked before the folder of an earlier run is replaced.
+  assertPlayable(scenario);
+  const kind = playingOf(scenario.cluster);
+  const { result, left } = await withRunFolder(named, flags, async () => {
+    report.begin();
+    const played = await playOnProcesses(typed, {
+      seed,
+      version,
+      signal: abortOnInterrupt(130),
+      onProgress: ({ step, of, words }) => {
+        if (!flags.json) tell(step === 0 ? words : `step ${step} of ${of}: ${words}`);
+      },
+    });
+    const { told, verdict } = played.run;
+    const shrink = verdict.verdict === "violated" ? shrinkCommand(typed, seed) : undefined;
+    return { ...played, run: { ...played.run, told: { ...told, again: { ...told.again, shrink } } } };
+  });
+  const { verdict, record, ms, effects: faults } = result;
+  report.add({ name: scenario.name, verdict, ms, seed, output: runLines(left) });
+  if (flags.json) printJson({ seed, version, verdict, events: left.events, ms, ...leftJson(left), faults });
+  else
+    print(
+      ...(kind.printedLines?.(named, { events: record.events, outside: [] }, left.folder) ?? []),
+      ...runLines(left, terminalColumns(), [], kind.aboutLines?.(named)),
+    );
+  return exitCodes[verdict.verdict];
+}
+
+/** The seed may not fail a second time, so the hunt gets the next ones too. Steps are never shrunk. */
+function shrinkCommand(named: NamedScenario, seed: number): string | undefined {
+  const { cluster, load, storm } = named.scenario;
+  const isRandom = storm !== undefined || (load !== undefined && load.for > 0 && load.replay === undefined);
+  if (!isOnlyReal(cluster) || !isRandom) return undefined;
+  const last = Math.min(seed + furtherSeeds, Number.MAX_SAFE_INTEGER);
+  return `lightcone hunt ${shellWord(named.file)} --seeds ${seed}..${last}${flagsOfArgument(named)}`;
+}
+
+/** Plays and judges the scenario. `run` is for its folder. */
+export async function playOnProcesses(
+  named: NamedScenario,
+  options: Pick<RealRunOptions, "seed" | "version" | "signal" | "onProgress" | "stepSource">,
+) {
+  const { text, scenario, source, info } = named;
+  const { seed, version } = options;
+  const workerEntry = join(programsDir, "worker.js");
+  const result = await runScenario({ ...options, scenario, source, info, workerEntry });
+  const kind = playingOf(scenario.cluster);
+  const { effects, sentences = [], warnings: ofKind = [] } = kind.faultsOf?.(scenario, result) ?? {};
+  // The messages of an algorithm may wait at a cut without an event.
+  const warnings = [...(kind.hasActions ? [] : idleFaultWarnings(result.record, result.verdict)), ...ofKind];
+  const again = { command: againCommand("run", named, seed), caveat: aboutSeeds };
+  const run = realRun(scenario.name, text, { seed, version, ...result });
+  return { result: { ...result, effects }, run: { ...run, told: { again, faults: sentences, warnings } } };
+}

@@ -1,0 +1,102 @@
+/** What `lightcone run` and `lightcone simulate` have in common: their first options, the folder of the run, and the command that repeats it. */
+import { basename, extname } from "node:path";
+import { Command } from "commander";
+import { keptChange, type Source } from "../../../shared/contract/source.ts";
+import { needsOwnAlgorithm, parseLesson } from "../../../shared/scenario/parse.ts";
+import { shellWord } from "../../files/path.ts";
+import { playingOf } from "../../kinds/playing.ts";
+import { linkLatest } from "../../scenario/latest-link.ts";
+import { type FinishedRun, type LeftRun, openRunFolder, simulatedRun } from "../../scenario/run-folder.ts";
+import { play, type Played, type Run, type Watcher } from "../../scenario/simulated-run.ts";
+import { tell } from "../../terminal/print.ts";
+import { builtRenderer } from "../../transfer/viewer.ts";
+import { allowCodeOption } from "./allow-code.ts";
+import { junitOption } from "./junit.ts";
+import type { NamedScenario } from "../kind-playing.ts";
+import {
+  flagsOfArgument,
+  type ScenarioFlags,
+  scenarioOrAlgorithm,
+  settingsOption,
+} from "./scenario-argument.ts";
+import { parseSeed } from "../typed-values.ts";
+
+export interface RunFlags extends ScenarioFlags {
+  readonly seed: number;
+  readonly out?: string | undefined;
+  readonly force?: boolean | undefined;
+  readonly json?: boolean;
+  readonly junit?: string;
+}
+
+export const runCommandFor = (name: string, aboutSeed: string): Command =>
+  new Command(name)
+    .argument("<file>", scenarioOrAlgorithm)
+    .option("--seed <number>", aboutSeed, parseSeed, 1)
+    .option("--out <folder>", "where the run is left (default: run-<scenario>-<seed>)")
+    .option("--force", "use the folder even if it holds something else, which is set aside")
+    .addOption(settingsOption())
+    .addOption(allowCodeOption())
+    .option("--json", "print the outcome as one JSON object")
+    .addOption(junitOption());
+
+/** Takes the folder before `begin` is called, and writes the run into it. `name` is that of the usual folder. */
+export async function withRunFolder<Result>(
+  { file, text, source }: Pick<NamedScenario, "file" | "text" | "source">,
+  { seed, out, force = false }: Pick<RunFlags, "seed" | "out" | "force">,
+  begin: () => Promise<{ result: Result; run: FinishedRun }>,
+  name = basename(file, extname(file)),
+): Promise<{ result: Result; left: LeftRun }> {
+  const folder = out ?? `run-${name}-${seed}`;
+  const opened = openRunFolder(folder, { text, file, source, force, rendererDir: builtRenderer });
+  try {
+    if (opened.notice !== null) tell(opened.notice);
+    const { result, run } = await begin();
+    const left = opened.write(run);
+    if (out === undefined) linkLatest(folder);
+    return { result, left };
+  } finally {
+    opened.close();
+  }
+}
+
+/** The fields of `--json` that all three commands have. */
+export const leftJson = ({ folder, page, reportFile, report }: LeftRun): object => ({
+  folder,
+  page: page ?? undefined,
+  report: reportFile,
+  ...report.timing,
+});
+
+export const againCommand = (command: string, named: NamedScenario, seed: number): string =>
+  `lightcone ${command} ${shellWord(named.file)} --seed ${seed}${flagsOfArgument(named)}`;
+
+/** Simulates a scenario with the code that it names. */
+export const simulateNamed = async (named: NamedScenario, run: Run, watcher: Watcher): Promise<Played> =>
+  playingOf(named.scenario.cluster).simulate?.(named, run, watcher) ?? {
+    result: await play(run, watcher),
+    printed: [],
+  };
+
+/** Simulates all that the slides of a scenario need. `finished` is what its folder keeps. */
+export async function simulateWithChanges(
+  named: NamedScenario,
+  run: Run,
+  watcher: Watcher,
+): Promise<{ played: Played; finished: FinishedRun }> {
+  const played = await simulateNamed(named, run, watcher);
+  const finished = simulatedRun(run.scenario.name, named.text, played.result, run.buggify);
+  return { played, finished: { ...finished, changes: await ownChanges(named, run, watcher) } };
+}
+
+/** Simulates those changes of a lesson that its slides cannot: they need the user's algorithm. */
+async function ownChanges(named: NamedScenario, run: Run, watcher: Watcher): Promise<Source["changes"]> {
+  if (named.source === undefined || named.scenario.changes === undefined) return undefined;
+  const changes: Source["changes"] = [];
+  for (const scenario of parseLesson(named.text, named.file, named.info).twins.filter(needsOwnAlgorithm)) {
+    if (watcher.signal.aborted) break;
+    const { result } = await simulateNamed(named, { ...run, scenario, buggify: false }, watcher);
+    changes.push(keptChange(result));
+  }
+  return changes;
+}

@@ -1,0 +1,161 @@
+/**
+ * `lightcone simulate`: plays a scenario on virtual time. Scenario, seed and version determine the whole run: the same
+ * three always give the same trace. When another version behaves differently, `--compare` shows the first event that
+ * differs.
+ */
+import { Command } from "commander";
+import { sourceOfRun } from "../../../shared/contract/source.ts";
+import { withoutVerdicts } from "../../../shared/scenario/verdict-events.ts";
+import { takesRarePaths } from "../../../shared/scenario/rare-paths.ts";
+import type { ExpectationResult } from "../../../shared/scenario/run.types.ts";
+import { firstDifference } from "../../../shared/simulation/canonical.ts";
+import type { SimulationResult } from "../../../shared/simulation/types.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
+import { playingOf, writeScenario } from "../../kinds/playing.ts";
+import { readRunFolder } from "../../scenario/run-folder.ts";
+import type { Watcher } from "../../scenario/simulated-run.ts";
+import { print, printJson, tell } from "../../terminal/print.ts";
+import { abortOnInterrupt } from "../../worker/interrupts.ts";
+import { type JunitReport, withJunit } from "./junit.ts";
+import { lessonWarnings } from "./lesson-warnings.ts";
+import { refusing } from "../refuse.ts";
+import { exitCodes, runLines, terminalColumns } from "./report.ts";
+import { scenarioFromArgument } from "./scenario-argument.ts";
+import {
+  againCommand,
+  leftJson,
+  runCommandFor,
+  type RunFlags,
+  simulateWithChanges,
+  withRunFolder,
+} from "./scenario-run.ts";
+
+interface SimulateFlags extends RunFlags {
+  readonly expectSha256?: string;
+  readonly compare?: string;
+  readonly rarePaths?: boolean;
+  readonly writeScenario?: string;
+}
+
+const progressMs = 2_000;
+
+export function simulateCommand(version: string): Command {
+  return runCommandFor("simulate", "the seed of everything random")
+    .option("--expect-sha256 <hash>", "fail when the trace has another hash")
+    .option("--compare <folder>", "show the first event at which this run differs from the one in the folder")
+    .option("--rare-paths", "switch rare paths on by seed, as a hunt does (default: unless it is a lesson)")
+    .option("--no-rare-paths", "leave them off")
+    .option(
+      "--write-scenario <file>",
+      "for an algorithm: write its default scenario to edit, and run nothing",
+    )
+    .addHelpText(
+      "after",
+      "\nExit code 0: every expectation holds. 1: one is violated, or the trace is not the expected one. 2: unknown.",
+    )
+    .action(
+      refusing((file: string, flags: SimulateFlags) =>
+        withJunit(flags.junit, file, (report) => runSimulation(file, flags, version, report)),
+      ),
+    );
+}
+
+async function runSimulation(
+  file: string,
+  flags: SimulateFlags,
+  version: string,
+  report: JunitReport,
+): Promise<number> {
+  const named = await scenarioFromArgument(file, flags);
+  const { text, scenario } = named;
+  if (flags.writeScenario !== undefined) return writeScenario(named, flags.writeScenario, flags.json);
+  const { seed } = flags;
+  const earlier = flags.compare === undefined ? null : readRunFolder(flags.compare);
+  const rarePaths = flags.rarePaths ?? takesRarePaths(scenario);
+  const kind = playingOf(scenario.cluster);
+  const startedAt = performance.now();
+  const paths = rarePaths === takesRarePaths(scenario) ? "" : ` --${rarePaths ? "" : "no-"}rare-paths`;
+  const told = { again: { command: againCommand("simulate", named, seed) + paths } };
+  const { result: played, left } = await withRunFolder(named, flags, async () => {
+    report.begin();
+    const run = { scenario, seed, version, buggify: rarePaths };
+    const { played, finished } = await simulateWithChanges(named, run, watcher());
+    return { result: { ...played, changes: finished.changes }, run: { ...finished, told } };
+  });
+  const { result, printed, changes, sometimes = [] } = played;
+  const differences = [
+    ...differenceFromHash(result, flags.expectSha256),
+    ...(earlier === null ? [] : differenceFromRun(result, flags.compare!, earlier)),
+  ];
+  const { verdict, traceSha256, events, virtualMs, reached } = result;
+  const summary = { seed, version, verdict, traceSha256, events, virtualMs, reached };
+  const trace = [
+    ...sometimes.map(
+      ({ name, wasTrue }) => `sometimes: "${name}" was ${wasTrue ? "" : "not "}true in this run`,
+    ),
+    ...differences,
+    `seed: ${seed}`,
+    `version: ${version}`,
+    `trace sha256: ${traceSha256}`,
+  ];
+  report.add({
+    name: scenario.name,
+    verdict: { ...verdict, results: [...verdict.results, ...differences.slice(0, 1).map(otherTrace)] },
+    ms: performance.now() - startedAt,
+    seed,
+    output: runLines(left, Infinity, trace),
+  });
+  if (flags.json)
+    printJson({ ...summary, ...leftJson(left), differences, ...(sometimes.length > 0 && { sometimes }) });
+  else
+    print(
+      ...(kind.printedLines?.(named, { events: result.record.events, outside: printed }, left.folder) ?? []),
+      ...runLines(left, terminalColumns(), trace, kind.aboutLines?.(named)),
+    );
+  const source = sourceOfRun({ file, text, seed, changes }, verdict);
+  for (const warning of await lessonWarnings(source, () => EventLog.of(result.record.events))) tell(warning);
+  return differences.length > 0 ? exitCodes.violated : exitCodes[verdict.verdict];
+}
+
+const otherTrace = (found: string): ExpectationResult => ({
+  words: "the trace is the expected one",
+  verdict: "violated",
+  found,
+  proof: [],
+});
+
+/** Ends the run at the first interrupt, and reports a long one now and then. */
+function watcher(): Watcher {
+  let reportedAt = performance.now();
+  return {
+    signal: abortOnInterrupt(130),
+    onProgress(virtualMs, events): undefined {
+      if (performance.now() - reportedAt < progressMs) return;
+      reportedAt = performance.now();
+      tell(`${(virtualMs / 1_000).toFixed(1)} s of virtual time, ${events} events`);
+    },
+  };
+}
+
+function differenceFromHash({ traceSha256 }: SimulationResult, expected: string | undefined): string[] {
+  if (expected === undefined || expected.toLowerCase() === traceSha256) return [];
+  return [
+    `The trace is not the expected one (${expected}): give --compare a folder of that run to see the first event that differs.`,
+  ];
+}
+
+function differenceFromRun(
+  { record, seed, version }: SimulationResult,
+  folder: string,
+  earlier: ReturnType<typeof readRunFolder>,
+): string[] {
+  const difference = firstDifference(record.events, withoutVerdicts(earlier.events));
+  if (difference === null) return [];
+  const { index, ours, theirs } = difference;
+  const seeds = seed === earlier.seed ? "" : ` It had seed ${earlier.seed}, this one has ${seed}.`;
+  return [
+    `This run differs from ${folder} (version ${earlier.version}, this is ${version}) from event ${index + 1} on.${seeds}`,
+    `  there: ${theirs ?? "it had ended"}`,
+    `  here:  ${ours ?? "it has ended"}`,
+  ];
+}

@@ -1,0 +1,69 @@
+/** `lightcone validate`: checks whether a directory or file still holds what was written there, or a system file. Changes nothing. */
+import { join } from "node:path";
+import { Command } from "commander";
+import { setImmediate } from "node:timers/promises";
+import { abortOnInterrupt } from "../../worker/interrupts.ts";
+import { print, printJson, tell } from "../../terminal/print.ts";
+import { refusing } from "../refuse.ts";
+import { check, type CheckHooks } from "./check.ts";
+import { exitCodes } from "./report.ts";
+import { reportLines } from "./report-lines.ts";
+import { targetAt } from "./target.ts";
+import { kindCommands } from "../../kinds/commands.ts";
+import { packageDir } from "../places.ts";
+
+/** Time before the first message about progress, and between later ones. */
+const progressMs = 1_000;
+
+export function validateCommand(): Command {
+  return new Command("validate")
+    .argument(
+      "<path>",
+      "a data directory, its log, a log segment, a snapshot, a clock file, node.db, a session or a system file",
+    )
+    .option("--json", "print everything as one JSON object")
+    .addHelpText("after", helpText)
+    .action(
+      refusing(async (path: string, flags: { json?: boolean }) => {
+        const [own] = kindCommands.flatMap((kind) => kind.validatorOf?.(path) ?? []);
+        if (own !== undefined) return own(flags.json === true);
+        const report = await check(targetAt(path), checkHooks());
+        if (flags.json) printJson(report);
+        else print(...reportLines(report));
+        return exitCodes[report.verdict];
+      }),
+    );
+}
+
+const helpText = `
+Every checksum is compared, and nothing is changed. The node may be running.
+
+An unfinished last write (a torn tail) is not damage: it was never acknowledged, and the next start cuts it off.
+What each kind of damage means and how to go on stands in the recovery guide:
+${join(packageDir, "docs/recovery.md")}
+
+For a system file (.yaml), it prints the first mistake, or the commands and files of each node. Nothing is started.
+
+Examples:
+  lightcone validate data/node-1
+  lightcone validate data/node-1/log/00000003.log
+  lightcone validate data/node-1 --json
+  lightcone validate tiny/system.yaml`;
+
+/** Ends at the first interrupt. On a terminal it shows what is being checked. */
+function checkHooks(): CheckHooks {
+  const interrupt = abortOnInterrupt(exitCodes.unknown);
+  let reportedAt = performance.now();
+  return {
+    pause: async () => {
+      await setImmediate();
+      if (interrupt.aborted)
+        throw new Error("Interrupted: not everything was looked at, so nothing can be said.");
+    },
+    progress: (text) => {
+      if (!process.stderr.isTTY || performance.now() - reportedAt < progressMs) return;
+      reportedAt = performance.now();
+      tell(`${text} …`);
+    },
+  };
+}

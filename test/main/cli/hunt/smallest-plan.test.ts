@@ -1,0 +1,57 @@
+/** A hunt on real servers finds the one fault that a failure needs. This server keeps its data only in memory. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { parseScenario } from "../../../../shared/scenario/parse.ts";
+import { systemFolders } from "../system-folder.ts";
+
+const folderWith = systemFolders();
+
+const forgetful = `load: { for: 2s, rate: 100, keys: 20 }
+planned:
+  faults:
+    - { at: 100ms, do: { pause: A } }
+    - { at: 150ms, do: { resume: A } }
+    - { at: 1500ms, do: { kill: A } }
+    - { at: 1600ms, do: { restart: A } }
+  until: 2s
+calm: 0
+expect: [{ check: { model: register } }]`;
+
+it("keeps the first run, and beside it the smallest plan with its rate", async () => {
+  const { cli, read, has, left } = folderWith(forgetful, "[A]");
+  const { code, stdout, stderr } = await cli("hunt a.yaml --allow-code --jobs 1 --budget 6");
+  const smallest = join("hunt-a", "seed-1-smallest");
+  expect(stderr).toContain("seed 1, smaller plan 1 of at most 3 (no faults, load for 2 s): holds");
+  expect(stdout).toContain("smallest plan: 2 → 1 fault, load for 2 s → ");
+  expect(stdout).toMatch(/it failed in the same way in [1-3] of 3 new runs/);
+  expect(stdout).toContain(`again: lightcone run ${join(smallest, "scenario.yaml")} --seed 1 --allow-code`);
+  const { planned } = parseScenario(read(join(smallest, "scenario.yaml")), "scenario.yaml");
+  expect(planned!.faults.map((fault) => fault.do.name)).toEqual(["kill", "restart"]);
+  const pages = ["hunt-a/seed-1", smallest].map((folder) => has(join(folder, "violation.html")));
+  expect([code, pages, left()]).toEqual([1, [true, true], []]);
+}, 120_000);
+
+it("a failed run names the hunt that shrinks it to a few operations, which the mended program passes", async () => {
+  const { cli, cwd, read } = folderWith("");
+  const program = join(cwd, "set.mjs");
+  const correct = `import { elements } from "${new URL("../../../programs/g-set.mjs", import.meta.url).href}";`;
+  // It loses every element, so any run with an add fails.
+  writeFileSync(program, `${correct} elements.add = () => {};`);
+  const cluster = {
+    kind: "program",
+    nodes: 1,
+    settings: { command: [process.execPath, program], workload: "g-set" },
+  };
+  const load = { for: "100ms", rate: 100, minOperations: 30 };
+  writeFileSync(join(cwd, "a.yaml"), JSON.stringify({ name: "a", cluster, load, calm: 0 }));
+  const hunt = /^shrink: +lightcone (.*)/m.exec((await cli("run a.yaml --allow-code")).stdout)![1]!;
+  expect(hunt).toBe("hunt a.yaml --seeds 1..10 --allow-code");
+  expect((await cli(`${hunt} --jobs 1 --budget 2`)).stdout).toMatch(
+    /with 8 operations .*\n.* in 1 of 1 new run/,
+  );
+  const smallest = join("hunt-a", "seed-1-smallest", "scenario.yaml");
+  expect(parseScenario(read(smallest), "scenario.yaml").load!.replay).toHaveLength(8);
+  writeFileSync(program, correct);
+  expect((await cli(`run ${smallest} --allow-code`)).code).toBe(0);
+}, 300_000);
