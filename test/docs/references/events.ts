@@ -60,11 +60,11 @@ The brackets list the fields that an event may have in its \`detail\`. Times are
 
 These events have \`node: lab\`. The node that they act on is in their detail.
 
-${list("trace/names.ts", { labEvents })}
+${list("events/names.ts", { labEvents })}
 
 ## Events that kinds of node share
 
-${list("trace/names.ts", { nodeEvents })}
+${list("events/names.ts", { nodeEvents })}
 
 ## The store's events
 
@@ -106,7 +106,7 @@ ${list("kinds/system/trace/names.ts", { systemEvents })}
 
 ## Sketches
 
-${list("trace/names.ts", { sketchedEvents })}
+${list("events/names.ts", { sketchedEvents })}
 `;
 
 if (unlisted.size > 0) throw new Error("A table of events is missing in the reference: give it a section.");
