@@ -1576,7 +1576,7 @@ export interface HistoryOperation {
   readonly access?: Access;
   /** The token with which a client repeats a write. All attempts with one token are one write. */
   readonly token?: string;
-  /** For a conditional put or delete; see ./conditions. "unrecorded": it had a condition, which is not known. */
+  /** For a conditional put or delete; see ./answers/conditions. "unrecorded": it had a condition, which is not known. */
   readonly if?: Condition | "unrecorded";
   /** Marks a write that failed because its condition did not hold. */
   readonly isMismatch?: true;

@@ -32,28 +32,8 @@ interface NamedModel {
   readonly check: Check;
 }
 
-/** Each of Maelstrom's workloads has a model of its own name. */
-type WorkloadModelName =
-  | "echo"
-  | "unique-ids"
-  | "broadcast"
-  | "g-set"
-  | "g-counter"
-  | "pn-counter"
-  | "lin-kv"
-  | "txn-list-append"
-  | "txn-rw-register"
-  | "kafka";
-type OtherModelName = "session" | "causal" | "bank" | "set-full" | WorkloadModelName;
-export type ModelName = LinearizableModelName | OtherModelName;
-
 /** A model with a checker of this folder. The checker gets only operations that it understands. */
-function other(
-  name: OtherModelName,
-  functions: readonly string[],
-  description: string,
-  check: Check,
-): NamedModel {
+function other(name: string, functions: readonly string[], description: string, check: Check): NamedModel {
   return {
     description,
     needsSessions: name === "session" || name === "causal",
@@ -66,7 +46,7 @@ function other(
   };
 }
 
-const eventualCounter = (name: OtherModelName, description: string): NamedModel =>
+const eventualCounter = (name: string, description: string): NamedModel =>
   other(name, eventualCounterFunctions, description, (history, limits, options) =>
     checkEventualCounter(name, history, limits, options),
   );
@@ -89,17 +69,16 @@ const linearizable = Object.fromEntries(
   ]),
 ) as Record<LinearizableModelName, NamedModel>;
 
-const eventualSet = (name: OtherModelName, functions: readonly string[], description: string): NamedModel =>
+const eventualSet = (name: string, functions: readonly string[], description: string): NamedModel =>
   other(name, functions, description, (history, limits, options) => checkSet(name, history, limits, options));
 
-const transactions = (name: OtherModelName, kind: "lists" | "registers", description: string): NamedModel =>
+const transactions = (name: string, kind: "lists" | "registers", description: string): NamedModel =>
   other(name, ["txn"], description, (history, limits, options) =>
     checkIsolation(name, kind, history, limits, options),
   );
 
-/** Models by the name after `--model`. */
-export const models: Readonly<Record<ModelName, NamedModel>> = {
-  ...linearizable,
+/** Each of Maelstrom's workloads has a model of its own name. */
+const others = {
   session: other(
     "session",
     accessFunctions,
@@ -167,3 +146,10 @@ export const models: Readonly<Record<ModelName, NamedModel>> = {
     checkKafka,
   ),
 };
+
+export type ModelName = LinearizableModelName | keyof typeof others;
+
+/** Models by the name after `--model`, and in a scenario's `check`. */
+export const models: Readonly<Record<ModelName, NamedModel>> = { ...linearizable, ...others };
+
+export const modelNames = Object.keys(models) as [ModelName, ...ModelName[]];

@@ -1,4 +1,19 @@
-export type ModelName = LinearizableModelName | OtherModelName;
+export type ModelName =
+  | "bank"
+  | "broadcast"
+  | "causal"
+  | "echo"
+  | "g-counter"
+  | "g-set"
+  | "kafka"
+  | "lin-kv"
+  | "pn-counter"
+  | "session"
+  | "set-full"
+  | "txn-list-append"
+  | "txn-rw-register"
+  | "unique-ids"
+  | LinearizableModelName;
 
 type LinearizableModelName =
   | "register"
@@ -10,21 +25,6 @@ type LinearizableModelName =
   | "set"
   | "list-append"
   | "mutex";
-
-type OtherModelName = "session" | "causal" | "bank" | "set-full" | WorkloadModelName;
-
-/** Each of Maelstrom's workloads has a model of its own name. */
-type WorkloadModelName =
-  | "echo"
-  | "unique-ids"
-  | "broadcast"
-  | "g-set"
-  | "g-counter"
-  | "pn-counter"
-  | "lin-kv"
-  | "txn-list-append"
-  | "txn-rw-register"
-  | "kafka";
 
 /**
  * The error for a history that cannot be read. It names the file, the line if there is one, the problem and what to do.
@@ -225,7 +225,7 @@ export interface Operation {
   readonly access?: Access;
   /** The token with which a client repeats a write. All attempts with one token are one write. */
   readonly token?: string;
-  /** For a conditional put or delete; see ./conditions. "unrecorded": it had a condition, which is not known. */
+  /** For a conditional put or delete; see ./answers/conditions. "unrecorded": it had a condition, which is not known. */
   readonly if?: Condition | "unrecorded";
   /** Marks a write that failed because its condition did not hold. */
   readonly isMismatch?: true;

@@ -12,20 +12,6 @@ import { drawOf } from "../../draw.ts";
 import { type WorkloadName, workloads } from "../../workloads/all.ts";
 import { protocols } from "./protocols/all.ts";
 
-/** The kinds of request that have a button. */
-export const kindsByHand: Readonly<Record<WorkloadName, readonly string[]>> = {
-  echo: ["echo"],
-  "unique-ids": ["generate"],
-  broadcast: ["broadcast", "read"],
-  "g-set": ["add", "read"],
-  "g-counter": ["add", "read"],
-  "pn-counter": ["add", "read"],
-  "lin-kv": ["write", "read", "cas"],
-  "txn-list-append": ["txn"],
-  "txn-rw-register": ["txn"],
-  kafka: ["send", "poll"],
-};
-
 /** The load of lin-kv moves from key to key and repeats its values, so a person gets a key apart from it. */
 const keyByHand = 1_000;
 /** A poll by hand reads the logs of the latest sends. */
@@ -59,9 +45,9 @@ export class LiveRequests {
     }
   }
 
-  /** A request with nothing but one of `kindsByHand` gets its fields. Any other is returned as it is. */
+  /** A request with nothing but a kind that has a button gets its fields. Any other is returned as it is. */
   byHand(given: ProgramRequest): ProgramRequest {
-    const isBare = Object.keys(given).length === 1 && kindsByHand[this.#workload].includes(given.kind);
+    const isBare = Object.keys(given).length === 1 && protocols[this.#workload].byHand.includes(given.kind);
     if (!isBare) for (const value of valuesOf(given)) this.#remember(value);
     const request = (isBare ? this.#filled(given.kind) : null) ?? given;
     const { kind, key } = request;
@@ -72,9 +58,10 @@ export class LiveRequests {
 
   /** Null for a kind without fields. */
   #filled(kind: string): ProgramRequest | null {
-    if (this.#workload === "lin-kv") return this.#ofRegister(kind);
+    const { type } = workloads[this.#workload];
+    if (type === "keys") return this.#ofRegister(kind);
     if (kind === "read" || kind === "generate") return null;
-    if (kind === "add" && this.#workload !== "g-set") return { kind, delta: 1 };
+    if (kind === "add" && type === "counter") return { kind, delta: 1 };
     if (kind === "poll") {
       const keys = this.#sentKeys.length > 0 ? this.#sentKeys : ["0"];
       return { kind, offsets: Object.fromEntries(keys.map((key) => [key, 0])) };

@@ -80,6 +80,8 @@ export interface WorkloadContext {
 
 /** How a workload is spoken with a program. */
 export interface Protocol {
+  /** The kinds of request that have a button in the window. */
+  readonly byHand: readonly string[];
   /** What a node gets after each `init`, such as its topology. */
   setUp?(context: WorkloadContext): readonly Body[];
   /** Returns a function that opens a client. Call it once for a cluster, because its clients may share what they know. */

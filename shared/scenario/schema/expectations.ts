@@ -1,33 +1,10 @@
 /** The expectations by which a run is judged. */
 import { z } from "zod";
+import { modelNames } from "../../checks/model-table.ts";
 import { duration } from "../../text/duration.ts";
 import { kindFormat } from "../../kinds/formats.ts";
 import { key, label, nodeId, share } from "../../text/settings/terms.ts";
 import { eventMatchSchema, isolationLevels, numbers, oneOf } from "./terms.ts";
-
-const modelNames = [
-  "register",
-  "register-cas",
-  "kv",
-  "kv-append",
-  "counter",
-  "queue",
-  "set",
-  "set-full",
-  "list-append",
-  "session",
-  "causal",
-  "bank",
-  "echo",
-  "unique-ids",
-  "broadcast",
-  "g-set",
-  "g-counter",
-  "pn-counter",
-  "lin-kv",
-  "txn-list-append",
-  "txn-rw-register",
-] as const;
 
 export const operationNames = ["put", "get", "delete", "call", ...kindFormat.operations] as const;
 

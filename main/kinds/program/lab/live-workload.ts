@@ -3,7 +3,8 @@ import type { ProgramState } from "../../../../shared/contract/state.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
 import type { LabSupervisor, LabWorkload } from "../../../../shared/lab/types.ts";
 import type { Tagged } from "../../../../shared/node/types.ts";
-import { kindsByHand, LiveRequests } from "../../../../shared/kinds/program/live-requests.ts";
+import { LiveRequests } from "../../../../shared/kinds/program/live-requests.ts";
+import { protocols } from "../../../../shared/kinds/program/protocols/all.ts";
 import type { ProgramRequest } from "../../../../shared/kinds/program/types.ts";
 import type { ProgramBackend } from "./backend.ts";
 import { workloads } from "../../../../shared/workloads/all.ts";
@@ -27,7 +28,7 @@ export class LiveWorkload implements LabWorkload {
     const name = this.#backend.settings.workload;
     const { about } = workloads[name];
     const misbehaviours = this.#backend.counts?.misbehaviours ?? [];
-    return { program: { about, requests: kindsByHand[name], misbehaviours } };
+    return { program: { about, requests: protocols[name].byHand, misbehaviours } };
   }
 
   async operate(node: string): Promise<boolean | null> {

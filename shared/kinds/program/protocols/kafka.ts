@@ -8,6 +8,7 @@ import { isWellFormed, operationOf } from "./rpc.ts";
 import { itemsOf } from "./shapes.ts";
 
 export const kafka: Protocol = {
+  byHand: ["send", "poll"],
   requestOf({ f: kind, key = null, value }) {
     if (kind === "send") return { kind, key, msg: value ?? null };
     return kind === "poll" ? { kind } : { kind: "list_committed_offsets", keys: value ?? [] };

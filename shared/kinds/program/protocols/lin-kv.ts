@@ -12,6 +12,7 @@ const rpcs: Rpcs = {
 };
 
 export const linKv: Protocol = {
+  byHand: ["write", "read", "cas"],
   requestOf({ f: kind, key: name = null, value = null }, earlier) {
     // A history has the key as a text, and a node tells the number 1 from the text "1".
     const written = earlier?.["key"];

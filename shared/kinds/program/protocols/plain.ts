@@ -12,6 +12,7 @@ function plain(
 ): Protocol {
   const fieldOf = (kind: string) => Object.keys(rpcs[kind]!.request)[0];
   return {
+    byHand: Object.keys(rpcs).filter((kind) => kind !== "topology"),
     clients: () => (line) => ({ invoke: (request) => call(line, rpcs, request) }),
     requestOf({ f, value = null }) {
       const kind = kinds[f] ?? f;

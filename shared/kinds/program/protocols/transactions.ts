@@ -11,6 +11,7 @@ function transactions(write: "append" | "w", read: Shape): Protocol {
   );
   const rpcs: Rpcs = { txn: { request: { txn: steps }, reply: ["txn", steps] } };
   return {
+    byHand: ["txn"],
     requestOf: ({ value = [] }) => ({ kind: "txn", txn: value }),
     clients: () => (line) => ({
       async invoke(request) {

@@ -1,7 +1,7 @@
 /** The values of a live lab's load and of requests by hand. */
 import { expect, it } from "vitest";
 import { asNodeId } from "../../../../shared/ids.ts";
-import { kindsByHand, LiveRequests } from "../../../../shared/kinds/program/live-requests.ts";
+import { LiveRequests } from "../../../../shared/kinds/program/live-requests.ts";
 import { programSettingsSchema } from "../../../../shared/kinds/program/settings.ts";
 import type { ProgramRequest } from "../../../../shared/kinds/program/types.ts";
 import { protocols } from "../../../../shared/kinds/program/protocols/all.ts";
@@ -24,8 +24,8 @@ it.each(workloadNames)("each button of %s gives a request that the workload's cl
     wait: async () => undefined,
     complain: () => undefined,
   });
-  for (const kind of kindsByHand[name]) await client.invoke(requests.byHand({ kind }));
-  expect(sent).toEqual(kindsByHand[name]);
+  for (const kind of protocols[name].byHand) await client.invoke(requests.byHand({ kind }));
+  expect(sent).toEqual(protocols[name].byHand);
 });
 
 const writesOf = (request: ProgramRequest): string[] => {
