@@ -153,10 +153,17 @@ async function archOfMachine(): Promise<string> {
 const readJson = (folder: string, name: string) =>
   JSON.parse(readFileSync(join(folder, name), "utf8")) as Record<string, unknown>;
 
-/** The error of fetch only says "fetch failed"; the reason is in its cause. */
-function reasonOf(error: unknown): string {
+/**
+ * Why a download or a child process failed, in one line. The error of fetch only says "fetch failed", and has the
+ * reason in its cause. That of a child only says "Command failed", and has the reason in what the child printed.
+ */
+export function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
-  const { cause } = error;
+  const { cause, stderr = "" } = error as Error & { stderr?: string };
+  const printed = stderr.trim().split(/\r?\n/);
+  // Node may print warnings and a line of source before an error, and prints the stack after it.
+  const reason = printed.find((line) => /^\w*Error\b/.test(line)) ?? printed.at(-1)!;
+  if (reason !== "") return reason.replace(/^Error: /, "");
   const inner = cause instanceof AggregateError ? (cause.errors[0] as unknown) : cause;
   return (inner instanceof Error ? inner.message : error.message).split("\n")[0]!;
 }
@@ -168,9 +175,7 @@ async function tryOut(binary: string): Promise<string | null> {
     await promisify(execFile)(binary, ["-e", "0"], { env, timeout: trialMsMax });
     return null;
   } catch (error) {
-    const { stderr } = error as { stderr?: string };
-    const reason = stderr?.trim().split("\n").at(-1);
-    return `Electron does not start here (${reason === undefined || reason === "" ? reasonOf(error) : reason}).`;
+    return `Electron does not start here (${reasonOf(error)}).`;
   }
 }
 

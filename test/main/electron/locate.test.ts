@@ -1,16 +1,19 @@
 /** Whether the desktop shell can be had, and the one sentence when it cannot. */
 import { skipped } from "../../skipped.ts";
+import { execFile } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import {
   desktopObstacle,
   electronBinary,
   fetchElectron,
   type Machine,
+  reasonOf,
 } from "../../../main/electron/locate.ts";
 
 const able: Machine = {
@@ -119,4 +122,23 @@ describe.skipIf(skipped(electronBinary() !== null, "Electron is here already"))(
     expect(electronBinary()).toBeNull();
     expect(existsSync(join(import.meta.dirname, "../../../node_modules/electron/dist"))).toBe(false);
   });
+});
+
+describe("the reason why a child process has failed", () => {
+  const blocked = "An Application Control policy has blocked this file.";
+  const reasonAfter = (script: string) =>
+    promisify(execFile)(process.execPath, ["-e", script]).catch(reasonOf);
+
+  it.each([
+    [
+      "prints a stack, as Electron's installer does",
+      `console.error(new Error("${blocked}").stack); process.exit(1)`,
+    ],
+    ["does not catch its error", `throw new Error("${blocked}")`],
+    ["warns first", `console.error("Warning: old\\r\\nError: ${blocked}\\r\\n    at x"); process.exit(1)`],
+    ["prints a plain line, as the system's loader does", `console.error("${blocked}"); process.exit(127)`],
+  ])("is its error if it %s", async (_, script) => expect(await reasonAfter(script)).toBe(blocked));
+
+  it("is the command if it prints nothing", async () =>
+    expect(await reasonAfter("process.exit(1)")).toMatch(/^Command failed: /));
 });
