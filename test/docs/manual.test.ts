@@ -61,9 +61,13 @@ it("no page has a Mermaid diagram, which the Help would show as its source", () 
   expect(pages.filter((page) => tokens.get(page)!.some(isDiagram))).toEqual([]);
 });
 
-it("the index has every page", () => {
+/** They only name the page that has taken their place. Releases print their paths. */
+const redirects = ["docs/hunts-at-scale.md", "docs/kubernetes.md"];
+
+it("the index has every page but the redirects", () => {
   const listed = ["docs/README.md", ...targetsIn("docs/README.md", "link")];
-  expect(filesLike("docs/**/*.md").filter((page) => !listed.includes(page))).toEqual([]);
+  const unlisted = filesLike("docs/**/*.md").filter((page) => !listed.includes(page));
+  expect(unlisted.toSorted()).toEqual(redirects);
 });
 
 it("each picture is on a page, and each screenshot is one that `npm run look` takes", () => {
