@@ -1,4 +1,4 @@
-/** Every wrong algorithm and its correction, with no bound set. docs/figures.md lists the wrong ones that are missed. */
+/** Every wrong algorithm and its correction, with no bound set. docs/algorithms.md lists the wrong ones that are missed. */
 import { describe, expect, it } from "vitest";
 import { usualBudget } from "../../../../../shared/kinds/algorithm/explore/growth.ts";
 import { algorithmNamed, allWrong, corrected, rulesFor } from "../../../../published/published.ts";
