@@ -124,10 +124,10 @@ describe.skipIf(skipped(electronBinary() !== null, "Electron is here already"))(
   });
 });
 
+const reasonAfter = (script: string) => promisify(execFile)(process.execPath, ["-e", script]).catch(reasonOf);
+
 describe("the reason why a child process has failed", () => {
   const blocked = "An Application Control policy has blocked this file.";
-  const reasonAfter = (script: string) =>
-    promisify(execFile)(process.execPath, ["-e", script]).catch(reasonOf);
 
   it.each([
     [
