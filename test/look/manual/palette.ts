@@ -1,6 +1,7 @@
 /**
  * Makes a screenshot about a third of its size, by a palette of colours. The manual's pictures are part of the npm
- * package, which has a limit. The PNG format: https://www.w3.org/TR/png-3/
+ * package, which has a limit. It also joins screenshots into an animation. The PNG format:
+ * https://www.w3.org/TR/png-3/
  */
 import { crc32, deflateSync, inflateSync } from "node:zlib";
 
@@ -75,20 +76,56 @@ function paletteFor(pixels: readonly number[]): { palette: number[]; indexes: Ma
   return { palette, indexes: new Map(colours.map(({ colour, index }) => [colour, index])) };
 }
 
-export function withPalette(png: Buffer): Buffer {
-  const header = chunksOf(png, "IHDR");
+/** Screenshots of one width, each below the one before. */
+type Stack = readonly Buffer[];
+
+/** The chunks before the pixels, and the compressed pixels of each picture. All have one size and share a palette. */
+function encoded(pictures: readonly Stack[]): { head: Buffer[]; size: Buffer; data: Buffer[] } {
+  const header = chunksOf(pictures[0]![0]!, "IHDR");
   const width = header.readUInt32BE(0);
-  const pixels = pixelsOf(png, header);
-  const { palette, indexes } = paletteFor(pixels);
-  // Each row begins with its filter, which stays 0.
-  const rows = Buffer.alloc(pixels.length + pixels.length / width);
-  for (const [at, pixel] of pixels.entries()) rows[at + Math.floor(at / width) + 1] = indexes.get(pixel)!;
+  const all = pictures.map((stack) => stack.flatMap((png) => pixelsOf(png, chunksOf(png, "IHDR"))));
+  const { palette, indexes } = paletteFor(all.flat());
+  const data = all.map((pixels) => {
+    // Each row begins with its filter, which stays 0.
+    const rows = Buffer.alloc(pixels.length + pixels.length / width);
+    for (const [at, pixel] of pixels.entries()) rows[at + Math.floor(at / width) + 1] = indexes.get(pixel)!;
+    return deflateSync(rows, { level: 9 });
+  });
+  header.writeUInt32BE(all[0]!.length / width, 4);
   header[9] = colourTypes.palette;
-  return Buffer.concat([
-    signature,
-    chunk("IHDR", header),
-    chunk("PLTE", Buffer.from(palette.flatMap(channelsOf))),
-    chunk("IDAT", deflateSync(rows, { level: 9 })),
-    chunk("IEND", Buffer.alloc(0)),
+  const head = [signature, chunk("IHDR", header), chunk("PLTE", Buffer.from(palette.flatMap(channelsOf)))];
+  return { head, size: header.subarray(0, 8), data };
+}
+
+const end = (): Buffer => chunk("IEND", Buffer.alloc(0));
+
+export function withPalette(...stack: Stack): Buffer {
+  const { head, data } = encoded([stack]);
+  return Buffer.concat([...head, chunk("IDAT", data[0]!), end()]);
+}
+
+export interface Frame {
+  readonly stack: Stack;
+  readonly seconds: number;
+}
+
+function words(...numbers: number[]): Buffer {
+  const bytes = Buffer.alloc(4 * numbers.length);
+  for (const [index, number] of numbers.entries()) bytes.writeUInt32BE(number, 4 * index);
+  return bytes;
+}
+
+/** An animated PNG that repeats for ever. A viewer that cannot animate shows the frame with the index `still`. */
+export function animated(frames: readonly Frame[], still: number): Buffer {
+  const { head, size, data } = encoded(frames.map(({ stack }) => stack));
+  const chunks = frames.flatMap(({ seconds }, index) => [
+    // Sequence number, size, offset, the delay as a fraction, and two zeros: the frame replaces the one before.
+    chunk(
+      "fcTL",
+      Buffer.concat([words(2 * index), size, words(0, 0), Buffer.from([0, seconds, 0, 1, 0, 0])]),
+    ),
+    chunk("fdAT", Buffer.concat([words(2 * index + 1), data[index]!])),
   ]);
+  const control = chunk("acTL", words(frames.length, 0));
+  return Buffer.concat([...head, control, chunk("IDAT", data[still]!), ...chunks, end()]);
 }

@@ -21,16 +21,19 @@ import { goOnTo, nextSlide, slideIn } from "../../renderer/slides/ways.ts";
 import { labelOf, pictureOf, writeOnBothSides } from "../../renderer/timeline/story/by-hand.ts";
 import { dropFile } from "../../renderer/transfer/ways.ts";
 import { beginFirstDemonstration } from "../../renderer/waiting/first-demonstration.ts";
+import { animation, writeOtherKeys } from "./animation.ts";
 import { firstApplication } from "./first-application.ts";
 import { joined } from "./joined.ts";
 import { tryHunt, tryLesson, tryServer } from "./readme.ts";
 import { systemProof } from "./system-proof.ts";
 
-interface Stage {
+export interface Stage {
   readonly page: Page;
   readonly lab: Awaited<ReturnType<typeof connectToLab>>;
   /** Saves a picture that is cropped to the parts, or of the whole window. */
   readonly take: (name: string, ...parts: Locator[]) => Promise<void>;
+  /** Saves a picture that the scene has made itself. */
+  readonly save: (name: string, png: Buffer) => void;
 }
 
 /** Each scene has a lab of its own. */
@@ -55,13 +58,7 @@ const partition: Scene = {
   flags: ["--pace=slow"],
   size: [1280, 820],
   async play({ page, lab, take }) {
-    // With other keys, the Merkle tree has branches.
-    const put = (index: number) =>
-      lab.call("data.put", { node: "node-1", key: `item-${index}`, value: "x", w: 3 });
-    for (let index = 0; index < 700; index += 100)
-      await Promise.all(Array.from({ length: 100 }, (_, more) => put(index + more)));
-    // The outline takes requests that follow within six seconds for a part of the same load.
-    await page.waitForTimeout(7_000);
+    await writeOtherKeys({ page, lab });
     await writeOnBothSides(page);
     await page.mouse.move(0, 0);
     await sees(page, "Two concurrent writes");
@@ -446,6 +443,7 @@ const report: Scene = {
 };
 
 export const scenes: readonly Scene[] = [
+  animation,
   partition,
   outline,
   labByHand,

@@ -25,16 +25,19 @@ async function screenshot(page: Page, parts: readonly Locator[]): Promise<Buffer
   return page.screenshot({ clip: { x, y, width, height } });
 }
 
+function save(name: string, png: Buffer): void {
+  const path = join(folder, `${name}.png`);
+  writeFileSync(path, png);
+  process.stdout.write(`${path}\n`);
+}
+
 async function play(scene: Scene, browser: Browser, url: string, isWanted: (name: string) => boolean) {
   const [width, height] = scene.size;
   const page = await browser.newPage({ viewport: { width, height }, reducedMotion: "reduce" });
   page.setDefaultTimeout(60_000);
   const lab = await connectToLab(url, (...given) => new WebSocket(...given));
   const take = async (name: string, ...parts: Locator[]): Promise<void> => {
-    if (!isWanted(name)) return;
-    const path = join(folder, `${name}.png`);
-    writeFileSync(path, withPalette(await screenshot(page, parts)));
-    process.stdout.write(`${path}\n`);
+    if (isWanted(name)) save(name, withPalette(await screenshot(page, parts)));
   };
   try {
     await page.goto(url);
@@ -43,7 +46,7 @@ async function play(scene: Scene, browser: Browser, url: string, isWanted: (name
       .getByRole("button", { name: /\d nodes?/ })
       .first()
       .waitFor();
-    await scene.play({ page, lab, take });
+    await scene.play({ page, lab, take, save });
   } finally {
     lab.close();
     await page.close();
