@@ -5,7 +5,7 @@ import { describe, expect, it } from "vitest";
 import { lightconeProgram } from "../../main/cli/program.ts";
 import manifest from "../../package.json" with { type: "json" };
 import { followText, itFollows, lacksShell, readerOf, serving } from "./follow-page.ts";
-import { shellLines, textOfFile, wordsOf } from "./guides/guide.ts";
+import { asInstalled, shellLines, textOfFile, wordsOf } from "./guides/guide.ts";
 import { hiddenCommands, looseCommands, scriptOf } from "./loose-commands.ts";
 import { itRunsItsBlocks } from "./runs-its-blocks.ts";
 import { commandsLeftToTests, isScriptOfCi, marksOf, pagesOfManual, shellBlocks } from "./shell-blocks.ts";
@@ -69,7 +69,8 @@ describe.each(pages)("%s", (page) => {
 
   it("names commands and scripts that exist, with words that they take", async () => {
     const lines = [...shellLines(text), ...looseCommands(text)];
-    for (const line of lines.filter((each) => each.startsWith("lightcone "))) await parse(line);
+    for (const line of lines.map(asInstalled).filter((each) => each.startsWith("lightcone ")))
+      await parse(line);
     expect(Object.keys(manifest.scripts)).toEqual(
       expect.arrayContaining(lines.flatMap((line) => scriptOf(line) ?? [])),
     );
@@ -87,7 +88,6 @@ itFollows(
 
 it.skipIf(lacksShell()).concurrent("npm start opens a lab with five nodes", async (context) => {
   const reader = await readerOf("README.md", context);
-  reader.env["npm_config_update_notifier"] = "false";
   const lab = await serving(reader.open('cd "$PACKAGE"\nnpm start -- --no-open --port 4747'));
   expect(lab.printed()).toContain("5 nodes");
 });

@@ -21,14 +21,21 @@ const portsOfPages = ["4747", "8081", "8082", "8083", "8084", "8091", "8092", "8
 function standIns(ports: Readonly<Record<string, string>>): Record<string, string> {
   // Only macOS has a desktop without DISPLAY.
   const noBrowser = process.platform === "darwin" ? "--no-open" : "";
-  return {
-    // A flag that the page gives comes later, and wins.
-    lightcone: `case $1 in
+  // A flag that the page gives comes later, and wins.
+  const withPorts = `case $1 in
         node | cluster) export LIGHTCONE_PORT=${ports["8081"]} ;;
         cluster-snapshot) set -- "$1" --url localhost:${ports["8081"]} "\${@:2}" ;;
         lab) set -- "$1" --port ${ports["4747"]} ${noBrowser} "\${@:2}" ;;
-      esac
+      esac`;
+  return {
+    lightcone: `${withPorts}
       exec "${process.execPath}" "${cliEntry}" "$@"`,
+    // The real npm runs the checkout's script, and the results stay in the reader's folder.
+    npm: `export PATH=\${PATH#*:} npm_config_update_notifier=false
+      [ "\${*:1:4}" = "run -s lightcone --" ] || exec npm "$@"
+      shift 4
+      ${withPorts}
+      exec npm --prefix "$PACKAGE" run -s lightcone -- "$@"`,
     // By itself, curl ends with 0 whatever the status of the answer is.
     curl: `PATH=\${PATH#*:} exec curl --fail-with-body --no-progress-meter --noproxy '*' "$@"`,
   };

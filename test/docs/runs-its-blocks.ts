@@ -1,7 +1,7 @@
 /** The proof that a test file runs the blocks of the manual that name it with `by=`. */
 import { join, relative } from "node:path";
 import { afterAll, expect, type RunnerTask } from "vitest";
-import { textOfFile } from "./guides/guide.ts";
+import { asInstalled, textOfFile } from "./guides/guide.ts";
 import { linesRun } from "./paste.ts";
 import { commandsLeftToTests, marksOf, pagesOfManual, shellBlocks } from "./shell-blocks.ts";
 
@@ -10,7 +10,7 @@ const isSkipped = (task: RunnerTask): boolean =>
 
 /** A test may add flags to a line, such as `--junit`. */
 const hasRun = (command: string): boolean =>
-  [...linesRun].some((line) => `${line} `.startsWith(`${command} `));
+  [...linesRun].some((line) => `${asInstalled(line)} `.startsWith(`${asInstalled(command)} `));
 
 /** Checks after the file's last test, unless one was skipped. */
 export function itRunsItsBlocks(): void {

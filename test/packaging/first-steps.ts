@@ -7,7 +7,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { connect } from "../../main/client/main.ts";
-import { textOfFile } from "../docs/guides/guide.ts";
+import { asInstalled, textOfFile } from "../docs/guides/guide.ts";
 import { marksOf, shellBlocks } from "../docs/shell-blocks.ts";
 import { isMissing, isServerMissing } from "../installed.ts";
 import type { InstalledCommand } from "./installed-command.ts";
@@ -26,7 +26,7 @@ function thingsToTry(): FirstStep[] {
   const blocks = shellBlocks(sections.find((text) => text.startsWith("Three things to try")) ?? "");
   assert.equal(blocks.length, 3, "The README does not have three things to try.");
   return blocks.map((block) => {
-    const line = block.text.trim();
+    const line = asInstalled(block.text.trim());
     const { serves, exit } = marksOf(block);
     return {
       line,

@@ -61,6 +61,9 @@ export const shellLines = (guide: string): string[] =>
     .filter(({ language }) => language === "sh")
     .flatMap(({ text }) => commandLines(text));
 
+/** The README writes its commands for a checkout. This is the line for somebody who has installed Lightcone. */
+export const asInstalled = (line: string): string => line.replace(/^npm run -s lightcone -- /, "lightcone ");
+
 /** The words of a line, as a shell takes them apart. */
 export const wordsOf = (line: string): string[] =>
   [...line.matchAll(/(?:'[^']*'|"[^"]*"|[^\s'"])+/g)].map(([word]) =>

@@ -5,14 +5,16 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Page } from "playwright-core";
-import { shellLines, textOfFile, wordsOf } from "../../docs/guides/guide.ts";
+import { asInstalled, shellLines, textOfFile, wordsOf } from "../../docs/guides/guide.ts";
 import { cliEntry } from "../../entries.ts";
 import { goOnTo, slideIn } from "../../renderer/slides/ways.ts";
 import type { Scene } from "./scenes.ts";
 
 /** Runs the README's line with this command, and opens the page that matches `pattern`. */
 async function openPageOf(page: Page, command: string, pattern: string): Promise<void> {
-  const line = shellLines(textOfFile("README.md")).find((each) => each.startsWith(`lightcone ${command} `))!;
+  const line = shellLines(textOfFile("README.md"))
+    .map(asInstalled)
+    .find((each) => each.startsWith(`lightcone ${command} `))!;
   const cwd = mkdtempSync(join(tmpdir(), "lightcone-look-"));
   try {
     const { stderr } = spawnSync(process.execPath, [cliEntry, ...wordsOf(line).slice(1)], { cwd });
@@ -52,10 +54,12 @@ export const tryHunt: Scene = {
 
 export const tryServer: Scene = {
   pictures: ["try-server"],
-  size: [1200, 1500],
+  size: [1200, 2000],
   async play({ page, take }) {
     await openPageOf(page, "run", "**/report.html");
-    await page.getByRole("list", { name: "Steps" }).waitFor();
-    await take("try-server", ...proofOn(page));
+    // What follows is the old master's long way back, and the picture's head already shows the last read.
+    const healed = page.getByRole("listitem").filter({ hasText: "The lab healed the network" }).last();
+    await healed.waitFor();
+    await take("try-server", page.locator("article > header"), healed);
   },
 };
