@@ -8,7 +8,7 @@ import type { Scene } from "./scenes.ts";
 
 export const firstApplication: Scene = {
   pictures: ["first-application"],
-  size: [1100, 1200],
+  size: [1100, 2000],
   async play({ page, take }) {
     const folder = mkdtempSync(join(tmpdir(), "first-application-"));
     try {
