@@ -4,7 +4,7 @@ import { join, posix, relative, resolve } from "node:path";
 import { Marked, type Token } from "marked";
 import { describe, expect, it } from "vitest";
 import { scenes } from "../look/manual/scenes.ts";
-import { textOfFile } from "./guides/guide.ts";
+import { redirects, textOfFile } from "./guides/guide.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 const filesLike = (...patterns: string[]): string[] =>
@@ -60,9 +60,6 @@ const isDiagram = (token: Token): boolean => token.type === "code" && token.lang
 it("no page has a Mermaid diagram, which the Help would show as its source", () => {
   expect(pages.filter((page) => tokens.get(page)!.some(isDiagram))).toEqual([]);
 });
-
-/** They only name the page that has taken their place. Releases print their paths. */
-const redirects = ["docs/hunts-at-scale.md", "docs/kubernetes.md"];
 
 it("the index has every page but the redirects", () => {
   const listed = ["docs/README.md", ...targetsIn("docs/README.md", "link")];

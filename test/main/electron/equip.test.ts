@@ -11,6 +11,7 @@ import { testLab } from "../../shared/contract/test-lab.ts";
 import * as electron from "./double/electron.ts";
 import { choose, Menu, offered } from "./double/menu.ts";
 import { type OpenDesktop, openDesktop } from "./open-desktop.ts";
+import { redirects } from "../../docs/guides/guide.ts";
 
 vi.mock("electron", () => import("./double/electron.ts"));
 
@@ -155,6 +156,7 @@ it("shows each page of the manual once, with all its pictures", () => {
   const cwd = join(import.meta.dirname, "..", "..", "..");
   const html = manualPage(cwd);
   for (const page of globSync(["*.md", "docs/**/*.md"], { cwd })) {
+    if (redirects.includes(page.replaceAll("\\", "/"))) continue;
     const id = page.slice(0, -".md".length).replaceAll(/[\\/]/g, "-");
     const [, article, again] = html.split(`<article id="${id}">`);
     expect(again, page).toBeUndefined();
