@@ -33,11 +33,17 @@ interface NamedModel {
 }
 
 /** A model with a checker of this folder. The checker gets only operations that it understands. */
-function other(name: string, functions: readonly string[], description: string, check: Check): NamedModel {
+function other(
+  name: string,
+  functions: readonly string[],
+  description: string,
+  check: Check,
+  { needsSessions = false, takesInitial = true } = {},
+): NamedModel {
   return {
     description,
-    needsSessions: name === "session" || name === "causal",
-    takesInitial: name !== "echo" && name !== "unique-ids" && name !== "kafka",
+    needsSessions,
+    takesInitial,
     check: (history, limits, options) => {
       const strange = history.find(({ f }) => !functions.includes(f));
       if (strange !== undefined) throw unknownFunction(name, functions, strange);
@@ -84,12 +90,14 @@ const others = {
     accessFunctions,
     "Read your writes, monotonic reads, monotonic writes, writes follow reads; every value written once to a key.",
     (history, limits, { initial }) => checkSession(history, limits, initial),
+    { needsSessions: true },
   ),
   causal: other(
     "causal",
     accessFunctions,
     "Causal consistency of reads and writes; every value written once to a key.",
     (history, limits, { initial }) => checkCausal(history, limits, initial),
+    { needsSessions: true },
   ),
   bank: other(
     "bank",
@@ -115,8 +123,9 @@ const others = {
     uniqueIdsFunctions,
     "Ids that are handed out: none twice.",
     checkUniqueIds,
+    { takesInitial: false },
   ),
-  echo: other("echo", ["echo"], "Every answer repeats its request.", checkEcho),
+  echo: other("echo", ["echo"], "Every answer repeats its request.", checkEcho, { takesInitial: false }),
   broadcast: eventualSet("broadcast", ["broadcast", "read"], "Every message reaches every node in the end."),
   "g-set": eventualSet(
     "g-set",
@@ -144,6 +153,7 @@ const others = {
     kafkaFunctions,
     "Logs by key: no message lost, doubled, skipped or out of order.",
     checkKafka,
+    { takesInitial: false },
   ),
 };
 
