@@ -2,8 +2,9 @@
  * Makes the public proof of a failure: the judge's words, the sentences that the recording bears out, and the events that
  * the judge names. Each judged run gets one. The list of steps is made later, for a run that is shown.
  */
-import type { History, Verdict } from "../../checks/types.ts";
-import { inShort } from "../../checks/value.ts";
+import type { CounterExample, History, Operation, Verdict } from "../../checks/types.ts";
+import { inShort, isList, isSame, type Value } from "../../checks/value.ts";
+import { withoutAbsent } from "../../fields.ts";
 import { messageOf } from "../../text/phrases.ts";
 import { EventLog, timeOrder } from "../../trace/event-log.ts";
 import type { RecordedEvent } from "../../events/event.ts";
@@ -15,6 +16,7 @@ import { remark, type Sentence, sift } from "../claims/sentence.ts";
 import { isWrite } from "../../checks/evidence/touches.ts";
 import { type Focus, focusOn } from "./focus.ts";
 import { describeOperationStep, traceOperations } from "./operations.ts";
+import type { TracedOperation } from "./source.ts";
 import { faultSteps } from "./surroundings.ts";
 
 export interface ProofParts extends Pick<Proof, "steps" | "nodes"> {
@@ -62,13 +64,46 @@ export function prove(
 /** Maximum number of faults among the events of a proof. */
 const faultsMax = 4;
 
+/**
+ * What a write has left at its node: the value that was then lost, or the one that a wrong read found there. Nothing in
+ * Lightcone shows it, but it is a field of `--json` and verdict.json.
+ */
+function heldAfter(
+  { operation, reply }: TracedOperation,
+  { anomaly, operations }: CounterExample,
+  wrong: readonly TracedOperation[],
+): string | undefined {
+  const lostWrite = anomaly?.kind === "lost" ? operations.find(({ id }) => id === anomaly.wrote) : undefined;
+  if (lostWrite?.invoked === operation.invoked && anomaly?.value !== undefined) return inShort(anomaly.value);
+  const written = operation.outcome === "ok" ? writtenBy(operation) : undefined;
+  if (written === undefined) return undefined;
+  const isFoundBy = (read: TracedOperation) =>
+    read.operation.f === "read" &&
+    read.reply.node === reply.node &&
+    read.reply.life === reply.life &&
+    isSame(read.operation.output, written);
+  return wrong.some(isFoundBy) ? inShort(written) : undefined;
+}
+
+function writtenBy({ f, input }: Operation): Value | undefined {
+  if (f === "cas") return isList(input) ? input[1] : undefined;
+  return f === "write" ? input : undefined;
+}
+
 /** The replies to the checker's operations, and the first faults of their time. */
-function markCited(eventLog: EventLog, focus: Focus): Pick<Proof, "steps" | "nodes"> {
+function markCited(
+  eventLog: EventLog,
+  focus: Focus,
+  example: CounterExample,
+): Pick<Proof, "steps" | "nodes"> {
   const cited = traceOperations(eventLog, focus.cited);
-  const replies = cited.map(({ operation, reply }): ProofStep => {
+  const wrong = cited.filter(({ operation }) => focus.wrong.has(operation.id));
+  const replies = cited.map((traced): ProofStep => {
+    const { operation, reply } = traced;
     const { text, answer, verdict } = describeOperationStep(operation, focus);
     const role = verdict === "wrong" ? verdict : isWrite(operation) ? "write" : "context";
-    return { event: reply.id, role, label: cut(`${text}: ${answer}`) };
+    const holds = heldAfter(traced, example, wrong);
+    return { event: reply.id, role, label: cut(`${text}: ${answer}`), ...withoutAbsent({ holds }) };
   });
   const from = Math.min(...cited.map(({ request }) => request.at));
   const to = Math.max(...cited.map(({ reply }) => reply.at));
@@ -79,7 +114,7 @@ function markCited(eventLog: EventLog, focus: Focus): Pick<Proof, "steps" | "nod
     steps: [...replies, ...faults].sort((a, b) =>
       timeOrder(eventLog.event(a.event)!, eventLog.event(b.event)!),
     ),
-    nodes: cited.filter(({ operation }) => focus.wrong.has(operation.id)).map(({ node }) => node),
+    nodes: wrong.map(({ node }) => node),
   };
 }
 
@@ -96,6 +131,6 @@ export const proveInvalid = (
     return {
       sentences: [...counterExample.why, ...(remarks?.(eventLog, focus) ?? [])],
       value: value === undefined ? null : inShort(value),
-      ...markCited(eventLog, focus),
+      ...markCited(eventLog, focus, counterExample),
     };
   });

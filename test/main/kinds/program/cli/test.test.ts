@@ -27,6 +27,7 @@ it("a lost broadcast: the sentences, the figures, the page, the report, and no s
   expect(status).toBe(1);
   expect(readdirSync(cwd).sort()).toEqual(["latest", "report.xml", "run-broadcast-5"]);
   expect(read("report.xml")).toMatch(/<failure type="violated" message="Message \d+ was acknowledged/);
+  expect(read("run-broadcast-5/verdict.json")).toMatch(/"holds": ?"\d+"/);
   expect(shell("lightcone why run-broadcast-5").stdout).toMatch(
     /^Why did the run fail\?\nMessage (\d+) was acknowledged.*\n[^]*\(message \1\) \[message lost\]/,
   );
