@@ -4,29 +4,16 @@
  */
 import { Command } from "commander";
 import packageJson from "../../package.json" with { type: "json" };
-import { kindSubcommands } from "../kinds/subcommands.ts";
 import { tellMistake, tellError } from "../terminal/print.ts";
 import { refuseUnreadable, refuseWhatNpmKept, addArgumentParsers } from "./arguments.ts";
-import { generalSubcommands, type Subcommand } from "./subcommands.ts";
+import { addExamples, addProgramHelp, subcommands } from "./help.ts";
+import { tasks } from "./subcommands.ts";
 import { announceExitCode } from "./supervisor/supervised.ts";
-
-const nameOf = ({ usage }: Subcommand): string => usage.split(" ")[0]!;
-
-/** In the order of the help. */
-const subcommands = new Map(
-  generalSubcommands
-    .flatMap((general) => [general, ...(kindSubcommands[nameOf(general)] ?? [])])
-    .map((subcommand) => [nameOf(subcommand), subcommand]),
-);
 
 /** With `args`, only the first subcommand that they name is loaded. The others have just their line in the help. */
 export async function lightconeProgram(args?: readonly string[]): Promise<Command> {
   const program = new Command("lightcone")
-    .description("Runs real clusters on this machine, breaks them, and shows what caused what.")
     .version(packageJson.version)
-    .configureHelp({
-      subcommandTerm: (command) => subcommands.get(command.name())?.usage ?? "help [command]",
-    })
     .hook("preSubcommand", async (program, command) => {
       if (command.name() === "node") (await import("../worker/command.ts")).prepareProcess(program.args);
       refuseUnreadable(command, program.args);
@@ -34,15 +21,18 @@ export async function lightconeProgram(args?: readonly string[]): Promise<Comman
     })
     .hook("preAction", (_program, command) => refuseUnfitSystem(command))
     .showHelpAfterError("Run it with --help to see what it takes.");
-  const named = args?.find((word) => subcommands.has(word));
-  for (const [name, subcommand] of subcommands) {
+  addProgramHelp(program);
+  const named = args?.find((word) => subcommands.some(({ name }) => name === word));
+  for (const subcommand of subcommands) {
+    const { name, task, description, summary = description } = subcommand;
     const isNeeded = args === undefined || name === named;
     const command = isNeeded ? (await subcommand.load())(packageJson.version) : new Command(name);
-    program.addCommand(command.description(subcommand.description));
+    program.addCommand(command.description(description).summary(summary).helpGroup(`${tasks[task]}:`));
   }
 
   for (const command of [program, ...program.commands.flatMap((each) => [each, ...each.commands])]) {
     addArgumentParsers(command);
+    addExamples(command);
     // The error message already contains the wrong word.
     command.configureOutput({ outputError: (text) => tellMistake(text + hintFor(command, text)) });
     // Mistakes on the command line end with code 2, like wrong options of a node.

@@ -100,16 +100,7 @@ What the node knows is its log: everything it acknowledged is there, whichever k
 A log in memory keeps nothing: after a restart the other nodes bring the data back. A data directory may change its
 kinds of log and snapshots between two starts; what it holds moves over. Faults of the disk are: fail (the nth write,
 sync or rename, once or always from then on), full, slow, power-cut (all that was not flushed is lost, and the
-process ends).
-
-Examples:
-  lightcone node --node-id=node-1 --port=8081 --data-dir=./data/node-1
-  lightcone node --node-id=node-2 --port=8082 --data-dir=./data/node-2 --seed-node=localhost:8081
-  curl -X PUT localhost:8082/api/v1/data/user:123 -d '{"value": "John Doe"}'
-  curl localhost:8081/api/v1/data/user:123
-  lightcone node --node-id=node-3 --port=8083 --data-dir=./data/node-3 --seed-node=localhost:8081 \\
-    --log=file --snapshots=file --disk-fault '{"kind": "fail", "operation": "sync", "nth": 100, "lasts": "always"}'
-  lightcone node --kind=register --node-id=A --port=8091 --data-dir=./data/A --peer=B=localhost:8092,C=localhost:8093`,
+process ends).`,
     )
     .action(async () => {
       // The node has ended, so nothing that still holds the event loop may keep the process alive.

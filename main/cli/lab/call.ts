@@ -64,15 +64,6 @@ export function callCommand(): Command {
     .addArgument(new Argument("<command>", "what to do").choices(names))
     .argument("[params...]", `its parameters, like node=node-3, or as JSON, like '{"node":"node-3"}'`)
     .option("--data-dir <dir>", "the running lab's data directory", defaultDataDir())
-    .addHelpText(
-      "after",
-      `
-Examples:
-  lightcone call node.kill node=node-3
-  lightcone call partition.make kind=halves
-  lightcone call partition.heal
-  lightcone call data.put '{"node":"node-1","key":"cart","value":"milk"}'`,
-    )
     .action(async (command: CommandName, args: string[], options: { dataDir: string }) => {
       const parsed = paramsOf(command, args);
       const lab = await connect({ dataDir: options.dataDir });

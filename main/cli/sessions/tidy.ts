@@ -60,12 +60,7 @@ export function tidyCommand(): Command {
     .addHelpText(
       "after",
       `
-The newest cluster stays: "lightcone lab --resume" goes on with it.
-
-Examples:
-  lightcone tidy
-  lightcone tidy --older-than 30d --recordings
-  lightcone tidy --down-to 1G --force`,
+The newest cluster stays: "lightcone lab --resume" goes on with it.`,
     )
     .action(tidy);
 }

@@ -43,13 +43,6 @@ interface WhyFlags {
   readonly json?: boolean;
 }
 
-const examples = `
-Examples:
-  lightcone why run                        says why the run failed, and lists what calls for an explanation
-  lightcone why run 212                    explains event 212
-  lightcone why run "kind:reply key:cart"  explains the first event that matches
-  lightcone why run 198 212                the shortest causal path between two events`;
-
 export function whyCommand(): Command {
   return new Command("why")
     .argument("<file>", "a session file (.lightcone), or the folder of a run")
@@ -63,7 +56,6 @@ export function whyCommand(): Command {
         .conflicts("verdict"),
     )
     .option("--json", "print one JSON object a line")
-    .addHelpText("after", examples)
     .action(
       refusing((file: string, event: string | undefined, other: string | undefined, flags: WhyFlags) => {
         if (event !== undefined && (flags.verdict || flags.model))

@@ -43,12 +43,7 @@ export function inspectCommand(): Command {
 
 const helpText = `
 A record is one change of one row. Transactions are numbered from 1; all records of one have its number.
-Damage is shown where it lies; lightcone validate says what it means and ends with 1 when there is any.
-
-Examples:
-  lightcone inspect data/node-1
-  lightcone inspect data/node-1 --module=kv --table=keys --key=cart --records
-  lightcone inspect data/node-1 --records --json --from=100 --to=199 | head`;
+Damage is shown where it lies; lightcone validate says what it means and ends with 1 when there is any.`;
 
 /** Number of transactions read between two turns of the event loop. */
 const stride = 10_000;

@@ -42,13 +42,7 @@ An unfinished last write (a torn tail) is not damage: it was never acknowledged,
 What each kind of damage means and how to go on stands in the recovery guide:
 ${join(packageDir, "docs/recovery.md")}
 
-For a system file (.yaml), it prints the first mistake, or the commands and files of each node. Nothing is started.
-
-Examples:
-  lightcone validate data/node-1
-  lightcone validate data/node-1/log/00000003.log
-  lightcone validate data/node-1 --json
-  lightcone validate tiny/system.yaml`;
+For a system file (.yaml), it prints the first mistake, or the commands and files of each node. Nothing is started.`;
 
 /** Ends at the first interrupt. On a terminal it shows what is being checked. */
 function checkHooks(): CheckHooks {

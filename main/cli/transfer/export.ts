@@ -45,17 +45,6 @@ const about = formatNames
 const pictures = `A lesson or sketch gives its slides as pdf, svg and png. Any other session gives a summary
 and a page for each episode that matters. --diagram, --width and every option that chooses a
 part give one diagram instead, and so does a single svg or png file.`;
-const examples = `
-  lightcone export lesson.lightcone --output lesson.html
-  lightcone export 12-quorum-not-linearizable --output quorum.pdf
-  lightcone export session.lightcone --output handout.pdf
-  lightcone export session.lightcone --outline
-  lightcone export session.lightcone --episodes 7 --format mermaid
-  lightcone export session.lightcone --key cart:ada --width 12cm --output figure.pdf
-  lightcone export crossing.sketch --format png --wide --output slides
-  lightcone export crossing.sketch --exam --output exam.tex
-  lightcone export lesson.lightcone --format mermaid --key cart:ada --from 12s --to 14s
-  lightcone export session.lightcone --output what-i-did.yaml`;
 
 export function exportCommand(version: string): Command {
   return new Command("export")
@@ -110,7 +99,7 @@ export function exportCommand(version: string): Command {
     )
     .option("--no-membership", "leave out probes and rumours, or the heartbeats of real servers")
     .option("--load", "a scenario has the requests of the background load too")
-    .addHelpText("after", `\nFormats:\n${about}\n\n${pictures}\n\nExamples:${examples}`)
+    .addHelpText("after", `\nFormats:\n${about}\n\n${pictures}`)
     .action((file: string, flags: ExportFlags) =>
       Work.run((work) => (flags.outline ? printOutline : run)(file, flags, version, work)),
     );

@@ -45,14 +45,7 @@ It reads:
 A sketch ends with .sketch. The content of any other file tells its format.
 Texts and protobuf may be packed with gzip or Zstandard.
 Several traces or logs are parts of one run, for example one for each process.
-Of an input that is too large for the memory, the beginning is imported.
-
-Examples:
-  lightcone import crossing-messages.sketch
-  lightcone import client-Log.txt server-Log.txt
-  lightcone import shop.log bank.log
-  lightcone import app.log --pattern '^(?<host>\S+) (?<clock>{.*?}) (?<event>.*)'
-  lightcone import jaeger-download.json --output checkout.lightcone`;
+Of an input that is too large for the memory, the beginning is imported.`;
 
 export function importCommand(version: string): Command {
   return new Command("import")

@@ -38,12 +38,7 @@ function addProgramFlags(command: Command): void {
       .conflicts("load"),
   ];
   for (const option of options) command.addOption(option.helpGroup("Your own program:"));
-  command.addHelpText(
-    "after",
-    `
-With --bin, the arguments after "--" go to the program:
-  lightcone lab --bin ./node -w broadcast --node-count 5 --latency 100 -- --verbose`,
-  );
+  command.addHelpText("after", `\nWith --bin, the arguments after "--" go to the program.`);
 }
 
 /** Gives the lab's own flags the values that --bin stands for. With --bin, `named` are the program's arguments. */

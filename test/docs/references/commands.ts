@@ -1,19 +1,21 @@
 /** Writes docs/commands.md from the definitions of the command line. */
 import { type Argument, type Command, Help, type Option } from "commander";
+import { exampleLines, examplesOf, fullName, subcommands as table } from "../../../main/cli/help.ts";
+import { tasks } from "../../../main/cli/subcommands.ts";
 import { lightconeProgram } from "../../../main/cli/program.ts";
 import { defaultDataDir } from "../../../main/lab/data-dir.ts";
 import { bullets, code, codes, generatedNote, sentence } from "./fields.ts";
 
 const help = new Help();
 
-const subcommands = (parent: Command): Command[] =>
+const examplesTest = "test/main/cli/examples.test.ts";
+
+/** All that a help lists, at any depth. */
+export const subcommands = (parent: Command): Command[] =>
   help
     .visibleCommands(parent)
     .filter((command) => command.name() !== "help")
     .flatMap((command) => [command, ...subcommands(command)]);
-
-const fullName = (command: Command): string =>
-  command.parent === null ? command.name() : `${fullName(command.parent)} ${command.name()}`;
 
 const escapeMarkdown = (text: string): string => text.replaceAll(/[<*]/g, String.raw`\$&`);
 
@@ -46,6 +48,7 @@ function section(command: Command): string {
   return [
     `## ${fullName(command)}`,
     `${escapeMarkdown(command.description()).replace(/\.?$/, ".")} Takes ${code(command.usage())}.`,
+    [`\`\`\`sh by=${examplesTest}`, ...exampleLines(examplesOf(command)), "```"].join("\n"),
     bullets(lines),
   ]
     .join("\n\n")
@@ -53,17 +56,20 @@ function section(command: Command): string {
 }
 
 const commands = subcommands(await lightconeProgram());
-const contents = commands
-  .filter(({ parent }) => parent?.parent === null)
-  .map((command) => `[${command.name()}](#lightcone-${command.name()})`);
+const contents = Object.entries(tasks).map(([task, heading]) => {
+  const links = table.filter((each) => each.task === task).map(({ name }) => `[${name}](#lightcone-${name})`);
+  return `| ${heading} | ${links.join(" · ")} |`;
+});
 
 export const commandReference = `# Command reference
 
-Every command of \`lightcone\`, with its arguments and flags. With \`--help\`, a command prints the same, often with examples.
+Every command of \`lightcone\`, with its arguments and flags. With \`--help\`, a command prints the same. An example may use the files of an earlier one.
 
 ${generatedNote}
 
-${contents.join(" · ")}
+| task | commands |
+|---|---|
+${contents.join("\n")}
 
 ## Exit codes
 

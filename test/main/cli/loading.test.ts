@@ -2,7 +2,6 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { Help } from "commander";
 import { expect, it } from "vitest";
 import { lightconeProgram } from "../../../main/cli/program.ts";
 import { cliEntry } from "../../entries.ts";
@@ -45,7 +44,7 @@ const matching = (names: readonly string[], pattern: RegExp) => names.filter((na
 it.each(["--version", "--help"])("%s loads no subcommand, and no library but commander", (flag) => {
   const loaded = loadedBy(flag);
   expect(matching(loaded, /^main\/cli\/[\w-]+\.ts/).toSorted()).toEqual(
-    ["arguments", "bundle", "program", "subcommands"].map((name) => `main/cli/${name}.ts`),
+    ["arguments", "bundle", "help", "program", "subcommands"].map((name) => `main/cli/${name}.ts`),
   );
   expect(matching(loaded, /node_modules\/(?!commander)|^(main|shared)\/kinds\/\w+\//)).toEqual([]);
 });
@@ -65,10 +64,8 @@ it.each(["--version", "--help", check])("the built %s loads neither SQLite nor H
   expect(matching(loaded, /better-sqlite3|^NativeModule (http|tls)$/)).toEqual([]);
 });
 
-it("the help lists each subcommand with the arguments that it has", async () => {
+it("the description of new names each of its subcommands", async () => {
   const program = await lightconeProgram();
-  for (const command of program.commands)
-    expect(program.createHelp().subcommandTerm(command)).toBe(new Help().subcommandTerm(command));
   const starters = program.commands.find((command) => command.name() === "new")!;
   for (const starter of starters.commands)
     expect(starters.description()).toContain(`new ${starter.name()} NAME`);

@@ -23,9 +23,6 @@ export function maelstromCommand(version: string): Command {
     .addHelpText(
       "after",
       `
-Example:
-  lightcone maelstrom test -w broadcast --bin ./node.py --node-count 5 --time-limit 20 --nemesis partition
-
 Exit code 0: valid. 1: invalid. 2: unknown, or the flags or the program cannot be used.`,
     )
     .action(refusing((args: string[], flags: TestFlags) => runTests(test, args, flags, version)));

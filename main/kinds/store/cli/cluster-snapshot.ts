@@ -69,12 +69,7 @@ const interrupted =
 
 const helpText = `
 A restore gives every key and replicated table its values from the snapshot, and deletes keys that were created since.
-It first takes another snapshot, with which you can go back. Ctrl+C cancels it, and it is safe to repeat.
-
-Examples:
-  lightcone cluster-snapshot take --note "before the upgrade"
-  lightcone cluster-snapshot collect 1 --out backup
-  lightcone cluster-snapshot restore backup --url localhost:9081`;
+It first takes another snapshot, with which you can go back. Ctrl+C cancels it, and it is safe to repeat.`;
 
 function mistakeIn(action: Action, name: string | undefined, { note, out }: Flags): string | null {
   const needsName = action !== "take" && action !== "list";

@@ -68,14 +68,7 @@ cleanup       lets each member drop the keys that it no longer owns, once all th
 Each waits for its end, and is safe to repeat. Ctrl+C ends only the waiting.
 Exit codes: 0 healthy or done, 1 not healthy, not possible now, failed or not done in time,
 2 the node cannot be reached, or refuses the token.
-A full node is not healthy, but status still ends with 0, so that a script can go on to restart it.
-
-Examples:
-  lightcone cluster status --wait 2m
-  lightcone cluster decommission --url localhost:8084
-  lightcone cluster evict node-3
-  lightcone cluster cleanup
-  kubectl exec lightcone-3 -- lightcone cluster decommission`;
+A full node is not healthy, but status still ends with 0, so that a script can go on to restart it.`;
 
 function mistakeIn(action: Action, id: string | undefined, { force }: Flags): string | null {
   if (action === "evict" && id === undefined) return "evict needs the id of a node";

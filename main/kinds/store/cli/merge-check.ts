@@ -21,15 +21,13 @@ clock, no chance, 100 ms for a call and 64 MiB of memory.
 
 The file may export examples, an array of values it is made for; on any other text it may throw.
 
-Example:
+The file union.js could be:
   export const examples = ['["milk"]', '["eggs","milk"]'];
   export function merge(a, b) {
     return JSON.stringify([...new Set([...JSON.parse(a), ...JSON.parse(b)])].sort());
   }
 
-  lightcone merge-check union.js
-  lightcone node --node-id=node-1 --data-dir=./data/node-1 \\
-    --merge=union=union.js --replication='{"conflicts": {"cart:": "custom:union"}}'`;
+A node uses it with --merge=union=union.js --replication='{"conflicts": {"cart:": "custom:union"}}'.`;
 
 async function checkFile(file: string): Promise<number> {
   const tried = await MergeFunction.load(file);

@@ -35,12 +35,7 @@ a timestamp that it gave out after the snapshot must never stand for something e
 nodes bring back when it joins them; alone, that is lost.
 
 With --node-id of another node the data is taken over and the identity is not: not who its neighbours were, nor what it
-kept for others. Never run two nodes of one name.
-
-Examples:
-  lightcone restore node-1.snapshot data/node-1
-  lightcone restore node-1.snapshot data/node-1 --force
-  lightcone restore node-1.snapshot data/node-4 --node-id=node-4`;
+kept for others. Never run two nodes of one name.`;
 
 function nodeId(text: string): NodeId {
   if (isNodeId(text)) return text;

@@ -55,12 +55,7 @@ export function snapshotCommand(): Command {
 const helpText = `
 The node is to be stopped: its log is read as at a start, and what it leads to is written down. The next start reads that
 and only what the log has after it. A running node takes snapshots by itself, and now when it is asked; it keeps them
-in its own directory.
-
-Examples:
-  lightcone snapshot data/node-1
-  lightcone snapshot data/node-1 --out node-1.snapshot
-  lightcone snapshot data/node-1 --url localhost:8081`;
+in its own directory.`;
 
 function ofStopped(dataDir: string, { out }: SnapshotFlags, schema: Schema): string[] {
   if (isDirectoryInUse(dataDir)) {
