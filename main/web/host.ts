@@ -28,6 +28,7 @@ import { serveSessionFile } from "./session-files.ts";
 /** The second is for a container, whose loopback the user's browser cannot reach. Both include 127.0.0.1. */
 export const listenAddresses = ["127.0.0.1", "0.0.0.0"] as const;
 export type ListenAddress = (typeof listenAddresses)[number];
+export const usualAddress: ListenAddress = "127.0.0.1";
 
 export interface WebHostOptions {
   readonly lab: LabService;
@@ -59,7 +60,7 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
   const token = options.token ?? randomBytes(32).toString("base64url");
   const server = createServer();
   answerHalfClosed(server);
-  const port = await listen(server, options.port, options.listen ?? "127.0.0.1");
+  const port = await listen(server, options.port, options.listen ?? usualAddress);
   const headers = securityHeaders(port);
   // Files are looked up at each request: a build while the lab is running removes files, which must not end the lab.
   const files = sirv(rendererDir, { dev: true });

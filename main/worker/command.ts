@@ -6,6 +6,7 @@ import { tell, tellMistake } from "../terminal/print.ts";
 import { addFlagsOfKinds, defaultKind, setupOf } from "../kinds/workers.ts";
 import { append, appendListed, OptionsError, readSecret, type TypedFlags } from "./options.ts";
 import { describeCrash } from "./prepare-process.ts";
+import { shutdownDelayOf } from "./stopping.ts";
 import { Variables } from "./variables.ts";
 
 export { prepareProcess } from "./prepare-process.ts";
@@ -14,6 +15,8 @@ interface Flags extends TypedFlags {
   readonly kind: string;
   readonly secretFile?: string;
 }
+
+const usualDelay = (onTerminate: "stay" | "leave"): string => `${shutdownDelayOf({ onTerminate }) / 1_000}s`;
 
 export function nodeCommand(): Command {
   const command = new Command("node")
@@ -76,7 +79,7 @@ export function nodeCommand(): Command {
     )
     .option(
       "--shutdown-delay <duration>",
-      "how long it still serves while /readyz says 503, before it stops or leaves (default: 5s with stay, else 0)",
+      `how long it still serves while /readyz says 503, before it stops or leaves (default: ${usualDelay("stay")} with stay, else ${usualDelay("leave")})`,
     )
     .option("--log-format <format>", "how it prints: text, or json with one object a line", "text")
     .option("--allow-faults", "let a lab that joins cut links, pause the node and slow it down", false)

@@ -20,7 +20,10 @@ const finishingMs = 10_000;
 const closingMs = 1_000;
 
 /** Load balancers need some seconds to see that a node is not ready. */
-export const shutdownDelayOf = ({ shutdownDelay, onTerminate }: NodeOptions): number =>
+export const shutdownDelayOf = ({
+  shutdownDelay,
+  onTerminate,
+}: Pick<NodeOptions, "onTerminate"> & Partial<NodeOptions>): number =>
   shutdownDelay ?? (onTerminate === "stay" ? 5_000 : 0);
 
 /** Resolves when `isDone`, or after `limitMs`. */

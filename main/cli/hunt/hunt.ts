@@ -24,7 +24,7 @@ import { print, printJson, progressBar, StatusLine, tell } from "../../terminal/
 import { playingOf } from "../../kinds/playing.ts";
 import { allowCodeOption } from "../run/allow-code.ts";
 import { typedPath } from "../arguments.ts";
-import { mergeHelp, runMerge } from "./merge.ts";
+import { mergedName, mergeHelp, runMerge } from "./merge.ts";
 import {
   aboutGroups,
   againLines,
@@ -46,6 +46,7 @@ import {
   planLine,
   realBudget,
   realJobs,
+  realJobsText,
   realSeeds,
 } from "./real.ts";
 import { writeHuntReport } from "./report.ts";
@@ -64,6 +65,7 @@ import {
 import type { NamedScenario } from "../kind-playing.ts";
 import { parsed, timeLimit, wholeNumber } from "../typed-values.ts";
 import { programsDir } from "../places.ts";
+import { assertKnownName, type Offer, ScenarioCommand } from "../run/shipped-names.ts";
 
 /** `auto` is the number of shards, or null when the engine is to tell it. */
 type ShardFlag = Shard | { readonly auto: number | null };
@@ -94,7 +96,7 @@ const lockRetryMs = 1_000;
 const huntHelp = `
 Exit code 0: every run held. 1: a run violated an expectation. 2: some runs could not be judged, a property under "sometimes" was never true, or the hunt was interrupted or could not start.
 
-Real servers and programs cannot be simulated, so their scenario is played on real processes: by default under the seeds 1..10, or with --time until that is up, and with one run for every two cores (at most 4). A seed repeats its faults, not the run, so a failed run is kept as it is. The hunt then tries fewer operations, fewer faults and a shorter load, and says how often the smallest plan fails in new runs. That takes at most --budget runs, by default ${realBudget}, and stays within --time. --minimise 0 leaves it out.
+Real servers and programs cannot be simulated, so their scenario is played on real processes, with fewer seeds and jobs, or with --time until that is up. A seed repeats its faults, not the run, so a failed run is kept as it is. The hunt then tries fewer operations, fewer faults and a shorter load, and says how often the smallest plan fails in new runs. That takes at most --budget runs, and stays within --time. --minimise 0 leaves it out.
 
 --shard auto reads LIGHTCONE_SHARD (like 2/8), Slurm's SLURM_ARRAY_TASK_ID, or Kubernetes' JOB_COMPLETION_INDEX, for which you write auto/N. Each shard uses a folder of its own below --out.
 
@@ -113,18 +115,29 @@ function parseShardFlag(text: string): ShardFlag | null {
   return shard && { auto: shard.of };
 }
 
+const offer: Offer = {
+  first: ["raft-figure-8", "paxos", "storm-replication", "storm-raft", "storm-etcd"],
+  takesPublishedBugs: true,
+  takesScenario: () => true,
+};
+
+const usualFolder = (name: string): string => `hunt-${name}`;
+
 export function huntCommand(version: string): Command {
-  return new Command("hunt")
+  return new ScenarioCommand("hunt", offer)
     .usage("[options] <scenario>")
     .argument("<scenario>", scenarioOrAlgorithm)
     .addOption(
-      new Option("--seeds <range>", "seeds to try, first and last")
+      new Option(
+        "--seeds <range>",
+        `seeds to try, first and last (default on real processes without --time: ${realSeeds.from}..${realSeeds.to})`,
+      )
         .argParser(parsed(parseSeeds, "a range like 1..10000"))
         .default({ from: 1, to: 10_000 }, "1..10000"),
     )
     .option(
       "--jobs <count>",
-      "runs at a time (default, and at most: one per core that the container or Slurm allows)",
+      `runs at a time (default: one per core that the container or Slurm allows, which is also the most; on real processes, ${realJobsText})`,
       wholeNumber(1),
     )
     .option("--time <duration>", "end after this long, like 10m", timeLimit(1))
@@ -146,7 +159,7 @@ export function huntCommand(version: string): Command {
         "go on with the hunt in the folder, or begin it if there is none",
       ).conflicts(["resume", "force"]),
     )
-    .option("--out <folder>", "where the hunt is kept (default: hunt-<scenario>)")
+    .option("--out <folder>", `where the hunt is kept (default: ${usualFolder("<scenario>")})`)
     .option("--force", "start over in a folder that holds a hunt; the old hunt is set aside")
     .option(
       "--minimise <count>",
@@ -156,7 +169,7 @@ export function huntCommand(version: string): Command {
     )
     .option(
       "--budget <runs>",
-      `runs to spend on minimising one failure; on real processes, ${realBudget} unless given`,
+      `runs to spend on minimising one failure (default on real processes: ${realBudget})`,
       wholeNumber(1),
       2_000,
     )
@@ -193,7 +206,7 @@ function mergeCommand(version: string): Command {
       ...(before ?? []),
       typedPath(text),
     ])
-    .option("--out <folder>", "where the merged hunt is kept (default: merged, beside the shards)")
+    .option("--out <folder>", `where the merged hunt is kept (default: ${mergedName}, beside the shards)`)
     .option("--json", "print the outcome as one JSON object")
     .addOption(junitOption())
     .addHelpText("after", mergeHelp)
@@ -207,7 +220,7 @@ const isBatch = ({ shard, resumeOrBegin }: HuntFlags) => "auto" in shard || resu
 
 /** This process's shard, and its folder. */
 function placeOf(file: string, flags: HuntFlags): Partial<FoundShard> & { shard: Shard; folder: string } {
-  const out = flags.out ?? `hunt-${basename(file, extname(file))}`;
+  const out = flags.out ?? usualFolder(basename(file, extname(file)));
   if (!("auto" in flags.shard)) return { shard: flags.shard, folder: out };
   const found = autoShard(process.env, flags.shard.auto, flags.force === true ? null : earlierArray(out));
   return { ...found, folder: shardFolder(out, found.shard) };
@@ -230,6 +243,7 @@ function runHunt(typed: string, command: Command, version: string): Promise<numb
   const flags = command.opts<HuntFlags>();
   const isTyped: IsTyped = (flag) => command.getOptionValueSource(flag) === "cli";
   return withJunit(flags.junit, typed, async (report) => {
+    assertKnownName(typed, offer);
     const named = await scenarioFromArgument(typed, flags, "real");
     return huntNamed(
       named,

@@ -25,6 +25,8 @@ import { sawLines } from "./saw.ts";
 import type { JunitReport } from "../run/junit.ts";
 import { aboutSeeds } from "../../../shared/report/run.ts";
 
+export const mergedName = "merged";
+
 export const mergeHelp = `
 Failures are grouped when they break the same expectation and their explanations
 differ only in names, values and numbers. Those of an algorithm are grouped by the
@@ -79,8 +81,8 @@ function usualFolder(folders: readonly string[], ledgers: readonly LedgerContent
   const { folder, head } = ledgers[0]!;
   const isOneShard =
     resolve(folder) === resolve(folders[0]!) && head.kind === "hunt" && head.hunt.shard.of > 1;
-  if (folders.length > 1 || isOneShard) return join(folder, "..", "merged");
-  return head.kind === "merged" ? folder : join(folders[0]!, "merged");
+  if (folders.length > 1 || isOneShard) return join(folder, "..", mergedName);
+  return head.kind === "merged" ? folder : join(folders[0]!, mergedName);
 }
 
 function asJson({ merged, folder, file, sources }: Report) {

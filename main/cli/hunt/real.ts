@@ -20,10 +20,14 @@ export const realSeeds = { from: 1, to: 10 };
 /** Runs for minimising one failure. Each takes seconds. */
 export const realBudget = 20;
 const jobsMax = 16;
+const usualJobsMax = 4;
+const coresPerJob = 2;
+
+export const realJobsText = `one for every ${coresPerJob} cores, up to ${usualJobsMax}`;
 
 /** Servers that wait for a core miss their heartbeats. They mostly sleep, so a user may ask for more runs than cores. */
 export const realJobs = (wanted: number | undefined): number =>
-  Math.min(jobsMax, wanted ?? Math.min(4, Math.max(1, Math.floor(usableCores() / 2))));
+  Math.min(jobsMax, wanted ?? Math.min(usualJobsMax, Math.max(1, Math.floor(usableCores() / coresPerJob))));
 
 const trialText = ({ phase, number, of, cut }: Trial) =>
   phase === "search"

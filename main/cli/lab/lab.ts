@@ -29,7 +29,7 @@ import { nodeNamesFlagSchema, settingsFlagSchema } from "../../../shared/lab/fla
 import { usualLoad } from "../../../shared/lab/pacer.ts";
 import { studio } from "../../studio/studio.ts";
 import { isClosedToBrowsers } from "../../lab/processes/closed-ports.ts";
-import { type ListenAddress, listenAddresses, type WebHost } from "../../web/host.ts";
+import { type ListenAddress, listenAddresses, usualAddress, type WebHost } from "../../web/host.ts";
 import { onInterrupts } from "../../worker/interrupts.ts";
 import { print, progressBar, StatusLine, tell, tellError } from "../../terminal/print.ts";
 import { addressShowing, assertCanAnnounce, hasWindow, runningLab } from "../../web/running.ts";
@@ -46,6 +46,7 @@ import { kindCommands } from "../../kinds/commands.ts";
 import { outerCodeOf } from "../../lab/cluster-code.ts";
 import { clusterConsistencies, parseMergeFile } from "../../kinds/flags.ts";
 import { packageDir, programsDir } from "../places.ts";
+import { usualNodes } from "../../../shared/lab/kind-lab.ts";
 
 interface LabOptions extends StorageSettings, CredentialFlags {
   /** Undefined unless it was typed, because an algorithm has its own. */
@@ -121,7 +122,7 @@ export function labCommand(version: string): Command {
     )
     .option(
       "--nodes <count>",
-      "nodes to start with, or names like A,B,C (default: 5, or those of the algorithm or system)",
+      `nodes to start with, or names like A,B,C (default: ${usualNodes}, or those of the algorithm or system)`,
       (text) => (text.includes(",") ? nodeNames(text) : wholeNumber(1, 32)(text)),
     )
     .addOption(nodeKindOption())
@@ -170,7 +171,7 @@ export function labCommand(version: string): Command {
     .addOption(
       new Option(
         "--listen <address>",
-        "address of the browser host; 0.0.0.0 is for a container (default: 127.0.0.1)",
+        `address of the browser host; 0.0.0.0 is for a container (default: ${usualAddress})`,
       ).choices(listenAddresses),
     )
     .option(
@@ -188,12 +189,12 @@ export function labCommand(version: string): Command {
     .addOption(
       new Option(
         "--pace <name>",
-        'slow motion, where people can follow a message, or real speed (default: slow; real with "--no-open")',
+        `slow motion, where people can follow a message, or real speed (default: ${withAndWithoutWindow(paceOf)})`,
       ).choices(paces),
     )
     .option(
       "--load <number>",
-      'operations a second of a load that starts with the cluster, 0 for none (default: 0; a light load with "--no-open")',
+      `operations a second of a load that starts with the cluster, 0 for none (default: ${withAndWithoutWindow(startRateOf)})`,
       loadRate,
     )
     .option("--no-open", "open neither a browser nor, unless --host says so, the desktop window")
@@ -400,7 +401,7 @@ function startingFlags(flags: LabFlags): string[] {
     ...(flags.hasCluster ? cluster : []),
     `--pace=${paceOf(flags)}`,
     ...(flags.open ? [] : [scriptFlag]),
-    `--load=${loadOf(flags) ?? usualLoad[paceOf(flags)]}`,
+    `--load=${startRateOf(flags)}`,
     ...Object.entries(flags.merge).map(([name, path]) => `--merge=${name}=${path}`),
     ...flags.module.map((path) => `--module=${resolve(path)}`),
     `--clock-store=${flags.clockStore}`,
@@ -410,11 +411,19 @@ function startingFlags(flags: LabFlags): string[] {
   ];
 }
 
+type TempoFlags = Pick<LabFlags, "pace" | "load" | "open">;
+
 /** With --no-open, a program probably uses the lab, and it should not have to wait for slow motion. */
-const paceOf = ({ pace, open }: LabFlags): Pace => pace ?? (open ? "slow" : "real");
+const paceOf = ({ pace, open }: TempoFlags): Pace => pace ?? (open ? "slow" : "real");
 
 /** A person gets a quiet lab. A program gets the usual load of the pace, which is what undefined stands for. */
-const loadOf = ({ load, open }: LabFlags): number | undefined => load ?? (open ? 0 : undefined);
+const loadOf = ({ load, open }: TempoFlags): number | undefined => load ?? (open ? 0 : undefined);
+
+const startRateOf = (flags: TempoFlags): number => loadOf(flags) ?? usualLoad[paceOf(flags)];
+
+/** A default, for the help. */
+const withAndWithoutWindow = (valueOf: (flags: TempoFlags) => string | number): string =>
+  `${valueOf({ open: true })}; ${valueOf({ open: false })} with "--no-open"`;
 
 async function runInBrowser(flags: LabFlags, version: string): Promise<void> {
   assertCanAnnounce(flags.dataDir);

@@ -17,11 +17,26 @@ import { exitCodes, runLines, terminalColumns } from "./report.ts";
 import { flagsOfArgument, scenarioFromArgument } from "./scenario-argument.ts";
 import { againCommand, leftJson, runCommandFor, type RunFlags, withRunFolder } from "./scenario-run.ts";
 import { programsDir } from "../places.ts";
+import { assertKnownName, type Offer } from "./shipped-names.ts";
+import { dialectOf } from "../../../shared/kinds/dialects.ts";
 
 const furtherSeeds = 9;
 
+const offer: Offer = {
+  first: [
+    "46-redis-sentinel-loses-writes",
+    "45-etcd-stale-reads",
+    "01-happens-before",
+    "storm-replication",
+    "paxos",
+  ],
+  takesPublishedBugs: true,
+  takesScenario: (scenario) =>
+    scenario.whatIf === undefined && !dialectOf(scenario.cluster).real?.refusal?.(scenario),
+};
+
 export function runCommand(version: string): Command {
-  return runCommandFor("run", "the seed of storm and load; processes and networks stay unpredictable")
+  return runCommandFor("run", "the seed of storm and load; processes and networks stay unpredictable", offer)
     .addHelpText(
       "after",
       "\nExit code 0: every expectation holds. 1: one is violated. 2: unknown, or the file cannot be used.",
@@ -34,6 +49,7 @@ export function runCommand(version: string): Command {
 }
 
 async function run(file: string, flags: RunFlags, version: string, report: JunitReport): Promise<number> {
+  assertKnownName(file, offer);
   const named = await scenarioFromArgument(file, flags, "real");
   const typed = { ...named, file };
   const { scenario } = named;

@@ -5,6 +5,7 @@ import { installedPath } from "../../files/installation.ts";
 import { packageDir } from "../places.ts";
 
 export const shippedScenarios = join(packageDir, "assets", "scenarios");
+export const publishedBugs = installedPath("assets", "algorithms", "published");
 
 /** The file that an argument names. A shipped scenario counts only if no file has that name. Its number is optional. */
 export function scenarioPath(typed: string): string {
@@ -19,6 +20,6 @@ export function scenarioPath(typed: string): string {
 /** The algorithm file of a published bug, such as `raft-figure-8`; null for any other argument. A user's file comes first. */
 export function publishedBugPath(typed: string): string | null {
   if (!/^[\w-]+$/u.test(typed) || statSync(typed, { throwIfNoEntry: false })?.isFile() === true) return null;
-  const path = installedPath("assets", "algorithms", "published", `${typed}.js`);
+  const path = join(publishedBugs, `${typed}.js`);
   return existsSync(path) ? path : null;
 }

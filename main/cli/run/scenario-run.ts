@@ -1,6 +1,6 @@
 /** What `lightcone run` and `lightcone simulate` have in common: their first options, the folder of the run, and the command that repeats it. */
 import { basename, extname } from "node:path";
-import { Command } from "commander";
+import type { Command } from "commander";
 import { keptChange, type Source } from "../../../shared/contract/source.ts";
 import { needsOwnAlgorithm, parseLesson } from "../../../shared/scenario/parse.ts";
 import { shellWord } from "../../files/path.ts";
@@ -20,6 +20,7 @@ import {
   settingsOption,
 } from "./scenario-argument.ts";
 import { parseSeed } from "../typed-values.ts";
+import { type Offer, ScenarioCommand } from "./shipped-names.ts";
 
 export interface RunFlags extends ScenarioFlags {
   readonly seed: number;
@@ -29,11 +30,13 @@ export interface RunFlags extends ScenarioFlags {
   readonly junit?: string;
 }
 
-export const runCommandFor = (name: string, aboutSeed: string): Command =>
-  new Command(name)
+export const usualRunFolder = (name: string, seed: number | string): string => `run-${name}-${seed}`;
+
+export const runCommandFor = (name: string, aboutSeed: string, offer: Offer): Command =>
+  new ScenarioCommand(name, offer)
     .argument("<file>", scenarioOrAlgorithm)
     .option("--seed <number>", aboutSeed, parseSeed, 1)
-    .option("--out <folder>", "where the run is left (default: run-<scenario>-<seed>)")
+    .option("--out <folder>", `where the run is left (default: ${usualRunFolder("<scenario>", "<seed>")})`)
     .option("--force", "use the folder even if it holds something else, which is set aside")
     .addOption(settingsOption())
     .addOption(allowCodeOption())
@@ -47,7 +50,7 @@ export async function withRunFolder<Result>(
   begin: () => Promise<{ result: Result; run: FinishedRun }>,
   name = basename(file, extname(file)),
 ): Promise<{ result: Result; left: LeftRun }> {
-  const folder = out ?? `run-${name}-${seed}`;
+  const folder = out ?? usualRunFolder(name, seed);
   const opened = openRunFolder(folder, { text, file, source, force, rendererDir: builtRenderer });
   try {
     if (opened.notice !== null) tell(opened.notice);

@@ -29,6 +29,8 @@ import {
   simulateWithChanges,
   withRunFolder,
 } from "./scenario-run.ts";
+import { isOnlyReal } from "../../../shared/scenario/only-real.ts";
+import { assertKnownName, type Offer } from "./shipped-names.ts";
 
 interface SimulateFlags extends RunFlags {
   readonly expectSha256?: string;
@@ -39,8 +41,20 @@ interface SimulateFlags extends RunFlags {
 
 const progressMs = 2_000;
 
+const offer: Offer = {
+  first: [
+    "01-happens-before",
+    "12-quorum-not-linearizable",
+    "48-raft-election",
+    "storm-replication",
+    "paxos",
+  ],
+  takesPublishedBugs: true,
+  takesScenario: ({ cluster }) => !isOnlyReal(cluster),
+};
+
 export function simulateCommand(version: string): Command {
-  return runCommandFor("simulate", "the seed of everything random")
+  return runCommandFor("simulate", "the seed of everything random", offer)
     .option("--expect-sha256 <hash>", "fail when the trace has another hash")
     .option("--compare <folder>", "show the first event at which this run differs from the one in the folder")
     .option("--rare-paths", "switch rare paths on by seed, as a hunt does (default: unless it is a lesson)")
@@ -66,6 +80,7 @@ async function runSimulation(
   version: string,
   report: JunitReport,
 ): Promise<number> {
+  assertKnownName(file, offer);
   const named = await scenarioFromArgument(file, flags);
   const { text, scenario } = named;
   if (flags.writeScenario !== undefined) return writeScenario(named, flags.writeScenario, flags.json);

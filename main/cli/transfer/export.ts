@@ -1,6 +1,6 @@
 /** `lightcone export`: a session, lesson or sketch as a web page, as slides or a diagram, as a scenario, or in the format of another tool. */
 import { basename } from "node:path";
-import { Command, InvalidArgumentError, Option } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import { badInput } from "../../../shared/contract/errors.ts";
 import {
   diagramWidthsCm,
@@ -22,11 +22,13 @@ import { builtRenderer } from "../../transfer/viewer.ts";
 import { allowCodeOption, type CodeFlags } from "../run/allow-code.ts";
 import { episodeNumbers, idsOf, outlineText } from "./episodes.ts";
 import { examOption, figureOption, selectOption, solutionOption } from "./figure.ts";
-import { inputPath, withSessionOf } from "./input.ts";
+import { inputOffer, inputPath, usualSeed, withSessionOf } from "./input.ts";
 import { diagramOption, type PictureFlags, slideOption, writePictures } from "./pictures.ts";
 import { lessonWarnings } from "../run/lesson-warnings.ts";
 import { parsed, parseSeed, wholeNumber } from "../typed-values.ts";
 import { assertFree, Work } from "./work.ts";
+import { ScenarioCommand } from "../run/shipped-names.ts";
+import { texPage } from "../../../shared/pictures/handouts/sheets-tikz.ts";
 
 const formatNames = [...exportFormatNames, ...pictureFormatNames];
 
@@ -47,22 +49,24 @@ and a page for each episode that matters. --diagram, --width and every option th
 part give one diagram instead, and so does a single svg or png file.`;
 
 export function exportCommand(version: string): Command {
-  return new Command("export")
+  return new ScenarioCommand("export", inputOffer)
     .argument(
       "<file>",
       "a session file, the folder of a run, a scenario file, an algorithm, the name of a lesson, or a sketch",
     )
     .addOption(
-      new Option("--format <name>", "the format; by default the ending of --output tells it").choices(
-        formatNames,
-      ),
+      new Option("--format <name>", "the format (default: by the ending of --output)").choices(formatNames),
     )
     .option(
       "--output <file>",
       "write into this file instead of the terminal; for several slides or pages, a folder",
     )
     .option("--force", "replace the file")
-    .option("--seed <number>", "the seed with which a scenario is simulated (default: 1)", parseSeed)
+    .option(
+      "--seed <number>",
+      `the seed with which a scenario is simulated (default: ${usualSeed})`,
+      parseSeed,
+    )
     .addOption(allowCodeOption())
     .addOption(
       new Option("--outline", "list the episodes with their numbers, and export nothing").conflicts([
@@ -82,7 +86,7 @@ export function exportCommand(version: string): Command {
     .option("--diagram", "a diagram for a paper, also of a session that has slides")
     .option(
       "--width <length>",
-      `the width of the diagram, in cm, mm, in or pt (default: ${diagramWidthsCm.usual}cm, and 12cm for tikz)`,
+      `the width of the diagram, in cm, mm, in or pt (default: ${diagramWidthsCm.usual}cm, and ${texPage.widthCm}cm for tikz)`,
       widthCm,
     )
     .addOption(examOption())

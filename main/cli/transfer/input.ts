@@ -18,17 +18,35 @@ import { scenarioPath } from "../run/scenario-path.ts";
 import { simulateWithChanges } from "../run/scenario-run.ts";
 import { sessionPath } from "../sessions/session-path.ts";
 import type { Work } from "./work.ts";
+import { isOnlyReal } from "../../../shared/scenario/only-real.ts";
+import { assertKnownName, type Offer } from "../run/shipped-names.ts";
+
+export const usualSeed = 1;
 
 export interface InputWish extends CodeFlags {
-  /** For a scenario. The default is 1. */
+  /** For a scenario. The default is {@link usualSeed}. */
   readonly seed: number | undefined;
   readonly version: string;
   readonly work: Work;
 }
 
-/** The file that an argument names. */
-export const inputPath = (typed: string): string =>
-  namesAlgorithm(typed) ? typed : sessionPath(scenarioPath(typed));
+export const inputOffer: Offer = {
+  first: [
+    "01-happens-before",
+    "12-quorum-not-linearizable",
+    "36-paxos",
+    "46-redis-sentinel-loses-writes",
+    "48-raft-election",
+  ],
+  takesPublishedBugs: false,
+  takesScenario: ({ cluster }, file) => !isOnlyReal(cluster) || hasRecording(file),
+};
+
+/** The file that an argument names. Throws LabError when there is none. */
+export function inputPath(typed: string): string {
+  assertKnownName(typed, inputOffer);
+  return namesAlgorithm(typed) ? typed : sessionPath(scenarioPath(typed));
+}
 
 /** Calls `use` with the session of a file. One that had to be made is deleted afterwards. */
 export async function withSessionOf(
@@ -61,7 +79,7 @@ async function replayed(file: string, folder: string, { seed }: InputWish): Prom
 async function simulated(
   file: string,
   folder: string,
-  { seed = 1, version, work, allowCode }: InputWish,
+  { seed = usualSeed, version, work, allowCode }: InputWish,
 ): Promise<string> {
   const named = await scenarioFromArgument(file, { allowCode });
   const { scenario, variant } = named;

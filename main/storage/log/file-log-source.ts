@@ -27,7 +27,7 @@ import { headBytes, type SegmentHead } from "./segment-head.ts";
 import { versionsRecord } from "./record.ts";
 import { LogError, type LogOwner, type LogSource, type OpenedLog } from "./transaction-log.ts";
 
-const segmentBytesDefault = 8 * 2 ** 20;
+export const segmentBytesDefault = 8 * 2 ** 20;
 
 export interface FileLogSourceOptions {
   readonly disk: Disk;

@@ -1,6 +1,6 @@
 /** `lightcone explore`: every order of an algorithm's steps within bounds. docs/algorithms.md is the manual. */
 import { basename, extname, join } from "node:path";
-import { Command } from "commander";
+import type { Command } from "commander";
 import { handSeed } from "../../../../shared/contract/by-hand.ts";
 import { badInput } from "../../../../shared/contract/errors.ts";
 import { type GivenBounds, usualBounds } from "../../../../shared/kinds/algorithm/explore/bounds.ts";
@@ -29,6 +29,7 @@ import { onInterrupts } from "../../../worker/interrupts.ts";
 import { explore } from "../explore.ts";
 import { namesAlgorithm, scenarioOfAlgorithm } from "./argument.ts";
 import { aboutAlgorithm } from "./lines.ts";
+import { type Offer, offerLines, ScenarioCommand } from "../../../cli/run/shipped-names.ts";
 
 interface ExploreFlags extends GivenBounds, Pick<ScenarioFlags, "settings"> {
   readonly time?: number;
@@ -39,7 +40,15 @@ interface ExploreFlags extends GivenBounds, Pick<ScenarioFlags, "settings"> {
   readonly junit?: string;
 }
 
-const usualTimeMs = 600_000;
+const offer: Offer = {
+  first: ["two-phase-commit", "paxos", "raft-figure-8", "ricart-agrawala", "bully-election"],
+  takesPublishedBugs: true,
+};
+
+const usualMinutes = 10;
+/** Of the memory that is free. */
+const usualMemoryShare = 0.5;
+const usualFolder = (name: string): string => `explore-${name}`;
 /** An idle job takes a quarter of this, so more jobs would leave too little for the states. */
 const bytesPerJob = 2 ** 29;
 /** Without a terminal, a line of progress is printed this often. */
@@ -51,33 +60,41 @@ Each bound that you do not set grows while it cuts runs and the states are few. 
 Exit code 0: no violation in all states within the bounds. 1: a counterexample. 2: it was not finished, could not cover the algorithm, left a property, a handler or a fault untested, or could not start.`;
 
 export function exploreCommand(version: string): Command {
-  const { actions, waiting, depth } = usualBounds;
-  return new Command("explore")
+  const { actions, timeouts, crashes, waiting, depth } = usualBounds;
+  return new ScenarioCommand("explore", offer)
     .argument(
       "<algorithm>",
       "a file (TypeScript or JavaScript), or the name of one that comes with Lightcone",
     )
     .option("--actions <count>", `actions in one run (default: it grows from ${actions})`, wholeNumber(0))
-    .option("--timeouts <count>", "timers that fire in one run (default: it grows)", wholeNumber(0))
-    .option("--crashes <count>", "crashes in one run (default: it grows)", wholeNumber(0))
+    .option(
+      "--timeouts <count>",
+      `timers that fire in one run (default: it grows from ${timeouts})`,
+      wholeNumber(0),
+    )
+    .option("--crashes <count>", `crashes in one run (default: it grows from ${crashes})`, wholeNumber(0))
     .option(
       "--waiting <count>",
       `messages that wait on one link (default: it grows from ${waiting})`,
       wholeNumber(1),
     )
     .option("--depth <count>", `steps in one run (default: it grows from ${depth})`, wholeNumber(0))
-    .option("--time <duration>", "end after this long, like 30s or 2h (default: 10m)", timeLimit(1))
+    .option(
+      "--time <duration>",
+      `end after this long, like 30s or 2h (default: ${usualMinutes}m)`,
+      timeLimit(1),
+    )
     .option(
       "--memory <size>",
-      "end before all its processes take this much, like 2G (default: half of what is free)",
+      `end before all its processes take this much, like 2G (default: ${100 * usualMemoryShare}% of what is free)`,
       memorySize,
     )
     .option(
       "--jobs <count>",
-      "cores to use (default, and at most: all that the container or Slurm allows)",
+      `cores to use (default, and at most: all that the container or Slurm allows, and one for every ${bytesPerJob / 2 ** 20}M of --memory)`,
       wholeNumber(1),
     )
-    .option("--out <folder>", "where a counterexample is kept (default: explore-<algorithm>)")
+    .option("--out <folder>", `where a counterexample is kept (default: ${usualFolder("<algorithm>")})`)
     .addOption(settingsOption())
     .option("--json", "print the outcome as one JSON object")
     .addOption(junitOption())
@@ -116,11 +133,12 @@ async function runExploration(file: string, flags: ExploreFlags, version: string
   const path = namesAlgorithm(file) ? file : publishedBugPath(file);
   if (path === null)
     throw badInput(
-      `${file} is not an algorithm: explore takes a file whose name ends in ".ts" or ".js", or the name of a shipped one, such as paxos.`,
+      `${file} is not an algorithm: explore takes a file whose name ends in ".ts" or ".js", or the name of a shipped one.\n${offerLines(offer, file)}`,
     );
   const named = await scenarioOfAlgorithm(path, flags.settings ?? {});
   const { actions, timeouts, crashes, waiting, depth, json } = flags;
-  const { time: timeMs = usualTimeMs, memory: bytesMax = Math.floor(process.availableMemory() / 2) } = flags;
+  const timeMs = flags.time ?? usualMinutes * 60_000;
+  const bytesMax = flags.memory ?? Math.floor(process.availableMemory() * usualMemoryShare);
   const jobs = Math.min(flags.jobs ?? Infinity, usableCores(), Math.ceil(bytesMax / bytesPerJob));
   const signal = endingAfter(timeMs);
   report.begin();
@@ -134,7 +152,7 @@ async function runExploration(file: string, flags: ExploreFlags, version: string
     onProgress: json ? () => undefined : progressTo(status),
   }).finally(() => status.clear());
   const ms = performance.now() - startedAt;
-  const folder = join(flags.out ?? `explore-${basename(file, extname(file))}`, "counterexample");
+  const folder = join(flags.out ?? usualFolder(basename(file, extname(file))), "counterexample");
   const kept = story === null ? null : await keep(named, story, folder, version);
   const used = `It took ${(ms / 1_000).toFixed(1)} s of ${timeMs / 1_000} s, and ${bytesText(outcome.bytes)} of ${bytesText(bytesMax)}.`;
   const output = [

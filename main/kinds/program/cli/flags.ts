@@ -8,6 +8,9 @@ import { tell } from "../../../terminal/print.ts";
 import { choiceOf } from "../../../cli/arguments.ts";
 import { junitOption } from "../../../cli/run/junit.ts";
 import { listOf, parsed, parseSeed, wholeNumber } from "../../../cli/typed-values.ts";
+import { keyDefaults } from "../../../../shared/workloads/key-pool.ts";
+import { usualRunFolder } from "../../../cli/run/scenario-run.ts";
+import { workloads } from "../../../../shared/workloads/all.ts";
 import {
   binOption,
   decimal,
@@ -17,6 +20,8 @@ import {
   rateOption,
   topologyOption,
   workloadOption,
+  usualClientsPerNode,
+  usualNames,
 } from "./program-options.ts";
 
 export interface TestFlags extends Omit<ProgramSettings, "command"> {
@@ -138,12 +143,19 @@ export function commandWithFlags(): TestCommand {
   return command;
 }
 
+function usualConcurrency(): string {
+  const own = Object.entries(workloads).flatMap(([name, { clientsPerNode }]) =>
+    clientsPerNode === undefined ? [] : `${clientsPerNode}n for ${name}`,
+  );
+  return [`${usualClientsPerNode}n`, ...own].join("; ");
+}
+
 function addClusterFlags(command: Command): void {
   command
     .addOption(binOption())
     .addOption(workloadOption())
     .addOption(nodeCountOption())
-    .option("--nodes <names>", "their names, as a comma list (default: n1 to n5)", listOf(String))
+    .option("--nodes <names>", `their names, as a comma list (default: ${usualNames.join()})`, listOf(String))
     .option("-n, --node <name>", "one more name; may be repeated", listOf(String))
     .option("--nodes-file <file>", "a file with one name on each line")
     .addOption(topologyOption())
@@ -162,10 +174,14 @@ function addLoadFlags(command: Command): void {
     .addOption(rateOption())
     .option(
       "--concurrency <count>",
-      "the clients: 10, or 2n for two on each node (default: 1n; 2n for lin-kv)",
+      `the clients: 10, or 2n for two on each node (default: ${usualConcurrency()})`,
       parseConcurrency,
     )
-    .option("--key-count <count>", "how many keys are in use at once", wholeNumber(1, 100_000))
+    .option(
+      "--key-count <count>",
+      `how many keys are in use at once (default: ${keyDefaults.keyCount})`,
+      wholeNumber(1, 100_000),
+    )
     .option("--max-txn-length <count>", "the most steps of a transaction", wholeNumber(1, 1_000), 4)
     .option(
       "--max-writes-per-key <count>",
@@ -217,7 +233,7 @@ function addOutputFlags(command: Command): void {
     .option("--log-stderr", "show what the nodes write to stderr")
     .option("--log-net-send", "show each message when it is sent")
     .option("--log-net-recv", "show each message when it is delivered")
-    .option("--out <folder>", "where the run is left (default: run-<workload>-<seed>)")
+    .option("--out <folder>", `where the run is left (default: ${usualRunFolder("<workload>", "<seed>")})`)
     .option("--force", "use the folder even if it holds something else, which is set aside")
     .option("--json", "print the outcome as one JSON object")
     .addOption(junitOption())

@@ -11,6 +11,12 @@ export const decimal = (low: number, high: number, wanted: string): ((text: stri
     return value >= low && value <= high ? value : null;
   }, wanted);
 
+/** Unless the workload needs more. */
+export const usualClientsPerNode = 1;
+
+/** Maelstrom's nodes where none are named. Its `--node-count` begins with n0. */
+export const usualNames: readonly string[] = ["n1", "n2", "n3", "n4", "n5"];
+
 export const nodesMax = 32;
 
 export const binOption = (): Option =>

@@ -9,7 +9,7 @@ import { scenarioToYaml } from "../../../../shared/scenario/write.ts";
 import { readText } from "../../../files/text.ts";
 import { commandOf } from "../lab/command.ts";
 import type { TestFlags } from "./flags.ts";
-import { nodesMax } from "./program-options.ts";
+import { nodesMax, usualClientsPerNode, usualNames } from "./program-options.ts";
 import { workloads } from "../../../../shared/workloads/all.ts";
 
 const clientsMax = 1_000;
@@ -79,11 +79,11 @@ function nodesOf({ nodeCount, nodesFile, nodes = [], node = [] }: TestFlags): st
     );
   if (names.length > nodesMax)
     throw badInput(`${names.length} nodes are too many: name ${nodesMax} at most.`);
-  return names.length === 0 ? programNodes(6).slice(1) : names;
+  return names.length === 0 ? [...usualNames] : names;
 }
 
 function clientsOf({ workload, concurrency }: TestFlags, nodes: number): number {
-  const { clientsPerNode = 1 } = workloads[workload];
+  const clientsPerNode = workloads[workload].clientsPerNode ?? usualClientsPerNode;
   const step = clientsPerNode * nodes;
   if (concurrency === undefined) return step;
   const clients = concurrency.count * (concurrency.isPerNode ? nodes : 1);

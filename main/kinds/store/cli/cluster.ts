@@ -22,6 +22,12 @@ interface Flags extends CredentialFlags {
   readonly json?: boolean;
 }
 
+const usualHost = "localhost";
+const usualPort = 8081;
+const usualWaitMs = { status: 0, others: Infinity };
+
+const waitText = (ms: number): string => (ms === Infinity ? "no limit" : `${ms / 1_000}s`);
+
 export function clusterCommand(): Command {
   const command = new Command("cluster")
     .addArgument(new Argument("<action>", "what to do").choices(actions))
@@ -31,11 +37,11 @@ export function clusterCommand(): Command {
     )
     .option(
       "--url <address>",
-      "the node to ask (default: localhost:8081, or the node of the LIGHTCONE_ variables)",
+      `the node to ask (default: ${formatAddress(usualHost, usualPort)}, or the node of the LIGHTCONE_ variables)`,
     )
     .option(
       "--wait <duration>",
-      "how long to wait at most: status for a healthy cluster (default: 0), the others for their end (default: no limit)",
+      `how long to wait at most: status for a healthy cluster, the others for their end (default: ${waitText(usualWaitMs.status)} for status, else ${waitText(usualWaitMs.others)})`,
       timeLimit(0),
     )
     .option("--force", "decommission although fewer than N nodes remain, or evict a node that is not dead")
@@ -45,7 +51,7 @@ export function clusterCommand(): Command {
     .action(async (action: Action, id: string | undefined, flags: Flags) => {
       const mistake = mistakeIn(action, id, flags);
       if (mistake !== null) command.error(`error: ${mistake}`);
-      const progress = new Progress(flags.wait ?? (action === "status" ? 0 : Infinity));
+      const progress = new Progress(flags.wait ?? usualWaitMs[action === "status" ? action : "others"]);
       try {
         const report = await carryOut(action, id, flags, progress).finally(() => progress.end());
         if (flags.json) printJson(report.result);
@@ -105,8 +111,8 @@ const own = (flag: string) => valueOfVariable(flag, process.env);
 /** Without --url, the variables that configure the node in the same container say how to call it. */
 function clientOf(flags: Flags): NodeClient {
   if (flags.url !== undefined) return new NodeClient(flags.url, readCredentials(flags));
-  const host = own("--host")?.replace(/^(0\.0\.0\.0|::)$/, "localhost") ?? "localhost";
-  const address = formatAddress(host, Number(own("--port") ?? 8081));
+  const host = own("--host")?.replace(/^(0\.0\.0\.0|::)$/, "localhost") ?? usualHost;
+  const address = formatAddress(host, Number(own("--port") ?? usualPort));
   if (own("--tls-cert") === undefined) return new NodeClient(address, readCredentials(flags));
   return new NodeClient(`https://${address}`, readCredentials({ tlsCa: own("--tls-ca"), ...flags }));
 }
