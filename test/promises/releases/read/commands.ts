@@ -42,6 +42,12 @@ export function readCommand(builder: SurfaceBuilder, name: string, command: Comm
           : "nothing";
       for (const flag of [option.short, option.long].filter((each) => each !== undefined))
         add(flag, option.mandatory && option.defaultValue === undefined, type, option);
+      const late = lateDefaultOf(option);
+      if (late !== "")
+        Object.assign(shape, {
+          [`${option.long} after parsing?`]: "nothing",
+          [`${option.long} after parsing =`]: late,
+        });
     }
     for (const each of command.commands) {
       const type = readCommand(builder, `${name} ${each.name()}`, each);
@@ -50,6 +56,14 @@ export function readCommand(builder: SurfaceBuilder, name: string, command: Comm
     return shape;
   });
 }
+
+/**
+ * A default that the command applies itself, because it depends on something else. Commander does not know it, so the
+ * flag's description states it, as "(default: …)" or "(default on …: …)", with the values that the code uses. Empty if
+ * there is none.
+ */
+export const lateDefaultOf = ({ description }: Option): string =>
+  Array.from(description.matchAll(/\(default\b[:,]? ([^)]+)\)/g), ([, text]) => text).join("; ");
 
 const valuesOf = ({ argChoices, variadic }: Option | Argument): string =>
   (argChoices === undefined ? "string" : oneOf(argChoices)) + (variadic ? " | several" : "");
