@@ -39,8 +39,9 @@ it.each(commands.map((command) => [fullName(command), command] as const))(
   (name, command) => {
     const lines = examplesOf(command).map(({ line }) => line);
     expect(lines.filter((line) => `${line} `.startsWith(`${name} `))).not.toEqual([]);
-    const { stdout } = inProcess([...name.split(" ").slice(1), "--help"]);
-    expect(stdout.match(/(?<=^ {2})(lightcone|curl) .*/gm)).toEqual(lines);
+    let help = "";
+    command.configureOutput({ writeOut: (text) => void (help += text) }).outputHelp();
+    expect(help.match(/(?<=^ {2})(lightcone|curl) .*/gm)).toEqual(lines);
   },
 );
 
