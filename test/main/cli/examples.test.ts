@@ -27,7 +27,10 @@ it("the help begins with the README's three commands, lists the rest by task, an
   const first = Array.from(stdout.matchAll(/^ {2}(lightcone .*?) {2}/gm), ([, line]) => line);
   expect(first).toEqual(firstExamples.map(({ line }) => line));
   // The tests of the README run them.
-  expect(shellLines(textOfFile("README.md"))).toEqual(expect.arrayContaining(first));
+  const inReadme = shellLines(textOfFile("README.md")).map((line) =>
+    line.replace("npm run -s lightcone --", "lightcone"),
+  );
+  expect(inReadme).toEqual(expect.arrayContaining(first));
   expect(stdout.match(/^\S.*(?=:$)/gm)).toEqual(["Start here", "Options", ...Object.values(tasks)]);
   expect(stdout.match(/(?<=^ {2})[a-z-]+(?= {2})/gm)).toEqual(subcommands.map(({ name }) => name));
   expect(stdout, "a summary takes more than one line").not.toMatch(/^ {3}/m);

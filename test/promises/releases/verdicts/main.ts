@@ -4,7 +4,7 @@
  * `--from` and `--name` are those of ../main.ts. The first release also needs the package edn-data.
  * `--repeat` records nothing: it takes a list of {@link Inputs} on standard input, and prints their outcomes.
  */
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, globSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { json } from "node:stream/consumers";
@@ -31,7 +31,9 @@ const { version } = manifestOf(root);
 /** Runs a command in this process, because starting one for each would take minutes. */
 async function run(line: string): Promise<Outcome> {
   const [name, ...words] = line.split(" ");
-  const url = pathToFileURL(join(root, "main", "cli", `${name}.ts`));
+  // Earlier releases have all commands in one folder.
+  const [file] = globSync(`main/cli/{,*/}${name}.ts`, { cwd: root }).sort((a, b) => a.length - b.length);
+  const url = pathToFileURL(join(root, file!));
   const module = (await import(url.href)) as Record<string, (version: string) => Command>;
   const command = module[`${name}Command`]!(version).exitOverride();
   const out = name === "simulate" ? ["--out", mkdtempSync("run-")] : [];
