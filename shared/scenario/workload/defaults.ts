@@ -14,7 +14,7 @@ const modelOfType = { keys: "kv", set: "set-full", ids: "unique-ids", lists: "li
 function modelsOf(load: Load): CheckedModel[] {
   if (load.actions !== undefined) return [];
   const name = shippedWorkloadOf({ load });
-  if (load.workload !== undefined) return [name ? (workloads[name].model as CheckedModel) : "workload"];
+  if (load.workload !== undefined) return [name ? workloads[name].model : "workload"];
   return [...typesIn(load)].map((type) => modelOfType[type as keyof typeof modelOfType]);
 }
 

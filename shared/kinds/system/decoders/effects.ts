@@ -2,7 +2,7 @@
 
 const effects = ["none", "refused", "unknown", "write"] as const;
 /** "none": a read, or a request that has committed nothing. "unknown": the wire does not tell. */
-export type Effect = (typeof effects)[number];
+type Effect = (typeof effects)[number];
 
 /** A request with its answer. */
 export interface Exchange {

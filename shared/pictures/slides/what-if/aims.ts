@@ -83,7 +83,7 @@ export const describeSend = (scenario: Scenario, eventLog: EventLog, send: Recor
   `“${messageName(scenario, eventLog, send)}” from ${send.node} to ${send.peer}`;
 
 /** "A crashes", with "again" if the class has seen it go down before this moment. */
-export function describeCrash(scenario: Scenario, eventLog: EventLog, node: NodeId, moment: TimeMs): string {
+function describeCrash(scenario: Scenario, eventLog: EventLog, node: NodeId, moment: TimeMs): string {
   const { start } = new Run(scenario, eventLog);
   const wasDown = eventLog.lab.some(
     (act) => act.name === "exited" && fieldOf(act, "node") === node && act.id > start.id && act.at < moment,
