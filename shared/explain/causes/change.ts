@@ -31,7 +31,7 @@ export interface ChangedResult {
   readonly events: readonly RecordedEvent[];
   /** The timeouts and arrivals that lead to these events, in order. */
   readonly way: readonly RecordedEvent[];
-  /** Those among them that are new: timers that never fire without the change, and messages that do not lead there. */
+  /** Those among them that are new: timers that send nothing without the change, and messages that do not lead there. */
   readonly detour: readonly RecordedEvent[];
   /** Whether a message like this one leads to the result without the change. */
   readonly isUsual: (send: RecordedEvent) => boolean;

@@ -6,6 +6,7 @@ import { Causality } from "../../../trace/order/causality.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { detailOf, isLocal } from "../../../events/typed.ts";
+import { stepOf } from "../../story/steps.ts";
 import { messageName } from "../diagram/words.ts";
 import { eventsOfRow, withChains } from "./chains.ts";
 import type { Comparison, Row } from "./comparison.ts";
@@ -31,7 +32,10 @@ const signatureOf = (step: RecordedEvent): string =>
 
 function changedResult({ left, right, hits }: Runs, row: Row, words: string): ChangedResult {
   const way = wayTo(right, row.right);
-  const timers = left.eventLog.all.filter((event) => event.id > left.start.id && isLocal(event, "timer"));
+  // A timeout that comes when all is decided does nothing, and so does not count.
+  const timers = left.eventLog.all
+    .filter((event) => event.id > left.start.id && isLocal(event, "timer"))
+    .filter((timer) => stepOf(left.eventLog, timer).some(({ type }) => type === "send"));
   const usual = [...wayTo(left, row.left), ...timers]
     .filter(({ message }) => message === undefined || message !== hits[0]!.message)
     .map(signatureOf);
