@@ -1,7 +1,2 @@
-/** Where the package has its files. This module lies as deep in the source as the programs do in the build. */
-import { join } from "node:path";
-
-/** The folder with the built programs, such as that of a node. */
+/** The folder with the built programs, such as that of a node. This module lies as deep in the source as they do in the build. */
 export const programsDir = import.meta.dirname;
-
-export const packageDir = join(programsDir, "..", "..");

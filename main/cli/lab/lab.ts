@@ -45,7 +45,8 @@ import { parsed, wholeNumber } from "../typed-values.ts";
 import { kindCommands } from "../../kinds/commands.ts";
 import { outerCodeOf } from "../../lab/cluster-code.ts";
 import { clusterConsistencies, parseMergeFile } from "../../kinds/flags.ts";
-import { packageDir, programsDir } from "../places.ts";
+import { programsDir } from "../places.ts";
+import { shippedScenarios } from "../run/scenario-path.ts";
 import { usualNodes } from "../../../shared/lab/kind-lab.ts";
 
 interface LabOptions extends StorageSettings, CredentialFlags {
@@ -449,7 +450,7 @@ async function runInBrowser(flags: LabFlags, version: string): Promise<void> {
     workerEntry,
     version,
     studio: studio({
-      scenarios: join(packageDir, "assets", "scenarios"),
+      scenarios: shippedScenarios,
       workerEntry,
       huntWorkerEntry: join(programsDir, "hunt-worker.js"),
       version,

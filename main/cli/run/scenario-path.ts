@@ -2,9 +2,8 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { installedPath } from "../../files/installation.ts";
-import { packageDir } from "../places.ts";
 
-export const shippedScenarios = join(packageDir, "assets", "scenarios");
+export const shippedScenarios = installedPath("assets", "scenarios");
 export const publishedBugs = installedPath("assets", "algorithms", "published");
 
 /** The file that an argument names. A shipped scenario counts only if no file has that name. Its number is optional. */

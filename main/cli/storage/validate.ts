@@ -1,5 +1,4 @@
 /** `lightcone validate`: checks whether a directory or file still holds what was written there, or a system file. Changes nothing. */
-import { join } from "node:path";
 import { Command } from "commander";
 import { setImmediate } from "node:timers/promises";
 import { abortOnInterrupt } from "../../worker/interrupts.ts";
@@ -10,7 +9,7 @@ import { exitCodes } from "./report.ts";
 import { reportLines } from "./report-lines.ts";
 import { targetAt } from "./target.ts";
 import { kindCommands } from "../../kinds/commands.ts";
-import { packageDir } from "../places.ts";
+import { installedPath } from "../../files/installation.ts";
 
 /** Time before the first message about progress, and between later ones. */
 const progressMs = 1_000;
@@ -40,7 +39,7 @@ Every checksum is compared, and nothing is changed. The node may be running.
 
 An unfinished last write (a torn tail) is not damage: it was never acknowledged, and the next start cuts it off.
 What each kind of damage means and how to go on stands in the recovery guide:
-${join(packageDir, "docs/recovery.md")}
+${installedPath("docs", "recovery.md")}
 
 For a system file (.yaml), it prints the first mistake, or the commands and files of each node. Nothing is started.`;
 
