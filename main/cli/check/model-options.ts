@@ -1,13 +1,13 @@
 /** The flags that say how a history is judged. `check` and `maelstrom test` both have them. */
 import { Option } from "commander";
-import { consistencyModels } from "../../../shared/checks/transactions/consistency.ts";
+import { consistencyDefault, consistencyModels } from "../../../shared/checks/transactions/consistency.ts";
 import { choiceOf } from "../arguments.ts";
 import { listOf } from "../typed-values.ts";
 
 export const consistencyModelsOption = (): Option =>
   new Option(
     "--consistency-models <names>",
-    "what transactions must satisfy, as a comma list (default: strict-serializable)",
+    `what transactions must satisfy, as a comma list (default: ${consistencyDefault})`,
   ).argParser(listOf(choiceOf(consistencyModels)));
 
 export const maelstromRulesOption = (): Option =>

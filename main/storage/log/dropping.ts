@@ -4,6 +4,9 @@ import type { TransactionLog } from "./transaction-log.ts";
 
 const transactionsAtOnce = 2_000;
 
+/** Without `--log-retention`, a log keeps only what a start needs. */
+export const retainedBytesDefault = 0;
+
 /**
  * Drops what lies before a position, as long as `retainedBytes` stay. Yields between two slices. A slice has more than
  * `sliceBytes` only if it is a single transaction or segment. Throws what `dropBefore` throws.

@@ -6,6 +6,7 @@
  * half of it must be gone. The watch waits until the deletes have ended, so that it does not save rows that are about
  * to go.
  */
+import { retainedBytesDefault } from "../log/dropping.ts";
 import type { TransactionLog } from "../log/transaction-log.ts";
 import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
 
@@ -61,5 +62,5 @@ export class ShrinkWatch {
 export const peakOfFiles = (
   snapshots: readonly SnapshotInfo[],
   log: TransactionLog,
-  retainedBytes = 0,
+  retainedBytes = retainedBytesDefault,
 ): number => Math.max((log.bytes - retainedBytes) / 2, ...snapshots.map(({ bytes }) => bytes));

@@ -24,7 +24,7 @@ import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
 import type { Picture, Tables } from "../../../shared/node/tables/tables.ts";
 import type { Position, SchemaVersions } from "../../../shared/node/tables/types.ts";
-import { dropping } from "../log/dropping.ts";
+import { dropping, retainedBytesDefault } from "../log/dropping.ts";
 import type { TransactionLog } from "../log/transaction-log.ts";
 import {
   SnapshotError,
@@ -248,7 +248,13 @@ export class Snapshotter {
 
   /** Drops the snapshots and log entries that no start needs any more. */
   *#drop(): Generator<void> {
-    const { snapshots, log, keep = keepDefault, isLogKept = false, retainedBytes = 0 } = this.#options;
+    const {
+      snapshots,
+      log,
+      keep = keepDefault,
+      isLogKept = false,
+      retainedBytes = retainedBytesDefault,
+    } = this.#options;
     if (snapshots.pruning === undefined) snapshots.prune(keep);
     else yield* snapshots.pruning(keep, droppedAtOnceBytes);
     const kept = snapshots.list();

@@ -50,6 +50,7 @@ const rules = {
 
 export type ConsistencyModel = keyof typeof rules;
 export const consistencyModels = Object.keys(rules) as [ConsistencyModel, ...ConsistencyModel[]];
+export const consistencyDefault: ConsistencyModel = "strict-serializable";
 
 export const rulesOf = (model: ConsistencyModel): Rules => rules[model];
 

@@ -6,7 +6,7 @@ import type { History, Limits, ModelOptions, Refutation, Verdict } from "../type
 import { inShort, isList } from "../value.ts";
 import { plainAnomaly, searchedAnomaly, versionsOf } from "./anomalies.ts";
 import { casesRefutation, noOrder } from "./cases.ts";
-import { consistencyModelNamed, type Rules, rulesOf } from "./consistency.ts";
+import { consistencyDefault, consistencyModelNamed, type Rules, rulesOf } from "./consistency.ts";
 import { Effort, LimitReached, withinLimits } from "./effort.ts";
 import { otherStepsIn } from "./steps.ts";
 import {
@@ -40,7 +40,7 @@ export function checkIsolation(
 ): Verdict {
   const { consistency = [], initial, maelstromRules: isMaelstrom = false, onInvalid } = options;
   const verdicts = verdictsOf(checker, history.length);
-  const names = consistency.length === 0 ? ["strict-serializable"] : [...new Set(consistency)];
+  const names = consistency.length === 0 ? [consistencyDefault] : [...new Set(consistency)];
   const all = names.map((name) => rulesOf(consistencyModelNamed(name)));
   if (kind === "lists" && !isList(initial ?? [])) {
     throw new Error(

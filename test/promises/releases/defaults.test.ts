@@ -4,8 +4,9 @@ import { expect, it, onTestFinished } from "vitest";
 import { realSeeds } from "../../../main/cli/hunt/real.ts";
 import { fullName } from "../../../main/cli/help.ts";
 import { lightconeProgram } from "../../../main/cli/program.ts";
+import { retainedBytesDefault } from "../../../main/storage/log/dropping.ts";
 import { segmentBytesDefault } from "../../../main/storage/log/file-log-source.ts";
-import { parseSegmentSize } from "../../../shared/contract/storage.ts";
+import { parseLogRetention, parseSegmentSize } from "../../../shared/contract/storage.ts";
 import { usualBounds } from "../../../shared/kinds/algorithm/explore/bounds.ts";
 import { usualLoad } from "../../../shared/lab/pacer.ts";
 import { keyDefaults } from "../../../shared/workloads/key-pool.ts";
@@ -82,7 +83,7 @@ it("an exploration has the time that its help states", () => {
   expect(`${limits.timeMs / 60_000}m`).toBe(stated("explore --time"));
 });
 
-it("a log has the segments that the help states", () => {
-  for (const command of ["lab", "node"])
-    expect(parseSegmentSize(stated(`${command} --segment-size`))).toBe(segmentBytesDefault);
+it.each(["lab", "node"])("a log has the segments and the retention that the help of %s states", (command) => {
+  expect(parseSegmentSize(stated(`${command} --segment-size`))).toBe(segmentBytesDefault);
+  expect(parseLogRetention(stated(`${command} --log-retention`))).toBe(retainedBytesDefault);
 });
