@@ -44,6 +44,11 @@ export const kindSubcommands: Readonly<Partial<Record<Task, readonly Subcommand[
           about: "Drop the keys that nodes no longer own",
           line: "lightcone cluster cleanup --url localhost:8081",
         },
+        {
+          about: "Let a node hand over its keys and leave, although fewer than three remain",
+          line: "lightcone cluster decommission --url localhost:8083 --force",
+        },
+        { about: "Let it join again", line: "lightcone cluster rejoin --url localhost:8083" },
       ],
       load: async () => (await import("./store/cli/cluster.ts")).clusterCommand,
     },
