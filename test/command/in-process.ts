@@ -36,7 +36,10 @@ const limitMs = 170_000;
 let thread: Worker | undefined;
 
 function startThread(): Worker {
-  const started = new Worker(join(import.meta.dirname, "thread.ts"), { execArgv: [] });
+  // Sockets close the pipes of a run's processes, which Node's tracking misses. It would warn of each, and close their
+  // numbers again when the thread ends.
+  const options = { execArgv: [], trackUnmanagedFds: false };
+  const started = new Worker(join(import.meta.dirname, "thread.ts"), options);
   started.unref();
   return started;
 }
