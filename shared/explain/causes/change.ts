@@ -178,7 +178,7 @@ function placeOfCrash(
   return [say(claiming(words, ...clauses.flatMap(({ claims }) => claims)), sent, missed, hit)];
 }
 
-/** The first new timeout, and the first new message to the node that has missed one. Other members of a quorum are no news. */
+/** The first new timeout, and the first new message to the node that has missed one. Messages to other members of a quorum are left out. */
 function detourOf(
   inquiry: Inquiry,
   { hit, nameOf }: Change,
