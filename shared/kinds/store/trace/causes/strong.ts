@@ -9,6 +9,7 @@ import { eventsOfKey, eventsOfRequest } from "../../../../trace/search/subjects.
 import { nodeList } from "../../../../explain/causes/cause.ts";
 import { distinct, type Draft, inOrder, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { obstacleOn, obstacleSentences } from "../../../../explain/causes/undelivered.ts";
+import type { Claim } from "../../../../explain/claims/claim.ts";
 import { claiming, remark, type Sentence } from "../../../../explain/claims/sentence.ts";
 import { detailOf, fieldOf } from "../../../../events/typed.ts";
 import { describeFailedWrite } from "./failed-write.ts";
@@ -72,6 +73,13 @@ function versionSentence({ index, value, event, request }: StrongVersion, key: K
   );
 }
 
+/** A reply has a value as its request has it. The log's events have only the beginning of a long one. */
+function hasVersion(event: RecordedEvent, { index, value }: StrongVersion): Claim {
+  if (event.name === "raft-apply") return is(event, { has: { index } });
+  const isWhole = value !== null && !value.endsWith("…");
+  return is(event, { mentions: isWhole && fieldOf(event, "values") !== undefined ? [value] : [] });
+}
+
 /** `event`: the reply to a read, or the event at which a node applied the write. */
 export function explainStrongOrigin(inquiry: Inquiry, key: Key, event: RecordedEvent): Draft {
   const question = `Where did the value of ${key} at ${event.node} come from?`;
@@ -92,15 +100,13 @@ export function explainStrongOrigin(inquiry: Inquiry, key: Key, event: RecordedE
       sentences: [...other.sentences, inquiry.tell(event)],
     };
   }
-  const isWhole = version.value !== null && !version.value.endsWith("…");
-  const shown = isWhole && fieldOf(event, "values") !== undefined ? [version.value] : [];
   const flow = strongFlowOf(inquiry.eventLog, version.request);
   const way = flow?.steps.filter(({ isLate }) => isLate !== true).map(({ last }) => last) ?? [version.event];
   const before = way.filter((each) => each !== undefined && each.at <= event.at);
   return {
     question,
     answer: [
-      claiming(versionSentence(version, key), is(event, { mentions: shown })),
+      claiming(versionSentence(version, key), hasVersion(event, version)),
       ...describeFailedWrite(inquiry, version.request, event),
     ],
     sentences: distinct(tellAll(inquiry, flow?.began, ...before, event)),
