@@ -9,7 +9,7 @@ import { modelAt } from "../../../trace/state/model.ts";
 import { beginsStrong, isRequest } from "../../../trace/clients/requests.ts";
 import { detailOf, fieldOf } from "../../../events/typed.ts";
 import { groupOfKey } from "../trace/raft/groups.ts";
-import { changesRole, roleSpans } from "../trace/raft/role-spans.ts";
+import { changesRole, type RoleSpan, roleSpans } from "../trace/raft/role-spans.ts";
 import { knownStrongVersions, versionAt } from "../trace/raft/versions.ts";
 import { eventsOfKey, eventsOfRequest, holdingsOf, inTime } from "../../../trace/search/subjects.ts";
 import { shortenerOf, valueLabel } from "../../../pictures/story/labels.ts";
@@ -72,6 +72,24 @@ export function strongValues(
   return { changes, written, at };
 }
 
+/** A node without a majority campaigns again and again. More campaigns in a row than these are one band. */
+const candidaciesMax = 3;
+
+function withJoinedCandidacies(spans: readonly RoleSpan[]): (RoleSpan & { readonly terms: string })[] {
+  const rows: RoleSpan[][] = [];
+  for (const span of spans) {
+    const last = rows.at(-1)?.at(-1);
+    const goesOn = span.role === "candidate" && last?.role === "candidate" && last.to === span.from;
+    if (goesOn) rows.at(-1)!.push(span);
+    else rows.push([span]);
+  }
+  return rows.flatMap((row) => {
+    if (row.length <= candidaciesMax) return row.map((span) => ({ ...span, terms: `term ${span.term}` }));
+    const [first, last] = [row[0]!, row.at(-1)!];
+    return { ...first, to: last.to, terms: `terms ${first.term} to ${last.term}` };
+  });
+}
+
 /** The leaders and candidates of the key's Raft group, or of the first group: in a span, and at some `earlier` moments. */
 export function roleBands(
   eventLog: EventLog,
@@ -88,24 +106,24 @@ export function roleBands(
         .lane(node)
         .slice(...eventLog.span(node, at, at))
         .filter((event) => changesRole(event) && fieldOf(event, "group") === group);
-    return spans
+    const seen = spans
       .filter(({ group: its, role }) => its === group && role !== "pre-candidate")
       .filter(
         ({ from, to }) =>
           from <= span.to &&
           (to === null || to > span.from || span.earlier.some((at) => from < at && at <= to)),
-      )
-      .map(({ role, term, from, to }) => ({
+      );
+    return withJoinedCandidacies(seen).map(({ role, terms, from, to }) => ({
+      node,
+      text: `${role}, ${terms}`,
+      isLeader: role === "leader",
+      turns: [from, to].flatMap((at) => (at === null ? [] : turnsAt(at))),
+      from: placeOf(
+        from,
         node,
-        text: `${role}, term ${term}`,
-        isLeader: role === "leader",
-        turns: [from, to].flatMap((at) => (at === null ? [] : turnsAt(at))),
-        from: placeOf(
-          from,
-          node,
-          turnsAt(from).find((turn) => fieldOf(turn, "role") === role),
-        ),
-        to: to === null || to > span.to ? null : placeOf(to, node, turnsAt(to)[0]),
-      }));
+        turnsAt(from).find((turn) => fieldOf(turn, "role") === role),
+      ),
+      to: to === null || to > span.to ? null : placeOf(to, node, turnsAt(to)[0]),
+    }));
   });
 }

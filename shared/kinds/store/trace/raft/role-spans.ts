@@ -7,7 +7,7 @@ import { holderOf } from "../../../../trace/keys/holdings.ts";
 import { isDown, turnOf } from "../../../../trace/faults/processes.ts";
 import { numberIn, type RaftRole, roleIn } from "./state.ts";
 
-interface RoleSpan {
+export interface RoleSpan {
   readonly group: number;
   readonly role: RaftRole;
   readonly term: number;
