@@ -214,7 +214,8 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
         font: sheet.font(isOnSlide ? 1.05 : 0.95, role.isLeader ? 650 : 450),
       },
     ],
-    anchor: anchorOf(sheet, role, span, y),
+    // A slide cannot be panned to the rest of a role that its edge cuts short.
+    anchor: isOnSlide ? [(span[0] + span[1]) / 2, y] : anchorOf(sheet, role, span, y),
     fences: sheet.fencesOf(role.node),
     priority: role.isLeader ? priorities.leader : priorities.role,
     places: isInBand
