@@ -59,6 +59,8 @@ class Picture {
   readonly #lab: SimulatedLab;
   readonly #cuts: Cuts[] = [];
   readonly #index = new SessionIndex(new Keyframes({ delayMs: 500, interval: 300 }));
+  /** What an old disk holds is not known until its node has started on it. */
+  readonly #withUnreadDisk = new Set<string>();
   #told = 0;
   #checks = 0;
 
@@ -75,6 +77,10 @@ class Picture {
     this.eventLog.append(recorded);
     this.#index.take(recorded);
     this.#told = events.length;
+    for (const { name, node, detail } of recorded) {
+      if (name === "old-disk") this.#withUnreadDisk.add(detail!["node"] as string);
+      if (name === "recovered") this.#withUnreadDisk.delete(node);
+    }
     const model = modelAt(this.eventLog, null);
     const machines = world.machines.all();
     const at = `at ${this.#lab.ms} ms`;
@@ -110,7 +116,7 @@ class Picture {
     this.#same(
       `keys in conflict, ${at}`,
       [...model.conflicts.keys()],
-      conflictsAmong(machines, model.replication!),
+      conflictsAmong(machines, model.replication!, this.#withUnreadDisk),
     );
     this.#beliefs(model, machines, at);
     if ((this.#checks += 1) % lateEvery === 0) this.checkLateComer();
@@ -286,9 +292,13 @@ function ringOf(machines: readonly Machine[], virtualNodes: number): Ring {
   );
 }
 
-function conflictsAmong(machines: readonly Machine[], { n, virtualNodes }: Replication): Key[] {
+function conflictsAmong(
+  machines: readonly Machine[],
+  { n, virtualNodes }: Replication,
+  unread: ReadonlySet<string>,
+): Key[] {
   const ring = ringOf(machines, virtualNodes);
-  const replicas = machines.filter(({ status }) => status !== "stopped");
+  const replicas = machines.filter(({ node, status }) => status !== "stopped" && !unread.has(node));
   const keys = replicas.flatMap((machine) =>
     [...statesOf(machine)]
       .filter(([key, { versions }]) => versions.length > 1 && ring.owners(key, n).includes(machine.node))

@@ -5,8 +5,7 @@ import { seenIn } from "../picture.ts";
 const seeds = Array.from({ length: 1_000 }, (_, index) => 1_001 + index);
 
 describe("the picture of a storm", () => {
-  it("is true at every moment, over a thousand seeds", () => {
-    for (const seed of seeds)
-      seenIn({ seed, nodes: 3 + (seed % 5), stormMs: 5_000, buggify: seed % 2 === 0 });
+  it.each(seeds)("is true at every moment of storm %i", (seed) => {
+    seenIn({ seed, nodes: 3 + (seed % 5), stormMs: 5_000, buggify: seed % 2 === 0 });
   });
 });

@@ -27,6 +27,7 @@ describe("the picture of a storm", () => {
         [1_019, "a key whose owner handed it over and forgot it"],
         [1_081, "a key that was written again while it was handed over"],
         [1_031, "an event that was recorded long after others of its time"],
+        [1_034, "an old disk that has the same siblings"],
         [1_040, "a write that came back under the name of an earlier life"],
         [1_210, "a copy that the network duplicated, whose second answer came first"],
         [1_682, "a request that was refused by two nodes, and then done by the one that was asked"],
