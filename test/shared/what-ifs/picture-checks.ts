@@ -45,7 +45,7 @@ export function checkPictures({ deck, runs }: Tried): string[] {
   const diagrams = diagramsIn(deck, sizeFor(16, 9));
   const changed = diagrams.find(({ isChanged }) => isChanged);
   if (changed === undefined)
-    return runs.whatIfs.every((each) => "crash" in each) ? [] : ["change not drawn: no diagram"];
+    return runs.hits.every(({ name }) => name === "kill") ? [] : ["change not drawn: no diagram"];
   const flaws = diagrams.flatMap((seen) =>
     flawsOf(seen, runs).map((flaw) => `${flaw} (slide ${seen.slide})`),
   );

@@ -179,7 +179,8 @@ function keepsOrder({ events }: RunRecord, of: "fifo" | "causal"): boolean | nul
     return [...before(sent, "broadcast"), ...(of === "causal" ? before(sent, "delivered") : [])];
   };
   const deliveries = named(events, "delivered");
-  if (deliveries.length === 0) return null;
+  // A sender shows its own broadcast at once.
+  if (deliveries.length + named(events, "broadcast").length === 0) return null;
   return deliveries.every((event) =>
     causesOf(event).every(
       (cause) =>
@@ -219,9 +220,9 @@ function cutsAreConsistent({ events }: RunRecord): boolean {
   return cuts.length > 0 && !cuts.some((one) => cuts.some((other) => knowsMore(one, other)));
 }
 
-/** Every node counts as a replica of every key. */
+/** Every node counts as a replica of every key. One alone has none to agree with. */
 const replicasAgree: Property = (record) =>
-  upIn(record).length === 0 ? null : areAlike(upIn(record).map((node) => copiesAt(record, node, false)));
+  upIn(record).length < 2 ? null : areAlike(upIn(record).map((node) => copiesAt(record, node, false)));
 
 function idsDiffer({ calls }: RunRecord): boolean | null {
   const ids = calls.flatMap(({ answer }) => (answer?.ok === true ? (answer.minted ?? []) : []));

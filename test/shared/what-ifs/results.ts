@@ -59,11 +59,15 @@ export function copiesAt(record: RunRecord, node: string, withStrong: boolean): 
   const copies = new Map(
     keys.map(([key, { versions }]) => [key, versions.flatMap(({ value }) => value ?? []).sort()]),
   );
-  // A snapshot brings the entries that other nodes have applied.
-  const log = record.events.findLast((event) => event.name === "raft-log" && event.node === node);
+  const logs = record.events.filter((event) => event.name === "raft-log" && event.node === node);
+  const start = logs.findLast((log) => field(log, "reason") === "start");
+  const isUpTo = (entry: RecordedEvent, log: RecordedEvent | undefined, name: string) =>
+    entry.id < (log?.id ?? 0) && Number(field(entry, "index")) <= Number(field(log, name));
+  // A start applies what the disk knows to be committed. A snapshot brings the entries that other nodes have applied.
   const hasApplied = (entry: RecordedEvent) =>
-    entry.node === node ||
-    (entry.id < (log?.id ?? 0) && Number(field(entry, "index")) <= Number(field(log, "base")));
+    (entry.node === node && entry.id > (start?.id ?? 0)) ||
+    isUpTo(entry, start, "commit") ||
+    isUpTo(entry, logs.at(-1), "base");
   const writers = new Map<string, unknown>();
   for (const event of record.events) {
     if (record.kind === "register" && event.name === "stored") {
