@@ -98,16 +98,17 @@ export async function cutPowerAtEach({ kind, life, stepsInLife, every }: EveryIo
   for (let nth = 1; ; nth += every) {
     const left: Image[] = [];
     const files = image.files.crash(keepsAll);
+    const ledger = image.ledger.copy();
     const failing = new FailingDisk(files, nth, "for good", () => {
-      if (left.length === 0) left.push(...remainsOf(files, disk, nth));
+      if (left.length === 0) left.push(...remainsOf({ files, ledger }, disk, nth));
     });
     const disk = new CutDisk(failing);
-    const { ledger } = await lifeOn(image, kind, disk, from, stepsInLife);
+    await lifeOn(image, kind, disk, from, stepsInLife, ledger);
     if (left.length === 0) break;
     // Two of them each time: all of them for neighbours, which differ by one operation.
     for (const which of [nth % left.length, (nth + 2) % left.length]) {
       await named(`power cut at operation ${nth} from step ${from} on, remains ${which}`, () =>
-        goOn({ ...left[which]!, ledger: ledger.copy() }, kind, from + stepsInLife, true),
+        goOn(left[which]!, kind, from + stepsInLife, true),
       );
       count += 1;
     }
@@ -132,9 +133,15 @@ async function beginningOf(kind: Kind, life: number, steps: number): Promise<Ima
 }
 
 /** From the image to the end, or to where it stops. The disk holds the image's files. */
-async function lifeOn(image: Image, kind: Kind, disk: FaultyDisk, from: number, steps: number) {
+async function lifeOn(
+  image: Image,
+  kind: Kind,
+  disk: FaultyDisk,
+  from: number,
+  steps: number,
+  ledger = image.ledger.copy(),
+) {
   putBack(image);
-  const ledger = image.ledger.copy();
   try {
     const node = new NodeLife(kind, live, disk, ledger);
     await node.work(from, from + steps);
@@ -150,9 +157,9 @@ async function goOnTwice(image: Image, kind: Kind, step: number): Promise<void> 
   const disk = new CutDisk(image.files);
   const node = new NodeLife(kind, live, disk, image.ledger, { isCut: false });
   expect(await node.work(step, step + stepsAfterwards)).toBe(true);
-  const remains = remainsOf(image.files, disk, step);
+  const remains = remainsOf(image, disk, step);
   node.close();
-  await goOn({ ...remains[1]!, ledger: image.ledger }, kind, step + stepsAfterwards, true);
+  await goOn(remains[1]!, kind, step + stepsAfterwards, true);
   for (const one of remains) drop(one);
 }
 
@@ -166,9 +173,11 @@ async function goOn(image: Image, kind: Kind, step: number, isCut: boolean): Pro
   again.close();
 }
 
-/** What the power leaves: all, nothing that was not flushed, and some of it, in the files and in the database each. */
-function remainsOf(files: MemoryDisk, disk: CutDisk, seed: number): Image[] {
-  const ledger = new Ledger();
+/**
+ * What the power leaves: all, nothing that was not flushed, and some of it, in the files and in the database each.
+ * The ledger is that of this moment. A flush that is under way may still end here, but would not without power.
+ */
+function remainsOf({ files, ledger }: Omit<Image, "dir">, disk: CutDisk, seed: number): Image[] {
   const whole = imageOf(files, ledger);
   disk.takeBack();
   const flushed = imageOf(files.crash(keepsNothing), ledger);
@@ -178,7 +187,7 @@ function remainsOf(files: MemoryDisk, disk: CutDisk, seed: number): Image[] {
     { ...flushed, files: files.crash(choices(seed)) },
     { ...whole, files: flushed.files.crash(keepsAll) },
     { ...whole, files: files.crash(choices(seed + 1)) },
-  ];
+  ].map((image) => ({ ...image, ledger: ledger.copy() }));
 }
 
 /** Tells what would take commits back that SQLite did not flush. */
