@@ -50,6 +50,8 @@ export class Truth {
   readonly #requests = new Map<string | undefined, Fields>();
   readonly #sent = new Map<string | undefined, RecordedEvent>();
   readonly #received = new Map<string, RecordedEvent>();
+  /** The reads that a replica has answered, each as its coordinator and request. */
+  readonly #answeredReads = new Set<string>();
   readonly #commits = new Past<number>();
   readonly #ledTerms = new Past<number>();
   /** The request of each entry, by index. */
@@ -60,7 +62,7 @@ export class Truth {
     for (const event of events) {
       const fields = event.detail as unknown as Fields;
       if (event.type === "send") this.#sent.set(event.message, event);
-      else if (event.type === "receive") this.#received.set(event.node, event);
+      else if (event.type === "receive") this.#takeReceive(event);
       else if (event.type !== "local") continue;
       else if (event.op === "lab") this.#takeLab(event, fields);
       else if (event.op === "consensus") this.#takeRaft(event, fields);
@@ -206,8 +208,19 @@ export class Truth {
     return [...new Set(dots.flatMap((dot) => this.#versions.get(`${key} ${dot}`)?.context ?? dot))];
   }
 
-  #hold({ node, at }: RecordedEvent, key: string, dots: readonly string[]): void {
+  #takeReceive(event: RecordedEvent): void {
+    this.#received.set(event.node, event);
+    if (event.name === "READ_REPLY") this.#answeredReads.add(`${event.node} ${event.request}`);
+  }
+
+  #hold({ node, at, request }: RecordedEvent, key: string, dots: readonly string[]): void {
     this.#copies.set(`${node} ${key}`, at, dots.toSorted());
-    this.#carriers.set(`${node} ${key}`, at, this.#received.get(node)?.name ?? "");
+    // A coordinator that misses an answer repairs itself only at the timeout, after other messages.
+    const isOwnRead = this.#answeredReads.has(`${node} ${request}`);
+    this.#carriers.set(
+      `${node} ${key}`,
+      at,
+      isOwnRead ? "READ_REPLY" : (this.#received.get(node)?.name ?? ""),
+    );
   }
 }
