@@ -53,6 +53,10 @@ interface View {
   readonly keys?: [string, { versions: { value: string | null }[] }][];
 }
 
+/** Whether an entry was applied before a log was reported, and is at most at that log's index of this name. */
+const isUpTo = (entry: RecordedEvent, log: RecordedEvent | undefined, name: string) =>
+  entry.id < (log?.id ?? 0) && Number(field(entry, "index")) <= Number(field(log, name));
+
 /** What a node holds in the end, by key. */
 export function copiesAt(record: RunRecord, node: string, withStrong: boolean): Map<string, string[]> {
   const { keys = [] } = record.final.find((view) => view.node === node) as View;
@@ -61,8 +65,6 @@ export function copiesAt(record: RunRecord, node: string, withStrong: boolean): 
   );
   const logs = record.events.filter((event) => event.name === "raft-log" && event.node === node);
   const start = logs.findLast((log) => field(log, "reason") === "start");
-  const isUpTo = (entry: RecordedEvent, log: RecordedEvent | undefined, name: string) =>
-    entry.id < (log?.id ?? 0) && Number(field(entry, "index")) <= Number(field(log, name));
   // A start applies what the disk knows to be committed. A snapshot brings the entries that other nodes have applied.
   const hasApplied = (entry: RecordedEvent) =>
     (entry.node === node && entry.id > (start?.id ?? 0)) ||

@@ -83,7 +83,7 @@ const roles: Rule = function* (drawn, truth) {
     for (const { node, text } of drawn.story.roles.filter((role) => covers(role, probe.x))) {
       const { role, term } = fields(turns.findLast((turn) => turn.node === node && isUpTo(turn, probe))!);
       const [, said, first, last = first] = /^(\w+), terms? (\d+)(?: to (\d+))?$/.exec(text) ?? [];
-      const isTrue = said === role && Number(first) <= Number(term) && Number(term) <= Number(last);
+      const isTrue = said === role && Number(first) <= term && term <= Number(last);
       if (!isTrue || truth.isDown(node, probe)) yield `role: ${node} is not ${text}`;
     }
 };
