@@ -41,11 +41,11 @@ function flawsOf({ figure, picture, canvas, isChanged }: SeenDiagram, runs: Trie
   ].filter((flaw) => !windowOnly.test(flaw));
 }
 
-export function checkPictures({ deck, runs }: Tried): string[] {
+export function checkPictures({ deck, runs, comparison }: Tried): string[] {
   const diagrams = diagramsIn(deck, sizeFor(16, 9));
   const changed = diagrams.find(({ isChanged }) => isChanged);
   if (changed === undefined)
-    return runs.hits.every(({ name }) => name === "kill") ? [] : ["change not drawn: no diagram"];
+    return comparison.runs.hits.every(({ name }) => name === "kill") ? [] : ["change not drawn: no diagram"];
   const flaws = diagrams.flatMap((seen) =>
     flawsOf(seen, runs).map((flaw) => `${flaw} (slide ${seen.slide})`),
   );
