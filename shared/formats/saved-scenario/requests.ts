@@ -50,6 +50,7 @@ export function requestsOf(events: readonly RecordedEvent[]): Requests {
       held.clear();
       hasMoved = byId.size > 0;
     }
+    for (const dropped of detailOf(event, "cleaned-up").keys ?? []) held.get(dropped)?.delete(node);
     if (isLab(event, "kill") || detailOf(event, "exited").expected === false)
       for (const open of byId.values())
         if (open.node === fieldOf(event, "node") && open.reply === null) fail(open, "unreachable", at);

@@ -27,6 +27,11 @@ it.each(sweepOver([1, 3, 4, 5, 6, 7, 8, 9, 1138, 1158]))(
   },
 );
 
+it("a copy that a node has cleaned up is not expected at the end", async () => {
+  const { lab } = await improvise(1039);
+  expect(save(lab).notes.join()).not.toContain("at the end");
+});
+
 it("a kill stays in the middle of its write, and the comparison notices when it does not", async () => {
   const user = await newUser();
   const { lab, actions } = user;
