@@ -13,6 +13,8 @@ import { answer, check, useExercise } from "./store.ts";
 
 /** At this font size, the room of a clock is as high as a field must be for a finger. */
 const smallest = 21;
+/** The events of an exercise are no buttons, so their dots only have to stay apart. */
+const spacing = 20;
 
 const isRoom = (shape: Shape): shape is Extract<Shape, { kind: "text" }> =>
   shape.kind === "text" && /^_+$/.test(shape.text);
@@ -92,7 +94,7 @@ export function ExerciseDiagram({
     return sketchDiagram(run, isSolved ? { clocks } : { clocks, clockText });
   }, [run, clocks, isSolved, placeholder]);
   return (
-    <Stage run={run} diagram={diagram} smallest={isSolved ? 16 : smallest}>
+    <Stage run={run} diagram={diagram} smallest={isSolved ? 16 : smallest} spacing={spacing}>
       {(layout) =>
         isSolved ? (
           <Drawing layout={layout} layers={layout.drawn.layers} />

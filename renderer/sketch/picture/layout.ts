@@ -19,17 +19,21 @@ export interface Layout {
 
 /** In multiples of the font size: the least height for a lane, and the width around the axis. */
 const least = { lane: 4.6, around: 12 };
-/** In pixels for one unit of the axis. Two events of a lane are a unit apart, and a finger must hit each of them. */
-const unitMin = 28;
 /** A diagram in which words are missing is made wider by these factors, one after the other. */
 const widenings = [1.25, 1.6, 2.2, 3];
 
-/** `types`: the font sizes to try, largest first. The sketch scrolls if it does not fit in the last of them. */
-export function layoutOf(run: SketchRun, diagram: Diagram, room: Canvas, types: readonly number[]): Layout {
+interface Sizes {
+  /** The font sizes to try, largest first. The sketch scrolls if it does not fit in the last of them. */
+  readonly types: readonly number[];
+  /** The least distance between two events of a lane, in pixels. That is one unit of the axis. */
+  readonly spacing: number;
+}
+
+export function layoutOf(run: SketchRun, diagram: Diagram, room: Canvas, { types, spacing }: Sizes): Layout {
   const span = diagram.story.columns.at(-1)?.x ?? 0;
   const canvasFor = (type: number): Canvas => ({
     ...room,
-    width: Math.max(room.width, Math.ceil(span * unitMin + type * least.around)),
+    width: Math.max(room.width, Math.ceil(span * spacing + type * least.around)),
     height: Math.max(
       room.height,
       Math.ceil((run.sketch.lanes.length + 0.3) * type * (least.lane + heightForBreaks(run.sketch))),

@@ -27,6 +27,9 @@ import { describeSelection } from "./selection.ts";
 import { Drawing, Stage } from "./stage.tsx";
 import { applyEdit } from "./strokes.ts";
 
+/** A finger must be able to hit each event. */
+const spacing = 28;
+
 function Diagram({ run, layout }: { readonly run: SketchRun; readonly layout: Layout }) {
   const selected = useParsed((state) => state.selected);
   const { layers } = useMemo(
@@ -105,7 +108,7 @@ export function Picture() {
           onChange={(kind) => runCommand(`sketch.clocks.${kind}`)}
         />
       </header>
-      <Stage run={run} diagram={diagram} smallest={16}>
+      <Stage run={run} diagram={diagram} smallest={16} spacing={spacing}>
         {(layout) => <Diagram run={run} layout={layout} />}
       </Stage>
       <footer className={styles["foot"]}>

@@ -23,17 +23,19 @@ export function Stage(props: {
   readonly diagram: Diagram;
   /** The smallest font size, in pixels. */
   readonly smallest: number;
+  /** The least distance between two events of a lane, in pixels. */
+  readonly spacing: number;
   readonly children: (layout: Layout) => ReactNode;
 }) {
-  const { run, diagram, smallest } = props;
+  const { run, diagram, smallest, spacing } = props;
   const [element, size] = useSize<HTMLDivElement>();
   const measure = useMeasure();
   const [isScrolled, setScrolled] = useState(false);
   const layout = useMemo(() => {
     if (size === null || measure === null) return null;
     const room = { width: size.width - barPx, height: size.height - barPx, measure };
-    return layoutOf(run, diagram, room, typesFor(size.width, size.em, smallest));
-  }, [run, diagram, size, measure, smallest]);
+    return layoutOf(run, diagram, room, { types: typesFor(size.width, size.em, smallest), spacing });
+  }, [run, diagram, size, measure, smallest, spacing]);
   return (
     <div ref={element} className={styles["stage"]} data-idle={layout !== null}>
       {layout !== null && (
