@@ -43,7 +43,8 @@ export function roomIn(
 export function layoutOf(levels: readonly Level[], room: Room): Layout {
   const { width, height, em, margin } = room;
   const [left, right] = [margin + 0.3 * em, width - 0.3 * em];
-  const stem = clamp(height / 16, 0.7 * em, 2 * em);
+  // In the margin, the hashes of the last level hang below it. The label on the box's border must stay clear of them.
+  const stem = margin > 0 ? 2.1 * em : clamp(height / 16, 0.7 * em, 2 * em);
   const free = height - (room.box?.height ?? 1) * em - stem - em;
   const step = clamp(free / Math.max(1, levels.length - 1), 0, stepMax * em);
   const top = em + Math.max(0, free - step * (levels.length - 1)) / 2;
