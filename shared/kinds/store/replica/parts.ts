@@ -19,6 +19,7 @@ import type { AntiEntropyMessage } from "../replication/anti-entropy/messages.ts
 import { Cleanup } from "../replication/cleanup.ts";
 import { TombstoneAges } from "../replication/purge/ages.ts";
 import { Coordinator } from "../replication/coordinator.ts";
+import type { CoordinatorOptions } from "../replication/coordinator-options.ts";
 import { Handover } from "../replication/handover.ts";
 import { HintedHandoff } from "../replication/hinted-handoff.ts";
 import { FormerMembers } from "../replication/purge/former-members.ts";
@@ -66,7 +67,13 @@ export class Parts {
   readonly #byKind = new Map<string, ReplicationPart>();
 
   /** Throws a RangeError when the configuration is not valid. */
-  constructor(config: ReplicaConfig, restored: Restored, out: StoreOutbox, now: TimeMs) {
+  constructor(
+    config: ReplicaConfig,
+    restored: Restored,
+    out: StoreOutbox,
+    now: TimeMs,
+    awaits: CoordinatorOptions["awaits"],
+  ) {
     const { stamps } = out;
     const replication = replicationOf(config);
     this.config = replication;
@@ -122,6 +129,7 @@ export class Parts {
       memory,
       operations: this.operations,
       hints: this.hints,
+      awaits,
     });
     const missed = new MissedPurges(node, this.records, restored.missed);
     this.missed = missed;

@@ -59,6 +59,11 @@ export class Readiness {
     return this.#readyIn === null ? [...this.#findObstacles()] : [];
   }
 
+  /** Whether this node is starting, and has no proof yet that `other` reaches it. */
+  awaits(other: NodeId): boolean {
+    return this.#config.gossip && !this.isReady && other !== this.#config.node && !this.#reachedBy.has(other);
+  }
+
   /** Called when the records of `from` have been merged. */
   recordsReceived(from: NodeId, { epoch, hasGroups }: Records): void {
     if (hasGroups === true) this.#expectsGroups = true;

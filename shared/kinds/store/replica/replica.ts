@@ -114,7 +114,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     this.#config = config;
     this.#rare = rare;
     this.#out = new StoreOutbox(config, restored, now);
-    this.#parts = new Parts(config, restored, this.#out, now);
+    this.#parts = new Parts(config, restored, this.#out, now, (other) => this.#readiness.awaits(other));
     this.#application = new Broadcast(node, restored.broadcast);
     const rows = Map.groupBy(restored.tables ?? [], ({ module }) => belongsToRaft(module));
     const calls = new Calls(config, rows.get(false) ?? [], this.#out);

@@ -1,4 +1,5 @@
 /** What the coordinator and its paths for reads and writes work on. */
+import type { NodeId } from "../../../ids.ts";
 import type { ActorNames } from "./cleanup/actor-names.ts";
 import type { HintedHandoff } from "./hinted-handoff.ts";
 import type { Memory } from "./memory.ts";
@@ -10,4 +11,6 @@ export interface CoordinatorOptions extends PartOptions {
   readonly hints: HintedHandoff;
   readonly memory: Memory;
   readonly writer: Pick<ActorNames, "nameFor">;
+  /** Whether this node is starting, and has no proof yet that the other one reaches it. */
+  readonly awaits: (other: NodeId) => boolean;
 }

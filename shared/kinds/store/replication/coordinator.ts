@@ -62,6 +62,7 @@ export class Coordinator implements ReplicationPart {
   readonly #view: ClusterView;
   readonly #store: KeyStore;
   readonly #memory: Memory;
+  readonly #awaits: CoordinatorOptions["awaits"];
   readonly #copies: Copies;
   readonly #writes: WritePath;
   readonly #reads: ReadPath;
@@ -77,6 +78,7 @@ export class Coordinator implements ReplicationPart {
     this.#view = options.view;
     this.#store = options.store;
     this.#memory = options.memory;
+    this.#awaits = options.awaits;
     this.#copies = new Copies(options);
     this.#writes = new WritePath(options);
     this.#reads = new ReadPath(options);
@@ -334,20 +336,39 @@ export class Coordinator implements ReplicationPart {
       return;
     }
     if (!this.#forwarded.addIfNew(id)) return fx.rare.reached("a request forwarded twice");
+    const { quorum } = checked;
+    const decline = (reason: string): void => {
+      const error = refusal("unavailable", `${this.#node} ${reason}; ask another node.`, placement.owners);
+      relay(fx, from, request, about, { ok: false, error });
+    };
     if (isOwner && !isAble) {
       fx.rare.reached("a write sent to an owner that is being refilled");
-      const message = `${this.#node} has lost its data and is being refilled; ask another node.`;
-      relay(fx, from, request, about, {
-        ok: false,
-        error: refusal("unavailable", message, placement.owners),
-      });
-      return;
+      return decline("has lost its data and is being refilled");
+    }
+    if (isOwner && this.#leavesToNextOwner({ request, quorum, placement })) {
+      fx.rare.reached("a request sent to an owner that is starting");
+      return decline("is starting, and too few owners have reached it");
     }
     // If the two nodes have different rings for a moment and this one does not own the key, it coordinates
     // nevertheless. That is as safe as for a sloppy request. But its own copy then does not count.
-    const { quorum } = checked;
     const isSloppy = this.#isSloppy(request);
     this.#coordinate(fx, { request, about, quorum, placement, isSloppy, replyTo: from, since: fx.now });
+  }
+
+  /**
+   * A node that returns at a new address is reached by one node after the other, as their DNS caches expire. Until then
+   * their answers are lost, so another owner is the better coordinator. The last living owner always tries.
+   */
+  #leavesToNextOwner({
+    request,
+    quorum,
+    placement,
+  }: Pick<OperationStart, "request" | "quorum" | "placement">): boolean {
+    const heard = placement.owners.filter((owner) => !this.#awaits(owner));
+    if (heard.length === placement.owners.length || this.#isSloppy(request)) return false;
+    if (heard.length >= (request.op === "get" ? quorum.r : quorum.w)) return false;
+    const able = this.#ownersAble(placement, request);
+    return able.slice(able.indexOf(this.#node) + 1).some((owner) => this.#view.status(owner) === "alive");
   }
 
   #owns(key: ClientRequest["key"], n: number): boolean {

@@ -2,10 +2,10 @@
  * Forwards requests that reached a node that does not own their key.
  *
  * Such a node may not coordinate, because a coordinator must hold the key (see shared/clock/dotted). So it sends the
- * request to the first owner that it thinks is alive, and passes the answer on. If that owner is leaving or being
- * refilled, or if the request certainly never left, the next owner gets it. But a write that may have arrived is not
- * sent to a second coordinator, because that would make a second, concurrent version. This holds when the first owner
- * is silent, when the connection broke, and when the owner was found dead. A read may always be sent again.
+ * request to the first owner that it thinks is alive, and passes the answer on. If that owner is leaving, starting
+ * or being refilled, or if the request certainly never left, the next owner gets it. But a write that may have arrived
+ * is not sent to a second coordinator, because that would make a second, concurrent version. This holds when the first
+ * owner is silent, when the connection broke, and when the owner was found dead. A read may always be sent again.
  *
  * A node that has just started learns the owners a moment after its first request. That request waits for it, but not
  * longer than any other request.

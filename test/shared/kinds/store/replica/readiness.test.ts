@@ -72,6 +72,22 @@ describe("a start", () => {
   });
 });
 
+describe("a node that has restarted, and that only one other node reaches yet", () => {
+  const keys = Array.from({ length: 24 }, (_, index) => asKey(`key-${index}`));
+
+  it.each(["put", "get"] as const)("lets no forwarded %s fail", (op) => {
+    const cluster = new StrongCluster(4);
+    for (const from of ["node-3", "node-4"]) cluster.cut(from, "node-1");
+    cluster.restart("node-1");
+    cluster.run(300);
+    const asked = keys.map((key) =>
+      cluster.request("node-2", { op, key, ...(op === "put" && { value: "v" }) }),
+    );
+    cluster.runUntil(() => asked.every((id) => cluster.outcomes.has(id)), 10_000);
+    expect(asked.map((id) => cluster.outcomes.get(id)!).filter(({ ok }) => !ok)).toEqual([]);
+  });
+});
+
 describe("a node on an empty disk", () => {
   it("is not ready before it has its keys", () => {
     const cluster = new StrongCluster(3);

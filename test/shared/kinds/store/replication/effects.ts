@@ -126,6 +126,7 @@ export function coordinatorOfA(
     behind: (epoch, from) => moves.behind.push([epoch, from]),
     status: (node) => statuses.get(node),
   };
+  const awaited = new Set<NodeId>();
   const store = new KeyStore(keys);
   const operations = new OperationLog(a, []);
   const config = { ...replicationDefaults, ...settings, ...quorum, requestTimeout: 1_000 };
@@ -137,10 +138,11 @@ export function coordinatorOfA(
     store,
     operations,
     hints,
+    awaits: (other) => awaited.has(other),
     memory: new Memory(a, store),
     writer: { nameFor: () => a },
   });
-  return { coordinator, fx: new Effects(a), store, operations, statuses, view, hints, moves };
+  return { coordinator, fx: new Effects(a), store, operations, statuses, view, hints, moves, awaited };
 }
 
 let requests = 0;

@@ -143,3 +143,25 @@ describe("an owner that is being refilled", () => {
     expect(made.store.all.size).toBe(0);
   });
 });
+
+describe("an owner that is starting", () => {
+  it.each([
+    { when: "no other owner has reached it", awaited: [b, c], sends: "FORWARD_REPLY" },
+    { when: "a quorum has reached it", awaited: [c], sends: "REPLICATE" },
+    { when: "it is the last owner", awaited: [b, c], owners: [b, c, a], sends: "REPLICATE" },
+    { when: "the later owners are dead", awaited: [b, c], owners: [b, a, c], dead: c, sends: "REPLICATE" },
+    { when: "the write is sloppy", awaited: [b, c], sloppy: true, sends: "REPLICATE" },
+  ])(
+    "sends $sends for a forwarded write when $when",
+    ({ awaited, owners = [a, b, c], dead, sloppy = false, sends }) => {
+      const made = sceneOfFive();
+      made.moves.placement = { owners, pending: [], epoch: 0 };
+      for (const node of awaited) made.awaited.add(node);
+      if (dead !== undefined) made.statuses.set(dead, "dead");
+      const asked = request("put", { sloppy });
+      receive(made, d, asked, { kind: "FORWARD", request: asked, epoch: 0 });
+      expect(made.fx.takeSent()[0]!.message.kind).toBe(sends);
+      expect(made.store.all.size).toBe(sends === "REPLICATE" ? 1 : 0);
+    },
+  );
+});
