@@ -13,6 +13,11 @@ jobs:
   long:
     runs-on: ubuntu-latest
     timeout-minutes: 360
+    # In one job, they would not end within that limit.
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
     steps:
       # The test of upgrades takes an earlier release from the history.
       - uses: actions/checkout@v5
@@ -27,10 +32,10 @@ jobs:
           clojure plantuml texlive-latex-base texlive-pictures poppler-utils librsvg2-bin nginx-light
       - run: sudo env "PATH=$PATH" .ci/tools
       - run: npm ci
-      - run: NEED_SERVERS=1 npm run test:long
+      - run: NEED_SERVERS=1 npm run test:long -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}
       # Network namespaces need root, so the step before skips this test.
       - run: sudo env "PATH=$PATH" npm run test:long -- --project long peers/machines
-        if: ${{ !cancelled() }}
+        if: ${{ !cancelled() && matrix.shard == 1 }}
 
   broken:
     runs-on: ubuntu-latest

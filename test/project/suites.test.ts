@@ -48,7 +48,12 @@ it("the workflow of each push has a job for each stage", () => {
 });
 
 it("the nightly workflow runs the long ones", () => {
-  expect(read(".github/workflows/nightly.yml")).toMatch(/ npm run test:long$/m);
+  const workflow = read(".github/workflows/nightly.yml");
+  const shards: number[] = parse(workflow).jobs.long.strategy.matrix.shard;
+  expect(shards).toEqual(shards.map((_, index) => index + 1));
+  expect(workflow).toMatch(
+    / npm run test:long -- --shard \$\{\{ matrix\.shard \}\}\/\$\{\{ strategy\.job-total \}\}$/m,
+  );
   expect(scripts["test:long"]).toMatch(/ --config test\/long\.config\.ts$/);
   expect(filesIn(longConfig, "long").toSorted()).toEqual(testFiles().filter(isLong).sort());
 });
