@@ -28,5 +28,5 @@ it("of 200 saved sessions, none differs silently", { timeout: 1_800_000 }, async
   }
   console.log(repeated);
   // The aim is 190. This keeps what has been reached.
-  expect(repeated.answersAndStates).toBeGreaterThanOrEqual(182);
+  expect(repeated.answersAndStates).toBeGreaterThanOrEqual(186);
 });
