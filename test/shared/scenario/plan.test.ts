@@ -95,6 +95,10 @@ describe("a plan", () => {
   });
 
   it("kills and pauses no node that is down or paused already", () => {
+    const replacedTwice = scenario({
+      cluster: { nodes: 1 },
+      storm: { for: "20s", every: 100, faults: ["replace"] },
+    });
     fc.assert(
       fc.property(weathers, seeds, (made, seed) => {
         const away = new Set<string>();
@@ -103,10 +107,10 @@ describe("a plan", () => {
             expect(away).not.toContain(action.value);
             away.add(action.value);
           } else if (action.name === "restart") away.delete(action.value.node);
-          else if (action.name === "resume") away.delete(action.value);
+          else if (action.name === "resume" || action.name === "add") away.delete(action.value);
         }
       }),
-      { numRuns: sweep(100) },
+      { numRuns: sweep(100) + 1, examples: [[replacedTwice, 1]] },
     );
   });
 
