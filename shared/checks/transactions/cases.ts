@@ -86,14 +86,14 @@ const valuesOf = ({ writes }: Run) => writes.map(({ value }) => inShort(value));
 /** The initial value comes first in every order, so that is not a guess. */
 const guessesOf = ({ choices }: Case) => choices.filter(({ earlier }) => !earlier.isFirst);
 
-/** What the cases take for granted about the order of the writes. */
+/** What the cases take for granted about the order of the writes. A list may have others between them. */
 const runSentences = (cases: readonly Case[]): string[] =>
   [...new Set(runsIn(cases))].flatMap((run) => {
     const values = [...(run.isFirst ? ["the initial value"] : []), ...valuesOf(run)];
     const few = values.length > 6 ? [...values.slice(0, 3), "…", ...values.slice(-2)] : values;
     return values.length < 2
       ? []
-      : `The reads of ${keyName(run.key)} show that ${listed(few)} follow each other directly.`;
+      : `The reads of ${keyName(run.key)} show that, among these transactions, ${listed(few)} follow each other directly.`;
   });
 
 const conditionOf = (each: Case): string =>

@@ -15,6 +15,7 @@ import {
   type Question,
   type Transaction,
   type Versions,
+  type Write,
 } from "./transaction.ts";
 
 /** Shortcuts grow with the square of a list's length, so only so many are tried. */
@@ -88,19 +89,26 @@ export function forbiddenCycle(
   }
 }
 
-/** A list shows the order of any two of its elements, so those between them are not needed. */
+/**
+ * A list shows the order of any two of its elements, so those between them are not needed. But a transaction with
+ * several appends may lead back to an earlier place in the list.
+ */
 function withoutDetours(cycle: readonly Link[]): readonly Link[] {
   const kept: Link[] = [];
   for (const [at, link] of cycle.entries()) {
     const last = kept.at(-1);
     const isOnward =
-      last?.why === "overwrote" && link.why === "overwrote" && last.write!.key === link.write!.key;
+      last?.why === "overwrote" && link.why === "overwrote" && isAppendedBefore(last.write!, link.write!);
     if (isOnward && cycle[(at + 1) % cycle.length]!.from !== last.from)
       kept[kept.length - 1] = { ...link, from: last.from };
     else kept.push(link);
   }
   return kept;
 }
+
+/** An append that no read shows comes after all that one does. */
+const isAppendedBefore = (a: Write, b: Write): boolean =>
+  a.key === b.key && (a.position ?? Infinity) < (b.position ?? Infinity);
 
 export const isOfOrder = ({ why }: Edge): boolean => why === "time" || why === "session";
 

@@ -39,6 +39,7 @@ function isNewer(history: History, key: string, older: number, newer: number, co
   const values = history.flatMap((each) => writtenBy(each, key));
   const reads = history.flatMap((each) => readsBy(each, key));
   const isDirectly = (a: number, b: number) =>
+    valuesUpTo(history, key, a)?.includes(b) === false ||
     supposed.some(([, first, second]) => Number(first) === a && Number(second) === b) ||
     (isList(history)
       ? reads.some((read) => read.includes(a) && (!read.includes(b) || read.indexOf(a) < read.indexOf(b)))
@@ -57,6 +58,20 @@ function isNewer(history: History, key: string, older: number, newer: number, co
   const reached = new Set([older]);
   for (const a of reached) for (const b of values) if (a !== b && isDirectly(a, b)) reached.add(b);
   return older !== newer && reached.has(newer);
+}
+
+/**
+ * The value and all before it, if the key has had no others: its writer read them all, or read the last of such values.
+ * Null otherwise.
+ */
+function valuesUpTo(history: History, key: string, value: number, left = history.length): number[] | null {
+  const writer = history.find((each) => writtenBy(each, key).includes(value));
+  if (writer === undefined || left === 0) return null;
+  const own = writtenBy(writer, key);
+  const [read] = readsBy(writer, key).map((values) => values.filter((each) => !own.includes(each)));
+  if (read === undefined || (!isList(history) && read.length < readsBy(writer, key)[0]!.length)) return null;
+  const earlier = isList(history) || read.length === 0 ? read : valuesUpTo(history, key, read[0]!, left - 1);
+  return earlier && [...earlier, ...own];
 }
 
 const isList = (history: History) =>

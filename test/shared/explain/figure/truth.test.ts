@@ -12,7 +12,7 @@ import { read } from "../../checks/history-files.ts";
 import { histories } from "../../checks/linearizability/histories.ts";
 import { answeringCounter, initials, specs } from "../../checks/linearizability/specs.ts";
 import { blindHistory, smallHistory } from "../../checks/transactions/small.ts";
-import { historyOf } from "../../checks/transactions/twin.ts";
+import { historyOf, type Step } from "../../checks/transactions/twin.ts";
 import { sweep } from "../../../sweep.ts";
 import { checkBlame } from "./blame-claims.ts";
 import { checkCycles, edgesIn } from "./cycle-claims.ts";
@@ -71,8 +71,8 @@ it.each(objects)("$model from $initial", ({ model, twin, initial, spec }) => {
       if (proof.blame!.reason !== proof.order?.blocked[0]!.reason) checkBlame(history, proof.blame!, initial);
       readWholeProof(verdict);
     }),
-    // Few proofs of a plain register need an order.
-    { numRuns: model === "register" ? 25 * numRuns : numRuns },
+    // Few proofs of a plain register or of kv need an order.
+    { numRuns: (model === "register" ? 25 : model === "kv" ? 5 : 1) * numRuns },
   );
   expect(Math.min(seen.orders, seen.sentences)).toBeGreaterThanOrEqual(sweep(1, 0));
 });
@@ -103,6 +103,27 @@ function checkRings(verdict: Verdict, words: string): void {
   expect(edgesIn(words)).toHaveLength(edges.length);
   expect(edgesIn(words)).toEqual(expect.arrayContaining(edges));
 }
+
+it("joins no two edges of a list whose transaction between them appended at both ends", () => {
+  const history = historyOf(
+    [
+      [["append", "y", 2]],
+      [["r", "y", [4, 3, 2]]],
+      [
+        ["append", "y", 4],
+        ["append", "y", 5],
+      ],
+      [["append", "y", 3]],
+    ].map((steps, process) => ({
+      process: `${process}`,
+      steps: steps as Step[],
+      invoked: 0,
+      returned: 1,
+      outcome: "ok",
+    })),
+  );
+  checkCycles(history, checkAnswers("txn-list-append", history, noLimits).counterExample!);
+});
 
 it.each(transactions)("%s", (model, writing) => {
   const seen = new Set<string>();
