@@ -1,8 +1,9 @@
-/** The repeated payment of the tutorial on an application. PostgreSQL must be installed. */
+/** The repeated payment of the tutorial on an application, shrunk. PostgreSQL must be installed. */
 import { globSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { startedAnew } from "../../command/in-process.ts";
 import { follow, instructionsOf } from "../../docs/tutorial.ts";
 import type { Scene } from "./scenes.ts";
 
@@ -12,10 +13,14 @@ export const firstApplication: Scene = {
   async play({ page, take }) {
     const folder = mkdtempSync(join(tmpdir(), "first-application-"));
     try {
-      const reports = () => globSync(join(folder, "payments", "seed-*", "report.html"));
-      for (const instruction of instructionsOf("first-application.md"))
-        if (reports().length === 0) follow(instruction, folder);
-      await page.goto(pathToFileURL(reports()[0]!).href);
+      const instructions = instructionsOf("first-application.md");
+      const hunt = instructions.findIndex(
+        (each) => each.kind === "run" && each.line.endsWith("--out payments"),
+      );
+      for (const instruction of instructions.slice(0, hunt)) follow(instruction, folder);
+      startedAnew(["hunt", "booking/storm.yaml", "--allow-code", "--out", "payments"], { cwd: folder });
+      const [report] = globSync(join(folder, "payments", "seed-*-smallest", "report.html"));
+      await page.goto(pathToFileURL(report!).href);
       await page.getByRole("list", { name: "Steps" }).waitFor();
       await take(
         "first-application",
