@@ -7,6 +7,7 @@ import type { RecordedEvent } from "../../../../shared/events/event.ts";
 type Fields = Record<"node" | "about" | "kind" | "phase" | "dot" | "target" | "role" | "request", string> &
   Record<"epoch" | "index" | "commit" | "term" | "base" | "last", number> &
   Record<"dots" | "keys", string[]> & {
+    isOnRing: boolean;
     value?: string;
     context?: string[];
     held: string[][];
@@ -177,10 +178,13 @@ export class Truth {
     }
   }
 
-  #takeMove(at: number, { about, kind, phase, epoch }: Fields): void {
+  #takeMove(at: number, { about, kind, phase, epoch, isOnRing: isSaidOnRing }: Fields): void {
     if (epoch < this.#places.get(about)!.epoch) return;
     const hasSwitched = phase === "switching" || phase === "done";
-    this.#places.set(about, at, { isOnRing: kind === "rebuild" || hasSwitched === (kind === "join"), epoch });
+    // A leave is given up when the node stays, but also when it has begun to join anew.
+    const isOnRing =
+      phase === "given up" ? isSaidOnRing : kind === "rebuild" || hasSwitched === (kind === "join");
+    this.#places.set(about, at, { isOnRing, epoch });
   }
 
   #takeStored(event: RecordedEvent, key: string, { dot, dots }: Fields): void {
