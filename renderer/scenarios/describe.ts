@@ -65,7 +65,7 @@ export function rangeProblem(from: string, to: string): string | null {
 /** "1 240 of 10 000 seeds, 310 seeds/s, about 28 s left". */
 export function describeHunt({ from, to, done, seedsPerSecond, status, opened }: HuntState): string {
   const all = to - from + 1;
-  const rate = `${groupedCount(seedsPerSecond)} seeds/s`;
+  const rate = `${plural(Math.round(seedsPerSecond), "seed")}/s`;
   const tried = `${groupedCount(done)} of ${plural(all, "seed")}`;
   if (opened !== undefined) return tried;
   if (status !== "running" || seedsPerSecond === 0) return `${tried}, ${rate}`;

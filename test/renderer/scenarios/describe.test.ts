@@ -90,6 +90,7 @@ describe("words about runs and hunts", () => {
     expect(describeHunt(hunt)).toBe(`${tried}, about 28 s left`);
     expect(describeHunt({ ...hunt, status: "cancelled" })).toBe(tried);
     expect(describeHunt({ ...hunt, done: 0, seedsPerSecond: 0 })).toBe(`0 of 10${space}000 seeds, 0 seeds/s`);
+    expect(describeHunt({ ...hunt, seedsPerSecond: 1.2 })).toContain(", 1 seed/s,");
     expect(describeHunt({ ...hunt, done: 10_000 })).toMatch(/minimising the failures$/);
   });
 
