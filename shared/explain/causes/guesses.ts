@@ -2,16 +2,16 @@
  * Finds out which orders of an imported session hold only because the import has guessed.
  *
  * A message and a step along a lane are proven unless they are marked as guesses. The order within a span is always
- * proven, and so is the start of a span after that of its parent. Times that are too close to tell leave no doubt about
- * events that are further apart.
+ * proven, and so is the start of a span after that of its parent, unless it is a poll. Times that are too close to tell
+ * leave no doubt about events that are further apart.
  */
 import type { Causality } from "../../trace/order/causality.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { hasGuessedOrder } from "../../trace/imported/highlights.ts";
 import { type EventLog, lowerBound, programOrder } from "../../trace/event-log.ts";
-import { guessedMessage, guessedOrder, orderDoubtMs } from "../../trace/imported/imported.ts";
+import { describesPoll, guessedMessage, guessedOrder, orderDoubtMs } from "../../trace/imported/imported.ts";
 import { laneName } from "../../trace/imported/sketched.ts";
-import { spanAround } from "../../trace/imported/traces.ts";
+import { type Span, spanAround } from "../../trace/imported/traces.ts";
 import { messageKindOf } from "../../trace/imported/written.ts";
 import { placeOf, say } from "../explanation.ts";
 import { type Sentence, remark } from "../claims/sentence.ts";
@@ -42,9 +42,12 @@ const message = (cause: RecordedEvent, effect: RecordedEvent): Link => ({
 const neighbour = (events: readonly RecordedEvent[], event: RecordedEvent, step: 1 | -1) =>
   events[lowerBound(events, (other) => programOrder(other, event) < 0) + step];
 
+const followsParentInLane = ({ node, start, parent }: Span): boolean =>
+  parent?.node === node && !describesPoll(start.detail);
+
 function linksFrom(eventLog: EventLog, event: RecordedEvent): Link[] {
   const [next, span] = [eventLog.lane(event.node)[placeOf(eventLog, event) + 1], spanAround(eventLog, event)];
-  const children = span?.start === event ? span.children.filter(({ node }) => node === event.node) : [];
+  const children = span?.start === event ? span.children.filter(followsParentInLane) : [];
   const proven = [span && neighbour(span.events, event, 1), ...children.map(({ events }) => events[0])];
   return [
     ...proven.flatMap((effect) => (effect === undefined ? [] : inLane(event, effect))),
@@ -56,7 +59,7 @@ function linksFrom(eventLog: EventLog, event: RecordedEvent): Link[] {
 
 function linksTo(eventLog: EventLog, event: RecordedEvent): Link[] {
   const [last, span] = [eventLog.lane(event.node)[placeOf(eventLog, event) - 1], spanAround(eventLog, event)];
-  const parent = span?.parent?.node === event.node ? span.parent.start : undefined;
+  const parent = span && followsParentInLane(span) ? span.parent!.start : undefined;
   const proven = span && (neighbour(span.events, event, -1) ?? parent);
   const send = event.type === "receive" ? eventLog.send(event.message!) : undefined;
   return [

@@ -64,6 +64,12 @@ export const guessedOrder = ({ detail }: TraceEvent): string | null =>
 export const orderDoubtMs = (event: TraceEvent): number =>
   number(event.detail?.[importDetail.orderDoubtMs]) ?? Infinity;
 
+/** `attributes` are those of a span, or the detail of its start. A poll may start before its message is sent. */
+export const describesPoll = (attributes: TraceEvent["detail"]): boolean =>
+  ["messaging.operation.type", "messaging.operation.name", "messaging.operation"].some(
+    (name) => attributes?.[name] === "receive" || attributes?.[name] === "poll",
+  );
+
 export const otherGuess = ({ detail }: TraceEvent): string | null => text(detail?.[importDetail.guess]);
 
 export const writtenAt = ({ detail }: TraceEvent): number | null => number(detail?.[importDetail.writtenAt]);

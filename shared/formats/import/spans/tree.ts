@@ -3,6 +3,7 @@
  * mistake is reported, and nothing is concluded from such an id.
  */
 import { oncePer } from "../../../memoise.ts";
+import { describesPoll } from "../../../trace/imported/imported.ts";
 import type { Problems } from "../problems.ts";
 import { type Identity, identitiesOf, mayBeSame } from "./processes.ts";
 import { none, type Span, type SpanId } from "./span.ts";
@@ -42,11 +43,7 @@ export const causesOf = ({ parent, links }: SpanNode): readonly SpanNode[] =>
 export const isCause = (other: SpanNode, node: SpanNode): boolean =>
   other === node.parent || node.parent === null || node.span.kind === "consumer" || isPoll(node);
 
-/** The span of a poll may start before its message is sent. */
-export const isPoll = ({ span }: SpanNode): boolean =>
-  ["messaging.operation.type", "messaging.operation.name", "messaging.operation"].some(
-    (name) => span.attributes[name] === "receive" || span.attributes[name] === "poll",
-  );
+export const isPoll = ({ span }: SpanNode): boolean => describesPoll(span.attributes);
 
 /** The latest time at which a span can have got the message that caused it. */
 export const arrivalOf = (node: SpanNode): number =>

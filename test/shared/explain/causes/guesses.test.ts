@@ -37,7 +37,8 @@ it("says yes only to orders that are true, and counts the others in the light co
       expect(guessedInCone(eventLog, causality, last).past).toBe(unproven.length);
       untrue += wrong.length;
     }),
-    { numRuns: 60 },
+    // In the example, a replica polls for the message of another one of its service.
+    { numRuns: 60, examples: [[1116, 0]] },
   );
   expect(untrue).toBeGreaterThan(0);
 });
