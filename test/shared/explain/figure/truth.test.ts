@@ -105,22 +105,17 @@ function checkRings(verdict: Verdict, words: string): void {
 }
 
 it("joins no two edges of a list whose transaction between them appended at both ends", () => {
-  const history = historyOf(
+  const all: Step[][] = [
+    [["append", "y", 2]],
+    [["r", "y", [4, 3, 2]]],
     [
-      [["append", "y", 2]],
-      [["r", "y", [4, 3, 2]]],
-      [
-        ["append", "y", 4],
-        ["append", "y", 5],
-      ],
-      [["append", "y", 3]],
-    ].map((steps, process) => ({
-      process: `${process}`,
-      steps: steps as Step[],
-      invoked: 0,
-      returned: 1,
-      outcome: "ok",
-    })),
+      ["append", "y", 4],
+      ["append", "y", 5],
+    ],
+    [["append", "y", 3]],
+  ];
+  const history = historyOf(
+    all.map((steps, process) => ({ process: `${process}`, steps, invoked: 0, returned: 1, outcome: "ok" })),
   );
   checkCycles(history, checkAnswers("txn-list-append", history, noLimits).counterExample!);
 });
