@@ -13,7 +13,7 @@ import { answer, check, useExercise } from "./store.ts";
 
 /** At this font size, the room of a clock is as high as a field must be for a finger. */
 const smallest = 21;
-/** The events of an exercise are no buttons, so their dots only have to stay apart. */
+/** An event of an exercise is not a button, so the dots only have to stay apart. */
 const spacing = 20;
 
 const isRoom = (shape: Shape): shape is Extract<Shape, { kind: "text" }> =>
