@@ -12,6 +12,7 @@ import {
   type Edge,
   named,
   operationsOf,
+  positionOf,
   type Question,
   type Transaction,
   type Versions,
@@ -106,9 +107,7 @@ function withoutDetours(cycle: readonly Link[]): readonly Link[] {
   return kept;
 }
 
-/** An append that no read shows comes after all that one does. */
-const isAppendedBefore = (a: Write, b: Write): boolean =>
-  a.key === b.key && (a.position ?? Infinity) < (b.position ?? Infinity);
+const isAppendedBefore = (a: Write, b: Write): boolean => a.key === b.key && positionOf(a) < positionOf(b);
 
 export const isOfOrder = ({ why }: Edge): boolean => why === "time" || why === "session";
 

@@ -21,6 +21,7 @@ import {
   named,
   neighboursMax,
   operationsOf,
+  positionOf,
   type Question,
   type Read,
   stepsBy,
@@ -59,8 +60,6 @@ const differenceOf = (list: readonly Value[], other: readonly Value[]) =>
 
 const areEqual = (list: readonly Value[], other: readonly Value[]) =>
   list.length === other.length && differenceOf(list, other) === -1;
-
-const positionOf = (write: Write | null) => (write === null ? -1 : (write.position ?? Infinity));
 
 export class Lists implements Versions {
   readonly verb = "appended";

@@ -51,6 +51,10 @@ export interface Write {
   position: number | undefined;
 }
 
+/** The place of an append in its list. One that no read shows comes last, and the initial value, null, comes first. */
+export const positionOf = (write: Write | null): number =>
+  write === null ? -1 : (write.position ?? Infinity);
+
 /** What a read shows of the other transactions. */
 export interface Read {
   readonly key: string;
