@@ -5,6 +5,7 @@ import { checkAnswers } from "../../../../shared/checks/check-answers.ts";
 import type { ModelOptions } from "../../../../shared/checks/types.ts";
 import type { Value } from "../../../../shared/checks/value.ts";
 import { anomalyIn, noLimits } from "../histories.ts";
+import { told } from "./notation.ts";
 import { historyOf, type Step, type Txn } from "./twin.ts";
 
 const checkWith = (txns: readonly Txn[], options: ModelOptions) => {
@@ -14,25 +15,6 @@ const checkWith = (txns: readonly Txn[], options: ModelOptions) => {
   return checkAnswers(isOfLists ? "txn-list-append" : "txn-rw-register", historyOf(txns), noLimits, options);
 };
 const check = (txns: readonly Txn[], ...consistency: string[]) => checkWith(txns, { consistency });
-
-/**
- * "wx1 ry-" writes 1 to x and finds y empty; "ax1 rx[1,2]" appends and reads a list; "!" fails, "?" gets no answer.
- * Transactions overlap across "|", and follow each other across ";". Each place between two ";" is one client.
- */
-const told = (text: string): Txn[] =>
-  text.split(";").flatMap((round, at) =>
-    round.split("|").map((txn, client): Txn => ({
-      process: String(client),
-      steps: [...txn.matchAll(/([arw])([xyz])(\S+)/g)].map(([, kind, key, value]): Step => [
-        kind === "a" ? "append" : (kind as "r" | "w"),
-        key!,
-        value === "-" ? null : JSON.parse(value!),
-      ]),
-      invoked: 100 * at + client,
-      returned: 100 * at + 50 + client,
-      outcome: txn.includes("!") ? "fail" : txn.includes("?") ? "unknown" : "ok",
-    })),
-  );
 
 describe("each anomaly is forbidden from its model on", () => {
   const ladder = [
@@ -121,6 +103,12 @@ it("explains a stale register by the times", () => {
     "The transaction of process 0 (operation 2) read x without 2, which the transaction of process 0 (operation 1) wrote.",
     "So each of them comes before itself, which no order allows.",
   ]);
+});
+
+it("calls two values neighbours only among the transactions of its proof", () => {
+  expect(check(told("rx- ay1 | ry- ay2 ax3"), "snapshot-isolation").counterExample!.why).toContain(
+    "The reads of y show that, among these transactions, the initial value and 2 follow each other directly.",
+  );
 });
 
 it("explains what the search found with a cycle for each order of the writes", () => {

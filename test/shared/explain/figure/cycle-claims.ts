@@ -1,5 +1,6 @@
 /** Tests the dependencies of a cycle against the steps and times of the history, with no code of the checker. */
 import { expect } from "vitest";
+import type { ConsistencyModel } from "../../../../shared/checks/transactions/consistency.ts";
 import type { CounterExample, Dependency, History, Operation } from "../../../../shared/checks/types.ts";
 import type { Step } from "../../checks/transactions/twin.ts";
 import { isBefore } from "./order-claims.ts";
@@ -27,8 +28,30 @@ const isSeenBy = (writer: Operation, reader: Operation) =>
         .includes(value as number),
   );
 
+/** What a dependency may rely on. */
+interface Premises {
+  readonly history: History;
+  readonly level: ConsistencyModel;
+  /** The order of writes that a proof by cases supposes. */
+  readonly condition: string;
+}
+
+const forbidsLostUpdates = (level: ConsistencyModel) => /serial|snapshot|repeatable/.test(level);
+const hasAtomicView = (level: ConsistencyModel) => !level.endsWith("committed");
+
+/** Whether the level demands that `first` takes effect before `second`, because it had returned. */
+const isOrdered = (level: ConsistencyModel, first: Operation, second: Operation) =>
+  /^(strong|strict)/.test(level) &&
+  isBefore(first, second) &&
+  (!level.includes("session") || first.process === second.process);
+
 /** Whether some answers or times, or the condition of a case, put the write of `newer` after that of `older`. */
-function isNewer(history: History, key: string, older: number, newer: number, condition: string): boolean {
+function isNewer(
+  { history, level, condition }: Premises,
+  key: string,
+  older: number,
+  newer: number,
+): boolean {
   const supposed = [...condition.matchAll(/(\d+) comes before (\d+) in (\w)/g)].filter(
     (each) => each[3] === key,
   );
@@ -39,16 +62,17 @@ function isNewer(history: History, key: string, older: number, newer: number, co
   const values = history.flatMap((each) => writtenBy(each, key));
   const reads = history.flatMap((each) => readsBy(each, key));
   const isDirectly = (a: number, b: number) =>
-    valuesUpTo(history, key, a)?.includes(b) === false ||
+    (forbidsLostUpdates(level) && valuesUpTo(history, key, a)?.includes(b) === false) ||
     supposed.some(([, first, second]) => Number(first) === a && Number(second) === b) ||
     (isList(history)
       ? reads.some((read) => read.includes(a) && (!read.includes(b) || read.indexOf(a) < read.indexOf(b)))
-      : uses(a).some((first) => uses(b).some((second) => isBefore(first, second))) ||
-        uses(b).some((each) =>
-          history.some(
-            (writer) => writtenBy(writer, key).includes(a) && writer !== each && isSeenBy(writer, each),
-          ),
-        )) ||
+      : uses(a).some((first) => uses(b).some((second) => isOrdered(level, first, second))) ||
+        (hasAtomicView(level) &&
+          uses(b).some((each) =>
+            history.some(
+              (writer) => writtenBy(writer, key).includes(a) && writer !== each && isSeenBy(writer, each),
+            ),
+          ))) ||
     history.some(
       (each) =>
         writtenBy(each, key).includes(b) &&
@@ -77,14 +101,15 @@ function valuesUpTo(history: History, key: string, value: number, left = history
 const isList = (history: History) =>
   history.some((each) => stepsOf(each).some(([kind]) => kind === "append"));
 
-function holds(history: History, edge: Dependency, condition: string): boolean {
+export function holds(edge: Dependency, premises: Premises): boolean {
+  const { history, level } = premises;
   const [from, to, key, value] = [history[edge.from]!, history[edge.to]!, edge.key!, edge.value as number];
-  const follows = (older: number) => isNewer(history, key, older, value, condition);
+  const follows = (older: number) => isNewer(premises, key, older, value);
   switch (edge.why) {
     case "time":
-      return isBefore(from, to);
+      return isOrdered(level, from, to);
     case "session":
-      return isBefore(from, to) && from.process === to.process;
+      return isOrdered(level, from, to) && from.process === to.process;
     case "read":
       return writtenBy(from, key).includes(value) && readsBy(to, key).flat().includes(value);
     case "missed": {
@@ -93,19 +118,16 @@ function holds(history: History, edge: Dependency, condition: string): boolean {
         !read.includes(value) && (isList(history) || read.length === 0 || follows(read[0]!));
       return writtenBy(to, key).includes(value) && readsBy(from, key).some(isMissing);
     }
-    case "overwrote": {
-      const sawNothing = readsBy(from, key).some((read) =>
-        read.every((each) => writtenBy(from, key).includes(each)),
-      );
-      return (
-        writtenBy(to, key).includes(value) &&
-        writtenBy(from, key).some((older) => sawNothing || follows(older))
-      );
-    }
+    case "overwrote":
+      return writtenBy(to, key).includes(value) && writtenBy(from, key).some(follows);
   }
 }
 
-export function checkCycles(history: History, { anomaly, cases, blame }: CounterExample): void {
+export function checkCycles(
+  history: History,
+  level: ConsistencyModel,
+  { anomaly, cases, blame }: CounterExample,
+): void {
   const all = cases?.first ?? [{ condition: "", cycle: anomaly!.cycle! }];
   for (const { condition, cycle } of all) {
     expect(
@@ -114,7 +136,9 @@ export function checkCycles(history: History, { anomaly, cases, blame }: Counter
     ).toEqual([...cycle.slice(1), cycle[0]!].map(({ from }) => from));
     for (const edge of cycle) {
       expect(history[edge.from]!.outcome).not.toBe("fail");
-      expect(holds(history, edge, condition), `${JSON.stringify(edge)} if ${condition}`).toBe(true);
+      expect(holds(edge, { history, level, condition }), `${JSON.stringify(edge)} if ${condition}`).toBe(
+        true,
+      );
     }
   }
   if (cases === undefined) expect(all[0]!.cycle.map(({ from }) => from)).toContain(blame!.operation);

@@ -11,8 +11,9 @@ import { noLimits } from "../../checks/histories.ts";
 import { read } from "../../checks/history-files.ts";
 import { histories } from "../../checks/linearizability/histories.ts";
 import { answeringCounter, initials, specs } from "../../checks/linearizability/specs.ts";
+import { told } from "../../checks/transactions/notation.ts";
 import { blindHistory, smallHistory } from "../../checks/transactions/small.ts";
-import { historyOf, type Step } from "../../checks/transactions/twin.ts";
+import { historyOf } from "../../checks/transactions/twin.ts";
 import { sweep } from "../../../sweep.ts";
 import { checkBlame } from "./blame-claims.ts";
 import { checkCycles, edgesIn } from "./cycle-claims.ts";
@@ -105,19 +106,12 @@ function checkRings(verdict: Verdict, words: string): void {
 }
 
 it("joins no two edges of a list whose transaction between them appended at both ends", () => {
-  const all: Step[][] = [
-    [["append", "y", 2]],
-    [["r", "y", [4, 3, 2]]],
-    [
-      ["append", "y", 4],
-      ["append", "y", 5],
-    ],
-    [["append", "y", 3]],
-  ];
-  const history = historyOf(
-    all.map((steps, process) => ({ process: `${process}`, steps, invoked: 0, returned: 1, outcome: "ok" })),
+  const history = historyOf(told("ay2 | ry[4,3,2] | ay4 ay5 | ay3"));
+  checkCycles(
+    history,
+    "strict-serializable",
+    checkAnswers("txn-list-append", history, noLimits).counterExample!,
   );
-  checkCycles(history, checkAnswers("txn-list-append", history, noLimits).counterExample!);
 });
 
 it.each(transactions)("%s", (model, writing) => {
@@ -130,7 +124,7 @@ it.each(transactions)("%s", (model, writing) => {
       const { words } = readWholeProof(verdict);
       if (proof.cases === undefined) checkBlame(history, proof.blame!);
       if (proof.anomaly?.cycle === undefined && proof.cases === undefined) return;
-      checkCycles(history, proof);
+      checkCycles(history, level, proof);
       checkRings(verdict, words);
       for (const { why } of proof.anomaly?.cycle ?? []) seen.add(why);
     }),
