@@ -7,6 +7,7 @@
  */
 import { badInput, LabError } from "../../shared/contract/errors.ts";
 import { CodeError } from "../../shared/guard/types.ts";
+import { plural } from "../../shared/text/phrases.ts";
 import { groupFailures, signatureOf } from "./groups.ts";
 import {
   type FinishedBatch,
@@ -250,7 +251,7 @@ class Hunt {
         break;
       case "smaller": {
         const { seed, tried, sizes } = message;
-        this.#minimising = `seed ${seed}: ${tried} runs, ${sizes.nodes} nodes, ${sizes.faults} faults, ${sizes.operations} operations`;
+        this.#minimising = `seed ${seed}: ${plural(tried, "run")}, ${plural(sizes.nodes, "node")}, ${plural(sizes.faults, "fault")}, ${plural(sizes.operations, "operation")}`;
         break;
       }
       case "minimised":

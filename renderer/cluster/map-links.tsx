@@ -28,7 +28,7 @@ export function MapLink(props: {
   const title = [
     describeLink(a, b, there ?? restingLink, null),
     describeLink(b, a, back ?? restingLink, null),
-    ...(blocked > 0 ? [`${shortCount(blocked)} messages blocked`] : []),
+    ...(blocked > 0 ? [`${shortCount(blocked)} ${blocked === 1 ? "message" : "messages"} blocked`] : []),
   ].join("\n");
   return (
     <g data-link={pairName(a, b)} className={cx(styles["link"], link.isSelected && styles["chosen"])}>

@@ -104,7 +104,7 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
 /** An imported log has processes, but says nothing of their states. */
 function unknownSentence(node: NodeId, { cluster }: SessionModel): string {
   if (cluster !== null) return "Nothing is known of it at this moment.";
-  return `A process of this log, with ${groupedCount(labStore.getState().eventLog.lane(node).length)} events.`;
+  return `A process of this log, with ${plural(labStore.getState().eventLog.lane(node).length, "event")}.`;
 }
 
 function Actions({ node }: { readonly node: string }) {

@@ -1,5 +1,6 @@
 import { Play, X } from "lucide-react";
 import type { HuntFailure, HuntState } from "../../shared/contract/studio.ts";
+import { shrunkCount } from "../../shared/text/phrases.ts";
 import { Button } from "../base/ui/button.tsx";
 import { groupedCount, plural } from "../base/format.ts";
 import { showProof } from "../base/shown-proof.ts";
@@ -84,13 +85,11 @@ function Failure({ failure, hunt }: { readonly failure: HuntFailure; readonly hu
       <span className={styles["small"]}>
         {minimised === null
           ? "Kept as it ran, on real processes."
-          : `Minimised: ${sizes("nodes", minimised.nodes)}, ${sizes("faults", minimised.faults)}, ${sizes("operations", minimised.operations)}`}
+          : `Minimised: ${shrunkCount(minimised.nodes, "node")}, ${shrunkCount(minimised.faults, "fault")}, ${shrunkCount(minimised.operations, "operation")}`}
       </span>
     </button>
   );
 }
-
-const sizes = (what: string, [before, after]: readonly [number, number]) => `${before} → ${after} ${what}`;
 
 function FailureSummary({
   failure: { seed, words, found, group, isUnjudged },

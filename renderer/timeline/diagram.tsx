@@ -3,6 +3,7 @@ import { noAnnotations } from "../../shared/contract/annotations.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { evenScale } from "../../shared/trace/waits.ts";
+import { plural } from "../base/format.ts";
 import { useFeature } from "../base/features.ts";
 import { selectedId, selectedEvent } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
@@ -104,7 +105,7 @@ export function Diagram({ ref, ...props }: DiagramProps) {
           className={styles["hands"]}
           tabIndex={0}
           aria-roledescription="space-time diagram"
-          aria-label={`Timeline of ${eventLog.lanes.length} nodes. Arrow keys go along a lane and between lanes, brackets along causes.`}
+          aria-label={`Timeline of ${plural(eventLog.lanes.length, "node")}. Arrow keys go along a lane and between lanes, brackets along causes.`}
         />
         {isEmpty && <Empty live={live} waitsFor={props.waitsFor ?? null} />}
         {live && !props.follow && !isEmpty && (

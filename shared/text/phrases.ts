@@ -11,6 +11,10 @@ export const withCommas = (count: number): string => String(count).replaceAll(/\
 export const counted = (count: number, one: string, many = `${one}s`): string =>
   `${withCommas(count)} ${count === 1 ? one : many}`;
 
+/** A count before and after shrinking: "8 → 1 fault". */
+export const shrunkCount = ([before, after]: readonly [number, number], one: string): string =>
+  `${before} → ${plural(after, one)}`;
+
 export const percent = (share: number): string =>
   share > 0 && share < 0.005 ? "< 1 %" : `${Math.round(share * 100)} %`;
 

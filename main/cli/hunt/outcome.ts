@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { isOnlyReal } from "../../../shared/scenario/only-real.ts";
 import { huntsRarePaths, takesRarePaths } from "../../../shared/scenario/rare-paths.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
-import { plural } from "../../../shared/text/phrases.ts";
+import { plural, shrunkCount } from "../../../shared/text/phrases.ts";
 import { shellWord } from "../../files/path.ts";
 import { codeFlag } from "../../hunt/describe-gap.ts";
 import type { FailureGroup } from "../../hunt/groups.ts";
@@ -119,13 +119,12 @@ export function againLines(
     return [`  again: lightcone hunt ${shellWord(file)} --seeds ${seed} --out hunt-seed-${seed}${flags}`];
   if (small === null) return [again(file, flags)];
   const { before, after, steps, isMinimal } = small;
-  const size = (part: keyof typeof before, words: string = part) =>
-    `${before[part]} → ${after[part]} ${words}`;
+  const size = (part: keyof typeof before, one: string) => shrunkCount([before[part], after[part]], one);
   const sizes = steps
-    ? `${steps[0]} → ${plural(steps[1], "step")}`
+    ? shrunkCount(steps, "step")
     : hasActions
-      ? `${size("faults")}, ${size("operations", "actions")}`
-      : `${size("nodes")}, ${size("faults")}, ${size("operations")}`;
+      ? `${size("faults", "fault")}, ${size("operations", "action")}`
+      : `${size("nodes", "node")}, ${size("faults", "fault")}, ${size("operations", "operation")}`;
   return [
     `  minimised: ${sizes}${isMinimal ? "" : " (the --budget was spent first)"}`,
     again(join(small.folder, "scenario.yaml")),

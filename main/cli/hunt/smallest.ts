@@ -1,7 +1,7 @@
 /** The words for the smallest plan of a failure on real processes. They say what was seen, and promise no repetition. */
 import { formatDuration } from "../../../shared/text/settings/phrases.ts";
 import type { Reduction } from "../../../shared/scenario/smaller/reduction.ts";
-import { plural } from "../../../shared/text/phrases.ts";
+import { plural, shrunkCount } from "../../../shared/text/phrases.ts";
 import type { MinimisedFailure, SmallestPlan } from "../../hunt/ledger-file.ts";
 
 export function cutText({ faults, from, to, operations }: Reduction): string {
@@ -39,7 +39,7 @@ export function smallestTexts(small: MinimisedFailure | null): string[] {
   const replayed = operations ? ` with ${plural(operations.length, "operation")}` : "";
   const search = `${plural(real.tried, "run")} of smaller plans${searchEnds[real.searchEnd]}`;
   return [
-    `smallest plan: ${before.faults} → ${plural(after.faults, "fault")}${load}${replayed} (${search})`,
+    `smallest plan: ${shrunkCount([before.faults, after.faults], "fault")}${load}${replayed} (${search})`,
     rateText(real),
   ];
 }

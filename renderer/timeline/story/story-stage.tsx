@@ -16,6 +16,7 @@ import { hasBusyClients } from "../../../shared/trace/clients/latest-request.ts"
 import { sentenceOf } from "../../../shared/trace/words/sentences.ts";
 import { describeTime } from "../../../shared/trace/imported/times.ts";
 import { useWaiting, waitingMenu } from "../../actions/waiting.ts";
+import { plural } from "../../base/format.ts";
 import { useFeature } from "../../base/features.ts";
 import { shownKind } from "../../base/kind-views.ts";
 import { useByHand } from "../../base/offers.ts";
@@ -109,7 +110,7 @@ export function StoryStage({
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
         tabIndex={0}
         aria-roledescription="space-time diagram"
-        aria-label={`Timeline of ${story.nodes.length} nodes. ${summaryOf(story)} Arrow keys go along a lane and between lanes, brackets along causes.`}
+        aria-label={`Timeline of ${plural(story.nodes.length, "node")}. ${summaryOf(story)} Arrow keys go along a lane and between lanes, brackets along causes.`}
       >
         <svg
           aria-hidden="true"
