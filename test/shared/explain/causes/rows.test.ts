@@ -77,6 +77,27 @@ it("a read that misses a lost write blames the loss, and one before the loss the
   expect(answerOf(lab, "stale read")).toMatch(/no quorum could return it.*disk of node-1 was wiped\.$/);
 });
 
+it.each([
+  { sloppy: "read", write: { w: 2 }, read: { sloppy: true } },
+  { sloppy: "write", write: { sloppy: true }, read: { r: 2 } },
+  // The stand-in keeps a hint for this write too, but does not count.
+  { sloppy: null, write: { w: 1 }, read: { r: 2 } },
+])("a stale read names the stand-in of a sloppy quorum: $sloppy", async ({ sloppy, ...options }) => {
+  const lab = await started(4);
+  const { replicas } = await lab.call("data.put", { ...write, value: "free", w: 3 });
+  const [alone, ...majority] = replicas;
+  const standIn = ["node-1", "node-2", "node-3", "node-4"].find((each) => !replicas.includes(each))!;
+  await lab.call("partition.make", { kind: "custom", groups: [[alone!, standIn], majority] });
+  await lab.pass(120_000);
+  const [writer, reader] = sloppy === "read" ? [majority[0]!, alone!] : [alone!, majority[0]!];
+  await lab.call("data.put", { ...write, node: writer, ...options.write });
+  await lab.pass(3_000);
+  await lab.call("data.get", { node: reader, key: write.key, ...options.read });
+  expect(listed(lab, "stale read")[0]!.split("no replica in common.")[1]).toBe(
+    sloppy === null ? "" : ` The ${sloppy} had a sloppy quorum: ${standIn} stood in for ${majority[0]!}.`,
+  );
+});
+
 it("a forwarded write names the node that was asked, and no coordinator that it never reached", async () => {
   const lab = await started(4);
   const { replicas } = await lab.call("data.put", { ...write, w: 3 });

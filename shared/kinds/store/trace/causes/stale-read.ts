@@ -17,6 +17,7 @@ import { flowOf } from "../flow.ts";
 import { type Acknowledged, type Answer, keyStoryOf, type Read } from "./key-story.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
 import { detailOf } from "../../../../events/typed.ts";
 
 export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowledged): Draft {
@@ -81,6 +82,8 @@ function describeQuorums(inquiry: Inquiry, read: Read, missed: Acknowledged): Re
         ...quorums,
       ),
       overlap,
+      ...standInsOf(inquiry, "write", missed.reply),
+      ...standInsOf(inquiry, "read", reply),
     ],
     sentences: inquiry.inTime([
       say(
@@ -102,6 +105,28 @@ function describeQuorums(inquiry: Inquiry, read: Read, missed: Acknowledged): Re
       inquiry.tell(reply, lacking(read, missed)),
     ]),
   };
+}
+
+/** Quorums with R + W > N can miss each other if one counts stand-ins. Nothing is said of one that counted none. */
+function standInsOf({ eventLog }: Inquiry, what: "read" | "write", reply: RecordedEvent): Sentence[] {
+  const { answered = [] } = detailOf(reply, "reply");
+  // A write may read first, and a read may write back. Those messages are not its quorum.
+  const wanted = what === "read" ? "read" : "hint";
+  const legs = flowOf(eventLog, reply.request!)?.legs.filter(({ kind }) => kind === wanted) ?? [];
+  const standIns = legs.filter(
+    ({ counted, hintFor, to }) => counted && hintFor !== null && answered.includes(to),
+  );
+  if (standIns.length === 0) return [];
+  const pairs = new Set(standIns.map(({ to, hintFor }) => `${to} stood in for ${hintFor!}`));
+  return [
+    claiming(
+      `The ${what} had a sloppy quorum: ${listed([...pairs])}.`,
+      is(reply, { has: { answered } }),
+      ...standIns.map(({ sent, to, hintFor }) =>
+        is(eventLog.event(sent)!, { peer: to, mentions: [hintFor] }),
+      ),
+    ),
+  ];
 }
 
 /** The sort of event at which a node stores the write, as its own copy or as a hint. */
@@ -157,7 +182,7 @@ function absenceAt(inquiry: Inquiry, read: Read, { node, event }: Answer, missed
       })
     : claiming(`The write had not been sent to ${node}.`, {
         kind: "none",
-        of: { type: "send", peer: node, request: reply.request },
+        of: { type: "send", name: "REPLICATE", peer: node, request: reply.request },
         ...span,
       });
   return [say(claiming(absence, unstored), event)];
