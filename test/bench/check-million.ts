@@ -1,4 +1,4 @@
-/** `lightcone check` of a million transactions, or of `TRANSACTIONS`, beside the checkout in `BASE`. */
+/** `lightcone check` of a million operations. `TRANSACTIONS` sets another count of transactions, and `BASE` their peer. */
 import { createWriteStream } from "node:fs";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
@@ -67,4 +67,45 @@ export const checkMillion = (): Promise<void> =>
       better: "lower",
       ...(base && { peer: { name: "BASE", value: base.megabytes } }),
     });
+  });
+
+/** Ten clients read and write five keys at a time, each about 200 times. One late read returns its key's first value. */
+function* keyValueLines(operations: number): Generator<string> {
+  const random = createRandom(1);
+  const written = Array.from({ length: operations / 200 + 5 }, (): number[] => []);
+  const open = new Map<number, { f: "read" | "write"; key: number; value: number | null }>();
+  let begun = 0;
+  let hasStaleRead = false;
+  while (begun < operations || open.size > 0) {
+    const process = Math.floor(10 * random());
+    const request = open.get(process);
+    if (request !== undefined) {
+      const values = written[request.key]!;
+      if (request.value !== null) values.push(request.value);
+      const isStale: boolean =
+        !hasStaleRead && request.f === "read" && begun > 0.9 * operations && values.length > 50;
+      hasStaleRead ||= isStale;
+      const value = values.at(isStale ? 0 : -1) ?? null;
+      yield `${JSON.stringify({ process, type: "ok", ...request, value })}\n`;
+      open.delete(process);
+    } else if (begun < operations) {
+      const key = Math.floor(begun++ / 200) + Math.floor(5 * random());
+      open.set(process, random() < 0.5 ? { f: "read", key, value: null } : { f: "write", key, value: begun });
+      yield `${JSON.stringify({ process, type: "invoke", ...open.get(process) })}\n`;
+    }
+  }
+}
+
+export const checkMillionKeyValue = (): Promise<void> =>
+  inScratchFolder(async (folder) => {
+    for (const { operations, memory } of [
+      { operations: 100_000, memory: "64M" },
+      { operations: 1_000_000, memory: "700M" },
+    ]) {
+      await pipeline(keyValueLines(operations), createWriteStream(join(folder, "history.jsonl")));
+      const words = ["check", "history.jsonl", "--model", "lin-kv", "--time", "1h", "--memory", memory];
+      const { seconds, megabytes } = costOf([...ownLightcone, ...words], folder, /^invalid/);
+      const detail = { operations, memory, peakMB: Math.round(megabytes) };
+      report({ bench: "check-million-kv", value: seconds, unit: "s", better: "lower", detail });
+    }
   });

@@ -4,7 +4,7 @@
  */
 import setup from "../setup.ts";
 import { checkKvSound, checkKvUnsound, checkRegister } from "./check.ts";
-import { checkMillion } from "./check-million.ts";
+import { checkMillion, checkMillionKeyValue } from "./check-million.ts";
 import { checkPorcupine } from "./check-porcupine.ts";
 import { checkPublic } from "./check-public.ts";
 import { clockSave, clockSaveBatch, clockSize } from "./clocks.ts";
@@ -111,6 +111,7 @@ const longBenches: Record<string, () => Promise<void>> = {
   proofs,
   "storage-1m": storageMillion,
   "check-million": checkMillion,
+  "check-million-kv": checkMillionKeyValue,
   "explore-spin": exploreBesideSpin,
   "data-200k": smallKeys,
   "data-1gb": largeValues,
