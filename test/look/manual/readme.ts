@@ -54,12 +54,10 @@ export const tryHunt: Scene = {
 
 export const tryServer: Scene = {
   pictures: ["try-server"],
-  size: [1200, 2000],
+  size: [1200, 3000],
   async play({ page, take }) {
     await openPageOf(page, "run", "**/report.html");
-    // What follows is the old master's long way back, and the picture's head already shows the last read.
-    const healed = page.getByRole("listitem").filter({ hasText: "The lab healed the network" }).last();
-    await healed.waitFor();
-    await take("try-server", page.locator("article > header"), healed);
+    await page.getByRole("list", { name: "Steps" }).waitFor();
+    await take("try-server", ...proofOn(page));
   },
 };

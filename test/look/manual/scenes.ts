@@ -266,6 +266,10 @@ const firstHunt: Scene = {
     await page.getByRole("button", { name: "Hunt", exact: true }).click();
     await sees(page, /The hunt is over/);
     await page.setViewportSize({ width: 1000, height: 600 });
+    const notices = page
+      .getByRole("region", { name: /^Notifications/ })
+      .getByRole("button", { name: "Close" });
+    await notices.first().waitFor({ state: "detached" });
     await take("hunts", part(page, "hunts"));
   },
 };
