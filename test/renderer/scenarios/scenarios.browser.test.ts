@@ -274,7 +274,7 @@ describe("scenarios in the window", () => {
       .poll(() => page.getByRole("progressbar", { name: "Seeds tried" }).getAttribute("value"))
       .toBe("3");
     const second = failures.getByRole("button", { name: /Seed 2/ });
-    await second.getByText(/Minimised: 3 → \d nodes/).waitFor();
+    await second.getByText(/Minimised: 3 → 1 node,/).waitFor();
     await second.click();
 
     await page.getByText("Recorded session").waitFor();
