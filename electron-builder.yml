@@ -43,7 +43,7 @@ asarUnpack:
   # Workloads and drivers import "lightcone".
   - dist/client/**
   - dist/main/!(electron).js
-  - dist/main/*.{txt,zst}
+  - dist/main/*.{cjs,txt,wasm}
   - dist/main/better-sqlite3/**
   - dist/renderer/**
   - assets/scenarios/**

@@ -1,29 +1,14 @@
 import react from "@vitejs/plugin-react";
 import { isAscii } from "node:buffer";
-import { globSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join, normalize } from "node:path";
-import { constants, zstdCompressSync } from "node:zlib";
-import {
-  build,
-  minifySync,
-  defineConfig,
-  normalizePath,
-  type Plugin,
-  type Rolldown,
-  type UserConfig,
-} from "vite";
+import { build, defineConfig, normalizePath, type Plugin, type Rolldown, type UserConfig } from "vite";
 import manifest from "./package.json" with { type: "json" };
 import { browserTargets, failureFile, polyfills } from "./main/browsers/plugins.ts";
-import { packedEnding } from "./main/files/packed.ts";
-import { packedFiles } from "./main/transfer/packed-plugin.ts";
 import { sitePlugins } from "./main/site/plugins.ts";
 
 /** Paths are absolute: a build gives the same files wherever it is started. */
 const at = (...parts: string[]) => join(import.meta.dirname, ...parts);
-
-/** The npm package has a limit. Still higher levels save little, and add seconds to every build. */
-const compressed = (code: string | Buffer) =>
-  zstdCompressSync(code, { params: { [constants.ZSTD_c_compressionLevel]: 17 } });
 
 /** better-sqlite3 finds the binary of its platform by its own place on the disk. */
 const sqlite: Plugin = {
@@ -34,6 +19,15 @@ const sqlite: Plugin = {
       const fileName = join("better-sqlite3", file).replaceAll("\\", "/");
       this.emitFile({ type: "asset", fileName, source: readFileSync(join(cwd, file)) });
     }
+  },
+};
+
+/** See main/transfer/rasterise.ts. */
+const resvg: Plugin = {
+  name: "resvg",
+  generateBundle() {
+    const source = readFileSync(at("node_modules", "@resvg", "resvg-wasm", "index_bg.wasm"));
+    this.emitFile({ type: "asset", fileName: "resvg.wasm", source });
   },
 };
 
@@ -75,7 +69,7 @@ const isHandouts = (id: string): boolean => normalize(id) === handouts;
 
 /**
  * A program as one CommonJS file, which its `main.ts` loads: only the bytecode of such a file can be cached whole
- * (main/worker/code-cache.ts). It is compressed, because most of its code is in the package a second time.
+ * (main/worker/code-cache.ts).
  */
 const bundleOf = (program: "worker" | "cli"): Plugin => ({
   name: `${program}-bundle`,
@@ -118,9 +112,8 @@ const bundleOf = (program: "worker" | "cli"): Plugin => ({
       const [{ code, moduleIds }] = output;
       if (!isAscii(Buffer.from(code)))
         this.error("A bundle must be ASCII: escape the characters in raw templates.");
-      const wrapped = `(function (exports, require, __filename, __dirname) {${code}\n})`;
-      const source = compressed(wrapped);
-      this.emitFile({ type: "asset", fileName: `${program}-bundle.cjs.zst`, source });
+      const source = `(function (exports, require, __filename, __dirname) {${code}\n})`;
+      this.emitFile({ type: "asset", fileName: `${program}-bundle.cjs`, source });
       return { meta: { bundled: moduleIds } };
     },
   },
@@ -160,77 +153,6 @@ const licences: Plugin = {
     if (texts.length === 0) return;
     const source = texts.sort().join(`\n${"-".repeat(80)}\n\n`);
     this.emitFile({ type: "asset", fileName: "THIRD-PARTY-LICENSES.txt", source });
-  },
-};
-
-const lengthOf = (modules: readonly [string, { readonly renderedLength: number }][]) =>
-  modules.reduce((sum, [, { renderedLength }]) => sum + renderedLength, 0);
-
-/** The programs keep their lines for their stack traces. Only large chunks that consist mostly of libraries are minified. */
-const smallLibraries: Plugin = {
-  name: "small-libraries",
-  generateBundle(_options, bundle) {
-    for (const chunk of Object.values(bundle)) {
-      if (chunk.type !== "chunk") continue;
-      const all = Object.entries(chunk.modules);
-      const foreign = all.filter(([id]) => id.includes("node_modules"));
-      if (lengthOf(foreign) < Math.max(30_000, lengthOf(all) / 2)) continue;
-      chunk.code = minifySync(chunk.fileName, chunk.code, { module: true, mangle: { keepNames: true } }).code;
-      delete bundle[`${chunk.fileName}.map`];
-    }
-  },
-};
-
-/** See main/files/packed.ts. It works on the written files, so that whatever names them keeps the plain names. */
-function pack(dir: string, names: Iterable<string>): void {
-  for (const name of names) {
-    const file = join(dir, name);
-    writeFileSync(file + packedEnding, compressed(readFileSync(file)));
-    rmSync(file);
-  }
-}
-
-const packedAssets: Plugin = {
-  name: "packed-assets",
-  writeBundle({ dir }, bundle) {
-    const names = Object.keys(bundle).filter((name) => /^assets\/.*\.(js|css)$/.test(name));
-    pack(dir!, names);
-  },
-};
-
-/** Large entries that only exports and imports load. The chunks that no other entry needs are stored compressed. */
-const packedInputs = {
-  "transfer-worker-code": at("main", "transfer", "worker.ts"),
-  "handouts-code": handouts,
-};
-
-/** The files of these chunks, and all that they import at once or later. */
-function reachedFrom(chunks: readonly Rolldown.OutputChunk[], bundle: Rolldown.OutputBundle): Set<string> {
-  const found = new Set(chunks.map(({ fileName }) => fileName));
-  for (const name of found) {
-    const file = bundle[name];
-    if (file?.type === "chunk") for (const next of [...file.imports, ...file.dynamicImports]) found.add(next);
-  }
-  return found;
-}
-
-/** Each of `packedInputs` gets a small plain file to start from, which has its name without `-code`. */
-const packedEntries: Plugin = {
-  name: "packed-entries",
-  generateBundle(_options, bundle) {
-    for (const name of Object.keys(packedInputs)) {
-      const { exports } = bundle[`${name}.js`] as Rolldown.OutputChunk;
-      const source = `import { requirePacked } from "./packed-modules.js";
-export const { ${exports.join(", ")} } = requirePacked("${name}.js");
-`;
-      this.emitFile({ type: "asset", fileName: name.replace(/-code$/, ".js"), source });
-    }
-  },
-  writeBundle({ dir }, bundle) {
-    const chunks = Object.values(bundle).filter((file) => file.type === "chunk");
-    const plainEntries = chunks.filter(({ isEntry, name }) => isEntry && !(name in packedInputs));
-    const plain = reachedFrom(plainEntries, bundle);
-    pack(dir!, new Set(chunks.map(({ fileName }) => fileName)).difference(plain));
   },
 };
 
@@ -299,7 +221,7 @@ const builds: Record<string, UserConfig> = {
   renderer: {
     root: at("renderer"),
     base: "./",
-    plugins: [react(), polyfills, failureFile, licences, packedAssets],
+    plugins: [react(), polyfills, failureFile, licences],
     resolve: slimFontkit,
     build: {
       outDir: at("dist", "renderer"),
@@ -319,7 +241,10 @@ const builds: Record<string, UserConfig> = {
       rolldownOptions: {
         input: pages,
         output: {
-          codeSplitting: { includeDependenciesRecursively: false, groups: [{ name: chunkAtStart }] },
+          codeSplitting: {
+            includeDependenciesRecursively: false,
+            groups: [{ name: chunkAtStart, debugName: "at-start" }],
+          },
         },
         treeshake: onlyWhatIsUsed,
       },
@@ -330,8 +255,6 @@ const builds: Record<string, UserConfig> = {
     base: "./",
     plugins: [react(), polyfills, licences, sitePlugins(at(), onlyWhatIsUsed)],
     resolve: slimFontkit,
-    // The usual names also have a line number, which only makes the site larger.
-    css: { modules: { generateScopedName: "_[local]_[hash:base64:4]" } },
     build: {
       outDir: at("dist", "site"),
       emptyOutDir: true,
@@ -357,16 +280,7 @@ const builds: Record<string, UserConfig> = {
   },
   main: {
     root: at(),
-    plugins: [
-      sqlite,
-      bundleOf("worker"),
-      bundleOf("cli"),
-      packedFiles,
-      licences,
-      smallLibraries,
-      libraryEntries,
-      packedEntries,
-    ],
+    plugins: [sqlite, bundleOf("worker"), bundleOf("cli"), resvg, licences, libraryEntries],
     resolve: bundledFontkit,
     ssr: { noExternal: true, external: ["better-sqlite3", "electron"] },
     build: {
@@ -375,7 +289,6 @@ const builds: Record<string, UserConfig> = {
       outDir: at("dist", "main"),
       emptyOutDir: true,
       target: "node24",
-      sourcemap: true,
       copyPublicDir: false,
       rolldownOptions: {
         input: {
@@ -398,10 +311,10 @@ const builds: Record<string, UserConfig> = {
           "plug-in-loader": at("main", "plug-ins", "loader.ts"),
           "module-watchdog": at("main", "plug-ins", "module-watchdog.ts"),
           "guard-compiler": at("shared", "guard", "compile.ts"),
-          "packed-modules": at("main", "files", "packed-modules.ts"),
+          "transfer-worker": at("main", "transfer", "worker.ts"),
+          handouts,
           electron: at("main", "electron", "main.ts"),
           ...libraryInputs,
-          ...packedInputs,
         },
         external: ["better-sqlite3", "electron", "vite"],
         treeshake: onlyWhatIsUsed,
@@ -410,17 +323,7 @@ const builds: Record<string, UserConfig> = {
         // All beside each other, so that import.meta.dirname is dist/main whichever file a module ends up in.
         output: {
           chunkFileNames: "[name]-[hash].js",
-          // In a chunk of their own, these libraries are minified.
-          codeSplitting: {
-            groups: [
-              { name: "marked", test: /node_modules[\\/]marked[\\/]/ },
-              { name: "yaml", test: /node_modules[\\/]yaml[\\/]/ },
-              { name: "msgpackr", test: /node_modules[\\/]msgpackr[\\/]/ },
-            ],
-          },
           comments: false,
-          // Only variables get short names. A stack trace keeps its functions, its classes and its short lines.
-          minify: { compress: false, mangle: { keepNames: true }, codegen: { removeWhitespace: false } },
           paths: sqlitePaths,
         },
       },
@@ -441,11 +344,7 @@ const builds: Record<string, UserConfig> = {
         input: { index: at("main", "client", "main.ts"), test: at("main", "library", "test.ts") },
         // No module of ours does anything by being imported, so what is not used stays out: SQLite above all.
         treeshake: { moduleSideEffects: false },
-        // It keeps its lines, because Node prints the whole line of an error that nobody catches.
-        output: {
-          comments: false,
-          minify: { compress: true, mangle: { keepNames: true }, codegen: { removeWhitespace: false } },
-        },
+        output: { comments: false },
       },
     },
   },

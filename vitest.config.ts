@@ -1,7 +1,6 @@
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { configDefaults, defineConfig } from "vitest/config";
-import { packedFiles } from "./main/transfer/packed-plugin.ts";
 import { builtWithoutElectron, loadedByNode } from "./test/loaded-by-node.ts";
 import { projectsOf } from "./test/projects.ts";
 import { ShortReporter } from "./test/reporter.ts";
@@ -11,7 +10,6 @@ import { filesOf } from "./test/suites.ts";
 const execArgv = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
 
 export default defineConfig({
-  plugins: [packedFiles],
   test: {
     globalSetup: ["test/setup.ts"],
     reporters: [new ShortReporter(), ...configDefaults.reporters.filter((name) => name === "github-actions")],

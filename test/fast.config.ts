@@ -1,12 +1,10 @@
 import { defineConfig } from "vitest/config";
-import { packedFiles } from "../main/transfer/packed-plugin.ts";
 import { loadedByNode } from "./loaded-by-node.ts";
 import { ShortReporter } from "./reporter.ts";
 import { filesOf } from "./suites.ts";
 
 /** The part of `npm test` that needs no build, for use while editing `shared/`: `npm run test:fast`. */
 export default defineConfig({
-  plugins: [packedFiles],
   test: {
     include: [
       ...filesOf("quick").filter((file) => file.startsWith("test/shared/")),

@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { defineConfig } from "vitest/config";
-import { packedFiles } from "../main/transfer/packed-plugin.ts";
 import { loadedByNode } from "./loaded-by-node.ts";
 import { filesOf } from "./suites.ts";
 
@@ -36,7 +35,6 @@ const rounds = Array.from({ length: Number(process.env["ROUNDS"] ?? 10) }, (_, i
 }));
 
 export default defineConfig({
-  plugins: [packedFiles],
   test: {
     globalSetup: ["test/setup.ts"],
     server: { deps: { external: [loadedByNode] } },

@@ -25,7 +25,7 @@ if (givesVerdict(args) && process.env[supervisionVariable] === undefined) {
   enableCompileCache();
   // Help and refusals run little of a command, so their bytecode must not become its cache.
   const use = args.includes("--help") || args.includes("-h") ? "help" : args[0];
-  const bundle = loadBundle(join(import.meta.dirname, "cli-bundle.cjs.zst"), getCompileCacheDir(), use);
+  const bundle = loadBundle(join(import.meta.dirname, "cli-bundle.cjs"), getCompileCacheDir(), use);
   if (!bundle.isCached) {
     setTimeout(() => bundle.save(), saveAfterMs).unref();
     process.once("exit", (code) => code !== 2 && bundle.save());

@@ -7,8 +7,6 @@
  */
 import { readFile, realpath } from "node:fs/promises";
 import { extname, join, sep } from "node:path";
-import { zstdDecompressSync } from "node:zlib";
-import { packedEnding } from "../files/packed.ts";
 import { securityHeaders } from "../web/security.ts";
 
 export const scheme = "lightcone";
@@ -39,16 +37,11 @@ export type Answer = (request: { readonly url: string; readonly method: string }
 export function serveFolder(folder: string, onMissing?: () => void): Answer {
   return async ({ url, method }) => {
     if (method !== "GET" || !isOwnUrl(url)) return refusal(403);
-    const { pathname } = new URL(url);
-    const packed = await containedFile(folder, pathname + packedEnding);
-    const file = packed ?? (await containedFile(folder, pathname));
+    const file = await containedFile(folder, new URL(url).pathname);
     if (file === null) onMissing?.();
-    const type = file === null ? undefined : contentTypes[extname(packed === null ? file : pathname)];
+    const type = file === null ? undefined : contentTypes[extname(file)];
     if (file === null || type === undefined) return refusal(404);
-    const bytes = await readFile(file);
-    return new Response(packed === null ? bytes : zstdDecompressSync(bytes), {
-      headers: { ...headers, "Content-Type": type },
-    });
+    return new Response(await readFile(file), { headers: { ...headers, "Content-Type": type } });
   };
 }
 

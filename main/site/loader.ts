@@ -11,29 +11,6 @@
 import { gzipSync } from "node:zlib";
 import { failureScript } from "../browsers/failure.ts";
 
-/**
- * A script holds bytes only as text. Base64 needs eight characters for six bytes, and base 116 needs seven. Its digits
- * are ASCII, so the host's charset does not matter. Left out are the characters that a string must escape, and the
- * control characters that tools change or take for the end of a file.
- */
-const digits = Array.from({ length: 128 }, (_, code) => code).filter(
-  (code) => !'"\\\0\b\t\n\v\f\r\x1a\x1b\x7f'.includes(String.fromCharCode(code)),
-);
-
-/** Each six bytes are one number of seven digits. Zeros fill the last six. */
-function base116(bytes: Buffer): string {
-  const groups = Math.ceil(bytes.length / 6);
-  const [padded, text] = [Buffer.concat([bytes], groups * 6), Buffer.alloc(groups * 7)];
-  for (let group = 0; group < groups; group++) {
-    let value = padded.readUIntBE(group * 6, 6);
-    for (let place = 6; place >= 0; place--) {
-      text[group * 7 + place] = digits[value % digits.length]!;
-      value = Math.floor(value / digits.length);
-    }
-  }
-  return text.toString("ascii");
-}
-
 const registration = (file: string, value: string) => `lightconeFiles[${JSON.stringify(file)}]=${value};\n`;
 
 /**
@@ -43,8 +20,7 @@ const registration = (file: string, value: string) => `lightconeFiles[${JSON.str
 export function scriptOf(file: string, code: string): string {
   // The brackets around the function make the browser compile it at once, beside its main thread.
   const script = registration(file, `(function(require,exports,module,lightconeLoad){${code}\n})`);
-  const packed = gzipSync(script, { level: 9 });
-  return registration(file, `{length:${packed.length},text:"${base116(packed)}"}`);
+  return registration(file, `"${gzipSync(script).toString("base64")}"`);
 }
 
 /** The file for the style. Running it adds the style to the page. */
@@ -73,18 +49,7 @@ const lightconeFiles = {};
   const run = (src) => new Promise((onload, onerror) => {
     document.head.append(Object.assign(document.createElement("script"), { src, onload, onerror }));
   });
-  const values = new Uint8Array(128);
-  ${JSON.stringify(digits)}.forEach((code, value) => (values[code] = value));
-  function bytesOf({ length, text }) {
-    const view = new DataView(new ArrayBuffer(text.length / 7 * 6));
-    for (let from = 0, to = 0; from < text.length; to += 6) {
-      let value = 0;
-      for (const end = from + 7; from < end; from++) value = value * ${digits.length} + values[text.charCodeAt(from)];
-      view.setUint16(to, value / 2 ** 32);
-      view.setUint32(to + 2, value);
-    }
-    return new Uint8Array(view.buffer, 0, length);
-  }
+  const bytesOf = (text) => Uint8Array.fromBase64?.(text) ?? Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
   async function arrive(file) {
     await run("assets/" + file);
     const stream = new Response(bytesOf(lightconeFiles[file])).body.pipeThrough(new DecompressionStream("gzip"));

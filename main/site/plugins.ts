@@ -162,12 +162,6 @@ const replacing =
 /** The site cannot start a program, so it needs neither their workloads nor their checkers. */
 const noPrograms = replacing(/\/program\/scenario\/dialect\.ts$/, "site/no-programs.ts");
 
-/** The place Report and its pictures would take the site over its limit of size. */
-const noReports = replacing(/\/history\/place\.tsx$/, "site/no-reports.ts");
-
-/** The nodes of the site have no files to show. */
-const noFiles = replacing(/\/node-storage\.tsx$/, "site/no-files.ts");
-
 /** The worker runs only algorithms. The page has the other kinds already. */
 const noOtherKinds = [
   noPrograms,
@@ -213,8 +207,6 @@ const siteWorker = (root: string, treeshake: Rolldown.TreeshakingOptions): Plugi
 export const sitePlugins = (root: string, treeshake: Rolldown.TreeshakingOptions): Plugin[] => [
   siteWorker(root, treeshake),
   noPrograms(root),
-  noReports(root),
-  noFiles(root),
   facts(root),
   latinFonts,
   page(root),

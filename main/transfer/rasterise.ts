@@ -1,9 +1,11 @@
-/** Turns SVG into PNG with resvg, whose WebAssembly is part of this module. It draws no text, only outlines. */
-import { brotliDecompressSync } from "node:zlib";
+/** Turns SVG into PNG with resvg. It draws no text, only outlines. */
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { initWasm, Resvg } from "@resvg/resvg-wasm";
-import wasm from "@resvg/resvg-wasm/index_bg.wasm?brotli";
 
-await initWasm(brotliDecompressSync(Buffer.from(wasm, "base64")));
+/** The build puts the WebAssembly beside this module. */
+const wasm = import.meta.filename.endsWith(".ts") ? "@resvg/resvg-wasm/index_bg.wasm" : "./resvg.wasm";
+await initWasm(readFileSync(createRequire(import.meta.url).resolve(wasm)));
 
 export function rasterise(svg: string, scale: number): Uint8Array {
   const drawing = new Resvg(svg, { fitTo: { mode: "zoom", value: scale } });

@@ -9,7 +9,6 @@ import { basename, join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import { blocksAtOnce, blockTypes } from "../../shared/formats/html-page/blocks.ts";
 import { failureScript } from "../browsers/failure.ts";
-import { readUnpacked } from "../files/packed.ts";
 
 /** The built window lies beside the built programs. */
 export const builtRenderer = join(import.meta.dirname, "..", "renderer");
@@ -64,7 +63,7 @@ const lightconeImport = async (name) => import(await lightconeAddress(name));
 /** Vite's list of what it has built, by the paths of the sources. */
 type Manifest = Readonly<Record<string, { readonly file: string; readonly imports?: readonly string[] }>>;
 
-const read = (rendererDir: string, file: string) => readUnpacked(join(rendererDir, file)).toString();
+const read = (rendererDir: string, file: string) => readFileSync(join(rendererDir, file), "utf8");
 
 function manifestIn(rendererDir: string): Manifest {
   if (!existsSync(join(rendererDir, "manifest.json")))

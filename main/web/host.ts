@@ -12,7 +12,6 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import type { Duplex } from "node:stream";
 import sirv from "sirv";
-import { readUnpacked } from "../files/packed.ts";
 import { type WebSocket, WebSocketServer } from "ws";
 import { decodeFrame, encodeFrame, eventsToJson, jsonEventsQuery } from "../../shared/contract/codec.ts";
 import { LabError } from "../../shared/contract/errors.ts";
@@ -63,7 +62,7 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
   const port = await listen(server, options.port, options.listen ?? usualAddress);
   const headers = securityHeaders(port);
   // Files are looked up at each request: a build while the lab is running removes files, which must not end the lab.
-  const files = sirv(rendererDir, { dev: true });
+  const files = sirv(rendererDir, { dev: true, setHeaders: cacheAssets });
 
   server.on("request", (request: IncomingMessage, response: ServerResponse) => {
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
@@ -82,7 +81,7 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
     }
     if (isSession) return void serveSessionFile(lab, path, request, response);
     request.url = path;
-    files(request, response, () => servePacked(rendererDir, path, response));
+    files(request, response, () => refuse(response, 404, "There is nothing here."));
   });
 
   const sockets = new WebSocketServer({
@@ -113,24 +112,10 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
   };
 }
 
-/** Answers for a file that is not on the disk under its own name. */
-function servePacked(rendererDir: string, path: string, response: ServerResponse): void {
-  const ending = /^\/assets\/[\w.-]+\.(js|css)$/.exec(path)?.[1];
-  let bytes: Buffer | undefined;
-  try {
-    if (ending !== undefined) bytes = readUnpacked(join(rendererDir, path));
-  } catch {
-    // It is not there, or a build is replacing it.
-  }
-  if (bytes === undefined) return refuse(response, 404, "There is nothing here.");
-  const type = `text/${ending === "js" ? "javascript" : "css"}; charset=utf-8`;
-  response.writeHead(200, {
-    "Content-Type": type,
-    "Content-Length": bytes.length,
-    // The name has a hash of the content. A browser that keeps the file also keeps its compiled code.
-    "Cache-Control": "max-age=31536000, immutable",
-  });
-  response.end(bytes);
+/** An asset's name has a hash of its content. A browser that keeps the file also keeps its compiled code. */
+function cacheAssets(response: ServerResponse, path: string): void {
+  if (/^\/assets\/.*\.(js|css)$/.test(path))
+    response.setHeader("Cache-Control", "max-age=31536000, immutable");
 }
 
 /** The path of a request, without its query. */

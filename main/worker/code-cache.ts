@@ -2,7 +2,7 @@
  * Loads a CommonJS bundle with the bytecode that an earlier process compiled for it.
  *
  * V8 compiles a function at its first call. Node's own compile cache is made before a module runs, so it lacks nearly
- * all functions. This one is saved later, and holds everything that ran until then. The unpacked source is kept too.
+ * all functions. This one is saved later, and holds everything that ran until then.
  *
  * V8 runs cached bytecode unchecked, and compares only the length of the source. So the file begins with a checksum of
  * both, and is used only if no other user can have written it.
@@ -23,44 +23,38 @@ import {
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { Script } from "node:vm";
-import { crc32, zstdDecompressSync } from "node:zlib";
+import { crc32 } from "node:zlib";
 
 const checksumBytes = 4;
-/** Room for the whole source, so that it is not put together from pieces. */
-const sourceBytesUsual = 2 ** 23;
 /** Each build has a cache for each use. Only so many are kept. */
 const cachesMax = 48;
 
 export interface LoadedBundle {
   readonly exports: unknown;
-  /** Whether source and bytecode came from the cache. */
+  /** Whether the bytecode came from the cache. */
   readonly isCached: boolean;
   /** Saves what has been compiled so far, unless another process has done it meanwhile. Never throws. */
   save(): void;
 }
 
 /**
- * `path` is compressed with zstd, and holds one function in ASCII, with the parameters of a CommonJS module. Without a
+ * `path` holds one function in ASCII, with the parameters of a CommonJS module. Without a
  * folder nothing is cached. Each `use` has its own cache, because reading bytecode takes time also if it never runs.
  */
 export function loadBundle(path: string, cacheFolder: string | undefined, use = ""): LoadedBundle {
-  const compressed = readFileSync(path);
-  const sourceSeed = crc32(compressed);
-  const seed = crc32(`bytecode of ${use}`, sourceSeed);
+  const source = readFileSync(path);
+  const seed = crc32(`bytecode of ${use}`, crc32(source));
   const cachedData = readCache(cacheFolder, seed);
-  const cachedSource = readCache(cacheFolder, sourceSeed);
-  const unpack = () => zstdDecompressSync(compressed, { chunkSize: sourceBytesUsual });
   // In this encoding, a long text stays outside the heap.
-  const script = new Script((cachedSource ?? unpack()).toString("latin1"), { filename: path, cachedData });
+  const script = new Script(source.toString("latin1"), { filename: path, cachedData });
   const run = script.runInThisContext() as (...parameters: unknown[]) => void;
   const exports = {};
   run(exports, createRequire(path), path, dirname(path));
   return {
     exports,
-    isCached: script.cachedDataRejected === false && cachedSource !== undefined,
+    isCached: script.cachedDataRejected === false,
     save() {
       if (cacheFolder === undefined) return;
-      if (readCache(cacheFolder, sourceSeed) === undefined) writeCache(cacheFolder, sourceSeed, unpack());
       const isMissing = script.cachedDataRejected === true || readCache(cacheFolder, seed) === undefined;
       if (isMissing) writeCache(cacheFolder, seed, script.createCachedData());
     },

@@ -28,7 +28,7 @@ function loadSources(): Promise<typeof Command> {
 }
 
 function loadBuilt(): typeof Command {
-  const bundle = loadBundle(join(import.meta.dirname, "worker-bundle.cjs.zst"), getCompileCacheDir());
+  const bundle = loadBundle(join(import.meta.dirname, "worker-bundle.cjs"), getCompileCacheDir());
   if (!bundle.isCached) {
     setTimeout(() => {
       bundle.save();

@@ -9,7 +9,6 @@ import { dirname, join } from "node:path";
 import { Writable } from "node:stream";
 import { compileFunction } from "node:vm";
 import { parentPort, type Worker } from "node:worker_threads";
-import { zstdDecompressSync } from "node:zlib";
 import type * as Bundle from "../../main/cli/bundle.ts";
 import { givesVerdict, type Supervision, supervisionVariable } from "../../main/cli/supervisor/supervised.ts";
 import { cliEntry } from "../entries.ts";
@@ -17,8 +16,8 @@ import type { Ended, Order } from "./in-process.ts";
 
 type Module = (exports: object, require: (id: string) => unknown, file: string, folder: string) => void;
 
-const path = join(dirname(cliEntry), "cli-bundle.cjs.zst");
-const source = zstdDecompressSync(readFileSync(path)).toString("latin1");
+const path = join(dirname(cliEntry), "cli-bundle.cjs");
+const source = readFileSync(path, "latin1");
 const moduleWith = compileFunction(`return ${source}`, ["process"], { filename: path }) as (
   own: object,
 ) => Module;

@@ -1,6 +1,5 @@
 import { join } from "node:path";
 import { defineConfig } from "vitest/config";
-import { packedFiles } from "../../main/transfer/packed-plugin.ts";
 import { projectsOf } from "../projects.ts";
 import { ShortReporter } from "../reporter.ts";
 import { filesOf } from "../suites.ts";
@@ -15,7 +14,6 @@ const ofStorage = filesOf("real").filter((file) => file.startsWith("test/main/st
  */
 export default defineConfig({
   root: join(import.meta.dirname, "../.."),
-  plugins: [packedFiles],
   test: {
     globalSetup: ["test/setup.ts"],
     setupFiles: ["test/fixed-seed.ts"],

@@ -71,7 +71,7 @@ describe("the package of npm", () => {
     const commands = readdirSync(join(project, "node_modules", ".bin"));
     expect(commands.filter((name) => !name.startsWith("lightcone"))).toEqual([]);
     const sizes = globSync("**/*", { cwd: installed }).map((name) => statSync(join(installed, name)).size);
-    expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(30_000_000);
+    expect(sizes.reduce((sum, size) => sum + size, 0)).toBeLessThan(60_000_000);
   });
 
   it("holds the licences of everything in it, fonts included", () => {

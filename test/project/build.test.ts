@@ -2,7 +2,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { readUnpacked } from "../../main/files/packed.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 /** The build's own word for it: files checked out again are newer than a build that is still right. */
@@ -30,9 +29,9 @@ describe("the build", () => {
 
   it("holds the React of users, not the slow one of developers, whoever began it", () => {
     const assets = join(root, "dist", "renderer", "assets");
-    const scripts = readdirSync(assets).flatMap((name) => /^(.*\.js)\.zst$/.exec(name)?.[1] ?? []);
+    const scripts = readdirSync(assets).filter((name) => name.endsWith(".js"));
     expect(scripts).not.toEqual([]);
-    const slow = scripts.filter((name) => readUnpacked(join(assets, name)).includes("jsxDEV"));
+    const slow = scripts.filter((name) => readFileSync(join(assets, name)).includes("jsxDEV"));
     expect(slow).toEqual([]);
   });
 });

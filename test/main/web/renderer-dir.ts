@@ -2,7 +2,6 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { zstdCompressSync } from "node:zlib";
 
 export interface RendererDir {
   readonly path: string;
@@ -16,7 +15,7 @@ export function makeRendererDir(): RendererDir {
   const page = `<!doctype html><title>Lightcone</title><script type="module" src="./assets/app.js"></script><p>window</p>`;
   writeFileSync(join(path, "index.html"), page);
   writeFileSync(join(path, "desktop.html"), page);
-  writeFileSync(join(path, "assets", "app.js.zst"), zstdCompressSync(`document.title = "ran";`));
+  writeFileSync(join(path, "assets", "app.js"), `document.title = "ran";`);
   writeFileSync(join(root, "secret.txt"), "secret");
   return { path, remove: () => rmSync(root, { recursive: true }) };
 }

@@ -11,7 +11,6 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { zstdCompressSync } from "node:zlib";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { skipped } from "../../skipped.ts";
 
@@ -23,8 +22,7 @@ const program = `
 
 let dir: string;
 const build = (word: string) =>
-  writeFileSync(join(dir, "bundle.cjs"), zstdCompressSync(`(exports) => (exports.word = () => "${word}");`));
-/** The source and the bytecode. */
+  writeFileSync(join(dir, "bundle.cjs"), `(exports) => (exports.word = () => "${word}");`);
 const cacheFiles = () => globSync("lightcone-*", { cwd: dir }).map((name) => join(dir, name));
 
 /** In a new process, because V8 remembers what it has compiled. */
@@ -49,7 +47,7 @@ it("uses the bytecode of the last start, but not for another source of the same 
 it("uses the same cache for a program that has another path at each start", () => {
   renameSync(join(dir, "bundle.cjs"), join(dir, "mounted-elsewhere.cjs"));
   expect(start(dir, "mounted-elsewhere.cjs")).toBe("one cached");
-  expect(globSync("lightcone-*", { cwd: dir })).toHaveLength(2);
+  expect(globSync("lightcone-*", { cwd: dir })).toHaveLength(1);
 });
 
 it("keeps only the newest caches", () => {

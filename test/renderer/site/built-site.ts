@@ -10,7 +10,7 @@ import { pathToFileURL } from "node:url";
 import sirv from "sirv";
 import manifest from "../../../package.json" with { type: "json" };
 
-export const siteBytesMax = 3e6;
+export const siteBytesMax = 5e6;
 const root = join(import.meta.dirname, "..", "..", "..");
 const subPath = "/courses/ds 2027";
 

@@ -38,7 +38,7 @@ describe("the published schema", () => {
       ...withSharedParts(z.toJSONSchema(scenarioSchema, { io: "input" })),
       title: "A scenario of Lightcone",
     };
-    // Indentation would more than double the file, which is in the npm package. A line for each field keeps diffs small.
+    // Indentation would more than double the file. A line for each field keeps diffs small.
     const text = JSON.stringify(current).replaceAll(/(?<=\},)(?="[\w$-]+":\{"description")/g, "\n");
     if (process.env["UPDATE"]) writeFileSync(published, `${text}\n`);
     expect(JSON.parse(readFileSync(published, "utf8"))).toEqual(JSON.parse(JSON.stringify(current)));
