@@ -1,7 +1,7 @@
 import react from "@vitejs/plugin-react";
 import { isAscii } from "node:buffer";
 import { globSync, readdirSync, readFileSync } from "node:fs";
-import { basename, join, normalize } from "node:path";
+import { basename, isAbsolute, join, normalize, relative } from "node:path";
 import { build, defineConfig, normalizePath, type Plugin, type Rolldown, type UserConfig } from "vite";
 import manifest from "./package.json" with { type: "json" };
 import { browserTargets, failureFile, polyfills } from "./main/browsers/plugins.ts";
@@ -76,11 +76,19 @@ const bundleOf = (program: "worker" | "cli"): Plugin => ({
   transform: {
     filter: { id: new RegExp(`/main/${program}/main\\.ts$`) },
     async handler() {
+      // The output does not name a module whose constants were inlined.
+      const bundled: string[] = [];
+      const listModules: Plugin = {
+        name: "list-modules",
+        buildEnd() {
+          bundled.push(...this.getModuleIds());
+        },
+      };
       const { output } = (await build({
         configFile: false,
         root: at(),
         logLevel: "error",
-        plugins: [externalsOnDemand],
+        plugins: [externalsOnDemand, listModules],
         ssr: { noExternal: true, external: ["better-sqlite3"] },
         build: {
           ssr: at("main", program, "bundle.ts"),
@@ -109,26 +117,41 @@ const bundleOf = (program: "worker" | "cli"): Plugin => ({
           },
         },
       })) as Rolldown.RolldownOutput;
-      const [{ code, moduleIds }] = output;
+      const [{ code }] = output;
       if (!isAscii(Buffer.from(code)))
         this.error("A bundle must be ASCII: escape the characters in raw templates.");
       const source = `(function (exports, require, __filename, __dirname) {${code}\n})`;
       this.emitFile({ type: "asset", fileName: `${program}-bundle.cjs`, source });
-      return { meta: { bundled: moduleIds } };
+      return { meta: { bundled } };
     },
   },
 });
+
+/** The ids of all modules of a build. A module may hold the text of another build. */
+const modulesOf = (context: Rolldown.PluginContext): string[] =>
+  [...context.getModuleIds()].flatMap((id) => [
+    id,
+    ...((context.getModuleInfo(id)?.meta["bundled"] as string[] | undefined) ?? []),
+  ]);
+
+/** Lists the files of the checkout that a build has read, so that main/build.mjs knows when to repeat it. */
+const listInputs: Plugin = {
+  name: "list-inputs",
+  generateBundle() {
+    const paths = modulesOf(this).filter((id) => isAbsolute(id));
+    const names = paths.map((id) => normalizePath(relative(at(), id)).replace(/\?.*/, ""));
+    const source = JSON.stringify(
+      [...new Set(names)].filter((name) => !name.includes("node_modules/")).sort(),
+    );
+    this.emitFile({ type: "asset", fileName: "inputs.json", source });
+  },
+};
 
 /** The texts that must travel with every copy of what a build takes out of node_modules: code, styles and fonts. */
 const licences: Plugin = {
   name: "licences",
   generateBundle() {
-    // A module may hold the text of another build.
-    const ids = [...this.getModuleIds()].flatMap((id) => [
-      id,
-      ...((this.getModuleInfo(id)?.meta["bundled"] as string[] | undefined) ?? []),
-    ]);
-    const folders = ids.flatMap(
+    const folders = modulesOf(this).flatMap(
       (id) => /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+(?=[\\/])/.exec(id.replace(/^\0/, "")) ?? [],
     );
     const packages = [...new Set(folders)].map((folder) => {
@@ -221,7 +244,7 @@ const builds: Record<string, UserConfig> = {
   renderer: {
     root: at("renderer"),
     base: "./",
-    plugins: [react(), polyfills, failureFile, licences],
+    plugins: [react(), polyfills, failureFile, licences, listInputs],
     resolve: slimFontkit,
     build: {
       outDir: at("dist", "renderer"),
@@ -280,7 +303,7 @@ const builds: Record<string, UserConfig> = {
   },
   main: {
     root: at(),
-    plugins: [sqlite, bundleOf("worker"), bundleOf("cli"), resvg, licences, libraryEntries],
+    plugins: [sqlite, bundleOf("worker"), bundleOf("cli"), resvg, licences, listInputs, libraryEntries],
     resolve: bundledFontkit,
     ssr: { noExternal: true, external: ["better-sqlite3", "electron"] },
     build: {
@@ -331,7 +354,7 @@ const builds: Record<string, UserConfig> = {
   },
   client: {
     root: at(),
-    plugins: [licences],
+    plugins: [licences, listInputs],
     ssr: { noExternal: true },
     build: {
       ssr: true,
@@ -350,7 +373,7 @@ const builds: Record<string, UserConfig> = {
   },
   preload: {
     root: at(),
-    plugins: [licences],
+    plugins: [licences, listInputs],
     ssr: { noExternal: true, external: ["electron"] },
     build: {
       ssr: true,

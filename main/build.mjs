@@ -1,25 +1,19 @@
-// Builds a checkout if its sources have changed since the last complete build.
+// Builds those parts of a checkout whose sources have changed since the last complete build. They run side by side.
 //
 // A build is made in its own folder inside `dist`. When it is complete, its files are moved to their places one by one,
 // and the stamp, `dist/build.json`, comes last. So an interrupted build leaves the previous files, and the next start
 // builds again. Only files that the stamp of the last build lists are ever deleted.
 //
 // Every command of a checkout begins here, so what only a build needs is loaded later.
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { digestsOf, filesIn, glanceOf } from "./build-sources.mjs";
 
-const sourceNames = ["shared", "main", "renderer", "vite.config.ts", "package.json"];
-const modes = ["preload", "client", "renderer", "main"];
+/** Each part is a mode of vite.config.ts, and a folder of `dist`. */
+const parts = ["renderer", "main", "client", "preload"];
+/** The file in which the build of a part lists the sources that it has read. It goes into the stamp. */
+const inputsName = "inputs.json";
 const stampName = "build.json";
 /** The file that marks the folder of a build under way. It names the process that builds. */
 const markName = "lightcone-build.json";
@@ -42,22 +36,27 @@ const say = (sentence) => process.stderr.write(`${sentence}\n`);
 /** Builds if necessary. Exits with one sentence when there is nothing to start. */
 export async function ensureBuilt(root) {
   const dist = join(root, "dist");
-  if (isBuiltOf(readStamp(dist), glanceOf(root))) return;
+  if (isUpToDate(dist, readStamp(dist), glanceOf(root))) return;
   await othersAreDone(dist);
-  const stamp = readStamp(dist);
+  const last = readStamp(dist);
   const { files, ...glance } = glanceOf(root);
-  if (isBuiltOf(stamp, glance)) return;
-  const about = { sources: digestOf(root, files), ...glance };
-  if (stamp?.sources === about.sources) {
-    // The checkout is a copy, or was checked out again. If the stamp cannot be written, the next start finds out the
-    // same again.
-    attempt(() => replaceStamp(dist, { ...stamp, ...about }));
+  if (isUpToDate(dist, last, glance)) return;
+  const digestOf = digestsOf(root, files);
+  const changed = parts.filter(
+    (part) =>
+      !isWhole(dist, last, part) || last.parts[part].digest !== digestOf(part, last.parts[part].inputs),
+  );
+  const stamp = { ...last, ...glance };
+  if (changed.length === 0) {
+    // The checkout is a copy, or no part reads the changed files. If the stamp cannot be written, the next start finds
+    // out the same again.
+    attempt(() => replaceStamp(dist, stamp));
     return;
   }
   say("Building Lightcone (a few seconds, only after a change) …");
-  const why = await build(root, dist, about, stamp);
+  const why = await build(root, changed, stamp, digestOf);
   if (why === null) return;
-  if (stamp === null) {
+  if (!parts.every((part) => isWhole(dist, last, part))) {
     say(
       `Lightcone has not been built yet, and ${dist} cannot be written (${why}): make that possible, have the owner of the folder start it once, or use a copy of your own.`,
     );
@@ -72,14 +71,15 @@ export async function ensureBuilt(root) {
  * Returns null when the build is complete, or the reason why `dist` cannot be written. Exits when the sources cannot be
  * built.
  */
-async function build(root, dist, about, last) {
+async function build(root, changed, stamp, digestOf) {
+  const dist = join(root, "dist");
   const folder = join(dist, `unfinished-${process.pid}`);
   try {
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { recursive: true });
     writeFileSync(join(folder, markName), JSON.stringify({ pid: process.pid }));
-    for (const mode of modes) {
-      const { code, errors } = await vite(root, mode, join(folder, mode));
+    const results = await Promise.all(changed.map((part) => vite(root, part, join(folder, part))));
+    for (const { code, errors } of results) {
       if (code === 0) continue;
       const why = whyNot(errors);
       if (why !== null) return why;
@@ -87,7 +87,12 @@ async function build(root, dist, about, last) {
       process.stderr.write(errors);
       process.exit(2);
     }
-    install(folder, dist, about, last);
+    const built = changed.map((part) => {
+      const inputs = JSON.parse(readFileSync(join(folder, part, inputsName), "utf8"));
+      rmSync(join(folder, part, inputsName));
+      return [part, { digest: digestOf(part, inputs), inputs }];
+    });
+    install(folder, dist, Object.fromEntries(built), stamp);
     return null;
   } catch (error) {
     const why = whyNot(error.code ?? "");
@@ -120,10 +125,13 @@ async function vite(root, mode, outDir) {
  * Removes the stamp before the first change and writes it after the last, because in between the files come from two
  * builds.
  */
-function install(folder, dist, about, last) {
-  const made = modes.flatMap((mode) => filesIn(folder, mode).map(({ name }) => name));
+function install(folder, dist, built, last) {
+  const made = Object.keys(built).flatMap((part) => filesIn(folder, part).map(({ name }) => name));
+  const { replaced = [], kept = [] } = Object.groupBy(last.files, (file) =>
+    partOf(file) in built ? "replaced" : "kept",
+  );
   const stamp = join(folder, stampName);
-  writeFileSync(stamp, textOf({ ...about, files: made }));
+  writeFileSync(stamp, textOf({ ...last, files: [...kept, ...made], parts: { ...last.parts, ...built } }));
   rmSync(join(dist, stampName), { force: true });
   for (const file of made) {
     if (file.endsWith(".node") && isSame(join(folder, file), join(dist, file))) continue;
@@ -131,7 +139,7 @@ function install(folder, dist, about, last) {
     renameSync(join(folder, file), join(dist, file));
   }
   const isMade = new Set(made);
-  for (const file of last?.files ?? []) if (!isMade.has(file)) rmSync(join(dist, file), { force: true });
+  for (const file of replaced) if (!isMade.has(file)) rmSync(join(dist, file), { force: true });
   renameSync(stamp, join(dist, stampName));
 }
 
@@ -169,38 +177,24 @@ function isRunning(pid) {
   }
 }
 
-/** All files below `name` in `folder`, sorted by name. Over thousands of files, `join` would take longer than `stat`. */
-function filesIn(folder, name, found = []) {
-  const path = `${folder}/${name}`;
-  const info = statSync(path);
-  if (!info.isDirectory()) found.push({ name, changedAt: info.mtimeMs });
-  else for (const child of readdirSync(path).sort()) filesIn(folder, `${name}/${child}`, found);
-  return found;
-}
+const partOf = (file) => file.slice(0, file.indexOf("/"));
 
-/** A fast check whether anything has changed: the number of files, and the time of the last change. */
-function glanceOf(root) {
-  const files = sourceNames.flatMap((name) => filesIn(root, name));
-  return { count: files.length, changedAt: Math.max(...files.map(({ changedAt }) => changedAt)), files };
-}
+/** Whether the part was built, and all its files still exist. */
+const isWhole = (dist, stamp, part) =>
+  part in stamp.parts && stamp.files.every((file) => partOf(file) !== part || existsSync(`${dist}/${file}`));
 
-/** A certain check, which also works for a copy. */
-function digestOf(root, files) {
-  const hash = process.getBuiltinModule("node:crypto").createHash("sha256");
-  for (const { name } of files) {
-    const bytes = readFileSync(join(root, name));
-    hash.update(`${name} ${bytes.length}\n`).update(bytes);
-  }
-  return hash.digest("hex");
-}
+const isUpToDate = (dist, stamp, { count, changedAt }) =>
+  stamp.count === count && stamp.changedAt === changedAt && parts.every((part) => isWhole(dist, stamp, part));
 
-const isBuiltOf = (stamp, { count, changedAt }) => stamp?.count === count && stamp.changedAt === changedAt;
-
-/** The stamp of the last build if all its files exist, otherwise null. */
+/** The stamp of the last build. Without one, it has no parts and no files. */
 function readStamp(dist) {
   const stamp = readJson(join(dist, stampName));
-  const isStamp = typeof stamp?.sources === "string" && Array.isArray(stamp.files);
-  return isStamp && stamp.files.every((file) => existsSync(`${dist}/${file}`)) ? stamp : null;
+  return {
+    count: stamp?.count,
+    changedAt: stamp?.changedAt,
+    files: stamp?.files ?? [],
+    parts: stamp?.parts ?? {},
+  };
 }
 
 const textOf = (stamp) => `${JSON.stringify(stamp, null, 1)}\n`;

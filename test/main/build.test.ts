@@ -2,6 +2,7 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import {
+  appendFileSync,
   chmodSync,
   cpSync,
   existsSync,
@@ -12,6 +13,7 @@ import {
   readFileSync,
   realpathSync,
   rmSync,
+  statSync,
   symlinkSync,
   writeFileSync,
 } from "node:fs";
@@ -61,11 +63,15 @@ const building = "Building Lightcone (a few seconds, only after a change) …\n"
 
 /** Settings of Vite that copy the finished build. test/packaging/npm-package.test.ts builds from the sources. */
 const copyingConfig = `
-import { cpSync } from "node:fs";
+import { cpSync, writeFileSync } from "node:fs";
 const built = ${JSON.stringify(join(root, "dist"))};
+const { parts } = ${readFileSync(join(root, "dist", "build.json"), "utf8")};
 export default ({ mode }) => ({
   build: { ssr: "main/closed-terminal.mjs" },
-  plugins: [{ name: "copy", writeBundle: ({ dir }) => cpSync(built + "/" + mode, dir, { recursive: true }) }],
+  plugins: [{ name: "copy", writeBundle({ dir }) {
+    cpSync(built + "/" + mode, dir, { recursive: true });
+    writeFileSync(dir + "/inputs.json", JSON.stringify(parts[mode].inputs));
+  } }],
 });`;
 
 describe("a checkout", () => {
@@ -83,7 +89,7 @@ describe("a checkout", () => {
     writeFileSync(join(dist, "main", "notes.txt"), "mine");
     const killed = spawn(process.execPath, [start, "--version"], { stdio: ["ignore", "ignore", "pipe"] });
     const ended = once(killed, "close");
-    await expect.poll(() => globSync("unfinished-*/preload", { cwd: dist })).not.toEqual([]);
+    await expect.poll(() => globSync("unfinished-*/lightcone-build.json", { cwd: dist })).not.toEqual([]);
     killed.kill("SIGKILL");
     await ended;
     const outcomes = [1, 2].map(async () => {
@@ -99,6 +105,26 @@ describe("a checkout", () => {
     expect(readFileSync(join(dist, "main", "notes.txt"), "utf8")).toBe("mine");
     expect(started().stderr).toBe("");
   });
+
+  it.each([
+    ["renderer/shell/shell.tsx", ["renderer"]],
+    ["renderer/base/icon.svg", ["renderer"]],
+    ["assets/sketches/lamport-figure-1.sketch", ["renderer"]],
+    ["main/cli/program.ts", ["main"]],
+    ["main/electron/preload.ts", ["preload"]],
+    ["shared/pictures/handouts/fonts/Inter-Bold.woff", ["main", "renderer"]],
+    ["shared/not-imported.ts", []],
+  ])("builds only the parts that read %s", (source, expected) => {
+    writeFileSync(join(checkout, "vite.config.ts"), copyingConfig);
+    started();
+    const outputs = ["client/index.js", "main/cli.js", "preload/preload.cjs", "renderer/index.html"];
+    const identityOf = (file: string) => statSync(join(dist, file), { bigint: true }).ino;
+    const before = outputs.map(identityOf);
+    appendFileSync(join(checkout, source), "\n");
+    expect(started().stdout).toBe(`${version}\n`);
+    const replaced = outputs.filter((file, index) => identityOf(file) !== before[index]);
+    expect(replaced.map((file) => file.split("/")[0])).toEqual(expected);
+  });
 });
 
 describe.skipIf(skipped(process.platform === "win32", "folders are not closed by their mode there"))(
@@ -111,7 +137,7 @@ describe.skipIf(skipped(process.platform === "win32", "folders are not closed by
 
     it("starts as it was built, and says so when it has changed since", () => {
       expect(started(somebody)).toEqual({ status: 0, stdout: `${version}\n`, stderr: "" });
-      const changed = join(checkout, "shared", "changed.txt");
+      const changed = join(checkout, "renderer", "changed.txt");
       writeFileSync(changed, "");
       const { status, stdout, stderr } = started(somebody);
       expect({ status, stdout }).toEqual({ status: 0, stdout: `${version}\n` });

@@ -41,6 +41,7 @@ const ways: readonly Way[] = [
       "main/hunt/hunt-folder.ts": "a file that the product wrote",
       "main/storage/log-directory.ts": "a file that the product wrote",
       "main/electron/manual.ts": "files of the project",
+      "main/transfer/viewer.ts": "files of the build",
       "main/electron/locate.ts": "files of the package electron",
       "main/lab/processes/process-host.ts": "a file of the system",
       "main/site/plugins.ts": "a file of the project",
