@@ -112,7 +112,7 @@ it("runs SQL over the live session, and cancels it while the lab goes on", async
   await button("Cancel").click();
   await page.getByText("The query was cancelled.").waitFor();
   await page.getByLabel("Examples").selectOption("Slowest requests");
-  await page.getByLabel("SQL query").press("Control+Enter");
+  await page.getByLabel("SQL query").press("ControlOrMeta+Enter");
   await page.getByRole("row", { name: "meanwhile" }).getByRole("button").click();
   await panel("inspector").getByText("A client asked node-2 to put meanwhile").waitFor();
 });

@@ -65,7 +65,7 @@ it("lecture mode keeps the controls, their commands and the outline", async () =
   await page.locator("body").dispatchEvent("keydown", { key: "д", code: "KeyL" });
   await page.getByRole("main", { name: "Lecture mode" }).getByRole("button", { name: "Kill" }).waitFor();
   expect(await page.getByText("A real cluster of").count()).toBe(0);
-  await page.keyboard.press("Control+Shift+P");
+  await page.keyboard.press("ControlOrMeta+Shift+P");
   await page.getByPlaceholder("Type a command").fill("write");
   await page.keyboard.press("Enter");
   await typeKey("talk");

@@ -31,10 +31,10 @@ describe("the window for everybody", () => {
       await page.getByRole("menu").waitFor({ state: "detached" });
     }
     for (const [key, name] of [
-      ["Control+Shift+P", "Command palette"],
+      ["ControlOrMeta+Shift+P", "Command palette"],
       ["?", "All keys"],
       ["m", "Note"],
-      ["Control+s", "Keep this recording"],
+      ["ControlOrMeta+s", "Keep this recording"],
     ] as const) {
       await page.keyboard.press(key);
       await page.getByRole("dialog", { name }).waitFor();

@@ -259,9 +259,9 @@ describe("the diagram in a browser", () => {
     };
     const [before, beside] = [await timeAt(middle), await timeAt(middle + 100)];
     await page.mouse.move(middle, laneY("node-1"));
-    await page.keyboard.down("Control");
+    await page.keyboard.down("ControlOrMeta");
     await page.mouse.wheel(0, -400);
-    await page.keyboard.up("Control");
+    await page.keyboard.up("ControlOrMeta");
     const besideNow = async () => (await timeAt(middle + 100)) - before;
     await expect.poll(besideNow).toBeLessThan((beside - before) * 0.6);
     await idle(page);

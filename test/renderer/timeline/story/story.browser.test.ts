@@ -57,9 +57,9 @@ it("zooms at the pointer, pans, and returns to the present", async () => {
   const { page } = real;
   const [bread, milk] = [await xOf("bread"), await xOf("milk")];
   await writeOf(page, "bread").hover();
-  await page.keyboard.down("Control");
+  await page.keyboard.down("ControlOrMeta");
   await page.mouse.wheel(0, -150);
-  await page.keyboard.up("Control");
+  await page.keyboard.up("ControlOrMeta");
   await expect.poll(() => xOf("milk")).toBeGreaterThan(milk + 50);
   expect(Math.abs((await xOf("bread")) - bread)).toBeLessThan(40);
   await page.mouse.wheel(0, 300);

@@ -9,7 +9,7 @@ const values = async (): Promise<string[]> =>
   (await real.running.call("data.get", { node: "node-2", key: "cart" })).values.map(({ value }) => value);
 
 async function openDialog(): Promise<void> {
-  await real.page.keyboard.press("Control+Shift+P");
+  await real.page.keyboard.press("ControlOrMeta+Shift+P");
   await real.page.getByRole("dialog").getByRole("combobox").fill("Cluster snapshots");
   await real.page.keyboard.press("Enter");
 }
