@@ -26,6 +26,7 @@ export default defineConfig({
       ...projectsOf("quick", filesOf("quick"), { execArgv, env: { SWEEPS: "sample" } }),
       ...projectsOf("sweeps", filesOf("sweeps"), { execArgv }),
       // Tests of processes often wait, so two cores have room for a third file.
+      ...projectsOf("shipped", filesOf("shipped"), { maxWorkers: 3, sequence: { groupOrder: 1 } }),
       ...projectsOf("real", filesOf("real"), { maxWorkers: 3, sequence: { groupOrder: 1 } }),
       ...projectsOf("browser", filesOf("browser")),
       { extends: true, test: { name: "systems", include: filesOf("systems"), sequence: { groupOrder: 2 } } },

@@ -1,10 +1,11 @@
 /**
  * Prints about one screen for a pass: the tests and seconds of each part of the tree, and the slowest files. A failure
- * is printed whole, and gets one more line at the very end, so that the end of a long log names it.
+ * is printed whole, and named again at the very end, with the command that repeats it.
  *
  * `--reporter=default` prints a line for each file instead.
  */
 import { DefaultReporter, type TestModule } from "vitest/node";
+import { failureLines } from "./failure.ts";
 
 const slowestCount = 5;
 
@@ -23,19 +24,49 @@ function row(name: string, modules: readonly TestModule[]): string {
   return `${String(tests).padStart(6)} ${seconds.toFixed(0).padStart(8)}  ${name}`;
 }
 
+/** A name as a pattern. A dot stands for each character that is special to a pattern, or within some shell's quotes. */
+const patternOf = (name: string): string =>
+  name.replaceAll(/[\\^$*+?()[\]{}|"'`%!]/g, ".").replaceAll(/[\p{Cc}\u2028\u2029]/gu, String.raw`\W`);
+
+function failure(name: string, error: { message?: string } | undefined, words: readonly string[]): string {
+  // The same script, because a file may have other cases in another suite.
+  const script = /^test\b.*/.exec(process.env["npm_lifecycle_event"] ?? "")?.[0] ?? "test:all";
+  return failureLines(
+    `${name}: ${error?.message?.split("\n")[0]?.slice(0, 200) ?? "no message"}`,
+    script,
+    words,
+  );
+}
+
+/** The failures of a file itself, of its groups' hooks, and of its tests. */
+function* failuresOf(module: TestModule): Generator<string> {
+  const file = module.relativeModuleId;
+  for (const error of module.errors()) yield failure(file, error, [file]);
+  for (const suite of module.children.allSuites())
+    for (const error of suite.errors())
+      yield failure(`${file} > ${suite.fullName}`, error, [file, "-t", `^${patternOf(suite.fullName)} >`]);
+  for (const test of module.children.allTests("failed")) {
+    const words = [file, "-t", `^${patternOf(test.fullName)}$`];
+    yield failure(`${file} > ${test.fullName}`, test.result().errors?.[0], words);
+  }
+}
+
 export class ShortReporter extends DefaultReporter {
   protected override printTestModule(module: TestModule): void {
-    if (module.state() === "failed") super.printTestModule(module);
+    if (module.state() !== "failed") return;
+    super.printTestModule(module);
+    // A run that is stopped does not reach the list at its end.
+    for (const lines of failuresOf(module)) this.error(lines);
   }
 
-  override onTestRunEnd(...[modules, ...rest]: Parameters<DefaultReporter["onTestRunEnd"]>): void {
+  override onTestRunEnd(...[modules, errors, reason]: Parameters<DefaultReporter["onTestRunEnd"]>): void {
     if (modules.length > slowestCount) this.#printTimes(modules);
-    super.onTestRunEnd(modules, ...rest);
-    for (const { children, relativeModuleId } of modules) {
-      for (const test of children.allTests("failed")) {
-        const reason = test.result().errors?.[0]?.message.split("\n")[0]?.slice(0, 200);
-        this.error(`FAILED  ${relativeModuleId} > ${test.fullName}: ${reason}`);
-      }
+    super.onTestRunEnd(modules, errors, reason);
+    for (const module of modules) for (const lines of failuresOf(module)) this.error(lines);
+    for (const error of errors) {
+      const file = modules.find(({ moduleId }) => moduleId === error["VITEST_TEST_PATH"])?.relativeModuleId;
+      const files = file === undefined ? [] : [file];
+      this.error(failure([...files, "unhandled error"].join(" > "), error, files));
     }
   }
 

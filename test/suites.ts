@@ -29,7 +29,9 @@ const patterns = {
     "test/main/storage/clocks/vector-clock-store.test.ts",
     "test/main/storage/snapshots/snapshot-store.test.ts",
   ],
-  /** Processes, sockets, files, real servers, the build and the packages. */
+  /** The manual's commands and the packages. A small edit can break them, so they run before the other processes. */
+  shipped: ["test/{docs,packaging}/**/*.test.ts"],
+  /** Processes, sockets, files, real servers and the build. */
   real: ["test/**/*.test.ts"],
 } as const;
 

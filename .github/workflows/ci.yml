@@ -23,7 +23,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, windows-latest, macos-latest]
+        os: [ubuntu-24.04, windows-2025, macos-26]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 15
     steps:
@@ -43,23 +43,17 @@ jobs:
           name: smoke-${{ runner.os }}
           path: out/smoke
 
-  # The stages of .ci/run. Those that do not depend on the system run only on Linux.
-  test:
+  # The stages of .ci/run.
+  linux:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, windows-latest, macos-latest]
-        stage: [quick, real, browser, systems]
-        include:
-          - { os: ubuntu-latest, stage: check }
-          - { os: ubuntu-latest, stage: sweeps }
-          - { os: ubuntu-latest, stage: cores }
-          - { os: ubuntu-latest, stage: stores }
-    name: ${{ matrix.stage }} (${{ matrix.os }})
-    runs-on: ${{ matrix.os }}
-    timeout-minutes: 45
-    defaults:
-      run: { shell: bash }
+        stage: [check, quick, sweeps, cores, shipped, stores, systems, browser, real]
+    name: ${{ matrix.stage }} (Linux)
+    runs-on: ubuntu-24.04
+    timeout-minutes: 55
+    # Below the job's limit, so that a stage that hangs still lists its failures.
+    env: { CI_LIMIT_SECONDS: 2700 }
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
@@ -67,19 +61,37 @@ jobs:
       - run: npm ci
       # With its binary here, the tests drive the real Electron too.
       - run: npx install-electron
-        if: matrix.stage == 'real'
-      - run: .ci/run ${{ matrix.stage }}
-        if: runner.os != 'Linux'
+        if: contains('shipped real', matrix.stage)
       - run: sudo env "PATH=$PATH" .ci/tools
-        if: runner.os == 'Linux' && contains('real browser systems', matrix.stage)
+        if: contains('shipped systems browser real', matrix.stage)
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 && xvfb-run -a .ci/run ${{ matrix.stage }}
-        if: runner.os == 'Linux'
+
+  # The stages that depend on the system. They are a job of their own, so that the site does not wait for them.
+  other-systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-2025, macos-26]
+        stage: [quick, shipped, systems, browser, real]
+    name: ${{ matrix.stage }} (${{ matrix.os }})
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 55
+    env: { CI_LIMIT_SECONDS: 2700 }
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 24 }
+      - run: npm ci
+      - run: npx install-electron
+        if: contains('shipped real', matrix.stage)
+      - run: .ci/run ${{ matrix.stage }}
+        shell: bash
 
   install:
     strategy:
       matrix:
         node: [20, 22, 24]
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v5
@@ -90,8 +102,8 @@ jobs:
 
   site:
     if: inputs.publish-site || (vars.PUBLISH_SITE == 'true' && github.event_name == 'push' && github.ref == 'refs/heads/main')
-    needs: test
-    runs-on: ubuntu-latest
+    needs: linux
+    runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v5
@@ -105,7 +117,7 @@ jobs:
   # A job of its own, so that no package is installed where the right to publish is.
   publish-site:
     needs: site
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 20
     concurrency: pages
     permissions:
@@ -124,7 +136,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, windows-latest, macos-latest]
+        os: [ubuntu-24.04, windows-2025, macos-26]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
@@ -161,8 +173,8 @@ jobs:
   # The files of a tag get the name "release" only when all has passed.
   release:
     if: startsWith(github.ref, 'refs/tags/v')
-    needs: [smoke, test, install, package]
-    runs-on: ubuntu-latest
+    needs: [smoke, linux, other-systems, install, package]
+    runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
       - uses: actions/upload-artifact/merge@v4

@@ -11,7 +11,7 @@ permissions:
 
 jobs:
   long:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 360
     # In one job, they would not end within that limit.
     strategy:
@@ -38,7 +38,7 @@ jobs:
         if: ${{ !cancelled() && matrix.shard == 1 }}
 
   broken:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 360
     steps:
       - uses: actions/checkout@v5
@@ -48,7 +48,7 @@ jobs:
       - run: npm run -s hunt:broken
 
   engines:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5

@@ -6,6 +6,7 @@
  *   `--no-minimise`, the first failure is not minimised, which takes most of the time.
  */
 import { parseArgs } from "node:util";
+import { failureLines } from "../failure.ts";
 import { brokenCores } from "./cores.ts";
 import { findCores, findStores } from "./find.ts";
 import { measureCores } from "./measure.ts";
@@ -33,9 +34,11 @@ const missed = [
   ...(await (flags.measure ? measureCores(cores, flags["no-minimise"] ? 0 : 2_000) : findCores(cores))),
   ...(await findStores(stores)),
 ];
-process.stdout.write(
-  missed.length === 0
-    ? `Found ${cores.length} broken cores and ${stores.length} broken stores.\n`
-    : `Not found: ${missed.join(", ")}.\n`,
-);
+if (missed.length === 0)
+  process.stdout.write(`Found ${cores.length} broken cores and ${stores.length} broken stores.\n`);
+const script = flags.measure ? "hunt:broken" : "test:broken";
+for (const name of missed) {
+  const kind = cores.some((core) => core.name === name) ? "core" : "store";
+  process.stdout.write(`${failureLines(`The broken ${kind} ${name} was not found.`, script, [name])}\n`);
+}
 process.exitCode = missed.length === 0 ? 0 : 1;

@@ -48,7 +48,7 @@ export const shellBlocks = (text: string): CodeBlock[] =>
 export const isScriptOfCi = (path: string): boolean => path.startsWith(".ci/");
 
 /** These run the command that follows them. */
-const wrappers = String.raw`(?:stage |\.ci/as-user )*`;
+const wrappers = String.raw`(?:try |\.ci/as-user )*`;
 
 /** A script has arguments of its own, so only the program and its subcommand are compared. */
 const isInScript = (command: string, path: string): boolean =>

@@ -36,15 +36,23 @@ it("the stages of .ci/run have each test file, but for the long ones; only sweep
   );
 });
 
-it("without a name, .ci/run runs each stage", () => {
-  const whole = ci.slice(ci.indexOf("\nstage install\n")).replaceAll(/#.*/g, "");
-  for (const stage of stages) expect(whole).toMatch(new RegExp(`(stage|for name in[\\w ]*) ${stage}\\b`));
+it("the stage check has each part of npm run check", () => {
+  for (const command of scripts["check"]!.split(" && ")) expect(ci).toContain(`try ${command}\n`);
 });
 
+const { jobs } = parse(read(".github/workflows/ci.yml"));
+
 it("the workflow of each push has a job for each stage", () => {
-  const { stage, include } = parse(read(".github/workflows/ci.yml")).jobs.test.strategy.matrix;
-  const jobs: string[] = [...stage, ...include.map((job: { stage: string }) => job.stage)];
-  expect(jobs.sort()).toEqual(stages.toSorted());
+  expect(jobs.linux.strategy.matrix.stage).toEqual(stages);
+});
+
+it("the site waits only for Linux, and a release for every system", () => {
+  expect(jobs.site.needs).toBe("linux");
+  expect(jobs.release.needs).toEqual(expect.arrayContaining(["linux", "other-systems"]));
+});
+
+it.each(["ci", "nightly"])("the workflow %s names the versions of its images", (name) => {
+  expect(read(`.github/workflows/${name}.yml`)).not.toContain("-latest");
 });
 
 it("the nightly workflow runs the long ones", () => {
