@@ -21,15 +21,21 @@ const wanted = [
   /^web\.url\.(can-)?parse$/,
 ];
 
+const missingBuiltIns = (): string[] =>
+  compat({ targets: oldestBrowsers, modules: wanted }).list.map((name) => `core-js/modules/${name}.js`);
+
 /** The module `virtual:polyfills`, with those of the wanted built-ins that one of the browsers lacks. */
 export const polyfills: Plugin = {
   name: "polyfills",
+  // The development server does not search a virtual module for packages. It would find them late, and reload the page.
+  config: (_config, { command }) =>
+    command === "serve" ? { optimizeDeps: { include: missingBuiltIns() } } : null,
   resolveId: { filter: { id: /^virtual:polyfills$/ }, handler: (id) => `\0${id}` },
   load: {
     filter: { id: /virtual:polyfills$/ },
     handler: () =>
-      compat({ targets: oldestBrowsers, modules: wanted })
-        .list.map((name) => `import "core-js/modules/${name}.js";`)
+      missingBuiltIns()
+        .map((path) => `import "${path}";`)
         .join("\n"),
   },
 };
@@ -37,6 +43,8 @@ export const polyfills: Plugin = {
 /** The lab's policy allows no script inside its page, so there the script of failure.ts is a file. */
 export const failureFile: Plugin = {
   name: "failure-file",
+  // The development server shows errors itself.
+  apply: "build",
   buildStart() {
     this.emitFile({ type: "asset", name: "failure.js", source: failureScript });
   },

@@ -21,6 +21,7 @@ import { originForm, tidyPath } from "../http/addressed.ts";
 import { answerHalfClosed } from "../http/half-closed.ts";
 import { allowing } from "../http/methods.ts";
 import { takeUpgrades } from "../http/upgrades.ts";
+import { slot } from "./dev/slot.ts";
 import { bearerToken, isToken, objection, offeredToken, securityHeaders } from "./security.ts";
 import { serveSessionFile } from "./session-files.ts";
 
@@ -57,10 +58,16 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
     throw new LabError("internal", `The window's files are not in ${rendererDir}. Run "npm run build".`);
   }
   const token = options.token ?? randomBytes(32).toString("base64url");
+  const dev = await slot.startLightconeDevServer?.();
   const server = createServer();
   answerHalfClosed(server);
-  const port = await listen(server, options.port, options.listen ?? usualAddress);
-  const headers = securityHeaders(port);
+  const port = await listen(server, options.port, options.listen ?? usualAddress).catch(
+    async (error: unknown) => {
+      await dev?.close();
+      throw error;
+    },
+  );
+  const headers = securityHeaders(port, dev?.nonce);
   // Files are looked up at each request: a build while the lab is running removes files, which must not end the lab.
   const files = sirv(rendererDir, { dev: true, setHeaders: cacheAssets });
 
@@ -80,6 +87,7 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
       return refuse(response, 405, `Only ${methods.join(" and ")} here.`);
     }
     if (isSession) return void serveSessionFile(lab, path, request, response);
+    if (dev !== undefined) return dev.serve(request, response);
     request.url = path;
     files(request, response, () => refuse(response, 404, "There is nothing here."));
   });
@@ -90,9 +98,11 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
     handleProtocols: () => labProtocol,
   });
   takeUpgrades(server, {
-    takes: (request, protocol) => protocol === "websocket" && pathOf(request) === "/lab",
+    takes: (request, protocol) =>
+      (protocol === "websocket" && pathOf(request) === "/lab") || dev?.takes(request, protocol) === true,
     accept: (request, stream, head) => {
       if (objection(request, port) !== null) return endUpgrade(stream, "403 Forbidden");
+      if (dev?.takes(request, "websocket")) return dev.accept(request, stream, head);
       if (!isToken(offeredToken(request), token)) return endUpgrade(stream, "401 Unauthorized");
       const wantsJson = request.url?.endsWith(jsonEventsQuery) === true;
       sockets.handleUpgrade(request, stream, head, (socket) =>
@@ -103,12 +113,14 @@ export async function startWebHost(options: WebHostOptions): Promise<WebHost> {
 
   return {
     url: `http://127.0.0.1:${port}/#token=${token}`,
-    close: () =>
-      new Promise((resolve) => {
+    async close() {
+      const closed = new Promise<void>((resolve) => {
         for (const socket of sockets.clients) socket.terminate();
         server.close(() => resolve());
         server.closeAllConnections();
-      }),
+      });
+      await Promise.all([closed, dev?.close()]);
+    },
   };
 }
 

@@ -16,12 +16,18 @@ import type { IncomingMessage } from "node:http";
 import { labProtocol } from "../../shared/contract/web-socket.ts";
 import { hostsNamedBy, isFrom, readAuthority } from "../http/addressed.ts";
 
-/** The headers of the window's files in both hosts. Without a port, which is on the desktop, the page reaches nothing. */
-export function securityHeaders(port: number | null): Readonly<Record<string, string>> {
+/**
+ * The headers of the window's files in both hosts. Without a port, which is on the desktop, the page reaches nothing.
+ * Only `npm run dev` has a nonce.
+ */
+export function securityHeaders(port: number | null, devNonce?: string): Readonly<Record<string, string>> {
+  const own = devNonce === undefined ? "'self'" : `'self' 'nonce-${devNonce}'`;
   const policy = [
     "default-src 'none'",
-    "script-src 'self'",
-    "style-src 'self'",
+    `script-src ${own}`,
+    `style-src ${own}`,
+    // Vite's client waits in a worker for its server to come back.
+    ...(devNonce === undefined ? [] : ["worker-src 'self' blob:"]),
     "img-src 'self' data: blob:",
     "font-src 'self'",
     // In some browsers 'self' does not cover WebSockets of the same origin.

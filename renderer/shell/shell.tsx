@@ -35,7 +35,8 @@ import { useSlides } from "../slides/store.ts";
 import { byHandCommands } from "../waiting/commands.ts";
 import { watchProofs } from "../base/shown-proof.ts";
 
-kinds.push(...kindViews);
+// Under `npm run dev`, an edit may run this module again.
+kinds.splice(0, kinds.length, ...kindViews);
 registerCommands([
   ...causeCommands,
   ...clusterCommands,

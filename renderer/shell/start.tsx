@@ -20,6 +20,9 @@ import { followBrowserHistory } from "../session/browser-history.ts";
 import { keepSubjectOverReloads } from "../session/reload.ts";
 import { keepSlideOverReloads } from "../slides/reload.ts";
 
+// Only the start needs the ids of the views. Without this, `npm run dev` would reload the page after many edits of a view.
+import.meta.hot?.accept("./views.ts", () => undefined);
+
 const root = () => createRoot(document.querySelector("#lab")!);
 
 /** Opens the lab's window over a connection. Desktop shell, browser and exported page differ only in these arguments. */
