@@ -9,7 +9,7 @@ import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
 import { cliEntry } from "../../entries.ts";
 import { BalancedLoad } from "./balanced-load.ts";
 import { freePort, patient, TestCluster, type TestNode } from "./cluster.ts";
-import { previousRelease, release, unpackRelease } from "./old/release.ts";
+import { previousRelease, release, releaseWithCleanup, unpackRelease } from "./old/release.ts";
 import { UpgradeClient } from "./upgrade-client.ts";
 
 const names = ["node-1", "node-2", "node-3"];
@@ -39,43 +39,46 @@ async function backUp({ address }: TestNode): Promise<void> {
   await lightcone("cluster-snapshot", "verify", backup);
 }
 
-it(`a cluster of ${release} is upgraded node by node, and loses no acknowledged write`, async () => {
-  const ports = await Promise.all(names.map(() => freePort()));
-  const flags = [...ports.map((port) => `--seed-node=127.0.0.1:${port}`), patient, "--request-timeout=2s"];
-  const old = { flags, entry: unpackRelease(cluster.root) };
-  const nodes = new Map(names.map((name, index) => [name, cluster.spawn(name, ports[index]!, old)]));
-  const running = (): TestNode[] => [...nodes.values()];
-  await Promise.all(running().map((node) => node.ready()));
-  await cluster.allAlive(running());
-
-  const clients: UpgradeClient[] = [];
-  onTestFinished(async () => void (await Promise.all(clients.map((client) => client.end()))));
-  for (const consistency of ["eventual", "strong"] as const) {
-    for (const number of [1, 2])
-      clients.push(new UpgradeClient(`${consistency}-${number}`, nodes, consistency));
-  }
-  const allTakeWrites = () => Promise.all(clients.map((client) => client.hasWrittenThrough(running(), 4)));
-  await allTakeWrites();
-  await backUp(running()[0]!);
-
-  for (const [name, signal] of steps) {
-    const node = nodes.get(name)!;
-    // Clients go on asking the node until it has ended.
-    const { code } = await node.signal(signal);
-    expect(code, node.stderr).toBe(signal === "SIGTERM" ? 0 : null);
-    nodes.delete(name);
-    await allTakeWrites();
-    nodes.set(name, await cluster.restart(node, { flags }));
-    await nodes.get(name)!.untilReady();
+it.each([release, releaseWithCleanup])(
+  "a cluster of %s is upgraded node by node, and loses no acknowledged write",
+  async (commit) => {
+    const ports = await Promise.all(names.map(() => freePort()));
+    const flags = [...ports.map((port) => `--seed-node=127.0.0.1:${port}`), patient, "--request-timeout=2s"];
+    const old = { flags, entry: unpackRelease(cluster.root, commit) };
+    const nodes = new Map(names.map((name, index) => [name, cluster.spawn(name, ports[index]!, old)]));
+    const running = (): TestNode[] => [...nodes.values()];
+    await Promise.all(running().map((node) => node.ready()));
     await cluster.allAlive(running());
-    await allTakeWrites();
-  }
-  await Promise.all(clients.map((client) => client.end()));
 
-  for (const node of running()) {
-    for (const client of clients) await client.expectNothingLost(node);
-  }
-});
+    const clients: UpgradeClient[] = [];
+    onTestFinished(async () => void (await Promise.all(clients.map((client) => client.end()))));
+    for (const consistency of ["eventual", "strong"] as const) {
+      for (const number of [1, 2])
+        clients.push(new UpgradeClient(`${consistency}-${number}`, nodes, consistency));
+    }
+    const allTakeWrites = () => Promise.all(clients.map((client) => client.hasWrittenThrough(running(), 4)));
+    await allTakeWrites();
+    await backUp(running()[0]!);
+
+    for (const [name, signal] of steps) {
+      const node = nodes.get(name)!;
+      // Clients go on asking the node until it has ended.
+      const { code } = await node.signal(signal);
+      expect(code, node.stderr).toBe(signal === "SIGTERM" ? 0 : null);
+      nodes.delete(name);
+      await allTakeWrites();
+      nodes.set(name, await cluster.restart(node, { flags }));
+      await nodes.get(name)!.untilReady();
+      await cluster.allAlive(running());
+      await allTakeWrites();
+    }
+    await Promise.all(clients.map((client) => client.end()));
+
+    for (const node of running()) {
+      for (const client of clients) await client.expectNothingLost(node);
+    }
+  },
+);
 
 it(`a cluster of ${previousRelease} is upgraded by the steps of the manual, and no write fails`, async () => {
   const flags = ["--on-terminate=stay", "--shutdown-delay=1s", patient];

@@ -12,6 +12,8 @@ export const release = "139d98c";
 export const previousRelease = "7ee12689";
 /** Version 0.6.0, the last one without cleanup. */
 export const releaseWithoutCleanup = "ed20a1aa";
+/** Version 0.8.0, the first one with cleanup and with deltas in the log. */
+export const releaseWithCleanup = "816c83f1";
 
 export const archiveOf = (commit: string): string => join(import.meta.dirname, `node-${commit}.zip`);
 
