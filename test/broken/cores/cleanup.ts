@@ -144,7 +144,7 @@ export const cleanupCores: readonly BrokenCore[] = [
     edits: [
       {
         file: "shared/kinds/store/replication/key-store.ts",
-        find: "if (from !== undefined) this.#extra.logged(key, from);",
+        find: "if (from !== undefined) this.#extra.restored(key, from.replicas);",
         put: "",
       },
     ],

@@ -53,6 +53,7 @@ async function open(options: StoreOptions, callbacks: NodeCallbacks): Promise<Ad
     replication: replicationOf(options),
     dataBytesMax: bytesMax,
     keyBytes,
+    durability: options.log === "memory" ? "memory" : options.sync === "off" ? "written" : "synced",
     modules,
   };
   return {

@@ -10,6 +10,8 @@ export interface CleanupView {
   readonly node_id: NodeId;
   readonly status: CleanupProgress["status"];
   readonly keys_awaiting_cleanup: number;
+  /** The keys that it does not own, but that a cleanup leaves. Nodes of 0.8.0 do not count them. */
+  readonly extra_copies?: number;
   /** Since the node's start. */
   readonly keys_cleaned_up: number;
   /** The owners that did not confirm in the latest run. */
@@ -17,11 +19,12 @@ export interface CleanupView {
 }
 
 function view({ subject: { node, replica } }: Service): CleanupView {
-  const { status, unowned, dropped, obstacles } = replica.cleanup;
+  const { status, unowned, extraCopies, dropped, obstacles } = replica.cleanup;
   return {
     node_id: node,
     status,
     keys_awaiting_cleanup: unowned.keys,
+    extra_copies: extraCopies,
     keys_cleaned_up: dropped,
     unconfirmed: Array.from(obstacles, ([node_id, reason]) => ({ node_id, reason })),
   };

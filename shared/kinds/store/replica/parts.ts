@@ -168,6 +168,7 @@ export class Parts {
       purge: this.purge,
       names: writer.names,
       keyBytes: config.keyBytes,
+      durability: config.durability ?? "synced",
       life,
     });
     this.formerMembers = new FormerMembers({ ...common, stamps, now });

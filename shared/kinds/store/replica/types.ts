@@ -16,6 +16,7 @@ import type {
   ClientRequest,
   Hint,
   LogAge,
+  LogDurability,
   LogEntry,
   MissedState,
   OperationLogItem,
@@ -159,6 +160,8 @@ export interface StoreSettings {
   readonly dataBytesMax?: number;
   /** The memory that a key takes, as the host counts it. When absent, nothing is counted. */
   readonly keyBytes?: (key: Key, state: KeyState) => number;
+  /** The durability of the host's log. When absent, "synced". */
+  readonly durability?: LogDurability;
   /** The modules whose reducers can be called. When absent, the built-in ones. */
   readonly modules?: readonly Module[];
 }

@@ -27,7 +27,7 @@ import { digestText } from "../merkle/digest.ts";
 import { hashOfHashes } from "../merkle/tree.ts";
 import type { AntiEntropyMessage } from "./anti-entropy/messages.ts";
 import { batchKeysMax } from "./anti-entropy/repair.ts";
-import { sendSized } from "./anti-entropy/wire.ts";
+import { sendSized, type Unsized } from "./anti-entropy/wire.ts";
 import { takeBatch } from "./batch.ts";
 import type { ActorNames } from "./cleanup/actor-names.ts";
 import { confirm, type ConfirmOptions } from "./cleanup/confirm.ts";
@@ -55,12 +55,14 @@ export interface CleanupOptions extends ConfirmOptions, UnownedKeysOptions {
 }
 
 /** Why an owner has not confirmed. */
-export type CleanupObstacle = "dead" | "no_answer" | "other_ring" | "earlier_version";
+export type CleanupObstacle = "dead" | "no_answer" | "other_ring" | "earlier_version" | "not_durable";
 
 export interface CleanupProgress {
   /** While the ring moves, no key awaits cleanup. While the node counts, `unowned` is not complete. */
   readonly status: "idle" | "ring_moving" | "counting" | "running";
   readonly unowned: UnownedTotals;
+  /** The keys that it does not own but keeps, because they were written with more than N replicas. */
+  readonly extraCopies: number;
   /** The keys that this life has dropped. */
   readonly dropped: number;
   /** Of the latest run on this ring. */
@@ -105,6 +107,7 @@ export class Cleanup {
     return {
       status: this.#status,
       unowned: this.#unowned.totals,
+      extraCopies: this.#unowned.extraCopies,
       dropped: this.#dropped,
       obstacles: this.#obstacles,
     };
@@ -196,14 +199,20 @@ export class Cleanup {
     const digests = items.map(([key, state]) => digestText(key, state));
     const cleanup = fingerprintOf(records.all);
     for (const owner of owners)
-      sendSized(fx, owner, { kind: "OFFER", exchange, step: 1, cleanup, keys, digests });
+      this.#ask(fx, owner, { kind: "OFFER", exchange, step: 1, cleanup, keys, digests });
+  }
+
+  #ask(fx: ReplicationEffects, owner: NodeId, question: Unsized): void {
+    const { durability } = this.#options;
+    sendSized(fx, owner, durability === "synced" ? question : { ...question, durability });
   }
 
   #answered(fx: ReplicationEffects, from: NodeId, answer: Message<"WANTED" | "REPAIRED" | "DECLINE">): void {
     const batch = this.#batch;
     const { exchange, step, cleanup } = answer;
     if (batch?.exchange !== exchange || batch.awaited.get(from) !== step) return;
-    if (answer.kind === "DECLINE") return this.#giveUp(fx, [from], "other_ring");
+    if (answer.kind === "DECLINE")
+      return this.#giveUp(fx, [from], answer.reason === "ring" ? "other_ring" : "not_durable");
     if (cleanup === undefined) return this.#giveUp(fx, [from], "earlier_version");
     if (answer.kind === "WANTED") this.#keepExtraCopies(fx, batch, answer);
     const wanted = new Set(answer.kind === "WANTED" ? answer.keys : []);
@@ -212,7 +221,7 @@ export class Cleanup {
       fx.rare.reached("a key sent to its owner before a cleanup");
       batch.awaited.set(from, 2);
       batch.deadline = fx.now + this.#options.config.requestTimeout;
-      sendSized(fx, from, { kind: "REPAIR", exchange, step: 2, cleanup, items });
+      this.#ask(fx, from, { kind: "REPAIR", exchange, step: 2, cleanup, items });
       return;
     }
     batch.awaited.delete(from);

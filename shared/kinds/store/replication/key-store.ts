@@ -98,7 +98,7 @@ export class KeyStore {
     this.#extra = new ExtraCopies(n);
     for (const [key, state] of this.#keys) {
       const from = provenanceOf?.(key);
-      if (from !== undefined) this.#extra.logged(key, from);
+      if (from !== undefined) this.#extra.restored(key, from.replicas);
       this.#noteConflict(key, state);
       for (const version of state.versions) this.#clock.met(stampOf(version), wall);
     }

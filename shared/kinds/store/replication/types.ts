@@ -294,3 +294,6 @@ export interface MissedState {
 }
 
 export type KeyItem = readonly [Key, KeyState];
+
+/** What a node's log survives: nothing, the end of its process, or also a power cut. */
+export type LogDurability = "memory" | "written" | "synced";

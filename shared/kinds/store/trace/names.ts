@@ -197,7 +197,7 @@ export const storeMessages = {
   /** Answers REPAIR, with the states of which this side knew more. */
   REPAIRED: { ...exchangeStep, keys: texts },
   /** Refuses a comparison, because the two nodes see different rings. */
-  DECLINE: { ...exchangeStep, reason: oneOf("ring") },
+  DECLINE: { ...exchangeStep, reason: oneOf("ring", "durability") },
   /**
    * Offers keys that the sender holds but does not own to an owner. They are sent with REPAIR if the owner lacks a
    * write.

@@ -13,6 +13,8 @@ interface Outcome {
   readonly keys_cleaned_up: number;
   /** Null when the node could not be asked. */
   readonly keys_awaiting_cleanup: number | null;
+  /** Null when the node has not said it. */
+  readonly extra_copies: number | null;
   readonly problems: readonly string[];
 }
 
@@ -25,6 +27,8 @@ const obstacleWords: Readonly<Record<CleanupObstacle, string>> = {
     'does not confirm its copies: see whether "lightcone cluster status" calls it full, and check the network',
   other_ring: "knows another ring: repeat this when the cluster is healthy",
   earlier_version: "is of an earlier version, which cannot take part in a cleanup: upgrade it",
+  not_durable:
+    "has no durable log, so its copies cannot replace those on a disk: start it without --log memory and --sync off",
 };
 
 const describeObstacle = (node: string, obstacle: CleanupObstacle): string =>
@@ -56,13 +60,23 @@ export async function cleanup(
     const first = status === "dead" ? describeObstacle(node, "dead") : await firstView(own, node);
     outcomes.push(
       typeof first === "string"
-        ? { node_id: node, keys_cleaned_up: 0, keys_awaiting_cleanup: null, problems: [first] }
+        ? {
+            node_id: node,
+            keys_cleaned_up: 0,
+            keys_awaiting_cleanup: null,
+            extra_copies: null,
+            problems: [first],
+          }
         : await cleanUpNode(own, first, progress).catch(failWithRest),
     );
   }
   const problems = new Set(outcomes.flatMap((outcome) => outcome.problems));
   const done = problems.size === 0;
-  return { result: { done, members: outcomes }, lines: [...outcomes.map(lineOf), ...problems], isGood: done };
+  return {
+    result: { done, members: outcomes },
+    lines: [...outcomes.map((outcome) => lineOf(outcome) + extraCopiesOf(outcome)), ...problems],
+    isGood: done,
+  };
 }
 
 /** Resolves with a sentence when the member cannot be asked. */
@@ -98,7 +112,13 @@ function cleanUpNode(client: NodeClient, first: CleanupView, progress: Progress)
       const problems =
         left === 0 ? [] : unconfirmed.map(({ node_id, reason }) => describeObstacle(node_id, reason));
       if (left === 0 || (problems.length > 0 && tries >= triesMax))
-        return { node_id: node, keys_cleaned_up: cleaned, keys_awaiting_cleanup: left, problems };
+        return {
+          node_id: node,
+          keys_cleaned_up: cleaned,
+          keys_awaiting_cleanup: left,
+          extra_copies: view.extra_copies ?? null,
+          problems,
+        };
       await ask(client, "POST", cleanupPath);
       tries += 1;
     }
@@ -111,4 +131,9 @@ function lineOf({ node_id: node, keys_cleaned_up: cleaned, keys_awaiting_cleanup
   if (cleaned + left === 0) return `${node} has nothing to clean up.`;
   const kept = left === 0 ? "" : `, and keeps ${withCommas(left)} that not all owners have confirmed`;
   return `${node} has cleaned up ${counted(cleaned, "key")}${kept}.`;
+}
+
+function extraCopiesOf({ extra_copies: count }: Outcome): string {
+  if (count === null || count === 0) return "";
+  return ` It keeps ${counted(count, "key")} of other nodes, because a write asked for more than N copies: it had ?n=, or N was higher then.`;
 }

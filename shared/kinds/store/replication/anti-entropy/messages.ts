@@ -6,7 +6,7 @@
  */
 import type { VectorClock } from "../../../../clock/vector-clock.ts";
 import type { Key, NodeId } from "../../../../ids.ts";
-import type { KeyItem } from "../types.ts";
+import type { KeyItem, LogDurability } from "../types.ts";
 
 /** Fields of all messages of an exchange. */
 interface ExchangeHeader {
@@ -18,6 +18,8 @@ interface ExchangeHeader {
   readonly bytes: number;
   /** In a cleanup: the fingerprint of the sender's records of the ring. Earlier releases leave this out. */
   readonly cleanup?: string;
+  /** In the questions of a cleanup: the durability of the sender's log. When absent, "synced". */
+  readonly durability?: LogDurability;
 }
 
 /** A key and the digest of its state in hex. The digest is "" when the node does not hold the key. */
@@ -71,8 +73,8 @@ export type AntiEntropyMessage =
       readonly items: readonly KeyItem[];
       readonly rest: readonly Key[];
     })
-  /** The comparison is not possible now, because the rings differ. */
-  | (ExchangeHeader & { readonly kind: "DECLINE"; readonly reason: "ring" })
+  /** The rings differ, or the log of the answering node is not durable enough to confirm a cleanup. */
+  | (ExchangeHeader & { readonly kind: "DECLINE"; readonly reason: "ring" | "durability" })
   /** Keys that the sender holds and the receiver owns, with the writes that the sender has seen. */
   | (ExchangeHeader & {
       readonly kind: "OFFER";

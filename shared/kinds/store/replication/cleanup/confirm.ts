@@ -3,6 +3,8 @@
  *
  * It goes by digests, and asks for each state that differs from its own. A context would not be enough: it may have come
  * from a client, without the versions' stamps and idempotency records. The answer leaves after the flush, as all do.
+ *
+ * Its copy takes the place of the other node's. So it confirms nothing if its own log is less durable.
  */
 import type { Key, NodeId } from "../../../../ids.ts";
 import { digestText } from "../../merkle/digest.ts";
@@ -12,10 +14,14 @@ import type { ReplicationEffects } from "../effects.ts";
 import type { Message } from "../messages.ts";
 import type { PartOptions } from "../part.ts";
 import type { TombstonePurge } from "../purge.ts";
+import type { LogDurability } from "../types.ts";
 
 export interface ConfirmOptions extends PartOptions {
   readonly purge: Pick<TombstonePurge, "isCandidate">;
+  readonly durability: LogDurability;
 }
+
+const ranks: Readonly<Record<LogDurability, number>> = { memory: 0, written: 1, synced: 2 };
 
 /** The answer to `from`. `cleanup` is this node's own fingerprint of the ring. */
 export function confirm(
@@ -27,6 +33,8 @@ export function confirm(
 ): Unsized {
   const { exchange, step } = question;
   if (question.cleanup !== cleanup) return { kind: "DECLINE", exchange, step, reason: "ring" };
+  if (ranks[options.durability] < ranks[question.durability ?? "synced"])
+    return { kind: "DECLINE", exchange, step, reason: "durability" };
   if (question.kind === "REPAIR") {
     accept(fx, options, from, question.items);
     return { kind: "REPAIRED", exchange, step, cleanup, items: [], rest: [] };

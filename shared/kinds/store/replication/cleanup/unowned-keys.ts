@@ -37,6 +37,7 @@ export class UnownedKeys {
   #ring: Ring | null = null;
   #ranges = new Map<string, UnownedRange>();
   #totals = { ...nothingUnowned };
+  readonly #extra = new Set<Key>();
   /** The keys that have not been placed on this ring yet. */
   #search: Iterator<readonly [Key, KeyState]> | null = null;
 
@@ -53,6 +54,11 @@ export class UnownedKeys {
     return this.#totals;
   }
 
+  /** The number of keys that would await cleanup if no client had asked for their copy. */
+  get extraCopies(): number {
+    return this.#extra.size;
+  }
+
   get ranges(): readonly UnownedRange[] {
     return [...this.#ranges.values()];
   }
@@ -65,6 +71,7 @@ export class UnownedKeys {
     this.#ring = next;
     this.#ranges = new Map();
     this.#totals = { ...nothingUnowned };
+    this.#extra.clear();
     this.#search = next === null ? null : store.all.entries();
     this.scan();
   }
@@ -88,7 +95,10 @@ export class UnownedKeys {
     const { keys } = this.#ranges.get(name)!;
     const before = keys.get(key);
     if (before !== undefined) this.#count(key, before, -1);
-    if (state === absentKey || store.extraReplicas(key) !== undefined) keys.delete(key);
+    const isExtra = state !== absentKey && store.extraReplicas(key) !== undefined;
+    if (isExtra) this.#extra.add(key);
+    else this.#extra.delete(key);
+    if (state === absentKey || isExtra) keys.delete(key);
     else {
       keys.set(key, state);
       this.#count(key, state, 1);

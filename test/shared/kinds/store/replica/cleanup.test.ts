@@ -1,6 +1,7 @@
 /** Cleanup on command: whole replicas, virtual time. Its races are in test/promises/scenarios/cleanup. */
 import { expect, it } from "vitest";
 import { asKey } from "../../../../../shared/ids.ts";
+import type { LogDurability } from "../../../../../shared/kinds/store/replication/types.ts";
 import { Cluster } from "./cluster.ts";
 
 const old = ["node-1", "node-2", "node-3"];
@@ -17,10 +18,12 @@ function cleanUp(cluster: Cluster, node: string) {
 }
 
 /** One node with all keys, and a second that has taken its share. */
-function grownToTwo(keys: number): Cluster {
+function grownToTwo(keys: number, first: LogDurability = "synced", second = first): Cluster {
   const cluster = new Cluster({ n: 1, r: 1, w: 1 });
+  cluster.durability = first;
   cluster.startAll(1);
   for (const key of keysUpTo(keys)) cluster.ask("node-1", { op: "put", key, value: "v" });
+  cluster.durability = second;
   cluster.start("node-2", ["node-1"]);
   cluster.settle(2);
   return cluster;
@@ -80,4 +83,36 @@ it("takes no answer of an earlier version for a confirmation", () => {
   const { obstacles } = cleanUp(cluster, "node-1");
   expect(cluster.replica("node-1").keys.size).toBe(10);
   expect([...obstacles]).toEqual([["node-2", "earlier_version"]]);
+});
+
+it.each([
+  ["synced", "memory"],
+  ["synced", "written"],
+  ["written", "memory"],
+] as const)("keeps the keys of an owner with a less durable log: %s, %s", (own, owner) => {
+  const { dropped, obstacles } = cleanUp(grownToTwo(10, own, owner), "node-1");
+  expect([dropped, ...obstacles]).toEqual([0, ["node-2", "not_durable"]]);
+});
+
+it.each([
+  ["memory", "memory"],
+  ["written", "written"],
+  ["memory", "synced"],
+] as const)("drops the keys of an owner whose log is at least as durable: %s, %s", (own, owner) => {
+  const cluster = grownToTwo(10, own, owner);
+  expect(cleanUp(cluster, "node-1").dropped).toBe(cluster.replica("node-2").keys.size);
+});
+
+it("drops the copies of a read with a higher n, and counts those of a write", () => {
+  const cluster = grownToTwo(0);
+  const nodes = ["node-1", "node-2"];
+  const copies = () => nodes.reduce((sum, node) => sum + cluster.replica(node).keys.size, 0);
+  for (const [index, key] of keysUpTo(10).entries()) {
+    cluster.ask("node-1", { op: "put", key, value: "v", quorum: index < 3 ? { n: 2, w: 2 } : {} });
+    cluster.ask("node-1", { op: "get", key, quorum: { n: 2, r: 2 } });
+  }
+  cluster.run(100);
+  expect(copies()).toBe(20);
+  const extra = nodes.reduce((sum, node) => sum + cleanUp(cluster, node).extraCopies, 0);
+  expect([copies(), extra]).toEqual([13, 3]);
 });

@@ -24,6 +24,7 @@ import {
 import type { ReplicationSettings } from "../../../../../shared/kinds/store/replication/settings.ts";
 import type {
   ClientRequest,
+  LogDurability,
   OperationLogItem,
   OperationOutcome,
   Quorum,
@@ -55,6 +56,7 @@ export class Cluster {
   readonly machines = new Map<NodeId, Machine>();
   /** For the nodes that start from now on. */
   modules: readonly Module[] = builtInModules;
+  durability: LogDurability = "synced";
   readonly #quorum: Quorum;
   readonly #preset: Preset;
   readonly #rare: RarePaths;
@@ -117,6 +119,7 @@ export class Cluster {
       seed: this.machines.size,
       rare: this.#rare,
       modules: this.modules,
+      durability: this.durability,
     };
     machine.replica = new Replica(config, machine.disk, this.now);
     this.#step(node, { kind: "tick" });
