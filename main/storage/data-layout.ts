@@ -1,7 +1,7 @@
 /** What the storage must know of a kind of node. Otherwise it treats all rows alike. */
 import type { Schema } from "../../shared/node/tables/schema.ts";
 import type { Tables } from "../../shared/node/tables/tables.ts";
-import type { Mutation } from "../../shared/node/tables/types.ts";
+import type { Mutation, Transaction } from "../../shared/node/tables/types.ts";
 import type { NodeSql } from "./node-sql.ts";
 import type { SnapshotStore } from "./snapshots/snapshot-store.ts";
 
@@ -13,11 +13,26 @@ export interface DataLayout {
   readonly rowBytes?: (row: Mutation) => number;
   /** Absent when nodes of this kind cannot refill each other. The recovery mode `rebuild` then refuses. */
   readonly refill?: RefillRules | undefined;
+  /** Absent when nodes of this kind never give rows up. */
+  readonly quarantine?: QuarantineRules | undefined;
   /**
    * Makes the rows of a node.db of an older format the first snapshot, and returns a sentence about it. `finish` must
    * run in the transaction that drops the old tables.
    */
   readonly upgrade?: (sql: NodeSql, format: number, snapshots: SnapshotStore, finish: () => void) => string;
+}
+
+/** Rows that a node gives up, oldest first. They are copied before that (./quarantine-copy). */
+export interface Quarantined {
+  readonly id: string;
+  readonly rows: readonly Mutation[];
+}
+
+export interface QuarantineRules {
+  /** The quarantine that these transactions begin. They are not in the tables yet. */
+  begunBy(transactions: readonly Transaction[], tables: Tables): Quarantined | null;
+  /** The quarantine that is under way. */
+  foundIn(tables: Tables): Quarantined | null;
 }
 
 /** How a node that lost transactions gets its data back from the others. */

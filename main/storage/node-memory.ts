@@ -104,7 +104,8 @@ export function* openingMemory(
     if (stored === null) put(to)();
     return memoryOf(options, context, to, { ...found, ...old }, lines);
   }
-  const change = changeKinds({ ...found, from, to, context, old, settle: put(to) });
+  const { downgradeMark } = schema;
+  const change = changeKinds({ ...found, from, to, context, old, downgradeMark, settle: put(to) });
   const done = [...lines, ...change.lines];
   return memoryOf(options, context, to, { ...found, ...change, lines: found.lines }, done);
 }

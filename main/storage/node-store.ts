@@ -46,6 +46,9 @@ import type { SnapshotInfo, SnapshotStore } from "./snapshots/snapshot-store.ts"
 import { type SnapshotProgress, Snapshotter } from "./snapshots/snapshotter.ts";
 import { finished, inTurns } from "./steps.ts";
 import type { TraceReader } from "./trace-blobs.ts";
+import { causesMark, markFor, withoutMark } from "../../shared/node/tables/downgrade-mark.ts";
+import { hasMark } from "./snapshots/marked.ts";
+import { QuarantineCopy } from "./quarantine-copy.ts";
 
 /** What one or more outputs of the core ask to be kept. */
 export interface Batch {
@@ -102,6 +105,7 @@ export class NodeStore {
   /** Null when the log is in memory, where nobody can remove it. */
   readonly #kept: KeptFiles | null;
   readonly #snapshotter: Snapshotter;
+  readonly #quarantineCopy: QuarantineCopy;
   /** The most data that the start has held. */
   readonly #peakBytes: number;
   /** The data has shrunk, and the trace has not been trimmed since. */
@@ -145,6 +149,7 @@ export class NodeStore {
     this.#witness = this.source.kind === "file" ? new LogWitness(this.#meta, this.log) : null;
     this.#reached = this.source.kind === "sqlite" ? opened.reached : null;
     this.#kept = opened.kept;
+    this.#quarantineCopy = new QuarantineCopy(options, this.#sql, this.#meta);
     this.#peakBytes = memory.peakBytes;
     this.#sql.waitForLocks(options.lockWaitMs ?? lockWaitMsDefault, options.report);
     this.#ownClocks = opened.clocks;
@@ -164,7 +169,8 @@ export class NodeStore {
   }
 
   read(after: Position): Iterable<Committed> {
-    return this.log.read(after);
+    const { downgradeMark } = this.#options.schema;
+    return Iterator.from(this.log.read(after)).map((each) => withoutMark(downgradeMark, each));
   }
 
   /** What the node knew when its last life ended. Without a clock from another store, the one in node.db is used. */
@@ -232,6 +238,7 @@ export class NodeStore {
         this.#meta.put("log", isLasting ? this.#id : "");
       }),
     );
+    this.#markAgainstDowngrade();
     return life;
   }
 
@@ -397,9 +404,25 @@ export class NodeStore {
     if (transactions.length > 0) this.#apply(transactions);
   }
 
-  /** Replaces long rows by deltas. Before the first of them, the log records the versions that have deltas. */
+  /** An earlier release may have left the data without its mark. A start reads the log after the newest snapshot. */
+  #markAgainstDowngrade(): void {
+    const { schema, now } = this.#options;
+    const mark = markFor(schema.downgradeMark, this.tables);
+    if (mark === undefined || hasMark(this.snapshots.list()[0], mark)) return;
+    this.#write(() => this.log.setVersions(schema.versionsWithDeltas));
+    const transactions = [{ clock: this.#clock, at: now(), mutations: [{ ...mark.row, row: undefined }] }];
+    this.commit({ transactions, events: [], operations: [], clock: null });
+  }
+
+  /**
+   * Copies what the transactions quarantine, and replaces long rows by deltas. Before the first delta, and before the
+   * cause of a downgrade mark, the log records the versions that earlier releases refuse.
+   */
   #prepareForLog(transactions: readonly Transaction[]): readonly Transaction[] {
-    const { modules, versionsWithDeltas } = this.#options.schema;
+    this.#quarantineCopy.before(transactions, this.tables);
+    const { modules, versionsWithDeltas, downgradeMark } = this.#options.schema;
+    if (transactions.some(({ mutations }) => mutations.some((each) => causesMark(downgradeMark, each))))
+      this.log.setVersions(versionsWithDeltas);
     const logged = withDeltas(transactions, this.tables, modules, this.#staysWhole);
     if (logged !== transactions) this.log.setVersions(versionsWithDeltas);
     return logged;
@@ -509,12 +532,13 @@ export class NodeStore {
   #makeSnapshotter(isLogKept: boolean): Snapshotter {
     const { tables, log, snapshots } = this;
     const { schema, now, report, snapshotLogBytesMin: logBytesMin, retainedBytes } = this.#options;
-    const { versions } = schema;
+    const { versions, downgradeMark } = schema;
     return new Snapshotter({
       tables,
       log,
       snapshots,
       versions,
+      downgradeMark,
       now,
       report,
       isLogKept,

@@ -211,7 +211,7 @@ function make(options: MemoryOptions, { kinds, meta, clock, memory }: Beginning)
     if (memory !== null) {
       const { tables, position, index, at } = memory;
       const snapshots = new SqliteSnapshotStore({ database, disk, owner });
-      writeSnapshot(snapshots, tables, { position, clock, at, versions: schema.versions, index });
+      writeSnapshot(snapshots, schema, tables, { position, clock, at, versions: schema.versions, index });
       snapshots.close();
       new SqliteLogSource({ database, disk, owner }).open(position).log.close();
     }

@@ -8,6 +8,7 @@
  */
 import { clockStores } from "./stores/clocks.ts";
 import { diskStores } from "./stores/disk.ts";
+import { droppingStores } from "./stores/dropping.ts";
 import { keptStores } from "./stores/kept.ts";
 import { logReadingStores } from "./stores/log-reading.ts";
 import { logWritingStores } from "./stores/log-writing.ts";
@@ -24,5 +25,6 @@ export const brokenStores: readonly BrokenStore[] = [
   ...snapshotStores,
   ...recoveryStores,
   ...keptStores,
+  ...droppingStores,
   ...runtimeStores,
 ];

@@ -2,7 +2,8 @@
 import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { freePort, TestCluster } from "../main/worker/cluster.ts";
+import { readLog } from "../../main/kinds/store/library/log.ts";
+import { freePort, TestCluster, type TestNode } from "../main/worker/cluster.ts";
 import { guideText, sectionOf, shellLines } from "./guides/guide.ts";
 import { itRunsItsBlocks } from "./runs-its-blocks.ts";
 import { paste } from "./paste.ts";
@@ -14,6 +15,8 @@ const linesOf = (heading: string) => shellLines(sectionOf(guideText("recovery.md
 const flags = ["--n=1", "--r=1", "--w=1"];
 const startOn = async (folder: string) =>
   cluster.spawn("node-1", await freePort(), { flags }, join(cluster.root, "data", folder)).ready();
+
+const keysAt = async (node: TestNode) => (await node.request("GET", "/api/v1/keys")).body["keys"];
 
 it("backs up a stopped node, and the restored one has its data", async () => {
   const original = await startOn("node-1");
@@ -45,6 +48,40 @@ it("reads a write after the damage from the log that a start has set aside", asy
     "data/node-1/set-aside/2026-03-02T09-00-00Z-log": aside!,
   });
   expect([status, stdout]).toEqual([0, expect.stringContaining("after the damage")]);
+});
+
+it("reads a quarantined key from its copy", async () => {
+  const settings = {
+    flags: [
+      "--n=3",
+      "--r=1",
+      "--w=1",
+      "--allow-stale-reads",
+      "--request-timeout=1s",
+      '--replication={"tombstoneLifetime":"3s","hintLifetime":"1s"}',
+    ],
+  };
+  const nodes = await cluster.startMany(3, settings);
+  const [first, , last] = nodes as [TestNode, TestNode, TestNode];
+  await last.untilReady();
+  await last.put("k", "the old value");
+  await expect.poll(() => keysAt(first)).toHaveLength(1);
+  await last.leave();
+  await first.request("DELETE", "/api/v1/data/k?n=2");
+  for (const node of nodes.slice(0, 2))
+    await expect
+      .poll(async () => (await readLog(node.dataDir)).flatMap(({ mutations }) => mutations))
+      .toContainEqual({ module: "kv", table: "keys", key: "k" });
+  const back = await cluster.restart(last, { flags: [...settings.flags, `--seed-node=${first.address}`] });
+  await back.untilReady();
+  expect((await back.get("k")).status).toBe(404);
+
+  const [aside] = globSync("set-aside/*-quarantine", { cwd: back.dataDir });
+  expect(back.said).toContain(aside);
+  const { status, stdout } = paste(linesOf("Get data back")[0]!, back.dataDir, {
+    "data/node-1/set-aside/2026-03-02T09-00-00Z-log": aside!,
+  });
+  expect([status, stdout]).toEqual([0, expect.stringContaining("the old value")]);
 });
 
 itRunsItsBlocks();

@@ -39,6 +39,9 @@ import { RecoveryError } from "./recovery-error.ts";
 import { describeDamage, isLoss } from "./describe.ts";
 import { plural } from "../../../shared/text/phrases.ts";
 import { slicesOf } from "../steps.ts";
+import { markFor } from "../../../shared/node/tables/downgrade-mark.ts";
+import type { Schema } from "../../../shared/node/tables/schema.ts";
+import { beginMarked } from "../snapshots/marked.ts";
 
 /** Throws RecoveryError with nothing changed. */
 export function* settle(
@@ -51,7 +54,7 @@ export function* settle(
   const { tables, clock, at, index, lines: decided } = yield* decide(options, base, scan, damage);
   const lines = [...(source.keepCopy?.() ?? []), ...setBrokenAside(snapshots, base.broken)];
   const position = freePosition(base, scan, damage);
-  writeSnapshot(snapshots, tables, {
+  writeSnapshot(snapshots, schema, tables, {
     position,
     clock,
     at: at ?? now(),
@@ -147,8 +150,13 @@ export function freePosition({ newest }: Base, scan: LogScan, damage: readonly D
   return Math.max((newest?.position ?? -1) + 1, scan.first, scan.last, ...seen);
 }
 
-export function writeSnapshot(snapshots: SnapshotStore, tables: Tables, head: SnapshotHead): void {
-  const writer = snapshots.begin(head);
+export function writeSnapshot(
+  snapshots: SnapshotStore,
+  schema: Schema,
+  tables: Tables,
+  head: SnapshotHead,
+): void {
+  const writer = beginMarked(snapshots, head, markFor(schema.downgradeMark, tables));
   for (const rows of slicesOf(tables.rowsBeside([]), 1_000)) writer.add(rows);
   writer.finish();
 }

@@ -33,6 +33,8 @@ import {
   type SnapshotWriter,
 } from "./snapshot-store.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
+import { type DowngradeMark, markFor } from "../../../shared/node/tables/downgrade-mark.ts";
+import { beginMarked } from "./marked.ts";
 
 export interface SnapshotterOptions {
   /** The tables must match the log whenever `committed` or `take` is called. */
@@ -41,6 +43,7 @@ export interface SnapshotterOptions {
   readonly snapshots: SnapshotStore;
   /** Versions of the rows in the tables. */
   readonly versions: SchemaVersions;
+  readonly downgradeMark?: DowngradeMark | undefined;
   /** The node's vector clock; `now` is its wall clock. */
   readonly clock: () => VectorClock;
   readonly now: () => TimeMs;
@@ -187,7 +190,7 @@ export class Snapshotter {
     const position = log.last;
     try {
       const head = { position, clock: clock(), at: now(), versions, index: picture.index };
-      const writer = snapshots.begin(head);
+      const writer = beginMarked(snapshots, head, markFor(this.#options.downgradeMark, tables));
       this.#running = { position, writer, picture, logBytes: log.bytes, rows: 0, done, resolve, reject };
       this.#seenBytes = log.bytes;
       this.#goOn();

@@ -16,6 +16,7 @@ import type { z } from "zod";
 import { strictObject } from "zod";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Mutation, Row } from "./types.ts";
+import type { DowngradeMark } from "./downgrade-mark.ts";
 
 /** How a query reads the tables of its module. */
 export interface TableReader {
@@ -102,6 +103,8 @@ export interface Module {
   readonly closed?: string;
   /** @internal Only a built-in module may have them. */
   readonly deltas?: RowDeltas;
+  /** @internal Only one built-in module may have it. Its version must be that of `deltas`. */
+  readonly downgradeMark?: DowngradeMark;
   /** @internal Only a user's module has it. */
   readonly origin?: ModuleOrigin;
   /**

@@ -8,6 +8,7 @@
 import type { Schema } from "./schema.ts";
 import type { Tables } from "./tables.ts";
 import type { Committed, Mutation, Position, SchemaVersions } from "./types.ts";
+import { isSameRow } from "./downgrade-mark.ts";
 
 export class Replay {
   readonly tables: Tables;
@@ -76,6 +77,7 @@ export class Replay {
   }
 
   #put(written: Mutation, read: readonly Mutation[]): void {
+    if (isSameRow(written, this.#schema.downgradeMark?.row)) return;
     if (read.length !== 1 || read[0] !== written) this.counts.migrated += 1;
     for (const mutation of read) this.#load(this.#whole(mutation));
   }

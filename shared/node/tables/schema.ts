@@ -65,6 +65,7 @@ export class Schema {
   readonly versions: SchemaVersions;
   /** The versions of a log that has deltas (./deltas). */
   readonly versionsWithDeltas: SchemaVersions;
+  readonly downgradeMark: Module["downgradeMark"];
   /** By name. */
   readonly modules: ReadonlyMap<string, Module>;
   #of: SchemaVersions | null | undefined;
@@ -72,6 +73,7 @@ export class Schema {
 
   constructor(modules: readonly Module[]) {
     this.modules = checkModules(modules);
+    this.downgradeMark = modules.find((module) => module.downgradeMark !== undefined)?.downgradeMark;
     this.versions = Object.fromEntries(
       Array.from(this.modules.values(), ({ name, version }) => [name, version]),
     );

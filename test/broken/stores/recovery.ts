@@ -17,8 +17,8 @@ export const recoveryStores: readonly BrokenStore[] = [
     edits: [
       of(
         "settle",
-        "  writeSnapshot(snapshots, tables, {",
-        "  const opened = source.setAside(position);\n  writeSnapshot(snapshots, tables, {",
+        "  writeSnapshot(snapshots, schema, tables, {",
+        "  const opened = source.setAside(position);\n  writeSnapshot(snapshots, schema, tables, {",
       ),
       of("settle", "  const opened = source.setAside(position);\n  lines.push(", "  lines.push("),
     ],

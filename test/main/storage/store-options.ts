@@ -1,7 +1,7 @@
 /** What a node's store is opened with in tests, unless they say otherwise. */
 import { FaultyDisk } from "../../../main/storage/disk/faulty-disk.ts";
 import { RealDisk } from "../../../main/storage/disk/real-disk.ts";
-import type { NodeStore, NodeStoreOptions } from "../../../main/storage/node-store.ts";
+import type { Batch, NodeStore, NodeStoreOptions } from "../../../main/storage/node-store.ts";
 import { storageDefaults } from "../../../shared/contract/storage.ts";
 import { mutationOf, restoredFrom } from "../../../shared/kinds/store/replica/durable.ts";
 import type { DurableRecord, Restored } from "../../../shared/kinds/store/replica/types.ts";
@@ -36,4 +36,12 @@ export const transaction = (...records: DurableRecord[]): Transaction => ({
   clock: { [node]: 1 },
   at: 1_751_536_553_000,
   mutations: records.map(mutationOf),
+});
+
+/** A commit with one transaction for each record. */
+export const batchOf = (...records: DurableRecord[]): Batch => ({
+  transactions: records.map((record) => transaction(record)),
+  events: [],
+  operations: [],
+  clock: null,
 });

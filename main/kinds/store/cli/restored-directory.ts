@@ -34,6 +34,9 @@ import { NodeMeta } from "../../../storage/node-meta.ts";
 import type { SnapshotHead, SnapshotInfo } from "../../../storage/snapshots/snapshot-store.ts";
 import { openSnapshotFile, ownerIn, writeRows } from "../../../cli/storage/snapshot-file.ts";
 import { openStores } from "./stopped-node.ts";
+import { kv } from "../../../../shared/kinds/store/tables/modules/core.ts";
+import type { DowngradeMark } from "../../../../shared/node/tables/downgrade-mark.ts";
+import { beginMarked, missingMark } from "../../../storage/snapshots/marked.ts";
 
 /** How far each of the node's own numbers is raised. */
 const skipped = 1_000_000;
@@ -72,13 +75,14 @@ export function restore(options: RestoreOptions, formerOwner: LogOwner | null): 
     }
     const rows = restoredRows(source.rows(), owner.node === from.owner.node);
     const head = headFor(owner.node, from.head);
+    const mark = missingMark(kv.downgradeMark, head, source.rows());
     makeDirectory(dataDir);
     const lock = lockDirectory(dataDir);
     try {
       const foreign = quarantineForeignFolder(dataDir);
       const info = make(dataDir, (dir) => {
         writeClockFile(dir, owner.node, head.clock);
-        return write(dir, owner, head, rows);
+        return write(dir, owner, head, rows, mark);
       });
       return { owner, from, info, movedTo: swapContents(dataDir) ?? foreign };
     } finally {
@@ -191,7 +195,13 @@ function* restoredRows(rows: Iterable<Mutation>, isSameNode: boolean): Generator
 }
 
 /** Writes into the database, the usual place; a start with other kinds of store moves the data. */
-function write(dataDir: string, owner: LogOwner, head: SnapshotHead, rows: Iterable<Mutation>): SnapshotInfo {
+function write(
+  dataDir: string,
+  owner: LogOwner,
+  head: SnapshotHead,
+  rows: Iterable<Mutation>,
+  mark: DowngradeMark | undefined,
+): SnapshotInfo {
   return closing(openStores(dataDir, owner), (stores) => {
     const { database } = stores.sql;
     const clocks = new SqliteClockStore(database);
@@ -201,7 +211,7 @@ function write(dataDir: string, owner: LogOwner, head: SnapshotHead, rows: Itera
       writeKinds(new NodeMeta(database), { log: "sqlite", base: "sqlite" });
       clocks.save(owner.node, head.clock);
     });
-    return writeRows(stores.snapshots.begin(head), rows);
+    return writeRows(beginMarked(stores.snapshots, head, mark), rows);
   });
 }
 

@@ -9,7 +9,7 @@ import { NodeClient } from "../../../http/node-client.ts";
 import { loadModules } from "../modules.ts";
 import { isDirectoryInUse } from "../../../storage/directory-lock.ts";
 import { recover } from "../../../storage/recovery/recover.ts";
-import type { SnapshotInfo } from "../../../storage/snapshots/snapshot-store.ts";
+import type { SnapshotHead, SnapshotInfo } from "../../../storage/snapshots/snapshot-store.ts";
 import { print } from "../../../terminal/print.ts";
 import { typedPaths } from "../../../cli/arguments.ts";
 import { snapshotFileWriter, writeRows } from "../../../cli/storage/snapshot-file.ts";
@@ -17,6 +17,9 @@ import { sizeText } from "../../../cli/storage/report-lines.ts";
 import { openStopped, type StoppedNode } from "./stopped-node.ts";
 import { targetAt, TargetError } from "../../../cli/storage/target.ts";
 import { databasePath, removeDatabase } from "../../../storage/node-database.ts";
+import { kv } from "../../../../shared/kinds/store/tables/modules/core.ts";
+import { markFor } from "../../../../shared/node/tables/downgrade-mark.ts";
+import { beginMarked, missingMark } from "../../../storage/snapshots/marked.ts";
 
 interface SnapshotFlags extends CredentialFlags {
   readonly out?: string;
@@ -90,7 +93,8 @@ function taken({ owner, snapshots }: StoppedNode, recovered: ReturnType<typeof r
   const there = snapshots.list().find((info) => info.position === position);
   if (there !== undefined)
     return [`The newest snapshot is of the end of the log already: ${describe(there)}.`];
-  const writer = snapshots.begin({ position, clock, at: Date.now(), versions, index: tables.index });
+  const head = { position, clock, at: Date.now(), versions, index: tables.index };
+  const writer = beginMarked(snapshots, head, markFor(kv.downgradeMark, tables));
   return [`Snapshot of ${owner.node}: ${describe(writeRows(writer, tables.rowsBeside([])))}.`];
 }
 
@@ -100,8 +104,10 @@ const describe = ({ name, rows, bytes, position }: SnapshotInfo) =>
 function exported({ owner, snapshots }: StoppedNode, position: number, out: string): string {
   const snapshot = snapshots.open(position);
   const { clock, at, versions, index } = snapshot.info;
+  const mark = missingMark(kv.downgradeMark, snapshot.info, snapshot.rows());
+  const file = { begin: (head: SnapshotHead) => snapshotFileWriter(out, owner, head) };
   const { bytes } = writeRows(
-    snapshotFileWriter(out, owner, { position, clock, at, versions, index }),
+    beginMarked(file, { position, clock, at, versions, index }, mark),
     snapshot.rows(),
   );
   return `Written to ${out}, ${sizeText(bytes)}.`;

@@ -5,6 +5,7 @@ import { emptyClock } from "../../../../shared/clock/vector-clock.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
 import { kv } from "../../../../shared/kinds/store/tables/modules/core.ts";
 import { WholeRows } from "../../../../shared/node/tables/deltas.ts";
+import { withoutMark } from "../../../../shared/node/tables/downgrade-mark.ts";
 import type { Committed, Mutation, SchemaVersions } from "../../../../shared/node/tables/types.ts";
 import { problemOfKey, problemOfRow } from "../../../../shared/kinds/store/tables/rows.ts";
 import { closing } from "../../../files/with-file.ts";
@@ -124,7 +125,7 @@ export async function readLog(path: string): Promise<Committed[]> {
     const whole = new WholeRows(kv);
     return Array.from(scan.sound(), (each) => ({
       ...each,
-      mutations: each.mutations.map((mutation) => whole.next(mutation)),
+      mutations: withoutMark(kv.downgradeMark, each).mutations.map((mutation) => whole.next(mutation)),
     }));
   });
 }

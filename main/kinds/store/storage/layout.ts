@@ -8,6 +8,7 @@ import { builtInModules } from "../../../../shared/kinds/store/tables/modules.ts
 import { belongsToRaft } from "../../../../shared/kinds/store/tables/modules/strong.ts";
 import type { DataLayout, RefillRules } from "../../../storage/data-layout.ts";
 import { upgrader } from "./old/upgrade.ts";
+import { storeQuarantine } from "./quarantined.ts";
 
 /** `seeds`: addresses of nodes that can be asked for lost data, besides the members that the node knows. */
 export function storeLayout(
@@ -20,6 +21,7 @@ export function storeLayout(
     kind: "store",
     schema,
     refill: storeRefill(node, seeds),
+    quarantine: storeQuarantine,
     upgrade: upgrader(node, schema.versions),
   };
 }

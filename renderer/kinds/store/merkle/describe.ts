@@ -47,6 +47,8 @@ function describeContent({ kind, from, to, hashes: count, send }: ExchangeMessag
         ? `${from} has merged them and made them durable.`
         : `${from} has merged them, and sends back ${plural(keys, "key")} of which it knew more.`;
     case "DECLINE":
+      if (detailOf(send, "DECLINE").reason === "durability")
+        return `${from} declines: its log is less durable than that of ${to}.`;
       return `${from} declines: the two see different rings, so their trees cannot be compared yet.`;
     case "OFFER":
       return `${from} offers keys that it holds and ${to} owns.`;

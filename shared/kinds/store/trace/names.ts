@@ -196,7 +196,7 @@ export const storeMessages = {
   REPAIR: { ...exchangeStep, keys: texts },
   /** Answers REPAIR, with the states of which this side knew more. */
   REPAIRED: { ...exchangeStep, keys: texts },
-  /** Refuses a comparison, because the two nodes see different rings. */
+  /** Refuses a comparison or a cleanup: the two nodes see different rings, or the owner's log is less durable. */
   DECLINE: { ...exchangeStep, reason: oneOf("ring", "durability") },
   /**
    * Offers keys that the sender holds but does not own to an owner. They are sent with REPAIR if the owner lacks a

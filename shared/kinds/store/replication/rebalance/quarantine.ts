@@ -10,11 +10,14 @@
  * the node has entered a cluster and got its keys from the owners, the data is dropped. If there is no cluster any more
  * and the node bootstraps one, this data is all that is left, so it is taken back.
  *
- * Nothing is copied for that: one durable mark says up to which log entry the rows are quarantined, and later rows
+ * No row is moved for that: one durable mark says up to which log entry the rows are quarantined, and later rows
  * count. So no crash brings the data back, however much of it has already been dropped.
  *
  * Hints that the node kept for others are dropped at once: they are second copies, and late ones could also bring back
  * deleted keys.
+ *
+ * A real host copies keys and hints into `set-aside/` before it commits the mark. So the mark is recorded even when
+ * there are no keys.
  */
 import type { KeyState } from "../../../../clock/dotted.ts";
 import type { Key, TimeMs } from "../../../../ids.ts";
@@ -61,9 +64,9 @@ export class Quarantine {
     const taken = this.#store.takeAll(fx.now);
     for (const [key, state] of taken) this.#keys.set(key, state);
     this.#setDropping(false);
-    if (this.#keys.size === 0) return;
     this.#isMarked = true;
     fx.record({ kind: "quarantine", upTo: fx.logIndex });
+    if (this.#keys.size === 0) return this.#clear(fx);
     fx.rare.reached("what a node held was set aside");
     this.#trace(fx, "set aside");
   }

@@ -199,3 +199,23 @@ it("names the members that --wait left no time for, and DELETE ends the run that
   expect(await ask("DELETE")).toMatchObject(idle);
   expect(await keysAt(first)).toHaveLength(keys.length);
 });
+
+it("keeps the keys of an owner with --log memory, and says which copies it leaves and why", async () => {
+  const flags = [patient, ...oneCopy];
+  const first = await cluster.start("node-1", { flags });
+  await first.untilReady();
+  await Promise.all(keys.map((key) => first.put(key, key)));
+  const second = await join("node-2", first, { flags: [...flags, "--log=memory"] });
+  await clusterCommand(first, "status", "--wait=1m");
+  const [written, read] = keys.filter((key) => ownersAmong([first, second], key, 1).includes("node-1"));
+  await first.put(written!, "v", undefined, "?n=2&w=2");
+  await second.get(read!, "?n=2&r=2");
+  await expect.poll(() => keysAt(second)).toContain(read);
+  expect(await clusterCommand(first, "cleanup")).toMatchObject({
+    code: 1,
+    stdout: expect.stringMatching(
+      /\nnode-2 has cleaned up 1 key\. It keeps 1 key of other nodes, because .*\nnode-2 has no durable log/,
+    ),
+  });
+  expect(await keysAt(first)).toHaveLength(keys.length);
+});

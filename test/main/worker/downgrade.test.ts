@@ -1,0 +1,88 @@
+/** The programs of 0.6.0 and 0.8.0 on directories that have cleaned up, and on their snapshots. */
+import { cpSync, globSync } from "node:fs";
+import { join } from "node:path";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { openSnapshotFile } from "../../../main/cli/storage/snapshot-file.ts";
+import { closing } from "../../../main/files/with-file.ts";
+import { inProcess } from "../../command/in-process.ts";
+import { clusterCommand } from "../kinds/store/cli/cluster-command.ts";
+import { freePort, patient, TestCluster, type TestNode } from "./cluster.ts";
+import { releaseWithCleanup, releaseWithoutCleanup, unpackRelease } from "./old/release.ts";
+
+let cluster: TestCluster;
+let entries: Record<"0.6.0" | "0.8.0", string>;
+beforeEach(() => {
+  cluster = new TestCluster();
+  entries = {
+    "0.6.0": unpackRelease(cluster.root, releaseWithoutCleanup),
+    "0.8.0": unpackRelease(cluster.root, releaseWithCleanup),
+  };
+});
+afterEach(() => cluster.end());
+
+const keysAt = async (node: TestNode) => (await node.request("GET", "/api/v1/keys")).body["keys"];
+const run = (...args: string[]) => expect(inProcess(args)).toMatchObject({ status: 0 });
+
+function restored(file: string): string {
+  const dataDir = join(cluster.root, "restored");
+  run("validate", file);
+  run("restore", file, dataDir);
+  return dataDir;
+}
+
+describe.each(["sqlite", "file"])("with a log and snapshots of kind %s", (kind) => {
+  const flags = [patient, "--n=1", "--r=1", "--w=1", `--log=${kind}`, `--snapshots=${kind}`];
+
+  /** A node that has handed keys over and cleaned up, and the keys that it still has. Both nodes are killed. */
+  async function cleanedUp(old?: { entry: string }) {
+    const first = await cluster.start("node-1", { flags, ...old });
+    await first.untilReady();
+    await Promise.all(Array.from({ length: 20 }, (_, index) => first.put(`k${index}`, "v")));
+    const second = await cluster.start("node-2", {
+      flags: [...flags, `--seed-node=${first.address}`, "--existing-cluster"],
+    });
+    await second.untilReady();
+    await cluster.allAlive([first, second]);
+    expect((await clusterCommand(first, "cleanup")).stdout).toMatch(/^node-1 has cleaned up \d+ keys\./);
+    const keys = await keysAt(first);
+    expect(keys).not.toHaveLength(0);
+    if (old !== undefined) await first.request("POST", "/api/v1/snapshot");
+    await Promise.all([first, second].map((node) => node.signal("SIGKILL")));
+    return { first, keys };
+  }
+
+  /** The old programs run on a copy. */
+  async function expectMarked(dataDir: string, keys: unknown): Promise<void> {
+    const port = await freePort();
+    const copy = join(cluster.root, `copy-${cluster.started.length}`);
+    cpSync(dataDir, copy, { recursive: true });
+    const start = (entry: string) => cluster.spawn("node-1", port, { flags, entry }, copy).ready();
+    await expect(start(entries["0.6.0"])).rejects.toThrow("start it with the Lightcone that wrote them");
+    const node = await start(entries["0.8.0"]);
+    expect(await keysAt(node)).toEqual(keys);
+    await node.signal("SIGKILL");
+  }
+
+  it("0.6.0 refuses the log, a snapshot and a restored backup, and 0.8.0 opens them", async () => {
+    const { first, keys } = await cleanedUp();
+    await expectMarked(first.dataDir, keys);
+    const backup = join(cluster.root, "backup");
+    run("snapshot", first.dataDir, "--out", backup);
+    run("validate", first.dataDir);
+    await expectMarked(first.dataDir, keys);
+    await expectMarked(restored(backup), keys);
+  });
+
+  it("marks what 0.8.0 has cleaned up", async () => {
+    const { first, keys } = await cleanedUp({ entry: entries["0.8.0"] });
+    // A file of `snapshots/` is a backup as 0.8.0 writes it.
+    const [backup = join(cluster.root, "backup")] = globSync(join(first.dataDir, "snapshots/*.snapshot"));
+    if (kind === "sqlite") {
+      run("snapshot", first.dataDir, "--out", backup);
+      expect(closing(openSnapshotFile(backup), ({ head }) => head.head.versions["kv"])).toBe(2);
+    }
+    await expectMarked(restored(backup), keys);
+    await (await cluster.restart(first, { flags })).signal("SIGKILL");
+    await expectMarked(first.dataDir, keys);
+  });
+});
