@@ -24,7 +24,8 @@ export interface DataLayout {
 
 /** Rows that a node gives up, oldest first. They are copied before that (./quarantine-copy). */
 export interface Quarantined {
-  readonly id: string;
+  /** Null when the rows go at once, so that no start finds them. */
+  readonly id: string | null;
   readonly rows: readonly Mutation[];
 }
 

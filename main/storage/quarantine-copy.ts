@@ -60,7 +60,7 @@ export class QuarantineCopy {
       rmSync(folder, { recursive: true, force: true });
       throw error;
     }
-    this.#sql.transact(false, () => this.#meta.put("quarantine", id));
+    if (id !== null) this.#sql.transact(false, () => this.#meta.put("quarantine", id));
     report(
       `The node's old data is quarantined, because it may have keys that were deleted since. A copy of ${plural(rows.length, "row")} is in ${folder}: read it with "lightcone inspect".`,
     );

@@ -60,6 +60,13 @@ export const droppingStores: readonly BrokenStore[] = [
     breaks: "drops nothing without a copy",
   },
   {
+    name: "hints-dropped-without-copy",
+    rule: "The hints of a quarantine are copied, also when no key is",
+    edits: core("hinted-handoff", 'fx.record({ kind: "hints-outdated" })'),
+    foundBy: copy,
+    breaks: "while all keys stay",
+  },
+  {
     name: "found-quarantine-not-copied",
     rule: "A quarantine that a start finds gets its copy",
     edits: storage("quarantine-copy", "quarantine.foundIn(tables)", "null"),

@@ -7,6 +7,7 @@ import { readLog } from "../../../main/kinds/store/library/log.ts";
 import { NodeStore, type NodeStoreOptions } from "../../../main/storage/node-store.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import type { DurableRecord } from "../../../shared/kinds/store/replica/types.ts";
+import { internal, scene } from "../../shared/kinds/store/replication/hinted-handoff/keeper.ts";
 import { entry } from "./entries.ts";
 import { batchOf, restoredOf, storeOptions } from "./store-options.ts";
 
@@ -57,6 +58,16 @@ describe.each(["sqlite", "file"] as const)("with a log of kind %s", (log) => {
     rmSync(join(dir, "set-aside"), { recursive: true });
     store.commit(batchOf(put(4, "a")));
     store.close();
+  });
+
+  it("has the hints that are dropped while all keys stay", async () => {
+    const { dir, store } = filled();
+    const made = scene();
+    made.keeper.keep(made.fx, hint.target, asKey("late"), entry(8, "late").state, internal);
+    made.keeper.dropAll(made.fx);
+    store.commit(batchOf(...made.fx.records));
+    store.close();
+    expect(await copiesIn(dir)).toEqual([["node-2 h v9", "node-2 late v8"]]);
   });
 
   it("survives a power cut", async () => {

@@ -5,8 +5,10 @@ import type { Mutation } from "../../../../shared/node/tables/types.ts";
 import type { QuarantineRules } from "../../../storage/data-layout.ts";
 
 const mark = mutationOf({ kind: "quarantine", upTo: null });
+const outdatedHints = mutationOf({ kind: "hints-outdated" });
 
-const begins = (mutation: Mutation): boolean => isSameRow(mutation, mark) && mutation.row !== undefined;
+const isMark = (mutation: Mutation): boolean => isSameRow(mutation, mark) && mutation.row !== undefined;
+const begins = (mutation: Mutation): boolean => isMark(mutation) || isSameRow(mutation, outdatedHints);
 
 const isKeyOrHint = ({ module, table, row }: Mutation): boolean =>
   module === "kv" && (table === "keys" || table === "hints") && row !== undefined;
@@ -18,7 +20,9 @@ export const storeQuarantine: QuarantineRules = {
     const at = changes.findLastIndex(begins);
     const uncommitted = changes.slice(0, at).filter(isKeyOrHint);
     const rows = [...tables.rows("kv", "keys"), ...tables.rows("kv", "hints"), ...uncommitted];
-    return { id: JSON.stringify(changes[at]!.row), rows };
+    const upTo = changes.findLast(isMark)?.row;
+    if (upTo === undefined) return { id: null, rows: rows.filter(({ table }) => table === "hints") };
+    return { id: JSON.stringify(upTo), rows };
   },
   foundIn(tables) {
     const upTo = tables.row(mark.module, mark.table, mark.key);

@@ -34,6 +34,8 @@ export function mutationOf(record: DurableRecord): Mutation {
       return { module: "kv", table: "hints", key: hintName(record.hint), row: asRow(record.hint) };
     case "hint-done":
       return { module: "kv", table: "hints", key: hintName(record), row: undefined };
+    case "hints-outdated":
+      return { module: "node", table: "self", key: "outdated-hints", row: undefined };
     case "incarnation":
       return self("incarnation", record.incarnation);
     case "members":

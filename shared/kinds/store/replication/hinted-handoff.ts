@@ -157,6 +157,7 @@ export class HintedHandoff implements ReplicationPart {
 
   /** Drops all hints, because they may be out of date. */
   dropAll(fx: ReplicationEffects): void {
+    if (this.#queues.size > 0) fx.record({ kind: "hints-outdated" });
     for (const [target, queue] of this.#queues) {
       const keys = [...queue.hints.keys()];
       for (const key of keys) this.#remove(fx, target, queue, key);

@@ -191,6 +191,8 @@ export type ReplicationRecord =
   | { readonly kind: "missed"; readonly state: MissedState }
   /** This node has announced that its data is lost. */
   | { readonly kind: "rebuild-begun" }
+  /** This step drops hints that were not delivered, for a quarantine. It changes no row: the host keeps a copy. */
+  | { readonly kind: "hints-outdated" }
   /** The key and its log entries are removed from this node, because every member has agreed. */
   | { readonly kind: "dropped"; readonly key: Key };
 

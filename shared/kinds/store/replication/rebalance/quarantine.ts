@@ -14,10 +14,7 @@
  * count. So no crash brings the data back, however much of it has already been dropped.
  *
  * Hints that the node kept for others are dropped at once: they are second copies, and late ones could also bring back
- * deleted keys.
- *
- * A real host copies keys and hints into `set-aside/` before it commits the mark. So the mark is recorded even when
- * there are no keys.
+ * deleted keys. A real host first copies keys and hints into `set-aside/`.
  */
 import type { KeyState } from "../../../../clock/dotted.ts";
 import type { Key, TimeMs } from "../../../../ids.ts";
@@ -64,9 +61,9 @@ export class Quarantine {
     const taken = this.#store.takeAll(fx.now);
     for (const [key, state] of taken) this.#keys.set(key, state);
     this.#setDropping(false);
+    if (this.#keys.size === 0) return;
     this.#isMarked = true;
     fx.record({ kind: "quarantine", upTo: fx.logIndex });
-    if (this.#keys.size === 0) return this.#clear(fx);
     fx.rare.reached("what a node held was set aside");
     this.#trace(fx, "set aside");
   }

@@ -214,7 +214,8 @@ function stored(disk: Restored, records: readonly Saved[], clock: VectorClock): 
       for (const [key, state] of aside ?? []) keys.set(key, state);
       aside = null;
     } else if (record.kind === "rebuild-begun") rebuild = false;
-    else for (const row of record.mutations) rows.set(rowName(row), row);
+    else if (record.kind !== "hints-outdated")
+      for (const row of record.mutations) rows.set(rowName(row), row);
   }
   return {
     clock,

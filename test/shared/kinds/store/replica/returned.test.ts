@@ -7,7 +7,6 @@ import type {
   OperationOutcome,
   OperationResult,
 } from "../../../../../shared/kinds/store/replication/types.ts";
-import type { Mutation } from "../../../../../shared/node/tables/types.ts";
 import { sweepOver } from "../../../../sweep.ts";
 import { Cluster } from "./cluster.ts";
 
@@ -91,30 +90,6 @@ describe("what was deleted while a node was out of the cluster", () => {
     cluster.settle(4);
     cluster.run(30_000);
     expectGone(cluster, names);
-  });
-
-  it("tells the host of a quarantine without keys, so that it copies the hints", () => {
-    const { cluster, names } = withOldCopy();
-    cluster.kill("node-4");
-    for (const node of others) cluster.evict(node, "node-4");
-    cluster.settle(3);
-    forget(cluster, names);
-    const machine = cluster.machines.get(asNodeId("node-4"))!;
-    machine.disk = { ...machine.disk, keys: [] };
-    cluster.start("node-4", ["node-1"]);
-    const replica = cluster.replica("node-4");
-    const step = replica.step.bind(replica);
-    const saved: Mutation[] = [];
-    replica.step = (input, now) => {
-      const output = step(input, now);
-      saved.push(...output.mutations);
-      return output;
-    };
-    cluster.settle(4);
-    expect(saved.filter(({ key }) => key === "aside").map(({ row }) => typeof row)).toEqual([
-      "number",
-      "undefined",
-    ]);
   });
 
   it("does not return with a late hint that the node kept", () => {
