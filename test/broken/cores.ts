@@ -6,6 +6,7 @@
  * would mend what the broken rule spoils.
  */
 import { cleanupCores } from "./cores/cleanup.ts";
+import { joinCores } from "./cores/joins.ts";
 import { lastingCores } from "./cores/lasting.ts";
 import { memberCores } from "./cores/members.ts";
 import { raftCores } from "./cores/raft.ts";
@@ -20,6 +21,7 @@ export const brokenCores: readonly BrokenCore[] = [
   ...treeCores,
   ...replicaCores,
   ...memberCores,
+  ...joinCores,
   ...lastingCores,
   ...cleanupCores,
   ...raftCores,

@@ -106,7 +106,7 @@ export class Parts {
     });
     this.topology = new Topology(node);
     this.records = new Records(restored.topology);
-    this.placements = new Placements(this.records, config.virtualNodes);
+    this.placements = new Placements(this.records, config.virtualNodes, replication);
     const view = new LiveView(node, this);
     this.view = view;
     const common = { node, config: replication, view, store: this.store };

@@ -109,6 +109,10 @@ export class LiveView implements ClusterView {
     this.#parts.rebalancer.behind(from);
   }
 
+  contradicts(owners: readonly NodeId[], asked: readonly NodeId[]): boolean {
+    return this.#parts.rebalancer.contradicts(owners, asked);
+  }
+
   isWithoutCluster(): boolean {
     return this.#parts.rebalancer.isWithoutCluster;
   }

@@ -73,7 +73,7 @@ export class Copies {
 
   /**
    * True when the sender uses a placement that is not newer but has other owners, or lacks new owners. It then gets the
-   * answer "stale".
+   * answer "stale". So does a read whose epoch is higher only because of changes of other nodes.
    */
   #isStale(
     fx: ReplicationEffects,
@@ -86,7 +86,7 @@ export class Copies {
     const mine = view.placement(key, n);
     if (epoch > mine.epoch) {
       view.behind?.(epoch, from);
-      return false;
+      if (kind !== "READ" || view.contradicts?.(mine.owners, replicas) !== true) return false;
     }
     const isSame =
       mine.owners.length === replicas.length && replicas.every((node) => mine.owners.includes(node));

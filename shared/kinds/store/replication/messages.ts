@@ -114,7 +114,7 @@ export type TopologyMessage =
       Groups)
   /**
    * The records of epoch `of` are durable on the sender's disk. `disks`: disks of the receiver, if it does not know
-   * them all.
+   * them all. `of` is 0 when the sender does not accept a step of a join (rebalance/abandoned-joins).
    */
   | ({
       readonly kind: "TOPOLOGY_ACK";

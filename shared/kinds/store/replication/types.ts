@@ -251,6 +251,8 @@ export interface ClusterView {
   placement(key: Key, n: number): Placement;
   /** `from` has mentioned an epoch that this node does not have yet, so this node must ask for it. */
   behind?(epoch: number, from: NodeId): void;
+  /** True when the nodes that a read has `asked` are not just one step ahead of this node's `owners` of the key. */
+  contradicts?(owners: readonly NodeId[], asked: readonly NodeId[]): boolean;
   /** Undefined for an unknown node. */
   status(node: NodeId): Member["status"] | undefined;
   /** Reachable nodes that are joining and do not count yet. */

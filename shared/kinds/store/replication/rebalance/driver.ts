@@ -16,6 +16,7 @@ import { initialProgress, isAhead, type Move, type MoveProgress, phaseAfter } fr
 import {
   canRefill,
   hasData,
+  isAbandoning,
   isCollecting,
   isCounted,
   isReturning,
@@ -99,7 +100,8 @@ export class MoveDriver {
   tick(fx: ReplicationEffects): void {
     const { records, node } = this.#options;
     this.#now = fx.now;
-    for (const record of records.unfinished) if (record.by === node) this.#drive(fx, record);
+    for (const record of records.unfinished)
+      if (record.by === node && !isAbandoning(record)) this.#drive(fx, record);
     for (const [about, move] of this.#moves) {
       if (records.get(about) !== move.record) this.#end(fx, move);
     }

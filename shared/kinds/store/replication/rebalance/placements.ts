@@ -25,10 +25,11 @@
  * A node that returns while it is being evicted keeps its place. But the node that carries out its leave may already
  * have all reports, and go on before it hears of the return. So writes need both O and P until the node is rebuilt.
  *
+ * A join that is given up goes back from O and P to O. ./abandoned-joins explains when that is safe.
+ *
  * Not covered: requests with R + W ≤ N; two moves that begin so closely together that neither node has heard of the
  * other when it enters (see ./driver); a leave that ends after the whole rebuild of the returned node, because the node
- * that carries it out heard nothing meanwhile; the loss of more nodes than a quorum may miss; a join that one side of
- * a partition gives up (./rebalancer) while the node enters on the other.
+ * that carries it out heard nothing meanwhile; the loss of more nodes than a quorum may miss.
  *
  * Source: Ongaro, Ousterhout 2014, "In Search of an Understandable Consensus Algorithm", §6 (joint majorities);
  * Cassandra's pending ranges (CASSANDRA-833), which count the same way.
@@ -36,7 +37,7 @@
 import { none } from "../../../../lists.ts";
 import type { Key, NodeId } from "../../../../ids.ts";
 import { Ring } from "../../ring/ring.ts";
-import type { Placement } from "../types.ts";
+import type { Placement, Quorum } from "../types.ts";
 import { isCounted, isMoving, isEvicted, mayLeave, type Records, type TopologyRecord } from "./records.ts";
 
 /** Number of keys whose placements are cached, for each number of replicas. */
@@ -52,6 +53,8 @@ export interface Rings {
 export class Placements {
   readonly #records: Records;
   readonly #virtualNodes: number;
+  /** True when one answer is a read quorum that must be fresh. An entering node may not know that it was given up. */
+  readonly #skipsEntering: boolean;
   #revision = -1;
   #ring!: Ring;
   #everybody!: Ring;
@@ -68,7 +71,8 @@ export class Placements {
    */
   #stable = new Map<readonly NodeId[], Placement>();
 
-  constructor(records: Records, virtualNodes: number) {
+  constructor(records: Records, virtualNodes: number, quorum?: Quorum) {
+    this.#skipsEntering = quorum?.r === 1 && quorum.w === quorum.n;
     this.#records = records;
     this.#virtualNodes = virtualNodes;
     this.#refresh();
@@ -150,7 +154,8 @@ export class Placements {
     this.#others = moving.map((record) => toggled(this.#ring, record));
     // An evicted node is gone, or was not refilled before it left.
     const lost = all.filter((record) => record.phase === "rebuilding" || isEvicted(record));
-    this.#rebuilding = new Set(lost.map(({ node }) => node));
+    const unsure = this.#skipsEntering ? all.filter(({ phase }) => phase === "entering") : [];
+    this.#rebuilding = new Set([...lost, ...unsure].map(({ node }) => node));
   }
 }
 

@@ -1,7 +1,7 @@
 /** The progress of a move, for the nodes that carry it out and for people. */
 import type { NodeId, TimeMs } from "../../../../ids.ts";
 import type { Rings } from "./placements.ts";
-import { isUnfinished, type Phase, type TopologyRecord } from "./records.ts";
+import { isAbandoning, isUnfinished, type Phase, type TopologyRecord } from "./records.ts";
 import { transitions } from "./transitions.ts";
 
 /** The detail of the event "move" (shared/kinds/store/trace/names). */
@@ -63,10 +63,10 @@ export function phaseAfter(phase: Phase): Phase {
 
 /**
  * True when `other` goes before `record`: it counts already, or comes first by name. A rebuilt node has no order,
- * because it does not change the ring.
+ * because it does not change the ring. Neither does a join that is being given up.
  */
 export function isAhead(other: TopologyRecord, record: TopologyRecord): boolean {
-  if (other.node === record.node || !isUnfinished(other)) return false;
+  if (other.node === record.node || !isUnfinished(other) || isAbandoning(other)) return false;
   if (other.phase === "rebuilding" || record.phase === "rebuilding") return false;
   if (other.phase === "entering" || other.phase === "exiting") return true;
   return other.node < record.node;

@@ -11,6 +11,7 @@
  * tell each other in ./topology-broadcast.
  *
  * - If a node was evicted by an operator, or disappeared without leaving, another node carries out its move.
+ * - The join of a node that seems dead is given up by a vote (./abandoned-joins).
  * - A node that lost data keeps its place and is refilled (./lost-data). The first nodes have nobody to let them in
  *   (./bootstrap). All changes of a phase are listed in ./transitions.
  * - Moves wait for each other. Before a move changes the counting ring, it waits for each reachable move that is ahead
@@ -29,6 +30,7 @@ import type { ReplicationMessage, TopologyMessage } from "../messages.ts";
 import type { ReplicationPart } from "../part.ts";
 import { isReachable } from "../reach.ts";
 import { internal } from "../../../../node/outbox.ts";
+import { AbandonedJoins, isVeto } from "./abandoned-joins.ts";
 import { Bootstrap } from "./bootstrap.ts";
 import { MoveDriver, type MoveDriverOptions } from "./driver.ts";
 import { disksUnknownToSender, LostData } from "./lost-data.ts";
@@ -36,6 +38,7 @@ import type { RebalanceOptions } from "./options.ts";
 import type { TopologyView } from "./progress.ts";
 import {
   hasData,
+  isAbandoning,
   isCounted,
   isReturning,
   isEvicted,
@@ -57,6 +60,7 @@ export class Rebalancer implements ReplicationPart {
   readonly #reports: HandoverReports;
   readonly #bootstrap: Bootstrap;
   readonly #lostData: LostData;
+  readonly #abandoned: AbandonedJoins;
   /** Nodes that are gone and whose move no node carries out, with the time at which another node takes over. */
   readonly #orphans = new Map<NodeId, TimeMs>();
   /** The records and members among which orphans were last looked for. */
@@ -72,6 +76,7 @@ export class Rebalancer implements ReplicationPart {
     const transition = this.#transition;
     this.#bootstrap = new Bootstrap({ ...options, broadcast, transition });
     this.#lostData = new LostData({ ...options, transition, isLeaving: () => this.#isLeaving });
+    this.#abandoned = new AbandonedJoins({ ...options, broadcast, transition, isFirst: () => this.#isFirst });
     const raise: MoveDriverOptions["raise"] = (fx, phase, node) =>
       transition(fx, phase, "owners agreed", { node });
     this.#driver = new MoveDriver({
@@ -112,9 +117,10 @@ export class Rebalancer implements ReplicationPart {
     const { node, view } = this.#options;
     const move = this.#driver.progress.find(({ about, kind }) => about === node && kind !== "leave");
     const absent = move?.waitingFor.filter((other) => !isReachable(view, node, other)) ?? [];
-    if (absent.length === 0) return this.#bootstrap.waitsFor;
+    const others = [...this.#bootstrap.waitsFor, ...this.#abandoned.waitsFor];
+    if (absent.length === 0) return others;
     return [
-      ...this.#bootstrap.waitsFor,
+      ...others,
       `${node} cannot finish its ${move!.kind} without ${listed(absent)}. Start each missing node, or take it out with POST /gossip/leave if it is gone for good.`,
     ];
   }
@@ -148,7 +154,13 @@ export class Rebalancer implements ReplicationPart {
     const phase = this.#own?.phase;
     if (phase === undefined || phase === "joining" || phase === "rebuilding" || phase === "left")
       return false;
+    if (isAbandoning(this.#own!)) return false;
     return records.all.length > 1 || epoch <= records.epoch;
+  }
+
+  /** True when a read that has `asked` other nodes than `owners` must be refused, although its epoch is higher. */
+  contradicts(owners: readonly NodeId[], asked: readonly NodeId[]): boolean {
+    return this.#abandoned.contradicts(owners, asked);
   }
 
   /** Called in the first step of a life. */
@@ -198,6 +210,8 @@ export class Rebalancer implements ReplicationPart {
     // A node that is cut off would raise its record with each stop and start, until it is above the one that says that
     // it was evicted. It would then count again with its old data.
     if (isCounted(own) && !this.#hasExchanged) return;
+    // The others may have given its join up. A leave and a restart would outrank that, so the join must end first.
+    if (own.phase === "entering") return;
     if (!isCounted(own)) this.#transition(fx, "left", "leave");
     else if (!hasData(own)) this.#transition(fx, "leaving", "leave", { by: this.#successors()[0] });
     else if (own.phase !== "leaving") this.#transition(fx, "leaving", "leave");
@@ -229,7 +243,7 @@ export class Rebalancer implements ReplicationPart {
           from,
           {
             kind: "TOPOLOGY_ACK",
-            of: epoch,
+            of: this.#abandoned.objectsTo(message.records) ? 0 : epoch,
             epoch: records.epoch,
             ...this.#options.missed.wireFields,
             ...(records.unfinished.length > 0 && { handedOver: this.#options.handover.sent }),
@@ -270,6 +284,7 @@ export class Rebalancer implements ReplicationPart {
     for (let before = -1; before !== records.revision;) {
       before = records.revision;
       if (!this.#isLeaving) this.#bootstrap.advance(fx);
+      this.#abandoned.tick(fx);
       this.#driver.tick(fx);
     }
     this.#broadcast.tick(fx);
@@ -310,15 +325,18 @@ export class Rebalancer implements ReplicationPart {
     const isOwn = node === self;
     const holds = "holds" in fields || !isOwn ? fields.holds : this.#announcedData(phase);
     const disks = fields.disks ?? (isOwn && known?.disks === undefined ? [disk] : undefined);
+    // The version after a proposal is kept for its result, which may be under way.
+    const step = known !== undefined && isAbandoning(known) && phase === "joining" ? 2 : 1;
     records.learn({
       node,
       address: isOwn ? address : known!.address,
       phase,
-      version: (known?.version ?? 0) + 1,
+      version: (known?.version ?? 0) + step,
       by,
       ...(holds && { holds }),
       ...(disks && { disks }),
       ...(known !== undefined && mayLeave(known) && { wasLeaving: true }),
+      ...(reason === "join abandoned" && { wasJoining: true }),
     });
     this.#changed(fx);
     if (isOwn && isRefilled(this.#own!)) this.#refilled(fx);
@@ -358,12 +376,14 @@ export class Rebalancer implements ReplicationPart {
   #learn(fx: ReplicationEffects, received: readonly TopologyRecord[], notes: unknown): void {
     const { records, missed } = this.#options;
     missed.learn(fx, notes);
-    const before = this.#own!;
+    this.#abandoned.veto(fx, received);
+    let before = this.#own!;
     const ownDisks = recordIn(received, before.node)?.disks;
     const { isWithoutCluster } = this;
     const known = records.all;
     const news = (Array.isArray(received) ? received : []).filter((record) => records.learn(record));
     if (news.length > 0) this.#changed(fx);
+    if (isVeto(before, this.#own!)) before = this.#own!;
     if (this.#own !== before) return this.#lostData.onNewerRecord(fx);
     const isComing = before.phase === "joining" || isReturning(before);
     if (missed.isOutdated && isComing && !this.#isLeaving) return this.#lostData.rejoin(fx);
@@ -392,11 +412,11 @@ export class Rebalancer implements ReplicationPart {
     for (const record of records.all) {
       const { node: about, by, phase } = record;
       const status = view.status(about);
-      // A joining or exiting node that died blocks writes, because they also need a quorum that includes it. No read
-      // depends on it, and if it comes back, it joins again.
+      // A joining or exiting node that died blocks writes, because they also need a quorum that includes it. If it
+      // comes back, it joins again.
       const isLost = status === "dead" && !isCounted(record);
       const isGone = phase !== "left" && about !== node && (status === "left" || isLost || isEvicted(record));
-      const isCaredFor = isGone && by !== about && isReachable(view, node, by);
+      const isCaredFor = isAbandoning(record) || (isGone && by !== about && isReachable(view, node, by));
       if (!isGone || isCaredFor) {
         if (this.#orphans.size > 0) this.#orphans.delete(about);
         continue;
@@ -413,7 +433,8 @@ export class Rebalancer implements ReplicationPart {
 
   #adopt(fx: ReplicationEffects, record: TopologyRecord): void {
     if (record.phase === "left") return;
-    const phase = record.phase === "exiting" ? "exiting" : isCounted(record) ? "leaving" : "left";
+    if (record.phase === "joining") return this.#abandoned.propose(fx, record.node);
+    const phase = record.phase === "exiting" ? "exiting" : "leaving";
     this.#transition(fx, phase, "evicted", { node: record.node });
   }
 }

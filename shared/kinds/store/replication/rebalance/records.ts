@@ -48,6 +48,11 @@ export interface TopologyRecord {
    * have heard of the return, and may still end it. Nodes of an older version leave this out.
    */
   readonly wasLeaving?: true;
+  /**
+   * For a node that is exiting: this is a proposal to give up its join (./abandoned-joins). Nodes of an older version
+   * leave this out.
+   */
+  readonly wasJoining?: true;
 }
 
 const addressCharactersMax = 300;
@@ -81,6 +86,9 @@ export const isEvicted = ({ node, by, phase }: TopologyRecord) =>
 export const canRefill = (record: TopologyRecord) => hasData(record) && !isEvicted(record);
 /** True when a leave of the node may still end, so that its successors must get every write. */
 export const mayLeave = ({ phase, wasLeaving }: TopologyRecord) => phase === "leaving" || wasLeaving === true;
+/** True while the other nodes vote on giving up the node's join. */
+export const isAbandoning = ({ phase, wasJoining }: TopologyRecord): boolean =>
+  phase === "exiting" && wasJoining === true;
 export const isUnfinished = (record: TopologyRecord) => isMoving(record) || record.phase === "rebuilding";
 
 const listOf = (received: unknown): readonly TopologyRecord[] => (Array.isArray(received) ? received : []);
@@ -188,6 +196,7 @@ export class Records {
       ...(holds && { holds }),
       ...(disks.length > 0 && { disks }),
       ...(phase === "rebuilding" && mayLeave(record) && { wasLeaving: true }),
+      ...(isAbandoning(record) && { wasJoining: true }),
     });
     this.#epoch += version - (known?.version ?? 0);
     this.#list = null;

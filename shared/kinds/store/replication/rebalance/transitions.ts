@@ -20,7 +20,7 @@ const toRebuilding: Edges = {
   leaving: "rebuilding",
 };
 const toJoining: Edges = { joining: "joining", exiting: "joining", left: "joining" };
-const toLeaving: Edges = { entering: "leaving", serving: "leaving", rebuilding: "leaving" };
+const toLeaving: Edges = { serving: "leaving", rebuilding: "leaving" };
 
 /** For each reason, the phases in which it can apply, and the phase that follows. */
 export const transitions = {
@@ -41,7 +41,9 @@ export const transitions = {
   rejoin: { ...toJoining, rebuilding: "joining" },
   "lost data": { ...toRebuilding, ...toJoining },
   leave: { ...toLeaving, joining: "left", exiting: "left", left: "left" },
-  evicted: { ...toLeaving, leaving: "leaving", exiting: "exiting", joining: "left" },
+  evicted: { ...toLeaving, entering: "leaving", leaving: "leaving", exiting: "exiting", joining: "left" },
+  "join abandoned": { joining: "exiting" },
+  "join upheld": { joining: "joining", entering: "entering" },
 } as const satisfies Record<string, Edges>;
 
 export type Reason = keyof typeof transitions;
