@@ -187,7 +187,7 @@ export function ring({ node, options, replica }: Subject, key: string | null) {
 
 /** The part of every node in the ring, as this node knows it, and the moves that it carries out itself. */
 export function topology({ node, replica }: Subject) {
-  const { epoch, nodes, moves, losses } = replica.topology;
+  const { epoch, nodes, moves, losses, blockedJoins } = replica.topology;
   return {
     node_id: node,
     epoch,
@@ -202,6 +202,7 @@ export function topology({ node, replica }: Subject) {
       ...(keys === undefined ? {} : { keys_received: keys }),
       waiting_for: waitingFor,
     })),
+    ...(blockedJoins.length > 0 && { blocked_joins: blockedJoins }),
     ...(losses.length > 0 && { may_be_lost: losses.map((gone) => ({ held_only_by: gone })) }),
   };
 }

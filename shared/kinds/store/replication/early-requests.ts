@@ -33,10 +33,11 @@ export class EarlyRequests {
   waitedFor({
     request: { op },
     quorum,
-    placement: { owners, rebuilding = none },
+    placement: { owners, rebuilding = none, entering },
   }: OperationStart): readonly NodeId[] {
     // A node that is being refilled takes writes but answers no reads.
-    const absent = op === "get" ? rebuilding : none;
+    const unread = entering === undefined ? rebuilding : [...rebuilding, ...entering];
+    const absent = op === "get" ? unread : none;
     const needed = op === "get" ? quorum.r : quorum.w;
     const missing = needed - (owners.length - absent.length);
     if (missing <= 0) return none;

@@ -181,7 +181,8 @@ export class ReadPath {
    * A node that lost its data takes writes while it is refilled. But it must not answer reads, because it would call
    * its missing keys absent.
    */
-  #canAnswer({ rebuilding }: Placement, owner: NodeId): boolean {
+  #canAnswer({ rebuilding, entering }: Placement, owner: NodeId): boolean {
+    if (entering?.includes(owner)) return false;
     return isReachable(this.#options.view, this.#options.node, owner) && !rebuilding?.includes(owner);
   }
 

@@ -238,6 +238,8 @@ export interface Placement {
    * none.
    */
   readonly rebuilding?: readonly NodeId[];
+  /** Owners that reads do not ask until they serve. Only with R = 1 and W = N; see rebalance/abandoned-joins. */
+  readonly entering?: readonly NodeId[];
   /**
    * The epoch of the topology from which this was calculated. It only grows, and is 0 until the ring changes for the
    * first time.

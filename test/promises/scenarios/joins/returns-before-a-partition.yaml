@@ -11,5 +11,8 @@ steps:
   - { after: 2s, do: { restart: node-1 } }
   - { after: 4s, do: { put: { node: node-5, key: k6, value: new } } }
   - { after: 300ms, do: { get: { node: node-4, key: k6 } } }
+  - do: { heal: all }
+  - { after: 8s, do: { put: { node: node-5, key: k6, value: newer } } }
+  - do: { get: { node: node-4, key: k6 } }
 expect:
   - fresh-reads: true

@@ -20,6 +20,8 @@ steps:
   - { after: 15s, do: { fill: { node: A, keys: 20 } } }
   - do: { restart: J }
   - { after: 1s, do: { get-all: { node: J, keys: 5 } } }
+  - do: { heal: all }
+  - { after: 8s, do: { get-all: { node: J, keys: 5 } } }
 expect:
   - fresh-reads: true
   - operations: { f: put, outcome: ok, at-least: 20 }

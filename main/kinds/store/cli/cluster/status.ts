@@ -1,4 +1,5 @@
 /** `lightcone cluster status`: the cluster as one node sees it, and what each member says about its readiness and memory. */
+import { describeBlockedJoin } from "../../../../../shared/kinds/store/replication/rebalance/progress.ts";
 import { parseJson } from "../../../../../shared/text/json.ts";
 import { listed } from "../../../../../shared/text/listed.ts";
 import { plural } from "../../../../../shared/text/phrases.ts";
@@ -61,6 +62,7 @@ async function look(client: NodeClient) {
   const reachesOthers = members.some(({ node_id, ready }) => node_id !== ring.node_id && ready !== null);
   const problems = [
     ...members.flatMap((member) => problemsOf(member, reachesOthers)),
+    ...(ring.blocked_joins ?? []).map(describeBlockedJoin),
     ...unmetQuorums(members.length, quorum),
     ...groups
       .filter(({ leader }) => leader === null)

@@ -38,10 +38,10 @@
  * it. They have no veto and give joins up without a vote, so the guarantee begins when the last of them is upgraded.
  */
 import type { NodeId } from "../../../../ids.ts";
-import { listed } from "../../../../text/listed.ts";
 import type { ReplicationEffects } from "../effects.ts";
 import { isReachable } from "../reach.ts";
 import type { RebalanceOptions } from "./options.ts";
+import type { BlockedJoin } from "./progress.ts";
 import { isAbandoning, isCounted, isEvicted, recordIn, type TopologyRecord } from "./records.ts";
 import type { TopologyBroadcast } from "./topology-broadcast.ts";
 import type { Transition } from "./transitions.ts";
@@ -66,13 +66,11 @@ export class AbandonedJoins {
     this.#options = options;
   }
 
-  /** One sentence for each proposal that a silent voter holds up. */
-  get waitsFor(): readonly string[] {
+  get blocked(): readonly BlockedJoin[] {
     const { records, view, node } = this.#options;
     return records.unfinished.filter(isAbandoning).flatMap(({ node: joiner }) => {
       const silent = this.#otherVoters.filter((voter) => !isReachable(view, node, voter));
-      if (silent.length === 0) return [];
-      return `The join of ${joiner} cannot be given up without ${listed(silent)}, which may have let it enter. Writes of the keys that ${joiner} would own may fail until then. Start each missing node, or take it out with POST /gossip/leave if it is gone for good.`;
+      return silent.length === 0 ? [] : { joiner, silent };
     });
   }
 

@@ -128,12 +128,16 @@ export class Placements {
     const pending =
       others.length === 0 ? none : [...new Set(others.flat())].filter((node) => !owners.includes(node));
     const rebuilding = owners.filter((owner) => this.#rebuilding.has(owner));
+    const entering = this.#skipsEntering
+      ? owners.filter((owner) => this.#records.get(owner)!.phase === "entering")
+      : none;
     return {
       owners,
       pending: pending.length > 0 ? pending : none,
       epoch,
       ...(others.length > 0 ? { others } : {}),
       ...(rebuilding.length > 0 ? { rebuilding } : {}),
+      ...(entering.length > 0 ? { entering } : {}),
     };
   }
 
@@ -154,8 +158,7 @@ export class Placements {
     this.#others = moving.map((record) => toggled(this.#ring, record));
     // An evicted node is gone, or was not refilled before it left.
     const lost = all.filter((record) => record.phase === "rebuilding" || isEvicted(record));
-    const unsure = this.#skipsEntering ? all.filter(({ phase }) => phase === "entering") : [];
-    this.#rebuilding = new Set([...lost, ...unsure].map(({ node }) => node));
+    this.#rebuilding = new Set(lost.map(({ node }) => node));
   }
 }
 

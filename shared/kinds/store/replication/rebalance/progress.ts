@@ -1,5 +1,6 @@
 /** The progress of a move, for the nodes that carry it out and for people. */
 import type { NodeId, TimeMs } from "../../../../ids.ts";
+import { listed } from "../../../../text/listed.ts";
 import type { Rings } from "./placements.ts";
 import { isAbandoning, isUnfinished, type Phase, type TopologyRecord } from "./records.ts";
 import { transitions } from "./transitions.ts";
@@ -35,11 +36,21 @@ export interface Move {
   endedAt: number | null;
 }
 
+/** A join that cannot be given up, because these voters are silent (./abandoned-joins). */
+export interface BlockedJoin {
+  readonly joiner: NodeId;
+  readonly silent: readonly NodeId[];
+}
+
+export const describeBlockedJoin = ({ joiner, silent }: BlockedJoin): string =>
+  `The join of ${joiner} cannot be given up without ${listed(silent)}, which may have let it enter. Writes of the keys that ${joiner} would own may fail until then. Start each missing node, or take it out with POST /gossip/leave if it is gone for good.`;
+
 export interface TopologyView {
   readonly epoch: number;
   readonly nodes: readonly TopologyRecord[];
   /** The moves that this node carries out. */
   readonly moves: readonly MoveProgress[];
+  readonly blockedJoins: readonly BlockedJoin[];
   /**
    * Sets of nodes that were gone when a move continued without them, and that may have had the only copies of
    * acknowledged writes.

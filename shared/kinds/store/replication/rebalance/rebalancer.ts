@@ -35,7 +35,7 @@ import { Bootstrap } from "./bootstrap.ts";
 import { MoveDriver, type MoveDriverOptions } from "./driver.ts";
 import { disksUnknownToSender, LostData } from "./lost-data.ts";
 import type { RebalanceOptions } from "./options.ts";
-import type { TopologyView } from "./progress.ts";
+import { describeBlockedJoin, type TopologyView } from "./progress.ts";
 import {
   hasData,
   isAbandoning,
@@ -108,6 +108,7 @@ export class Rebalancer implements ReplicationPart {
       epoch: records.epoch,
       nodes: records.all,
       moves: this.#driver.progress,
+      blockedJoins: this.#abandoned.blocked,
       losses: this.#driver.losses,
     };
   }
@@ -117,7 +118,7 @@ export class Rebalancer implements ReplicationPart {
     const { node, view } = this.#options;
     const move = this.#driver.progress.find(({ about, kind }) => about === node && kind !== "leave");
     const absent = move?.waitingFor.filter((other) => !isReachable(view, node, other)) ?? [];
-    const others = [...this.#bootstrap.waitsFor, ...this.#abandoned.waitsFor];
+    const others = [...this.#bootstrap.waitsFor, ...this.#abandoned.blocked.map(describeBlockedJoin)];
     if (absent.length === 0) return others;
     return [
       ...others,

@@ -40,6 +40,20 @@ it("lists the members, and refuses what would be a mistake", async () => {
   expect(other).toMatchObject({ code: 1, stderr: expect.stringContaining("is node-1, not node-3") });
 });
 
+it("names the silent owner without which a join cannot be given up", async () => {
+  const topology = async () => (await one.request("GET", "/api/v1/topology")).body;
+  await three.signal("SIGKILL");
+  const flags = [...settings.flags, `--seed-node=127.0.0.1:${one.port}`];
+  const four = cluster.spawn("node-4", await freePort(), { flags });
+  await eventually("the join", async () => "node-4" in ((await topology())["nodes"] as object));
+  await four.signal("SIGKILL");
+  await eventually("the blocked join", async () => "blocked_joins" in (await topology()));
+  expect(await lightcone(one, "status")).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining("The join of node-4 cannot be given up without node-3"),
+  });
+});
+
 it("decommissions a node, which stays out after a restart, and brings no deleted key back when it rejoins", async () => {
   const { code, stdout } = await lightcone(three, "decommission", "--json");
   expect([code, JSON.parse(stdout)]).toEqual([0, { node_id: "node-3", status: "decommissioned" }]);

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { asKey } from "../../../../../../shared/ids.ts";
 import type { Quorum } from "../../../../../../shared/kinds/store/replication/types.ts";
 import { createRandom } from "../../../../../../shared/random.ts";
-import { sweepOver } from "../../../../../sweep.ts";
+import { sweepSeeds } from "../../../../../sweep.ts";
 import { Cluster } from "../../replica/cluster.ts";
 import { Traffic } from "./traffic.ts";
 
@@ -51,7 +51,7 @@ const failedWrites = (cluster: Cluster): number =>
   ).filter(({ ok }) => !ok).length;
 
 describe.each(quorums)("N = $n, R = $r, W = $w", (quorum) => {
-  it.each(sweepOver(Array.from({ length: 12 }, (_, i) => i + 1)))(
+  it.each(sweepSeeds(12, 1))(
     "reads are fresh while two partitions cut through a join, which ends after the heal: seed %i",
     (seed) => {
       const random = createRandom(seed * 10 + quorums.indexOf(quorum));
@@ -71,6 +71,15 @@ describe.each(quorums)("N = $n, R = $r, W = $w", (quorum) => {
     },
   );
 
+  it("no request fails during a join without faults", () => {
+    const cluster = beginJoin(quorum);
+    const traffic = new Traffic(cluster, 1, 64);
+    traffic.run(15, 10);
+    traffic.rest();
+    expect(phases(cluster)).toEqual(["serving"]);
+    expect(traffic.failed).toEqual({ put: 0, get: 0 });
+  });
+
   it("a dead joiner alone is given up, and all writes succeed", () => {
     const cluster = beginJoin(quorum);
     cluster.kill(joiner);
@@ -80,15 +89,15 @@ describe.each(quorums)("N = $n, R = $r, W = $w", (quorum) => {
   });
 });
 
-describe("a dead joiner and a silent owner", () => {
-  function loseBoth(quorum: Quorum = quorums[0]!): Cluster {
-    const cluster = beginJoin(quorum);
-    cluster.kill(joiner);
-    cluster.kill("node-4");
-    cluster.run(detectionMs);
-    return cluster;
-  }
+function loseBoth(quorum: Quorum = quorums[0]!): Cluster {
+  const cluster = beginJoin(quorum);
+  cluster.kill(joiner);
+  cluster.kill("node-4");
+  cluster.run(detectionMs);
+  return cluster;
+}
 
+describe("a dead joiner and a silent owner", () => {
   it("block some writes, and every node says why, also after a restart", () => {
     const cluster = loseBoth();
     cluster.kill("node-1");
