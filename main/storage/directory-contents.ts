@@ -16,6 +16,9 @@ const files = /^(node\.(db|lock)(-[a-z]+)*|log-reached)$/;
 
 export const clusterSnapshotsFolder = "cluster-snapshots";
 
+/** See ./deltas/saved-bases. */
+export const deltaBasesFolder = "delta-bases";
+
 /** Belongs to a user's clock store, with all that is in it. */
 export const clockPlugInFolder = "clock-store";
 
@@ -23,6 +26,7 @@ export const clockPlugInFolder = "clock-store";
 const folders: Readonly<Record<string, RegExp>> = {
   [logFolder]: /^\d{8,15}\.log(\.tmp)?$/,
   snapshots: /^\d{12}\.snapshot(\.tmp)?$/,
+  [deltaBasesFolder]: /^\d{12}\.snapshot(\.tmp)?$/,
   [clusterSnapshotsFolder]: snapshotIdPattern,
   clocks: /\.clock\.json(\.\d+-\d+)?(\.tmp)?$/,
   [clockPlugInFolder]: /^/,

@@ -17,6 +17,7 @@ import {
   ftruncateSync,
   openSync,
   rmSync,
+  statSync,
   writeSync,
 } from "node:fs";
 import { join } from "node:path";
@@ -152,10 +153,14 @@ function makeTables(database: Database.Database, owner: Owner): void {
 export function growLog(database: Database.Database): void {
   // A flush may have failed in the life before. Then the pages that the kernel still shows may not be on the disk, and
   // no later flush would write them. So they are moved into the database, and the log begins anew.
-  database.pragma("wal_checkpoint(RESTART)");
+  database.pragma(`wal_checkpoint(${isLogOversized(database) ? "TRUNCATE" : "RESTART"})`);
   // The lock keeps other programs from appending meanwhile. SQLite takes zeros for the end of the log.
   database.transaction(() => padWithZeros(`${database.name}-wal`, walPages * frameBytes)).immediate();
 }
+
+/** The write-ahead log grows while another program reads, and SQLite never shortens it by itself. */
+export const isLogOversized = (database: Database.Database): boolean =>
+  (statSync(`${database.name}-wal`, { throwIfNoEntry: false })?.size ?? 0) > 2 * walPages * frameBytes;
 
 function padWithZeros(path: string, bytes: number): void {
   const zeros = Buffer.alloc(64 * 1024);

@@ -59,6 +59,8 @@ export interface Memory {
   readonly clock: VectorClock;
   /** Nothing may be dropped from the log, because no snapshot on the disk replaces it. */
   readonly isLogKept: boolean;
+  /** The snapshots that a start reads. They differ from `snapshots` when the log is kept. */
+  readonly startSnapshots: SnapshotStore;
   /** What was done on the way, one sentence for each step. */
   readonly lines: readonly string[];
   /** True when a person should know about some of it. */
@@ -122,6 +124,7 @@ function memoryOf(
     ...found,
     snapshots: isApart ? snapshotsOf("memory", context) : found.snapshots,
     isLogKept: isApart,
+    startSnapshots: found.snapshots,
     lines: [...before, ...found.lines],
     // One line is usual: it says what was read.
     isUnusual: before.length > 0 || found.lines.length > 1,

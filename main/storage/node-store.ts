@@ -27,11 +27,16 @@ import { ClockNote } from "./clock-note.ts";
 import { type MeasuredClockStore, measured } from "./clocks/measured.ts";
 import type { SqliteClockStore } from "./clocks/sqlite-clock-store.ts";
 import { noteDamage } from "./database-damage.ts";
+import { type Checkpoint, checkpointsOfSnapshots, ifReadable } from "./deltas/history.ts";
+import { droppedBeforeName, SavedBases } from "./deltas/saved-bases.ts";
+import { deltaBasesFolder } from "./directory-contents.ts";
 import type { KeptFiles } from "./kept-files.ts";
 import type { DirectoryLock } from "./directory-lock.ts";
+import { firstAfterDropping, retainedBytesDefault } from "./log/dropping.ts";
 import { SqliteLog } from "./log/sqlite-log.ts";
 import type { Durability, LogSource, TransactionLog } from "./log/transaction-log.ts";
 import { LogWitness } from "./log-witness.ts";
+import { isLogOversized } from "./node-database.ts";
 import type { NodeMeta } from "./node-meta.ts";
 import { type OpenedNode, opening, type OpeningOptions } from "./node-opening.ts";
 import type { NodeSql } from "./node-sql.ts";
@@ -40,8 +45,11 @@ import type { NodeTrace } from "./node-trace.ts";
 import { isFull, remedyFor } from "./refused-access.ts";
 import type { ReachedFile } from "./reached-file.ts";
 import type { RecoveryProgress } from "./recovery/recovered.ts";
+import { DeletesStart } from "./shrinking/deletes-start.ts";
 import { peakOfFiles, shrinkCheckIntervalMs, ShrinkWatch } from "./shrinking/shrink-watch.ts";
-import { copiedBytesMax, isVacuumDue, vacuum } from "./shrinking/vacuum.ts";
+import { copiedBytesMax, isVacuumDue, shortenWal, vacuum } from "./shrinking/vacuum.ts";
+import { FileSnapshotStore } from "./snapshots/file-snapshot-store.ts";
+import { MemorySnapshotStore } from "./snapshots/memory-snapshot-store.ts";
 import type { SnapshotInfo, SnapshotStore } from "./snapshots/snapshot-store.ts";
 import { type SnapshotProgress, Snapshotter } from "./snapshots/snapshotter.ts";
 import { finished, inTurns } from "./steps.ts";
@@ -76,6 +84,8 @@ export type DecommissionMark =
   | { readonly phase: "failed"; readonly reason: string };
 
 const lockWaitMsDefault = 30_000;
+/** A node that logs more between two checks may need its long write-ahead log. */
+const calmLogBytesMax = 1024 * 1024;
 
 export class NodeStore {
   /** The store for vector clocks in node.db, to which `commit` writes. */
@@ -106,6 +116,10 @@ export class NodeStore {
   readonly #kept: KeptFiles | null;
   readonly #snapshotter: Snapshotter;
   readonly #quarantineCopy: QuarantineCopy;
+  readonly #startSnapshots: SnapshotStore;
+  readonly #bases: SavedBases;
+  /** Tells the next life how much of the log has recent deletes. */
+  #noteDeletes: () => void = () => undefined;
   /** The most data that the start has held. */
   readonly #peakBytes: number;
   /** The data has shrunk, and the trace has not been trimmed since. */
@@ -156,6 +170,8 @@ export class NodeStore {
     this.#clockNote = new ClockNote(options.dataDir);
     this.clocks = measured(this.#ownClocks);
     this.eventsAfter = this.#trace.eventsAfter;
+    this.#startSnapshots = memory.startSnapshots;
+    this.#bases = this.#makeBases();
     this.#snapshotter = this.#makeSnapshotter(memory.isLogKept);
   }
 
@@ -171,6 +187,19 @@ export class NodeStore {
   read(after: Position): Iterable<Committed> {
     const { downgradeMark } = this.#options.schema;
     return Iterator.from(this.log.read(after)).map((each) => withoutMark(downgradeMark, each));
+  }
+
+  /** See ./deltas/history. */
+  checkpoints(): Checkpoint[] {
+    return [
+      () => checkpointsOfSnapshots(this.#startSnapshots, this),
+      () => this.#bases.checkpoints(),
+    ].flatMap(ifReadable);
+  }
+
+  /** See ./deltas/history. */
+  droppedBefore(): Position {
+    return Number(this.#meta.get(droppedBeforeName) ?? 0);
   }
 
   /** What the node knew when its last life ended. Without a clock from another store, the one in node.db is used. */
@@ -320,15 +349,32 @@ export class NodeStore {
 
   /** From now on, the files shrink when the data has. `dataBytes` tells the sum of `rowBytes`. Call it once. */
   shrinkWith(dataBytes: () => number, intervalMs = shrinkCheckIntervalMs): void {
-    const ofFiles = peakOfFiles(this.snapshots.list(), this.log, this.#options.retainedBytes);
+    const { retainedBytes = retainedBytesDefault } = this.#options;
+    const loggedBytes = () => this.#snapshotter.loggedBytes;
+    const deletes = new DeletesStart(dataBytes, loggedBytes, Number(this.#meta.get("deletes-bytes") ?? 0));
+    const ofFiles = peakOfFiles(this.snapshots.list(), this.log, Math.max(retainedBytes, deletes.bytesSince));
     const renew = () => {
       this.#hasShrunk = true;
-      return this.#snapshotter.renew(() => this.#advance());
+      return this.#snapshotter.renew(() => this.#advance(), deletes.settle());
     };
     const watch = new ShrinkWatch(dataBytes, Math.max(this.#peakBytes, ofFiles), renew);
-    this.onCommitted(() => watch.committed());
+    this.onCommitted(() => {
+      watch.committed();
+      deletes.committed();
+    });
+    this.#noteDeletes = () => {
+      if (watch.hasShrunk) this.#note("deletes-bytes", deletes.bytesSince);
+    };
+    let checkedBytes = loggedBytes();
     this.#shrinkChecks = setInterval(() => {
-      if (!this.#snapshotter.isPaused) void watch.check();
+      if (this.#snapshotter.isPaused) return;
+      const isCalm = loggedBytes() - checkedBytes <= calmLogBytesMax && this.snapshotting === null;
+      checkedBytes = loggedBytes();
+      this.#inBackground(() => {
+        this.#noteDeletes();
+        if (isCalm && isLogOversized(this.#sql.database)) this.#write(() => shortenWal(this.#sql));
+        void watch.check();
+      });
     }, intervalMs).unref();
   }
 
@@ -371,6 +417,7 @@ export class NodeStore {
     // The note is found by its name, which may belong to another directory by now.
     this.assertInPlace();
     if (this.#isClockSaved) this.takeNotedClock();
+    this.#noteDeletes();
     // Under the policy "off" the log may not have been flushed yet.
     this.#write(() => {
       this.log.append([], "synced");
@@ -424,7 +471,9 @@ export class NodeStore {
     if (transactions.some(({ mutations }) => mutations.some((each) => causesMark(downgradeMark, each))))
       this.log.setVersions(versionsWithDeltas);
     const logged = withDeltas(transactions, this.tables, modules, this.#staysWhole);
-    if (logged !== transactions) this.log.setVersions(versionsWithDeltas);
+    if (logged === transactions) return logged;
+    this.log.setVersions(versionsWithDeltas);
+    this.#bases.deltaLogged(this.log.last + logged.length);
     return logged;
   }
 
@@ -545,7 +594,37 @@ export class NodeStore {
       logBytesMin,
       retainedBytes,
       clock: () => this.#clock,
+      beforeDrop: (oldest, spareBytes) => this.#saveBases(oldest, spareBytes),
       afterDrop: () => this.#shrinkDatabase(),
+    });
+  }
+
+  #makeBases(): SavedBases {
+    const { schema, disk, dataDir, now, report } = this.#options;
+    const { kind, owner } = this.source;
+    const openStore = () =>
+      kind === "memory"
+        ? new MemorySnapshotStore(owner)
+        : new FileSnapshotStore({ disk, dataDir, owner, now, folder: deltaBasesFolder });
+    return new SavedBases({ history: this, schema, tables: this.tables, openStore, report });
+  }
+
+  *#saveBases(oldest: Position, spareBytes: number): Generator<void> {
+    if (!this.#bases.mayHaveDeltas) return;
+    const first = yield* firstAfterDropping(this.log, oldest + 1, spareBytes, this.source.kind === "file");
+    if (first > this.log.first) this.#note(droppedBeforeName, first);
+    yield* this.#bases.saving(first, oldest);
+  }
+
+  /** Notes a number that only serves readers of the log. A full disk must not stop what is about to free space. */
+  #note(name: string, value: number): void {
+    this.#write(() => {
+      try {
+        if (this.#meta.get(name) !== String(value))
+          this.#sql.transact(false, () => this.#meta.put(name, String(value)));
+      } catch (error) {
+        if (!isFull(error)) throw error;
+      }
     });
   }
 
@@ -598,6 +677,7 @@ export class NodeStore {
     this.#reached?.close();
     this.#clockNote.close();
     this.#snapshotter.close();
+    this.#bases.close();
     this.#ownClocks.close();
     this.log.close();
     this.snapshots.close();

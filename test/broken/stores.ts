@@ -12,6 +12,7 @@ import { droppingStores } from "./stores/dropping.ts";
 import { keptStores } from "./stores/kept.ts";
 import { logReadingStores } from "./stores/log-reading.ts";
 import { logWritingStores } from "./stores/log-writing.ts";
+import { readerStores } from "./stores/readers.ts";
 import { recoveryStores } from "./stores/recovery.ts";
 import { runtimeStores } from "./stores/runtime.ts";
 import { snapshotStores } from "./stores/snapshots.ts";
@@ -23,6 +24,7 @@ export const brokenStores: readonly BrokenStore[] = [
   ...diskStores,
   ...clockStores,
   ...snapshotStores,
+  ...readerStores,
   ...recoveryStores,
   ...keptStores,
   ...droppingStores,

@@ -8,18 +8,18 @@ const transactionsAtOnce = 2_000;
 export const retainedBytesDefault = 0;
 
 /**
- * Drops what lies before a position, as long as `retainedBytes` stay. Yields between two slices. A slice has more than
+ * Drops what lies before a position, but at most `spareBytes`. Yields between two slices. A slice has more than
  * `sliceBytes` only if it is a single transaction or segment. Throws what `dropBefore` throws.
  */
 export function* dropping(
   log: TransactionLog,
   before: Position,
-  retainedBytes: number,
+  spareBytes: number,
   sliceBytes: number,
 ): Generator<void> {
+  let spare = spareBytes;
   let sliced = { bytes: 0, count: 0 };
   for (let from = log.first; from < before;) {
-    const spare = log.bytes - retainedBytes;
     let count = Math.min(transactionsAtOnce, before - from);
     let bytes = log.bytesBefore(from + count);
     while (count > 1 && bytes > Math.min(sliceBytes, spare)) {
@@ -35,7 +35,32 @@ export function* dropping(
       sliced = { bytes: 0, count: 0 };
     }
     from += count;
+    spare -= bytes;
     log.dropBefore(from);
     sliced = { bytes: sliced.bytes + bytes, count: sliced.count + count };
   }
+}
+
+/** Where the log will begin after `dropping`. Yields between two looks at the log. */
+export function* firstAfterDropping(
+  log: TransactionLog,
+  before: Position,
+  spareBytes: number,
+  hasSegments: boolean,
+): Generator<void, Position> {
+  /** The last position before which the log has at most so many bytes. A look costs more the further it reaches. */
+  function* lastWithin(bytes: number): Generator<void, Position> {
+    let [low, high] = [log.first, before];
+    while (low < high) {
+      const middle = Math.min(Math.ceil((low + high) / 2), 2 * low - log.first + transactionsAtOnce);
+      if (log.bytesBefore(middle) <= bytes) low = middle;
+      else high = middle - 1;
+      if (!hasSegments && middle - log.first >= transactionsAtOnce) yield;
+    }
+    return low;
+  }
+  const first = spareBytes >= log.bytes ? Math.max(before, log.first) : yield* lastWithin(spareBytes);
+  if (!hasSegments) return first;
+  const bytes = log.bytesBefore(first);
+  return bytes === 0 ? log.first : 1 + (yield* lastWithin(bytes - 1));
 }

@@ -6,7 +6,6 @@
  * half of it must be gone. The watch waits until the deletes have ended, so that it does not save rows that are about
  * to go.
  */
-import { retainedBytesDefault } from "../log/dropping.ts";
 import type { TransactionLog } from "../log/transaction-log.ts";
 import type { SnapshotInfo } from "../snapshots/snapshot-store.ts";
 
@@ -36,13 +35,19 @@ export class ShrinkWatch {
     this.#recent = Math.max(this.#recent, this.#bytes());
   }
 
+  /** Whether the snapshots will be renewed once the deletes have ended. */
+  get hasShrunk(): boolean {
+    const bytes = this.#bytes();
+    return Math.max(this.#peak, this.#recent) - bytes >= Math.max(bytes, shrunkBytesMin);
+  }
+
   /** Call it at each interval. Never rejects. */
   async check(): Promise<void> {
     const bytes = this.#bytes();
     const isFalling = bytes < (1 - calmShare) * this.#recent;
     const peak = (this.#peak = Math.max(this.#peak, this.#recent));
     this.#recent = bytes;
-    if (this.#skipped-- > 0 || isFalling || peak - bytes < Math.max(bytes, shrunkBytesMin)) return;
+    if (this.#skipped-- > 0 || isFalling || !this.hasShrunk) return;
     this.#peak = bytes;
     this.#skipped = Infinity;
     try {
@@ -62,5 +67,5 @@ export class ShrinkWatch {
 export const peakOfFiles = (
   snapshots: readonly SnapshotInfo[],
   log: TransactionLog,
-  retainedBytes = retainedBytesDefault,
+  retainedBytes: number,
 ): number => Math.max((log.bytes - retainedBytes) / 2, ...snapshots.map(({ bytes }) => bytes));

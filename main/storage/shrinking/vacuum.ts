@@ -69,6 +69,21 @@ export function vacuum(sql: NodeSql, usedBytesMax: number, report: (line: string
   return after < before ? after : null;
 }
 
+/**
+ * Brings an oversized write-ahead log back to its usual size, unless another program still uses it. Throws like `vacuum`.
+ * SQLite's `journal_size_limit` would cut the file under load too, and commits that make it grow again are slower.
+ */
+export function shortenWal({ database }: NodeSql): void {
+  const waitMs = numberOf(database, "busy_timeout");
+  database.pragma("busy_timeout = 0");
+  try {
+    growLog(database);
+  } catch (error) {
+    if (!isHarmless(error)) throw error;
+  }
+  database.pragma(`busy_timeout = ${waitMs}`);
+}
+
 /** These leave the database sound. */
 function isHarmless(error: unknown): boolean {
   const { code = "" } = error as NodeJS.ErrnoException;

@@ -40,6 +40,8 @@ export interface FileSnapshotOptions {
   readonly now: () => TimeMs;
   /** For a directory that another process may be using: temporary files stay. */
   readonly readOnly?: boolean;
+  /** In the data directory. By default "snapshots". */
+  readonly folder?: string;
 }
 
 /**
@@ -47,25 +49,25 @@ export interface FileSnapshotOptions {
  * long as the disk takes.
  */
 const flushedAtOnceBytes = 1024 * 1024;
-const folder = "snapshots";
 const namePattern = /^\d{12}\.snapshot$/;
 const leftoverPattern = /^\d{12}\.snapshot\.tmp$/;
-const nameOf = (position: number) => `${folder}/${String(position).padStart(12, "0")}.snapshot`;
 
 export class FileSnapshotStore extends FramedStore implements SnapshotStore {
   readonly #options: FileSnapshotOptions;
+  readonly #folder: string;
 
   /** Throws SnapshotError "foreign", "newer_format" or "io", with nothing changed. */
   constructor(options: FileSnapshotOptions) {
     super(options.owner);
     this.#options = options;
+    this.#folder = options.folder ?? "snapshots";
     this.scan();
     if (options.readOnly !== true) this.#removeLeftovers();
   }
 
   open(position: number): Snapshot {
     this.assertOpen();
-    const name = nameOf(position);
+    const name = this.#nameOf(position);
     if (!this.#options.disk.exists(this.#path(name))) throw missing(String(position));
     const open = () => this.#open(name);
     return closing(open(), (bytes) => snapshotOf(infoOf(bytes, this.#options.owner), open));
@@ -76,20 +78,20 @@ export class FileSnapshotStore extends FramedStore implements SnapshotStore {
     if (old.length === 0) return;
     attempt("Old snapshots cannot be removed", () => {
       for (const { name } of old) this.#options.disk.remove(this.#path(name));
-      this.#options.disk.syncDirectory(this.#path(folder));
+      this.#options.disk.syncDirectory(this.#path(this.#folder));
     });
   }
 
   setAside(name: string): string {
     this.assertOpen();
     const { disk, dataDir, now } = this.#options;
-    const base = name.slice(folder.length + 1);
+    const base = name.slice(this.#folder.length + 1);
     if (!namePattern.test(base) || !disk.exists(this.#path(name))) throw missing(name);
     return attempt(`The snapshot ${name} cannot be set aside`, () => {
       const dir = setAsideDirectory(disk, dataDir, "snapshot", now());
       disk.rename(this.#path(name), this.#path(`${dir}/${base}`));
       disk.syncDirectory(this.#path(dir));
-      disk.syncDirectory(this.#path(folder));
+      disk.syncDirectory(this.#path(this.#folder));
       return `${dir}/${base}`;
     });
   }
@@ -99,11 +101,11 @@ export class FileSnapshotStore extends FramedStore implements SnapshotStore {
     const sound: SnapshotInfo[] = [];
     const damaged: DamagedSnapshot[] = [];
     for (const base of this.#names(namePattern)) {
-      const name = `${folder}/${base}`;
+      const name = `${this.#folder}/${base}`;
       const bytes = this.#open(name);
       try {
         const info = infoOf(bytes, this.#options.owner);
-        if (nameOf(info.position) === name) sound.push(info);
+        if (this.#nameOf(info.position) === name) sound.push(info);
         else {
           const message = `The snapshot ${name} is damaged at byte 0: its head says that it was taken at position ${info.position}.`;
           damaged.push({ name, message });
@@ -119,16 +121,20 @@ export class FileSnapshotStore extends FramedStore implements SnapshotStore {
     return { sound, damaged };
   }
 
+  #nameOf(position: number): string {
+    return `${this.#folder}/${String(position).padStart(12, "0")}.snapshot`;
+  }
+
   #names(pattern: RegExp): string[] {
-    return attempt(`The directory ${this.#path(folder)} cannot be read`, () =>
-      this.#options.disk.list(this.#path(folder)).filter((name) => pattern.test(name)),
+    return attempt(`The directory ${this.#path(this.#folder)} cannot be read`, () =>
+      this.#options.disk.list(this.#path(this.#folder)).filter((name) => pattern.test(name)),
     );
   }
 
   #removeLeftovers(): void {
     for (const name of this.#names(leftoverPattern)) {
-      attempt(`The unfinished snapshot ${folder}/${name} cannot be removed`, () =>
-        this.#options.disk.remove(this.#path(`${folder}/${name}`)),
+      attempt(`The unfinished snapshot ${this.#folder}/${name} cannot be removed`, () =>
+        this.#options.disk.remove(this.#path(`${this.#folder}/${name}`)),
       );
     }
   }
@@ -146,11 +152,11 @@ export class FileSnapshotStore extends FramedStore implements SnapshotStore {
 
   protected sinkFor({ position }: SnapshotHead): FrameSink {
     const { disk } = this.#options;
-    const name = nameOf(position);
+    const name = this.#nameOf(position);
     const path = this.#path(name);
     const temporary = `${path}.tmp`;
     const file = attempt(`The snapshot ${name} cannot be written`, () => {
-      disk.makeDirectory(this.#path(folder));
+      disk.makeDirectory(this.#path(this.#folder));
       disk.remove(temporary);
       return disk.open(temporary, "create");
     });
@@ -175,7 +181,7 @@ export class FileSnapshotStore extends FramedStore implements SnapshotStore {
         const isNew = !disk.exists(path);
         disk.rename(temporary, path);
         unfinished = isNew ? path : null;
-        disk.syncDirectory(this.#path(folder));
+        disk.syncDirectory(this.#path(this.#folder));
       },
       abandon: () => {
         file.close();

@@ -49,6 +49,8 @@ export interface SnapshotterOptions {
   readonly now: () => TimeMs;
   /** Receives a sentence about each snapshot that failed. */
   readonly report: (line: string) => void;
+  /** Steps that run before anything is deleted. The oldest snapshot will be at `oldest`; see `dropping` for the rest. */
+  readonly beforeDrop?: (oldest: Position, spareBytes: number) => Generator<void>;
   /** Further steps, which run when all that a new snapshot has made needless is deleted. */
   readonly afterDrop?: () => Generator<void>;
   /** Number of snapshots that are kept. */
@@ -104,6 +106,9 @@ export class Snapshotter {
   /** Number of bytes of the log that a snapshot covers. */
   #coveredBytes: number;
   #lastBytes: number;
+  #droppedBytes = 0;
+  /** The log stays from this value of `loggedBytes` on. */
+  #keptFrom = Infinity;
   #failures = 0;
   #notBefore = 0;
   #isPaused = false;
@@ -124,6 +129,11 @@ export class Snapshotter {
     if (this.#running === null) return null;
     const { position, rows, picture } = this.#running;
     return { position, rows, of: picture.count };
+  }
+
+  /** The size that the log would have if this life had dropped nothing. */
+  get loggedBytes(): number {
+    return this.#options.log.bytes + this.#droppedBytes;
   }
 
   /** Call it after each commit: it begins a snapshot when it is time for one. */
@@ -148,15 +158,20 @@ export class Snapshotter {
   }
 
   /**
-   * Replaces all snapshots that are kept, and so the log between them. Each needs a position of its own: `advance` must
-   * commit something. Rejects like `take`, or with what `advance` throws.
+   * Replaces all snapshots that are kept, and drops the log up to where `loggedBytes` was `keptFrom`. Each snapshot needs a
+   * position of its own: `advance` must commit something. Rejects like `take`, or with what `advance` throws.
    */
-  async renew(advance: () => Promise<void> | void): Promise<void> {
+  async renew(advance: () => Promise<void> | void, keptFrom: number): Promise<void> {
     const { log, keep = keepDefault } = this.#options;
-    let { position } = await this.take();
-    for (let taken = 1; taken < keep; taken += 1) {
-      if (log.last === position) await advance();
-      ({ position } = await this.take());
+    this.#keptFrom = keptFrom;
+    try {
+      let { position } = await this.take();
+      for (let taken = 1; taken < keep; taken += 1) {
+        if (log.last === position) await advance();
+        ({ position } = await this.take());
+      }
+    } finally {
+      this.#keptFrom = Infinity;
     }
   }
 
@@ -258,11 +273,15 @@ export class Snapshotter {
       isLogKept = false,
       retainedBytes = retainedBytesDefault,
     } = this.#options;
+    const spareBytes = Math.min(log.bytes - retainedBytes, this.#keptFrom - this.#droppedBytes);
+    const oldest = snapshots.list()[keep - 1];
+    if (oldest !== undefined && !isLogKept)
+      yield* this.#options.beforeDrop?.(oldest.position, spareBytes) ?? [];
     if (snapshots.pruning === undefined) snapshots.prune(keep);
     else yield* snapshots.pruning(keep, droppedAtOnceBytes);
     const kept = snapshots.list();
     if (kept.length < keep || isLogKept) return;
-    yield* dropping(log, kept.at(-1)!.position + 1, retainedBytes, droppedAtOnceBytes);
+    yield* dropping(log, kept.at(-1)!.position + 1, spareBytes, droppedAtOnceBytes);
     yield* this.#options.afterDrop?.() ?? [];
   }
 
@@ -278,6 +297,7 @@ export class Snapshotter {
       this.#notDropped(error);
     }
     this.#seenBytes = log.bytes;
+    this.#droppedBytes += bytes - log.bytes;
     this.#coveredBytes = Math.max(0, this.#coveredBytes - (bytes - log.bytes));
     if (this.#running !== null) this.#running.logBytes -= bytes - log.bytes;
     this.#goOn();

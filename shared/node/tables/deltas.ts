@@ -6,7 +6,7 @@
  */
 import type { Module } from "./module.ts";
 import type { Tables } from "./tables.ts";
-import type { Mutation, Row, Transaction } from "./types.ts";
+import type { Mutation, Transaction } from "./types.ts";
 
 type Modules = ReadonlyMap<string, Module>;
 
@@ -40,30 +40,66 @@ export function withDeltas(
   return hasDelta ? shortened : transactions;
 }
 
-/** Makes rows whole for a reader of the log that has no tables. A delta stays one if the row before it is not known. */
-export class WholeRows {
-  readonly #module: Module;
-  readonly #rowsMax: number;
-  /** The long rows, with the one that changed last at the end. */
-  readonly #rows = new Map<string, Row>();
+interface WholeRowsOptions {
+  /** Other rows are passed on as they are. */
+  readonly isWanted?: (mutation: Mutation) => boolean;
+  /** The present rows, with which the bases share memory. */
+  readonly tables?: Tables;
+}
 
-  constructor(module: Module, rowsMax = Infinity) {
-    this.#module = module;
-    this.#rowsMax = rowsMax;
+/** Makes rows whole for a reader of the log. A delta stays one if its base, the row before it, is not known. */
+export class WholeRows {
+  readonly #modules: Modules;
+  readonly #options: WholeRowsOptions;
+  readonly #bases = new Map<string, Mutation>();
+
+  constructor(modules: Modules, options: WholeRowsOptions = {}) {
+    this.#modules = modules;
+    this.#options = options;
   }
 
   /** From the first mutation of a row that it gets, it must get all later ones, in order. */
   next(mutation: Mutation): Mutation {
-    const { deltas, name: module } = this.#module;
-    if (deltas === undefined || mutation.module !== module) return mutation;
+    const deltas = this.#deltasOf(mutation);
+    if (deltas === undefined) return mutation;
     const name = nameOf(mutation);
-    const before = this.#rows.get(name);
+    const before = this.#bases.get(name)?.row;
     const isDelta = deltas.isDelta(mutation);
     if (isDelta && before === undefined) return mutation;
     const whole = isDelta ? deltas.expand(before, mutation) : mutation;
-    this.#rows.delete(name);
-    if (deltas.isLong(whole)) this.#rows.set(name, whole.row!);
-    if (this.#rows.size > this.#rowsMax) this.#rows.delete(this.#rows.keys().next().value!);
+    if (deltas.isLong(whole)) {
+      const similar = isDelta ? undefined : this.#options.tables?.row(whole.module, whole.table, whole.key);
+      this.#bases.set(name, deltas.base(whole, similar));
+    } else this.#bases.delete(name);
     return whole;
+  }
+
+  /** False for a row that is not wanted. */
+  isDelta(mutation: Mutation): boolean {
+    return this.#deltasOf(mutation)?.isDelta(mutation) === true;
+  }
+
+  /** Whether `next` would leave a delta among these mutations. */
+  lacksBase(mutations: readonly Mutation[]): boolean {
+    const isFirst = (name: string, index: number) =>
+      mutations.findIndex((each) => nameOf(each) === name) === index;
+    return mutations.some(
+      (each, index) => this.isDelta(each) && !this.#bases.has(nameOf(each)) && isFirst(nameOf(each), index),
+    );
+  }
+
+  /** Another reader that gets these can go on from here. */
+  bases(): Iterable<Mutation> {
+    return this.#bases.values();
+  }
+
+  clear(): void {
+    this.#bases.clear();
+  }
+
+  #deltasOf(mutation: Mutation): Module["deltas"] {
+    return this.#options.isWanted?.(mutation) === false
+      ? undefined
+      : this.#modules.get(mutation.module)?.deltas;
   }
 }

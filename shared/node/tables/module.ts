@@ -85,6 +85,8 @@ interface RowDeltas {
   shorten(before: Row, mutation: Mutation): Mutation;
   /** The inverse of `shorten`. After a gap in a salvaged log, `before` is an older row, or none. */
   expand(before: Row | undefined, delta: Mutation): Mutation;
+  /** The part of a long row that `expand` needs, which is long too. It shares memory with `similar` where it can. */
+  base(mutation: Mutation, similar: Row | undefined): Mutation;
 }
 
 /** Tables, the reducers that change them, and the queries that read them. */

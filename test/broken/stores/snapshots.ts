@@ -88,7 +88,7 @@ export const snapshotStores: readonly BrokenStore[] = [
     edits: [
       of(
         "file-snapshot-store",
-        "disk.syncDirectory(this.#path(folder));\n      },\n      abandon",
+        "disk.syncDirectory(this.#path(this.#folder));\n      },\n      abandon",
         "},\n      abandon",
       ),
     ],
@@ -207,7 +207,7 @@ export const snapshotStores: readonly BrokenStore[] = [
     edits: [
       of(
         "file-snapshot-store",
-        "if (nameOf(info.position) === name) sound.push(info);",
+        "if (this.#nameOf(info.position) === name) sound.push(info);",
         "if (info.position >= 0) sound.push(info);",
       ),
     ],

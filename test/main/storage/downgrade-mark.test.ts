@@ -78,7 +78,7 @@ describe.each([
     const { position } = await store.snapshot();
     restart({ snapshots: "memory" });
     expect([...store.read(position)]).toMatchObject([{ mutations: [] }]);
-    expect((await readLog(dir)).at(-1)).toMatchObject({ mutations: [] });
+    expect((await readLog(dir)).at(-1)).toMatchObject({ mutations: [], versions: { kv: 1 } });
     expect(downgrade).toThrow(refusal);
   });
 });

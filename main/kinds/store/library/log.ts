@@ -3,9 +3,6 @@ import { existsSync } from "node:fs";
 import { setImmediate } from "node:timers/promises";
 import { emptyClock } from "../../../../shared/clock/vector-clock.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
-import { kv } from "../../../../shared/kinds/store/tables/modules/core.ts";
-import { WholeRows } from "../../../../shared/node/tables/deltas.ts";
-import { withoutMark } from "../../../../shared/node/tables/downgrade-mark.ts";
 import type { Committed, Mutation, SchemaVersions } from "../../../../shared/node/tables/types.ts";
 import { problemOfKey, problemOfRow } from "../../../../shared/kinds/store/tables/rows.ts";
 import { closing } from "../../../files/with-file.ts";
@@ -21,6 +18,7 @@ import { LogError, type TransactionLog } from "../../../storage/log/transaction-
 import { makeDirectory } from "../../../storage/make-directory.ts";
 import { databasePath } from "../../../storage/node-database.ts";
 import { NodeStoreError } from "../../../storage/node-store-error.ts";
+import { wholeLog } from "./whole-log.ts";
 
 export interface LogOptions {
   /** The size of each file of the log, from 16,384. By default 8 MiB. */
@@ -120,13 +118,12 @@ function locked(folder: string): DirectoryLock {
  * log may begin after a snapshot. Rejects with LogError when the log is damaged.
  */
 export async function readLog(path: string): Promise<Committed[]> {
-  return closing(await openForReading(targetAt(path)), ({ scan }) => {
+  const target = targetAt(path);
+  return closing(await openForReading(target), ({ scan, owner: writer }) => {
     refuseDamaged(scan, scan.first - 1);
-    const whole = new WholeRows(kv);
-    return Array.from(scan.sound(), (each) => ({
-      ...each,
-      mutations: withoutMark(kv.downgradeMark, each).mutations.map((mutation) => whole.next(mutation)),
-    }));
+    const logged = [...scan.sound()];
+    const isOfProgram = writer?.node === owner.node && writer.cluster === owner.cluster;
+    return isOfProgram ? logged : wholeLog(logged, target.dataDir, writer);
   });
 }
 

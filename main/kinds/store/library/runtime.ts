@@ -10,6 +10,7 @@ import { TableView } from "../../../../shared/kinds/store/tables/table-access.ts
 import { guardedModule } from "../../../../shared/kinds/store/tables/user/guarded.ts";
 import { LogError } from "../../../storage/log/transaction-log.ts";
 import { FolderLog, type LogOptions, owner } from "./log.ts";
+import { versionsFor } from "./whole-log.ts";
 
 /** Modules with their tables. A refused call throws ReducerError, and changes nothing. */
 export interface Runtime {
@@ -106,6 +107,7 @@ function replayInto(
       if (!schema.modules.has(module)) onOtherModule(module);
       return schema.modules.has(module);
     });
-    replaying.transaction({ ...transaction, mutations });
+    const versions = versionsFor(schema.modules.get("kv"), transaction);
+    replaying.transaction({ ...transaction, mutations, versions });
   }
 }

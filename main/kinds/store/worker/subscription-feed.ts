@@ -6,12 +6,16 @@
  * buffer, and keeps no segment from being deleted. If the log no longer has what it needs, or that part is damaged, the
  * subscriber gets an error ("compacted" or "damaged") that says what to do.
  *
+ * Subscribers get whole rows. One that catches up on deltas also holds their bases, until it is up to date.
+ *
  * Subscribers only get changes that are as durable as the node promises. Under the policy "off" a power cut may undo
  * them, and their positions may then mean something else. There are no subscriptions while the log is replayed.
  */
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";
 import type { WebSocket, WebSocketServer } from "ws";
+import { WholeRows } from "../../../../shared/node/tables/deltas.ts";
+import type { Tables } from "../../../../shared/node/tables/tables.ts";
 import type { Module } from "../../../../shared/node/tables/module.ts";
 import {
   type PublisherMessage,
@@ -25,18 +29,26 @@ import {
 } from "../../../../shared/kinds/store/tables/subscriptions.ts";
 import type { Committed, Mutation, Position } from "../../../../shared/node/tables/types.ts";
 import { parseJson } from "../../../../shared/text/json.ts";
+import type { History } from "../../../storage/deltas/history.ts";
+import { WholeReader } from "../../../storage/deltas/whole-reader.ts";
+import { compacted } from "../../../storage/log/log-state.ts";
 import { LogError } from "../../../storage/log/transaction-log.ts";
 import type { Grant } from "../../../worker/access/rights.ts";
 import { closeWithRight } from "../../../worker/http/live-feed.ts";
 import { asked } from "./subscription-query.ts";
 
-export interface SubscribedLog {
+export interface SubscribedLog extends History {
   /** Identifies the log: no two logs have the same id. */
   readonly id: string;
-  readonly first: Position;
   /** Everything up to here may be sent. */
   readonly last: Position;
-  read(after: Position): Iterable<Committed>;
+  readonly tables: Tables;
+}
+
+interface Watched {
+  readonly subscription: Subscription;
+  readonly whole: WholeReader;
+  reported: Position;
 }
 
 const subscriptionsMax = 100;
@@ -80,7 +92,7 @@ export class SubscriptionFeed {
     });
   }
 
-  /** Whether a subscriber will get this change. It may not know the row before, so the log must not have a delta. */
+  /** Whether a subscriber will get this change. It is then logged whole, so that the subscriber need not load its base. */
   isWatched(mutation: Mutation): boolean {
     return this.#readers.values().some((reader) => reader.watches(mutation));
   }
@@ -100,7 +112,7 @@ class Reader {
   readonly #line: WebSocket;
   readonly #log: SubscribedLog;
   readonly #modules: ReadonlyMap<string, Module>;
-  readonly #watched = new Map<string, { readonly subscription: Subscription; reported: Position }>();
+  readonly #watched = new Map<string, Watched>();
   #pumping = false;
 
   constructor(line: WebSocket, log: SubscribedLog, modules: ReadonlyMap<string, Module>) {
@@ -108,6 +120,7 @@ class Reader {
     this.#log = log;
     this.#modules = modules;
     line.on("error", () => line.terminate());
+    line.on("close", () => this.#forgetAll());
     line.on("message", (data: Buffer) => this.#received(data));
   }
 
@@ -129,9 +142,18 @@ class Reader {
   }
 
   end(): void {
-    this.#watched.clear();
+    this.#forgetAll();
     this.#line.close(1001, "the node ends");
     this.#line.terminate();
+  }
+
+  #forget(id: string): boolean {
+    this.#watched.get(id)?.whole.release();
+    return this.#watched.delete(id);
+  }
+
+  #forgetAll(): void {
+    for (const id of this.#watched.keys()) this.#forget(id);
   }
 
   #pump(): void {
@@ -146,12 +168,15 @@ class Reader {
 
   /** Returns true when there is more. */
   #slice(id: string): boolean {
-    const { subscription } = this.#watched.get(id)!;
+    const { subscription, whole } = this.#watched.get(id)!;
+    if (!whole.load()) return true;
     const last = Math.min(this.#log.last, subscription.after + sliceTransactions);
     try {
       for (const committed of this.#log.read(subscription.after)) {
-        if (committed.position > last || !this.#give(id, committed)) break;
-        if (this.#isFull) break;
+        if (committed.position > last) break;
+        const next = whole.next(committed);
+        if (next === "dropped") throw compacted(subscription.after, this.#log.droppedBefore());
+        if (next === "loading" || !this.#give(id, next) || this.#isFull) break;
       }
     } catch (error) {
       if (!(error instanceof LogError)) throw error;
@@ -159,6 +184,7 @@ class Reader {
       return false;
     }
     this.#report(id);
+    if (subscription.after === this.#log.last) whole.release();
     return this.#watched.has(id) && subscription.after < this.#log.last;
   }
 
@@ -167,7 +193,7 @@ class Reader {
     const watched = this.#watched.get(id)!;
     const next = watched.subscription.next(committed);
     if (next.kind === "error") {
-      this.#watched.delete(id);
+      this.#forget(id);
       this.#send({ kind: "error", id, ...next.error });
       return false;
     }
@@ -187,7 +213,7 @@ class Reader {
 
   /** The next part of the log cannot be read, so the subscription ends. */
   #lose(id: string, error: LogError): void {
-    this.#watched.delete(id);
+    this.#forget(id);
     if (error.kind === "closed") return;
     const code = error.kind === "compacted" ? "compacted" : "damaged";
     this.#send({ kind: "error", id, code, message: `${error.message} ${resubscribeAdvice}` });
@@ -213,12 +239,17 @@ class Reader {
       this.#refuse(id, found.code, found.message);
       return;
     }
-    this.#watched.set(id, { subscription: found, reported: found.after });
+    const isWanted = (mutation: Mutation) => found.concerns(mutation);
+    const whole = new WholeReader(
+      this.#log,
+      new WholeRows(this.#modules, { isWanted, tables: this.#log.tables }),
+    );
+    this.#watched.set(id, { subscription: found, whole, reported: found.after });
     this.#send({ kind: "subscribed", id, after: found.after, log: name });
   }
 
   #unsubscribe(id: string): void {
-    if (this.#watched.delete(id)) this.#send({ kind: "unsubscribed", id });
+    if (this.#forget(id)) this.#send({ kind: "unsubscribed", id });
     else this.#refuse(id, "no_such_subscription", `There is no subscription "${id}" on this connection.`);
   }
 

@@ -23,7 +23,6 @@
 import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import { isInRange, type KeyRange } from "./key-range.ts";
-import { WholeRows } from "../../../node/tables/deltas.ts";
 import { namesOf, type Module } from "../../../node/tables/module.ts";
 import type { Committed, Mutation, Position, Row } from "../../../node/tables/types.ts";
 
@@ -96,16 +95,11 @@ export type Next =
 
 const nothing: Next = { kind: "nothing" };
 
-/** A subscription remembers so many long rows, to apply the deltas of the log to them. */
-const longRowsMax = 16;
-
 export class Subscription {
   readonly #request: SubscriptionRequest;
-  readonly #whole: WholeRows;
   #after: Position;
 
-  constructor(request: SubscriptionRequest, after: Position, module: Module) {
-    this.#whole = new WholeRows(module, longRowsMax);
+  constructor(request: SubscriptionRequest, after: Position) {
     this.#request = request;
     this.#after = after;
   }
@@ -124,9 +118,7 @@ export class Subscription {
     if (position <= this.#after) return nothing;
     if (position > this.#after + 1) return { kind: "error", error: compacted(this.#after, position) };
     this.#after = position;
-    const changes = mutations
-      .filter((mutation) => this.concerns(mutation))
-      .map((mutation) => changeOf(this.#whole.next(mutation)));
+    const changes = mutations.filter((mutation) => this.concerns(mutation)).map(changeOf);
     if (changes.length === 0) return nothing;
     return { kind: "commit", delivery: { position, at, clock, changes } };
   }
@@ -175,7 +167,7 @@ export function subscribe(
       message: `Position ${after} lies beyond the log, which ends at ${last}: it is not the log that position is from. ${resubscribeAdvice}`,
     };
   }
-  return after + 1 < first ? compacted(after, first) : new Subscription(request, after, module);
+  return after + 1 < first ? compacted(after, first) : new Subscription(request, after);
 }
 
 /** Advice for clients that cannot continue from their position. */

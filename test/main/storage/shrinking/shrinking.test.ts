@@ -134,6 +134,74 @@ it.each([0, 1])(
   },
 );
 
+/** Keys whose deletes take more of the log than a renewal keeps anyway. */
+const longKeys = Array.from({ length: 400 }, (_, n) => `${n} ${noise(1_500).toString("hex")}`);
+
+/** Returns the position before the deletes. */
+function fillLongKeys(store: NodeStore): number {
+  const value = noise(45_000).toString("base64");
+  for (const key of longKeys) store.commit(batch(key, value));
+  return store.last;
+}
+
+async function expectToResume(store: NodeStore, after: number): Promise<void> {
+  await expect.poll(() => store.snapshots.list().map(({ rows }) => rows), patiently).toEqual([0, 0]);
+  await expect.poll(() => store.log.bytes, patiently).toBeLessThan(2e6);
+  expect([...store.read(after)].flatMap(({ mutations }) => mutations).length).toBe(longKeys.length);
+}
+
+it.each(["sqlite", "file", "memory"] as const)(
+  "keeps the deletes in a log of kind %s, in two waves too",
+  async (kind) => {
+    const store = watch(open({ log: kind, snapshots: kind, sync: "off", segmentBytes: 2 ** 18 }));
+    fillLongKeys(store);
+    const before = fillLongKeys(store);
+    for (const key of longKeys.slice(0, 220)) store.commit(batch(key));
+    await expect.poll(() => store.first, patiently).toBeGreaterThan(1);
+    for (const key of longKeys.slice(220)) store.commit(batch(key));
+    await expectToResume(store, before);
+  },
+);
+
+it("keeps the deletes of the life before", async () => {
+  const store = watch(open({ sync: "off" }));
+  const before = fillLongKeys(store);
+  for (const key of longKeys) store.commit(batch(key));
+  store.close();
+  await expectToResume(watch(open()), before);
+  await shrunk();
+});
+
+it("does not keep what was written between two rounds of deletes", async () => {
+  const store = watch(open({ sync: "off" }));
+  const before = fillLongKeys(store);
+  for (const key of longKeys) store.commit(batch(key));
+  await expectToResume(store, before);
+  const { first } = store;
+  for (const key of keys) store.commit(batch(key, noise(600_000).toString("base64")));
+  const { last } = empty(store);
+  await expect.poll(() => store.snapshots.list()[1]!.position, patiently).toBe(last);
+  await expect.poll(() => store.first).toBeGreaterThan(first + longKeys.length + keys.length);
+});
+
+const walMegabytes = (folder: string) => Math.round(statSync(join(folder, "node.db-wal")).size / 1e6);
+
+it("shortens a write-ahead log that a reader has made grow, at a start and while it runs", async () => {
+  const store = watch(open());
+  const usual = walMegabytes(dir);
+  const reader = new Database(join(dir, "node.db"), { readonly: true });
+  reader.exec("BEGIN; SELECT * FROM meta");
+  await fill(store);
+  expect(walMegabytes(dir)).toBeGreaterThan(4 * usual);
+  const dataDir = join(root, "killed");
+  cpSync(dir, dataDir, { recursive: true, filter: (name) => !name.endsWith("-shm") });
+  reader.close();
+  expect([open({ dataDir }).tables.digest(), walMegabytes(dataDir)]).toEqual([store.tables.digest(), usual]);
+  await expect.poll(() => walMegabytes(dir), patiently).toBe(usual);
+  expect(lines).toEqual([]);
+  expectToGoOn(store);
+});
+
 it("keeps the log that is to be retained", async () => {
   const store = empty(await fill(watch(open({ retainedBytes: Infinity }))));
   await expect.poll(() => store.snapshots.list().map(({ rows }) => rows), patiently).toEqual([1, 1]);

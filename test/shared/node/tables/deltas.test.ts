@@ -51,7 +51,7 @@ it("a replay and a reader get the rows that were written, whatever is deleted in
       const { tables, log } = commit(batches);
       for (const each of log) if (kv.deltas!.isDelta(each)) shortened.add(each.table);
       expect(replayed(log).digest()).toBe(tables.digest());
-      const whole = new WholeRows(kv);
+      const whole = new WholeRows(schema.modules, { tables });
       expect(JSON.stringify(log.map((each) => whole.next(each)))).toBe(JSON.stringify(batches.flat()));
     }),
   );
@@ -85,9 +85,9 @@ it("a gap in the log loses only the marks that were logged in it", () => {
 
 it("a reader that has forgotten a row passes its deltas on", () => {
   const [first, ...later] = logOfPuts(40, 41, 42);
-  const whole = new WholeRows(kv, 1);
+  const whole = new WholeRows(schema.modules);
   whole.next(first!);
-  whole.next(change(markedState(40), "b"));
+  whole.clear();
   expect(later.map((each) => whole.next(each))).toEqual(later);
 });
 

@@ -35,6 +35,13 @@ export const kvDeltas: NonNullable<Module["deltas"]> = {
     const { marks: _, ...unmarked } = state;
     return withState(mutation, marks.length === 0 ? unmarked : { ...state, marks });
   },
+
+  base({ module, table, key, row }, similar) {
+    const [own, other] = [marksIn(table, row), marksIn(table, similar)];
+    const delta = other.length === 0 ? null : markDelta(other, own);
+    const marks = delta === null ? own : applyMarkDelta(other, delta);
+    return withState({ module, table, key, row: {} }, { context: {}, versions: [], marks });
+  },
 };
 
 function stateIn(table: string, row: unknown): LoggedState | undefined {

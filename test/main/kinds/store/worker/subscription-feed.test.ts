@@ -7,10 +7,12 @@ import { Grant } from "../../../../../main/worker/access/rights.ts";
 import { SubscriptionFeed } from "../../../../../main/kinds/store/worker/subscription-feed.ts";
 import { builtInModules } from "../../../../../shared/kinds/store/tables/modules.ts";
 import { checkModules } from "../../../../../shared/node/tables/schema.ts";
+import { Tables } from "../../../../../shared/node/tables/tables.ts";
 import { eventually } from "../../../worker/cluster.ts";
 import { Subscriber } from "./subscriber.ts";
 
 const grant = new Grant("reader", ["read"]);
+const log = { id: "log-1", first: 1, tables: new Tables(), checkpoints: () => [], droppedBefore: () => 0 };
 let server: Server | undefined;
 afterEach(() => server?.close());
 
@@ -22,7 +24,7 @@ it.each([
   const read = () => {
     throw new LogError(kind, "Transaction 3 fails its checksum.");
   };
-  const feed = new SubscriptionFeed({ id: "log-1", first: 1, last: 9, read }, checkModules(builtInModules));
+  const feed = new SubscriptionFeed({ ...log, last: 9, read }, checkModules(builtInModules));
   server = createServer().on(
     "upgrade",
     (request, socket, head) => void feed.accept(request, socket, head, grant),
@@ -41,7 +43,7 @@ it.each([
 });
 
 it("who asks and does not listen is not heard until it does", async () => {
-  const feed = new SubscriptionFeed({ id: "log-1", first: 1, last: 0, read: () => [] }, new Map());
+  const feed = new SubscriptionFeed({ ...log, last: 0, read: () => [] }, new Map());
   let line: Socket | undefined;
   server = createServer().on("upgrade", (request, socket, head) => {
     line = socket as Socket;
