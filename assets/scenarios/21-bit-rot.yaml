@@ -12,7 +12,7 @@ about: >
   Bits flip on old disks. No program has run, and every file has the right size. But each record has a checksum, so C
   finds the damage when it starts, and never serves a wrong byte. It sets all its data aside, because the damaged
   record might have been a deletion. Then A and B fill it again. Until they have, C answers no read and coordinates no
-  write. With "recovery: strict", C refuses to start. With "salvage", it starts without the damaged value.
+  write. With "recovery: strict", C refuses to start. With "salvage", it drops only the damaged value.
 cluster:
   nodes: [A, B, C]
   n: 3
@@ -70,8 +70,9 @@ why:
     look: [refilled]
 changes:
   - instead: C fetches good copies
-    what: C only drops the damaged record
-    set: { cluster.storage.recovery: salvage }
+    what: C has the only copy, and drops it
+    # On this ring, C is the first owner of the key.
+    set: { cluster.storage.recovery: salvage, cluster.n: 1, cluster.w: 1, cluster.virtualNodes: 1 }
     answer: The checksum alone prevents a wrong value, but it does not bring milk back.
     before:
       look: [answered]

@@ -1,4 +1,5 @@
 /** What the storage must know of a kind of node. Otherwise it treats all rows alike. */
+import type { LossCause } from "../../shared/contract/storage.ts";
 import type { Schema } from "../../shared/node/tables/schema.ts";
 import type { Tables } from "../../shared/node/tables/tables.ts";
 import type { Mutation, Transaction } from "../../shared/node/tables/types.ts";
@@ -44,6 +45,8 @@ export interface RefillRules {
   unreplicatedModules(tables: Tables): readonly string[];
   /** The rows with which the node waits for its refill. */
   keptOnRebuild(tables: Tables): Iterable<Mutation>;
+  /** The row that tells the node that it goes on with a part of its data. `sound`: the rows before the first loss. */
+  markOfLoss(cause: LossCause, sound: Tables): Mutation;
   /** True for a row that must go when any transaction is lost, whatever the recovery mode. */
   isVoidAfterLoss(row: Mutation): boolean;
 }

@@ -201,3 +201,6 @@ const recordViewSchema = z.object({
   meaning: z.custom<RecordMeaning>().optional(),
 });
 export type RecordView = z.infer<typeof recordViewSchema>;
+
+/** Why a node goes on with a part of its data, or with an older state of it. */
+export type LossCause = "truncate" | "salvage" | "restore";

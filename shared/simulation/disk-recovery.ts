@@ -5,6 +5,7 @@
  * damaged one, and does not restore earlier values of those keys. A log that was compacted up to that point would give
  * the same result. Rows without a number in the log, such as those of the register, are all dropped.
  */
+import type { LossCause } from "../contract/storage.ts";
 import type { Key } from "../ids.ts";
 import { Tables } from "../node/tables/tables.ts";
 import type { Mutation } from "../node/tables/types.ts";
@@ -18,6 +19,8 @@ export interface DiskLayout {
   readonly lostWithClock: readonly Mutation[];
   /** The rows with which a node goes on when others can refill it. Absent when they cannot. */
   readonly keptOnRebuild?: (tables: Tables) => Mutation[];
+  /** The row that tells the node that it goes on with a part of its data. */
+  readonly markOfLoss?: (cause: LossCause, sound: Tables) => Mutation;
 }
 
 export interface Recovery {
@@ -40,13 +43,14 @@ export function recovered(
   tables: Tables,
   damaged: ReadonlySet<Key>,
   { mode, hasPeers }: Recovery,
-  { module, table, keptOnRebuild }: DiskLayout,
+  { module, table, keptOnRebuild, markOfLoss }: DiskLayout,
 ): Recovered | string {
   const [first] = damaged;
   if (first === undefined) return { tables, lines: [] };
   const others = damaged.size === 1 ? "" : ` and ${damaged.size - 1} more`;
   const what = `the value of key ${JSON.stringify(first)}${others}`;
   const drop = (key: string) => tables.apply({ module, table, key, row: undefined });
+  if (markOfLoss && (mode === "salvage" || mode === "truncate")) tables.apply(markOfLoss(mode, tables));
   switch (mode) {
     case "rebuild": {
       if (!hasPeers || keptOnRebuild === undefined) return refusal(what);

@@ -12,6 +12,7 @@ import { memberCores } from "./cores/members.ts";
 import { raftCores } from "./cores/raft.ts";
 import { replicaCores } from "./cores/replicas.ts";
 import { snapshotCores } from "./cores/snapshots.ts";
+import { startCores } from "./cores/starts.ts";
 import { treeCores } from "./cores/trees.ts";
 import type { BrokenCore } from "./cores/types.ts";
 import { versionCores } from "./cores/versions.ts";
@@ -23,6 +24,7 @@ export const brokenCores: readonly BrokenCore[] = [
   ...memberCores,
   ...joinCores,
   ...lastingCores,
+  ...startCores,
   ...cleanupCores,
   ...raftCores,
   ...snapshotCores,

@@ -9,6 +9,8 @@
  *   It refuses like `strict` when no other node can be asked, and when it finds rows that no other node has. The kind
  *   of node says which rows these are (../data-layout).
  *
+ * `truncate` and `salvage` also mark the data, so that the node does not take it for whole.
+ *
  * When something is damaged but no transaction is missing (the head of a file, for example), all modes but `strict`
  * salvage.
  *
@@ -90,13 +92,16 @@ export function* decide(
   if (options.mode === "strict") return refuse("strict");
   const losses = damage.filter(isLoss);
   const mode = losses.length === 0 ? "salvage" : options.mode;
-  const { clock, at, index, givenUp } = yield* readSound(
+  const { refill } = options;
+  const found = base.replay.tables;
+  const markNow = (): Mutation | undefined =>
+    losses.length === 0 || mode === "rebuild" ? undefined : refill?.markOfLoss(mode, found);
+  const { clock, at, index, givenUp, mark } = yield* readSound(
     base,
     scan,
     mode === "truncate" ? firstOf(losses) : Infinity,
+    { after: firstOf(losses), markNow },
   );
-  const found = base.replay.tables;
-  const { refill } = options;
   let rows: Iterable<Mutation> = found.rowsBeside([]);
   if (mode === "rebuild") {
     if (refill === undefined) return refuse("noRefill");
@@ -108,6 +113,7 @@ export function* decide(
 
   const tables = new Tables(index);
   for (const row of rows) if (losses.length === 0 || !refill?.isVoidAfterLoss(row)) tables.apply(row);
+  if (mark !== undefined) tables.apply(mark);
   return { tables, clock, at, index, lines: [...describeDamage(damage), outcomes[mode](base, givenUp)] };
 }
 
@@ -117,26 +123,40 @@ interface Read {
   readonly index: number;
   /** Number of sound transactions after the damage. */
   readonly givenUp: number;
+  readonly mark: Mutation | undefined;
+}
+
+interface FirstLoss {
+  readonly after: Position;
+  /** Makes the mark from the rows that have been applied so far. */
+  readonly markNow: () => Mutation | undefined;
 }
 
 /**
  * Applies the sound transactions up to a position. Of later ones it only notes the numbers that must not be used again.
  */
-function* readSound(base: Base, scan: LogScan, upTo: Position): Generator<RecoveryProgress, Read> {
+function* readSound(
+  base: Base,
+  scan: LogScan,
+  upTo: Position,
+  loss: FirstLoss,
+): Generator<RecoveryProgress, Read> {
   const { replay } = base;
   let { clock, index } = base;
   let at = base.info?.at;
   let givenUp = 0;
+  let mark: Mutation | undefined;
   for (const transaction of scan.sound()) {
     clock = merge(clock, transaction.clock);
     ({ at } = transaction);
     for (const { from } of transaction.mutations) index = Math.max(index, from?.index ?? 0);
+    if (transaction.position > loss.after) mark ??= loss.markNow();
     if (transaction.position > upTo) givenUp += 1;
     else replay.transaction(transaction);
     if ((replay.counts.transactions + givenUp) % 5_000 === 0) yield progressOf(replay);
   }
   replay.finish();
-  return { clock, at, index, givenUp };
+  return { clock, at, index, givenUp, mark: mark ?? loss.markNow() };
 }
 
 const firstOf = (damage: readonly Damage[]) => Math.min(...damage.map(({ after }) => after));

@@ -14,9 +14,10 @@ export const disks: readonly Mutant[] = [
   },
   {
     file: "21-bit-rot.yaml",
-    because: "C goes on with what is sound",
+    because: "C has the only copy",
     change(source) {
       source.cluster.storage = { recovery: "salvage" };
+      Object.assign(source.cluster, { n: 1, w: 1, virtualNodes: 1 });
     },
     violates: [1, 2, 3],
   },

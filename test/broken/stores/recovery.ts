@@ -26,6 +26,20 @@ export const recoveryStores: readonly BrokenStore[] = [
     breaks: "rebuild comes to the same after a crash at any operation",
   },
   {
+    name: "loss-without-a-mark",
+    rule: "truncate and salvage tell the node that it has lost transactions",
+    edits: [of("settle", "if (mark !== undefined) tables.apply(mark);", "")],
+    foundBy: at("recover"),
+    breaks: "is marked with the last purge before the damage",
+  },
+  {
+    name: "purges-behind-a-gap",
+    rule: "A purge after a gap counts as missed",
+    edits: [of("settle", "mark ?? loss.markNow()", "loss.markNow()")],
+    foundBy: at("recover"),
+    breaks: "is marked with the last purge before the damage",
+  },
+  {
     name: "truncate-behind-a-gap",
     rule: "truncate gives up what stands behind the damage",
     edits: [

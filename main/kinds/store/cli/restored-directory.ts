@@ -6,9 +6,8 @@
  *
  * - It must not use a timestamp, or the number of an entry or a transaction, a second time, since others may hold what
  *   it wrote under them. So all three continue a million higher, which is more than a node uses between two snapshots.
- * - It may lack writes that it has acknowledged. Its own records in the snapshot are older than those of the other
- *   nodes. This tells the node that it must be refilled before it answers (shared/kinds/store/replication/rebalance). In Raft it
- *   becomes a new member.
+ * - It may lack writes that it has acknowledged. It may also have keys that were deleted since. A mark tells it so
+ *   (shared/kinds/store/replication/rebalance/start-decision). In Raft it becomes a new member.
  *
  * With the snapshot of another node, only the data is used, and not the identity: rows of the module `node`, and hints,
  * are left out. Writes of the other node keep its name; this one begins to count by itself.
@@ -18,6 +17,8 @@ import { join } from "node:path";
 import type { VectorClock } from "../../../../shared/clock/vector-clock.ts";
 import type { NodeId } from "../../../../shared/ids.ts";
 import type { Mutation } from "../../../../shared/node/tables/types.ts";
+import { Tables } from "../../../../shared/node/tables/tables.ts";
+import { markOfLoss } from "../../../../shared/kinds/store/replica/durable.ts";
 import { isMemberName } from "../../../../shared/kinds/store/strong/rows.ts";
 import { kindOfFolder, markFolder, markName } from "../../../files/mark.ts";
 import { closing } from "../../../files/with-file.ts";
@@ -73,7 +74,11 @@ export function restore(options: RestoreOptions, formerOwner: LogOwner | null): 
         `${dataDir} is not empty: restore into a new directory, or use --force to set aside what is there.`,
       );
     }
-    const rows = restoredRows(source.rows(), owner.node === from.owner.node);
+    const rows = restoredRows(
+      source.rows(),
+      owner.node === from.owner.node,
+      owner.node === formerOwner?.node,
+    );
     const head = headFor(owner.node, from.head);
     const mark = missingMark(kv.downgradeMark, head, source.rows());
     makeDirectory(dataDir);
@@ -187,11 +192,20 @@ function headFor(node: NodeId, { position, clock, at, versions, index }: Snapsho
   return { position: position + skipped, clock: further, at, versions, index: index + skipped };
 }
 
-function* restoredRows(rows: Iterable<Mutation>, isSameNode: boolean): Generator<Mutation> {
+/** `hasRunBefore`: the directory was that of the node, which so goes back in time whoever made the snapshot. */
+function* restoredRows(
+  rows: Iterable<Mutation>,
+  isSameNode: boolean,
+  hasRunBefore: boolean,
+): Generator<Mutation> {
+  const own = new Tables();
   for (const row of rows) {
+    if (row.module === "node") own.apply(row);
+    if (row.module === "node" && row.key === "refill") continue;
     const isOwn = row.module === "node" || (row.module === "kv" && row.table === "hints");
     if ((isSameNode || !isOwn) && !isMemberName(row)) yield row;
   }
+  if (isSameNode || hasRunBefore) yield markOfLoss("restore", own);
 }
 
 /** Writes into the database, the usual place; a start with other kinds of store moves the data. */

@@ -1,4 +1,6 @@
 /** The read-only answers of the HTTP API: what this node knows and believes. */
+import type { StartReport } from "../../../../shared/kinds/store/replication/rebalance/start.ts";
+import { describeStart } from "../../../../shared/kinds/store/trace/start-decision.ts";
 import type { Member } from "../../../../shared/kinds/store/membership/types.ts";
 import type { Key, NodeId } from "../../../../shared/ids.ts";
 import { asKey } from "../../../../shared/ids.ts";
@@ -207,6 +209,14 @@ export function topology({ node, replica }: Subject) {
   };
 }
 
+const startOf = (report: StartReport, node: string) => ({
+  reasons: report.reasons,
+  new_name: report.needsNewName,
+  refill: report.needsRefill,
+  old_keys: report.oldKeys ?? null,
+  message: describeStart(report, node),
+});
+
 export function status(subject: Subject, { use, advice }: DataLimit) {
   const { node, address, options, replica } = subject;
   return {
@@ -222,6 +232,7 @@ export function status(subject: Subject, { use, advice }: DataLimit) {
     clock_store: options.clockStore,
     keys: replica.keys.size,
     keys_awaiting_cleanup: replica.cleanup.unowned.keys,
+    ...(replica.startReport && { start: startOf(replica.startReport, node) }),
     memory: { ...use, ...(use.bytes >= warningShare * use.limit_bytes && { advice }) },
     conflicts: replica.conflicts().length,
     vector_clock: { clocks: replica.clock },

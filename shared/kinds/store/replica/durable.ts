@@ -6,10 +6,12 @@
  * Rows are the core's own objects, never copies.
  *
  * Tables: `kv.keys`: key to KeyState, with its provenance; `kv.hints`: "target key" to Hint; `node.self`: incarnation,
- * members, topology, broadcast, and the two marks `aside` and `rebuild`. Reducers and Raft make mutations themselves.
+ * members, topology, broadcast, ring, purges, and the marks `aside`, `rebuild` and `refill`.
+ * Reducers and Raft make mutations themselves.
  */
 import type { BroadcastState } from "../broadcast/types.ts";
 import type { KeyState } from "../../../clock/dotted.ts";
+import type { LossCause } from "../../../contract/storage.ts";
 import type { Key, NodeId } from "../../../ids.ts";
 import type { Claim } from "../membership/types.ts";
 import type { TopologyRecord } from "../replication/rebalance/records.ts";
@@ -64,6 +66,12 @@ export function mutationOf(record: DurableRecord): Mutation {
       return self("ages", asRow(record.ages));
     case "missed":
       return self("missed", asRow(record.state));
+    case "purges":
+      return self("purges", asRow(record.purges));
+    case "ring":
+      return self("ring", asRow(record.settings));
+    case "refill":
+      return { module: "node", table: "self", key: "refill", row: record.mark && asRow(record.mark) };
     case "quarantine":
       return { module: "node", table: "self", key: "aside", row: record.upTo ?? undefined };
     case "rebuild-begun":
@@ -87,6 +95,9 @@ export function restoredFrom({ tables, clock, operations }: Disk): Restored {
     ages: own<Restored["ages"]>("ages", undefined),
     provenanceOf: (key) => tables.mutation("kv", "keys", key)?.from,
     missed: own<MissedState | undefined>("missed", undefined),
+    purges: own<Restored["purges"]>("purges", undefined),
+    ring: own<Restored["ring"]>("ring", undefined),
+    refill: own<Restored["refill"]>("refill", undefined),
     keys: keysOf(tables, (index) => quarantinedUpTo === null || index > quarantinedUpTo),
     ...(quarantinedUpTo === null ? {} : { quarantined: keysOf(tables, (index) => index <= quarantinedUpTo) }),
     hints: Array.from(tables.rows("kv", "hints"), ({ row }) => row as unknown as Hint),
@@ -114,6 +125,17 @@ export const keptOnRebuild = (tables: Tables): Mutation[] => [
   ...tables.rowsBeside(["kv"]).filter((row) => belongsToRaft(row.module) && !isMemberName(row)),
   rebuildMark,
 ];
+
+/**
+ * The mark of a node that goes on with a part of its data, or an older state. `sound` is its last state without a gap.
+ * Later purges count as missed, because a gap may have had the record that removed a key.
+ */
+export function markOfLoss(cause: LossCause, sound: Tables): Mutation {
+  const earlier = sound.row("node", "self", "refill") as Restored["refill"];
+  const purges = sound.row("node", "self", "purges") as unknown as Restored["purges"];
+  const lastPurge = earlier?.lastPurge ?? purges?.last ?? 0;
+  return mutationOf({ kind: "refill", mark: { ...earlier, cause, lastPurge } });
+}
 
 /** A generator, because the keys are read only once, when the core starts. */
 function* keysOf(tables: Tables, counts: (index: number) => boolean): Generator<readonly [Key, KeyState]> {

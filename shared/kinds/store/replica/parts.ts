@@ -31,6 +31,9 @@ import { Rebalancer } from "../replication/rebalance/rebalancer.ts";
 import { Placements } from "../replication/rebalance/placements.ts";
 import { Seeds } from "../replication/rebalance/seeds.ts";
 import { Quarantine } from "../replication/rebalance/quarantine.ts";
+import { PurgeHistory } from "../replication/rebalance/purge-history.ts";
+import { Start } from "../replication/rebalance/start.ts";
+import { decideStart } from "../replication/rebalance/start-decision.ts";
 import { Records } from "../replication/rebalance/records.ts";
 import { OperationLog } from "../replication/operation-log.ts";
 import { problemOf } from "../replication/quorum.ts";
@@ -57,6 +60,7 @@ export class Parts {
   readonly handover: Handover;
   readonly seeds: Seeds;
   readonly rebalancer: Rebalancer;
+  readonly start: Start;
   readonly missed: MissedPurges;
   readonly purge: TombstonePurge;
   readonly formerMembers: FormerMembers;
@@ -144,25 +148,42 @@ export class Parts {
     this.seeds = new Seeds(otherSeeds, this.records, (seed) =>
       out.send({ node: null, address: seed }, { kind: "PING", sequence: 0, rumours: [] }, aboutMembership),
     );
+    const purges = new PurgeHistory(restored.purges);
+    const settings = { n: replication.n, virtualNodes: config.virtualNodes, w: replication.w };
+    const { clock, rebuild: isEmptied = false, refill: mark, ring: recorded } = restored;
+    const decision = decideStart(
+      { hasServed, hasClock: clock !== null, isEmptied, mark, ring: recorded },
+      settings,
+    );
+    const audience = () => this.topology.reachable;
+    this.start = new Start({ ...ring, quarantine, purges, writer, audience, decision, settings, recorded });
     this.rebalancer = new Rebalancer({
       ...ring,
       handover: this.handover,
       quarantine,
       missed,
+      purges,
+      start: this.start,
       writer,
       disk: (unique >>> 0).toString(36),
       isAlone: !config.gossip || (seeds.every((seed) => seed === address) && members.length === 0),
       seeds: this.seeds,
       isClusterExisting: config.isClusterExisting === true && seeds.length > 0,
       hasServed,
-      hasLost: restored.rebuild === true,
-      hasForgotten: restored.rebuild === true || (restored.clock === null && hasServed),
-      audience: () => this.topology.reachable,
+      hasLost: decision.hasLost,
+      audience,
     });
     this.ages = new TombstoneAges(restored.ages ?? [], restored.logIndex, replication.tombstoneLifetime, now);
     const { provenanceOf } = restored;
     const ageOf = (key: Key) => this.ages.of(provenanceOf?.(key)?.index ?? Infinity);
-    this.purge = new TombstonePurge({ ...common, hasHint: (key) => this.hints.has(key), missed, now, ageOf });
+    this.purge = new TombstonePurge({
+      ...common,
+      hasHint: (key) => this.hints.has(key),
+      missed,
+      purges,
+      now,
+      ageOf,
+    });
     this.cleanup = new Cleanup({
       ...ring,
       purge: this.purge,

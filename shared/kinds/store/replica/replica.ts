@@ -26,6 +26,7 @@ import type { HintProgress } from "../replication/hinted-handoff.ts";
 import type { ReplicationMessage } from "../replication/messages.ts";
 import type { TopologyView } from "../replication/rebalance/progress.ts";
 import { isCounted } from "../replication/rebalance/records.ts";
+import type { StartReport } from "../replication/rebalance/start.ts";
 import type { ClientRequest, Hint, OperationLogItem, ReplicationConfig } from "../replication/types.ts";
 import type { Ring } from "../ring/ring.ts";
 import { belongsToRaft } from "../tables/modules/strong.ts";
@@ -66,6 +67,14 @@ import type {
 import { withStamps } from "./traced-stamps.ts";
 
 const strangersMax = 1_000;
+/** The messages with which a node passes requests on, or reads the copies of others. */
+const withoutOwnKeys: ReadonlySet<string> = new Set<ReplicationMessage["kind"]>([
+  "FORWARD",
+  "FORWARD_REPLY",
+  "READ_REPLY",
+  "REPLICATE_ACK",
+  "STALE",
+]);
 
 export interface StoreView {
   readonly members: readonly Pick<Member, "node" | "status" | "incarnation">[];
@@ -244,11 +253,17 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
    */
   get waitsFor(): readonly string[] {
     return [
+      ...this.#parts.start.waitsFor,
       ...this.#parts.rebalancer.waitsFor,
       ...this.#parts.memory.waitsFor,
       ...this.#strong.store.waitsFor,
       ...(this.#leave?.waitsFor ?? []),
     ];
+  }
+
+  /** What this start has decided, and why; null after an ordinary one. */
+  get startReport(): StartReport | null {
+    return this.#parts.start.report;
   }
 
   /** Why the node is not ready (./readiness); empty when it is. */
@@ -503,6 +518,8 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
       this.#rare.reached("a read not answered for want of data");
     } else if (part && missed.bringsOldKeys(from, kind)) {
       this.#rare.reached("old keys of a node that had left");
+    } else if (part && part !== rebalancer && this.#parts.start.isAsking && !withoutOwnKeys.has(kind)) {
+      this.#rare.reached("a message for a node that asks about purges");
     } else if (part) {
       part.receive(fx, from, body as ReplicationMessage, about);
       if (kind === "TOPOLOGY" || kind === "TOPOLOGY_ACK") this.#readiness.recordsReceived(from, body);

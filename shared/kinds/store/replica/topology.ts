@@ -13,6 +13,7 @@ import type { Claim, Member } from "../membership/types.ts";
 import type { Rebalancer } from "../replication/rebalance/rebalancer.ts";
 import type { Placements } from "../replication/rebalance/placements.ts";
 import type { Records } from "../replication/rebalance/records.ts";
+import type { Start } from "../replication/rebalance/start.ts";
 import type { ClusterView, Placement } from "../replication/types.ts";
 import type { Ring } from "../ring/ring.ts";
 import type { Destination } from "../../../node/types.ts";
@@ -82,6 +83,7 @@ interface ViewedParts {
   readonly records: Records;
   readonly placements: Placements;
   readonly rebalancer: Rebalancer;
+  readonly start: Start;
 }
 
 /**
@@ -114,7 +116,7 @@ export class LiveView implements ClusterView {
   }
 
   isWithoutCluster(): boolean {
-    return this.#parts.rebalancer.isWithoutCluster;
+    return this.#parts.rebalancer.isWithoutCluster && !this.isAsking();
   }
 
   entering(): readonly NodeId[] {
@@ -126,7 +128,11 @@ export class LiveView implements ClusterView {
   }
 
   isJoining(): boolean {
-    return this.#parts.records.get(this.#node)?.phase === "joining";
+    return this.#parts.records.get(this.#node)?.phase === "joining" || this.isAsking();
+  }
+
+  isAsking(): boolean {
+    return this.#parts.start.isAsking;
   }
 
   status(node: NodeId): Member["status"] | undefined {

@@ -22,12 +22,14 @@ import type {
   OperationLogItem,
   OperationOutcome,
   PurgedKey,
+  Purges,
   Quorum,
   ReplicationConfig,
   ReplicationRecord,
 } from "../replication/types.ts";
 import type { MemoryReport } from "../replication/memory.ts";
 import type { TopologyRecord } from "../replication/rebalance/records.ts";
+import type { RefillMark, RingSettings } from "../replication/rebalance/start-decision.ts";
 import type { ReplicationMessage } from "../replication/messages.ts";
 import type { ReplicationSettings } from "../replication/settings.ts";
 import type { QueryCall, QueryOutcome } from "../tables/query.ts";
@@ -190,6 +192,10 @@ export interface Restored {
   readonly provenanceOf?: (key: Key) => Provenance | undefined;
   /** For absent nodes: which tombstones were purged without them. */
   readonly missed?: MissedState | undefined;
+  readonly purges?: Purges | undefined;
+  /** The settings of the last life. */
+  readonly ring?: RingSettings | undefined;
+  readonly refill?: RefillMark | undefined;
   readonly keys: Iterable<readonly [Key, KeyState]>;
   /** Writes that this node keeps for others. */
   readonly hints: readonly Hint[];

@@ -223,7 +223,7 @@ export class Coordinator implements ReplicationPart {
   }
 
   #isSloppy({ sloppy }: ClientRequest): boolean {
-    return this.#config.hints && (sloppy ?? this.#config.sloppy);
+    return this.#config.hints && (sloppy ?? this.#config.sloppy) && this.#view.isAsking?.() !== true;
   }
 
   #placementOf({ request, quorum }: Pick<OperationStart, "request" | "quorum">): Placement {
@@ -341,7 +341,7 @@ export class Coordinator implements ReplicationPart {
       const error = refusal("unavailable", `${this.#node} ${reason}; ask another node.`, placement.owners);
       relay(fx, from, request, about, { ok: false, error });
     };
-    if (isOwner && !isAble) {
+    if (!isAble && (isOwner || this.#view.isAsking?.() === true)) {
       fx.rare.reached("a write sent to an owner that is being refilled");
       return decline("has lost its data and is being refilled");
     }

@@ -167,7 +167,8 @@ export class Handover implements ReplicationPart {
       isWhole
         ? isCollecting(other)
         : other !== own && own?.phase === "rebuilding" && other.phase === "rebuilding";
-    const moves = new Map(records.all.filter(isServed).map((each) => [each.node, each] as const));
+    const served = this.#options.view.isAsking?.() === true ? [] : records.all.filter(isServed);
+    const moves = new Map(served.map((each) => [each.node, each] as const));
     for (const mover of this.#streams.keys()) if (!moves.has(mover)) this.#streams.delete(mover);
     for (const [mover, record] of moves) {
       const rings = placements.rings(record);

@@ -216,6 +216,10 @@ export class KeyStore {
     this.#changed(key, stored, fx.now);
   }
 
+  get hasPurged(): boolean {
+    return this.#purged.size > 0;
+  }
+
   /** The writes of `key` that are not known any more because all members agreed to purge them. */
   purged(key: Key): VectorClock {
     return this.#purged.of(key);

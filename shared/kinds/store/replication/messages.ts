@@ -7,7 +7,7 @@ import type { Key, NodeId, RequestId } from "../../../ids.ts";
 import type { DataOperation } from "../../../node/types.ts";
 import type { AntiEntropyMessage, KeyDigest } from "./anti-entropy/messages.ts";
 import type { TopologyRecord } from "./rebalance/records.ts";
-import type { ClientRequest, KeyItem, OperationOutcome } from "./types.ts";
+import type { ClientRequest, KeyItem, OperationOutcome, Purges } from "./types.ts";
 
 export type ReplicationMessage =
   | CoordinationMessage
@@ -97,6 +97,9 @@ type HandoverMessage =
 /** Notes about nodes without which something was purged; see rebalance/missed-purges. */
 interface Notes {
   readonly missed?: Readonly<Record<string, number>>;
+  /** See rebalance/start. Nodes of 0.8.0 and earlier leave both out. */
+  readonly purges?: Purges;
+  readonly hasGoneBack?: true;
 }
 
 /** The sender is a member of Raft groups. Nodes of an older version leave this out. */
@@ -174,11 +177,14 @@ export type PurgeMessage =
       readonly agreed: readonly Key[];
       /** The keys for which the answering node holds another state. */
       readonly differing: readonly Key[];
+      readonly purges?: Purges;
     }
   /** The states of the asking node, for a node that holds others. Former owners of a key do not get its writes. */
   | { readonly kind: "CATCH_UP"; readonly items: readonly KeyItem[] }
   | {
       readonly kind: "REAP" | "PRUNE";
+      /** The history with this purge. Nodes of 0.8.0 and earlier leave it out. */
+      readonly purges?: Purges;
       readonly members: readonly NodeId[];
       readonly items: readonly KeyDigest[];
     };

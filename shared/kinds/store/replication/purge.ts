@@ -43,6 +43,7 @@
  * two phases Golding 1992, "Weak-consistency group communication and membership" (a log is purged of what all have
  * acknowledged).
  */
+import { merge } from "../../../clock/vector-clock.ts";
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
 import { internal } from "../../../node/outbox.ts";
 import { digestText } from "../merkle/digest.ts";
@@ -53,6 +54,7 @@ import { Candidates, type PurgeKind } from "./purge/candidates.ts";
 import { sendCatchUp, mergeCatchUp } from "./purge/catch-up.ts";
 import { departedIn, withoutDeparted } from "./purge/departed.ts";
 import type { MissedPurges } from "./rebalance/missed-purges.ts";
+import type { PurgeHistory } from "./rebalance/purge-history.ts";
 import type { PurgeMessage, ReplicationMessage } from "./messages.ts";
 
 /** Most keys in one agreement. */
@@ -82,6 +84,7 @@ export interface PurgeOptions extends PartOptions {
   /** Whether this node keeps a hint for the key, for any owner. */
   readonly hasHint: (key: Key) => boolean;
   readonly missed: MissedPurges;
+  readonly purges: PurgeHistory;
   readonly now: TimeMs;
   /** How long earlier lives have held the tombstone of a key. When absent, 0. */
   readonly ageOf?: (key: Key) => TimeMs;
@@ -146,13 +149,20 @@ export class TombstonePurge implements ReplicationPart {
         const differing = items.filter(([key, digest]) => this.#isOther(key, digest)).map(([key]) => key);
         fx.send(
           from,
-          { kind: messages[purgeKindOf(message.kind)].answer, batch, agreed, differing },
+          {
+            kind: messages[purgeKindOf(message.kind)].answer,
+            batch,
+            agreed,
+            differing,
+            ...this.#options.purges.wireFields,
+          },
           internal,
         );
         break;
       }
       case "REAP_ANSWER":
       case "PRUNE_ANSWER":
+        this.#options.purges.learn(fx, message.purges);
         this.#catchUp(fx, from, message.batch, message.differing);
         this.#answered(fx, from, message.batch, message.agreed);
         break;
@@ -161,6 +171,8 @@ export class TombstonePurge implements ReplicationPart {
         break;
       case "REAP":
       case "PRUNE":
+        if (message.purges === undefined) this.#options.purges.addUnlisted(fx);
+        else this.#options.purges.learn(fx, message.purges);
         this.#carryOut(fx, purgeKindOf(message.kind), message.members, message.items);
         break;
       default:
@@ -260,7 +272,10 @@ export class TombstonePurge implements ReplicationPart {
     // If a member has joined, left or become silent since the question, it was not asked or may have learned something
     // new. So nothing is purged.
     if (!this.#areMembers(members) || !this.#mayPurge()) return;
-    const go = { kind: messages[purgeKind].go, members, items };
+    const { store, purges: history } = this.#options;
+    const purges = history.after(items.map(([key]) => merge(store.get(key).context, store.purged(key))));
+    history.learn(fx, purges);
+    const go = { kind: messages[purgeKind].go, members, items, purges };
     for (const member of members) if (member !== this.#options.node) fx.send(member, go, internal);
     this.#carryOut(fx, purgeKind, members, items);
   }

@@ -26,6 +26,10 @@ export class PurgedTombstones {
     this.#keys = new Map(restored);
   }
 
+  get size(): number {
+    return this.#keys.size;
+  }
+
   stamps(): Iterable<Stamp> {
     return this.#keys.values();
   }

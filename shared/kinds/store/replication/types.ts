@@ -6,6 +6,7 @@ import type { Member } from "../membership/types.ts";
 import type { Ring } from "../ring/ring.ts";
 import type { DataOperation } from "../../../node/types.ts";
 import type { TopologyRecord } from "./rebalance/records.ts";
+import type { RefillMark, RingSettings } from "./rebalance/start-decision.ts";
 import type { ReplicationSettings } from "./settings.ts";
 
 export interface Quorum {
@@ -189,6 +190,10 @@ export type ReplicationRecord =
   | { readonly kind: "ages"; readonly ages: readonly LogAge[] }
   /** Replaces the notes about deletions that were purged without absent nodes. */
   | { readonly kind: "missed"; readonly state: MissedState }
+  | { readonly kind: "purges"; readonly purges: Purges }
+  /** The settings with which this node runs. */
+  | { readonly kind: "ring"; readonly settings: RingSettings }
+  | { readonly kind: "refill"; readonly mark: RefillMark | undefined }
   /** This node has announced that its data is lost. */
   | { readonly kind: "rebuild-begun" }
   /** This step drops hints that were not delivered, for a quarantine. It changes no row: the host keeps a copy. */
@@ -264,6 +269,8 @@ export interface ClusterView {
    * purged, so no other node may get it. When absent, false.
    */
   isJoining?(): boolean;
+  /** True while this node asks whether it has missed a purge (rebalance/start). It uses none of its keys meanwhile. */
+  isAsking?(): boolean;
   /** True while no known node has data, and this one waits for its seeds. Owners without data then coordinate writes. */
   isWithoutCluster?(): boolean;
 }
@@ -297,6 +304,16 @@ export interface MissedState {
   readonly notes: Readonly<Record<string, number>>;
   /** The version of this node's own note that it has already handled. */
   readonly madeUpFor: number;
+}
+
+/** See rebalance/purge-history. */
+export interface Purges {
+  /** The number of the last purge. */
+  readonly last: number;
+  /** The number of the last purge that `writes` does not cover. */
+  readonly lastUnlisted: number;
+  /** The contexts of all purged keys, merged. */
+  readonly writes: VectorClock;
 }
 
 export type KeyItem = readonly [Key, KeyState];

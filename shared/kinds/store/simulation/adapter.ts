@@ -10,7 +10,7 @@ import type { CallAnswer, ClientCall, DataRequest } from "../../../scenario/run.
 import { quorumOf } from "../scenario/quorum.ts";
 import { storeTimers } from "../lab/settings.ts";
 import { membershipWith } from "../membership/settings.ts";
-import { keptOnRebuild } from "../replica/durable.ts";
+import { keptOnRebuild, markOfLoss } from "../replica/durable.ts";
 import { store } from "../replica/kind.ts";
 import { recoveredEvent } from "../replica/recovered-event.ts";
 import type { Replica } from "../replica/replica.ts";
@@ -35,6 +35,7 @@ export const storeLayout: DiskLayout = {
   table: "keys",
   lostWithClock: [{ module: "node", table: "self", key: "broadcast", row: undefined }],
   keptOnRebuild,
+  markOfLoss,
 };
 
 const ordinaryTimers: StoreCommand = { kind: "election-timeout", timeout: ordinaryElectionTimeout };

@@ -125,6 +125,12 @@ export const storeEvents = {
    * they were set aside, dropped, or taken back. Then it lists those that it has not stored again meanwhile.
    */
   "old-data": { keys: number, became: text, ...holdings },
+  /**
+   * op internal: the node's folder is not what its name or its place on the ring assume. The `reasons` are rebuild,
+   * truncate, salvage, restore, lost clock and changed ring. `oldKeys` are held back until it has asked its peers about
+   * purges. A second event then says whether they are kept or set aside.
+   */
+  "start-decision": { reasons: texts, needsNewName: boolean, needsRefill: boolean, oldKeys: optional(text) },
   /** op internal: these nodes were removed or lost their data. Writes that only they had acknowledged are gone. */
   "may-be-lost": { nodes: texts },
   /** op internal: the write of a node that had lost its memory got a new dot, under the node's new name. */

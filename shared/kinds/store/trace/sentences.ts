@@ -1,4 +1,5 @@
 /** Describes each of the store's own events in one sentence. */
+import { describeStart } from "./start-decision.ts";
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
 import { siblingsNote, describeVersion } from "../../../trace/keys/describe-version.ts";
@@ -69,6 +70,8 @@ function localSentence(event: RecordedEvent, eventLog: EventLog): string | null 
       return `${node} took ${(detail.nodes ?? []).join(", ")} out of its clocks: they left for good.`;
     case "may-be-lost":
       return `The ring goes on without ${(detail.nodes ?? []).join(" and ")}: writes that only they had are lost.`;
+    case "start-decision":
+      return describeStart(detail, node);
     case "old-data":
       return `${node} was away for longer than deletions are remembered: its ${detail.keys ?? 0} old keys are ${detail.became ?? "set aside"}.`;
     case "renamed":

@@ -246,3 +246,20 @@ describe("a node to be rebuilt", () => {
     expect(start(disk, "truncate", { refill: undefined }).tables.row("node", "self", "incarnation")).toBe(2);
   });
 });
+
+describe("data that lacks a transaction", () => {
+  it("is marked with the last purge before the damage", () => {
+    for (const cause of ["truncate", "salvage"] as const) {
+      const disk = new MemoryDisk();
+      const { log } = start(disk);
+      for (let last = 1; last <= 5; last++) {
+        const mutations = [{ module: "node", table: "self", key: "purges", row: { last } }];
+        log.append([{ ...transaction(last), mutations }], "synced");
+      }
+      log.close();
+      flipInTransaction(disk, 3);
+      start(disk, cause).log.close();
+      expect(start(disk).tables.row("node", "self", "refill")).toEqual({ cause, lastPurge: 2 });
+    }
+  });
+});

@@ -14,7 +14,9 @@ export type Topology = ReturnType<typeof topology>;
 export type Members = ReturnType<typeof gossipMembers>;
 type NodeStatus = ReturnType<typeof nodeStatus>;
 
-interface Member extends Room {
+type Start = Pick<NodeStatus, "start">;
+
+interface Member extends Room, Start {
   readonly address: string;
   readonly status: string;
   /** Its phase on the ring; null when it has none yet. */
@@ -48,7 +50,7 @@ async function look(client: NodeClient) {
       .filter(({ status, phase }) => status !== "left" || (phase ?? "left") !== "left")
       .map(async ({ node_id, address, status, phase }): Promise<Member> => {
         const own = node_id === ring.node_id ? client : client.at(address);
-        const [readiness, room] = await Promise.all([readinessOf(own), roomOf(own, node_id)]);
+        const [readiness, room] = await Promise.all([readinessOf(own), statusOf(own, node_id)]);
         return { node_id, address, status, phase, ...readiness, ...room };
       }),
   );
@@ -112,10 +114,10 @@ async function readinessOf(client: NodeClient): Promise<Pick<Member, "ready" | "
   return { ready: status === 200 || (status === 503 ? false : null), reasons: body.reasons ?? [] };
 }
 
-async function roomOf(client: NodeClient, node: string): Promise<Omit<Room, "node_id">> {
+async function statusOf(client: NodeClient, node: string): Promise<Omit<Room, "node_id"> & Start> {
   const { body } = await probe<NodeStatus>(client, "/api/v1/status");
-  const { memory = null, keys_awaiting_cleanup = null } = body.node_id === node ? body : {};
-  return { memory, keys_awaiting_cleanup };
+  const { memory = null, keys_awaiting_cleanup = null, start } = body.node_id === node ? body : {};
+  return { memory, keys_awaiting_cleanup, ...(start && { start }) };
 }
 
 function problemsOf(
@@ -160,6 +162,7 @@ function linesOf(result: Awaited<ReturnType<typeof look>>): string[] {
         ? []
         : [`${leader} leads Raft group ${group}, in which ${listed(present)} can vote.`];
     }),
+    ...members.flatMap(({ start }) => start?.message ?? []),
     ...lossesIn(result),
     ...result.warnings,
     ...(problems.length === 0 ? ["The cluster is healthy."] : problems),

@@ -1,5 +1,6 @@
 /** The events of a node that an operator must hear of, each as one sentence. */
 import { nodeOfMember } from "../../../../../shared/kinds/store/strong/charter.ts";
+import { describeStart } from "../../../../../shared/kinds/store/trace/start-decision.ts";
 import { listed } from "../../../../../shared/text/listed.ts";
 import type { NodeEventDetails } from "../../../../../shared/events/names.ts";
 import type { StoreEventDetails } from "../../../../../shared/kinds/store/trace/names.ts";
@@ -47,6 +48,7 @@ const table: { readonly [Name in keyof Details]?: (detail: Details[Name], self: 
   "may-be-lost": ({ nodes }) => ({
     text: `Data may be lost: writes that only ${listed(nodes)} had acknowledged are gone, unless one of their disks comes back.`,
   }),
+  "start-decision": (detail, self) => ({ text: describeStart(detail, self) }),
   "old-data": ({ keys, became }, self) => ({
     text: `${self} was away while deletions were forgotten. Its old keys (${keys}) were ${became}.`,
   }),

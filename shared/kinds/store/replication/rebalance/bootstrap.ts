@@ -52,6 +52,11 @@ export class Bootstrap {
     return this.#isAlone && !this.#awaitsSeeds;
   }
 
+  /** True during the limited time in which the node looks for others. */
+  get isSearching(): boolean {
+    return !this.#isAlone;
+  }
+
   /** True while this node has a place but no data, and only a silent seed could bring it. */
   get isWithoutCluster(): boolean {
     return this.#own()?.phase === "rebuilding" && this.#knowsNoData && this.#awaitsSeeds;

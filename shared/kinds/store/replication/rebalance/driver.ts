@@ -124,14 +124,11 @@ export class MoveDriver {
       const wasWhole = move.agreed.get(owner);
       return wasWhole === false ? !hasData(this.#options.records.get(owner)!) : wasWhole === true;
     };
-    const { isEnough, missing } = agreementOf(
-      record,
-      lists,
-      config,
-      this.#options.records,
-      hasAgreed,
-      (each) => isReachable(view, node, each),
+    const agreement = agreementOf(record, lists, config, this.#options.records, hasAgreed, (each) =>
+      isReachable(view, node, each),
     );
+    const former = phase === "rebuilding" ? this.#options.start.formerOwners(hasAgreed) : [];
+    const { isEnough, missing } = former.length === 0 ? agreement : { isEnough: false, missing: former };
     if (!isEnough) move.waitUntil = Infinity;
     else if (move.waitUntil === Infinity) move.waitUntil = fx.now + config.requestTimeout;
     const isReady = missing.length === 0 || (isEnough && fx.now >= move.waitUntil);

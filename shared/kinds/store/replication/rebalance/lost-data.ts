@@ -1,7 +1,7 @@
 /**
  * Detects that this node lacks data that it once had, or has data that is out of date.
  *
- * The signs of a loss are damage that the start has found, and others that know more of this node than its disk does: a
+ * The signs of a loss are what the start has found (./start), and others that know more of this node than its disk does: a
  * newer record, another disk, or a later incarnation. The node then keeps its place, because otherwise others would
  * take it over without data. But it answers no reads until the other owners have refilled it (`rebuilding`), because it
  * does not know which of its keys are missing. It also starts a new actor epoch (../actor).
@@ -33,9 +33,9 @@ export class LostData {
 
   /** Called in the first step of a life, with what the start has found on the disk. */
   begin(fx: ReplicationEffects): void {
-    const { hasLost, hasForgotten, writer, transition } = this.#options;
+    const { hasLost, start, transition } = this.#options;
     const own = this.#own;
-    if (hasForgotten) writer.startNewActorEpoch(fx);
+    start.begin(fx);
     if (!hasLost) {
       this.#isUnconfirmed = own?.phase === "serving";
       return;

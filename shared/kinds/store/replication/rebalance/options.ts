@@ -7,6 +7,8 @@ import type { MissedPurges } from "./missed-purges.ts";
 import type { Placements } from "./placements.ts";
 import type { Records } from "./records.ts";
 import type { Seeds } from "./seeds.ts";
+import type { PurgeHistory } from "./purge-history.ts";
+import type { Start } from "./start.ts";
 import type { Quarantine } from "./quarantine.ts";
 
 export interface RebalanceOptions extends PartOptions {
@@ -16,6 +18,8 @@ export interface RebalanceOptions extends PartOptions {
   readonly handover: Handover;
   readonly quarantine: Quarantine;
   readonly missed: MissedPurges;
+  readonly purges: PurgeHistory;
+  readonly start: Start;
   readonly writer: Actor;
   /** A name for this node's disk, used if the disk is new. */
   readonly disk: string;
@@ -26,10 +30,8 @@ export interface RebalanceOptions extends PartOptions {
   readonly isClusterExisting: boolean;
   /** True when the node stored data in an earlier life. */
   readonly hasServed: boolean;
-  /** True when that data is lost. */
+  /** True when that data is lost, or a part of it. */
   readonly hasLost: boolean;
-  /** True when the data or the clock is lost, so that the node may use its numbers again. */
-  readonly hasForgotten: boolean;
   /** Members that are alive or suspected, without this node, by name. */
   readonly audience: () => readonly NodeId[];
 }

@@ -17,7 +17,7 @@
  * deleted keys. A real host first copies keys and hints into `set-aside/`.
  */
 import type { KeyState } from "../../../../clock/dotted.ts";
-import type { Key, TimeMs } from "../../../../ids.ts";
+import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
 import type { ReplicationEffects } from "../effects.ts";
 import type { HintedHandoff } from "../hinted-handoff.ts";
 import type { KeyStore } from "../key-store.ts";
@@ -27,6 +27,7 @@ import { internal } from "../../../../node/outbox.ts";
 const keysPerStep = 1_000;
 
 interface QuarantineOptions {
+  readonly node: NodeId;
   readonly store: KeyStore;
   readonly hints: HintedHandoff;
   /** The keys that an earlier life had quarantined; null when there are none. */
@@ -34,6 +35,7 @@ interface QuarantineOptions {
 }
 
 export class Quarantine {
+  readonly #node: NodeId;
   readonly #store: KeyStore;
   readonly #hints: HintedHandoff;
   readonly #keys: Map<Key, KeyState>;
@@ -43,7 +45,8 @@ export class Quarantine {
   /** 0 while keys remain to be dropped. It is a field because every step reads it. */
   deadline: TimeMs = Infinity;
 
-  constructor({ store, hints, restored }: QuarantineOptions) {
+  constructor({ node, store, hints, restored }: QuarantineOptions) {
+    this.#node = node;
     this.#store = store;
     this.#hints = hints;
     this.#keys = new Map(restored ?? []);
@@ -55,17 +58,24 @@ export class Quarantine {
     return this.#isMarked && !this.#isDropping;
   }
 
-  /** Quarantines all data of the node, in addition to data that was quarantined before. */
-  take(fx: ReplicationEffects): void {
+  /** Quarantines the old keys of the node, by default all, in addition to those that were quarantined before. */
+  take(fx: ReplicationEffects, isOld: (key: Key, state: KeyState) => boolean = () => true): void {
     this.#hints.dropAll(fx);
+    const kept = new Map(this.#store.all.entries().filter(([key, state]) => !isOld(key, state)));
+    if (kept.size > 0 && kept.size === this.#store.all.size) return;
     const taken = this.#store.takeAll(fx.now);
-    for (const [key, state] of taken) this.#keys.set(key, state);
+    for (const [key, state] of taken) if (!kept.has(key)) this.#keys.set(key, state);
     this.#setDropping(false);
     if (this.#keys.size === 0) return;
     this.#isMarked = true;
     fx.record({ kind: "quarantine", upTo: fx.logIndex });
     fx.rare.reached("what a node held was set aside");
     this.#trace(fx, "set aside");
+    // The mark covers all rows so far, so the others are logged again.
+    for (const [key, state] of kept) {
+      const from = { op: "repair", origin: this.#node, replicas: [], reason: "quarantine" } as const;
+      this.#store.replace(fx, key, state, internal, from);
+    }
   }
 
   /** Takes the data back, because no other node has any. */

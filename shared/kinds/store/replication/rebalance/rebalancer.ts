@@ -83,7 +83,7 @@ export class Rebalancer implements ReplicationPart {
       ...options,
       broadcast,
       raise,
-      hasSearched: () => this.#bootstrap.hasSearched,
+      hasSearched: () => this.#bootstrap.hasSearched || options.start.hasGoneBack,
     });
     this.#reports = new HandoverReports(options);
   }
@@ -171,6 +171,7 @@ export class Rebalancer implements ReplicationPart {
     this.#lostData.begin(fx);
     if (own === undefined) this.#bootstrap.enter(fx);
     else if (!this.#options.hasLost) this.#resume(fx, own);
+    this.#options.start.followRing(fx, this.#transition);
     if (own !== undefined && isRefilled(own)) this.#options.quarantine.drop(fx);
     this.tick(fx);
   }
@@ -233,6 +234,8 @@ export class Rebalancer implements ReplicationPart {
   receive(fx: ReplicationEffects, from: NodeId, message: ReplicationMessage): void {
     const { records } = this.#options;
     const { epoch } = message as TopologyMessage;
+    if (message.kind === "TOPOLOGY" || message.kind === "TOPOLOGY_ACK")
+      this.#options.start.heard(fx, from, message);
     switch (message.kind) {
       case "TOPOLOGY":
         this.#learn(fx, message.records, message.missed);
@@ -247,6 +250,7 @@ export class Rebalancer implements ReplicationPart {
             of: this.#abandoned.objectsTo(message.records) ? 0 : epoch,
             epoch: records.epoch,
             ...this.#options.missed.wireFields,
+            ...this.#options.start.wireFields,
             ...(records.unfinished.length > 0 && { handedOver: this.#options.handover.sent }),
             ...disksUnknownToSender(records.get(from), message.records),
           },
@@ -279,10 +283,17 @@ export class Rebalancer implements ReplicationPart {
   }
 
   tick(fx: ReplicationEffects): void {
-    const { records } = this.#options;
+    const { records, start } = this.#options;
     this.#bootstrap.tick(fx.now);
     this.#adoptOrphans(fx);
-    for (let before = -1; before !== records.revision;) {
+    if (start.isAsking && !this.#isLeaving)
+      start.checkOldKeys(
+        fx,
+        this.#transition,
+        (node) => this.#broadcast.agrees(node),
+        this.#bootstrap.isSearching,
+      );
+    for (let before = -1; before !== records.revision && !start.isAsking;) {
       before = records.revision;
       if (!this.#isLeaving) this.#bootstrap.advance(fx);
       this.#abandoned.tick(fx);
@@ -341,6 +352,7 @@ export class Rebalancer implements ReplicationPart {
     });
     this.#changed(fx);
     if (isOwn && isRefilled(this.#own!)) this.#refilled(fx);
+    if (isOwn && isRefilled(this.#own!) && reason !== "restart") this.#options.start.refilled(fx);
     this.#broadcast.sendToAll();
   };
 

@@ -132,7 +132,7 @@ export class TopologyBroadcast {
   }
 
   tick(fx: ReplicationEffects): void {
-    const { records, config, audience, missed } = this.#options;
+    const { records, config, audience, missed, start } = this.#options;
     this.#remind(fx.now);
     if (this.#unacknowledged.size === 0) return;
     for (const node of audience()) {
@@ -141,7 +141,13 @@ export class TopologyBroadcast {
       peer.retryAt = fx.now + config.requestTimeout;
       fx.send(
         node,
-        { kind: "TOPOLOGY", epoch: records.epoch, records: records.all, ...missed.wireFields },
+        {
+          kind: "TOPOLOGY",
+          epoch: records.epoch,
+          records: records.all,
+          ...missed.wireFields,
+          ...start.wireFields,
+        },
         aboutTopology,
       );
     }

@@ -57,6 +57,8 @@ export class Cluster {
   /** For the nodes that start from now on. */
   modules: readonly Module[] = builtInModules;
   durability: LogDurability = "synced";
+  /** Fields that messages lose on their way, as if an earlier release had sent them. */
+  unknownFields: readonly string[] = [];
   readonly #quorum: Quorum;
   readonly #preset: Preset;
   readonly #rare: RarePaths;
@@ -265,10 +267,13 @@ export class Cluster {
     const isCut = this.#cut.has(`${from}>${target}`) || this.#lost === `${envelope.body.kind} ${target}`;
     if (target && isCut) lost(target);
     else if (machine?.replica) {
+      const unknown = Object.fromEntries(this.unknownFields.map((name) => [name, undefined]));
       // Over the wire nothing keeps its identity.
       this.#step(target!, {
         kind: "message",
-        envelope: JSON.parse(JSON.stringify(envelope)) as Envelope<MessageBody>,
+        envelope: JSON.parse(
+          JSON.stringify({ ...envelope, body: { ...envelope.body, ...unknown } }),
+        ) as Envelope<MessageBody>,
       });
     } else {
       if (target) lost(target);

@@ -59,6 +59,12 @@ const plan = fc.oneof(
     names: fc.option(fc.array(fc.record({ name: target }))),
   }),
   fc.record({ kind: fc.constant("ages" as const), ages: fc.array(fc.tuple(fc.nat(9), fc.nat(9))) }),
+  fc.constantFrom(
+    { kind: "purges" as const, purges: { last: 2, lastUnlisted: 1, writes: { "node-1": 3 } } },
+    { kind: "ring" as const, settings: { n: 3, virtualNodes: 8, w: 2 } },
+    { kind: "refill" as const, mark: { formerW: 2 } },
+    { kind: "refill" as const, mark: undefined },
+  ),
   fc.record({ kind: fc.constant("writer" as const), name: target }),
   fc.record({
     kind: fc.constant("missed" as const),
@@ -182,7 +188,7 @@ function stored(disk: Restored, records: readonly Saved[], clock: VectorClock): 
   const rows = new Map(Array.from(disk.tables ?? [], (row) => [rowName(row), row]));
   let aside = disk.quarantined === undefined ? null : new Map(disk.quarantined);
   let { incarnation, members, topology, logIndex, broadcast, rebuild = false, missed, writer = null } = disk;
-  let { actors, ages } = disk;
+  let { actors, ages, purges, ring, refill } = disk;
   const forgotten = new Map(disk.forgotten);
   for (const record of records) {
     if (record.kind === "entry") {
@@ -197,6 +203,9 @@ function stored(disk: Restored, records: readonly Saved[], clock: VectorClock): 
     else if (record.kind === "missed") missed = record.state;
     else if (record.kind === "writer") writer = record.name;
     else if (record.kind === "actors") actors = record.names ?? undefined;
+    else if (record.kind === "purges") ({ purges } = record);
+    else if (record.kind === "ring") ring = record.settings;
+    else if (record.kind === "refill") refill = record.mark;
     else if (record.kind === "ages") ({ ages } = record);
     else if (record.kind === "forgotten") {
       if (record.row === null) forgotten.delete(record.key);
@@ -233,6 +242,9 @@ function stored(disk: Restored, records: readonly Saved[], clock: VectorClock): 
     writer,
     actors,
     ages,
+    purges,
+    ring,
+    refill,
     forgotten,
     ...(aside === null ? {} : { quarantined: aside }),
   };

@@ -4,6 +4,7 @@ import type { VectorClock } from "../../../../../shared/clock/vector-clock.ts";
 import type { Key, NodeId } from "../../../../../shared/ids.ts";
 import { TombstonePurge } from "../../../../../shared/kinds/store/replication/purge.ts";
 import { KeyStore } from "../../../../../shared/kinds/store/replication/key-store.ts";
+import { PurgeHistory } from "../../../../../shared/kinds/store/replication/rebalance/purge-history.ts";
 import { MissedPurges } from "../../../../../shared/kinds/store/replication/rebalance/missed-purges.ts";
 import { Records } from "../../../../../shared/kinds/store/replication/rebalance/records.ts";
 import type { ReplicationMessage } from "../../../../../shared/kinds/store/replication/messages.ts";
@@ -173,6 +174,7 @@ export class Household {
     const fx = new Effects(node);
     fx.now = this.now;
     const part = new TombstonePurge({
+      purges: new PurgeHistory(),
       node,
       config,
       view,

@@ -1,0 +1,67 @@
+/**
+ * The purge history: a summary of all purges, which tells a node that has gone back in time what it has missed.
+ *
+ * Every member takes part in a purge, and answers with its history. The purge gets a number above all of theirs. So a
+ * copy of a folder from before the agreement has a lower number than the cluster. The history also travels with the
+ * ring's records, so it outlives the nodes that purged. For nodes that were not members, see ./missed-purges.
+ *
+ * It names no keys. But a write that is later than all purged writes of its actor cannot have been purged.
+ */
+import type { KeyState } from "../../../../clock/dotted.ts";
+import { emptyClock, merge, type VectorClock } from "../../../../clock/vector-clock.ts";
+import type { ReplicationEffects } from "../effects.ts";
+import type { Purges } from "../types.ts";
+
+const noPurges: Purges = { last: 0, lastUnlisted: 0, writes: emptyClock };
+
+export class PurgeHistory {
+  #known: Purges;
+
+  constructor(restored: Purges = noPurges) {
+    this.#known = restored;
+  }
+
+  get last(): number {
+    return this.#known.last;
+  }
+
+  get wireFields(): { readonly purges?: Purges } {
+    return this.last === 0 ? {} : { purges: this.#known };
+  }
+
+  /** The history after a purge of keys with these contexts. */
+  after(contexts: readonly VectorClock[]): Purges {
+    const writes = contexts.reduce((all, context) => merge(all, context), this.#known.writes);
+    return { ...this.#known, last: this.last + 1, writes };
+  }
+
+  /** Counts a purge of 0.8.0 or earlier, which has no number and does not list its writes. */
+  addUnlisted(fx: ReplicationEffects): void {
+    this.learn(fx, { ...noPurges, last: this.last + 1, lastUnlisted: this.last + 1 });
+  }
+
+  learn(fx: ReplicationEffects, received: unknown): void {
+    if (!isPurges(received)) return;
+    const { last, lastUnlisted, writes } = this.#known;
+    const hasMore = Object.entries(received.writes).some(([actor, count]) => count > (writes[actor] ?? 0));
+    if (!hasMore && received.last <= last && received.lastUnlisted <= lastUnlisted) return;
+    this.#known = {
+      last: Math.max(last, received.last),
+      lastUnlisted: Math.max(lastUnlisted, received.lastUnlisted),
+      writes: merge(writes, received.writes),
+    };
+    fx.record({ kind: "purges", purges: this.#known });
+  }
+
+  /** False when the purges after the one numbered `since` cannot have been about this key. */
+  mayCover({ versions }: KeyState, since: number): boolean {
+    const { lastUnlisted, writes } = this.#known;
+    return lastUnlisted > since || versions.every(({ dot }) => dot.counter <= (writes[dot.node] ?? 0));
+  }
+}
+
+function isPurges(received: unknown): received is Purges {
+  const { last, lastUnlisted, writes } = (received ?? {}) as Partial<Purges>;
+  if (typeof writes !== "object" || writes === null) return false;
+  return [last, lastUnlisted, ...Object.values(writes)].every((count) => Number.isSafeInteger(count));
+}

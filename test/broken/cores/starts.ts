@@ -1,0 +1,103 @@
+/** The decision at the start of a damaged or restored node, or with another ring. */
+import type { BrokenCore } from "./types.ts";
+
+export const startCores: readonly BrokenCore[] = [
+  {
+    name: "start-keeps-its-name",
+    rule: "a node that has lost a transaction takes a new name",
+    edits: [
+      {
+        file: "shared/kinds/store/replication/rebalance/start-decision.ts",
+        find: "hasLost || hasLostClock",
+        put: "isEmptied || hasLostClock",
+      },
+    ],
+    scenario: "truncated-node-writes-again",
+    breaks: "operations",
+    within: 5,
+  },
+  {
+    name: "start-without-refill",
+    rule: "a salvaged node is refilled",
+    edits: [{ file: "shared/simulation/disk-recovery.ts", find: 'mode === "salvage" || ', put: "" }],
+    scenario: "salvaged-node-is-refilled",
+    breaks: "operations",
+    within: 5,
+  },
+  {
+    name: "start-ignores-the-ring",
+    rule: "a node is refilled after a change of the ring's settings",
+    edits: [
+      {
+        file: "shared/kinds/store/replication/rebalance/start-decision.ts",
+        find: "isChanged ?",
+        put: "false ?",
+      },
+    ],
+    scenario: "ring-changes-under-nodes-that-stay",
+    breaks: "operations",
+    within: 5,
+  },
+  {
+    name: "start-forgets-former-owners",
+    rule: "that refill waits for the nodes that could have a write under the former settings",
+    edits: [
+      {
+        file: "shared/kinds/store/replication/rebalance/start.ts",
+        find: "formerW === undefined",
+        put: "true",
+      },
+    ],
+    scenario: "ring-changes-under-nodes-that-stay",
+    breaks: "operations",
+    within: 5,
+  },
+  {
+    name: "start-misses-no-purge",
+    rule: "a node that has missed a purge quarantines its old keys",
+    edits: [
+      {
+        file: "shared/kinds/store/replication/rebalance/start.ts",
+        find: "purges.last > lastPurge",
+        put: "false",
+      },
+    ],
+    scenario: "gone-back-before-a-purge",
+    breaks: "operations",
+    within: 5,
+  },
+  {
+    name: "start-asks-nobody",
+    rule: "a node that has gone back waits for a witness",
+    edits: [
+      { file: "shared/kinds/store/replication/rebalance/start.ts", find: "silent.has(node)", put: "false" },
+    ],
+    scenario: "gone-back-before-a-purge",
+    breaks: "operations",
+    within: 5,
+  },
+  {
+    name: "start-answers-with-old-keys",
+    rule: "a node sends no keys while it asks about purges",
+    edits: [
+      { file: "shared/kinds/store/replica/replica.ts", find: "this.#parts.start.isAsking", put: "false" },
+    ],
+    scenario: "gone-back-before-a-purge",
+    breaks: "operations",
+    within: 5,
+  },
+  {
+    name: "start-needs-no-witness",
+    rule: "a key is quarantined only if another owner can send it again",
+    edits: [
+      {
+        file: "shared/kinds/store/replication/rebalance/start.ts",
+        find: "#hasWitness(nodes: readonly NodeId[]): boolean {",
+        put: "#hasWitness(nodes: readonly NodeId[]): boolean { return true;",
+      },
+    ],
+    scenario: "all-go-back",
+    breaks: "old-data",
+    within: 5,
+  },
+];

@@ -1,0 +1,197 @@
+/** Nodes that start from a backup. Whole replicas, virtual time. */
+import { describe, expect, it } from "vitest";
+import { noRarePaths } from "../../../../../shared/buggify.ts";
+import { asKey, asNodeId, type Key } from "../../../../../shared/ids.ts";
+import type { Restored } from "../../../../../shared/kinds/store/replica/types.ts";
+import { valuesShown } from "../../../../../shared/kinds/store/replication/shown.ts";
+import { Cluster } from "./cluster.ts";
+
+const keysOf = (prefix: string): Key[] => Array.from({ length: 12 }, (_, i) => asKey(`${prefix}${i}`));
+const kept = keysOf("kept");
+const deleted = keysOf("deleted");
+const single = { n: 1, r: 1, w: 1 };
+
+function filled(nodes: number, quorum = { n: 3, r: 2, w: 2 }): Cluster {
+  const cluster = new Cluster(quorum, "lab", noRarePaths, {
+    tombstoneLifetime: 3_000,
+    hintLifetime: 2_000,
+    antiEntropyInterval: 1_000,
+  });
+  cluster.startAll(nodes);
+  for (const key of [...kept, ...deleted]) cluster.ask("node-1", { op: "put", key, value: "v" });
+  return cluster;
+}
+
+function purge(cluster: Cluster): void {
+  for (const key of deleted) cluster.ask("node-1", { op: "delete", key });
+  const isPurged = (node: string): boolean => deleted.every((key) => !cluster.replica(node).keys.has(key));
+  cluster.runUntil(() => cluster.up.every(isPurged), 30_000);
+  cluster.run(10);
+}
+
+const machine = (cluster: Cluster, node: string) => cluster.machines.get(asNodeId(node))!;
+const backUp = (cluster: Cluster, node: string): Restored => machine(cluster, node).disk;
+
+function restore(cluster: Cluster, node: string, backup: Restored): void {
+  cluster.kill(node);
+  cluster.run(1);
+  machine(cluster, node).disk = {
+    ...backup,
+    refill: { cause: "restore", lastPurge: backup.purges?.last ?? 0 },
+  };
+  cluster.start(node);
+}
+
+function leave(cluster: Cluster, node: string): void {
+  cluster.leave(node);
+  cluster.runUntil(() => !cluster.up.includes(asNodeId(node)), 20_000);
+  cluster.run(100);
+}
+
+function expectValues(cluster: Cluster, keys: readonly Key[], values: readonly string[]): void {
+  for (const key of keys) {
+    const outcome = cluster.ask(cluster.up[0]!, { op: "get", key });
+    expect(outcome.ok ? valuesShown(outcome.result) : outcome.error, key).toEqual(values);
+  }
+}
+
+function expectUnharmed(cluster: Cluster): void {
+  cluster.settle(cluster.up.length);
+  expectValues(cluster, kept, ["v"]);
+  cluster.run(5_000);
+  expectValues(cluster, deleted, []);
+  for (const node of cluster.up) expect(backUp(cluster, node).refill).toBeUndefined();
+}
+
+describe("a restored node", () => {
+  it("merges if it has missed no purge", () => {
+    const cluster = filled(3);
+    purge(cluster);
+    restore(cluster, "node-3", backUp(cluster, "node-3"));
+    expectUnharmed(cluster);
+    expect(cluster.replica("node-3").startReport).toEqual({
+      reasons: ["restore"],
+      needsNewName: true,
+      needsRefill: true,
+      oldKeys: "kept",
+    });
+  });
+
+  it.each([1, 2, 3, 4, 5, 6, 8])("brings no purged key back, with a crash after %i ms", (ms) => {
+    const cluster = filled(3);
+    const backup = backUp(cluster, "node-3");
+    purge(cluster);
+    restore(cluster, "node-3", backup);
+    cluster.run(ms);
+    cluster.kill("node-3");
+    cluster.start("node-3");
+    expectUnharmed(cluster);
+  });
+
+  it("keeps the last copy of a write that is newer than all that was purged", () => {
+    const cluster = filled(3);
+    const key = asKey("last");
+    const before = backUp(cluster, "node-3");
+    purge(cluster);
+    for (const other of ["node-1", "node-2"]) cluster.cut("node-3", other);
+    cluster.ask("node-3", { op: "put", key, value: "v", quorum: { w: 1 } });
+    const now = backUp(cluster, "node-3");
+    restore(cluster, "node-3", { ...before, keys: new Map([...before.keys, ...now.keys]) });
+    cluster.heal();
+    expectUnharmed(cluster);
+    expectValues(cluster, [key], ["v"]);
+  });
+
+  it("hears of purges whose messages had no number", () => {
+    const cluster = filled(3);
+    const backup = backUp(cluster, "node-3");
+    cluster.unknownFields = ["purges"];
+    purge(cluster);
+    cluster.unknownFields = [];
+    cluster.kill("node-2");
+    restore(cluster, "node-3", backup);
+    cluster.run(15_000);
+    cluster.start("node-2");
+    expectUnharmed(cluster);
+  });
+
+  it("hears of purges from before an upgrade", () => {
+    const cluster = filled(3);
+    const backup = backUp(cluster, "node-3");
+    purge(cluster);
+    for (const node of cluster.up) cluster.kill(node);
+    for (const node of ["node-1", "node-2"]) {
+      machine(cluster, node).disk = { ...backUp(cluster, node), ring: undefined, purges: undefined };
+      cluster.start(node);
+      expect(cluster.replica(node).startReport).toBeNull();
+    }
+    restore(cluster, "node-3", { ...backup, ring: undefined });
+    expectUnharmed(cluster);
+  });
+
+  it.each(["node-1", "node-3"])("brings no purged key back after all have left in turn: %s", (restored) => {
+    const cluster = filled(3);
+    const { up } = cluster;
+    const backup = backUp(cluster, restored);
+    purge(cluster);
+    for (const node of up) leave(cluster, node);
+    restore(cluster, restored, backup);
+    for (const node of up) if (node !== restored) cluster.start(node);
+    expectUnharmed(cluster);
+  });
+
+  it.each([1, 3])("keeps the keys of which it is the only owner, among %i", (nodes) => {
+    const cluster = filled(nodes, single);
+    const backup = backUp(cluster, "node-1");
+    purge(cluster);
+    restore(cluster, "node-1", backup);
+    cluster.settle(nodes);
+    expectValues(cluster, kept, ["v"]);
+  });
+
+  it("serves once its lost peers are evicted", () => {
+    const cluster = filled(3, { n: 3, r: 1, w: 3 });
+    for (const node of cluster.up) cluster.kill(node);
+    restore(cluster, "node-3", backUp(cluster, "node-3"));
+    cluster.run(40_000);
+    expect(cluster.replica("node-3").waitsFor.join()).toContain("asked node-1 and node-2 about deletions");
+    for (const node of ["node-1", "node-2"]) cluster.evict("node-3", node);
+    cluster.settle(1);
+    expectValues(cluster, kept, ["v"]);
+  });
+});
+
+describe.each(["stay", "leave"])("six nodes that %s for their backups", (way) => {
+  function backUpInTurn(cluster: Cluster, node: string): Restored {
+    if (way === "leave") leave(cluster, node);
+    else cluster.kill(node);
+    const backup = backUp(cluster, node);
+    cluster.start(node);
+    cluster.run(100);
+    cluster.settle(6);
+    return backup;
+  }
+
+  it("keep their data when they are restored together, with a purge between the backups", () => {
+    const cluster = filled(6);
+    const backups = cluster.up.map((node) => {
+      if (node === "node-6") purge(cluster);
+      return [node, backUpInTurn(cluster, node)] as const;
+    });
+    for (const node of cluster.up) cluster.kill(node);
+    for (const [node, backup] of backups) restore(cluster, node, backup);
+    cluster.settle(6);
+    expectValues(cluster, kept, ["v"]);
+  });
+
+  it("keep their data and their deletions when they are restored in turn", () => {
+    const cluster = filled(6);
+    const backups = cluster.up.map((node) => [node, backUpInTurn(cluster, node)] as const);
+    purge(cluster);
+    for (const [node, backup] of backups) {
+      restore(cluster, node, backup);
+      cluster.settle(6);
+    }
+    expectUnharmed(cluster);
+  });
+});
