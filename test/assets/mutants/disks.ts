@@ -19,6 +19,16 @@ export const disks: readonly Mutant[] = [
       source.cluster.storage = { recovery: "salvage" };
       Object.assign(source.cluster, { n: 1, w: 1, virtualNodes: 1 });
     },
+    violates: [1, 2],
+  },
+  {
+    file: "21-bit-rot.yaml",
+    because: "no good copy arrives",
+    change(source) {
+      source.steps.splice(-1, 1);
+      source.steps.unshift({ do: { rule: { do: "drop", message: "HANDOVER" } } });
+      source.end = "5s";
+    },
     violates: [1, 2, 3],
   },
   {

@@ -100,4 +100,32 @@ export const startCores: readonly BrokenCore[] = [
     breaks: "old-data",
     within: 5,
   },
+  {
+    name: "start-hands-old-keys-over",
+    rule: "a node refills nobody while it asks about purges",
+    edits: [
+      {
+        file: "shared/kinds/store/replication/handover.ts",
+        find: "this.#options.view.isAsking?.() === true",
+        put: "false",
+      },
+    ],
+    scenario: "gone-back-beside-an-empty-node",
+    breaks: "operations",
+    within: 5,
+  },
+  {
+    name: "start-drops-newer-writes",
+    rule: "a write stays if it is newer than all purged ones",
+    edits: [
+      {
+        file: "shared/kinds/store/replication/rebalance/purge-history.ts",
+        find: "lastUnlisted > since",
+        put: "true",
+      },
+    ],
+    scenario: "last-copies-and-a-missed-purge",
+    breaks: "last",
+    within: 5,
+  },
 ];

@@ -15,7 +15,7 @@ steps:
         { local: { node: A, text: later work } },
       ]
   - do: [{ kill: A }, { kill: C }, { disk: { node: A, rot: 1 } }, { restart: B }, { restart: A }]
-  - { after: 15s, do: { put: { node: A, key: k, value: second, context: {} } } }
+  - { after: 15s, do: { put: { node: A, key: k, value: second } } }
   - do: { restart: C }
   - { after: 10s, do: { get: { node: C, key: k, r: 3, as: read } } }
 expect:

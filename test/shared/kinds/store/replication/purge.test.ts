@@ -49,6 +49,7 @@ describe("a tombstone", () => {
     ]);
     for (const { fx } of household.homes.values()) {
       expect(fx.records).toMatchObject([
+        { kind: "purges", purges: { last: 1, lastUnlisted: 0 } },
         { kind: "forgotten", key },
         { kind: "dropped", key },
       ]);
@@ -141,7 +142,13 @@ describe("a tombstone", () => {
     fx.takeSent();
     household.receive(a, b, { kind: "REAP_ASK", batch: 9, members: before, items: [[key, "any"]] });
     expect(fx.takeSent().map(({ message }) => message)).toEqual([
-      { kind: "REAP_ANSWER", batch: 9, agreed: [], differing: [key] },
+      {
+        kind: "REAP_ANSWER",
+        batch: 9,
+        agreed: [],
+        differing: [key],
+        purges: expect.objectContaining({ last: 1 }),
+      },
     ]);
   });
 
