@@ -253,7 +253,10 @@ describe("data that lacks a transaction", () => {
       const disk = new MemoryDisk();
       const { log } = start(disk);
       for (let last = 1; last <= 5; last++) {
-        const mutations = [{ module: "node", table: "self", key: "purges", row: { last } }];
+        const mutations = [
+          ...transaction(last).mutations,
+          { module: "node", table: "self", key: "purges", row: { last } },
+        ];
         log.append([{ ...transaction(last), mutations }], "synced");
       }
       log.close();
