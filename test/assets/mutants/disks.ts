@@ -25,8 +25,8 @@ export const disks: readonly Mutant[] = [
     file: "21-bit-rot.yaml",
     because: "no good copy arrives",
     change(source) {
-      source.steps.splice(-1, 1);
-      source.steps.unshift({ do: { rule: { do: "drop", message: "HANDOVER" } } });
+      source.steps!.pop();
+      source.steps!.unshift({ do: { rule: { do: "drop", message: "HANDOVER" } } });
       source.end = "5s";
     },
     violates: [1, 2, 3],
