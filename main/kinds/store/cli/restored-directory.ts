@@ -56,6 +56,7 @@ export interface RestoreOptions {
 
 export interface Restored {
   readonly owner: LogOwner;
+  /** Its `rows` do not count the mark of the restore. */
   readonly info: SnapshotInfo;
   /** Owner and head of the snapshot that was used. */
   readonly from: { readonly owner: LogOwner; readonly head: SnapshotHead };
@@ -74,22 +75,26 @@ export function restore(options: RestoreOptions, formerOwner: LogOwner | null): 
         `${dataDir} is not empty: restore into a new directory, or use --force to set aside what is there.`,
       );
     }
-    const rows = restoredRows(
-      source.rows(),
-      owner.node === from.owner.node,
-      owner.node === formerOwner?.node,
-    );
+    const isSameNode = owner.node === from.owner.node;
+    // The former owner of the directory goes back in time, whoever made the snapshot.
+    const goesBack = isSameNode || owner.node === formerOwner?.node;
+    const rows = restoredRows(source.rows(), isSameNode, goesBack);
     const head = headFor(owner.node, from.head);
-    const mark = missingMark(kv.downgradeMark, head, source.rows());
     makeDirectory(dataDir);
     const lock = lockDirectory(dataDir);
     try {
       const foreign = quarantineForeignFolder(dataDir);
       const info = make(dataDir, (dir) => {
+        const mark = missingMark(kv.downgradeMark, head, source.rows());
         writeClockFile(dir, owner.node, head.clock);
         return write(dir, owner, head, rows, mark);
       });
-      return { owner, from, info, movedTo: swapContents(dataDir) ?? foreign };
+      return {
+        owner,
+        from,
+        info: { ...info, rows: info.rows - Number(goesBack) },
+        movedTo: swapContents(dataDir) ?? foreign,
+      };
     } finally {
       lock.release();
     }
@@ -192,11 +197,10 @@ function headFor(node: NodeId, { position, clock, at, versions, index }: Snapsho
   return { position: position + skipped, clock: further, at, versions, index: index + skipped };
 }
 
-/** `hasRunBefore`: the directory was that of the node, which so goes back in time whoever made the snapshot. */
 function* restoredRows(
   rows: Iterable<Mutation>,
   isSameNode: boolean,
-  hasRunBefore: boolean,
+  goesBack: boolean,
 ): Generator<Mutation> {
   const own = new Tables();
   for (const row of rows) {
@@ -205,7 +209,7 @@ function* restoredRows(
     const isOwn = row.module === "node" || (row.module === "kv" && row.table === "hints");
     if ((isSameNode || !isOwn) && !isMemberName(row)) yield row;
   }
-  if (isSameNode || hasRunBefore) yield markOfLoss("restore", own);
+  if (goesBack) yield markOfLoss("restore", own);
 }
 
 /** Writes into the database, the usual place; a start with other kinds of store moves the data. */

@@ -41,6 +41,8 @@ export class LostData {
       return;
     }
     fx.record({ kind: "rebuild-begun" });
+    // Otherwise a few restarts without an answer would raise the old record above the one with which the node counts.
+    if (start.isAsking && own?.phase === "joining") return;
     if (own !== undefined) transition(fx, isCounted(own) ? "rebuilding" : "joining", "lost data");
   }
 

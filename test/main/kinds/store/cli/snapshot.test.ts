@@ -58,7 +58,9 @@ function started(dataDir: string) {
       now: Date.now,
     });
     log.close();
-    return { owner: node.owner, digest: tables.digest(), clock, position, index: tables.index };
+    const mark = tables.row("node", "self", "refill");
+    tables.apply({ module: "node", table: "self", key: "refill", row: undefined });
+    return { owner: node.owner, mark, digest: tables.digest(), clock, position, index: tables.index };
   } finally {
     node.close();
   }
@@ -109,6 +111,7 @@ describe("lightcone snapshot", () => {
       /belongs to node-1 of cluster "lightcone": 14 rows as after transaction 300 of node-1/,
     );
     const after = started(back);
+    expect(after.mark).toEqual({ cause: "restore", lastPurge: 0 });
     expect(after.digest).toBe(before.digest);
     expect(after.owner).toEqual(owner);
   });
