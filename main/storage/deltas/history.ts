@@ -6,7 +6,7 @@ import { LogError } from "../log/transaction-log.ts";
 import { SnapshotError, type SnapshotStore } from "../snapshots/snapshot-store.ts";
 
 /** A log, and what is known of the rows before it. */
-export interface History {
+export interface LogHistory {
   readonly first: Position;
   readonly last: Position;
   read(after: Position): Iterable<Committed>;
@@ -21,7 +21,7 @@ export interface Checkpoint {
   readonly store: SnapshotStore;
 }
 
-type Log = Pick<History, "first" | "last" | "read">;
+type Log = Pick<LogHistory, "first" | "last" | "read">;
 
 /** The snapshots from which the log goes on. */
 export const checkpointsOfSnapshots = (store: SnapshotStore, log: Log): Checkpoint[] =>
@@ -54,7 +54,7 @@ export const isOfStorage = (error: unknown) => error instanceof SnapshotError ||
  * Fills `rows` with the bases after the transaction at this position, as far as they can be known. Yields after each row
  * and transaction. A checkpoint may be damaged, or be deleted meanwhile: then the next best is used.
  */
-export function* loadingBases(history: History, position: Position, rows: WholeRows): Generator<void> {
+export function* loadingBases(history: LogHistory, position: Position, rows: WholeRows): Generator<void> {
   const tried = new Set<Position>();
   for (;;) {
     const [from] = history

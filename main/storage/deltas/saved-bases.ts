@@ -16,17 +16,17 @@ import type { SnapshotStore } from "../snapshots/snapshot-store.ts";
 import {
   type Checkpoint,
   checkpointsOfBases,
-  type History,
+  type LogHistory,
   isOfStorage,
   loadingBases,
   runSlice,
 } from "./history.ts";
 
-/** The name in the table `meta` of `History.droppedBefore`. */
+/** The name in the table `meta` of `LogHistory.droppedBefore`. */
 export const droppedBeforeName = "log-dropped-before";
 
 interface SavedBasesOptions {
-  readonly history: History;
+  readonly history: LogHistory;
   readonly schema: Schema;
   readonly tables: Tables;
   /** Throws SnapshotError. */

@@ -4,16 +4,16 @@
  */
 import type { WholeRows } from "../../../shared/node/tables/deltas.ts";
 import type { Committed, Position } from "../../../shared/node/tables/types.ts";
-import { type History, loadingBases, runSlice } from "./history.ts";
+import { type LogHistory, loadingBases, runSlice } from "./history.ts";
 
 export class WholeReader {
-  readonly #history: History;
+  readonly #history: LogHistory;
   readonly #rows: WholeRows;
   #loading: Generator<void> | null = null;
   /** After this position, a newer checkpoint may have a base that is missing. Null when nothing is loaded. */
   #reloadAfter: Position | null = null;
 
-  constructor(history: History, rows: WholeRows) {
+  constructor(history: LogHistory, rows: WholeRows) {
     this.#history = history;
     this.#rows = rows;
   }

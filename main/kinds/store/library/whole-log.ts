@@ -7,7 +7,7 @@ import type { Committed, SchemaVersions } from "../../../../shared/node/tables/t
 import {
   checkpointsOfBases,
   checkpointsOfSnapshots,
-  type History,
+  type LogHistory,
   ifReadable,
 } from "../../../storage/deltas/history.ts";
 import { droppedBeforeName } from "../../../storage/deltas/saved-bases.ts";
@@ -70,7 +70,7 @@ function historyOf(
   logged: readonly Committed[],
   dataDir: string | null,
   owner: LogOwner | null,
-): History & { close(): void } {
+): LogHistory & { close(): void } {
   const first = logged[0]?.position ?? 1;
   const log = {
     first,

@@ -29,7 +29,7 @@ import {
 } from "../../../../shared/kinds/store/tables/subscriptions.ts";
 import type { Committed, Mutation, Position } from "../../../../shared/node/tables/types.ts";
 import { parseJson } from "../../../../shared/text/json.ts";
-import type { History } from "../../../storage/deltas/history.ts";
+import type { LogHistory } from "../../../storage/deltas/history.ts";
 import { WholeReader } from "../../../storage/deltas/whole-reader.ts";
 import { compacted } from "../../../storage/log/log-state.ts";
 import { LogError } from "../../../storage/log/transaction-log.ts";
@@ -37,7 +37,7 @@ import type { Grant } from "../../../worker/access/rights.ts";
 import { closeWithRight } from "../../../worker/http/live-feed.ts";
 import { asked } from "./subscription-query.ts";
 
-export interface SubscribedLog extends History {
+export interface SubscribedLog extends LogHistory {
   /** Identifies the log: no two logs have the same id. */
   readonly id: string;
   /** Everything up to here may be sent. */
