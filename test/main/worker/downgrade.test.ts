@@ -4,8 +4,11 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { openSnapshotFile } from "../../../main/cli/storage/snapshot-file.ts";
 import { closing } from "../../../main/files/with-file.ts";
+import { readLog } from "../../../main/kinds/store/library/log.ts";
+import { replay } from "../../../main/kinds/store/library/runtime.ts";
 import { inProcess } from "../../command/in-process.ts";
 import { clusterCommand } from "../kinds/store/cli/cluster-command.ts";
+import { Subscriber } from "../kinds/store/worker/subscriber.ts";
 import { freePort, patient, TestCluster, type TestNode } from "./cluster.ts";
 import { releaseWithCleanup, releaseWithoutCleanup, unpackRelease } from "./old/release.ts";
 
@@ -28,6 +31,15 @@ function restored(file: string): string {
   run("validate", file);
   run("restore", file, dataDir);
   return dataDir;
+}
+
+/** A program that reads the log gets nothing of the mark. */
+async function expectReadAsBefore(dataDir: string): Promise<void> {
+  const log = await readLog(dataDir);
+  expect(new Set(log.map(({ versions }) => versions?.["kv"]))).toEqual(new Set([1]));
+  expect(JSON.stringify(log)).not.toContain("cleaned-up");
+  const kv = { name: "kv", version: 1, tables: ["keys"], reducers: {}, queries: {}, migrations: [] };
+  expect(() => replay(log, kv)).not.toThrow();
 }
 
 describe.each(["sqlite", "file"])("with a log and snapshots of kind %s", (kind) => {
@@ -66,6 +78,7 @@ describe.each(["sqlite", "file"])("with a log and snapshots of kind %s", (kind) 
   it("0.6.0 refuses the log, a snapshot and a restored backup, and 0.8.0 opens them", async () => {
     const { first, keys } = await cleanedUp();
     await expectMarked(first.dataDir, keys);
+    await expectReadAsBefore(first.dataDir);
     const backup = join(cluster.root, "backup");
     run("snapshot", first.dataDir, "--out", backup);
     run("validate", first.dataDir);
@@ -84,5 +97,14 @@ describe.each(["sqlite", "file"])("with a log and snapshots of kind %s", (kind) 
     await expectMarked(restored(backup), keys);
     await (await cluster.restart(first, { flags })).signal("SIGKILL");
     await expectMarked(first.dataDir, keys);
+
+    const upgraded = await cluster.restart(first, { flags });
+    const subscriber = new Subscriber(upgraded.address, "?module=kv&after=0");
+    const { key } = (keys as { key: string }[])[0]!;
+    await upgraded.put(key, "after the mark");
+    await expect.poll(() => JSON.stringify(subscriber.commits)).toContain("after the mark");
+    expect(JSON.stringify(subscriber.commits)).not.toContain("cleaned-up");
+    await upgraded.signal("SIGKILL");
+    await expectReadAsBefore(first.dataDir);
   });
 });
