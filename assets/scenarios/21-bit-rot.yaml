@@ -17,11 +17,12 @@ cluster:
   nodes: [A, B, C]
   n: 3
   r: 1
-  w: 3
+  # On this ring, C is the first owner of the key.
+  virtualNodes: 1
   replication: { readRepair: off, antiEntropyInterval: 0 }
 steps:
   - do:
-      - put: { node: A, key: cart, value: milk }
+      - put: { node: C, key: cart, value: milk }
       # Damage in the last record of a log would look like a write that was interrupted.
       - local: { node: C, text: later work }
       - kill: C
@@ -70,9 +71,8 @@ why:
     look: [refilled]
 changes:
   - instead: C fetches good copies
-    what: C has the only copy, and drops it
-    # On this ring, C is the first owner of the key.
-    set: { cluster.storage.recovery: salvage, cluster.n: 1, cluster.w: 1, cluster.virtualNodes: 1 }
+    what: C has the only copy
+    set: { cluster.n: 1 }
     answer: The checksum alone prevents a wrong value, but it does not bring milk back.
     before:
       look: [answered]

@@ -17,7 +17,7 @@ export const disks: readonly Mutant[] = [
     because: "C has the only copy",
     change(source) {
       source.cluster.storage = { recovery: "salvage" };
-      Object.assign(source.cluster, { n: 1, w: 1, virtualNodes: 1 });
+      Object.assign(source.cluster, { n: 1, w: 1 });
     },
     violates: [1, 2],
   },

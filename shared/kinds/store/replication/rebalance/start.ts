@@ -36,6 +36,8 @@ export type StartReport = Pick<StartDecision, "reasons" | "needsNewName" | "need
   readonly oldKeys?: "held back" | "kept" | "set aside";
 };
 
+const isWhole = (record: TopologyRecord): boolean => canRefill(record) || record.holds === "all";
+
 export class Start {
   /** Null after an ordinary start. */
   report: StartReport | null = null;
@@ -164,7 +166,6 @@ export class Start {
 
   #hasWitness(nodes: readonly NodeId[]): boolean {
     const { records } = this.#options;
-    const isWhole = (record: TopologyRecord): boolean => canRefill(record) || record.holds === "all";
     return nodes.some(
       (node) => this.#answered.has(node) && !this.#goneBack.has(node) && isWhole(records.get(node)!),
     );
