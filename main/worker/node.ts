@@ -208,8 +208,8 @@ function assemble(start: Start): StartedNode {
   // Once more, because an extension may have replaced the server's listeners.
   connections.guard(server);
   const begin = () => {
-    host.input({ kind: "tick" });
     if (storage.isUnusual) for (const line of storage.lines) callbacks.notice(line);
+    host.input({ kind: "tick" });
     extension.started?.();
   };
   if (adapter.isHeld) {
