@@ -2,43 +2,23 @@
  * A cluster of the version since which programs and data are promised to keep working, upgraded node by node on its data
  * directories while clients write: it never stops, and nothing that was acknowledged is lost.
  */
-import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { freePort, patient, TestCluster, type TestNode } from "./cluster.ts";
+import { checkOutRelease, firstRelease } from "./old/release.ts";
 import { UpgradeClient } from "./upgrade-client.ts";
 
-const promisedSince = "ff53629";
-const root = join(import.meta.dirname, "../../..");
 const names = ["node-1", "node-2", "node-3"];
 const writersMax = 4;
 
-let sources: string;
 let cluster: TestCluster;
-
-beforeAll(() => {
-  sources = mkdtempSync(join(tmpdir(), "lightcone-earlier-"));
-  const archive = join(sources, "sources.tar");
-  // It takes the whole history: `git fetch --unshallow` brings what a clone left out.
-  execFileSync("git", ["archive", `--output=${archive}`, promisedSince, "main", "shared", "package.json"], {
-    cwd: root,
-  });
-  execFileSync("tar", ["-xf", archive, "-C", sources]);
-  symlinkSync(join(root, "node_modules"), join(sources, "node_modules"), "junction");
-  cluster = new TestCluster();
-});
-afterAll(async () => {
-  await cluster.end();
-  rmSync(sources, { recursive: true, force: true });
-});
+beforeAll(() => void (cluster = new TestCluster()));
+afterAll(() => cluster.end());
 
 it("is upgraded without a stop and without a loss", async () => {
   const nodes = new Map<string, TestNode>();
   const ports = await Promise.all(names.map(() => freePort()));
   const flags = [...ports.map((port) => `--seed-node=127.0.0.1:${port}`), patient];
-  const earlier = { flags, entry: join(sources, "main/worker/main.ts") };
+  const earlier = { flags, entry: checkOutRelease(cluster.root, firstRelease) };
   for (const [index, name] of names.entries()) nodes.set(name, cluster.spawn(name, ports[index]!, earlier));
   await Promise.all([...nodes.values()].map((node) => node.ready()));
   await cluster.allAlive([...nodes.values()]);

@@ -2,10 +2,15 @@
  * The node programs of earlier releases, for upgrade tests and for benches. They are kept here as they were built, so
  * that neither needs the history of the repository. `pack.ts` says how an archive is made.
  */
+import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { unzipSync } from "fflate";
 
+const root = join(import.meta.dirname, "../../../..");
+
+/** The first release, without Raft. It has no archive. */
+export const firstRelease = "ff53629";
 /** Version 0.1.0. Its archive also has the worker of hunts. */
 export const release = "139d98c";
 /** Version 0.4.0. */
@@ -26,7 +31,20 @@ export function unpackRelease(parent: string, commit = release): string {
   }
   writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
   // The archive has no native code, so that it runs on every platform.
-  const sqlite = join(import.meta.dirname, "../../../../node_modules/better-sqlite3");
+  const sqlite = join(root, "node_modules/better-sqlite3");
   symlinkSync(sqlite, join(folder, "better-sqlite3"), "junction");
   return join(folder, "worker.js");
+}
+
+/** The same for a release without an archive. It takes the whole history: `git fetch --unshallow` brings what a clone left out. */
+export function checkOutRelease(parent: string, commit: string): string {
+  const folder = join(parent, commit);
+  const sources = join(folder, "sources.tar");
+  mkdirSync(folder);
+  execFileSync("git", ["archive", `--output=${sources}`, commit, "main", "shared", "package.json"], {
+    cwd: root,
+  });
+  execFileSync("tar", ["-xf", sources, "-C", folder]);
+  symlinkSync(join(root, "node_modules"), join(folder, "node_modules"), "junction");
+  return join(folder, "main/worker/main.ts");
 }
