@@ -74,7 +74,7 @@ export class Operator {
 
   /** Starts a node on its folder, without waiting for it. */
   spawn(id: string, ...more: string[]): TestNode {
-    const { hasPurges, hasRepairs } = this.#setup;
+    const { nodes, hasPurges, hasRepairs } = this.#setup;
     const { n, virtualNodes, entry } = this.settings;
     const quorum = Math.floor(n / 2) + 1;
     const replication = {
@@ -87,7 +87,8 @@ export class Operator {
       patient,
       "--on-terminate=stay",
       "--shutdown-delay=0",
-      "--request-timeout=2s",
+      // A request that waits for a stopped node must end soon. A single node waits for nobody.
+      ...(nodes > 1 ? ["--request-timeout=2s"] : []),
       "--log=file",
       `--n=${n}`,
       `--r=${quorum}`,
