@@ -55,6 +55,7 @@ export class GroupDisk {
   #baseIndex: number;
   #lastIndex: number;
   readonly #unsaved: Slice[] = [];
+  #mayLinger = true;
 
   /** Reads what was saved from `found`. */
   static open(group: number, found: Tables, fx: StrongEffects): { disk: GroupDisk; stored: Stored<Command> } {
@@ -132,6 +133,13 @@ export class GroupDisk {
   noteApplied(mutations: readonly Mutation[], applied: Applied): void {
     this.#unsaved.push({ mutations, applied });
     this.deadline = Math.min(this.deadline, this.#fx.now + lingerTime);
+    if (!this.#mayLinger) this.saveApplied();
+  }
+
+  /** Saves applied rows at once from now on. A node that stops may be backed up, and a restore drops its Raft log. */
+  stopLingering(): void {
+    this.#mayLinger = false;
+    while (this.#unsaved.length > 0) this.saveApplied();
   }
 
   /** The changes that turn the earlier state machine into that of the chunks. */

@@ -150,6 +150,11 @@ export class Group {
     this.#dropUpTo(this.#disk.applied.index);
   }
 
+  /** For a planned stop (./group-disk). */
+  stopLingering(): void {
+    this.#disk.stopLingering();
+  }
+
   /** Ends this member. Only its state machine stays on the disk. Returns the requests that may be made again. */
   close(): Ticket[] {
     this.#disk.clear();

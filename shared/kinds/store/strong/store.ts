@@ -231,6 +231,7 @@ export class StrongStore {
   /** Takes no more requests, and hands over each leadership, so that a planned stop needs no election timeout. */
   leave(): void {
     this.#isLeaving = true;
+    for (const group of this.groups) group.stopLingering();
     // The answers show which voters have lost their disks (./needed-votes).
     if (this.charter !== null) for (const node of this.#fx.ring.nodes) this.#hello(node, { asks: "" });
     this.#placeAt = this.#fx.now;

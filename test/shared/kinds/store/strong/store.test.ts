@@ -263,3 +263,24 @@ it("recovers from the loss of a majority only on an operator's order, with the e
   cluster.run(2_000);
   expect([cluster.get("node-1", "k"), cluster.voters("node-2")]).toEqual(["2", three]);
 });
+
+describe("a planned stop", () => {
+  it("leaves each acknowledged write in the tables, where a backup finds it", () => {
+    const cluster = new StrongCluster(1, {}, 1);
+    const saved = () => cluster.saved("node-1", "strong", "keys");
+    cluster.put("node-1", "last", "v");
+    expect(saved()).toEqual([]);
+    cluster.input("node-1", { kind: "command", command: { kind: "drain" } });
+    cluster.run(10);
+    expect(saved()).toEqual(["last"]);
+  });
+
+  it("also saves a write that was under way", () => {
+    const cluster = StrongCluster.founded(3);
+    const request = cluster.request("node-1", strongPut("last", "v"));
+    for (const node of three) cluster.input(node, { kind: "command", command: { kind: "drain" } });
+    expect(cluster.outcome(request).ok).toBe(true);
+    cluster.run(1);
+    expect(cluster.saved("node-1", "strong", "keys")).toContain("last");
+  });
+});
