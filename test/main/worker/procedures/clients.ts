@@ -40,7 +40,7 @@ const pauseMs = 40;
 
 export function amountsIn(sum: string): string[] {
   if (!/^\d+$/.test(sum)) return [sum];
-  const digits = Number(sum).toString(base).split("").reverse();
+  const digits = Number(sum).toString(base).split("").toReversed();
   return digits.flatMap((digit, power) => Array<string>(Number(digit)).fill(String(base ** power)));
 }
 
