@@ -16,7 +16,7 @@ export interface Write {
   readonly isAcknowledged: boolean;
 }
 
-export interface Read {
+interface Read {
   readonly kind: "read";
   readonly key: string;
   readonly values: readonly string[];
