@@ -1,8 +1,7 @@
 /** What the storage must know of a kind of node. Otherwise it treats all rows alike. */
-import type { LossCause } from "../../shared/contract/storage.ts";
 import type { Schema } from "../../shared/node/tables/schema.ts";
 import type { Tables } from "../../shared/node/tables/tables.ts";
-import type { Mutation, Transaction } from "../../shared/node/tables/types.ts";
+import type { LossCause, Mutation, Transaction } from "../../shared/node/tables/types.ts";
 import type { NodeSql } from "./node-sql.ts";
 import type { SnapshotStore } from "./snapshots/snapshot-store.ts";
 

@@ -201,6 +201,3 @@ const recordViewSchema = z.object({
   meaning: z.custom<RecordMeaning>().optional(),
 });
 export type RecordView = z.infer<typeof recordViewSchema>;
-
-/** Why a node goes on with a part of its data, or with an older state of it. */
-export type LossCause = "truncate" | "salvage" | "restore";

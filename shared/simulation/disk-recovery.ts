@@ -5,10 +5,9 @@
  * damaged one, and does not restore earlier values of those keys. A log that was compacted up to that point would give
  * the same result. Rows without a number in the log, such as those of the register, are all dropped.
  */
-import type { LossCause } from "../contract/storage.ts";
 import type { Key } from "../ids.ts";
 import { Tables } from "../node/tables/tables.ts";
-import type { Mutation } from "../node/tables/types.ts";
+import type { LossCause, Mutation } from "../node/tables/types.ts";
 
 /** Where a kind of node keeps its data. */
 export interface DiskLayout {

@@ -6,6 +6,7 @@
  * nothing is lost, and no test can tell. Nor has what only processes do that a test starts, for those load the sound
  * source.
  */
+import { askingStores } from "./stores/asking.ts";
 import { clockStores } from "./stores/clocks.ts";
 import { diskStores } from "./stores/disk.ts";
 import { droppingStores } from "./stores/dropping.ts";
@@ -26,6 +27,7 @@ export const brokenStores: readonly BrokenStore[] = [
   ...snapshotStores,
   ...readerStores,
   ...recoveryStores,
+  ...askingStores,
   ...keptStores,
   ...droppingStores,
   ...runtimeStores,

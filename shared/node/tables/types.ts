@@ -61,3 +61,6 @@ export interface Committed extends Transaction {
 
 /** By module: the version of its rows in a log or a snapshot. */
 export type SchemaVersions = Readonly<Record<string, number>>;
+
+/** Why a node goes on with a part of its data, or with an older state of it. */
+export type LossCause = "truncate" | "salvage" | "restore";

@@ -11,14 +11,13 @@
  */
 import type { BroadcastState } from "../broadcast/types.ts";
 import type { KeyState } from "../../../clock/dotted.ts";
-import type { LossCause } from "../../../contract/storage.ts";
 import type { Key, NodeId } from "../../../ids.ts";
 import type { Claim } from "../membership/types.ts";
 import type { TopologyRecord } from "../replication/rebalance/records.ts";
 import type { Hint, MissedState, OperationLogItem, PurgedKey } from "../replication/types.ts";
 import { belongsToRaft } from "../tables/modules/strong.ts";
 import type { Tables } from "../../../node/tables/tables.ts";
-import type { Mutation, Row } from "../../../node/tables/types.ts";
+import type { LossCause, Mutation, Row } from "../../../node/tables/types.ts";
 import { isMemberName } from "../strong/rows.ts";
 import type { Disk } from "../../../node/types.ts";
 import type { DurableRecord, Restored } from "./types.ts";

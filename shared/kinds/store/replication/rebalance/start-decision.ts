@@ -5,7 +5,7 @@
  * writes that it acknowledged for its ranges, and no key whose deletion was purged. Recovery and `restore` only record
  * what they did. `decideStart` alone says what follows, and ./start carries that out.
  */
-import type { LossCause } from "../../../../contract/storage.ts";
+import type { LossCause } from "../../../../node/tables/types.ts";
 
 /** The settings that say where the copies of an acknowledged write are. */
 export interface RingSettings {

@@ -13,18 +13,27 @@
  * sent their keys are too few to have acknowledged a write among themselves.
  */
 import type { KeyState } from "../../../../clock/dotted.ts";
-import type { Key, NodeId } from "../../../../ids.ts";
+import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
 import { internal } from "../../../../node/outbox.ts";
 import { listed } from "../../../../text/listed.ts";
+import type { Actor } from "../actor.ts";
 import type { ReplicationEffects } from "../effects.ts";
-import type { RebalanceOptions } from "./options.ts";
-import { canRefill, hasData, isCounted, isEvicted, type TopologyRecord } from "./records.ts";
+import type { PartOptions } from "../part.ts";
+import type { Placements } from "./placements.ts";
+import type { PurgeHistory } from "./purge-history.ts";
+import type { Quarantine } from "./quarantine.ts";
+import { canRefill, hasData, isCounted, isEvicted, type Records, type TopologyRecord } from "./records.ts";
 import type { RefillMark, RingSettings, StartDecision } from "./start-decision.ts";
 import type { Transition } from "./transitions.ts";
 
-type Needed = "node" | "config" | "store" | "records" | "placements" | "quarantine" | "writer" | "audience";
-
-interface StartOptions extends Pick<RebalanceOptions, Needed | "purges"> {
+interface StartOptions extends Pick<PartOptions, "node" | "config" | "store"> {
+  readonly records: Records;
+  readonly placements: Placements;
+  readonly quarantine: Quarantine;
+  readonly purges: PurgeHistory;
+  readonly writer: Actor;
+  /** The other members that are alive or suspected. */
+  readonly audience: () => readonly NodeId[];
   readonly decision: StartDecision;
   readonly settings: RingSettings;
   /** The settings that the folder records. */
@@ -36,6 +45,9 @@ export type StartReport = Pick<StartDecision, "reasons" | "needsNewName" | "need
   readonly oldKeys?: "held back" | "kept" | "set aside";
 };
 
+/** A living peer answers well within this time, unless a link is cut. */
+const answerTime: TimeMs = 5_000;
+
 const isWhole = (record: TopologyRecord): boolean => canRefill(record) || record.holds === "all";
 
 export class Start {
@@ -43,6 +55,8 @@ export class Start {
   report: StartReport | null = null;
   readonly #options: StartOptions;
   #mark: RefillMark | undefined;
+  #lateAt: TimeMs = Infinity;
+  #isLate = false;
   /** The peers that have had the same records as this node at some time in this life. */
   readonly #answered = new Set<NodeId>();
   readonly #goneBack = new Set<NodeId>();
@@ -63,13 +77,18 @@ export class Start {
   }
 
   /** To send together with records. */
-  get wireFields(): RebalanceOptions["purges"]["wireFields"] & { readonly hasGoneBack?: true } {
+  get wireFields(): PurgeHistory["wireFields"] & { readonly hasGoneBack?: true } {
     return { ...this.#options.purges.wireFields, ...(this.hasGoneBack && { hasGoneBack: true }) };
   }
 
   get waitsFor(): readonly string[] {
     if (!this.isAsking) return [];
     const { node, audience } = this.#options;
+    const unheard = this.#isLate ? audience().filter((other) => !this.#answered.has(other)) : [];
+    if (unheard.length > 0)
+      return [
+        `${node} has asked ${listed(unheard)} about deletions, and cannot use its old keys without an answer. Check the links between them.`,
+      ];
     const absent = this.#silent.filter((other) => !audience().includes(other));
     if (absent.length === 0) return [];
     return [
@@ -81,6 +100,7 @@ export class Start {
   begin(fx: ReplicationEffects): void {
     const { decision, settings, recorded, writer, store, purges } = this.#options;
     const { reasons, needsNewName, needsRefill, mark } = decision;
+    this.#lateAt = fx.now + answerTime;
     // The folder is of a release that did not number its purges.
     if (recorded === undefined && store.hasPurged && !this.hasGoneBack) purges.addUnlisted(fx);
     const names = ["n", "virtualNodes", "w"] as const;
@@ -112,6 +132,7 @@ export class Start {
   ): void {
     const { audience, records, purges, placements, config, quarantine } = this.#options;
     for (const other of audience()) if (agrees(other)) this.#answered.add(other);
+    this.#isLate = fx.now >= this.#lateAt;
     if (audience().some((other) => !this.#answered.has(other))) return;
     // The cluster may consist of nodes that the folder does not know as members.
     if (this.#answered.size === 0 && isSearching) return;

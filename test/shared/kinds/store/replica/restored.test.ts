@@ -1,9 +1,10 @@
 /** Nodes that start from a backup. Whole replicas, virtual time. */
 import { describe, expect, it } from "vitest";
 import { noRarePaths } from "../../../../../shared/buggify.ts";
-import { asKey, asNodeId, type Key } from "../../../../../shared/ids.ts";
-import type { Restored } from "../../../../../shared/kinds/store/replica/types.ts";
+import { asKey, asNodeId, asRequestId, type Key } from "../../../../../shared/ids.ts";
+import type { MessageBody, Restored } from "../../../../../shared/kinds/store/replica/types.ts";
 import { valuesShown } from "../../../../../shared/kinds/store/replication/shown.ts";
+import type { Envelope } from "../../../../../shared/node/types.ts";
 import { Cluster } from "./cluster.ts";
 
 const keysOf = (prefix: string): Key[] => Array.from({ length: 12 }, (_, i) => asKey(`${prefix}${i}`));
@@ -158,6 +159,63 @@ describe("a restored node", () => {
     for (const node of ["node-1", "node-2"]) cluster.evict("node-3", node);
     cluster.settle(1);
     expectValues(cluster, kept, ["v"]);
+  });
+});
+
+describe("a restored node that is still asking about purges", () => {
+  /** Its backup has all keys, like that of a former owner, and hints of them. One cut link keeps it asking. */
+  function asking(): Cluster {
+    const cluster = filled(6);
+    const keys = new Map(cluster.up.flatMap((node) => [...backUp(cluster, node).keys]));
+    const target = asNodeId("node-1");
+    const hints = [...keys].map(([key, state]) => ({ target, key, state, expires: cluster.now + 60_000 }));
+    const backup = { ...backUp(cluster, "node-6"), keys, hints };
+    purge(cluster);
+    cluster.cut("node-5", "node-6");
+    restore(cluster, "node-6", backup);
+    cluster.run(10_000);
+    expect(cluster.replica("node-6").startReport).toMatchObject({ oldKeys: "held back" });
+    return cluster;
+  }
+
+  it("sends no keys by hinted handoff or anti-entropy", () => {
+    const cluster = asking();
+    for (const node of cluster.up.filter((each) => each !== "node-6"))
+      expect(deleted.filter((key) => cluster.replica(node).keys.has(key))).toEqual([]);
+    cluster.heal();
+    expectUnharmed(cluster);
+  });
+
+  it("names a living node that does not answer", () => {
+    expect(asking().replica("node-6").waitsFor.join()).toMatch(/node-5.*link/);
+  });
+
+  it("stands in for no owner", () => {
+    const cluster = asking();
+    for (const node of cluster.up) if (node !== "node-6") cluster.kill(node);
+    cluster.run(1);
+    restore(cluster, "node-6", backUp(cluster, "node-6"));
+    cluster.run(15_000);
+    for (const key of deleted)
+      expect(cluster.ask("node-6", { op: "get", key, sloppy: true, quorum: { r: 1 } }).ok, key).toBe(false);
+  });
+
+  it("coordinates no write for a node with a newer ring", () => {
+    const cluster = asking();
+    const forwards = deleted
+      .map((key) => ({ kind: "data", op: "put", key, value: "new" }) as const)
+      .flatMap(
+        (request) =>
+          cluster.input("node-1", { kind: "request", id: asRequestId(request.key), request }).messages,
+      )
+      .filter(({ envelope }) => envelope.body.kind === "FORWARD");
+    const sent = forwards.flatMap(({ envelope }) => {
+      const ahead = { ...envelope, body: { ...envelope.body, epoch: 1_000 } } as Envelope<MessageBody>;
+      const { messages } = cluster.input("node-6", { kind: "message", envelope: ahead });
+      return messages.map((message) => message.envelope.body.kind);
+    });
+    expect(sent).toContain("FORWARD_REPLY");
+    expect(sent).not.toContain("REPLICATE");
   });
 });
 
