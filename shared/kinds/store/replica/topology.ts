@@ -14,7 +14,7 @@ import type { Rebalancer } from "../replication/rebalance/rebalancer.ts";
 import type { Placements } from "../replication/rebalance/placements.ts";
 import type { Records } from "../replication/rebalance/records.ts";
 import type { Start } from "../replication/rebalance/start.ts";
-import type { ClusterView, Placement } from "../replication/types.ts";
+import type { ClusterView, Placement, RingVersions } from "../replication/types.ts";
 import type { Ring } from "../ring/ring.ts";
 import type { Destination } from "../../../node/types.ts";
 
@@ -113,6 +113,10 @@ export class LiveView implements ClusterView {
 
   contradicts(owners: readonly NodeId[], asked: readonly NodeId[]): boolean {
     return this.#parts.rebalancer.contradicts(owners, asked);
+  }
+
+  ringVersions(): RingVersions {
+    return Object.fromEntries(this.#parts.records.all.map(({ node, version }) => [node, version]));
   }
 
   isWithoutCluster(): boolean {

@@ -155,7 +155,7 @@ export class Coordinator implements ReplicationPart {
         break;
       case "REPLICATE_ACK":
         if (message.op === "get") this.#reads.acknowledged(fx, from, message);
-        else this.#writes.acknowledged(fx, from, message);
+        else if (!this.#isBehind(from, message)) this.#writes.acknowledged(fx, from, message);
         break;
       case "READ":
         this.#copies.read(fx, from, message, about);
@@ -200,6 +200,17 @@ export class Coordinator implements ReplicationPart {
     this.#writes.tick(fx);
     this.#reads.tick(fx);
     if (fx.now >= this.#early.deadline) for (const start of this.#early.take()) this.#coordinate(fx, start);
+  }
+
+  /** True when `from` has records of the ring that this node lacks. It asks for them, and then places its writes anew. */
+  #isBehind(from: NodeId, { ringVersions }: Message<"REPLICATE_ACK">): boolean {
+    if (!ringVersions) return false;
+    const known = this.#view.ringVersions?.() ?? {};
+    const theirs = Object.entries(ringVersions);
+    if (!theirs.some(([node, version]) => version > (known[node] ?? 0))) return false;
+    const epoch = theirs.reduce((sum, [, version]) => sum + version, 0);
+    this.#view.behind?.(epoch, from);
+    return true;
   }
 
   #check(fx: ReplicationEffects, request: ClientRequest): ReturnType<typeof checkRequest> {

@@ -7,6 +7,9 @@
  * A coordinator that has not heard of a change of the ring asks the wrong owners. A replica that has heard of it does
  * not carry out such a request, and answers that it is stale. Otherwise a late write could be acknowledged by owners
  * that no read asks any more. If both agree on the owners of the key, an old epoch is harmless.
+ *
+ * An epoch is a sum, so a coordinator that has missed a move may have an equal or a higher one. Only the coordinator can
+ * tell. So if a key moves, or has other owners here, the acknowledgement lists the versions of this node's records.
  */
 import { emptyClock } from "../../../clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../../ids.ts";
@@ -14,6 +17,9 @@ import type { About } from "../../../node/types.ts";
 import type { CoordinatorOptions } from "./coordinator-options.ts";
 import type { ReplicationEffects } from "./effects.ts";
 import type { Message } from "./messages.ts";
+
+const areSame = (owners: readonly NodeId[], others: readonly NodeId[]): boolean =>
+  owners.length === others.length && others.every((node) => owners.includes(node));
 
 export class Copies {
   readonly #options: CoordinatorOptions;
@@ -34,7 +40,7 @@ export class Copies {
 
   replicate(fx: ReplicationEffects, from: NodeId, message: Message<"REPLICATE">, about: About): void {
     const { key, request, op, origin, replicas, epoch, hintFor } = message;
-    const { node, store, hints } = this.#options;
+    const { node, store, hints, view } = this.#options;
     if (hintFor !== undefined && hintFor !== node) {
       hints.keep(fx, hintFor, key, message.state, about);
       this.#acknowledge(fx, from, { kind: "REPLICATE_ACK", request, op, key, hintFor }, about);
@@ -49,7 +55,11 @@ export class Copies {
       const by = op === "get" ? "repair" : op;
       store.replace(fx, key, state, about, { op: by, origin, replicas, term: epoch });
     }
-    this.#acknowledge(fx, from, { kind: "REPLICATE_ACK", request, op, key }, about);
+    const ack = { kind: "REPLICATE_ACK", request, op, key } as const;
+    const { owners, pending } = view.placement(key, message.n);
+    const isAtRest = pending.length === 0 && areSame(owners, replicas);
+    const ringVersions = isAtRest ? undefined : view.ringVersions?.();
+    this.#acknowledge(fx, from, ringVersions === undefined ? ack : { ...ack, ringVersions }, about);
   }
 
   read(fx: ReplicationEffects, from: NodeId, message: Message<"READ">, about: About): void {
@@ -88,8 +98,7 @@ export class Copies {
       view.behind?.(epoch, from);
       if (kind !== "READ" || view.contradicts?.(mine.owners, replicas) !== true) return false;
     }
-    const isSame =
-      mine.owners.length === replicas.length && replicas.every((node) => mine.owners.includes(node));
+    const isSame = areSame(mine.owners, replicas);
     // The owners may be the same although the sender does not know the new owners, which also need the write.
     const isUnawareOfMove = kind === "REPLICATE" && epoch < mine.epoch && mine.pending.length > 0;
     if (isSame && !isUnawareOfMove) return false;

@@ -7,7 +7,7 @@ import type { Key, NodeId, RequestId } from "../../../ids.ts";
 import type { DataOperation } from "../../../node/types.ts";
 import type { AntiEntropyMessage, KeyDigest } from "./anti-entropy/messages.ts";
 import type { TopologyRecord } from "./rebalance/records.ts";
-import type { ClientRequest, KeyItem, OperationOutcome, Purges } from "./types.ts";
+import type { ClientRequest, KeyItem, OperationOutcome, Purges, RingVersions } from "./types.ts";
 
 export type ReplicationMessage =
   | CoordinationMessage
@@ -54,6 +54,8 @@ type CoordinationMessage =
       readonly op: DataOperation;
       readonly key: Key;
       readonly hintFor?: NodeId;
+      /** The copy counts only if the coordinator knows these records (./copies). Nodes of 0.8.0 and earlier ignore this. */
+      readonly ringVersions?: RingVersions;
     }
   | {
       readonly kind: "READ";

@@ -260,6 +260,7 @@ export interface ClusterView {
   behind?(epoch: number, from: NodeId): void;
   /** True when the nodes that a read has `asked` are not just one step ahead of this node's `owners` of the key. */
   contradicts?(owners: readonly NodeId[], asked: readonly NodeId[]): boolean;
+  ringVersions?(): RingVersions;
   /** Undefined for an unknown node. */
   status(node: NodeId): Member["status"] | undefined;
   /** Reachable nodes that are joining and do not count yet. */
@@ -315,6 +316,9 @@ export interface Purges {
   /** The contexts of all purged keys, merged. */
   readonly writes: VectorClock;
 }
+
+/** The version of each node's record of the ring. Their sum is the epoch. */
+export type RingVersions = Readonly<Record<string, number>>;
 
 export type KeyItem = readonly [Key, KeyState];
 

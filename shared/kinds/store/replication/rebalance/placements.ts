@@ -24,6 +24,7 @@
  *
  * A node that returns while it is being evicted keeps its place. But the node that carries out its leave may already
  * have all reports, and go on before it hears of the return. So writes need both O and P until the node is rebuilt.
+ * The same holds for a node that must be rebuilt while it enters: the others may not have heard that it entered.
  *
  * A join that is given up goes back from O and P to O. ./abandoned-joins explains when that is safe.
  *

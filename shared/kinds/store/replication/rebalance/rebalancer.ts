@@ -347,7 +347,7 @@ export class Rebalancer implements ReplicationPart {
       by,
       ...(holds && { holds }),
       ...(disks && { disks }),
-      ...(known !== undefined && mayLeave(known) && { wasLeaving: true }),
+      ...(known !== undefined && (mayLeave(known) || known.phase === "entering") && { wasLeaving: true }),
       ...(reason === "join abandoned" && { wasJoining: true }),
     });
     this.#changed(fx);

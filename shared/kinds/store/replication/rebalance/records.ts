@@ -45,7 +45,8 @@ export interface TopologyRecord {
   readonly disks?: readonly string[];
   /**
    * For a node that is rebuilt: it came back while it was being evicted. The node that carries out that move may not
-   * have heard of the return, and may still end it. Nodes of an older version leave this out.
+   * have heard of the return, and may still end it. Or it was entering, and others may still read without it. Nodes of an
+   * older version leave this out.
    */
   readonly wasLeaving?: true;
   /**
