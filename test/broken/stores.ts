@@ -9,6 +9,7 @@
 import { askingStores } from "./stores/asking.ts";
 import { clockStores } from "./stores/clocks.ts";
 import { diskStores } from "./stores/disk.ts";
+import { ringStores } from "./stores/rings.ts";
 import { droppingStores } from "./stores/dropping.ts";
 import { keptStores } from "./stores/kept.ts";
 import { logReadingStores } from "./stores/log-reading.ts";
@@ -30,5 +31,6 @@ export const brokenStores: readonly BrokenStore[] = [
   ...askingStores,
   ...keptStores,
   ...droppingStores,
+  ...ringStores,
   ...runtimeStores,
 ];

@@ -11,7 +11,7 @@
  */
 import type { ReplicationEffects } from "../effects.ts";
 import type { RebalanceOptions } from "./options.ts";
-import { isCounted, isDisks, recordIn, type TopologyRecord } from "./records.ts";
+import { hasData, isCounted, isDisks, recordIn, type TopologyRecord } from "./records.ts";
 import type { Transition } from "./transitions.ts";
 
 interface LostDataOptions extends RebalanceOptions {
@@ -41,8 +41,9 @@ export class LostData {
       return;
     }
     fx.record({ kind: "rebuild-begun" });
-    // Otherwise a few restarts without an answer would raise the old record above the one with which the node counts.
-    if (start.isAsking && own?.phase === "joining") return;
+    // Otherwise a few restarts without an answer would raise the old record above the one that the cluster has.
+    const isAnnounced = own?.phase === "joining" || (own?.phase === "rebuilding" && !hasData(own));
+    if (start.isAsking && isAnnounced) return;
     if (own !== undefined) transition(fx, isCounted(own) ? "rebuilding" : "joining", "lost data");
   }
 

@@ -22,6 +22,8 @@ export interface RefillMark {
   readonly lastPurge?: number;
   /** After a change of the ring's settings: the number of copies that a write needed before. */
   readonly formerW?: number;
+  /** The settings by which the keys were placed before that change. */
+  readonly formerRing?: RingSettings;
 }
 
 export interface FolderFacts {
@@ -50,7 +52,7 @@ export function decideStart(folder: FolderFacts, settings: RingSettings): StartD
   const { ring = settings, isEmptied } = folder;
   const isChanged = ring.n !== settings.n || ring.virtualNodes !== settings.virtualNodes;
   const formerW = Math.min(ring.w, folder.mark?.formerW ?? Infinity);
-  const mark = isChanged ? { ...folder.mark, formerW } : folder.mark;
+  const mark = isChanged ? { formerRing: ring, ...folder.mark, formerW } : folder.mark;
   const hasLost = isEmptied || mark?.cause !== undefined;
   const hasLostClock = folder.hasServed && !folder.hasClock;
   const reasons: StartReason[] = [];

@@ -17,6 +17,7 @@ import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
 import { internal } from "../../../../node/outbox.ts";
 import { listed } from "../../../../text/listed.ts";
 import type { Actor } from "../actor.ts";
+import { Ring } from "../../ring/ring.ts";
 import type { ReplicationEffects } from "../effects.ts";
 import type { PartOptions } from "../part.ts";
 import type { Placements } from "./placements.ts";
@@ -60,6 +61,8 @@ export class Start {
   /** The peers that have had the same records as this node at some time in this life. */
   readonly #answered = new Set<NodeId>();
   readonly #goneBack = new Set<NodeId>();
+  /** A key that waits for a silent owner. It spares each tick a search of all keys. */
+  #openKey: Key | undefined;
 
   constructor(options: StartOptions) {
     this.#options = options;
@@ -130,7 +133,7 @@ export class Start {
     agrees: (node: NodeId) => boolean,
     isSearching: boolean,
   ): void {
-    const { audience, records, purges, placements, config, quarantine } = this.#options;
+    const { audience, records, purges, placements, store, quarantine } = this.#options;
     for (const other of audience()) if (agrees(other)) this.#answered.add(other);
     this.#isLate = fx.now >= this.#lateAt;
     if (audience().some((other) => !this.#answered.has(other))) return;
@@ -140,13 +143,20 @@ export class Start {
     // When a whole cluster comes back, the nodes with data do not count yet.
     const ring = records.all.some(canRefill) ? placements.ring : placements.everybody;
     const hasMissed = purges.last > lastPurge;
-    const lists = hasMissed
-      ? ring.points.map(({ position }) => ring.ownersAt(position, config.n))
-      : [ring.nodes];
     const silent = new Set(this.#silent);
-    if (lists.some((nodes) => !this.#hasWitness(nodes) && nodes.some((node) => silent.has(node)))) return;
+    const mustWait = (nodes: readonly NodeId[]): boolean =>
+      !this.#hasWitness(nodes) && nodes.some((node) => silent.has(node));
+    if (mustWait(ring.nodes)) return;
+    const holders = this.#holdersOn(ring);
+    if (hasMissed && silent.size > 0) {
+      const isOpen = (key: Key): boolean =>
+        purges.mayCover(store.get(key), lastPurge) && mustWait(holders(key));
+      if (this.#openKey === undefined || !isOpen(this.#openKey))
+        this.#openKey = store.all.keys().find(isOpen);
+      if (this.#openKey !== undefined) return;
+    }
     const isOld = (key: Key, state: KeyState): boolean =>
-      purges.mayCover(state, lastPurge) && this.#hasWitness(ring.owners(key, config.n));
+      purges.mayCover(state, lastPurge) && this.#hasWitness(holders(key));
     const isOutdated = hasMissed && this.#hasWitness(ring.nodes);
     this.#say(fx, { ...this.report!, oldKeys: isOutdated ? "set aside" : "kept" });
     if (isOutdated) quarantine.take(fx, isOld);
@@ -183,6 +193,18 @@ export class Start {
 
   get #silent(): NodeId[] {
     return this.#peers.filter((other) => !this.#answered.has(other));
+  }
+
+  /** The nodes that have a key if it exists. After a change of the settings, a new owner has it only once it is refilled. */
+  #holdersOn(ring: Ring): (key: Key) => readonly NodeId[] {
+    const { config, records } = this.#options;
+    const former = this.#mark?.formerRing;
+    if (former === undefined) return (key) => ring.owners(key, config.n);
+    const before = Ring.of(ring.nodes, former.virtualNodes);
+    return (key) => [
+      ...before.owners(key, former.n),
+      ...ring.owners(key, config.n).filter((owner) => records.get(owner)!.holds === undefined),
+    ];
   }
 
   #hasWitness(nodes: readonly NodeId[]): boolean {

@@ -57,6 +57,7 @@ export class Cluster {
   /** For the nodes that start from now on. */
   modules: readonly Module[] = builtInModules;
   durability: LogDurability = "synced";
+  virtualNodes = 150;
   /** Fields that messages lose on their way, as if an earlier release had sent them. */
   unknownFields: readonly string[] = [];
   readonly #quorum: Quorum;
@@ -115,7 +116,7 @@ export class Cluster {
       seeds: seeds.map((seed) => `${seed}:1`),
       isClusterExisting,
       gossip: true,
-      virtualNodes: 150,
+      virtualNodes: this.virtualNodes,
       membership: membershipPresets[this.#preset],
       replication: { ...this.#quorum, ...this.#settings, requestTimeout: 1_000 },
       seed: this.machines.size,

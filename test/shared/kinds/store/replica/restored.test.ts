@@ -150,6 +150,59 @@ describe("a restored node", () => {
     expectValues(cluster, kept, ["v"]);
   });
 
+  it("keeps the keys of which it was the only owner before the ring's settings changed", () => {
+    const cluster = filled(3, single);
+    const backup = backUp(cluster, "node-1");
+    purge(cluster);
+    for (const node of cluster.up) cluster.kill(node);
+    cluster.virtualNodes = 7;
+    for (const node of ["node-2", "node-3"]) cluster.start(node);
+    restore(cluster, "node-1", backup);
+    cluster.settle(3);
+    expectValues(cluster, kept, ["v"]);
+  });
+
+  it("brings no purged key back while the ring's settings change", () => {
+    const cluster = filled(5);
+    const others = cluster.up.slice(1);
+    const backup = backUp(cluster, "node-1");
+    purge(cluster);
+    for (const node of cluster.up) cluster.kill(node);
+    cluster.virtualNodes = 7;
+    for (const node of others) cluster.start(node);
+    restore(cluster, "node-1", backup);
+    expectUnharmed(cluster);
+  });
+
+  it("does not outrank its eviction by restarts", () => {
+    const cluster = filled(4);
+    cluster.kill("node-4");
+    cluster.evict("node-1", "node-4");
+    cluster.settle(3);
+    purge(cluster);
+    for (const node of cluster.up) cluster.cut("node-4", node);
+    restore(cluster, "node-4", backUp(cluster, "node-4"));
+    for (let restarts = 0; restarts < 4; restarts++) {
+      cluster.kill("node-4");
+      cluster.run(1);
+      cluster.start("node-4");
+    }
+    expect(cluster.replica("node-4").topology.epoch).toBeLessThan(cluster.replica("node-1").topology.epoch);
+    cluster.heal();
+    expectUnharmed(cluster);
+  });
+
+  it("does not wait for a node with which it shares no key", () => {
+    const cluster = filled(3, single);
+    const backup = backUp(cluster, "node-1");
+    const own = kept.filter((key) => cluster.replica("node-1").keys.has(key));
+    purge(cluster);
+    cluster.kill("node-3");
+    restore(cluster, "node-1", backup);
+    cluster.run(15_000);
+    expectValues(cluster, own, ["v"]);
+  });
+
   it("serves once its lost peers are evicted", () => {
     const cluster = filled(3, { n: 3, r: 1, w: 3 });
     for (const node of cluster.up) cluster.kill(node);
