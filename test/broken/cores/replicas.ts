@@ -189,6 +189,11 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "who still goes by the ring before the move is told so, and not served",
     edits: [
       {
+        file: "shared/kinds/store/replication/coordinator.ts",
+        find: "!this.#isBehind(from, message)",
+        put: "true",
+      },
+      {
         file: "shared/kinds/store/replication/copies.ts",
         find: "if (isSame && !isUnawareOfMove) return false;",
         put: "if (isSame || epoch <= mine.epoch) return false;",
