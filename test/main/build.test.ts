@@ -74,6 +74,9 @@ export default ({ mode }) => ({
   } }],
 });`;
 
+/** It changes when a build replaces the file. */
+const identityOf = (file: string) => statSync(join(dist, file), { bigint: true }).ino;
+
 describe("a checkout", () => {
   it("that was copied with its build is not built again", () => {
     expect(started()).toEqual({ status: 0, stdout: `${version}\n`, stderr: "" });
@@ -118,7 +121,6 @@ describe("a checkout", () => {
     writeFileSync(join(checkout, "vite.config.ts"), copyingConfig);
     started();
     const outputs = ["client/index.js", "main/cli.js", "preload/preload.cjs", "renderer/index.html"];
-    const identityOf = (file: string) => statSync(join(dist, file), { bigint: true }).ino;
     const before = outputs.map(identityOf);
     appendFileSync(join(checkout, source), "\n");
     expect(started().stdout).toBe(`${version}\n`);

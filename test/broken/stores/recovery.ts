@@ -311,4 +311,11 @@ export const recoveryStores: readonly BrokenStore[] = [
     foundBy: nodeAt("node-power-cut"),
     breaks: "no life is given twice",
   },
+  {
+    name: "stop-leaves-rows-unsaved",
+    rule: "A node that stops saves the rows that Raft has applied",
+    edits: [{ file: "shared/kinds/store/strong/store.ts", find: "group.stopLingering()", put: "void group" }],
+    foundBy: "test/shared/kinds/store/strong/store.test.ts",
+    breaks: "where a backup finds it",
+  },
 ];

@@ -215,22 +215,22 @@ describe("a restored node", () => {
   });
 });
 
-describe("a restored node that is still asking about purges", () => {
-  /** Its backup has all keys, like that of a former owner, and hints of them. One cut link keeps it asking. */
-  function asking(): Cluster {
-    const cluster = filled(6);
-    const keys = new Map(cluster.up.flatMap((node) => [...backUp(cluster, node).keys]));
-    const target = asNodeId("node-1");
-    const hints = [...keys].map(([key, state]) => ({ target, key, state, expires: cluster.now + 60_000 }));
-    const backup = { ...backUp(cluster, "node-6"), keys, hints };
-    purge(cluster);
-    cluster.cut("node-5", "node-6");
-    restore(cluster, "node-6", backup);
-    cluster.run(10_000);
-    expect(cluster.replica("node-6").startReport).toMatchObject({ oldKeys: "held back" });
-    return cluster;
-  }
+/** Its backup has all keys, like that of a former owner, and hints of them. One cut link keeps it asking. */
+function asking(): Cluster {
+  const cluster = filled(6);
+  const keys = new Map(cluster.up.flatMap((node) => [...backUp(cluster, node).keys]));
+  const target = asNodeId("node-1");
+  const hints = [...keys].map(([key, state]) => ({ target, key, state, expires: cluster.now + 60_000 }));
+  const backup = { ...backUp(cluster, "node-6"), keys, hints };
+  purge(cluster);
+  cluster.cut("node-5", "node-6");
+  restore(cluster, "node-6", backup);
+  cluster.run(10_000);
+  expect(cluster.replica("node-6").startReport).toMatchObject({ oldKeys: "held back" });
+  return cluster;
+}
 
+describe("a restored node that is still asking about purges", () => {
   it("sends no keys by hinted handoff or anti-entropy", () => {
     const cluster = asking();
     for (const node of cluster.up.filter((each) => each !== "node-6"))
