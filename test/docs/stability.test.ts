@@ -17,7 +17,7 @@ it("docs/stability.md has the present number of each format", () => {
   expect(Object.fromEntries(rows.map(([, name, number]) => [name, Number(number)]))).toEqual({
     "`node.db`": nodeFormatVersion,
     "log segments": logFormat,
-    snapshots: snapshotFormatVersion,
+    "snapshots, and the files in `delta-bases/`": snapshotFormatVersion,
     "events of a [session](sessions.md)": traceVersion,
     "source of a session": sourceSchema.shape.format.value,
     "[exported page](import.md#the-web-page)": pageVersion,
