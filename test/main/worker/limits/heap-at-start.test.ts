@@ -24,11 +24,12 @@ it("names the heap that its data needs, starts if it can, and needs little once 
   const node = await cluster.restart(first, withHeap(128));
   expect((await node.put("more", "x")).status).toBe(200);
   await Promise.all(keys.map((key) => node.request("DELETE", `/api/v1/data/${key}`)));
-  const logged = () =>
+  const loggedBytes = () =>
     closing(openNodeDatabaseForReading(node.dataDir)!, (database) =>
-      database.prepare("SELECT count(*) FROM transaction_log").pluck().get(),
+      database.prepare("SELECT sum(payload) FROM dbstat WHERE name = 'transaction_log'").pluck().get(),
     );
-  await expect.poll(logged, { timeout: 60_000 }).toBeLessThan(5);
+  // The deletes stay for subscribers, and so does the last large value before them.
+  await expect.poll(loggedBytes, { timeout: 60_000 }).toBeLessThan(1_100_000);
   await node.signal("SIGKILL");
   expect((await (await cluster.restart(first, withHeap(44))).get("more")).status).toBe(200);
 });
