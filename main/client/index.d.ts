@@ -954,7 +954,7 @@ export type CommandParams = {
     };
   };
   /** Starts or stops the background load. */
-  "load.set": { running: boolean; opsPerSecond?: number | undefined };
+  "load.set": { running: boolean; opsPerSecond?: number | undefined; to?: "all" | "running" | undefined };
   /** `from` now compares the keys that both nodes own, and repairs differences. */
   "merkle.compare": { from: string; to: string };
   /**
@@ -2302,7 +2302,14 @@ export type LabState = {
     groups: string[][];
     cut: string[];
   } | null;
-  load: { running: boolean; opsPerSecond: number; ok: number; failed: number };
+  load: {
+    running: boolean;
+    opsPerSecond: number;
+    ok: number;
+    failed: number;
+    to?: "all" | "running" | undefined;
+    skipped?: number | undefined;
+  };
   session: {
     id: string;
     name: string;

@@ -19,6 +19,7 @@ import { refusalsOf } from "../../shared/lab/needs.ts";
 import { Pacer } from "../../shared/lab/pacer.ts";
 import { RuleTable } from "../../shared/lab/network/rule-table.ts";
 import { ContextCheck } from "../../shared/lab/contexts.ts";
+import { loadDetail } from "../../shared/lab/load.ts";
 import { Tempo } from "../../shared/lab/tempo.ts";
 import { UndoStack } from "../../shared/lab/undo.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
@@ -273,8 +274,7 @@ export class Cluster implements LabCluster {
     if (partition !== null) this.recorder.lab("partition", partition);
     if (this.#beat !== null && this.tempo.pace === "slow") this.recorder.lab("pace", { pace: "slow" });
     if (this.hand?.isOn === true) this.recorder.lab("hand-mode", { on: true });
-    const { running, opsPerSecond } = this.tempo.load;
-    if (running) this.recorder.lab("load", { running, opsPerSecond });
+    if (this.tempo.load.running) this.recorder.lab("load", loadDetail(this.tempo.load));
   }
 
   #introduceNode({ id: node, address, pid, life, clockStore, status, clockOffsetMs }: NodeState): void {

@@ -10,7 +10,7 @@ async function setLoad(load: { readonly running: boolean; readonly opsPerSecond?
   const { lab, run } = labStore.getState();
   const begins = load.running && lab?.load.running !== true;
   if (!begins || (await mayWrite("The load writes, reads and deletes keys until it is paused.")))
-    await run("load.set", load);
+    await run("load.set", { ...load, to: "all" });
 }
 
 const loadRefusal = (state: LabStore): string | null =>

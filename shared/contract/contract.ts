@@ -32,6 +32,7 @@ import {
   type KindInfo,
   linkSettingsSchema,
   linkStateSchema,
+  loadTargets,
   nodeIdSchema,
   nodeStatuses,
   paces,
@@ -316,7 +317,12 @@ export const commandSchemas = {
    */
   "merkle.differ": z.object(linkPair),
   /** Starts or stops the background load. */
-  "load.set": z.object({ running: z.boolean(), opsPerSecond: loadRate.optional() }),
+  "load.set": z.object({
+    running: z.boolean(),
+    opsPerSecond: loadRate.optional(),
+    /** The nodes that it asks; "running" when absent. With "all", it also asks paused and dead nodes. */
+    to: z.enum(loadTargets).optional(),
+  }),
   /**
    * Sets slow motion or real speed for the running cluster and all later ones. Resolves when every node has changed its
    * pace.
@@ -599,7 +605,16 @@ const labStateSchema = z.object({
   /** The links between all nodes, one for each ordered pair. */
   links: z.array(linkStateSchema),
   partition: partitionStateSchema.nullable(),
-  load: z.object({ running: z.boolean(), opsPerSecond: z.number(), ok: z.number(), failed: z.number() }),
+  load: z.object({
+    running: z.boolean(),
+    opsPerSecond: z.number(),
+    ok: z.number(),
+    failed: z.number(),
+    /** The nodes that it asks. Absent means "running". */
+    to: z.enum(loadTargets).optional(),
+    /** The requests that were due and not sent, because too many were open or no node could be asked. Absent means 0. */
+    skipped: z.number().optional(),
+  }),
   session: sessionInfoSchema,
   /** The action that Ctrl+Z would undo, in words; null when there is nothing to undo. */
   undo: z.string().nullable(),

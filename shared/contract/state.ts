@@ -156,6 +156,10 @@ export interface ClusterInfo {
 export const paces = ["slow", "real"] as const;
 export type Pace = (typeof paces)[number];
 
+/** The nodes that the load asks. A real client cannot know that a node is paused or dead, so it asks "all". */
+export const loadTargets = ["running", "all"] as const;
+export type LoadTargets = (typeof loadTargets)[number];
+
 /** The speeds of the store's failure detection. */
 export const presets = ["lab", "lan", "classroom"] as const;
 

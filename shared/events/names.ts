@@ -359,8 +359,8 @@ export const labEvents = {
   "end-rule": { name: text },
   /** The node's wall clock is wrong by `offset` ms from now on, and by `drift` millionths more. */
   clock: { node: text, offset: number, drift: number },
-  /** The background load was started, stopped or changed. */
-  load: { running: boolean, opsPerSecond: number },
+  /** The background load was started, stopped or changed. With `to`, it also asks paused and dead nodes. */
+  load: { running: boolean, opsPerSecond: number, to: optional(oneOf("all")) },
   /** Messages travel slowly from now on ("slow"), or as fast as they can ("real"). A session begins at real speed. */
   pace: { pace: text },
   /** The nodes' timers stand still from now on, and messages wait. Without `on`, they go by themselves again. */

@@ -10,6 +10,7 @@ import { runningNode } from "./node-checks.ts";
 import { nodeHandlers } from "./node-commands.ts";
 import { sendRequest } from "./requests.ts";
 import type { DataRequest } from "./types.ts";
+import { loadDetail } from "./load.ts";
 
 /** `cluster` returns the running one, or throws LabError. */
 export function clusterHandlers(cluster: () => LabCluster) {
@@ -33,19 +34,21 @@ export function clusterHandlers(cluster: () => LabCluster) {
 
 function tempoHandlers(cluster: () => LabCluster) {
   return {
-    "load.set": ({ running, opsPerSecond }) => {
+    "load.set": ({ running, opsPerSecond, to = "running" }) => {
       const { tempo, undo } = cluster();
       const before = tempo.load;
-      const after = { running, opsPerSecond: opsPerSecond ?? before.opsPerSecond };
-      if (after.running === before.running && after.opsPerSecond === before.opsPerSecond) return;
-      tempo.setLoad(after.running, after.opsPerSecond);
+      const after = loadDetail({ running, opsPerSecond: opsPerSecond ?? before.opsPerSecond, to });
+      const stands = () =>
+        (["running", "opsPerSecond", "to"] as const).every((name) => tempo.load[name] === after[name]);
+      if (stands()) return;
+      tempo.setLoad(after);
       const rate = `${plural(before.opsPerSecond, "operation")} a second`;
       undo.push({
         ...(before.running
           ? { label: `Go back to ${rate}`, now: `the load is ${rate} again` }
           : { label: "Stop the load", now: "the load is paused again" }),
-        stands: () => tempo.load.running === after.running && tempo.load.opsPerSecond === after.opsPerSecond,
-        undo: () => tempo.setLoad(before.running, before.opsPerSecond),
+        stands,
+        undo: () => tempo.setLoad(before),
       });
     },
     "pace.set": async ({ pace }) => {

@@ -1,12 +1,15 @@
 /**
- * A light load: a few clients that put, get and delete a handful of keys through any running node, so that there is
+ * A light load: a few clients that put, get and delete a handful of keys through random nodes, so that there is
  * something to see. A kind with a workload gets the requests of that instead.
  *
  * There are few keys on purpose: they show up again and again, and both sides of a partition soon write the same one.
- * The load is limited: when the cluster does not answer, requests are skipped and not queued.
+ * The load is limited: when the cluster does not answer, requests are skipped and not queued. A load that asks all
+ * nodes has this limit for each node, or the requests that wait for one paused node would starve the others.
  */
 import { LabError } from "../contract/errors.ts";
+import type { LoadTargets } from "../contract/state.ts";
 import { type Draw, drawOf } from "../draw.ts";
+import type { LabEventDetails } from "../events/names.ts";
 import { type Mix, mixGenerator } from "../workloads/mix.ts";
 import type { Generator } from "../workloads/types.ts";
 import { type Sender, sendRequest } from "./requests.ts";
@@ -22,9 +25,22 @@ export const inFlightMax = 32;
 /** Shortest interval of the timer. At a high rate, several operations are sent each time. */
 const beatMsMin = 10;
 
-export interface LoadState {
+export interface LoadSettings {
   readonly running: boolean;
   readonly opsPerSecond: number;
+  /** Absent means "running". */
+  readonly to?: LoadTargets;
+}
+
+/** The settings as they are shown and recorded: `to` stands only where it has an effect. */
+export const loadDetail = ({ running, opsPerSecond, to }: LoadSettings): LabEventDetails["load"] => ({
+  running,
+  opsPerSecond,
+  ...(running && to === "all" && { to }),
+});
+
+export interface LoadState extends LoadSettings {
+  readonly skipped?: number;
   readonly ok: number;
   readonly failed: number;
 }
@@ -43,8 +59,10 @@ export class Load {
   readonly #options: LoadOptions;
   readonly #draw: Draw;
   readonly #generator: Generator;
-  #running = false;
-  #opsPerSecond: number;
+  /** The numbers of open requests, by node. */
+  readonly #inFlightAt = new Map<string, number>();
+  #settings: LoadSettings;
+  #skipped = 0;
   #ok = 0;
   #failed = 0;
   #inFlight = 0;
@@ -52,19 +70,19 @@ export class Load {
   #endBeat: (() => void) | null = null;
 
   constructor(opsPerSecond: number, options: LoadOptions) {
-    this.#opsPerSecond = opsPerSecond;
+    this.#settings = { running: false, opsPerSecond };
     this.#options = options;
     const draw = (this.#draw = drawOf(options.random));
     this.#generator = mixGenerator(baskets, draw, () => `${draw.between(1, 9)} ${draw.one(goods)}`);
   }
 
   get state(): LoadState {
-    return { running: this.#running, opsPerSecond: this.#opsPerSecond, ok: this.#ok, failed: this.#failed };
+    const skipped = this.#skipped;
+    return { ...this.#settings, ok: this.#ok, failed: this.#failed, ...(skipped > 0 && { skipped }) };
   }
 
-  set(running: boolean, opsPerSecond = this.#opsPerSecond): void {
-    this.#running = running;
-    this.#opsPerSecond = opsPerSecond;
+  set(settings: LoadSettings): void {
+    const { running, opsPerSecond } = (this.#settings = loadDetail(settings));
     this.#endBeat?.();
     this.#endBeat = null;
     this.#due = 0;
@@ -76,21 +94,42 @@ export class Load {
     });
   }
 
+  /** Null when the request must be skipped. It does not go to another node, which would change that node's load. */
+  #nextNode(): string | null {
+    const { supervisor, workload } = this.#options;
+    const asksAll = this.#settings.to === "all";
+    const nodes = supervisor.all().flatMap(({ id, status }) => (asksAll || status === "running" ? id : []));
+    const targets = workload?.serving?.(nodes) ?? nodes;
+    if (targets.length === 0 || (!asksAll && this.#inFlight >= inFlightMax)) return null;
+    const id = this.#draw.one(targets);
+    return (this.#inFlightAt.get(id) ?? 0) < inFlightMax ? id : null;
+  }
+
+  #countInFlight(node: string, change: 1 | -1): void {
+    this.#inFlight += change;
+    this.#inFlightAt.set(node, (this.#inFlightAt.get(node) ?? 0) + change);
+  }
+
+  #skip(): void {
+    this.#skipped += 1;
+  }
+
   async #operate(): Promise<void> {
-    const { supervisor, workload, hand } = this.#options;
-    const targets = supervisor.all().filter(({ status }) => status === "running");
-    if (targets.length === 0 || this.#inFlight >= inFlightMax || hand?.isOn === true) return;
-    this.#inFlight += 1;
+    const { workload, hand } = this.#options;
+    if (hand?.isOn === true) return;
+    const id = this.#nextNode();
+    if (id === null) return this.#skip();
+    this.#countInFlight(id, 1);
     try {
-      const { id } = this.#draw.one(targets);
       const isOk = await (workload?.operate(id) ?? this.#useKey(id));
       if (isOk === true) this.#ok += 1;
       else if (isOk === false) this.#failed += 1;
+      else this.#skip();
     } catch (error) {
       if (!(error instanceof LabError)) throw error;
       this.#failed += 1;
     } finally {
-      this.#inFlight -= 1;
+      this.#countInFlight(id, -1);
     }
   }
 

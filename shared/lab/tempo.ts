@@ -1,7 +1,7 @@
 /** The pace of a cluster and its load. They belong together, because the usual load depends on the pace. */
 import type { Pace } from "../contract/state.ts";
 import { isAble } from "../node/features.ts";
-import { Load, type LoadOptions, type LoadState } from "./load.ts";
+import { Load, loadDetail, type LoadOptions, type LoadSettings, type LoadState } from "./load.ts";
 import { type Pacer, usualLoad } from "./pacer.ts";
 import type { LabRecorder } from "./types.ts";
 
@@ -41,27 +41,26 @@ export class Tempo {
     if (this.#pace === "slow") await this.#keepPace();
     const { opsPerSecond = usualLoad[this.#pace] } = this.#options;
     const hasLoad = isAble(this.#options.backend.kind.state.features, "load");
-    if (hasLoad && opsPerSecond > 0 && !this.#isClosed) this.setLoad(true, opsPerSecond);
+    if (hasLoad && opsPerSecond > 0 && !this.#isClosed) this.setLoad({ running: true, opsPerSecond });
   }
 
-  setLoad(running: boolean, opsPerSecond: number): void {
-    this.#options.recorder.lab("load", { running, opsPerSecond });
-    this.#load.set(running, opsPerSecond);
+  setLoad(settings: LoadSettings): void {
+    this.#options.recorder.lab("load", loadDetail(settings));
+    this.#load.set(settings);
     this.#options.onChange();
   }
 
   /** Changes the pace, and the load with it if that is the usual one. Resolves when every node follows the new pace. */
   async setPace(pace: Pace): Promise<void> {
-    const { running, opsPerSecond } = this.load;
-    const isUsual = opsPerSecond === usualLoad[this.#pace];
+    const isUsual = this.load.opsPerSecond === usualLoad[this.#pace];
     this.#pace = pace;
-    if (isUsual) this.setLoad(running, usualLoad[pace]);
+    if (isUsual) this.setLoad({ ...this.load, opsPerSecond: usualLoad[pace] });
     await this.#keepPace();
   }
 
   close(): void {
     this.#isClosed = true;
-    this.#load.set(false);
+    this.#load.set({ ...this.load, running: false });
   }
 
   #keepPace(): Promise<void> {

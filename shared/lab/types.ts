@@ -99,6 +99,8 @@ export interface LabBackend {
 
 /** The clients of a kind that has a workload instead of keys. */
 export interface LabWorkload {
+  /** Those of the nodes that take requests of the load. When absent, all do. */
+  serving?(nodes: readonly string[]): readonly string[];
   /** Sends the next request of the load. Null when the node's clients are all waiting; otherwise whether it succeeded. */
   operate(node: string): Promise<boolean | null>;
   /** Returns a request by hand as it is to be sent. The load then does not use its values. */

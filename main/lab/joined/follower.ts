@@ -100,7 +100,7 @@ export class Follower implements FinderListener {
     const { backend, tempo } = this.#cluster;
     if (tempo.pace === "slow" && refusalOf(backend, "pace.set") !== null) void tempo.setPace("real");
     if (tempo.load.running && refusalOf(backend, "load.set") !== null)
-      tempo.setLoad(false, tempo.load.opsPerSecond);
+      tempo.setLoad({ ...tempo.load, running: false });
     this.#onChange();
   }
 

@@ -39,7 +39,7 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
       return effectSentence(detail);
     case "load":
       return detail.running === true
-        ? `The lab started a load of ${plural(detail.opsPerSecond ?? 0, "request")} a second.`
+        ? `The lab started a load of ${plural(detail.opsPerSecond ?? 0, "request")} a second${detail.to === "all" ? ", also to paused and dead nodes" : ""}.`
         : "The lab stopped the load.";
     case "settings":
       return settingsSentence(detail);

@@ -80,7 +80,7 @@ describe("the window", () => {
     await page.getByRole("menuitem", { name: "Rate of the load" }).click();
     await page.getByRole("menuitemcheckbox", { name: "20", exact: true }).click();
     await real.live().getByText("20 ops/s").waitFor();
-    expect((await running.state()).load).toMatchObject({ running: true, opsPerSecond: 20 });
+    expect((await running.state()).load).toMatchObject({ running: true, opsPerSecond: 20, to: "all" });
     await page.keyboard.press("ControlOrMeta+z");
     await expect.poll(isLoaded).toBe(false);
   });

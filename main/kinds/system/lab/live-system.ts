@@ -32,12 +32,12 @@ export class LiveSystem implements LabWorkload {
     return { system: { nodes: Object.fromEntries(nodes), clientsAt: this.#clientsAt, misbehaviours } };
   }
 
-  async operate(chosen: string): Promise<true | null> {
-    const running = this.#supervisor.all().flatMap(({ id, status }) => (status === "running" ? id : []));
-    // The load is for the application, and not for its database or its workers.
-    const serving = clientNodesOf<string>(this.#backend.info, running, this.#nodes[0]);
-    const node = serving.includes(chosen) ? chosen : serving[Math.floor(Math.random() * serving.length)];
-    if (node === undefined) return null;
+  /** The load is for the application, and not for its database or its workers. */
+  serving(nodes: readonly string[]): readonly string[] {
+    return clientNodesOf(this.#backend.info, nodes, this.#nodes[0]);
+  }
+
+  async operate(node: string): Promise<true> {
     await this.#backend.invokeAs("load", node, this.#operations.next());
     return true;
   }

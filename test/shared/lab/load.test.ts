@@ -1,0 +1,46 @@
+/** The nodes that the load asks, and its limits. */
+import { expect, it } from "vitest";
+import { detailOf } from "../../../shared/events/typed.ts";
+import { inFlightMax } from "../../../shared/lab/load.ts";
+import { DrivenLab } from "../simulation/lab/driven-lab.ts";
+
+/** Three seconds of 100 requests a second. Each node owns all keys, so only those to node-3 can fail. */
+async function loaded(fault: "node.kill" | "node.pause", to?: "all"): Promise<DrivenLab> {
+  const lab = new DrivenLab();
+  await lab.call("cluster.new", { nodes: 3 });
+  await lab.call(fault, { node: "node-3" });
+  await lab.call("load.set", { running: true, opsPerSecond: 100, to });
+  await lab.pass(3_000);
+  await lab.call("load.set", { running: false });
+  await lab.pass(100);
+  return lab;
+}
+
+it("asks only running nodes unless it is told otherwise", async () => {
+  const { load } = (await loaded("node.kill")).state();
+  expect(load).toEqual({ running: false, opsPerSecond: 100, ok: 300, failed: 0 });
+});
+
+it("sends a dead node its share", async () => {
+  const { ok, failed } = (await loaded("node.kill", "all")).state().load;
+  expect(ok + failed).toBe(300);
+  expect(failed / 300).toBeCloseTo(1 / 3, 0.7);
+});
+
+it("skips only the requests of a paused node, and counts them", async () => {
+  const { ok, skipped = 0 } = (await loaded("node.pause", "all")).state().load;
+  expect(ok + skipped + inFlightMax).toBe(300);
+  expect(ok / 300).toBeCloseTo(2 / 3, 0.7);
+});
+
+it("keeps its nodes when the pace changes or a change is undone, but not for a call without them", async () => {
+  const lab = new DrivenLab();
+  await lab.call("cluster.new", { nodes: 3, load: 0 });
+  await lab.call("load.set", { running: true, to: "all" });
+  await lab.call("pace.set", { pace: "slow" });
+  await lab.call("load.set", { running: true });
+  await lab.call("undo", {});
+  await lab.pass(100);
+  const changes = lab.recorded().filter(({ name }) => name === "load");
+  expect(changes.map((event) => detailOf(event, "load").to)).toEqual(["all", "all", undefined, "all"]);
+});
