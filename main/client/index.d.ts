@@ -1869,6 +1869,7 @@ export type SessionInfo = {
   bytes: number;
   recording: boolean;
   note?: string | undefined;
+  conditions?: string[] | undefined;
   isUnreadable?: boolean | undefined;
   isUnchecked?: boolean | undefined;
 };
@@ -2319,6 +2320,7 @@ export type LabState = {
     bytes: number;
     recording: boolean;
     note?: string | undefined;
+    conditions?: string[] | undefined;
     isUnreadable?: boolean | undefined;
     isUnchecked?: boolean | undefined;
   };

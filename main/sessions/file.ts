@@ -16,7 +16,7 @@ import { type Annotations, noAnnotations, parseAnnotations } from "../../shared/
 import { LabError } from "../../shared/contract/errors.ts";
 import { parseSource, type Source } from "../../shared/contract/source.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
-import { type RecordedEvent, type TraceEvent, traceVersion } from "../../shared/events/event.ts";
+import { type RecordedEvent, type TraceEvent, traceVersion, labLane } from "../../shared/events/event.ts";
 import type { SessionIndex } from "../../shared/trace/state/session-index.ts";
 import { rename } from "../files/rename.ts";
 import { loadSqlite } from "../storage/sqlite-binary.ts";
@@ -349,6 +349,20 @@ export class SessionFile {
       )
       .iterate(first, last, ...sought.map((word) => `%${word.replace(/[%_~]/g, "~$&")}%`));
     for (const row of rows) yield eventOf(row);
+  }
+
+  /** The lab's events that have one of these names and an id above `after`. The index spares it the nodes' events. */
+  ofLab(names: readonly string[], after: number): RecordedEvent[] {
+    try {
+      return this.#db
+        .prepare<unknown[], Row>(
+          "SELECT * FROM events WHERE node = ? AND +id > ? AND name IN (SELECT value FROM json_each(?)) ORDER BY +id",
+        )
+        .all(labLane, after, JSON.stringify(names))
+        .map(eventOf);
+    } catch {
+      throw badSession(this.path, "some of its events are damaged");
+    }
   }
 
   /** The events with these ids, in that order. One statement reads them all, because each one locks the file anew. */

@@ -28,6 +28,7 @@ import { exportTarget } from "./export.ts";
 import { indexOf } from "./indexing.ts";
 import { findIn, type SessionSearch } from "./search.ts";
 import { SessionFile, type SessionMeta } from "./file.ts";
+import { ListedConditions } from "./conditions.ts";
 
 const sessionExtension = ".lightcone";
 /** A recorded session is closed after nobody has read it for this long. */
@@ -62,6 +63,7 @@ export class Sessions {
   /** Recorded sessions that are being read. Each is closed after a while without readers. */
   readonly #open = new Map<string, Opened>();
   readonly #checks = new Checks();
+  readonly #conditions = new ListedConditions();
   /** Ids of the copies that were imported before their check. They are kept only if it finds them sound. */
   readonly #provisional = new Set<string>();
   readonly #longFrom: number;
@@ -457,13 +459,13 @@ export class Sessions {
   /** A damaged file is listed too, without events. Opening it says what is wrong, and it can be deleted. */
   #describe(id: string): SessionInfo {
     const live = this.#liveFile(id);
-    if (live !== undefined) return live.info();
+    if (live !== undefined) return { ...live.info(), ...this.#conditions.of(live) };
     const known = this.#open.get(id);
-    if (known !== undefined) return { ...known.file.info(), id };
+    if (known !== undefined) return { ...known.file.info(), ...this.#conditions.of(known.file), id };
     const path = this.#pathOf(id);
     try {
       const file = SessionFile.open(path, false);
-      const info = { ...file.info(), id };
+      const info = { ...file.info(), ...this.#conditions.of(file), id };
       file.close();
       return info;
     } catch (error) {

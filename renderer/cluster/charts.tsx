@@ -4,6 +4,8 @@ import { area, line, stack } from "d3-shape";
 import type { ReactNode } from "react";
 import styles from "./statistics.module.css";
 import { type Size, useSize } from "../base/ui/use-size.ts";
+import { behindText } from "../base/session/past.ts";
+import { type LabStore, useLab } from "../base/store.ts";
 
 interface Frame {
   /** The description for screen readers. */
@@ -17,6 +19,13 @@ interface Row {
 
 type Scale = (value: number) => number;
 
+function endLabel(state: LabStore): string {
+  if (state.cursor !== null) return "cursor";
+  if (state.mode.kind !== "live") return "end";
+  const behind = behindText(state);
+  return behind === null ? "now" : `${behind} ago`;
+}
+
 /** The room of a chart, with grid lines and the age of its beginning. `top` is its largest value. */
 function Chart(
   props: Frame & {
@@ -27,6 +36,7 @@ function Chart(
 ) {
   const [box, size] = useSize<HTMLElement>();
   const { width, height, em } = size ?? { width: 0, height: 0, em: 13 };
+  const end = useLab(endLabel);
   const left = em * 3.8;
   const x = scaleLinear([0, Math.max(1, props.seconds)], [left, width]);
   const y = scaleLinear([0, props.top || 1], [height - em * 1.5, em * 0.6]).nice(3);
@@ -45,7 +55,7 @@ function Chart(
               −{props.seconds} s
             </text>
             <text x={width} y={height - em * 0.1} textAnchor="end">
-              now
+              {end}
             </text>
           </g>
           {props.children(x, y, { width, height, em })}

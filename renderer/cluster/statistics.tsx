@@ -14,6 +14,7 @@ import { ScrollPart } from "../base/ui/scroll-part.tsx";
 import { Sign } from "../base/ui/sign.tsx";
 import styles from "./statistics.module.css";
 import { useSteadyModel } from "../base/use-steady-model.ts";
+import { ConditionsNote } from "../base/conditions-note.tsx";
 
 const windowMs = 30_000;
 
@@ -39,8 +40,9 @@ export function Statistics() {
         The last {Math.max(1, Math.round((to - from) / 1000))} whole seconds: {shortCount(rates.events)}{" "}
         events
         {hasSiblings &&
-          `, ${plural(rates.conflicts, "conflict")} noticed, ${plural(model.conflicts.size, "key")} with siblings now`}
+          `, ${plural(rates.conflicts, "conflict")} noticed, ${plural(model.conflicts.size, "key")} with siblings`}
       </p>
+      <ConditionsNote from={from} to={to} />
       <div className={styles["cards"]}>
         {hasKeys && <Throughput rates={rates} />}
         {hasKeys && <Latency rates={rates} />}

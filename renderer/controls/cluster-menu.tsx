@@ -18,6 +18,7 @@ import styles from "./lab-bar.module.css";
 import { actionOnEachNode, forEachNode } from "../actions/node-entries.ts";
 import { isByHand } from "../actions/waiting.ts";
 import { loadRates } from "./speeds.ts";
+import { BarConditions } from "./bar-conditions.tsx";
 
 export function ClusterMenu() {
   const text = useClusterText();
@@ -30,12 +31,15 @@ export function ClusterMenu() {
     <>
       <Menu entries={() => clusterEntries(setLink)}>
         <button type="button" className={styles["cluster"]}>
-          {text ?? "Cluster"}
-          {load?.running === true && (
-            <span className={styles["load"]}>
-              {isResting ? " · load rests" : ` · ${load.opsPerSecond} ops/s`}
-            </span>
-          )}
+          <span>
+            {text ?? "Cluster"}
+            {load?.running === true && (
+              <span className={styles["load"]}>
+                {isResting ? " · load rests" : ` · ${load.opsPerSecond} ops/s`}
+              </span>
+            )}
+            <BarConditions />
+          </span>
           <ChevronDown className={styles["chevron"]} aria-hidden />
         </button>
       </Menu>

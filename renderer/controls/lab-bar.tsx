@@ -24,6 +24,7 @@ import { HealButton, NodeButton } from "./fault-buttons.tsx";
 import styles from "./lab-bar.module.css";
 import { PartitionButton } from "./partition-button.tsx";
 import { PaceChoice } from "./pace-choice.tsx";
+import { BarConditions } from "./bar-conditions.tsx";
 
 export function LabBar() {
   const isLive = useLab((state) => state.mode.kind === "live");
@@ -98,7 +99,14 @@ function RecordedBar() {
   if (text === null && faults.length === 0) return null;
   return (
     <section className={styles["recorded"]} aria-label="Cluster and faults">
-      {text !== null && <p className={styles["cluster"]}>{text}</p>}
+      {text !== null && (
+        <p className={styles["cluster"]} data-alone={faults.length === 0}>
+          <span>
+            {text}
+            <BarConditions />
+          </span>
+        </p>
+      )}
       <ChipRow faults={faults} />
     </section>
   );

@@ -45,6 +45,9 @@ export function ReportView({ page }: { readonly page: ReportPage }) {
         </p>
         <h1>{headline}</h1>
         {more.length > 0 && <p>{more.join(" ")}</p>}
+        {page.conditions?.map((text) => (
+          <p key={text}>{text}</p>
+        ))}
       </header>
       {failure !== undefined && <Proof finding={failure} timeline={timeline} />}
       {others.length > 0 && (

@@ -35,6 +35,9 @@ function Row(props: {
         {session.name}
         {session.recording && isConnected && <span className={styles["recording"]}>● recording</span>}
         {props.isShown && <span className={styles["shown"]}>shown</span>}
+        {session.conditions && (
+          <small className={styles["conditions"]}>{session.conditions.join(" · ")}</small>
+        )}
         {session.note !== undefined && <small className={styles["note"]}>{session.note}</small>}
       </th>
       <td>{dateText(session.createdAt)}</td>

@@ -4,7 +4,7 @@ import { type CSSProperties, type FocusEvent, useEffect, useRef } from "react";
 import { Lagging } from "../base/lagging.tsx";
 import { usedPointer } from "../base/pointer-focus.ts";
 import { labStore, useLab } from "../base/store.ts";
-import { IconButton } from "../base/ui/button.tsx";
+import { Button, IconButton } from "../base/ui/button.tsx";
 import { Panel } from "../base/ui/panel.tsx";
 import { Choice } from "../base/ui/toggle.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
@@ -13,6 +13,7 @@ import { BackToPresent } from "../session/transport.tsx";
 import styles from "./lab-views.module.css";
 import { shrink } from "./view-commands.ts";
 import { type OpenView, shownAlone } from "./views.ts";
+import { behindText } from "../base/session/past.ts";
 
 const enlarge = (id: ViewId) => labStore.getState().openView(id, { isEnlarged: true });
 
@@ -76,6 +77,16 @@ function useFocusKept(view: View, isEnlarged: boolean) {
   return box;
 }
 
+/** An enlarged view hides the timeline, which says this otherwise. */
+function SkipToNow() {
+  const behind = useLab(behindText);
+  return (
+    behind !== null && (
+      <Button onClick={() => labStore.getState().skipToNow()}>{behind} behind. Skip to now</Button>
+    )
+  );
+}
+
 function Beside({ part }: { readonly part: Part }) {
   const box = useScrollFocus<HTMLDivElement>();
   return (
@@ -96,6 +107,7 @@ export function OpenedView({ open, isUsual }: { readonly open: OpenView; readonl
   const tools = (
     <>
       {isEnlarged && isPast && <BackToPresent />}
+      {isEnlarged && !isPast && <SkipToNow />}
       {part !== undefined && parts.length > 1 && (
         <Choice
           label={`Parts of ${named}`}

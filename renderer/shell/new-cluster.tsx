@@ -12,6 +12,9 @@ import { offerBack } from "../session/clusters.ts";
 import { plural } from "../base/format.ts";
 import styles from "../base/ui/dialog-form.module.css";
 import { KindFields, type KindForm, type SettingsProps } from "../base/ui/kind-fields.tsx";
+import { describePlanned } from "../../shared/trace/conditions.ts";
+import type { Detail } from "../../shared/events/event.ts";
+import { isAble } from "../../shared/node/features.ts";
 
 /** The storage settings of the present nodes, as a start for the form. */
 function storageOf(lab: LabState | null): StorageForm {
@@ -80,6 +83,20 @@ function Settings({ kind, ...props }: SettingsProps & { readonly kind: KindInfo 
   return choiceOf(kind)?.settingsOf?.(kind, props) ?? <KindFields fields={kind.settings} {...props} />;
 }
 
+/** What the cluster will have that is not the default. A closed fold hides some of it, and the lab keeps its speed. */
+function Conditions({
+  params,
+  kind,
+}: {
+  readonly params: CommandParams<"cluster.new">;
+  readonly kind: KindInfo;
+}) {
+  const isSlow = useLab(({ lab }) => lab?.pace === "slow") && isAble(kind.features, "host");
+  const setup = { ...params, kind: kind.name, features: kind.features } as Detail;
+  const words = describePlanned(setup, isSlow);
+  return words.length > 0 && <p className={styles["hint"]}>Starts with: {words.join(" · ")}</p>;
+}
+
 /** Why the lab would refuse a cluster of so many nodes, or null. */
 export const countProblem = (nodes: number): string | null =>
   Number.isInteger(nodes) && nodes >= 1 && nodes <= 32 ? null : "A cluster here has 1 to 32 nodes.";
@@ -112,9 +129,9 @@ export function NewCluster() {
     fields: kind && <Settings key={chosen} kind={kind} values={settings} onChange={setSettings} />,
   };
   const problem = countProblem(count) ?? form.problem ?? null;
+  const params = { nodes: count, ...form.params, ...(hasStorage && storageParams(storage)) };
   const submit = async () => {
     setBusy(true);
-    const params = { nodes: count, ...form.params, ...(hasStorage && storageParams(storage)) };
     if (!(await (form.start ?? start)(params))) return setBusy(false);
     closeOverlay();
     if (isFirst) labStore.getState().backToLive();
@@ -161,6 +178,7 @@ export function NewCluster() {
       </output>
       {form.fields}
       {hasStorage && <StorageFields form={storage} onChange={setStorage} />}
+      {problem === null && kind && <Conditions params={params} kind={kind} />}
     </FormDialog>
   );
 }

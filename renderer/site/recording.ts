@@ -10,6 +10,7 @@ import type { RecordedEvent } from "../../shared/events/event.ts";
 import { plainTermsOf, queryOf, termsOf } from "../../shared/trace/search/query.ts";
 import { SessionIndex } from "../../shared/trace/state/session-index.ts";
 import type { MemorySession } from "../base/session/memory-session.ts";
+import { conditionsOf, describeConditions, setsConditions } from "../../shared/trace/conditions.ts";
 
 export interface RecordingFacts {
   readonly name: string;
@@ -33,6 +34,8 @@ export class Recording implements MemorySession {
   isRecording = false;
   readonly #facts: Pick<SessionInfo, "name" | "createdAt" | "note">;
   readonly #events: RecordedEvent[];
+  /** The forgotten events that set conditions. */
+  readonly #earlierConditions: RecordedEvent[] = [];
   readonly #index = new SessionIndex();
   /** Ids of the last event in the index, and of the last one that was forgotten. */
   #indexed = 0;
@@ -83,12 +86,20 @@ export class Recording implements MemorySession {
   keepNewest(count: number): void {
     this.#beganAt ??= this.#events[0]?.at;
     const first = this.index.forgetBefore(this.last - count + 1);
-    this.#forgotten += this.#events.splice(0, first - 1 - this.#forgotten).length;
+    const gone = this.#events.splice(0, first - 1 - this.#forgotten);
+    this.#forgotten += gone.length;
+    this.#earlierConditions.push(...gone.filter(setsConditions));
   }
 
   get info(): SessionInfo {
     const { id, isRecording: recording } = this;
     return { id, ...this.#facts, path: "this page", events: this.last, bytes: 0, recording };
+  }
+
+  /** As `session.list` has it. */
+  get listed(): SessionInfo {
+    const conditions = describeConditions(conditionsOf(this.#earlierConditions.concat(this.#events)));
+    return { ...this.info, ...(conditions.length > 0 && { conditions }) };
   }
 
   /** Catches up when somebody needs it. Most recordings are read whole, and never need it. */

@@ -67,7 +67,9 @@ export class Recordings {
   readonly handlers = {
     ...sessionHandlers((id) => this.get(id)),
     "session.list": () => ({
-      sessions: [...this.#kept.values()].flatMap(({ info }) => (info.events > 0 ? info : [])).toReversed(),
+      sessions: [...this.#kept.values()]
+        .flatMap(({ listed }) => (listed.events > 0 ? listed : []))
+        .toReversed(),
     }),
     "session.save": ({ name }) => {
       const { annotations, events } = this.#live;

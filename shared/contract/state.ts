@@ -124,6 +124,8 @@ export const sessionInfoSchema = z.object({
   recording: z.boolean(),
   /** A warning in one or two sentences: why nothing is written, or that the end of the session may be missing. */
   note: z.string().optional(),
+  /** Only in `session.list`: its speed, load and settings that are not the default, in words for people. */
+  conditions: z.array(z.string()).optional(),
   /** True for a file that cannot be opened as a session. It may be something else. */
   isUnreadable: z.boolean().optional(),
   /** True for a long session that was opened with `checkLater`, until its check has ended. */

@@ -361,6 +361,8 @@ export const labEvents = {
   clock: { node: text, offset: number, drift: number },
   /** The background load was started, stopped or changed. With `to`, it also asks paused and dead nodes. */
   load: { running: boolean, opsPerSecond: number, to: optional(oneOf("all")) },
+  /** A load to all nodes has not sent so many requests, because too many were open. At most one a second, and one at its end. */
+  "load-skipped": { count: number },
   /** Messages travel slowly from now on ("slow"), or as fast as they can ("real"). A session begins at real speed. */
   pace: { pace: text },
   /** The nodes' timers stand still from now on, and messages wait. Without `on`, they go by themselves again. */
@@ -429,7 +431,7 @@ export const labEvents = {
   note: { text },
 };
 /** The lab's events about its own requests. They do not act on the cluster. */
-export const requestNotes = ["request-sent", "request-failed", "demonstration"] as const;
+export const requestNotes = ["request-sent", "request-failed", "demonstration", "load-skipped"] as const;
 export type LabEventDetails = WrittenDetails<typeof labEvents>;
 
 /** Only in the session of a sketch (../pictures/sketch/events.ts). Each item has its `line`, also on the lanes of nodes. */

@@ -24,6 +24,7 @@ const goods = ["tea", "bread", "apples", "rice", "lemons", "honey", "coffee", "p
 export const inFlightMax = 32;
 /** Shortest interval of the timer. At a high rate, several operations are sent each time. */
 const beatMsMin = 10;
+const recordEveryMs = 1_000;
 
 export interface LoadSettings {
   readonly running: boolean;
@@ -63,6 +64,7 @@ export class Load {
   readonly #inFlightAt = new Map<string, number>();
   #settings: LoadSettings;
   #skipped = 0;
+  #unrecordedSkips = 0;
   #ok = 0;
   #failed = 0;
   #inFlight = 0;
@@ -82,15 +84,18 @@ export class Load {
   }
 
   set(settings: LoadSettings): void {
+    this.#recordSkips();
     const { running, opsPerSecond } = (this.#settings = loadDetail(settings));
     this.#endBeat?.();
     this.#endBeat = null;
     this.#due = 0;
     if (!running) return;
     const beatMs = Math.max(beatMsMin, 1000 / opsPerSecond);
+    let beats = 0;
     this.#endBeat = this.#options.every(beatMs, () => {
       this.#due += (opsPerSecond * beatMs) / 1000;
       for (; this.#due >= 1; this.#due -= 1) void this.#operate();
+      if (++beats % Math.ceil(recordEveryMs / beatMs) === 0) this.#recordSkips();
     });
   }
 
@@ -112,6 +117,13 @@ export class Load {
 
   #skip(): void {
     this.#skipped += 1;
+    if (this.#settings.to === "all") this.#unrecordedSkips += 1;
+  }
+
+  #recordSkips(): void {
+    if (this.#unrecordedSkips > 0)
+      this.#options.recorder.lab("load-skipped", { count: this.#unrecordedSkips });
+    this.#unrecordedSkips = 0;
   }
 
   async #operate(): Promise<void> {

@@ -13,6 +13,7 @@ import { bandOf, courseOfEvents, courseOfHistory } from "./course.ts";
 import { byUrgency, type ExplainedRun, isFailure } from "./explained.ts";
 import { timingOf } from "./timing.ts";
 import type { Finding, Report, ReportPage } from "./types.ts";
+import { conditionRemarks, conditionsOf } from "../trace/conditions.ts";
 
 /** What a command knows of a run, and the run does not. */
 export type CommandFacts = Pick<Report, "again"> &
@@ -96,7 +97,7 @@ export function runPage(report: Report, { record, history, events, isVirtual }: 
       : courseOfEvents(events, proof, { start: first, faults, isVirtual }, (event) =>
           sentenceOf(event, (trace ??= EventLog.of(events))),
         );
-  return { ...report, course };
+  return { ...report, course, conditions: conditionRemarks(conditionsOf(events)) };
 }
 
 /** The operations whose request or reply is one of these events. */

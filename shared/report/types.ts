@@ -111,6 +111,8 @@ export interface Course {
 
 export interface ReportPage extends Report {
   readonly course: Course | null;
+  /** Paragraphs on the speed, and on the settings that are not the default. */
+  readonly conditions?: readonly string[];
   /** The page beside this one that has the run's timeline. */
   readonly timeline?: string | undefined;
 }

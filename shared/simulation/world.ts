@@ -191,9 +191,11 @@ export class World implements WorldParts {
   start(failed: (why: string) => void): void {
     const { name, cluster, network } = this.#options;
     const { nodes } = cluster;
+    const storage = withoutAbsent({ sync: cluster.storage?.sync, recovery: cluster.storage?.recovery });
     this.lab("cluster", {
       name,
       ...this.#adapter.describe(cluster),
+      ...(Object.keys(storage).length > 0 && { storage }),
       ...(this.#options.lab && { clockStore: "sqlite", simulated: true }),
     });
     for (const node of nodes) {

@@ -27,7 +27,7 @@ export const startsCluster = ({ node, name }: RecordedEvent): boolean =>
   node === labLane && name === "cluster";
 
 /** Features of a later version are left out. */
-export const clusterOf = memoise((event: TraceEvent): Cluster => {
+export const clusterOf = memoise((event: Pick<TraceEvent, "type" | "name" | "detail">): Cluster => {
   const {
     name = "",
     kind = defaultCluster.kind,

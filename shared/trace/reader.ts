@@ -1,6 +1,7 @@
 /** How the events of one kind of node are read. Each kind fills this in, and ../kinds/readers.ts picks the session's. */
 import type { Key, NodeId, TimeMs } from "../ids.ts";
-import type { RecordedEvent } from "../events/event.ts";
+import type { Detail, RecordedEvent } from "../events/event.ts";
+import type { DetailOf } from "../events/typed.ts";
 import type { EventLog } from "./event-log.ts";
 import type { SessionModel } from "./state/state.ts";
 import { type Carrier, type KeyCopies, type KeyVersions, orderedVersionsAt } from "./keys/versions.ts";
@@ -104,11 +105,19 @@ export interface TraceReader {
   readonly nameIn?: (eventLog: EventLog) => string | null;
   /** The settings that a person needs to know first. */
   describeSettings(model: SessionModel): string[];
+  /** The settings that are not the default. `headline` has those that `describeSettings` tells too. */
+  readonly unusualSettings: (setup: DetailOf<"cluster">) => { headline: string[]; others: string[] };
   /** For a reader who has never seen the lab: a page whose words match a `term` says its `meaning`. */
   readonly glossary?: readonly { readonly term: RegExp; readonly meaning: string }[];
   /** Brings the indexes up to date that only this kind has. */
   updateIndexes(eventLog: EventLog): void;
 }
+
+/** The settings that are switched off, and the links. */
+const switchesOf = (settings: Detail = {}): string[] =>
+  Object.entries(settings).flatMap(([name, is]) =>
+    is === false ? `${name} off` : name === "links" && typeof is === "string" ? `${is} links` : [],
+  );
 
 /** For a kind that has only the common events. */
 export const plainReader: TraceReader = {
@@ -138,10 +147,7 @@ export const plainReader: TraceReader = {
   leaderOf: () => null,
   describeLead: () => null,
   isStaleLeader: () => false,
-  // Those that are switched off, and the links.
-  describeSettings: ({ cluster }) =>
-    Object.entries(cluster?.settings ?? {}).flatMap(([name, is]) =>
-      is === false ? `${name} off` : name === "links" && typeof is === "string" ? `${is} links` : [],
-    ),
+  describeSettings: ({ cluster }) => switchesOf(cluster?.settings),
+  unusualSettings: ({ settings }) => ({ headline: switchesOf(settings), others: [] }),
   updateIndexes: () => undefined,
 };

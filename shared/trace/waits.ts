@@ -78,6 +78,7 @@ const noActs: ReadonlySet<string> = new Set([
   "effect",
   "exited",
   "load",
+  "load-skipped",
   "node-added",
   "node-started",
 ]);

@@ -17,6 +17,12 @@ export interface Group {
   readonly example: OutlineRow;
 }
 
+/** The time of all its rows, with their causes and effects. */
+export function wholeSpanOf({ rows, example }: Group): { readonly from: number; readonly to: number } {
+  const times = [example, ...rows].flatMap(({ at, subject: { span } }) => [span?.from ?? at, span?.to ?? at]);
+  return { from: Math.min(...times), to: Math.max(...times) };
+}
+
 export const withInnerRows = (rows: readonly OutlineRow[]): OutlineRow[] =>
   rows.flatMap((row) => [row, ...withInnerRows(row.rows ?? [])]);
 

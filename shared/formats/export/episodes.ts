@@ -8,6 +8,8 @@ import { listed } from "../../text/listed.ts";
 import { type EpisodeFormat, episodeFormats, type FormatName } from "./formats.ts";
 import { isWholePart } from "./part.ts";
 import type { Source } from "./source.ts";
+import { wholeSpanOf } from "../../explain/episodes/groups.ts";
+import { conditionRemarks, conditionsIn } from "../../trace/conditions.ts";
 
 /** Throws LabError unless episodes can be chosen together with this format and part. */
 export function assertTakesEpisodes(format: FormatName, part: SessionPart): asserts format is EpisodeFormat {
@@ -28,7 +30,11 @@ export function sourceOfEpisode(episodes: Episodes, warn: Source["warn"], ids = 
     name: episode.title,
     causality: episodes.inquiry.causality,
     warn,
-    remarks: [...paragraphs, ...episode.notes.map(({ text }) => `Note: ${text}`)],
+    remarks: [
+      ...paragraphs,
+      ...episode.notes.map(({ text }) => `Note: ${text}`),
+      ...conditionRemarks(conditionsIn(episodes.inquiry.eventLog, wholeSpanOf(episode))),
+    ],
   };
 }
 

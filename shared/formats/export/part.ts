@@ -2,7 +2,7 @@
 import { badInput } from "../../contract/errors.ts";
 import type { SessionPart } from "../../contract/transfer.ts";
 import { Causality } from "../../trace/order/causality.ts";
-import { startsCluster } from "../../trace/cluster.ts";
+import { setsConditions } from "../../trace/conditions.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { EventLog } from "../../trace/event-log.ts";
 import { isInLane, isOfRequest } from "../../trace/search/matcher.ts";
@@ -15,7 +15,7 @@ const pageEvents = 10_000;
 export type Chosen = Pick<Source, "eventLog" | "causality" | "isWanted" | "part">;
 
 /** The events that say which nodes and faults there are. */
-export const isSetting = (event: RecordedEvent) => changesFaults(event) || startsCluster(event);
+export const isSetting = (event: RecordedEvent) => changesFaults(event) || setsConditions(event);
 
 export const isWholePart = (part: SessionPart): boolean =>
   Object.values(part).every((condition) => condition === true);

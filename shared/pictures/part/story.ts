@@ -17,6 +17,7 @@ import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { outlineOf } from "../../trace/outline/outline.ts";
 import { isReply, requestOf } from "../../trace/clients/requests.ts";
 import { cutSentence, leftOutSentences } from "./left-out.ts";
+import { conditionRemarks, conditionsIn } from "../../trace/conditions.ts";
 
 export interface StorySource {
   /** It must have all events of the session: see `needsOrder` of `choosePart`. */
@@ -99,7 +100,11 @@ export function storyOfPart(source: StorySource, wish: StoryWish): PartStory {
   const missing = missingOf(story, wanted).filter((event) => !isOutside(event));
   const beyond = events.length - kept.length;
   const cut = beyond === 0 ? null : cutSentence(beyond);
-  const leftOut = [...leftOutSentences(eventLog, part, missing, folded), ...(cut === null ? [] : [cut])];
+  const leftOut = [
+    ...leftOutSentences(eventLog, part, missing, folded),
+    ...conditionRemarks(conditionsIn(eventLog, { from, to })),
+    ...(cut === null ? [] : [cut]),
+  ];
   const acts = eventLog.lab.filter((act) => act.at >= first && act.at <= to && !isOutside(act));
   const following = (key: Key) =>
     storyOfChosen(eventLog, { ...chosen, keys: [...new Set([key, ...keys])] }, relabel).story;

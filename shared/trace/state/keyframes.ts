@@ -7,7 +7,7 @@
  * all events from the keyframe's id on.
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
-import { startsCluster } from "../cluster.ts";
+import { setsConditions } from "../conditions.ts";
 import { labLane, type EventOperation, type RecordedEvent } from "../../events/event.ts";
 import { insertSorted, type Keyframe, lowerBound, type Opening, timeOrder } from "../event-log.ts";
 import { copyOf, emptyState, fold, lastingSubjectOf, pack, type State } from "./state.ts";
@@ -155,7 +155,7 @@ class Summary {
     if (type !== "lost") counts[op] = (counts[op] ?? 0) + 1;
     const subject = lastingSubjectOf(event);
     if (
-      startsCluster(event) ||
+      setsConditions(event) ||
       changesFaults(event) ||
       isTurnOfTime(event) ||
       isCut(event) ||

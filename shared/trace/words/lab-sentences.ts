@@ -41,6 +41,8 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
       return detail.running === true
         ? `The lab started a load of ${plural(detail.opsPerSecond ?? 0, "request")} a second${detail.to === "all" ? ", also to paused and dead nodes" : ""}.`
         : "The lab stopped the load.";
+    case "load-skipped":
+      return `The load skipped ${plural(detail.count ?? 0, "request")}, because too many were open.`;
     case "settings":
       return settingsSentence(detail);
     case "compare":

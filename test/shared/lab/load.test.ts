@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { detailOf } from "../../../shared/events/typed.ts";
 import { inFlightMax } from "../../../shared/lab/load.ts";
 import { DrivenLab } from "../simulation/lab/driven-lab.ts";
+import { conditionsOf, describeConditions } from "../../../shared/trace/conditions.ts";
 
 /** Three seconds of 100 requests a second. Each node owns all keys, so only those to node-3 can fail. */
 async function loaded(fault: "node.kill" | "node.pause", to?: "all"): Promise<DrivenLab> {
@@ -28,7 +29,9 @@ it("sends a dead node its share", async () => {
 });
 
 it("skips only the requests of a paused node, and counts them", async () => {
-  const { ok, skipped = 0 } = (await loaded("node.pause", "all")).state().load;
+  const lab = await loaded("node.pause", "all");
+  const { ok, skipped = 0 } = lab.state().load;
+  expect(describeConditions(conditionsOf(lab.recorded()))).toContain(`${skipped} requests skipped`);
   expect(ok + skipped + inFlightMax).toBe(300);
   expect(ok / 300).toBeCloseTo(2 / 3, 0.7);
 });

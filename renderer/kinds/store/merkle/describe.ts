@@ -44,7 +44,7 @@ function describeContent({ kind, from, to, hashes: count, send }: ExchangeMessag
       return `${from} sends its versions of ${plural(keys, "key")}; ${to} merges them.`;
     case "REPAIRED":
       return keys === 0
-        ? `${from} has merged them and made them durable.`
+        ? `${from} has merged and stored them.`
         : `${from} has merged them, and sends back ${plural(keys, "key")} of which it knew more.`;
     case "DECLINE":
       if (detailOf(send, "DECLINE").reason === "durability")

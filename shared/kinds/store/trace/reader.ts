@@ -13,6 +13,7 @@ import { strongCopies, knownStrongVersions } from "./raft/versions.ts";
 import { storeSentence } from "./sentences.ts";
 import { detailOf } from "../../../events/typed.ts";
 import { needOf } from "./need.ts";
+import { unusualSettings } from "./unusual-settings.ts";
 
 /** The messages that belong to no request, but carry data or messages of an application. */
 const carriers = new Set([
@@ -69,6 +70,7 @@ export const storeReader: TraceReader = {
   describeLead: (model, node) => describeLedGroups(groupsOf(model), node),
   isStaleLeader: (model, node) => groupsOf(model).some((group) => isStaleLeaderIn(group, node)),
   glossary,
+  unusualSettings,
   describeSettings({ replication }) {
     if (replication === null) return [];
     const { n, r, w } = replication;

@@ -14,6 +14,7 @@ import {
   writeAccount,
   writeActs,
   writeOutcome,
+  writeConditions,
 } from "./sections.ts";
 
 export interface EpisodeDeck extends Deck {
@@ -55,6 +56,7 @@ export function episodeDeck(choice: Choice): EpisodeDeck {
   const summary = [
     slideOf(summaryId, "What was done", (column) => {
       column.write("body", describeCluster(inquiry.eventLog));
+      writeConditions(column, inquiry.eventLog);
       writeActs(column, episodes, actsMax);
     }),
     slideOf(summaryId, "What came of it", (column) =>

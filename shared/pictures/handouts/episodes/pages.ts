@@ -19,6 +19,7 @@ import {
   writeAccount,
   writeActs,
   writeOutcome,
+  writeConditions,
 } from "./sections.ts";
 import { counted } from "../../../text/phrases.ts";
 
@@ -90,6 +91,7 @@ function summaryPage(choice: Choice, newColumn: () => Column): Column {
     const column = newColumn();
     column.write("title", choice.title);
     column.write("body", describeCluster(eventLog));
+    writeConditions(column, eventLog);
     column.write("heading", "What was done");
     writeActs(column, choice.episodes, acts);
     column.write("heading", "What came of it");
@@ -114,6 +116,7 @@ function episodePage(
   const around = (diagram: Block | null, stepsMax: number): Column => {
     const column = newColumn();
     column.write("quiet", [choice.title, describeCluster(eventLog), place].filter(Boolean).join(" · "));
+    writeConditions(column, eventLog, episode);
     column.write("title", asLine(episode.title));
     writeAccount(column, episode, account);
     if (illustration !== null) writeIllustration(column, illustration);

@@ -12,6 +12,9 @@ import { diagramOf } from "../diagram/diagram.ts";
 import { pixelsPerCm } from "../diagram/sizes.ts";
 import { type Block, Column } from "./column.ts";
 import type { Illustration } from "./illustration.ts";
+import { conditionRemarks, conditionsIn, withoutHeadline } from "../../../trace/conditions.ts";
+import { wholeSpanOf } from "../../../explain/episodes/groups.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 
 /** A session, and what its user has chosen of it. */
 export interface Choice {
@@ -154,4 +157,10 @@ export function fittingDiagram(
   };
   const better = attempts.slice(0, -1).values().map(draw);
   return better.find(({ fits }) => fits) ?? draw(attempts.at(-1)!);
+}
+
+/** The conditions of an episode, or of the whole session. */
+export function writeConditions(column: Column, eventLog: EventLog, episode?: Episode): void {
+  const conditions = withoutHeadline(conditionsIn(eventLog, episode && wholeSpanOf(episode)));
+  for (const remark of conditionRemarks(conditions)) column.write("quiet", remark);
 }

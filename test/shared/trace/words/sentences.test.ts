@@ -41,6 +41,7 @@ const ofLab: { readonly [Name in keyof LabEventDetails]: Detail } = {
   call: { node: "A", request: { kind: "state" } },
   "end-rule": { name: "no copies" },
   clock: { node: "A", offset: -5_000, drift: 0 },
+  "load-skipped": { count: 3 },
   load: { running: true, opsPerSecond: 20 },
   pace: { pace: "slow" },
   "hand-mode": { on: true },

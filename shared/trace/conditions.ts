@@ -1,0 +1,197 @@
+/**
+ * The conditions of a session's numbers: its speed, its load, and the settings that are not the default.
+ *
+ * They come only from the lab's events. A default is never stated, so a recording that lacks a fact says nothing of it.
+ */
+import type { Detail, TraceEvent } from "../events/event.ts";
+import { type DetailOf, detailOf, isLab, typed } from "../events/typed.ts";
+import type { TimeMs } from "../ids.ts";
+import { readerFor } from "../kinds/readers.ts";
+import { listed } from "../text/listed.ts";
+import { counted } from "../text/phrases.ts";
+import { elapsed } from "../text/time.ts";
+import { clusterOf, defaultCluster } from "./cluster.ts";
+import type { EventLog } from "./event-log.ts";
+import { lastingList } from "./outside.ts";
+import { unusualStorage } from "./unusual-settings.ts";
+
+export const conditionEvents = [
+  "cluster",
+  "settings",
+  "restart",
+  "pace",
+  "hand-mode",
+  "load",
+  "load-skipped",
+] as const;
+
+export const setsConditions = (event: TraceEvent): boolean => isLab(event, ...conditionEvents);
+
+/** In the order in which they are told. A "headline" is a setting that the cluster's description has anyway. */
+const kinds = ["slow", "hand", "load", "skipped", "headline", "setting"] as const;
+
+/** Milliseconds since the session began. Null is the edge of the span that was asked about. */
+interface Period {
+  readonly from: number | null;
+  to: number | null;
+}
+
+export interface Condition {
+  readonly kind: (typeof kinds)[number];
+  /** "slow motion", "sync off". */
+  readonly words: string;
+  readonly periods: readonly Period[];
+}
+
+type Fact = Omit<Condition, "periods">;
+
+interface Span {
+  readonly from: TimeMs;
+  readonly to: TimeMs;
+}
+
+const describeLoad = ({ opsPerSecond = 0, to }: DetailOf<"load">): string =>
+  `load of ${opsPerSecond} ops/s${to === "all" ? "" : " to running nodes"}`;
+
+/** What holds after the events that it has taken. */
+class InForce {
+  #cluster = defaultCluster;
+  #setup: DetailOf<"cluster"> = {};
+  /** Of the nodes that were restarted with other settings. */
+  readonly #storage = new Map<string, Detail>();
+  #load: DetailOf<"load"> = {};
+  #isSlow = false;
+  #isByHand = false;
+
+  take(event: Pick<TraceEvent, "type" | "name" | "detail">): void {
+    const { name, detail } = typed(event);
+    if (name === "cluster") [this.#cluster, this.#setup] = [clusterOf(event), detail];
+    else if (name === "settings" && detail.node === undefined) this.#setup = { ...this.#setup, ...detail };
+    else if (name === "restart" && detail.node && detail.storage)
+      this.#storage.set(detail.node, detail.storage);
+    else if (name === "pace") this.#isSlow = detail.pace === "slow";
+    else if (name === "hand-mode") this.#isByHand = detail.on === true;
+    else if (name === "load") this.#load = detail;
+  }
+
+  get facts(): Fact[] {
+    const { headline, others } = readerFor(this.#cluster).unusualSettings(this.#setup);
+    const words: Partial<Record<Fact["kind"], readonly string[]>> = {
+      ...(this.#isByHand
+        ? { hand: ["messages by hand"] }
+        : {
+            slow: this.#isSlow ? ["slow motion"] : [],
+            load: this.#load.running === true ? [describeLoad(this.#load)] : [],
+          }),
+      headline,
+      setting: [...this.#storageWords(), ...others],
+    };
+    return kinds.flatMap((kind) => words[kind]?.map((each) => ({ kind, words: each })) ?? []);
+  }
+
+  #storageWords(): string[] {
+    if (!this.#cluster.features.includes("storage")) return [];
+    const { storage, clockStore } = this.#setup;
+    const common = unusualStorage({ ...storage, clockStore });
+    const own = [...this.#storage].map(([node, its]) => ({
+      node,
+      all: unusualStorage({ clockStore, ...its }),
+    }));
+    return [...new Set([...common, ...own.flatMap(({ all }) => all)])].map((words) => {
+      const isCommon = common.includes(words);
+      const nodes = own.flatMap(({ node, all }) => (all.includes(words) === isCommon ? [] : node));
+      return nodes.length === 0 ? words : `${words} ${isCommon ? "except on" : "on"} ${listed(nodes)}`;
+    });
+  }
+}
+
+/**
+ * All that held at some time of the span, or of the whole session. The lab's events must be in the order of time.
+ * `first` is the time at which the session began.
+ */
+export function conditionsOf(events: readonly TraceEvent[], span?: Span, first?: TimeMs): Condition[] {
+  const changes = events.filter((event) => setsConditions(event) && event.at <= (span?.to ?? Infinity));
+  const start = changes[0]?.at ?? 0;
+  const from = Math.max(start, span?.from ?? start);
+  const inForce = new InForce();
+  const found = new Map<string, Fact & { readonly periods: Period[] }>();
+  const note = (ms: number | null): void => {
+    const { facts } = inForce;
+    for (const fact of facts) if (!found.has(fact.words)) found.set(fact.words, { ...fact, periods: [] });
+    for (const { words, periods } of found.values()) {
+      const holds = facts.some((fact) => fact.words === words);
+      const last = periods.at(-1);
+      if (holds && last?.to !== null) periods.push({ from: ms, to: null });
+      else if (!holds && last?.to === null) last.to = ms;
+    }
+  };
+  for (const event of changes) if (event.at <= from) inForce.take(event);
+  note(null);
+  let skipped = 0;
+  for (const event of changes.filter(({ at }) => at > from)) {
+    skipped += detailOf(event, "load-skipped").count ?? 0;
+    inForce.take(event);
+    note(event.at - (first ?? start));
+  }
+  const all: Condition[] = [...found.values()];
+  if (skipped > 0)
+    all.push({ kind: "skipped", words: `${counted(skipped, "request")} skipped`, periods: [] });
+  return all.sort((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind));
+}
+
+/** The conditions of a cluster that has not started yet. `setup` has the fields of its event "cluster". */
+export function describePlanned(setup: Detail, isSlow: boolean): string[] {
+  const inForce = new InForce();
+  inForce.take({ type: "local", name: "cluster", detail: setup });
+  if (isSlow) inForce.take({ type: "local", name: "pace", detail: { pace: "slow" } });
+  return inForce.facts.map(({ words }) => words);
+}
+
+const changesIn = lastingList(setsConditions);
+
+/** It also knows the conditions that began before the part of a long session that is held. */
+export const conditionsIn = (eventLog: EventLog, span?: Span): Condition[] =>
+  conditionsOf(changesIn(eventLog), span, eventLog.first);
+
+const namedMax = 2;
+
+function describePeriod({ from, to }: Period): string {
+  const step = (to ?? Infinity) - (from ?? 0) < 2_000 ? 100 : 1_000;
+  // Rounded down, like the times of the outline.
+  const timeOf = (ms: number) => elapsed(ms - (ms % step), step);
+  return (from === null ? "" : ` from ${timeOf(from)}`) + (to === null ? "" : ` until ${timeOf(to)}`);
+}
+
+/** "slow motion until 40 s", "sync off". Many changes are summed up, so that the words fit a line or two. */
+export function describeConditions(conditions: readonly Condition[]): string[] {
+  const unnamed = conditions.filter(({ kind }) => kind === "load").slice(namedMax);
+  return conditions.flatMap((condition) => {
+    if (unnamed.includes(condition))
+      return condition === unnamed[0] ? counted(unnamed.length, "other load") : [];
+    const { words, periods } = condition;
+    return (
+      words +
+      (periods.length > namedMax ? ` in ${periods.length} periods` : periods.map(describePeriod).join(" and"))
+    );
+  });
+}
+
+/** Slow motion stretches an election more than the time-outs of the requests that wait for it. */
+export const slowMotionCaveat = "At real speed, the times and the number of failed requests can differ.";
+
+export const hasSlowMotion = (conditions: readonly Condition[]): boolean =>
+  conditions.some(({ kind }) => kind === "slow");
+
+/** The paragraph for an export; none if everything was the default. */
+export function conditionRemarks(conditions: readonly Condition[]): string[] {
+  const caveat = hasSlowMotion(conditions) ? ` ${slowMotionCaveat}` : "";
+  return conditions.length === 0
+    ? []
+    : [`Conditions: ${describeConditions(conditions).join("; ")}.${caveat}`];
+}
+
+/** For a place that also has the cluster's description. A headline that has changed stays. */
+export const withoutHeadline = (conditions: readonly Condition[]): Condition[] =>
+  conditions.filter(
+    ({ kind, periods }) => kind !== "headline" || periods.some(({ from, to }) => (from ?? to) !== null),
+  );
