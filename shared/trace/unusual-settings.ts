@@ -29,7 +29,7 @@ const usualStorage = {
 };
 
 /** Folders are left out, because the words go into exports. */
-export function unusualStorage({ sync, logDir: _, clockStore, ...others }: Settings): string[] {
+export function unusualStorage({ sync, clockStore, ...others }: Settings): string[] {
   const store = typeof clockStore === "string" ? clockStore.split(/[/\\]/).at(-1) : undefined;
-  return describeUnusual({ sync, ...others, clockStore: store }, usualStorage);
+  return describeUnusual({ sync, ...others, logDir: undefined, clockStore: store }, usualStorage);
 }

@@ -85,8 +85,8 @@ it("knows them in a part of a long session that lacks their events", () => {
   const notes = Array.from({ length: 20_000 }, (): Act => ["note", { text: "" }]);
   index.take(eventsOf([plain, slow, ...notes]));
   const { events, start } = index.keyframes.newest();
-  const part = new EventLog(start!.opening);
-  part.append(events, start!.keyframe);
+  const part = new EventLog(start.opening);
+  part.append(events, start.keyframe);
   expect(events[0]!.id).toBeGreaterThan(2);
   expect(describeConditions(conditionsIn(part))).toEqual(["slow motion from 10 s"]);
 });
