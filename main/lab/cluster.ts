@@ -267,7 +267,8 @@ export class Cluster implements LabCluster {
       ...(Object.keys(storage).length > 0 && { storage }),
       ...(source.role === "finder" && { joined: source.addresses }),
     });
-    for (const { id, address } of nodes) this.recorder.lab("node-added", { node: id, address });
+    const outcomes = this.settings.scratch === undefined ? "own" : "all";
+    for (const { id, address } of nodes) this.recorder.lab("node-added", { node: id, address, outcomes });
     for (const { state } of nodes) this.#introduceNode(state);
     this.network.recordLinks();
     const { partition } = this.network;

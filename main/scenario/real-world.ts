@@ -25,6 +25,9 @@ import { carryOut } from "./real-faults.ts";
 import { failed, harmless } from "../../shared/scenario/client-answers.ts";
 import type { NodeBackend } from "../lab/backend.ts";
 import type { KindRun } from "./kind-run.ts";
+import { callNote } from "../../shared/scenario/call-notes.ts";
+import { NoAnswer } from "../../shared/lab/answers.ts";
+import { isStalled } from "../../shared/lab/requests.ts";
 
 /** Watches a run while it is being recorded. */
 export interface Audience {
@@ -67,6 +70,7 @@ export class RealWorld {
   readonly #disks: RealDisks;
   readonly #audience: Audience | undefined;
   readonly #kindRun: KindRun | undefined;
+  #isClosed = false;
   #broken: string | null = null;
   #onWatchReady: (() => void) | null = null;
   #onBrokenEarly: (() => void) | null = null;
@@ -134,13 +138,23 @@ export class RealWorld {
 
   /** Always resolves. */
   async call(call: ClientCall): Promise<CallAnswer> {
-    const { supervisor, backend } = this.#cluster;
-    if (!supervisor.has(call.node))
+    const { supervisor, backend, recorder } = this.#cluster;
+    const [sentAt, wasStalled] = [performance.now(), isStalled(this.#cluster, call.node)];
+    const record = (error?: string) => {
+      const note = callNote(call, performance.now() - sentAt, error);
+      if (note !== null && !this.#isClosed) recorder.lab(note[0], note[1]);
+    };
+    if (!supervisor.has(call.node)) {
+      record("unreachable");
       return failed("unreachable", `There is no node "${call.node}" here.`, true);
+    }
     try {
-      return harmless(call, await backend.ask(call.node, call.request, call.client));
+      const answer = await backend.ask(call.node, call.request, call.client);
+      if (wasStalled || isStalled(this.#cluster, call.node)) record();
+      return harmless(call, answer);
     } catch (error) {
       if (!(error instanceof LabError)) throw error;
+      if (error instanceof NoAnswer) record(error.code);
       return harmless(call, failed(error.code, error.message, error.definite));
     }
   }
@@ -181,6 +195,7 @@ export class RealWorld {
 
   /** Ends every process. */
   async close(): Promise<void> {
+    this.#isClosed = true;
     this.onEvents = null;
     this.onBroken = null;
     await this.#cluster.close();

@@ -11,6 +11,8 @@ import { requestEventOf, useData } from "../data/operations.ts";
 import { followUpOf } from "../data/requests.ts";
 import styles from "./outline.module.css";
 import { kindIn } from "../base/kind-views.ts";
+import { ImpactView } from "../base/ui/impact-view.tsx";
+import { impactTable } from "../../shared/trace/impact/table.ts";
 
 export function RowDetails({ row }: { readonly row: OutlineRow }) {
   const eventLog = useLab((state) => state.eventLog);
@@ -29,9 +31,10 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
   const followUp = isLive && row.kind === "request" && sent !== undefined ? followUpOf(sent) : null;
   const { RequestFacts } = kindIn(eventLog);
   const event = row.kind === "request" ? eventLog.event(row.events[0] ?? 0) : undefined;
-  if (explanation === null && followUp === null && !canExport) return null;
+  if (explanation === null && followUp === null && !canExport && row.impact === undefined) return null;
   return (
     <div className={styles["details"]} data-details>
+      {row.impact !== undefined && <ImpactView table={impactTable(row.impact)} />}
       {explanation !== null && (
         <p>
           <WholeNames text={explanation.answer} />

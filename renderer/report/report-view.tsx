@@ -8,7 +8,7 @@ import { ExplanationView } from "../proof/explanation-view.tsx";
 import type { TimelineLink } from "../proof/step-view.tsx";
 import { CourseView } from "./course-view.tsx";
 import styles from "./report.module.css";
-import { EvidenceSection, Section } from "./tables.tsx";
+import { EvidenceSection, ImpactSection, Section } from "./tables.tsx";
 
 const icons = { holds: CircleCheck, violated: CircleX, unknown: CircleHelp };
 
@@ -58,6 +58,7 @@ export function ReportView({ page }: { readonly page: ReportPage }) {
         </Section>
       )}
       <EvidenceSection report={page} />
+      <ImpactSection tables={page.impacts ?? []} />
       {course !== null && course.bars.length > 0 && <CourseView course={course} timing={page.timing} />}
       <Section title="To repeat it">
         <pre className={styles["command"]}>{again.command}</pre>

@@ -205,6 +205,8 @@ const sentRequest = {
   options: optional(jsonObject),
   client: optional(text),
   load: mark,
+  /** In a run: the number of the client's call. */
+  call: optional(number),
 };
 
 /** Emitted by the lab on its own lane (op "lab", type "local", clock null). */
@@ -240,8 +242,13 @@ export const labEvents = {
     /** Settings of storage that were chosen. */
     storage: optional(jsonObject),
   },
-  /** The lab has added a node to the cluster. */
-  "node-added": { node: text, address: text },
+  /** The lab has added a node to the cluster. On a session's first nodes, `outcomes` says whose outcomes it records: those of "all" clients, or only of the lab's "own". */
+  "node-added": {
+    node: text,
+    address: text,
+    // It is not in "cluster", because earlier releases cannot save a scenario from one that has an unknown field.
+    outcomes: optional(oneOf("all", "own")),
+  },
   /** The lab has removed a node. */
   "node-removed": { node: text },
   /** A node's process has started. */
@@ -396,6 +403,8 @@ export const labEvents = {
   "request-sent": sentRequest,
   /** No answer came for a request that was sent `ms` before. Without `ms`, one that has a "request-sent" was refused. */
   "request-failed": { ...sentRequest, ms: optional(number), error: text },
+  /** A node that was paused or had a slow disk has answered a request that was sent `ms` before. Its own events show a shorter time. */
+  "request-answered": { ...sentRequest, ms: number },
   /** The lab is about to write these keys itself. `text` says what for. */
   demonstration: { text, keys: texts },
   /** The node was sent a request of its kind's own. */
@@ -431,7 +440,13 @@ export const labEvents = {
   note: { text },
 };
 /** The lab's events about its own requests. They do not act on the cluster. */
-export const requestNotes = ["request-sent", "request-failed", "demonstration", "load-skipped"] as const;
+export const requestNotes = [
+  "request-sent",
+  "request-failed",
+  "request-answered",
+  "demonstration",
+  "load-skipped",
+] as const;
 export type LabEventDetails = WrittenDetails<typeof labEvents>;
 
 /** Only in the session of a sketch (../pictures/sketch/events.ts). Each item has its `line`, also on the lanes of nodes. */

@@ -1,6 +1,7 @@
 /**
  * Sends a put, get or delete, and records what the node's own events may not tell: that the request waits for a paused
- * node, or that its client got no answer. A request that goes the usual way needs no event of the lab.
+ * node, how long a paused node or a slow disk made it wait, or that its client got no answer. A request that goes the
+ * usual way needs no event of the lab.
  */
 import type { DataAnswer } from "../contract/contract.ts";
 import { LabError } from "../contract/errors.ts";
@@ -35,13 +36,24 @@ function isAnnounced({ backend, supervisor }: Sender, node: string): boolean {
   return (status === "paused" || pid === null) && isAble(backend.kind.state.features, "host");
 }
 
+/** Whether the node's events may show less time than its clients wait: it is paused, or its replies wait for a slow disk. */
+export function isStalled({ backend, supervisor }: Sender, node: string): boolean {
+  const { status, diskFaults = [] } = supervisor.all().find(({ id }) => id === node) ?? {};
+  const isSlow = diskFaults.some((fault) => fault.kind === "slow");
+  return (status === "paused" || isSlow) && isAble(backend.kind.state.features, "host");
+}
+
 /** Rejects with LabError. */
 export async function sendRequest(sender: Sender, node: string, request: DataRequest): Promise<DataAnswer> {
   const { backend, recorder } = sender;
   const isSent = request.isLoad !== true && isAnnounced(sender, node);
   if (isSent) recorder.lab("request-sent", detailOf(node, request));
+  const wasStalled = isStalled(sender, node);
   try {
-    return await backend.data(node, request);
+    const answer = await backend.data(node, request);
+    if (wasStalled || isStalled(sender, node))
+      recorder.lab("request-answered", { ...detailOf(node, request), ms: answer.latencyMs });
+    return answer;
   } catch (error) {
     if (error instanceof NoAnswer || (isSent && error instanceof LabError)) {
       const waited = error instanceof NoAnswer && { ms: error.waitedMs };

@@ -12,8 +12,11 @@ import { later } from "./clock.ts";
 import { bandOf, courseOfEvents, courseOfHistory } from "./course.ts";
 import { byUrgency, type ExplainedRun, isFailure } from "./explained.ts";
 import { timingOf } from "./timing.ts";
-import type { Finding, Report, ReportPage } from "./types.ts";
+import type { FaultTable, Finding, Report, ReportPage } from "./types.ts";
 import { conditionRemarks, conditionsOf } from "../trace/conditions.ts";
+import { impactTable } from "../trace/impact/table.ts";
+import { OutlineFold } from "../trace/outline/fold.ts";
+import { elapsed } from "../text/time.ts";
 
 /** What a command knows of a run, and the run does not. */
 export type CommandFacts = Pick<Report, "again"> &
@@ -97,7 +100,26 @@ export function runPage(report: Report, { record, history, events, isVirtual }: 
       : courseOfEvents(events, proof, { start: first, faults, isVirtual }, (event) =>
           sentenceOf(event, (trace ??= EventLog.of(events))),
         );
-  return { ...report, course, conditions: conditionRemarks(conditionsOf(events)) };
+  return {
+    ...report,
+    course,
+    conditions: conditionRemarks(conditionsOf(events)),
+    impacts: history.length > 0 && faults.length > 0 ? faultTables(events, first) : [],
+  };
+}
+
+/** They come from the outline, so that the report and the window agree. */
+function faultTables(events: readonly RecordedEvent[], first: number): FaultTable[] {
+  const fold = new OutlineFold(events[0]!);
+  fold.take(events);
+  return fold.read().outline.rows.flatMap(({ at, title, outcome, impact }) =>
+    impact === undefined
+      ? []
+      : {
+          ...impactTable(impact),
+          title: `At ${elapsed(at - first, 100)}: ${title}${outcome ? `, ${outcome}` : ""}`,
+        },
+  );
 }
 
 /** The operations whose request or reply is one of these events. */

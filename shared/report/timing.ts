@@ -2,6 +2,7 @@
 import { countErrors, describeError } from "../checks/evidence/error-counts.ts";
 import type { History } from "../checks/types.ts";
 import type { Latency, Row, Timing } from "./types.ts";
+import { percentile } from "../trace/impact/figures.ts";
 
 /** A file may give no times. Its operations are then all at 0. */
 export const hasTimes = (history: History): boolean =>
@@ -9,8 +10,7 @@ export const hasTimes = (history: History): boolean =>
 
 function latencyOf(f: string, operations: History): Latency {
   const all = new Float64Array(operations.map((each) => (each.returnedNs! - each.invokedNs) / 1e6)).sort();
-  // The nearest rank, so that each figure is the latency of an operation.
-  const at = (share: number) => all[Math.ceil(all.length * share) - 1]!;
+  const at = (share: number) => percentile(all, share);
   return { f, count: all.length, median: at(0.5), p95: at(0.95), p99: at(0.99), max: at(1) };
 }
 

@@ -4,6 +4,7 @@
  */
 import type { ErrorCount, Outcome } from "../checks/types.ts";
 import type { Explanation } from "../explain/explanation.ts";
+import type { ImpactTable } from "../trace/impact/table.ts";
 
 export type VerdictName = "holds" | "violated" | "unknown";
 
@@ -109,7 +110,15 @@ export interface Course {
   readonly leftOut: number;
 }
 
+/** What the clients saw around one fault of a run. */
+export interface FaultTable extends ImpactTable {
+  /** "At 10.2 s: Nodes 4, 5 cut off, for 15 s" */
+  readonly title: string;
+}
+
 export interface ReportPage extends Report {
+  /** In the order of time. */
+  readonly impacts?: readonly FaultTable[];
   readonly course: Course | null;
   /** Paragraphs on the speed, and on the settings that are not the default. */
   readonly conditions?: readonly string[];

@@ -2,12 +2,13 @@
 import { labLane, type RecordedEvent } from "../events/event.ts";
 import type { EventMatch, Scenario } from "./schema.ts";
 import { fieldOf } from "../events/typed.ts";
+import { isClientNote } from "../trace/clients/requests.ts";
 
 /** True when the event has all fields of the match. The caller must count matches for `nth`. */
 export function matches(event: RecordedEvent, match: EventMatch): boolean {
   const { detail } = event;
   return (
-    (match.name === undefined || match.name === event.name) &&
+    (match.name === undefined ? !isClientNote(event) : match.name === event.name) &&
     (match.node === undefined || match.node === event.node) &&
     (match.type === undefined || match.type === event.type) &&
     (match.op === undefined || match.op === event.op) &&

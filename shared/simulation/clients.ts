@@ -10,6 +10,7 @@ import type { NodeTime } from "../node/node-time.ts";
 import type { Outcome, Tagged } from "../node/types.ts";
 import type { Caller, SimulatedHost } from "./host.ts";
 import type { VirtualTime } from "./virtual-time.ts";
+import { callNote } from "../scenario/call-notes.ts";
 
 export interface ClientsOptions {
   readonly time: VirtualTime;
@@ -20,6 +21,10 @@ export interface ClientsOptions {
   readonly hasLatency: boolean;
   /** The process that runs on the node now. */
   readonly running: (node: NodeId) => SimulatedHost | undefined;
+  /** Whether the node is paused or has a slow disk. */
+  isStalled(node: NodeId): boolean;
+  /** Records an event on the lab's lane. */
+  record(name: string, detail: object): void;
   translate(request: ClientCall["request"]): Translated;
 }
 
@@ -59,14 +64,24 @@ export class Clients {
     const answered = (answer: CallAnswer) => returned(harmless(call, answer));
     const translated = this.#options.translate(call.request);
     const consistency = call.request.kind === "data" ? call.request.consistency : undefined;
+    const options = this.#options;
+    const [sentUs, wasStalled] = [options.time.us, options.isStalled(call.node)];
+    const record = (error?: string) => {
+      const note = callNote(call, (options.time.us - sentUs) / 1_000, error);
+      if (note !== null) options.record(note[0], note[1]);
+    };
     this.visit<Outcome>(call.node, {
       send: (host, caller) => host.request(translated.request, caller),
       timeoutUs: this.waitsLikeLab ? 1_000 * answerMsFor(consistency) : answerUs,
       answered: (outcome, id) => {
+        if (wasStalled || options.isStalled(call.node)) record();
         if (outcome.ok) return answered(translated.answer(outcome.result, id));
         answered(failed(outcome.error.code, outcome.error.message, outcome.error.definite ?? true));
       },
-      failed: (code, message, definite) => answered(failed(code, message, definite)),
+      failed: (code, message, definite) => {
+        record(code);
+        answered(failed(code, message, definite));
+      },
     });
   }
 

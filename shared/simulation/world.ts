@@ -172,6 +172,11 @@ export class World implements WorldParts {
       random: streams.open("clients"),
       hasLatency: options.exact === undefined,
       running,
+      isStalled: (node) =>
+        this.machines
+          .all()
+          .some((each) => each.node === node && (each.status === "paused" || (each.disk.slowUs ?? 0) > 0)),
+      record: (name, detail) => this.lab(name, detail as Detail),
       translate: (request) => adapter.translate(request),
     });
     this.#faults = new Faults(this);
@@ -200,7 +205,7 @@ export class World implements WorldParts {
     });
     for (const node of nodes) {
       this.machines.add(node);
-      this.lab("node-added", { node, address: simulatedAddress(node) });
+      this.lab("node-added", { node, address: simulatedAddress(node), outcomes: "all" });
     }
     if (network !== undefined) this.networkFaults.act({ name: "link", value: {} });
     const isLarge = this.#adapter.isSettled !== undefined && nodes.length > togetherMax;

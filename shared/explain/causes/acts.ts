@@ -3,6 +3,7 @@ import type { RecordedEvent } from "../../events/event.ts";
 import { intervalsAt } from "../../trace/faults/in-force.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { detailOf, fieldOf, isLab, isLocal } from "../../events/typed.ts";
+import { isClientNote } from "../../trace/clients/requests.ts";
 
 /** The beginning of a fault may lie before the events that are held. */
 export const eventOf = (eventLog: EventLog, id: number): RecordedEvent | undefined =>
@@ -11,7 +12,11 @@ export const eventOf = (eventLog: EventLog, id: number): RecordedEvent | undefin
 /** The lab's events about a node before an event, oldest first. */
 export const actsOn = (eventLog: EventLog, node: string, event: RecordedEvent): RecordedEvent[] =>
   [...eventLog.lasting, ...eventLog.lab].filter(
-    (each) => each.op === "lab" && fieldOf(each, "node") === node && timeOrder(each, event) < 0,
+    (each) =>
+      each.op === "lab" &&
+      fieldOf(each, "node") === node &&
+      !isClientNote(each) &&
+      timeOrder(each, event) < 0,
   );
 
 /** The act that gave a disk one of these faults, if it still had it just before the event. */

@@ -80,7 +80,11 @@ export function* findingsOf(inquiry: Inquiry): Generator<number, Question[]> {
     const subject = isOutcome(event) ? undefined : findingOf(inquiry, event);
     if (subject === null || findings.has(subject ?? "")) continue;
     yield index / events.length;
-    const [question] = questionsAbout(inquiry, event);
+    // A failed request is listed at its outcome, and not again at a conflict that it has made.
+    const question = questionsAbout(inquiry, event).find(
+      ({ kind }) =>
+        subject === undefined || kind !== "failed request" || !["conflict", "discarded"].includes(event.name),
+    );
     if (question !== undefined && !ordinary.includes(question.kind))
       findings.set(subject ?? String(question.event.id), question);
   }

@@ -2,7 +2,7 @@
 import { explainerOf } from "../../kinds/questions.ts";
 import { memoise } from "../../memoise.ts";
 import type { RecordedEvent } from "../../events/event.ts";
-import { outlineOf } from "../../trace/outline/outline.ts";
+import { factsOf, outlineOf } from "../../trace/outline/outline.ts";
 import type { OutlineRow } from "../../trace/outline/types.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { isReply, isRequest } from "../../trace/clients/requests.ts";
@@ -10,7 +10,9 @@ import { fieldOf, isLab } from "../../events/typed.ts";
 import type { Draft, Inquiry } from "../explanation.ts";
 import type { Question } from "./question.ts";
 import { explainUnanswered } from "./unanswered.ts";
-import { foldedIn } from "../../trace/outline/rows.ts";
+import { foldedIn, rowOf } from "../../trace/outline/rows.ts";
+import { isOutcome } from "../../trace/impact/figures.ts";
+import { keyTitle } from "../../trace/keys/requests.ts";
 
 export const lossesOf = memoise(({ eventLog }: Inquiry): OutlineRow[] =>
   explainerOf(eventLog).explainRow ? outlineOf(eventLog).rows.filter(({ kind }) => kind === "loss") : [],
@@ -26,12 +28,29 @@ function isToldByNode(eventLog: EventLog, { events: ids, at }: OutlineRow): bool
   );
 }
 
+/** Of very many failed requests, the outline lists only some. */
+function unlistedRows(eventLog: EventLog, listed: readonly OutlineRow[]): OutlineRow[] {
+  const known = new Set(listed.flatMap(({ events }) => events));
+  return factsOf(eventLog)
+    .filter(isOutcome)
+    .filter(({ isOk, events }) => !isOk && !known.has(events[0]!))
+    .map(({ at, node, events }) => {
+      const asked = eventLog.event(events[0]!)!;
+      const row = rowOf("request", asked, `${keyTitle(asked)}, at ${node}`, {
+        request: asked.request ?? null,
+      });
+      return { ...row, at, events, status: "failed" };
+    });
+}
+
 /** Those that their node has not recorded, or has answered when nobody waited any more. */
 const abandonedOf = memoise(({ eventLog }: Inquiry): OutlineRow[] => {
   const notes = new Set(eventLog.lab.filter((each) => isLab(each, "request-failed")).map(({ id }) => id));
   if (notes.size === 0) return [];
-  return outlineOf(eventLog)
+  const listed = outlineOf(eventLog)
     .rows.flatMap((row) => foldedIn(row) ?? row)
+    .filter(({ kind }) => kind === "request");
+  return [...listed, ...unlistedRows(eventLog, listed)]
     .filter(({ events }) => events.some((id) => notes.has(id)))
     .filter((row) => !isToldByNode(eventLog, row));
 });

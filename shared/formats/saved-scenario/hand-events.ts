@@ -54,7 +54,11 @@ export class HandEvents {
       this.#hadLoad ||= detailOf(event, "load").running === true;
       const { request: served } = detailOf(event, "hand-choice");
       if (served !== undefined && this.#loadRequests.has(served)) return false;
-      return name !== "effect" && (this.keepsLoad || detailOf(event, "request-failed").load !== true);
+      return (
+        name !== "effect" &&
+        name !== "request-answered" &&
+        (this.keepsLoad || detailOf(event, "request-failed").load !== true)
+      );
     }
     if (type !== "local")
       return type === "send" && (name === "TELL" || (name === "REPAIR" && this.#isByHand));

@@ -4,7 +4,7 @@ import { text } from "../../events/detail.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { type EventLog, timeOrder } from "../event-log.ts";
 import { eventsOfRequest } from "../search/subjects.ts";
-import { detailOf, fieldOf } from "../../events/typed.ts";
+import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
 
 export const isRequest = ({ name, type }: RecordedEvent): boolean =>
   type === "local" && (name === "request" || name === "raft-request");
@@ -20,6 +20,11 @@ export const beginsStrong = (event: RecordedEvent): boolean =>
   event.name === "raft-request" || detailOf(event, "request").consistency === "strong";
 
 export const isReply = ({ name }: RecordedEvent): boolean => name === "reply" || name === "raft-reply";
+
+/** Whether the event only adds a client's view to a request. Earlier releases did not record these, so no verdict depends on them. */
+export const isClientNote = (event: RecordedEvent): boolean =>
+  event.op === "lab" &&
+  (isLab(event, "request-answered") || detailOf(event, "request-failed").call !== undefined);
 
 export interface FlowStep {
   readonly label: string;

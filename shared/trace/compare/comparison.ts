@@ -9,6 +9,7 @@ import { type EventLog, timeOrder } from "../event-log.ts";
 import { type Change, changesOf, isBackground, outcomeOf } from "./likeness.ts";
 import { type Entry, entryOf, outOfOrder, pair, rounds } from "./pairing.ts";
 import { detailOf, fieldOf } from "../../events/typed.ts";
+import { isClientNote } from "../clients/requests.ts";
 
 export const sides = ["left", "right"] as const;
 export type Side = (typeof sides)[number];
@@ -74,7 +75,7 @@ function* entriesOf(eventLog: EventLog, isWhole: boolean, done: number): Generat
   const isForeign = !eventLog.lab.some(({ name }) => name === "cluster");
   // A proof is said about a run, and did not happen in it.
   const events = eventLog.all
-    .filter((event) => !isProof(event))
+    .filter((event) => !isProof(event) && !isClientNote(event))
     .filter((event) => (isWhole || isForeign ? event.name !== "cluster" : !isBackground(eventLog, event)));
   const entries: Entry[] = [];
   let step = 0;

@@ -51,6 +51,7 @@ const incidental = new Set([
   "token",
   "of",
   "clockStore",
+  "outcomes",
 ]);
 /** By event: what the nodes of a lab record, and those of a simulated scenario do not. */
 const onlyInLab = new Map([

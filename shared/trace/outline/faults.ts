@@ -16,6 +16,7 @@ import type { Cell, Journal, Table } from "./journal.ts";
 import type { Loads } from "./loads.ts";
 import { reaching, rowOf, type Rows } from "./rows.ts";
 import type { OutlineRow } from "./types.ts";
+import type { Impacts } from "./impacts.ts";
 
 /** The events of one act follow each other within this time. A real lab writes each of them to its disk. */
 const actMs = { simulated: 0, real: 100 };
@@ -49,6 +50,7 @@ const endedAt = (row: OutlineRow, at: TimeMs, isUntimed: boolean): OutlineRow =>
 export class Faults {
   readonly #rows: Rows;
   readonly #loads: Loads;
+  readonly #impacts: Impacts;
   readonly #first: TimeMs;
   readonly #actMs: number;
   readonly #count: Cell<number>;
@@ -70,7 +72,8 @@ export class Faults {
   readonly #isScenario: Cell<boolean>;
 
   /** `first` is the session's first event. */
-  constructor(journal: Journal, rows: Rows, loads: Loads, first: RecordedEvent) {
+  constructor(journal: Journal, rows: Rows, loads: Loads, impacts: Impacts, first: RecordedEvent) {
+    this.#impacts = impacts;
     this.#first = first.at;
     this.#actMs = actMs[fieldOf(first, "simulated") ? "simulated" : "real"];
     this.#rows = rows;
@@ -117,7 +120,7 @@ export class Faults {
     if (isLab(event, "node-added") && this.#founders.delete(node)) return;
     if (isLab(event, "connected", "node-started")) return this.#started(event, node);
     if (isLab(event, "exited") && !this.#isScenario.value)
-      this.#end([`disk ${node}`], (row) => ({
+      this.#end([`disk ${node}`], event.at, (row) => ({
         ...reaching(row, event.at),
         outcome: "until the node went down",
       }));
@@ -140,7 +143,7 @@ export class Faults {
   /** Returns the id of its row. */
   add(event: RecordedEvent, act: Act): string {
     if (act.ends !== undefined)
-      this.#end(act.ends, (row) =>
+      this.#end(act.ends, event.at, (row) =>
         endedAt(row, event.at, act.isUntimed === true || this.#untimed.all.has(row.id)),
       );
     const listed = this.#joined(event, act) ?? this.#listed(event, act);
@@ -150,6 +153,9 @@ export class Faults {
     if (act.isUntimed === true) this.#untimed.set(id, true);
     this.#lasting.set(id, [...(this.#lasting.get(id) ?? []), act.begins]);
     this.#begun.set(id, listed.events[0]!.at);
+    // Links that are set before any node runs are the network of a scenario.
+    if (this.#lives.all.size > 0 || !isLab(event, "link"))
+      this.#impacts.begin(id, listed.events[0]!, this.#rows.titleOf(id) ?? act.title);
     return id;
   }
 
@@ -231,7 +237,7 @@ export class Faults {
     return { id: latest.id, events, last: event };
   }
 
-  #end(ended: readonly string[], close: (row: OutlineRow) => OutlineRow): void {
+  #end(ended: readonly string[], at: TimeMs, close: (row: OutlineRow) => OutlineRow): void {
     for (const [id, names] of this.#lasting.all) {
       const left = names.filter((name) => !ended.includes(name) && !ended.includes(name.split(" ")[0]!));
       if (left.length === names.length) continue;
@@ -240,6 +246,7 @@ export class Faults {
         this.#lasting.delete(id);
         this.#growing.delete(id);
         this.#begun.delete(id);
+        this.#impacts.end(id, at);
         this.#rows.change(id, close);
         this.#untimed.delete(id);
       }

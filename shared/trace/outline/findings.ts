@@ -8,6 +8,7 @@ import type { Request } from "./requests.ts";
 import { rowOf, type Rows } from "./rows.ts";
 import type { OutlineRow } from "./types.ts";
 import { assignmentOf, isStrongAsked } from "../keys/requests.ts";
+import { type Facts, staleId } from "./facts.ts";
 
 const subjectOf = (asked: RecordedEvent, from: TimeMs, to: TimeMs) => ({
   key: asked.key ?? null,
@@ -18,9 +19,11 @@ const subjectOf = (asked: RecordedEvent, from: TimeMs, to: TimeMs) => ({
 
 export class Findings {
   readonly #rows: Rows;
+  readonly #facts: Facts;
   readonly #losses: Cell<number>;
 
-  constructor(journal: Journal, rows: Rows) {
+  constructor(journal: Journal, rows: Rows, facts: Facts) {
+    this.#facts = facts;
     this.#rows = rows;
     this.#losses = journal.cell(0);
   }
@@ -31,6 +34,7 @@ export class Findings {
 
   /** `load` is the row of the load that has caused it, if one has. */
   add(row: OutlineRow, load: string | undefined): void {
+    if (row.kind === "conflict") this.#facts.put(row.id, { kind: row.kind, at: row.at });
     if (load === undefined) return this.#rows.add(row);
     const { kind, at, events } = row;
     const id = `${kind}-of-${load}`;
@@ -48,7 +52,8 @@ export class Findings {
   }
 
   /** `missed` is the request of the write. */
-  staleRead({ asked, parent }: Request, reply: RecordedEvent, missed: RecordedEvent): void {
+  staleRead({ id, at, asked, parent }: Request, reply: RecordedEvent, missed: RecordedEvent): void {
+    this.#facts.put(staleId(id), { kind: "stale read", at });
     const title = `Stale read${asked.key === undefined ? "" : ` of ${asked.key}`} at ${asked.node}`;
     const row = rowOf("stale read", reply, title, subjectOf(asked, missed.at, reply.at));
     this.add({ ...row, events: [reply.id, asked.id, missed.id] }, parent);
@@ -58,6 +63,7 @@ export class Findings {
   loss(asked: RecordedEvent, reply: RecordedEvent, cause: RecordedEvent): void {
     const at = Math.max(cause.at, reply.at);
     this.#losses.value += 1;
+    this.#facts.put(`loss-${asked.id}`, { kind: "loss", at });
     this.#rows.add({
       id: `loss-${asked.id}`,
       kind: "loss",
@@ -71,6 +77,7 @@ export class Findings {
   /** A copy has turned up, for example on an old disk. */
   withdrawLoss(asked: RecordedEvent): void {
     this.#losses.value -= 1;
+    this.#facts.remove(`loss-${asked.id}`);
     this.#rows.remove(`loss-${asked.id}`);
   }
 }

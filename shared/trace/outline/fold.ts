@@ -23,6 +23,8 @@ import { Revisions } from "./revisions.ts";
 import { rowOf, Rows } from "./rows.ts";
 import { HandMode } from "./hand-mode.ts";
 import { HandRows, isOfConsensus } from "./hand-rows.ts";
+import { Facts } from "./facts.ts";
+import { Impacts } from "./impacts.ts";
 
 /** At least so many of the newest events can be undone. */
 const undoableMin = 5_000;
@@ -57,6 +59,8 @@ export class OutlineFold {
   /** False after an event came too late to be put into its place. It was taken as the newest one instead. */
   isExact = true;
   readonly #journal = new Journal();
+  readonly facts = new Facts(this.#journal);
+  readonly #impacts: Impacts;
   readonly #second = this.#journal.cell(Number.NEGATIVE_INFINITY);
   readonly #parts: Parts;
   readonly #watchers: readonly Watcher[];
@@ -79,9 +83,18 @@ export class OutlineFold {
     const rows = new Rows(journal);
     const hand = new HandMode(journal);
     const loads = new Loads(journal, rows, kind, cluster, hand);
-    const requests = new Requests(journal, rows, loads, kind, hand);
-    const faults = new Faults(journal, rows, loads, first);
-    this.#parts = { cluster, journal, hand, rows, requests, faults, findings: new Findings(journal, rows) };
+    const requests = new Requests(journal, rows, loads, kind, hand, this.facts);
+    this.#impacts = new Impacts(journal, rows, this.facts);
+    const faults = new Faults(journal, rows, loads, this.#impacts, first);
+    this.#parts = {
+      cluster,
+      journal,
+      hand,
+      rows,
+      requests,
+      faults,
+      findings: new Findings(journal, rows, this.facts),
+    };
     this.#handRows = new HandRows(this.#parts);
     this.#watchers = [
       hand,
@@ -119,7 +132,13 @@ export class OutlineFold {
       losses: findings.losses,
       faults: faults.count,
     };
-    this.#revisions.take({ ...rows.read(), counts, ...(buckets.length > 0 && { buckets }) });
+    const listed = rows.read();
+    this.#revisions.take({
+      ...listed,
+      rows: this.#impacts.addTo(listed.rows),
+      counts,
+      ...(buckets.length > 0 && { buckets }),
+    });
     return this.#revisions;
   }
 

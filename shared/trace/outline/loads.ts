@@ -15,6 +15,7 @@ import { type Draft, reaching, rowOf, type Rows } from "./rows.ts";
 import type { OutlineRow, RequestReader } from "./types.ts";
 import { keyAsked, nodeAsked, opAsked } from "../keys/requests.ts";
 import type { HandMode } from "./hand-mode.ts";
+import { isClientNote } from "../clients/requests.ts";
 
 /** So many requests without a longer gap are a load. */
 const burst = { requests: 20, gapMs: 1_500 };
@@ -117,7 +118,7 @@ export class Loads {
     if (this.#kind.isOfLoad(asked, this.#latest.all.has("marked")) || (isUnmarked && looksLikeOldLoad(asked)))
       return this.#latest.get("marked") ?? this.#begin("marked", asked);
     const demonstration = this.demonstrationOf(asked);
-    if (demonstration !== undefined || asked.op === "lab") return demonstration;
+    if (demonstration !== undefined || (asked.op === "lab" && !isClientNote(asked))) return demonstration;
     // By hand, each request keeps its own row, which holds the choices.
     if (this.#hand.isOn) return undefined;
     const running = this.#loads.get(this.#latest.get("unmarked"));

@@ -5,12 +5,13 @@ import type { EventLog } from "../event-log.ts";
 import { OutlineFold } from "./fold.ts";
 import { Revisions } from "./revisions.ts";
 import { emptyOutline, type Outline } from "./types.ts";
+import type { Fact } from "../impact/figures.ts";
 
 const followerOf = oncePer((eventLog: EventLog) => {
   const revisions = new Revisions();
   let fold: OutlineFold | undefined;
   let known = { size: 0, epoch: 0, earlier: 0 };
-  return (): Outline => {
+  return (): OutlineFold => {
     const { all, size, epoch, earlier } = eventLog;
     if (epoch !== known.epoch || earlier !== known.earlier) fold = undefined;
     fold?.take(all.slice(known.size));
@@ -20,10 +21,18 @@ const followerOf = oncePer((eventLog: EventLog) => {
       fold = new OutlineFold(firstOfLab(eventLog) ?? all[0]!, revisions);
       fold.take(all);
     }
-    return fold.read().outline;
+    return fold;
   };
 });
 
 /** Costs only what the event log has grown by. The same object while nothing in it has changed, and so is each row. */
 export const outlineOf = (eventLog: EventLog): Outline =>
-  eventLog.size === 0 ? emptyOutline : followerOf(eventLog)();
+  eventLog.size === 0 ? emptyOutline : followerOf(eventLog)().read().outline;
+
+/** The outcomes of its requests and its anomalies, also those that the outline does not list. */
+export function factsOf(eventLog: EventLog): Fact[] {
+  if (eventLog.size === 0) return [];
+  const fold = followerOf(eventLog)();
+  fold.read();
+  return fold.facts.all;
+}

@@ -16,13 +16,18 @@ import type { OutlineRow, RequestStatus, RequestReader } from "./types.ts";
 import { isStrongAsked, keyAsked, keyTitle, nodeAsked, opAsked, valueAsked } from "../keys/requests.ts";
 import type { HandMode } from "./hand-mode.ts";
 import { isFurtherClient } from "../clients/names.ts";
+import { type Facts, staleId } from "./facts.ts";
+import type { Witness } from "../impact/figures.ts";
 
 /** After this time a request counts as unanswered, until an answer comes. */
 const patienceMs = 20_000;
 /** A request is followed for so long, or for much longer while it has no answer. */
 const followedMs = { answered: 30_000, unanswered: 600_000 };
-/** Beyond this number, a request is followed only until it is over. */
+/** Beyond this number, a request is followed only until its client has given up at the latest. */
 const followedMax = 1_000;
+/** Beyond this number, it is followed only until it is over. */
+const crowdedMax = 5_000;
+const clientWaitMs = 10_000;
 /** The clocks of the lab and of a node may differ by so much. */
 const skewMs = 100;
 /** The lab records a failure up to so long after it. */
@@ -42,6 +47,14 @@ export interface Request {
   readonly reply: RecordedEvent | undefined;
   /** The lab's event that says that its client got no answer. */
   readonly givenUp: RecordedEvent | undefined;
+  /** The lab's event that says how long its client has waited for the answer. */
+  readonly timed?: RecordedEvent;
+}
+
+/** The first is the one to explain. */
+function eventsOf({ asked, first, reply, givenUp }: Request): number[] {
+  const events = [givenUp === undefined ? reply : undefined, asked, givenUp, reply, first];
+  return [...new Set(events.flatMap((event) => event?.id ?? []))];
 }
 
 const clientAsking = (asked: RecordedEvent) => fieldOf(asked, "client");
@@ -57,11 +70,12 @@ function quotaOf({ parent, status }: Request): string {
 }
 
 function wordRow(
-  { id, at, to, status, asked, first, reply, givenUp }: Request,
+  request: Request,
   kind: RequestReader,
   isByHand: boolean,
   client: string | undefined,
 ): OutlineRow {
+  const { id, at, to, status, asked, reply, givenUp } = request;
   const answer = givenUp === undefined ? reply : undefined;
   const key = keyAsked(asked) ?? detailOf(asked, "raft-request").keys?.[0] ?? null;
   return {
@@ -78,7 +92,7 @@ function wordRow(
       request: requestOf(asked) ?? null,
       span: { from: at, to },
     },
-    events: [...new Set([answer, asked, givenUp, reply, first].flatMap((event) => event?.id ?? []))],
+    events: eventsOf(request),
   };
 }
 
@@ -87,6 +101,9 @@ export class Requests {
   readonly #rows: Rows;
   readonly #loads: Loads;
   readonly #hand: HandMode;
+  readonly #facts: Facts;
+  /** Whose outcomes the session records. */
+  readonly #outcomes: Cell<"all" | "own" | undefined>;
   readonly #kind: RequestReader;
   /** By the id of the request. */
   readonly #recorded: Table<string, Request>;
@@ -96,7 +113,9 @@ export class Requests {
   /** Until then: the first client's requests, by the id of the row. */
   readonly #ofFirstClient: Table<string, Request>;
 
-  constructor(journal: Journal, rows: Rows, loads: Loads, kind: RequestReader, hand: HandMode) {
+  constructor(journal: Journal, rows: Rows, loads: Loads, kind: RequestReader, hand: HandMode, facts: Facts) {
+    this.#facts = facts;
+    this.#outcomes = journal.cell<"all" | "own" | undefined>(undefined);
     this.#hand = hand;
     this.buckets = new Buckets(journal);
     this.#rows = rows;
@@ -134,11 +153,12 @@ export class Requests {
   pass(now: TimeMs): void {
     this.#fail(({ at }) => this.#hand.ageMs(at, now) > patienceMs, now);
     for (const table of [this.#recorded, this.#sent]) {
-      const isFull = table.all.size > followedMax;
+      const { size } = table.all;
+      const limits = { ...followedMs, ...(size > followedMax && { answered: clientWaitMs }) };
       table.deleteIf(
         ({ status, reply, to }) =>
           status !== "pending" &&
-          (isFull || this.#hand.ageMs(to, now) > followedMs[reply ? "answered" : "unanswered"]),
+          (size > crowdedMax || this.#hand.ageMs(to, now) > limits[reply ? "answered" : "unanswered"]),
       );
     }
   }
@@ -146,6 +166,8 @@ export class Requests {
   #takeAct(act: RecordedEvent): void {
     if (isLab(act, "request-sent")) this.#announce(act);
     else if (isLab(act, "request-failed")) this.#giveUp(act);
+    else if (isLab(act, "request-answered")) this.#time(act);
+    else if (isLab(act, "node-added")) this.#outcomes.value ??= fieldOf(act, "outcomes");
     else if (isLab(act, "hand-mode"))
       for (const each of this.#select(({ status }) => status === "pending")) this.#put(each, each);
     else if (isLab(act, "exited", "node-started")) {
@@ -212,6 +234,19 @@ export class Requests {
     if (!isTimedOut) this.#sent.delete(known.id);
   }
 
+  /** A node answers requests that are alike in the order of their arrival. */
+  #time(act: RecordedEvent): void {
+    const sentAt = act.at - (fieldOf(act, "ms") ?? 0);
+    const alike = this.#select(
+      ({ asked, timed, givenUp }) =>
+        asked.at >= sentAt - lagMs && (timed ?? givenUp) === undefined && areAlike(asked, act),
+      [this.#recorded],
+    );
+    const answered = alike.filter(({ status }) => status !== "pending");
+    const known = answered.find(({ asked }) => asked.at >= sentAt) ?? answered.at(-1) ?? alike[0];
+    if (known !== undefined) this.#put({ ...known, timed: act }, known);
+  }
+
   /** A node that has recorded the request has recorded its refusal too. */
   #refuse(act: RecordedEvent): void {
     const sent = this.#select(
@@ -258,6 +293,35 @@ export class Requests {
     else if (parent !== undefined && more !== 0) this.#loads.count(parent, at, 0, more);
     if (this.#kind.hasOutsideClients && !this.#showsClients.value) this.#noteClient(request);
     this.#list(request, before);
+    const isNews = (["status", "asked", "reply", "givenUp", "timed"] as const).some(
+      (field) => request[field] !== before?.[field],
+    );
+    if (status !== "pending" && isNews) this.#noteOutcome(request);
+  }
+
+  #noteOutcome(request: Request): void {
+    const { id, asked, reply, status, to } = request;
+    const note = request.givenUp ?? request.timed;
+    const at = note === undefined ? request.at : note.at - (fieldOf(note, "ms") ?? 0);
+    this.#facts.put(id, {
+      kind: opAsked(asked) === "get" ? "read" : "write",
+      node: nodeAsked(asked),
+      at,
+      endedAt: (note ?? reply)?.at ?? to,
+      isOk: status === "ok",
+      witness: this.#witnessOf(request),
+      events: eventsOf(request),
+    });
+    if (note !== undefined && this.#facts.get(staleId(id)))
+      this.#facts.put(staleId(id), { kind: "stale read", at });
+  }
+
+  #witnessOf({ asked, first }: Request): Witness {
+    const outcomes = this.#outcomes.value;
+    if (!this.#kind.hasOutsideClients) return "host";
+    if (outcomes === "all") return "client";
+    if (outcomes === undefined) return "old";
+    return first.node === labLane || fieldOf(asked, "load") === true ? "client" : "node";
   }
 
   /** When a second client appears, the rows of the first get its name. */

@@ -93,6 +93,11 @@ export class Rows {
     return this.#drafts.all.has(id);
   }
 
+  /** For a row whose words do not depend on its size. */
+  titleOf(id: string): string | undefined {
+    return this.#drafts.get(id)?.word(0).title;
+  }
+
   add(row: OutlineRow, parent?: string): void {
     this.put(row.id, draftOf(row, parent));
   }

@@ -2,6 +2,7 @@
 import type { TimeMs } from "../../ids.ts";
 import type { Subject, TimeSpan } from "../search/subject.ts";
 import type { RecordedEvent } from "../../events/event.ts";
+import type { FaultImpact } from "../impact/phases.ts";
 
 export type RowKind =
   | "request"
@@ -53,6 +54,8 @@ export interface OutlineRow {
   readonly leftOut?: number;
   /** Of a load or a demonstration: how many of its requests have failed, listed or not. */
   readonly failed?: number;
+  /** Of a fault that lasts and has met requests: what the clients saw before, during and after it. */
+  readonly impact?: FaultImpact;
 }
 
 interface OutlineCounts {

@@ -56,6 +56,8 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
       return `The lab asked ${node} to ${detail.op ?? "use"} ${detail.key ?? "a key"}.`;
     case "request-failed":
       return `The lab asked ${node} to ${detail.op ?? "use"} ${detail.key ?? "a key"}, and got ${detail.ms === undefined ? "an error" : "no answer"}.`;
+    case "request-answered":
+      return `The lab asked ${node} to ${detail.op ?? "use"} ${detail.key ?? "a key"}, and got the answer after ${duration(detail.ms ?? 0)}.`;
     case "demonstration":
       return `The lab began to write keys of its own: ${detail.text ?? "a demonstration"}.`;
     case "step":

@@ -184,3 +184,16 @@ it("a compare-and-set with another value fails, and its row says so", async () =
   await real.page.keyboard.press("Enter");
   await row(/write grade = C if .*B.*compare failed/).waitFor();
 });
+
+it("the row of a fault compares the requests before, during and after it", async () => {
+  await startLoad();
+  await untilLoadGoesOn();
+  await real.running.call("node.kill", { node: "node-2" });
+  await untilLoadGoesOn();
+  await real.running.call("node.restart", { node: "node-2" });
+  await row("node-2 killed").click();
+  const table = row("node-2 killed").locator("table");
+  await expect
+    .poll(() => table.innerText())
+    .toMatch(/failed during this fault\.\s+before\s+during\s+after\s+requests\s+[1-9]/);
+});

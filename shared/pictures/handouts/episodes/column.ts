@@ -1,6 +1,7 @@
 /** A column of headings, paragraphs, lists and drawings, which grows downwards from the point 0, 0. */
 import { type Font, type Measure, moved, type Shape } from "../../drawing/shapes.ts";
 import { heightOf, paragraph, wrap } from "../../drawing/text.ts";
+import type { ImpactTable } from "../../../trace/impact/table.ts";
 
 /** In pixels, which are half points on paper. */
 const styles = {
@@ -16,6 +17,7 @@ const styles = {
 type StyleName = keyof typeof styles;
 
 const timeWidth = 84;
+const table = { labelWidth: 280, cellWidth: 120, indent: 18 };
 const notePadding = 12;
 
 export interface Block {
@@ -49,6 +51,26 @@ export class Column implements Block {
       ...paragraph(lines, left, 0, font, fill),
     ];
     this.add({ shapes, height: heightOf(lines, font) }, gap);
+  }
+
+  writeTable({ headline, columns, rows, notes }: ImpactTable): void {
+    this.write("finding", headline);
+    const head = { label: "", isPart: false, cells: columns.map((text) => ({ text, isBad: false })) };
+    for (const { label, isPart, cells } of [head, ...rows]) {
+      const { font, fill, gap } = styles.quiet;
+      const lines = wrap(label, font, table.labelWidth, this.measure);
+      const figures = cells.flatMap(({ text, isBad }, index) => {
+        const style = styles[isBad ? "fault" : "item"];
+        const right = table.labelWidth + (index + 1) * table.cellWidth;
+        return paragraph([text], right - this.measure(text, style.font), 0, style.font, style.fill);
+      });
+      const shapes = [
+        ...paragraph(label === "" ? [] : lines, isPart ? table.indent : 0, 0, font, fill),
+        ...figures,
+      ];
+      this.add({ shapes, height: heightOf(label === "" ? [""] : lines, font) }, gap);
+    }
+    for (const note of notes) this.write("quiet", note);
   }
 
   /** The user's own words stand in a frame. */

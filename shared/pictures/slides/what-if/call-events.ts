@@ -1,13 +1,13 @@
 /** The events of the clients' calls. */
-import { withoutAbsent } from "../../../fields.ts";
 import type { RequestId } from "../../../ids.ts";
 import { oncePer } from "../../../memoise.ts";
 import type { CallRecord, RunRecord } from "../../../scenario/run.types.ts";
 import { EventLog } from "../../../trace/event-log.ts";
-import { labLane, type RecordedEvent } from "../../../events/event.ts";
-import { isReply, isRequest } from "../../../trace/clients/requests.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
+import { isClientNote, isReply, isRequest } from "../../../trace/clients/requests.ts";
 import { eventsOfRequest } from "../../../trace/search/subjects.ts";
 import type { SettledRun } from "./topic.ts";
+import { detailOf } from "../../../events/typed.ts";
 
 /** The times of calls and of events differ by rounding. */
 const roundingMs = 0.001;
@@ -64,36 +64,20 @@ export const writtenBy = ({ record }: SettledRun, id: RequestId | undefined): st
       : [],
   );
 
-/**
- * Adds the reads and writes that find their node down. No node records them, and the simulator has them only among its
- * calls. They get the event that the lab records for a real cluster. Their ids lie between those of the run.
- */
-export function withFailedRequests(eventLog: EventLog, record: RunRecord): EventLog {
-  const { calls, span } = record;
-  const failed = calls.flatMap(({ call: { id, node, request }, answer, returnedAt }): RecordedEvent[] => {
-    if (
-      request.kind !== "data" ||
-      answer?.ok !== false ||
-      answer.code !== "unreachable" ||
-      requestsIn(record).has(id)
-    )
-      return [];
-    const at = span!.from + returnedAt!;
-    const before = eventLog.all.findLast(
-      (event) => event.at < at || (event.at === at && event.node === labLane),
-    )!.id;
-    const { op, key, value } = request;
-    return [
-      {
-        ...eventLog.lab.findLast((event) => event.id <= before)!,
-        id: before + id / (calls.length + 1),
-        at,
-        name: "request-failed",
-        detail: withoutAbsent({ node, op, key, value, call: id, error: "unreachable" }),
-      },
-    ];
-  });
-  return failed.length === 0
-    ? eventLog
-    : EventLog.of([...eventLog.all, ...failed].sort((a, b) => a.id - b.id));
+/** Without its wait, the request is explained by the what-if's change, and not as one that went unanswered. */
+function asRefusal(note: RecordedEvent): RecordedEvent {
+  const { ms: _ms, consistency: _consistency, ...detail } = note.detail!;
+  return { ...note, detail };
+}
+
+/** Of the notes on clients, a what-if keeps those of requests that have found their node down. The nodes show the others. */
+export function withoutOtherNotes(eventLog: EventLog, record: RunRecord): EventLog {
+  const isKept = (event: RecordedEvent): boolean => {
+    const { error, call } = detailOf(event, "request-failed");
+    return !isClientNote(event) || (error === "unreachable" && !requestsIn(record).has(call!));
+  };
+  if (!eventLog.lab.some(isClientNote)) return eventLog;
+  return EventLog.of(
+    eventLog.all.filter(isKept).map((event) => (isClientNote(event) ? asRefusal(event) : event)),
+  );
 }

@@ -10,7 +10,7 @@ import type { RecordedEvent } from "../../../events/event.ts";
 import { detailOf } from "../../../events/typed.ts";
 import { Run } from "../shot.ts";
 import { hitBy, isUpAt } from "./aims.ts";
-import { withFailedRequests } from "./call-events.ts";
+import { withoutOtherNotes } from "./call-events.ts";
 import { onBoth, type Played, type WhatIfRuns } from "./runs.ts";
 import { type Result, type Runs, type SettledRun, topic, type Topic } from "./topic.ts";
 import { listedOr, withVerb } from "./words.ts";
@@ -54,7 +54,7 @@ function differenceOf({ left, right }: Both<Result>): Row["difference"] {
 }
 
 function settledRun(scenario: Scenario, { record, eventLog: played }: Played): SettledRun {
-  const eventLog = withFailedRequests(played, record);
+  const eventLog = withoutOtherNotes(played, record);
   const up = record.nodes.filter((node) => isUpAt(eventLog, node, Infinity));
   return { scenario, eventLog, record, up, start: new Run(scenario, eventLog).start };
 }

@@ -11,6 +11,7 @@ const ofLab: { readonly [Name in keyof LabEventDetails]: Detail } = {
   "node-added": { node: "A" },
   "request-sent": { node: "node-1", op: "get", key: "k" },
   "request-failed": { node: "node-1", op: "get", key: "k", ms: 5, error: "unreachable" },
+  "request-answered": { node: "node-1", op: "get", key: "k", ms: 5 },
   demonstration: { text: "Make node-1 and node-2 differ", keys: ["demo-1"] },
   "node-removed": { node: "A" },
   "node-started": { node: "A" },

@@ -1,0 +1,114 @@
+/**
+ * What the clients saw during a span of time: the one computation behind the table of a fault.
+ *
+ * It takes plain facts, one for each request, and no events. So it serves a live lab, the index of a long session and a
+ * simulated run alike. The outline collects the facts (../outline/facts.ts).
+ */
+import type { TimeMs } from "../../ids.ts";
+import type { TimeSpan } from "../search/subject.ts";
+
+/**
+ * Who has seen how a request ended. "node": it may come from a client outside the lab. "old": the recording is older
+ * than the record of clients' outcomes. "host": the host of a program or server, which sees no request while that is down.
+ */
+export type Witness = "client" | "node" | "old" | "host";
+
+/** A request that has ended. */
+export interface ClientOutcome {
+  readonly kind: "read" | "write";
+  readonly node: string;
+  /** When it began. It belongs to the span that has this time. */
+  readonly at: TimeMs;
+  readonly endedAt: TimeMs;
+  /** False if it has failed, or if its outcome is unknown. */
+  readonly isOk: boolean;
+  readonly witness: Witness;
+  /** As in its row of the outline. */
+  readonly events: readonly number[];
+}
+
+/** A stale read has the time at which it began. A conflict and a loss have the time at which they came about. */
+export interface Anomaly {
+  readonly kind: "stale read" | "conflict" | "loss";
+  readonly at: TimeMs;
+}
+
+export type Fact = ClientOutcome | Anomaly;
+
+export const isOutcome = (fact: Fact): fact is ClientOutcome => fact.kind === "read" || fact.kind === "write";
+
+export interface RequestCount {
+  readonly requests: number;
+  /** With those whose outcome is unknown. */
+  readonly failed: number;
+}
+
+interface Percentiles {
+  readonly medianMs: number;
+  readonly p99Ms: number;
+}
+
+export interface Figures extends RequestCount {
+  /** By the node that was asked. */
+  readonly byNode: Readonly<Record<string, RequestCount>>;
+  /** Of the successful ones. Null when there is none. */
+  readonly reads: Percentiles | null;
+  readonly writes: Percentiles | null;
+  /** The longest time without a success, from the first request to the last outcome or the end of the span. */
+  readonly longestGapMs: number | null;
+  /** When the last failed request began. */
+  readonly lastFailedAt: TimeMs | null;
+  readonly anomalies: Readonly<Record<Anomaly["kind"], number>>;
+  /** The weakest among its requests. */
+  readonly witness: Witness;
+}
+
+/** The nearest rank, so that the result is one of the values. */
+export const percentile = (sorted: Float64Array, share: number): number =>
+  sorted[Math.ceil(sorted.length * share) - 1]!;
+
+function percentilesOf(outcomes: readonly ClientOutcome[]): Percentiles | null {
+  if (outcomes.length === 0) return null;
+  const sorted = new Float64Array(outcomes.map(({ at, endedAt }) => endedAt - at)).sort();
+  return { medianMs: percentile(sorted, 0.5), p99Ms: percentile(sorted, 0.99) };
+}
+
+const latest = (times: readonly TimeMs[]): TimeMs => times.reduce((a, b) => Math.max(a, b));
+
+function longestGapMs(outcomes: readonly ClientOutcome[], to: TimeMs): number {
+  const end = Math.min(to, latest(outcomes.map(({ endedAt }) => endedAt)));
+  const successes = outcomes
+    .filter(({ isOk, endedAt }) => isOk && endedAt < end)
+    .map(({ endedAt }) => endedAt);
+  let previous = outcomes.reduce((first, { at }) => Math.min(first, at), end);
+  let longest = 0;
+  for (const at of new Float64Array([...successes, end]).sort()) {
+    longest = Math.max(longest, at - previous);
+    previous = at;
+  }
+  return longest;
+}
+
+const countOf = (outcomes: readonly ClientOutcome[]): RequestCount => ({
+  requests: outcomes.length,
+  failed: outcomes.filter(({ isOk }) => !isOk).length,
+});
+
+/** The span includes `from` and excludes `to`. The facts may be in any order, and may lie outside it. */
+export function figuresOf(facts: readonly Fact[], { from, to }: TimeSpan): Figures {
+  const within = facts.filter(({ at }) => from <= at && at < to);
+  const outcomes = within.filter(isOutcome);
+  const failed = outcomes.filter(({ isOk }) => !isOk);
+  const byNode = Map.groupBy(outcomes, ({ node }) => node);
+  const count = (wanted: Anomaly["kind"]) => within.filter(({ kind }) => kind === wanted).length;
+  return {
+    ...countOf(outcomes),
+    byNode: Object.fromEntries([...byNode.keys()].sort().map((node) => [node, countOf(byNode.get(node)!)])),
+    reads: percentilesOf(outcomes.filter(({ isOk, kind }) => isOk && kind === "read")),
+    writes: percentilesOf(outcomes.filter(({ isOk, kind }) => isOk && kind === "write")),
+    longestGapMs: outcomes.length === 0 ? null : longestGapMs(outcomes, to),
+    lastFailedAt: failed.length === 0 ? null : latest(failed.map(({ at }) => at)),
+    anomalies: { "stale read": count("stale read"), conflict: count("conflict"), loss: count("loss") },
+    witness: outcomes.find(({ witness }) => witness !== "client")?.witness ?? "client",
+  };
+}

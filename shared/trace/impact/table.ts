@@ -1,0 +1,134 @@
+/**
+ * The table of a fault in words, for the window, reports and exported pages. It says "during" and never "because": the
+ * figures tell only what happened at the same time.
+ */
+import { counted, withCommas } from "../../text/phrases.ts";
+import { duration } from "../../text/time.ts";
+import { naturalOrder } from "../event-log.ts";
+import { nodesLabel } from "../faults/labels.ts";
+import type { Figures, RequestCount } from "./figures.ts";
+import type { FaultImpact } from "./phases.ts";
+
+/** Of fewer requests, a share is given as two counts. */
+const percentFrom = 20;
+const namedMax = 4;
+
+interface TableRow {
+  readonly label: string;
+  /** It divides the row above it. */
+  readonly isPart: boolean;
+  readonly cells: readonly { readonly text: string; readonly isBad: boolean }[];
+}
+
+export interface ImpactTable {
+  readonly headline: string;
+  readonly columns: readonly string[];
+  readonly rows: readonly TableRow[];
+  readonly notes: readonly string[];
+}
+
+const none = "–";
+
+function describeShare({ requests, failed }: RequestCount): string {
+  if (requests < percentFrom) return requests === 0 ? none : `${failed} of ${requests}`;
+  const rounded = Math.round((100 * failed) / requests);
+  if (rounded === 0 && failed > 0) return "< 1 %";
+  return rounded === 100 && failed < requests ? "> 99 %" : `${rounded} %`;
+}
+
+/** A node's events leave out the way to its client, so fractions of a millisecond would say too much. */
+function describeMs(ms: number | null | undefined): string {
+  if (ms == null) return none;
+  return ms < 1 ? "< 1 ms" : duration(Math.round(ms));
+}
+
+function countAt({ byNode }: Figures, nodes: readonly string[]): RequestCount {
+  const sum = (what: keyof RequestCount) => nodes.reduce((all, node) => all + (byNode[node]?.[what] ?? 0), 0);
+  return { requests: sum("requests"), failed: sum("failed") };
+}
+
+/** Without sides, or with sides that share a node, each node stands alone. */
+function groupsOf(columns: readonly Figures[], sides: FaultImpact["sides"]): string[][] {
+  const asked = [...new Set(columns.flatMap(({ byNode }) => Object.keys(byNode)))].sort(naturalOrder);
+  const isDivided = sides.length > 0 && new Set(sides.flat()).size === sides.flat().length;
+  const sideOf = (node: string) => (isDivided ? sides.findIndex((side) => side.includes(node)) : node);
+  return [...Map.groupBy(asked, sideOf).values()];
+}
+
+const anomalyLabels = [
+  ["stale read", "stale reads"],
+  ["conflict", "conflicts"],
+  ["loss", "lost writes"],
+] as const;
+
+/** An anomaly has a row only if it was found, because not every kind of node is searched for it. */
+function rowsOf(columns: readonly Figures[], sides: FaultImpact["sides"]): TableRow[] {
+  const row = (
+    label: string,
+    text: (each: Figures) => string,
+    bad?: (each: Figures) => number,
+  ): TableRow => ({
+    label,
+    isPart: false,
+    cells: columns.map((each) => ({ text: text(each), isBad: (bad?.(each) ?? 0) > 0 })),
+  });
+  const badRow = (label: string, count: (each: Figures) => number) =>
+    row(label, (each) => withCommas(count(each)), count);
+  const groups = columns.some(({ failed }) => failed > 0) ? groupsOf(columns, sides) : [];
+  return [
+    row("requests", ({ requests }) => withCommas(requests)),
+    badRow("failed", ({ failed }) => failed),
+    ...groups.map((nodes) => ({
+      ...row(
+        `at ${nodesLabel(nodes)}`,
+        (each) => describeShare(countAt(each, nodes)),
+        (each) => countAt(each, nodes).failed,
+      ),
+      isPart: true,
+    })),
+    ...(["reads", "writes"] as const)
+      .filter((kind) => columns.some((each) => each[kind] !== null))
+      .flatMap((kind) => [
+        row(`ok ${kind}, median`, (each) => describeMs(each[kind]?.medianMs)),
+        row(`ok ${kind}, 99 %`, (each) => describeMs(each[kind]?.p99Ms)),
+      ]),
+    row("no success for", ({ longestGapMs }) => describeMs(longestGapMs)),
+    ...anomalyLabels
+      .filter(([kind]) => columns.some(({ anomalies }) => anomalies[kind] > 0))
+      .map(([kind, label]) => badRow(label, ({ anomalies }) => anomalies[kind])),
+  ];
+}
+
+function describeFailed(count: RequestCount): string {
+  const { requests, failed } = count;
+  if (failed === 0) return "No request";
+  return requests < percentFrom
+    ? `${failed} of ${counted(requests, "request")}`
+    : `${describeShare(count)} of the requests`;
+}
+
+const caveats = {
+  client: [],
+  host: ["Requests to a node that was down are not counted."],
+  node: ["Any requests from outside the lab are counted as the nodes saw them."],
+  old: ["This older recording has the nodes' view. It may lack requests to a node that was down or paused."],
+} as const;
+
+function notesOf({ alongside, after, endedAt }: FaultImpact): string[] {
+  const more = alongside.length - namedMax;
+  const others = [...alongside.slice(0, namedMax), ...(more > 0 ? [`and ${more} more`] : [])];
+  if (others.length > 0) return [`It overlaps with: ${others.join("; ")}.`];
+  if (after?.lastFailedAt == null) return [];
+  return [`The last failed request began ${duration(after.lastFailedAt - endedAt!)} after the fault ended.`];
+}
+
+export function impactTable(impact: FaultImpact): ImpactTable {
+  const names = (["before", "during", "after"] as const).filter((name) => impact[name] !== null);
+  const columns = names.map((name) => impact[name]!);
+  return {
+    headline: `${describeFailed(impact.during)}${impact.during.witness === "host" ? " to a running node" : ""} failed during this fault.`,
+    columns: names,
+    rows: rowsOf(columns, impact.sides),
+    notes: [...notesOf(impact), ...new Set(columns.flatMap(({ witness }) => caveats[witness]))],
+  };
+}

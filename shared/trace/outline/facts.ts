@@ -1,0 +1,100 @@
+/**
+ * The outcome of each request, and the anomalies, by the second in which they began. A fact may be corrected later, as
+ * when a node has answered and its client has given up all the same. Of very many, the oldest are forgotten.
+ */
+import type { TimeMs } from "../../ids.ts";
+import { type Fact, type Figures, figuresOf } from "../impact/figures.ts";
+import type { TimeSpan } from "../search/subject.ts";
+import type { Cell, Journal, Table } from "./journal.ts";
+import { areSame } from "./rows.ts";
+
+/** A million events of the store have fewer requests. */
+const factsMax = 100_000;
+
+/** The ids of the facts that have changed in one second, the latest first. So any change makes it another object. */
+interface Changes {
+  readonly id: string;
+  readonly earlier: Changes | undefined;
+}
+
+const secondOf = (at: TimeMs): number => Math.floor(at / 1_000);
+
+/** The id of the fact that the request with this id was a stale read. */
+export const staleId = (request: string): string => `stale-${request}`;
+
+export class Facts {
+  readonly #facts: Table<string, Fact>;
+  readonly #seconds: Table<number, Changes>;
+  readonly #keptFrom: Cell<TimeMs>;
+  readonly #lastSecond: Cell<number>;
+  readonly #computed = new WeakMap<TimeSpan, { seconds: readonly Changes[]; figures: Figures }>();
+
+  constructor(journal: Journal) {
+    this.#facts = journal.table();
+    this.#seconds = journal.table();
+    this.#keptFrom = journal.cell(-Infinity);
+    this.#lastSecond = journal.cell(-Infinity);
+  }
+
+  /** In no particular order. */
+  get all(): Fact[] {
+    return [...this.#facts.all.values()];
+  }
+
+  get(id: string): Fact | undefined {
+    return this.#facts.get(id);
+  }
+
+  put(id: string, fact: Fact): void {
+    this.remove(id);
+    if (fact.at < this.#keptFrom.value) return;
+    this.#facts.set(id, fact);
+    this.#note(id, fact);
+    if (this.#facts.all.size > factsMax) this.#forgetOldest();
+  }
+
+  remove(id: string): void {
+    const known = this.#facts.delete(id);
+    if (known !== undefined) this.#note(id, known);
+  }
+
+  /** Null if a part of the span is forgotten. For the same object `span`, it is computed again only after a change. */
+  figures(span: TimeSpan): Figures | null {
+    if (span.from < this.#keptFrom.value) return null;
+    const [seconds, known] = [this.#secondsIn(span), this.#computed.get(span)];
+    if (known !== undefined && areSame(known.seconds, seconds)) return known.figures;
+    const ids = new Set<string>();
+    for (const latest of seconds)
+      for (let each: Changes | undefined = latest; each !== undefined; each = each.earlier) ids.add(each.id);
+    const figures = figuresOf(
+      [...ids].flatMap((id) => this.#facts.get(id) ?? []),
+      span,
+    );
+    this.#computed.set(span, { seconds, figures });
+    return figures;
+  }
+
+  #secondsIn({ from, to }: TimeSpan): Changes[] {
+    const [first, last] = [secondOf(from), Math.min(secondOf(to), this.#lastSecond.value)];
+    const { all } = this.#seconds;
+    const seconds =
+      last - first < all.size
+        ? Array.from({ length: last - first + 1 }, (_, index) => first + index)
+        : [...all.keys()].filter((second) => first <= second && second <= last);
+    return seconds.flatMap((second) => all.get(second) ?? []);
+  }
+
+  #note(id: string, { at }: Fact): void {
+    const second = secondOf(at);
+    this.#seconds.set(second, { id, earlier: this.#seconds.get(second) });
+    if (second > this.#lastSecond.value) this.#lastSecond.value = second;
+  }
+
+  /** Forgets a tenth at once, so that it is seldom needed. */
+  #forgetOldest(): void {
+    const last = secondOf(new Float64Array(this.all.map(({ at }) => at)).sort()[factsMax / 10]!);
+    this.#keptFrom.value = 1_000 * (last + 1);
+    this.#facts.deleteIf(({ at }) => secondOf(at) <= last);
+    this.#seconds.deleteIf((_, second) => second <= last);
+  }
+}

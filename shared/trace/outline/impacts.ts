@@ -1,0 +1,81 @@
+/** Adds to the row of each lasting fault what the clients saw before, during and after it. */
+import type { TimeMs } from "../../ids.ts";
+import type { RecordedEvent } from "../../events/event.ts";
+import { detailOf, fieldOf } from "../../events/typed.ts";
+import { type FaultPeriod, type Phases, phasesOf } from "../impact/phases.ts";
+import type { Facts } from "./facts.ts";
+import type { Journal, Table } from "./journal.ts";
+import { areSame, type Rows } from "./rows.ts";
+import type { OutlineRow } from "./types.ts";
+
+/** Fewer requests around a fault need no table: their own rows say more. */
+const requestsMin = 10;
+/** Beyond this number, the periods of rows that the outline has left out are dropped. */
+const periodsMax = 4_000;
+
+export class Impacts {
+  readonly #rows: Rows;
+  readonly #facts: Facts;
+  /** By the id of the row. */
+  readonly #periods: Table<string, FaultPeriod>;
+  #phased: readonly FaultPeriod[] = [];
+  #phases = new Map<FaultPeriod, Phases>();
+  readonly #made = new WeakMap<OutlineRow, { from: readonly unknown[]; row: OutlineRow }>();
+
+  constructor(journal: Journal, rows: Rows, facts: Facts) {
+    this.#rows = rows;
+    this.#facts = facts;
+    this.#periods = journal.table();
+  }
+
+  begin(id: string, act: RecordedEvent, title: string): void {
+    const node = fieldOf(act, "node");
+    const sides = detailOf(act, "partition").groups ?? (node === undefined ? [] : [[node]]);
+    if (this.#periods.all.size >= periodsMax)
+      this.#periods.deleteIf(({ to }, each) => to < Infinity && !this.#rows.has(each));
+    this.#periods.set(id, { title, sides, from: act.at, to: Infinity });
+  }
+
+  end(id: string, to: TimeMs): void {
+    const period = this.#periods.get(id);
+    if (period !== undefined) this.#periods.set(id, { ...period, to });
+  }
+
+  /** A row stays the same object while its figures do not change. */
+  addTo(rows: readonly OutlineRow[]): OutlineRow[] {
+    const periods = [...this.#periods.all.values()].sort(
+      (a, b) => a.from - b.from || (a.title < b.title ? -1 : 1),
+    );
+    if (!areSame(periods, this.#phased)) {
+      this.#phased = periods;
+      this.#phases = new Map(periods.map((period) => [period, this.#phasesOf(period)]));
+    }
+    return rows.map((row) => (row.kind === "fault" ? this.#withImpact(row) : row));
+  }
+
+  /** Keeps the object of phases that have not changed, and with it their figures. */
+  #phasesOf(period: FaultPeriod): Phases {
+    const [known, phases] = [this.#phases.get(period), phasesOf(period, this.#phased)];
+    return JSON.stringify(known) === JSON.stringify(phases) ? known! : phases;
+  }
+
+  #withImpact(row: OutlineRow): OutlineRow {
+    const period = this.#periods.get(row.id);
+    if (period === undefined) return row;
+    const phases = this.#phases.get(period)!;
+    const [before, during] = [this.#facts.figures(phases.before), this.#facts.figures(phases.during)];
+    if (before === null || during === null || during.requests === 0) return row;
+    const after = phases.after && this.#facts.figures(phases.after);
+    const aside = before.requests + (after?.requests ?? 0);
+    if (aside + during.requests < requestsMin) return row;
+    const [from, known] = [[before, during, after], this.#made.get(row)];
+    if (known !== undefined && areSame(known.from, from)) return known.row;
+    const endedAt = after && period.to;
+    const made = {
+      ...row,
+      impact: { before, during, after, endedAt, sides: period.sides, alongside: phases.alongside },
+    };
+    this.#made.set(row, { from, row: made });
+    return made;
+  }
+}

@@ -1,0 +1,251 @@
+/** The figures come from the events alone. Here they are compared with what the clients themselves have noted. */
+import { expect, it } from "vitest";
+import { drawFrom } from "../../../../shared/draw.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
+import { detailOf } from "../../../../shared/events/typed.ts";
+import { findingsOf } from "../../../../shared/explain/causes/questions.ts";
+import { Inquiry } from "../../../../shared/explain/explanation.ts";
+import { runHistory } from "../../../../shared/kinds/dialects.ts";
+import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
+import { explainRun } from "../../../../shared/report/explained.ts";
+import { runPage, runReport } from "../../../../shared/report/run.ts";
+import type { DataRequest } from "../../../../shared/scenario/run.types.ts";
+import { scenarioSchema } from "../../../../shared/scenario/schema.ts";
+import { simulate } from "../../../../shared/simulation/simulate.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
+import { type Figures, figuresOf } from "../../../../shared/trace/impact/figures.ts";
+import { impactTable } from "../../../../shared/trace/impact/table.ts";
+import { Causality } from "../../../../shared/trace/order/causality.ts";
+import { factsOf, outlineOf } from "../../../../shared/trace/outline/outline.ts";
+import { finish } from "../../../../shared/work.ts";
+import { sweepSeeds } from "../../../sweep.ts";
+import { DrivenLab } from "../../simulation/lab/driven-lab.ts";
+import { episodesIn } from "../../../../shared/explain/episodes/episodes.ts";
+import { pagesOf } from "../../../../shared/pictures/handouts/episodes/pages.ts";
+import { layoutFlaws, wordsOf } from "../../improvised/episodes/check.ts";
+import { measure } from "../../improvised/labels/measure.ts";
+
+const nodes = ["node-1", "node-2", "node-3", "node-4", "node-5"];
+const groups = [nodes.slice(0, 3), nodes.slice(3)];
+/** A node's events show neither the way from its client and back, nor the last flush of a healthy disk. */
+const wayMs = 1;
+const near = (ms: number): unknown =>
+  expect.toSatisfy((found: number) => Math.abs(found - ms) < wayMs, `near ${ms}`);
+
+function play(seed: number, cluster: object, load: object, steps: readonly object[]) {
+  const network = { latency: { min: "2ms", max: "10ms" } };
+  const scenario = scenarioSchema.parse({
+    name: "Faults",
+    cluster: { nodes: 5, ...cluster },
+    network,
+    load,
+    steps,
+  });
+  const { record, verdict } = simulate({ scenario, seed, version: "test", buggify: false, hasher: null });
+  expect(verdict.broken).toBeNull();
+  const noted = record.calls.map(({ call, invokedAt, returnedAt, outcome }) => ({
+    ...(call.request as DataRequest),
+    node: call.node,
+    from: record.span!.from + invokedAt,
+    to: record.span!.from + returnedAt!,
+    isOk: outcome === "ok",
+  }));
+  return { record, verdict, noted, eventLog: EventLog.of(record.events) };
+}
+
+type Noted = ReturnType<typeof play>["noted"];
+
+function countsOf(noted: readonly { node: string; isOk: boolean }[]) {
+  const count = (some: typeof noted) => ({
+    requests: some.length,
+    failed: some.filter(({ isOk }) => !isOk).length,
+  });
+  const byNode = [...Map.groupBy(noted, ({ node }) => node)].map(
+    ([node, own]) => [node, count(own)] as const,
+  );
+  return { ...count(noted), byNode: Object.fromEntries(byNode) };
+}
+
+function expectFigures(figures: Figures, all: Noted, from: number, to: number): void {
+  const noted = all.filter((each) => from <= each.from && each.from < to);
+  expect(figures).toMatchObject({ ...countsOf(noted), witness: "client" });
+  const ok = noted.filter(({ isOk }) => isOk);
+  for (const kind of ["reads", "writes"] as const) {
+    const times = ok
+      .filter(({ op }) => (op === "get") === (kind === "reads"))
+      .map((each) => each.to - each.from);
+    const covering = (share: number) =>
+      Math.min(...times.filter((ms) => times.filter((each) => each <= ms).length >= share * times.length));
+    expect(figures[kind]).toEqual(
+      times.length === 0 ? null : { medianMs: near(covering(0.5)), p99Ms: near(covering(0.99)) },
+    );
+  }
+  if (noted.length === 0) return;
+  const end = Math.min(to, Math.max(...noted.map((each) => each.to)));
+  const successes = ok.map((each) => each.to);
+  const gaps = [noted[0]!.from, ...successes].map(
+    (at) => Math.min(end, ...successes.filter((each) => each > at)) - at,
+  );
+  expect(figures.longestGapMs).toEqual(near(Math.max(...gaps)));
+}
+
+const foundBy = (eventLog: EventLog) => finish(findingsOf(new Inquiry(eventLog, new Causality(eventLog))));
+const impactsIn = (events: readonly RecordedEvent[]) =>
+  outlineOf(EventLog.of(events)).rows.flatMap(({ impact }) => impact ?? []);
+
+it.each(sweepSeeds(12, 1))("equals the clients' own record of a run: seed %i", (seed) => {
+  const draw = drawFrom(seed);
+  const [killed, paused, slow] = draw.shuffled(nodes);
+  const steps = [
+    [{ kill: killed }, { restart: killed }],
+    [{ pause: paused }, { resume: paused }],
+    [{ disk: { node: slow, slow: "80ms" } }, { disk: { node: slow, slow: "0ms" } }],
+    [{ partition: { groups } }, { heal: "cuts" }],
+  ]
+    .flatMap(([begin, end]) => {
+      const at = draw.between(500, 4_000);
+      return [
+        { at, do: begin },
+        { at: at + draw.between(1_000, 11_000), do: end },
+      ];
+    })
+    .sort((a, b) => a.at - b.at)
+    .map((step) => ({ ...step, at: `${step.at}ms` }));
+  const quorums = { r: draw.between(1, 2), w: draw.between(1, 3) };
+  const { eventLog, noted } = play(seed, quorums, { for: "16s", rate: 15, clients: 60, keys: 6 }, steps);
+  const facts = factsOf(eventLog);
+  const borders = Array.from({ length: 8 }, () => noted[0]!.from + draw.between(0, 16_000)).filter((at) =>
+    noted.every(({ from }) => Math.abs(from - at) > wayMs),
+  );
+  for (const from of [0, ...borders])
+    for (const to of [...borders, Infinity]) expectFigures(figuresOf(facts, { from, to }), noted, from, to);
+  const { requests, failed } = countsOf(noted);
+  expect(outlineOf(eventLog).counts).toMatchObject({ requests, failed });
+  expect(foundBy(eventLog).filter(({ kind }) => kind === "failed request")).toHaveLength(failed);
+});
+
+const cut = [
+  { at: "2s", do: { partition: { groups } } },
+  { at: "12s", do: { heal: "cuts" } },
+];
+
+it.each([1, 2])("fails inside a cut what the owners predict, with R and W %i", (quorum) => {
+  const { eventLog, record, verdict, noted } = play(
+    1,
+    { r: quorum, w: quorum },
+    { for: "14s", rate: 20, clients: 60, keys: 20 },
+    cut,
+  );
+  const timeOf = (wanted: string) => eventLog.lab.find(({ name }) => name === wanted)!.at;
+  const [from, healedAt] = [timeOf("partition"), timeOf("heal")];
+  const to = noted.find((each) => each.to >= healedAt)!.from;
+  const ring = Ring.of(record.nodes, detailOf(eventLog.lab[0], "cluster").virtualNodes);
+  const hasQuorum = ({ node, key }: Noted[number]) =>
+    ring.owners(key, 3).filter((owner) => groups.some((side) => side.includes(node) && side.includes(owner)))
+      .length >= quorum;
+  const inside = noted.filter((each) => from <= each.from && each.from < to);
+  // Until a node suspects the other side, it may forward a request across the cut. That fails in spite of a quorum.
+  const suspicions = eventLog.all.filter(
+    (each) => each.at < to && detailOf(each, "member").previous === "alive",
+  );
+  const noticedAt = suspicions.at(-1)!.at;
+  for (const each of inside.filter((one) => one.isOk !== hasQuorum(one)))
+    expect([each.isOk, each.from < noticedAt, ring.owners(each.key, 3).includes(each.node)]).toEqual([
+      false,
+      true,
+      false,
+    ]);
+  const predicted = countsOf(
+    inside.filter((each) => each.from >= noticedAt).map((each) => ({ ...each, isOk: hasQuorum(each) })),
+  );
+  expect(predicted.failed).toBeGreaterThan(0);
+  expect(figuresOf(factsOf(eventLog), { from: noticedAt, to })).toMatchObject(predicted);
+
+  const impacts = impactsIn(record.events);
+  expect(impacts).toHaveLength(1);
+  const { before, during, after } = impacts[0]!;
+  expectFigures(before, noted, 0, from);
+  expectFigures(during, noted, from, healedAt);
+  expectFigures(after!, noted, healedAt, Infinity);
+  const stale = [before, during, after!].reduce((sum, { anomalies }) => sum + anomalies["stale read"], 0);
+  expect(foundBy(eventLog).filter(({ kind }) => kind === "stale read")).toHaveLength(stale);
+  const episodes = episodesIn({ eventLog, causality: new Causality(eventLog) }, []);
+  const ids = episodes.all.filter(({ example }) => example.impact).map(({ id }) => id);
+  const page = pagesOf({ title: "Test", episodes, ids }, measure)[0]!.draw();
+  expect(wordsOf(page)).toContain(
+    `failed ${before.failed} ${during.failed} ${after!.failed} at nodes 1, 2, 3`,
+  );
+  expect([...layoutFlaws(page)]).toEqual([]);
+  const run = { record, history: runHistory(record), ...explainRun(record, verdict), isVirtual: true };
+  expect(runPage(runReport("", verdict, run, { again: { command: "" } }), run).impacts).toMatchObject(
+    impacts.map(impactTable),
+  );
+});
+
+it("counts a lab's requests to a paused node with their wait, and names faults that overlap", async () => {
+  const lab = new DrivenLab();
+  await lab.call("cluster.new", { nodes: 5, preset: "lab" });
+  const ask = (node: string) =>
+    lab.send("data.put", { node, key: node, value: "v", w: 1 }).then(
+      () => ({ node, isOk: true }),
+      () => ({ node, isOk: false }),
+    );
+  await lab.call("node.kill", { node: "node-1" });
+  await lab.call("node.pause", { node: "node-2" });
+  await lab.pass(10);
+  const abandoned = ask("node-2");
+  await lab.pass(9_000);
+  const asked = nodes.slice(1).flatMap((node) => [node, node, node].map(ask));
+  await lab.pass(3_000);
+  await lab.call("node.resume", { node: "node-2" });
+  await lab.pass(6_000);
+  const impact = impactsIn(lab.recorded())[0]!;
+  expect(impact.during).toMatchObject(countsOf(await Promise.all([abandoned, ...asked])));
+  expect(impact.during.writes!.p99Ms).toBeGreaterThan(3_000);
+  expect(impactTable(impact)).toMatchObject({
+    headline: expect.stringMatching(/^\d of 13 requests failed during this fault\.$/),
+    columns: ["before", "during"],
+    notes: ["It overlaps with: node-2 paused."],
+  });
+  const old = lab
+    .recorded()
+    .map((event) =>
+      event.name === "node-added" ? { ...event, detail: { node: event.detail!["node"]! } } : event,
+    );
+  expect(impactTable(impactsIn(old)[0]!).notes.at(-1)).toContain("nodes' view");
+});
+
+it.each(sweepSeeds(4))("equals the load's own counts in a lab: seed %i", async (seed) => {
+  const [lab, draw] = [new DrivenLab("real", seed), drawFrom(seed)];
+  await lab.call("cluster.new", { nodes: 5, preset: "lab" });
+  await lab.call("load.set", { running: true, opsPerSecond: 15, to: "all" });
+  for (const [command, node] of [
+    ["node.pause", "node-1"],
+    ["node.kill", "node-2"],
+    ["node.resume", "node-1"],
+  ] as const) {
+    await lab.pass(draw.between(2_000, 7_000));
+    await lab.call(command, { node });
+  }
+  await lab.call("load.set", { running: false });
+  await lab.pass(9_000);
+  const [{ ok, failed }, eventLog] = [lab.state().load, EventLog.of(lab.recorded())];
+  expect(figuresOf(factsOf(eventLog), { from: 0, to: Infinity })).toMatchObject({
+    requests: ok + failed,
+    failed,
+  });
+  expect(foundBy(eventLog).filter(({ kind }) => kind === "failed request")).toHaveLength(failed);
+});
+
+it("lets why list more failures than the outline has rows for", () => {
+  const steps = [{ do: { kill: "node-1" } }];
+  const { eventLog, noted } = play(
+    1,
+    { nodes: 1, n: 1, r: 1, w: 1 },
+    { for: "3s", rate: 400, keys: 2 },
+    steps,
+  );
+  const { failed } = countsOf(noted);
+  expect(failed).toBeGreaterThan(1_050);
+  expect(foundBy(eventLog).filter(({ kind }) => kind === "failed request")).toHaveLength(failed);
+});
