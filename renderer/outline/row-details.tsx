@@ -13,6 +13,7 @@ import styles from "./outline.module.css";
 import { kindIn } from "../base/kind-views.ts";
 import { ImpactView } from "../base/ui/impact-view.tsx";
 import { impactTable } from "../../shared/trace/impact/table.ts";
+import { ConditionsNote } from "../base/conditions-note.tsx";
 
 export function RowDetails({ row }: { readonly row: OutlineRow }) {
   const eventLog = useLab((state) => state.eventLog);
@@ -35,6 +36,9 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
   return (
     <div className={styles["details"]} data-details>
       {row.impact !== undefined && <ImpactView table={impactTable(row.impact)} />}
+      {row.impact !== undefined && (
+        <ConditionsNote from={row.impact.span.from} to={row.impact.span.to ?? Infinity} />
+      )}
       {explanation !== null && (
         <p>
           <WholeNames text={explanation.answer} />

@@ -17,9 +17,10 @@ export interface Group {
   readonly example: OutlineRow;
 }
 
-/** The time of all its rows, with their causes and effects. */
+/** The time of all its rows, with their causes and effects, and that of its table. */
 export function wholeSpanOf({ rows, example }: Group): { readonly from: number; readonly to: number } {
   const times = [example, ...rows].flatMap(({ at, subject: { span } }) => [span?.from ?? at, span?.to ?? at]);
+  if (example.impact !== undefined) times.push(example.impact.span.from, example.impact.span.to ?? Infinity);
   return { from: Math.min(...times), to: Math.max(...times) };
 }
 

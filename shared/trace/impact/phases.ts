@@ -30,6 +30,8 @@ export interface FaultImpact extends Pick<FaultPeriod, "sides">, Pick<Phases, "a
   /** Both are null while the fault lasts. */
   readonly after: Figures | null;
   readonly endedAt: TimeMs | null;
+  /** The time that all three cover. It has no end while the fault lasts. */
+  readonly span: { readonly from: TimeMs; readonly to: TimeMs | null };
 }
 
 /** "Before" and "after" reach to where another fault begins or ends, so that neither mixes two conditions. */

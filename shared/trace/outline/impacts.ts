@@ -71,9 +71,10 @@ export class Impacts {
     const [from, known] = [[before, during, after], this.#made.get(row)];
     if (known !== undefined && areSame(known.from, from)) return known.row;
     const endedAt = after && period.to;
+    const span = { from: phases.before.from, to: phases.after?.to ?? null };
     const made = {
       ...row,
-      impact: { before, during, after, endedAt, sides: period.sides, alongside: phases.alongside },
+      impact: { before, during, after, endedAt, span, sides: period.sides, alongside: phases.alongside },
     };
     this.#made.set(row, { from, row: made });
     return made;

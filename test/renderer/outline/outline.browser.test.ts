@@ -196,4 +196,7 @@ it("the row of a fault compares the requests before, during and after it", async
   await expect
     .poll(() => table.innerText())
     .toMatch(/failed during this fault\.\s+before\s+during\s+after\s+requests\s+[1-9]/);
+  await row("node-2 killed")
+    .getByText(/^Conditions: .*load of/)
+    .waitFor();
 });
