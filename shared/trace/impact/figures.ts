@@ -28,7 +28,7 @@ export interface ClientOutcome {
 }
 
 /** A stale read has the time at which it began. A conflict and a loss have the time at which they came about. */
-export interface Anomaly {
+interface Anomaly {
   readonly kind: "stale read" | "conflict" | "loss";
   readonly at: TimeMs;
 }
