@@ -108,6 +108,11 @@ export class OutlineFold {
     this.#revisions = revisions;
   }
 
+  /** The faults that last, as of the last `read`. */
+  get periods(): Impacts["periods"] {
+    return this.#impacts.periods;
+  }
+
   /** Takes each event once, in any order. */
   take(events: readonly RecordedEvent[]): void {
     for (const event of events) {

@@ -41,6 +41,11 @@ export class Impacts {
     if (period !== undefined) this.#periods.set(id, { ...period, to });
   }
 
+  /** In the order of their beginning, as of the last `addTo`. */
+  get periods(): readonly FaultPeriod[] {
+    return this.#phased;
+  }
+
   /** A row stays the same object while its figures do not change. */
   addTo(rows: readonly OutlineRow[]): OutlineRow[] {
     const periods = [...this.#periods.all.values()].sort(
