@@ -9,6 +9,8 @@ import {
   type Row,
 } from "../../shared/trace/compare/comparison.ts";
 import type { Pair, PairedRun } from "../../shared/trace/compare/pairs.ts";
+import type { SideBySide } from "../../shared/report/side-by-side/table.ts";
+import { twoRunsTable } from "../../shared/report/side-by-side/tables.ts";
 import { Causality } from "../../shared/trace/order/causality.ts";
 import { EventLog } from "../../shared/trace/event-log.ts";
 import { inSlices } from "../base/slices.ts";
@@ -32,6 +34,7 @@ export interface Shown {
   readonly title: string;
   readonly runs: Both<Run>;
   readonly comparison: Comparison;
+  readonly table: SideBySide | null;
   readonly hasBackground: boolean;
 }
 
@@ -39,6 +42,7 @@ interface Comparing {
   /** Kept while it is not open, so that somebody can look at one run and come back. */
   readonly shown: Shown | null;
   readonly isOpen: boolean;
+  readonly part: "table" | "differences";
   readonly row: Row | null;
   /** The kind of the differences that are walked through; null for all. */
   readonly kind: DifferenceKind | null;
@@ -49,6 +53,7 @@ interface Comparing {
 export const useComparing = create<Comparing>()(() => ({
   shown: null,
   isOpen: false,
+  part: "table",
   row: null,
   kind: null,
   progress: null,
@@ -92,8 +97,12 @@ export async function compare(
     if (comparison === null) return;
     const kind = sources.opensWith ?? null;
     const row = walkedOf(comparison, kind)[0] ?? null;
+    const table = twoRunsTable(runs, comparison);
+    // A built-in pair is a lesson on its differences. Runs that have been read are compared again from among those.
+    const isOfRecordings = "session" in sources.left && !("eventLog" in sources.left);
     useComparing.setState({
-      shown: { title, runs, comparison, hasBackground },
+      shown: { title, runs, comparison, table, hasBackground },
+      part: table !== null && isOfRecordings ? "table" : "differences",
       row,
       kind,
       progress: null,
@@ -140,8 +149,9 @@ export const walkedOf = ({ differences }: Comparison, kind: DifferenceKind | nul
 
 /** Goes to the next or previous difference. After the last comes the first. */
 export function walk(by: 1 | -1): void {
-  const { shown, row, kind } = useComparing.getState();
+  const { shown, row, kind, part } = useComparing.getState();
   if (shown === null) return;
+  if (part === "table") return useComparing.setState({ part: "differences" });
   const walked = new Set(walkedOf(shown.comparison, kind));
   const rows = by === 1 ? shown.comparison.rows : shown.comparison.rows.toReversed();
   const ahead = rows.slice(row === null ? 0 : rows.indexOf(row) + 1).concat(rows);

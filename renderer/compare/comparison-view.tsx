@@ -7,11 +7,13 @@ import { Aloud } from "../base/ui/aloud.tsx";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
 import { groupedCount } from "../base/format.ts";
+import { openSession } from "../scenarios/open.ts";
 import { Progress } from "./compare-panel.tsx";
 import styles from "./compare.module.css";
 import { closeComparison, compare, type Shown, useComparing, walk, walkedOf } from "./comparing.ts";
 import { RowTable } from "./row-table.tsx";
 import { RunDiagram } from "./run-diagram.tsx";
+import { ExportButton, SideBySideView } from "./side-by-side-view.tsx";
 
 const commands: readonly WindowCommand[] = [
   { id: "compare.next", title: "Next difference", group: "Session", keys: ["N"], run: () => walk(1) },
@@ -31,19 +33,61 @@ const commands: readonly WindowCommand[] = [
   },
 ];
 
+const parts = [
+  ["table", "What the clients saw"],
+  ["differences", "Differences"],
+] as const;
+
 /** Two runs side by side. It takes the place of all panels. */
 export function ComparisonView({ shown }: { readonly shown: Shown }) {
-  const { title, runs, comparison, hasBackground } = shown;
-  const isBusy = useComparing(({ progress }) => progress !== null);
+  const { title, runs, comparison, table, hasBackground } = shown;
+  const part = useComparing((state) => state.part);
+  const isTable = part === "table" && table !== null;
   useEffect(() => registerCommands(commands), []);
+  function open(column: number) {
+    closeComparison();
+    void openSession(runs[sides[column]!].session, () => {});
+  }
   return (
-    <main className={styles["view"]} aria-label="Comparison">
+    <main className={styles[isTable ? "sheet" : "view"]} aria-label="Comparison">
       <header className={styles["bar"]}>
         <h1>{title}</h1>
-        <p className={styles["rest"]}>{summaryOf(comparison)}</p>
-        <Toggle label="Background" checked={hasBackground} onChange={(on) => void compare(title, runs, on)} />
+        {table !== null &&
+          parts.map(([name, label]) => (
+            <Button
+              key={name}
+              variant={name === part ? "primary" : "plain"}
+              aria-pressed={name === part}
+              onClick={() => useComparing.setState({ part: name })}
+            >
+              {label}
+            </Button>
+          ))}
+        <p className={styles["rest"]}>{!isTable && summaryOf(comparison)}</p>
+        {isTable ? (
+          <ExportButton table={table} name="comparison" />
+        ) : (
+          <Toggle
+            label="Background"
+            checked={hasBackground}
+            onChange={(on) => void compare(title, runs, on)}
+          />
+        )}
         <IconButton icon={X} label="Close the comparison" keys="Escape" onClick={closeComparison} />
       </header>
+      {isTable ? (
+        <SideBySideView table={table} actions={[{ label: "Open this run", run: open }]} />
+      ) : (
+        <Differences shown={shown} />
+      )}
+    </main>
+  );
+}
+
+function Differences({ shown }: { readonly shown: Shown }) {
+  const isBusy = useComparing(({ progress }) => progress !== null);
+  return (
+    <>
       <div className={styles["diagrams"]}>
         {sides.map((side) => (
           <RunDiagram key={side} shown={shown} side={side} />
@@ -51,7 +95,7 @@ export function ComparisonView({ shown }: { readonly shown: Shown }) {
       </div>
       <Walker shown={shown} />
       {isBusy ? <Progress /> : <RowTable shown={shown} />}
-    </main>
+    </>
   );
 }
 

@@ -15,6 +15,8 @@ import {
 import type { Change } from "../../../shared/trace/compare/likeness.ts";
 import { type PairedRun, pairs } from "../../../shared/trace/compare/pairs.ts";
 import { badInput } from "../../../shared/contract/errors.ts";
+import { sideBySideLines } from "../../../shared/report/side-by-side/lines.ts";
+import { twoRunsTable } from "../../../shared/report/side-by-side/tables.ts";
 import { takesRarePaths } from "../../../shared/scenario/rare-paths.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
@@ -39,6 +41,8 @@ interface CompareFlags {
 
 interface Run {
   readonly title: string;
+  /** The name of its session, where the title is a path. */
+  readonly name?: string;
   readonly eventLog: EventLog;
 }
 
@@ -69,7 +73,7 @@ export function compareCommand(version: string): Command {
 }
 
 const withRun = (file: string, use: (run: Run) => void) =>
-  withRecorded(sessionPath(file), (eventLog, name) => use({ eventLog, title: `${file}: ${name}` }));
+  withRecorded(sessionPath(file), (eventLog, name) => use({ eventLog, title: file, name }));
 
 function simulated({ title, scenario: id, seed }: PairedRun, version: string): Run {
   const { scenario } = new Library([shippedScenarios]).load(id);
@@ -91,6 +95,8 @@ function report(runs: Both<Run>, flags: CompareFlags): void {
   const { settings, joined, counts } = comparison;
   if (flags.json)
     return printJson({ settings, joined, counts: Object.fromEntries(counts), differences, more });
+  const table = twoRunsTable(runs, comparison);
+  if (table !== null) print(...sideBySideLines(table), "");
   print(...headOf(runs, comparison));
   for (const [step, rows] of Map.groupBy(differences, (row) => row.step)) {
     const [event] = sides.flatMap((side) => runs[side].eventLog.lab.filter(isStep)[step - 1] ?? []);
@@ -102,9 +108,11 @@ function report(runs: Both<Run>, flags: CompareFlags): void {
 
 const describeChange = ({ field, left, right }: Change) => `${field}: ${left} | ${right}`;
 
+const describeRun = ({ title, name }: Run): string => (name === undefined ? title : `${title}: ${name}`);
+
 const headOf = (runs: Both<Run>, comparison: Comparison): string[] => [
-  `< ${runs.left.title}`,
-  `> ${runs.right.title}`,
+  `< ${describeRun(runs.left)}`,
+  `> ${describeRun(runs.right)}`,
   ...comparison.settings.map((change) => `Setting ${describeChange(change)}`),
   summaryOf(comparison),
   ...comparison.counts.map(([kind, number]) => `${String(number).padStart(7)} ${kind}`),

@@ -29,7 +29,7 @@ export interface ImpactTable {
 
 const none = "–";
 
-function describeShare({ requests, failed }: RequestCount): string {
+export function describeShare({ requests, failed }: RequestCount): string {
   if (requests < percentFrom) return requests === 0 ? none : `${failed} of ${requests}`;
   const rounded = Math.round((100 * failed) / requests);
   if (rounded === 0 && failed > 0) return "< 1 %";
@@ -37,25 +37,25 @@ function describeShare({ requests, failed }: RequestCount): string {
 }
 
 /** A node's events leave out the way to its client, so fractions of a millisecond would say too much. */
-function describeMs(ms: number | null | undefined): string {
+export function describeMs(ms: number | null | undefined): string {
   if (ms == null) return none;
   return ms < 1 ? "< 1 ms" : duration(Math.round(ms));
 }
 
-function countAt({ byNode }: Figures, nodes: readonly string[]): RequestCount {
+export function countAt({ byNode }: Figures, nodes: readonly string[]): RequestCount {
   const sum = (what: keyof RequestCount) => nodes.reduce((all, node) => all + (byNode[node]?.[what] ?? 0), 0);
   return { requests: sum("requests"), failed: sum("failed") };
 }
 
 /** Without sides, or with sides that share a node, each node stands alone. */
-function groupsOf(columns: readonly Figures[], sides: FaultImpact["sides"]): string[][] {
+export function groupsOf(columns: readonly Figures[], sides: FaultImpact["sides"]): string[][] {
   const asked = [...new Set(columns.flatMap(({ byNode }) => Object.keys(byNode)))].sort(naturalOrder);
   const isDivided = sides.length > 0 && new Set(sides.flat()).size === sides.flat().length;
   const sideOf = (node: string) => (isDivided ? sides.findIndex((side) => side.includes(node)) : node);
   return [...Map.groupBy(asked, sideOf).values()];
 }
 
-const anomalyLabels = [
+export const anomalyLabels = [
   ["stale read", "stale reads"],
   ["conflict", "conflicts"],
   ["loss", "lost writes"],
@@ -107,7 +107,7 @@ function describeFailed(count: RequestCount): string {
     : `${describeShare(count)} of the requests`;
 }
 
-const caveats = {
+export const caveats = {
   client: [],
   host: ["Requests to a node that was down are not counted."],
   node: ["Any requests from outside the lab are counted as the nodes saw them."],

@@ -35,7 +35,10 @@ it("the examples on comparing do what the page says", () => {
   expect(shellLines(onComparing!).map(run)).toEqual([
     ends(0, /seed: 1/),
     ends(0, /seed: 2/),
-    ends(1, /Step 3 .*\n {2}answers, changed.*\n {2}< .*k is “new”\.\n {2}> .*there is no k\.\n$/),
+    ends(
+      1,
+      /^What the clients saw[^]* one +two\n[^]*In all\n[^]*\n< one: [^]*Step 3 .*\n {2}answers, changed.*\n {2}< .*k is “new”\.\n {2}> .*there is no k\.\n$/,
+    ),
     ends(1, /clock: restored \| lost/),
   ]);
   expect(run("lightcone compare one one --json")).toEqual(ends(0, /"differences":\[\]/));

@@ -1,0 +1,99 @@
+/** A table of runs side by side, with a bar for each figure. The pale end of a bar is the range over the seeds. */
+import { useId } from "react";
+import { barWidth, sideBySidePage } from "../../shared/report/side-by-side/page.ts";
+import type { Row } from "../../shared/report/side-by-side/rows.ts";
+import type { SideBySide } from "../../shared/report/side-by-side/table.ts";
+import { saveText } from "../base/host/save.ts";
+import { Button } from "../base/ui/button.tsx";
+import styles from "./side-by-side.module.css";
+
+interface Props {
+  readonly table: SideBySide;
+  /** They stand below each column. */
+  readonly actions: readonly { readonly label: string; readonly run: (column: number) => unknown }[];
+}
+
+export function SideBySideView({
+  table: { headline, conditions, columns, sections, notes },
+  actions,
+}: Props) {
+  const id = useId();
+  return (
+    <div className={styles["page"]}>
+      <h2 id={id}>{headline}</h2>
+      <p>{conditions}</p>
+      <table aria-labelledby={id} style={{ maxWidth: `${16 + 20 * columns.length}em` }}>
+        <thead>
+          <tr>
+            <td aria-label="Figure" />
+            {columns.map(({ title, about }, column) => (
+              <th key={column} scope="col">
+                {title}
+                {about !== "" && <small>{about}</small>}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        {sections.map(({ title, rows }) => (
+          <tbody key={title}>
+            <tr>
+              <th scope="rowgroup" colSpan={columns.length + 1}>
+                {title}
+              </th>
+            </tr>
+            {rows.map((row, index) => (
+              <FigureRow key={index} {...row} />
+            ))}
+          </tbody>
+        ))}
+        <tfoot>
+          <tr>
+            <td aria-label="Actions" />
+            {columns.map(({ title }, column) => (
+              <td key={column}>
+                {actions.map(({ label, run }) => (
+                  <button
+                    key={label}
+                    type="button"
+                    aria-label={`${label}: ${title}`}
+                    onClick={() => run(column)}
+                  >
+                    {label}
+                  </button>
+                ))}
+              </td>
+            ))}
+          </tr>
+        </tfoot>
+      </table>
+      {notes.map((note) => (
+        <p key={note}>{note}</p>
+      ))}
+    </div>
+  );
+}
+
+function FigureRow({ label, tone, cells }: Row) {
+  return (
+    <tr data-tone={tone}>
+      <th scope="row">{label}</th>
+      {cells.map(({ text, bar }, column) => (
+        <td key={column}>
+          <div>
+            {bar === null ? text : <b>{text}</b>}
+            {bar !== null && (
+              <svg aria-hidden>
+                <rect width={barWidth(bar.high)} height="100%" rx={2} opacity={0.4} />
+                <rect width={barWidth(bar.low)} height="100%" rx={2} />
+              </svg>
+            )}
+          </div>
+        </td>
+      ))}
+    </tr>
+  );
+}
+
+export function ExportButton({ table, name }: { readonly table: SideBySide; readonly name: string }) {
+  return <Button onClick={() => saveText(sideBySidePage(table), `${name}.html`)}>Export as a page</Button>;
+}

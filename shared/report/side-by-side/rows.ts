@@ -1,0 +1,81 @@
+/** One row of a table of runs side by side: a figure's range over the seeds of each column, in words and as a bar. */
+import { withCommas } from "../../text/phrases.ts";
+import type { Figures, RequestCount } from "../../trace/impact/figures.ts";
+import { describeMs, describeShare } from "../../trace/impact/table.ts";
+
+export interface Cell {
+  /** "38 %", or "36 to 41 %" if the seeds differ. */
+  readonly text: string;
+  /** The lowest and the highest figure, as shares of a full bar. Null for zero, and where there is no figure. */
+  readonly bar: { readonly low: number; readonly high: number } | null;
+}
+
+export interface Row {
+  readonly label: string;
+  /** A row is "same" if all columns read alike. It is drawn faintly, because it decides nothing. */
+  readonly tone: "failure" | "anomaly" | "plain" | "same";
+  readonly cells: readonly Cell[];
+}
+
+/** For each column, the figures of each seed. */
+export type Samples = readonly (readonly Figures[])[];
+
+interface Reading {
+  readonly value: number;
+  readonly text: string;
+}
+
+export const noFigure = "–";
+
+/** A unit that both ends share stands once: "12 to 14 ms", "2 to 4 of 12". */
+function describeRange(low: string, high: string): string {
+  if (low === high) return low;
+  const unit = /^\D*[\d.,]+( .+)$/.exec(high)?.[1];
+  return `${unit !== undefined && low.endsWith(unit) ? low.slice(0, -unit.length) : low} to ${high}`;
+}
+
+/** Without `full`, the row's highest figure fills a bar. */
+function rowOf(
+  { label, tone, full }: Omit<Row, "cells"> & { readonly full?: number },
+  samples: Samples,
+  read: (figures: Figures) => Reading | null,
+): Row {
+  const columns = samples.map((seeds) =>
+    seeds.flatMap((each) => read(each) ?? []).sort((a, b) => a.value - b.value),
+  );
+  const scale = full ?? Math.max(...columns.flat().map(({ value }) => value));
+  const cells = columns.map((readings): Cell => {
+    if (readings.length === 0) return { text: noFigure, bar: null };
+    const [low, high] = [readings[0]!, readings.at(-1)!];
+    return {
+      text: describeRange(low.text, high.text),
+      bar: high.value === 0 ? null : { low: low.value / scale, high: high.value / scale },
+    };
+  });
+  const isSame = cells.length > 1 && cells.every(({ text }) => text === cells[0]!.text);
+  return { label, tone: isSame ? "same" : tone, cells };
+}
+
+export const shareRow = (label: string, samples: Samples, countOf: (each: Figures) => RequestCount): Row =>
+  rowOf({ label, tone: "failure", full: 1 }, samples, (each) => {
+    const count = countOf(each);
+    return count.requests === 0 ? null : { value: count.failed / count.requests, text: describeShare(count) };
+  });
+
+export const countRow = (
+  label: string,
+  tone: Row["tone"],
+  samples: Samples,
+  countOf: (each: Figures) => number,
+): Row =>
+  rowOf({ label, tone }, samples, (each) => ({ value: countOf(each), text: withCommas(countOf(each)) }));
+
+export const timeRow = (
+  label: string,
+  samples: Samples,
+  msOf: (each: Figures) => number | null | undefined,
+): Row =>
+  rowOf({ label, tone: "plain" }, samples, (each) => {
+    const value = msOf(each);
+    return value == null ? null : { value, text: describeMs(value) };
+  });

@@ -1,0 +1,171 @@
+/**
+ * A table of runs side by side: what the clients saw during each fault, and in all. The terminal, the window and the
+ * exported page print the same table. A column has one run for each seed. Columns may have different faults.
+ */
+import { counted, ordinal } from "../../text/phrases.ts";
+import { nodesLabel } from "../../trace/faults/labels.ts";
+import { anomalyLabels, caveats, countAt, groupsOf } from "../../trace/impact/table.ts";
+import { countRow, noFigure, type Row, type Samples, shareRow, timeRow } from "./rows.ts";
+import type { RunFigures } from "../../trace/outline/run-figures.ts";
+
+/** Of more faults, those with the most failed requests are listed. */
+const faultsMax = 12;
+const namedMax = 3;
+/** A fault's section has a median only if it is this many times that of the whole run, or of another column. */
+const slowerFactor = 2;
+/** Medians that are closer than this count as alike. */
+const slowerMs = 50;
+
+export interface Column {
+  readonly title: string;
+  /** The conditions that only this column has. */
+  readonly about?: readonly string[];
+  readonly runs: readonly RunFigures[];
+}
+
+interface Section {
+  readonly title: string;
+  readonly rows: readonly Row[];
+}
+
+/** It is plain JSON. */
+export interface SideBySide {
+  readonly headline: string;
+  /** What holds for all columns, as one line. */
+  readonly conditions: string;
+  readonly columns: readonly { readonly title: string; readonly about: string }[];
+  readonly sections: readonly Section[];
+  readonly notes: readonly string[];
+}
+
+/** Faults of two runs are the same if their titles and turns are. A run's first fault of a title has turn 1. */
+type FaultFigures = RunFigures["faults"][number] & { readonly turn: number; readonly place: number };
+
+/** One fault, in each run that has it. */
+interface Fault {
+  readonly found: readonly FaultFigures[];
+  readonly samples: Samples;
+}
+
+const keyOf = ({ title, turn }: FaultFigures): string => `${turn} ${title}`;
+const kinds = ["reads", "writes"] as const;
+
+function faultsIn({ runs }: Column): FaultFigures[] {
+  return runs.flatMap(({ faults }) => {
+    const turns = new Map<string, number>();
+    return faults.map((fault, place) => {
+      const turn = (turns.get(fault.title) ?? 0) + 1;
+      turns.set(fault.title, turn);
+      return { ...fault, turn, place };
+    });
+  });
+}
+
+function faultsOf(columns: readonly Column[]): Fault[] {
+  const byColumn = columns.map((column) => Map.groupBy(faultsIn(column), keyOf));
+  const inOrder = columns.flatMap(faultsIn).sort((a, b) => a.place - b.place);
+  return [...Map.groupBy(inOrder, keyOf)].map(([key, found]) => ({
+    found,
+    samples: byColumn.map((faults) => faults.get(key)?.map(({ during }) => during) ?? []),
+  }));
+}
+
+function describeFault({ found }: Fault): string {
+  const { title, turn } = found[0]!;
+  const others = [...new Set(found.flatMap(({ alongside }) => alongside))].map((each) => `“${each}”`);
+  const named = others.length > namedMax ? counted(others.length, "other fault") : others.join(", ");
+  const which = turn === 1 ? "" : `the ${ordinal(turn)} `;
+  return `During ${which}“${title}”${others.length === 0 ? "" : `, which overlaps with ${named}`}`;
+}
+
+function faultSection(fault: Fault, whole: Samples): Section {
+  const { samples, found } = fault;
+  const { sides } = found[0]!;
+  const isAside = (nodes: readonly string[]) => sides.length === 1 && !sides[0]!.includes(nodes[0]!);
+  const groups = groupsOf(samples.flat(), sides).sort((a, b) => Number(isAside(a)) - Number(isAside(b)));
+  const nameOf = (nodes: readonly string[]) =>
+    isAside(nodes) && groups.length > 1 ? "the others" : nodesLabel(nodes);
+  const failures = samples.flat().some(({ failed }) => failed > 0)
+    ? groups.map((nodes) => shareRow(`failed at ${nameOf(nodes)}`, samples, (each) => countAt(each, nodes)))
+    : [shareRow("failed", samples, (each) => each)];
+  const slowed = kinds.filter((kind) => {
+    const medians = (of: Samples) => of.flat().flatMap((each) => each[kind]?.medianMs ?? []);
+    const fastest = Math.min(...medians(samples), ...medians(whole));
+    return medians(samples).some((ms) => ms >= Math.max(fastest * slowerFactor, fastest + slowerMs));
+  });
+  return {
+    title: describeFault(fault),
+    rows: [...failures, ...slowed.map((kind) => medianRow(kind, samples))],
+  };
+}
+
+const medianRow = (kind: (typeof kinds)[number], samples: Samples): Row =>
+  timeRow(`ok ${kind}, median`, samples, (each) => each[kind]?.medianMs);
+
+/** An anomaly has a row only if it was found, as in the table of a fault. */
+function wholeSection(samples: Samples): Section {
+  const all = samples.flat();
+  const requests = countRow("requests", "plain", samples, (each) => each.requests);
+  const rows = [
+    // The headline has a number that is the same everywhere.
+    ...(all.every((each) => each.requests === all[0]!.requests) ? [] : [requests]),
+    countRow("failed", "failure", samples, ({ failed }) => failed),
+    ...anomalyLabels
+      .filter(([kind]) => all.some(({ anomalies }) => anomalies[kind] > 0))
+      .map(([kind, label]) => countRow(label, "anomaly", samples, ({ anomalies }) => anomalies[kind])),
+    ...kinds
+      .filter((kind) => all.some((each) => each[kind] !== null))
+      .flatMap((kind) => [
+        medianRow(kind, samples),
+        timeRow(`ok ${kind}, 99 %`, samples, (each) => each[kind]?.p99Ms),
+      ]),
+    timeRow("no success for", samples, ({ longestGapMs }) => longestGapMs),
+  ];
+  return { title: "In all", rows };
+}
+
+function caveatsOf(columns: readonly Column[]): string[] {
+  const found = columns.flatMap(({ title, runs }) =>
+    [...new Set<string>(runs.flatMap(({ whole }) => caveats[whole.witness]))].map((text) => ({
+      title,
+      text,
+    })),
+  );
+  return [...Map.groupBy(found, ({ text }) => text)].flatMap(([text, own]) =>
+    own.length === columns.length ? text : own.map(({ title }) => `${title}: ${text}`),
+  );
+}
+
+interface Words {
+  readonly headline: string;
+  readonly conditions: readonly string[];
+  readonly notes: readonly string[];
+}
+
+export function sideBySide(columns: readonly Column[], { headline, conditions, notes }: Words): SideBySide {
+  const whole = columns.map(({ runs }) => runs.map((run) => run.whole));
+  const faults = faultsOf(columns).filter(({ found }) => found.some(({ during }) => during.requests > 0));
+  const worst = ({ found }: Fault) => Math.max(...found.map(({ during }) => during.failed));
+  const unlisted = faults.toSorted((a, b) => worst(b) - worst(a)).slice(faultsMax);
+  const listed = faults.filter((fault) => !unlisted.includes(fault));
+  const isLacking = listed.some(({ samples }) =>
+    samples.some((seeds, column) => seeds.length === 0 && whole[column]!.length > 0),
+  );
+  return {
+    headline,
+    conditions: conditions.join(" · "),
+    columns: columns.map(({ title, about = [] }) => ({ title, about: about.join(" · ") })),
+    sections: [...listed.map((fault) => faultSection(fault, whole)), wholeSection(whole)],
+    notes: [
+      ...notes,
+      ...(isLacking ? [`A run has “${noFigure}” for a fault that it did not have.`] : []),
+      ...(unlisted.length > 0
+        ? [`Of ${faults.length} faults, the ${faultsMax} with the most failed requests are listed.`]
+        : []),
+      ...(whole.flat().some(({ failed }) => failed > 0)
+        ? ["“Failed” includes requests whose outcome is unknown."]
+        : []),
+      ...caveatsOf(columns),
+    ],
+  };
+}

@@ -1,0 +1,81 @@
+/** The two tables of runs side by side, with their headlines and notes: of other settings, and of two finished runs. */
+import type { Experiment } from "../../contract/experiment.ts";
+import { detailOf } from "../../events/typed.ts";
+import type { NodeId } from "../../ids.ts";
+import { simulatedAddress } from "../../simulation/network.ts";
+import { counted } from "../../text/phrases.ts";
+import { type Both, type Comparison, sides } from "../../trace/compare/comparison.ts";
+import { valuesOf } from "../../trace/compare/likeness.ts";
+import { conditionsIn, describeConditions, hasSlowMotion, slowMotionCaveat } from "../../trace/conditions.ts";
+import type { EventLog } from "../../trace/event-log.ts";
+import { runFigures } from "../../trace/outline/run-figures.ts";
+import { type Column, type SideBySide, sideBySide } from "./table.ts";
+
+const modelNote =
+  "Simulated latencies are a model: nodes take no processor time. Measure latencies on real processes.";
+
+/** Null unless all runs have the same number of requests. */
+function requestsOfEach(columns: readonly Column[]): string | null {
+  const [count, ...others] = new Set(columns.flatMap(({ runs }) => runs.map(({ whole }) => whole.requests)));
+  return count === undefined || others.length > 0 ? null : counted(count, "request");
+}
+
+function describeSeeds({ columns, seeds }: Experiment): string {
+  const ended = columns.flatMap(({ runs }) => runs);
+  if (ended.length < columns.length * seeds)
+    return `only ${ended.length} of ${columns.length * seeds} runs have ended`;
+  return seeds === 1 ? `seed ${ended[0]!.seed}` : `ranges over ${seeds} seeds`;
+}
+
+export function experimentTable(experiment: Experiment): SideBySide {
+  const { name, requests, conditions, leftOut } = experiment;
+  const columns = experiment.columns.map(({ label, change, runs }) => ({
+    title: change === "" ? `${label} (yours)` : label,
+    runs,
+  }));
+  const faults = columns[0]?.runs[0]?.faults.length ?? 0;
+  const played = counted(requests, "request") + (faults === 0 ? "" : ` and ${counted(faults, "fault")}`);
+  return sideBySide(columns, {
+    headline: `The same ${played}, under ${counted(columns.length, "setting")}`,
+    conditions: [name, ...conditions, "all simulated", describeSeeds(experiment)],
+    notes: [modelNote, ...leftOut],
+  });
+}
+
+interface FinishedRun {
+  readonly title: string;
+  readonly eventLog: EventLog;
+}
+
+const isSimulated = ({ lab }: EventLog): boolean =>
+  lab.some((event) => {
+    const { node, address } = detailOf(event, "node-added");
+    return node !== undefined && address === simulatedAddress(node as NodeId);
+  });
+
+/** Null if neither run has a request. */
+export function twoRunsTable(runs: Both<FinishedRun>, { settings }: Comparison): SideBySide | null {
+  const logs = sides.map((side) => runs[side].eventLog);
+  if (logs.some(({ size }) => size === 0)) return null;
+  const conditions = logs.map((eventLog) => conditionsIn(eventLog));
+  const words = conditions.map((own, index) => [
+    ...(isSimulated(logs[index]!) ? ["simulated"] : []),
+    ...describeConditions(own),
+  ]);
+  const common = words[0]!.filter((each) => words[1]!.includes(each));
+  const columns = sides.map((side, index) => ({
+    title: runs[side].title + (runs.left.title === runs.right.title ? ` (${side})` : ""),
+    about: [...valuesOf(settings, side), ...words[index]!.filter((each) => !common.includes(each))],
+    runs: [runFigures(runs[side].eventLog.all)],
+  }));
+  if (columns.every((column) => column.runs[0]!.whole.requests === 0)) return null;
+  const requests = requestsOfEach(columns);
+  return sideBySide(columns, {
+    headline: `What the clients saw${requests === null ? "" : ` of ${requests}`} in each run`,
+    conditions: common,
+    notes: [
+      ...(logs.some(isSimulated) ? [modelNote] : []),
+      ...(conditions.some(hasSlowMotion) ? [slowMotionCaveat] : []),
+    ],
+  });
+}

@@ -1,0 +1,130 @@
+import { describe, expect, it } from "vitest";
+import { sideBySideLines } from "../../../shared/report/side-by-side/lines.ts";
+import { sideBySidePage } from "../../../shared/report/side-by-side/page.ts";
+import type { SideBySide } from "../../../shared/report/side-by-side/table.ts";
+import { experimentTable, twoRunsTable } from "../../../shared/report/side-by-side/tables.ts";
+import { compareRuns } from "../../../shared/trace/compare/comparison.ts";
+import { pairs } from "../../../shared/trace/compare/pairs.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
+import { type Fact, type Figures, figuresOf } from "../../../shared/trace/impact/figures.ts";
+import type { RunFigures } from "../../../shared/trace/outline/run-figures.ts";
+import { finish } from "../../../shared/work.ts";
+import { played } from "../explain/causes/played.ts";
+
+/** 100 writes at each of two nodes. Those that fail are at B. */
+function figures(failed: number, ms = 10): Figures {
+  const facts = ["A", "B"].flatMap((node) =>
+    Array.from({ length: 100 }, (_, at): Fact => {
+      const isOk = node === "A" || at >= failed;
+      return { kind: "write", node, at, endedAt: at + ms, isOk, witness: "client", events: [] };
+    }),
+  );
+  return figuresOf(facts, { from: 0, to: Infinity });
+}
+
+const run = (...faults: (readonly [title: string, failed: number, ms?: number])[]): RunFigures => ({
+  whole: figures(faults[0]?.[1] ?? 0),
+  faults: faults.map(([title, failed, ms]) => ({
+    title,
+    sides: [["B"]],
+    alongside: [],
+    during: figures(failed, ms),
+  })),
+});
+
+const tableOf = (...columns: RunFigures[][]): SideBySide =>
+  experimentTable({
+    name: "<script>",
+    requests: 200,
+    conditions: ["2 nodes"],
+    leftOut: ["One note is left out."],
+    seeds: columns[0]!.length,
+    columns: columns.map((runs, index) => ({
+      label: `W ${index + 1}`,
+      change: index === 0 ? "" : `w=${index + 1}`,
+      runs: runs.map((each, place) => ({ ...each, seed: place + 1 })),
+    })),
+  });
+
+const textOf = (table: SideBySide): string =>
+  sideBySideLines(table)
+    .join("\n")
+    .replaceAll(/(?<=\S) {2,}/g, " | ");
+
+describe("the table of an experiment", () => {
+  const seeds = (...failed: number[]) => failed.map((count) => run(["B killed", count]));
+
+  it("gives the range over the seeds, with its conditions and notes", () => {
+    const table = tableOf(seeds(40, 9, 20), seeds(80, 80, 80));
+    expect(table.headline).toBe("The same 200 requests and 1 fault, under 2 settings");
+    expect(textOf(table)).toContain(`W 1 (yours) | W 2
+During “B killed”
+  failed at B | 9 to 40 % | 80 %
+  failed at the others | 0 % | 0 %
+In all
+  failed | 9 to 40 | 80`);
+    for (const text of [textOf(table), sideBySidePage(table)])
+      expect(text).toMatch(
+        /2 nodes · all simulated · ranges over 3 seeds[^]*9 to 40 %[^]*are a model[^]*is left out/,
+      );
+    expect(sideBySidePage(table)).not.toContain("<script");
+  });
+
+  it("draws a share against 100 %, and a count against the highest of its row", () => {
+    const [fault, whole] = tableOf(seeds(40, 20), seeds(80, 80)).sections;
+    expect(fault!.rows).toMatchObject([
+      { tone: "failure", cells: [{ bar: { low: 0.2, high: 0.4 } }, { bar: { low: 0.8, high: 0.8 } }] },
+      { tone: "same", cells: [{ bar: null }, { bar: null }] },
+    ]);
+    expect(whole!.rows[0]!.cells[0]!.bar).toEqual({ low: 0.25, high: 0.5 });
+  });
+
+  it("says that it is not complete, and gives no zero for a column without runs", () => {
+    expect(textOf(tableOf(seeds(5, 5), []))).toMatch(/only 2 of 4 runs[^]*failed \| 5 \| –/);
+  });
+
+  it("matches faults by title and turn, and not by their place", () => {
+    const table = tableOf([run(["kill", 1], ["kill", 2])], [run(["cut", 3], ["kill", 4])]);
+    expect(
+      table.sections
+        .slice(0, -1)
+        .map(({ title, rows }) => [title, ...rows[0]!.cells.map(({ text }) => text)]),
+    ).toEqual([
+      ["During “kill”", "1 %", "4 %"],
+      ["During “cut”", "–", "3 %"],
+      ["During the 2nd “kill”", "2 %", "–"],
+    ]);
+    expect(textOf(table)).toContain("a fault that it did not have");
+  });
+
+  it("has the median during a fault that only slows requests", () => {
+    expect(textOf(tableOf([run(["slow", 0, 35])], [run(["slow", 0, 842])]))).toContain(
+      "failed | 0 % | 0 %\n  ok writes, median | 35 ms | 842 ms\nIn all",
+    );
+  });
+
+  it("lists the worst of very many faults, and says so", () => {
+    const table = tableOf([run(...Array.from({ length: 30 }, (_, index) => [`f${index}`, index] as const))]);
+    expect(table.sections[0]!.title).toBe("During “f18”");
+    expect(textOf(table)).toContain("Of 30 faults, the 12");
+  });
+});
+
+describe("the table of two finished runs", () => {
+  const ofLogs = (left: EventLog, right: EventLog) =>
+    twoRunsTable(
+      { left: { title: "run", eventLog: left }, right: { title: "run", eventLog: right } },
+      finish(compareRuns({ left, right })),
+    );
+
+  it("has the failures of each history, and the settings that differ", () => {
+    const { left, right } = pairs.find(({ id }) => id === "strong-eventual")!;
+    const runs = [left, right].map(({ scenario, seed }) => played(scenario, seed));
+    const failed = runs.map(({ record }) => record.calls.filter(({ outcome }) => outcome !== "ok").length);
+    const table = ofLogs(runs[0]!.eventLog, runs[1]!.eventLog)!;
+    expect(textOf(table)).toContain(`  failed | ${failed.join(" | ")}\n`);
+    expect(textOf(table)).toMatch(/simulated[^]*consistency: strong[^]*run \(left\) \| run \(right\)/);
+  });
+
+  it("is absent without requests", () => expect(ofLogs(new EventLog(), new EventLog())).toBeNull());
+});
