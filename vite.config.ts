@@ -319,6 +319,7 @@ const builds: Record<string, UserConfig> = {
           worker: at("main", "worker", "main.ts"),
           "check-watchdog": at("main", "cli", "supervisor", "watchdog.ts"),
           "hunt-worker": at("main", "hunt", "worker.ts"),
+          "experiment-worker": at("main", "studio", "experiments", "worker.ts"),
           "algorithm-watchdog": at("main", "kinds", "algorithm", "watchdog.ts"),
           "algorithm-explore-worker": at("main", "kinds", "algorithm", "explore-worker.ts"),
           "algorithm-place-worker": at("main", "kinds", "algorithm", "place-worker.ts"),

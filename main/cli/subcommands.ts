@@ -176,12 +176,16 @@ export const generalSubcommands: Readonly<Record<Task, readonly Subcommand[]>> =
     },
     {
       name: "compare",
-      description: "Compare two runs, aligned by the steps of their scenario",
+      description: "Compare two runs, or one run under other settings",
       examples: [
         {
           about: "Simulate two ways to resolve a conflict, and list what differs",
           line: "lightcone compare --pair conflicts",
           exitCode: 1,
+        },
+        {
+          about: "Play the same requests and faults under two other settings",
+          line: "lightcone compare one-partition --with r=2,w=2 --with consistency=strong",
         },
       ],
       load: async () => (await import("./sessions/compare.ts")).compareCommand,

@@ -436,6 +436,12 @@ export type CommandName =
   | "events.outline"
   | "events.page"
   | "events.piece"
+  | "experiment.cancel"
+  | "experiment.plan"
+  | "experiment.record"
+  | "experiment.result"
+  | "experiment.scenario"
+  | "experiment.start"
   | "hand.cancel"
   | "hand.deliver"
   | "hand.deliverAll"
@@ -891,6 +897,12 @@ export type CommandParams = {
    * It contains as many events as belong together.
    */
   "events.piece": { session: string; before?: number | undefined; at?: number | undefined };
+  "experiment.cancel": Record<string, never>;
+  "experiment.plan": { from: { session: string } | { scenario: string } };
+  "experiment.record": { column: number };
+  "experiment.result": Record<string, never>;
+  "experiment.scenario": { column: number };
+  "experiment.start": { from: { session: string } | { scenario: string }; settings: readonly string[] };
   "hand.cancel": Record<string, never>;
   "hand.deliver": { id: number };
   "hand.deliverAll": Record<string, never>;
@@ -2020,7 +2032,7 @@ export interface RaftLeader {
   readonly term: number;
 }
 
-export interface StudioResults {
+export interface StudioResults extends ExperimentResults {
   "scenario.list": { scenarios: ScenarioInfo[] };
   "scenario.open": { scenario: string | null };
   "scenario.start": { run: string };
@@ -2032,6 +2044,124 @@ export interface StudioResults {
   "hunt.open": Record<string, never>;
   "speed.start": Record<string, never>;
   "speed.cancel": Record<string, never>;
+}
+
+export interface ExperimentResults {
+  "experiment.plan": ExperimentOffer;
+  "experiment.start": Experiment;
+  "experiment.result": Experiment;
+  "experiment.cancel": Record<string, never>;
+  "experiment.record": { session: string };
+  "experiment.scenario": { file: string; text: string };
+}
+
+export interface ExperimentOffer extends ExperimentPlan {
+  readonly original: Setting;
+  /** Settings that are possible and differ from the original. The first three are the usual choice. */
+  readonly offered: readonly Setting[];
+}
+
+/** What all columns have in common. */
+export interface ExperimentPlan {
+  /** The name of the scenario or session. */
+  readonly name: string;
+  readonly requests: number;
+  /** Short phrases, such as "5 nodes, N 3" and "links 2 to 10 ms". */
+  readonly conditions: readonly string[];
+  /** Sentences about what is left out of the original, or played in another way. */
+  readonly leftOut: readonly string[];
+}
+
+export interface Setting {
+  /** What differs from the original, as `--with` takes it: "r=1,w=1". It is empty for the original. */
+  readonly change: string;
+  /** Such as "R 1, W 1" or "sloppy quorum". */
+  readonly label: string;
+}
+
+export interface Experiment extends ExperimentPlan {
+  /** When it is complete, each column has so many runs. */
+  readonly seeds: number;
+  /** The original comes first. */
+  readonly columns: readonly ExperimentColumn[];
+}
+
+export interface ExperimentColumn extends Setting {
+  /** The runs that have ended, in the order of their seeds. */
+  readonly runs: readonly SeedFigures[];
+}
+
+export interface SeedFigures extends RunFigures {
+  readonly seed: number;
+}
+
+/** It is plain JSON. */
+export interface RunFigures {
+  readonly whole: Figures;
+  /** The faults that lasted, in the order of their beginning. */
+  readonly faults: readonly FaultFigures[];
+}
+
+export interface Figures extends RequestCount {
+  /** By the node that was asked. */
+  readonly byNode: Readonly<Record<string, RequestCount>>;
+  /** Of the successful ones. Null when there is none. */
+  readonly reads: Percentiles | null;
+  readonly writes: Percentiles | null;
+  /** The longest time without a success, from the first request to the last outcome or the end of the span. */
+  readonly longestGapMs: number | null;
+  /** When the last failed request began. */
+  readonly lastFailedAt: TimeMs | null;
+  readonly anomalies: Readonly<Record<AnomalyFact["kind"], number>>;
+  /** The weakest among its requests. */
+  readonly witness: Witness;
+}
+
+export interface RequestCount {
+  readonly requests: number;
+  /** With those whose outcome is unknown. */
+  readonly failed: number;
+}
+
+export interface Percentiles {
+  readonly medianMs: number;
+  readonly p99Ms: number;
+}
+
+/** A stale read has the time at which it began. A conflict and a loss have the time at which they came about. */
+export interface AnomalyFact {
+  readonly kind: "stale read" | "conflict" | "loss";
+  readonly at: TimeMs;
+}
+
+/**
+ * Who has seen how a request ended. "node": it may come from a client outside the lab. "old": the recording is older
+ * than the record of clients' outcomes. "host": the host of a program or server, which sees no request while that is down.
+ */
+export type Witness = "client" | "node" | "old" | "host";
+
+export interface FaultFigures extends Pick<FaultPeriod, "title" | "sides">, Pick<Phases, "alongside"> {
+  readonly during: Figures;
+}
+
+/** `to` is Infinity while the fault lasts. */
+export interface FaultPeriod extends TimeSpan {
+  readonly title: string;
+  /** The groups of nodes that it sets apart: the sides of a partition, or the node that it hits. */
+  readonly sides: readonly (readonly string[])[];
+}
+
+export interface TimeSpan {
+  readonly from: TimeMs;
+  readonly to: TimeMs;
+}
+
+export interface Phases {
+  readonly before: TimeSpan;
+  readonly during: TimeSpan;
+  readonly after: TimeSpan | null;
+  /** The titles of the faults that overlap it. */
+  readonly alongside: readonly string[];
 }
 
 /** One scenario file, from the program, from the folder `scenarios` of the lab's data directory, or from a window. */
@@ -2186,6 +2316,12 @@ export type LabState = {
               | "events.outline"
               | "events.page"
               | "events.piece"
+              | "experiment.cancel"
+              | "experiment.plan"
+              | "experiment.record"
+              | "experiment.result"
+              | "experiment.scenario"
+              | "experiment.start"
               | "hand.cancel"
               | "hand.deliver"
               | "hand.deliverAll"
@@ -2371,6 +2507,12 @@ export type LabState = {
           | "events.outline"
           | "events.page"
           | "events.piece"
+          | "experiment.cancel"
+          | "experiment.plan"
+          | "experiment.record"
+          | "experiment.result"
+          | "experiment.scenario"
+          | "experiment.start"
           | "hand.cancel"
           | "hand.deliver"
           | "hand.deliverAll"
@@ -2627,6 +2769,8 @@ export interface PartInfo extends Pick<System, "name" | "nodes" | "operations" |
 export interface StudioState {
   readonly run: ScenarioRunState | null;
   readonly hunt: HuntState | null;
+  /** Absent before the first experiment. */
+  readonly experiment?: ExperimentState;
   /** Absent before the first measurement. */
   readonly speed?: SpeedState;
   /** Absent while the lab watches no file. */
@@ -2731,6 +2875,16 @@ export interface OpenedHunt {
     readonly seeds: string;
     readonly command: string;
   }[];
+}
+
+export interface ExperimentState {
+  readonly status: "running" | "over" | "cancelled" | "failed";
+  /** It grows with each run that ends. `experiment.result` then has more. */
+  readonly done: number;
+  readonly of: number;
+  /** From 0 to 1. It includes the runs that are under way. */
+  readonly share: number;
+  readonly error: string | null;
 }
 
 export interface SpeedState {

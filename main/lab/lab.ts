@@ -180,9 +180,10 @@ class RunningLab implements Lab {
     });
     const { studio = noStudio, dataDir } = options;
     const onChange = () => this.#stateChanged();
-    this.#studio = studio({ dataDir, sessions: this.#sessions, onChange, onRecorded });
     const transferEntry = join(options.workerEntry, "..", "transfer-worker.js");
     this.#transfers = createTransfers(this.#sessions, transferEntry, options.version);
+    const check = this.#transfers.checkLong;
+    this.#studio = studio({ dataDir, sessions: this.#sessions, check, onChange, onRecorded });
     this.#handlers = createHandlers({
       cluster: () => this.#settledCluster(),
       sessions: this.#sessions,

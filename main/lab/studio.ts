@@ -3,6 +3,7 @@
  * the lab only knows their place in the contract and in its state.
  */
 import { type AlgorithmResults, algorithmSchemas } from "../../shared/contract/algorithm.ts";
+import { type ExperimentResults, experimentSchemas } from "../../shared/contract/experiment.ts";
 import type { Handlers } from "../../shared/contract/handlers.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { StudioResults, StudioState } from "../../shared/contract/studio.ts";
@@ -21,6 +22,8 @@ export interface StudioTools {
   readonly dataDir: string;
   /** Where the recordings of runs are stored. */
   readonly sessions: Sessions;
+  /** Checks a recording without blocking the lab. */
+  readonly check: Parameters<Sessions["prepare"]>[1];
   onChange(): void;
   /** Sends new events to the windows. */
   onRecorded(session: string, events: RecordedEvent[]): void;
@@ -35,10 +38,9 @@ const refuse = (): never => {
 export const noStudio: StudioMaker = () => ({
   state: { run: null, hunt: null },
   handlers: {
-    ...(Object.fromEntries(Object.keys(algorithmSchemas).map((name) => [name, refuse])) as Record<
-      keyof AlgorithmResults,
-      typeof refuse
-    >),
+    ...(Object.fromEntries(
+      Object.keys({ ...algorithmSchemas, ...experimentSchemas }).map((name) => [name, refuse]),
+    ) as Record<keyof AlgorithmResults | keyof ExperimentResults, typeof refuse>),
     "scenario.list": () => ({ scenarios: [] }),
     "scenario.open": () => ({ scenario: null }),
     "scenario.start": refuse,

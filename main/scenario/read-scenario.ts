@@ -15,7 +15,7 @@ import { decodeText, readText, TextError } from "../files/text.ts";
 import type { ScenarioText } from "./kind-files.ts";
 import { locateCode } from "./locate-code.ts";
 
-/** A scenario has at most 2^20 characters of at most four bytes each. */
+/** A scenario has at most 2^20 characters of at most four bytes each. One with a plan may use all these bytes. */
 const bytesMax = 4 * 2 ** 20;
 
 /** Throws TextError. */

@@ -1,5 +1,5 @@
-/** Scenarios and hunts for a lab: the handlers of the commands `scenario.*`, `algorithm.*`, `hunt.*` and `speed.*`. */
-import { join } from "node:path";
+/** Scenarios and hunts for a lab: the handlers of the commands `scenario.*`, `algorithm.*`, `hunt.*`, `experiment.*` and `speed.*`. */
+import { dirname, join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import { usualSeed, worldFor } from "../../shared/contract/runs.ts";
 import { whyOnlyReal } from "../../shared/scenario/only-real.ts";
@@ -7,6 +7,7 @@ import { assertInstalled } from "../files/installation.ts";
 import type { Studio, StudioMaker, StudioTools } from "../lab/studio.ts";
 import { AllowedCode } from "./allowed-code.ts";
 import { openWithCode } from "./dropped-code.ts";
+import { labExperiments } from "./experiments/experiments.ts";
 import { Hunts } from "./hunts.ts";
 import { Library } from "./library.ts";
 import { Runs } from "./runs.ts";
@@ -18,7 +19,7 @@ export interface StudioOptions {
   readonly scenarios: string;
   /** The node program. */
   readonly workerEntry: string;
-  /** The program of a hunt's threads. */
+  /** The program of a hunt's threads. That of an experiment's threads is beside it. */
   readonly huntWorkerEntry: string;
   readonly version: string;
 }
@@ -42,17 +43,20 @@ export function studio(options: StudioOptions): StudioMaker {
     const runs = new Runs(tools, worlds);
     const unseen = new Runs(tools, worlds);
     const hunts = new Hunts(tools, options.version, options.huntWorkerEntry);
+    const experiments = labExperiments(tools, library, dirname(options.huntWorkerEntry), options.version);
     const ofKinds = kindStudios(tools, options);
     return {
       get state() {
         return {
           run: runs.state,
           hunt: hunts.state,
+          ...experiments.state,
           ...ofKinds.state(),
         };
       },
       handlers: {
         ...ofKinds.handlers,
+        ...experiments.handlers,
         "scenario.list": async () => {
           await library.readAhead();
           assertInstalled(options.huntWorkerEntry);
@@ -75,7 +79,13 @@ export function studio(options: StudioOptions): StudioMaker {
         "hunt.open": ({ path }) => hunts.open(path, library),
       },
       close: async () => {
-        await Promise.all([runs.cancel(), unseen.cancel(), hunts.cancel(), ofKinds.close()]);
+        await Promise.all([
+          runs.cancel(),
+          unseen.cancel(),
+          hunts.cancel(),
+          experiments.cancel(),
+          ofKinds.close(),
+        ]);
       },
     };
   };

@@ -13,6 +13,7 @@ import {
   worldFor,
 } from "../../shared/contract/runs.ts";
 import type { ScenarioRunState, World } from "../../shared/contract/studio.ts";
+import type { Experiments } from "../../shared/kinds/experiments.ts";
 import { hasScenarioEnding, looksLikeScenario } from "../../shared/scenario/recognise.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { fromBase64, textOf } from "../base/bytes.ts";
@@ -39,6 +40,7 @@ export class Scenarios implements SitePart {
   /** The runs that have ended, by seed and text. The same two always give the same run. */
   readonly #played = new Map<string, Outcome>();
   #run: ScenarioRunState | null = null;
+  #experiments: Experiments | undefined;
   #count = 0;
   #ending = new AbortController();
 
@@ -47,7 +49,7 @@ export class Scenarios implements SitePart {
   }
 
   state(): Partial<LabState> {
-    return { studio: { run: this.#run, hunt: null } };
+    return { studio: { run: this.#run, hunt: null, ...this.#experiments?.state } };
   }
 
   readonly handlers = {
@@ -57,25 +59,36 @@ export class Scenarios implements SitePart {
       const loaded = await this.#load(scenario);
       return { run: this.#start(loaded, possibleWorld(loaded, world), seed) };
     },
-    "scenario.record": async ({ scenario, seed }) => {
-      const unseen = new AbortController().signal;
-      const loaded = await this.#load(scenario);
-      const { session, error } = await this.#play(
-        loaded,
-        possibleWorld(loaded),
-        seed,
-        unseen,
-        () => undefined,
-      );
-      if (session == null) throw new LabError("refused", error!);
-      return { session };
-    },
+    "scenario.record": async ({ scenario, seed }) => ({
+      session: await this.#record(await this.#load(scenario), seed, new AbortController().signal),
+    }),
+    "experiment.plan": async (params) => (await this.#experimenting())["experiment.plan"](params),
+    "experiment.start": async (params) => (await this.#experimenting())["experiment.start"](params),
+    "experiment.result": async (params) => (await this.#experimenting())["experiment.result"](params),
+    "experiment.cancel": async (params) => (await this.#experimenting())["experiment.cancel"](params),
+    "experiment.record": async (params) => (await this.#experimenting())["experiment.record"](params),
+    "experiment.scenario": async (params) => (await this.#experimenting())["experiment.scenario"](params),
     "scenario.cancel": () => {
       this.#ending.abort();
       if (this.#run?.status === "running") this.#run = { ...this.#run, status: "cancelled" };
       return {};
     },
   } satisfies Partial<Handlers>;
+
+  async #experimenting(): Promise<Experiments["handlers"]> {
+    const { siteExperiments } = await import("./experiments.ts");
+    this.#experiments ??= siteExperiments(this.#lab, {
+      load: (id) => this.#load(id),
+      record: (loaded, seed, signal) => this.#record(loaded, seed, signal),
+    });
+    return this.#experiments.handlers;
+  }
+
+  async #record(loaded: LoadedScenario, seed: number, signal: AbortSignal): Promise<string> {
+    const { session, error } = await this.#play(loaded, possibleWorld(loaded), seed, signal, () => undefined);
+    if (session == null) throw new LabError("refused", error ?? "The run was cancelled.");
+    return session;
+  }
 
   /** Returns the id of the file, or null when it is not a scenario. */
   async #open(name: string, bytes: Uint8Array): Promise<string | null> {

@@ -4,6 +4,7 @@
  */
 import { z } from "zod";
 import type { RunVerdict } from "../scenario/run.types.ts";
+import { type ExperimentResults, experimentSchemas, type ExperimentState } from "./experiment.ts";
 import { speedPlanSchema, type SpeedState } from "./speed.ts";
 
 /** "recorded": a lesson of real servers is played from the recording beside its file. */
@@ -192,9 +193,10 @@ export const studioSchemas = {
   "speed.start": speedPlanSchema,
   /** Stops the measurement. */
   "speed.cancel": z.object({}),
+  ...experimentSchemas,
 } as const;
 
-export interface StudioResults {
+export interface StudioResults extends ExperimentResults {
   "scenario.list": { scenarios: ScenarioInfo[] };
   "scenario.open": { scenario: string | null };
   "scenario.start": { run: string };
@@ -212,6 +214,8 @@ export interface StudioResults {
 export interface StudioState {
   readonly run: ScenarioRunState | null;
   readonly hunt: HuntState | null;
+  /** Absent before the first experiment. */
+  readonly experiment?: ExperimentState;
   /** Absent before the first measurement. */
   readonly speed?: SpeedState;
   /** Absent while the lab watches no file. */

@@ -63,7 +63,7 @@ export const actionNeeds: Needs<ActionName> = {
 /** The fields of put, get, delete and get-all. */
 export const requestNeeds: Needs<keyof Action<"put">["value"] | keyof Action<"get-all">["value"]> = {
   ...needing([], ["node", "key", "keys", "prefix", "value", "client", "as"]),
-  ...needing(["dots"], ["context", "token"]),
+  ...needing(["dots"], ["context", "orBlind", "token"]),
   ...needing(["ring"], ["n", "r", "w", "sloppy", "consistency"]),
   if: ["raft"],
 };

@@ -117,6 +117,11 @@ export class ScenarioRun {
     return this.#acts.calls.records;
   }
 
+  /** The actions of the steps so far, with their times. */
+  get begun(): Readonly<Steps["begun"]> {
+    return this.#steps.begun;
+  }
+
   /** One sentence that says why the run ended early. The verdict is then unknown. */
   get broken(): string | null {
     return this.#broken;

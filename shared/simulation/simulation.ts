@@ -103,6 +103,11 @@ export class Simulation {
     return this.#world.time.us / 1_000;
   }
 
+  /** The actions of the steps so far, with their times. */
+  get begun(): ScenarioRun["begun"] {
+    return this.#run?.begun ?? [];
+  }
+
   /** Number of events so far. */
   get events(): number {
     return this.#count;

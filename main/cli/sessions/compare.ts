@@ -1,4 +1,4 @@
-/** `lightcone compare`: the differences between two runs, step by step. */
+/** `lightcone compare`: the differences between two runs, step by step. With `--with`, see ./compare-settings.ts. */
 import { Command, Option } from "commander";
 import { finish } from "../../../shared/work.ts";
 import {
@@ -24,6 +24,7 @@ import { sentenceOf } from "../../../shared/trace/words/sentences.ts";
 import { nativeHasher } from "../../scenario/native-hasher.ts";
 import { Library } from "../../studio/library.ts";
 import { print, printJson } from "../../terminal/print.ts";
+import { compareSettings, type SettingsFlags } from "./compare-settings.ts";
 import { withRecorded } from "./recorded.ts";
 import { refusing } from "../refuse.ts";
 import { shippedScenarios } from "../run/scenario-path.ts";
@@ -31,12 +32,11 @@ import { sessionPath } from "./session-path.ts";
 import { wholeNumber } from "../typed-values.ts";
 import { typedPath } from "../arguments.ts";
 
-interface CompareFlags {
+interface CompareFlags extends SettingsFlags {
   readonly pair?: string;
   readonly kind?: DifferenceKind;
   readonly background?: boolean;
   readonly limit: number;
-  readonly json?: boolean;
 }
 
 interface Run {
@@ -48,7 +48,11 @@ interface Run {
 
 export function compareCommand(version: string): Command {
   return new Command("compare")
-    .argument("[left]", "a session file (.lightcone), or the folder of a run", typedPath)
+    .argument(
+      "[left]",
+      "a session file (.lightcone), or the folder of a run; for --with also a scenario",
+      typedPath,
+    )
     .argument("[right]", "the run to compare it with", typedPath)
     .addOption(
       new Option("--pair <name>", "simulate and compare a pair that comes with Lightcone").choices(
@@ -58,16 +62,45 @@ export function compareCommand(version: string): Command {
     .addOption(new Option("--kind <kind>", "only differences of this kind").choices(differenceKinds))
     .option("--background", "also compare probes, rumours and housekeeping")
     .option("--limit <count>", "print at most so many differences", wholeNumber(0), 50)
+    .addOption(
+      new Option(
+        "--with <setting>",
+        "simulate the same requests and faults with this setting too, such as r=1,w=1; up to three times",
+      )
+        .argParser((setting, before: readonly string[] | undefined) => [...(before ?? []), setting])
+        .conflicts(["pair", "kind", "background", "limit"]),
+    )
+    .option(
+      "--seeds <count>",
+      "for --with: the number of runs of each setting (default: 5)",
+      wholeNumber(1, 100),
+    )
+    .option("-o, --output <file>", "for --with: also write the table as a page (.html) or as JSON (.json)")
+    .option("--save <dir>", "for --with: write each column as a scenario into this folder")
+    .option("--force", "for --with: replace files that exist")
     .option("--json", "print the result as one JSON object")
-    .addHelpText("after", "\nExit code 0: no difference. 1: the runs differ. 2: they could not be compared.")
+    .addHelpText(
+      "after",
+      "\nExit code 0: no difference. 1: the runs differ. 2: they could not be compared.\nWith --with, the exit code is 0 once the table is made.",
+    )
     .action(
-      refusing((left: string | undefined, right: string | undefined, flags: CompareFlags) => {
+      refusing(async (left: string | undefined, right: string | undefined, flags: CompareFlags) => {
+        if (flags.with !== undefined) {
+          if (left === undefined || right !== undefined)
+            throw badInput("--with needs one scenario or session.");
+          return compareSettings(left, flags);
+        }
+        const stray = (["seeds", "output", "save", "force"] as const).find((name) => name in flags);
+        if (stray !== undefined) throw badInput(`--${stray} is for a comparison of settings: add --with.`);
         const pair = pairs.find(({ id }) => id === flags.pair);
         if (pair !== undefined && left === undefined)
           report({ left: simulated(pair.left, version), right: simulated(pair.right, version) }, flags);
         else if (pair === undefined && left !== undefined && right !== undefined)
           withRun(left, (one) => withRun(right, (other) => report({ left: one, right: other }, flags)));
-        else throw badInput("Name either two sessions, or one pair with --pair.");
+        else
+          throw badInput(
+            "Name either two sessions, or one pair with --pair. To try other settings on one, add --with.",
+          );
       }),
     );
 }

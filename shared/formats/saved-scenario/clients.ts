@@ -19,6 +19,10 @@ export class Clients {
   readonly #names = new Map<Request, string>();
   readonly #requests = new Map<TimedStep, Request>();
   readonly #taken = new Set<string>();
+  /** By label: the last number that a name has got. */
+  readonly #counts = new Map<string, number>();
+  /** By key: the requests so far whose answers may have given a context. */
+  readonly #givers = new Map<string, Request[]>();
 
   /** `hasOptions`: the session has recorded the options of its requests. */
   constructor(kind: KindRecording | undefined, hasOptions: boolean, warn: Warn) {
@@ -50,6 +54,8 @@ export class Clients {
       };
       const action = { name: op, value: { node, key, ...fields, ...this.#context(request), as } } as Action;
       this.#names.set(request, as);
+      if (!this.#givers.has(key)) this.#givers.set(key, []);
+      if (reply?.ok === true && detail.load !== true) this.#givers.get(key)!.push(request);
       const step: TimedStep = {
         at,
         actions: [action],
@@ -107,7 +113,9 @@ export class Clients {
 
   #name(label: string): string {
     let name = label;
-    for (let count = 2; this.#taken.has(name); count++) name = `${label} (${count})`;
+    let count = this.#counts.get(label) ?? 1;
+    while (this.#taken.has(name)) name = `${label} (${++count})`;
+    this.#counts.set(label, count);
     this.#taken.add(name);
     return name;
   }
@@ -132,10 +140,7 @@ export class Clients {
     const { context } = detail;
     if (context === undefined) return {};
     if (context.length === 0) return { context: "blind" };
-    const earlier = [...this.#names.keys()].filter(
-      (other) =>
-        other.key === key && other.answeredAt <= at && other.reply?.ok === true && other.detail.load !== true,
-    );
+    const earlier = this.#givers.get(key)?.filter(({ answeredAt }) => answeredAt <= at) ?? [];
     const source = sourceOf(request, earlier);
     if (source !== undefined) return { context: this.#names.get(source)! };
     this.#warn(`The context of the ${op} of ${key} is not that of an earlier step, and is left out.`, at);

@@ -21,7 +21,7 @@ export function fileOf(scenario: Scenario, notes: readonly string[], unmet: read
   return `${file}# Seen in the session, but not in the replay:\n${left.map((line) => `# ${line}\n`).join("")}`;
 }
 
-function commentOf(note: string): string[] {
+export function commentOf(note: string): string[] {
   const lines = ["# -"];
   for (const word of escapeLine(note).split(" ")) {
     if (lines.at(-1)!.length + word.length >= widthMax) lines.push("#  ");

@@ -20,9 +20,9 @@ export class HandEvents {
   /** More requests would not fit into a scenario file. */
   readonly requestsMax: number;
 
-  constructor(keepsLoad = false) {
+  constructor(keepsLoad = false, requestsMax: number = keepsLoad ? 2_000 : 500) {
     this.keepsLoad = keepsLoad;
-    this.requestsMax = keepsLoad ? 2_000 : 500;
+    this.requestsMax = requestsMax;
   }
 
   /** The lab's event that describes the cluster; null for an imported log. */
@@ -38,6 +38,11 @@ export class HandEvents {
   /** The number of requests that were left out as the load. */
   get loadSize(): number {
     return this.#loadRequests.size;
+  }
+
+  /** The number of requests that have reached a node, if the load is kept. */
+  get requests(): number {
+    return this.#requests;
   }
 
   /** Takes the next events of the session. */

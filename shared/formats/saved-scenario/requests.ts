@@ -88,6 +88,7 @@ function asClientsSaw(requests: Request[], events: readonly RecordedEvent[]): Re
   const starts = events.filter((event) => isLab(event, "node-started"));
   for (const name of ["request-sent", "request-failed"] as const) {
     const unclaimed = new Set(requests);
+    const byPlace = Map.groupBy(requests, placeOf);
     for (const event of events.filter((each) => isLab(each, name))) {
       const { ms, error } = detailOf(event, "request-failed");
       // The node itself has refused.
@@ -98,9 +99,13 @@ function asClientsSaw(requests: Request[], events: readonly RecordedEvent[]): Re
         error !== undefined && (answeredAt > sent.at || reply?.error === error)
           ? sent.at - lagMs
           : sent.at - skewMs;
-      const [request = sent] = [...unclaimed]
+      const [request = sent] = (byPlace.get(placeOf(sent)) ?? [])
         .filter(
-          (each) => isAlike(each, sent) && each.at >= earliest(each) && each.at < (nextStart?.at ?? Infinity),
+          (each) =>
+            unclaimed.has(each) &&
+            isAlike(each, sent) &&
+            each.at >= earliest(each) &&
+            each.at < (nextStart?.at ?? Infinity),
         )
         .sort((a, b) => Math.abs(a.at - sent.at) - Math.abs(b.at - sent.at));
       if (!unclaimed.delete(request)) requests.push(request);
@@ -111,6 +116,8 @@ function asClientsSaw(requests: Request[], events: readonly RecordedEvent[]): Re
   }
   return requests;
 }
+
+const placeOf = ({ node, op, key }: Request): string => `${node} ${op} ${key}`;
 
 function sentRequest(sent: DetailOf<"request-sent">, at: TimeMs): Request {
   const { node, op, key = "", value, consistency, options, load, client } = sent;

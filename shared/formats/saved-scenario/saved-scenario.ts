@@ -64,8 +64,15 @@ const ofTimes =
 const onCommand =
   "Replicas are compared only where a step says so: a periodic comparison would repair them at another time in each run.";
 
-/** Throws LabError, with what to do, when the session has nothing that could be saved. */
-export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
+/**
+ * What was done in the session, with notes on what is left out. `warn` adds to them. With `repeatsRepairs`, a periodic
+ * comparison that has repaired a key becomes a step. Throws LabError.
+ */
+export function sessionParts(
+  hand: HandEvents,
+  wish: SaveWish,
+  repeatsRepairs: boolean,
+): { readonly parts: Parts; readonly notes: readonly string[]; readonly warn: Warn } {
   const saving = savingOf(detailOf(hand.cluster, "cluster"));
   if (saving.refusal !== undefined) throw badInput(saving.refusal);
   const cluster = clusterOf(hand, saving);
@@ -77,17 +84,16 @@ export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
   const keys = new Set(requests.all.map(({ key }) => key));
   warnOfSession(hand, events, keys, warn);
   const clients = new Clients(dialectOf(cluster).recording?.(cluster), hand.hasOptions, warn);
+  const repaired = repeatsRepairs ? keys.difference(hand.loadKeys) : new Set<string>();
   const timed = [
     ...networkSteps(events),
     ...ruleSteps(events),
     ...nodeSteps(events, warn),
     ...clients.dataSteps(requests.all),
     ...clients.otherSteps(events),
-    ...compareSteps(events, keys.difference(hand.loadKeys)).map((step) => beforePassing(step, events)),
+    ...compareSteps(events, repaired).map((step) => beforePassing(step, events)),
     ...deliverySteps(events),
   ].sort((a, b) => a.at - b.at);
-  if (timed.every(({ actions }) => ["note", "hold", "release"].includes(actions[0]!.name)))
-    throw nothingToSave(notes, saving.request ?? "write a key");
   const parts = {
     name: wish.name,
     saving,
@@ -99,6 +105,15 @@ export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
     timed,
     loadKeys: hand.loadKeys,
   };
+  return { parts, notes, warn };
+}
+
+/** Throws LabError, with what to do, when the session has nothing that could be saved. */
+export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
+  const { parts, notes, warn } = sessionParts(hand, wish, true);
+  const { timed, saving, cluster } = parts;
+  if (timed.every(({ actions }) => ["note", "hold", "release"].includes(actions[0]!.name)))
+    throw nothingToSave(notes, saving.request ?? "write a key");
   const { scenario, unmet, broken, differences } = checked(parts, warn);
   const distinct = [...new Set(notes)];
   const early = broken === null ? [] : [`The replay in the simulator ends early. ${broken}`];

@@ -10,7 +10,7 @@ import type { TimedStep } from "./types.ts";
 import { isExpiry, ofOwnClient } from "./waits.ts";
 
 /** After this time a cluster has come to rest, also in slow motion. */
-const pauseMsMax = 60_000;
+export const pauseMsMax = 60_000;
 /** The time of the first step that does something. The pace has changed by then. */
 const firstMs = 1_000;
 

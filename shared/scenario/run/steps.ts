@@ -46,6 +46,8 @@ export interface StepsOptions {
 export class Steps {
   /** The times of the actions that make a fault. They tell these faults from those of a storm. */
   readonly faults: { readonly from: TimeMs; readonly to: TimeMs }[] = [];
+  /** Each action that has begun, in order. */
+  readonly begun: { readonly at: TimeMs; readonly action: Action; readonly step: Step }[] = [];
   readonly #options: StepsOptions;
   readonly #steps: Step[];
   #isOpen: boolean;
@@ -208,6 +210,7 @@ export class Steps {
     if (action === undefined) return done(undefined, last);
     const { acts, timers } = this.#options;
     const from = timers.now;
+    this.begun.push({ at: from, action, step });
     const performed = (error?: string, answer?: CallAnswer): void => {
       if (makesFault(action)) this.faults.push({ from, to: timers.now });
       if (step.repeat?.until === "ok" && answer?.ok === false) done(answer.message);

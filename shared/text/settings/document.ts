@@ -20,6 +20,8 @@ import { matchName } from "../names.ts";
 import { type Path, ScenarioError } from "./problem.ts";
 
 const lengthMax = 1024 * 1024;
+/** For a scenario with a plan, which may list all requests of an experiment. */
+export const plannedLengthMax = 4 * lengthMax;
 /** Most values that aliases may expand to. */
 const aliasesMax = 1_000;
 
@@ -33,8 +35,13 @@ export interface ParsedText {
 
 /** Throws ScenarioError. */
 export function parseText(text: string, file: string): ParsedText {
-  if (text.length > lengthMax) {
-    throw new ScenarioError(file, null, "the file is larger than 1 MiB, and no scenario is");
+  const limit = /^planned:/m.test(text) ? plannedLengthMax : lengthMax;
+  if (text.length > limit) {
+    throw new ScenarioError(
+      file,
+      null,
+      `the file is larger than ${limit / lengthMax} MiB, and no scenario is`,
+    );
   }
   const counter = new LineCounter();
   const lineAt = (offset: number) => counter.linePos(offset).line;

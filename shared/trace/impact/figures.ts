@@ -28,12 +28,12 @@ export interface ClientOutcome {
 }
 
 /** A stale read has the time at which it began. A conflict and a loss have the time at which they came about. */
-interface Anomaly {
+interface AnomalyFact {
   readonly kind: "stale read" | "conflict" | "loss";
   readonly at: TimeMs;
 }
 
-export type Fact = ClientOutcome | Anomaly;
+export type Fact = ClientOutcome | AnomalyFact;
 
 export const isOutcome = (fact: Fact): fact is ClientOutcome => fact.kind === "read" || fact.kind === "write";
 
@@ -58,7 +58,7 @@ export interface Figures extends RequestCount {
   readonly longestGapMs: number | null;
   /** When the last failed request began. */
   readonly lastFailedAt: TimeMs | null;
-  readonly anomalies: Readonly<Record<Anomaly["kind"], number>>;
+  readonly anomalies: Readonly<Record<AnomalyFact["kind"], number>>;
   /** The weakest among its requests. */
   readonly witness: Witness;
 }
@@ -100,7 +100,7 @@ export function figuresOf(facts: readonly Fact[], { from, to }: TimeSpan): Figur
   const outcomes = within.filter(isOutcome);
   const failed = outcomes.filter(({ isOk }) => !isOk);
   const byNode = Map.groupBy(outcomes, ({ node }) => node);
-  const count = (wanted: Anomaly["kind"]) => within.filter(({ kind }) => kind === wanted).length;
+  const count = (wanted: AnomalyFact["kind"]) => within.filter(({ kind }) => kind === wanted).length;
   return {
     ...countOf(outcomes),
     byNode: Object.fromEntries([...byNode.keys()].sort().map((node) => [node, countOf(byNode.get(node)!)])),

@@ -7,6 +7,7 @@ import { studio } from "../../../main/studio/studio.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { portableHasher } from "../../../shared/simulation/canonical.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
+import { runFigures } from "../../../shared/trace/outline/run-figures.ts";
 import type { HuntState, ScenarioRunState, World } from "../../../shared/contract/studio.ts";
 import { scenarioHash } from "../../../main/hunt/ledger-file.ts";
 import { Ledger } from "../../../main/hunt/ledger.ts";
@@ -312,5 +313,42 @@ it("a recording keeps the text of its scenario, also when only a caption has cha
   await recordWith("Second");
   expect(await lab.call("session.source", { session: (await lab.state()).session.id })).toEqual({
     source: null,
+  });
+});
+
+describe("an experiment", () => {
+  const status = async () => (await lab.state()).studio.experiment?.status;
+
+  it("plays the live session, and a column opens as a run and plays on real processes", async () => {
+    await lab.call("data.put", { node: "node-1", key: "tried", value: "v" });
+    const from = { session: (await lab.state()).session.id };
+    await eventually(() => lab.call("experiment.plan", { from }));
+    await expect(lab.call("experiment.start", { from, settings: ["r=2"] })).rejects.toThrow(
+      "can never be met",
+    );
+    await lab.call("experiment.start", { from: { scenario: "played" }, settings: ["w=1"] });
+    await eventually(async () => expect(await status()).toBe("over"));
+    const { columns } = await lab.call("experiment.result", {});
+    expect(columns.map(({ runs }) => runs.length)).toEqual([5, 5]);
+
+    const { session } = await lab.call("experiment.record", { column: 1 });
+    const { events } = await lab.call("events.page", { session, after: 0, limit: 1_000 });
+    expect({ seed: 1, ...runFigures(events) }).toEqual(columns[1]!.runs[0]);
+    expect(await lab.call("experiment.record", { column: 1 })).toEqual({ session });
+    expect((await lab.call("experiment.plan", { from: { session } })).original.label).toBe("R 2, W 1");
+
+    const { file, text } = await lab.call("experiment.scenario", { column: 1 });
+    const saved = await open(file, `${text}expect: [{ operations: { outcome: ok, count: 1 } }]\n`);
+    expect((await played(saved!, "real")).verdict?.verdict).toBe("holds");
+  });
+
+  it("can be cancelled while it is planned, and while it runs", async () => {
+    const scenario = (await open("long.yaml", `${files.endless}load: { for: 1s }`))!;
+    const begin = () => lab.call("experiment.start", { from: { scenario }, settings: ["r=1"] });
+    await Promise.all([expect(begin()).rejects.toThrow("cancelled"), lab.call("experiment.cancel", {})]);
+    await begin();
+    await eventually(async () => expect((await lab.state()).studio.experiment!.share).toBeGreaterThan(0));
+    await lab.call("experiment.cancel", {});
+    expect(await status()).toBe("cancelled");
   });
 });

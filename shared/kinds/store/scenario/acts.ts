@@ -77,10 +77,10 @@ export class StoreActs implements KindActs {
   }
 
   withOptions(request: Mutable<DataRequest>, { value }: DataAction, client: string): Made | string {
-    const { consistency, token, if: condition }: Options = value;
+    const { consistency, token, orBlind, if: condition }: Options = value;
     // Nodes refuse these options for strong keys. Without them, the same steps can be played under every consistency.
     const { context, n, r, w, sloppy }: Options = isStrong(value, this.#cluster) ? {} : value;
-    const found = this.#fromEarlierAnswers(condition, context);
+    const found = this.#fromEarlierAnswers(condition, context, orBlind);
     if (typeof found === "string") return found;
     const session = consistency === "causal" ? this.#sessionOf(client, request.key, token) : undefined;
     if (found.expected !== undefined) request.expected = found.expected;
@@ -101,6 +101,7 @@ export class StoreActs implements KindActs {
   #fromEarlierAnswers(
     condition: Options["if"],
     context: string | undefined,
+    orBlind = false,
   ): (StoreOptions & Pick<Made, "basis">) | string {
     const { calls } = this.#acts;
     if (condition !== undefined) {
@@ -114,7 +115,9 @@ export class StoreActs implements KindActs {
     if (context === "blind") return { context: emptyClock };
     const basis = calls.answered(context);
     if (basis?.answer?.ok !== true || basis.answer.context === undefined)
-      return `there is no answer named "${context}" whose context it could use`;
+      return orBlind
+        ? { context: emptyClock }
+        : `there is no answer named "${context}" whose context it could use`;
     return { context: basis.answer.context, basis: basis.call.id };
   }
 

@@ -63,7 +63,7 @@ interface PartOfQuorum {
 }
 
 /** `usual`: the values for absent fields. Without it, majorities of `n`. */
-function* quorumProblems(
+export function* quorumProblems(
   { n, r, w }: PartOfQuorum,
   nodes: number,
   path: Path,

@@ -54,6 +54,10 @@ export const readOptions = {
     .describe(
       'The name of an earlier operation whose context is sent, or "blind" for an empty one. By default, everything that the node has seen.',
     ),
+  orBlind: z
+    .boolean()
+    .optional()
+    .describe("Sends an empty context if the operation that `context` names has not succeeded."),
   ...requestOptions,
 };
 export const writeOptions = { ...readOptions, if: comparisonSchema.optional(), token };

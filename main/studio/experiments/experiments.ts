@@ -1,0 +1,58 @@
+/** The experiments of an installed lab. They run in threads, and leave one core to the lab and its cluster. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { Experiments } from "../../../shared/kinds/experiments.ts";
+import { scratchDir } from "../../files/scratch.ts";
+import { usableCores } from "../../hunt/cores.ts";
+import type { StudioTools } from "../../lab/studio.ts";
+import type { Library } from "../library.ts";
+import { ExperimentThread, threadsFor } from "./thread.ts";
+
+export function labExperiments(
+  tools: StudioTools,
+  library: Library,
+  programsDir: string,
+  version: string,
+): Experiments {
+  const { sessions, check } = tools;
+  const busy = new Map<ExperimentThread, Promise<unknown>>();
+
+  function inThread<Result>(
+    work: (thread: ExperimentThread, folder: string) => Promise<Result>,
+  ): Promise<Result> {
+    const thread = new ExperimentThread(programsDir);
+    const folder = mkdtempSync(join(scratchDir(), "lightcone-experiment-"));
+    const done = work(thread, folder).finally(async () => {
+      await thread.close();
+      busy.delete(thread);
+      rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+    });
+    busy.set(thread, done);
+    return done;
+  }
+
+  return new Experiments({
+    plan: (from) =>
+      inThread(async (thread, folder) => {
+        if ("scenario" in from) return thread.call("planScenario", [library.load(from.scenario).scenario]);
+        await sessions.prepare(from.session, check);
+        // The thread needs a copy, because the session may grow or be deleted meanwhile.
+        return thread.call("planSession", [
+          await sessions.export(from.session, join(folder, "session")),
+          false,
+        ]);
+      }),
+    simulators: () => threadsFor(usableCores() - 1, programsDir),
+    file: (column, leftOut) => inThread((thread) => thread.call("file", [column, leftOut])),
+    record: (column, leftOut) =>
+      inThread(async (thread, folder) => {
+        await thread.call("record", [column, leftOut, folder, version]);
+        return (await sessions.importAsync(join(folder, "session.lightcone"), check)).id;
+      }),
+    hasRecording: (session) => sessions.list().some(({ id }) => id === session),
+    async cancel() {
+      await Promise.allSettled([...busy].flatMap(([thread, done]) => [thread.close(), done]));
+    },
+    onChange: () => tools.onChange(),
+  });
+}
