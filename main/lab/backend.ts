@@ -19,7 +19,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { ClockStoreKind } from "../../shared/contract/state.ts";
 import type { LiveDiskFault, StorageSettings } from "../../shared/contract/storage.ts";
 import type { LabCluster } from "../../shared/lab/cluster.ts";
-import type { LabBackend, LabNode } from "../../shared/lab/types.ts";
+import type { LabBackend, LabNode, LabRecorder } from "../../shared/lab/types.ts";
 import { joinedObstacles } from "../../shared/lab/needs.ts";
 import type { NodeTime } from "../../shared/node/node-time.ts";
 import type { Proxies } from "../../shared/lab/network/network.ts";
@@ -145,6 +145,8 @@ export interface NodeBackend extends LabBackend {
   readonly proxies?: Proxies;
   /** Present when it starts Lightcone's own node program. Its nodes begin with this time, and its time-outs follow it. */
   readonly time?: NodeTime;
+  /** For a backend that hosts its clients: the cluster sets it, and it takes the requests that reach no node. */
+  recorder?: LabRecorder | null;
   /** The number of its requests to this node that are under way. */
   requestsAt?(node: string): number;
   /** Receives every recorded event, so that `isReady` can decide by what the recording shows. */

@@ -136,6 +136,7 @@ export class Cluster implements LabCluster {
       introduce: () => this.#introduce(true),
       readTrace: (node, life, after) => this.#readTrace(node, life, after),
     });
+    backend.recorder = this.recorder;
     this.supervisor = new Supervisor({
       settings,
       backend,
@@ -293,6 +294,7 @@ export class Cluster implements LabCluster {
   /** Resolves when the events of the running nodes so far are in the recording. */
   async recordAll(): Promise<void> {
     await this.supervisor.fence();
+    this.backend.clientTimes?.recordIn(this.recorder);
     this.recorder.flush();
   }
 
@@ -325,6 +327,7 @@ export class Cluster implements LabCluster {
     this.#beat = null;
     this.tempo.close();
     this.hand?.cancel();
+    this.backend.clientTimes?.recordIn(this.recorder);
     this.backend.close();
     await this.#watch?.close();
     await this.supervisor.close();
@@ -335,6 +338,7 @@ export class Cluster implements LabCluster {
 
   #onBeat(): void {
     this.network.recordEffect();
+    this.backend.clientTimes?.recordIn(this.recorder);
     this.supervisor.lookForHangs();
     for (const node of this.supervisor.all()) void this.#pollPauseState(node);
     this.#options.onChange();

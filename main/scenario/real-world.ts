@@ -25,9 +25,8 @@ import { carryOut } from "./real-faults.ts";
 import { failed, harmless } from "../../shared/scenario/client-answers.ts";
 import type { NodeBackend } from "../lab/backend.ts";
 import type { KindRun } from "./kind-run.ts";
-import { callNote } from "../../shared/scenario/call-notes.ts";
+import { type CallEnding, callNote } from "../../shared/scenario/call-notes.ts";
 import { NoAnswer } from "../../shared/lab/answers.ts";
-import { isStalled } from "../../shared/lab/requests.ts";
 
 /** Watches a run while it is being recorded. */
 export interface Audience {
@@ -139,23 +138,24 @@ export class RealWorld {
   /** Always resolves. */
   async call(call: ClientCall): Promise<CallAnswer> {
     const { supervisor, backend, recorder } = this.#cluster;
-    const [sentAt, wasStalled] = [performance.now(), isStalled(this.#cluster, call.node)];
-    const record = (error?: string) => {
-      const note = callNote(call, performance.now() - sentAt, error);
+    const sentAt = backend.now?.();
+    const end = (given: CallAnswer, ending: CallEnding): CallAnswer => {
+      const answer = harmless(call, given);
+      const note = sentAt === undefined ? null : callNote(call, answer, backend.now!() - sentAt, ending);
       if (note !== null && !this.#isClosed) recorder.lab(note[0], note[1]);
+      return answer;
     };
-    if (!supervisor.has(call.node)) {
-      record("unreachable");
-      return failed("unreachable", `There is no node "${call.node}" here.`, true);
-    }
+    if (!supervisor.has(call.node))
+      return end(failed("unreachable", `There is no node "${call.node}" here.`, true), "unanswered");
     try {
       const answer = await backend.ask(call.node, call.request, call.client);
-      if (wasStalled || isStalled(this.#cluster, call.node)) record();
-      return harmless(call, answer);
+      return end(answer, answer.ok ? "usual" : "unusual");
     } catch (error) {
       if (!(error instanceof LabError)) throw error;
-      if (error instanceof NoAnswer) record(error.code);
-      return harmless(call, failed(error.code, error.message, error.definite));
+      return end(
+        failed(error.code, error.message, error.definite),
+        error instanceof NoAnswer ? "unanswered" : "unusual",
+      );
     }
   }
 

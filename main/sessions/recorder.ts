@@ -146,7 +146,8 @@ export class Recorder {
       clock: null,
       detail: detail as NonNullable<TraceEvent["detail"]>,
     });
-    this.flush();
+    // Nothing follows from the end of a request, and a load has many.
+    if (name !== "request-ended") this.flush();
   }
 
   flush(): void {

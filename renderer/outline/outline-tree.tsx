@@ -13,6 +13,7 @@ import { filters, findRow, type Line, lineAt, linesOf, type Unfolding } from "./
 import styles from "./outline.module.css";
 import { RowDetails } from "./row-details.tsx";
 import { useScrolling } from "./use-scrolling.ts";
+import { impactSummary } from "../../shared/trace/impact/table.ts";
 
 interface Props {
   readonly rows: readonly OutlineRow[];
@@ -131,7 +132,7 @@ export function OutlineTree({ rows, unfolding, setUnfolding, isBrief }: Props) {
             onKeyDown={(event) => onKey(event, index)}
           >
             {"row" in line ? (
-              <RowHead row={line.row} />
+              <RowHead row={line.row} hasDetails={line.id === chosen && !isBrief} />
             ) : (
               <div className={styles["earlier"]}>{plural(line.earlier, "earlier row")}…</div>
             )}
@@ -147,8 +148,10 @@ export function OutlineTree({ rows, unfolding, setUnfolding, isBrief }: Props) {
 const besideTitleMax = 11;
 
 /** A row of the outline: its time, its title and its outcome. Long texts wrap, so that no value is cut. */
-const RowHead = memo(({ row }: { readonly row: OutlineRow }) => {
-  const { at, title, outcome, rows = [] } = row;
+const RowHead = memo(({ row, hasDetails }: { readonly row: OutlineRow; readonly hasDetails: boolean }) => {
+  const { at, title, impact, rows = [] } = row;
+  const cost = impact === undefined || hasDetails ? null : impactSummary(impact);
+  const outcome = cost ?? row.outcome;
   return (
     <div className={styles["head"]}>
       {useHasTimes() && (
@@ -162,8 +165,8 @@ const RowHead = memo(({ row }: { readonly row: OutlineRow }) => {
         {outcome !== undefined && (
           <span
             className={styles["outcome"]}
-            data-long={outcome.length > besideTitleMax}
-            data-failed={filters.failed(row) || rows.some(filters.failed)}
+            data-long={cost === null && outcome.length > besideTitleMax}
+            data-failed={cost !== null || filters.failed(row) || rows.some(filters.failed)}
           >
             {outcome}
           </span>

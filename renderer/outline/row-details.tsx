@@ -12,7 +12,7 @@ import { followUpOf } from "../data/requests.ts";
 import styles from "./outline.module.css";
 import { kindIn } from "../base/kind-views.ts";
 import { ImpactView } from "../base/ui/impact-view.tsx";
-import { impactTable } from "../../shared/trace/impact/table.ts";
+import { tableOfRow } from "../../shared/trace/impact/table.ts";
 import { ConditionsNote } from "../base/conditions-note.tsx";
 
 export function RowDetails({ row }: { readonly row: OutlineRow }) {
@@ -32,10 +32,11 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
   const followUp = isLive && row.kind === "request" && sent !== undefined ? followUpOf(sent) : null;
   const { RequestFacts } = kindIn(eventLog);
   const event = row.kind === "request" ? eventLog.event(row.events[0] ?? 0) : undefined;
-  if (explanation === null && followUp === null && !canExport && row.impact === undefined) return null;
+  const table = tableOfRow(row);
+  if (explanation === null && followUp === null && !canExport && table === null) return null;
   return (
     <div className={styles["details"]} data-details>
-      {row.impact !== undefined && <ImpactView table={impactTable(row.impact)} />}
+      {table !== null && <ImpactView table={table} />}
       {row.impact !== undefined && (
         <ConditionsNote from={row.impact.span.from} to={row.impact.span.to ?? Infinity} />
       )}

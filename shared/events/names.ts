@@ -142,6 +142,8 @@ export const nodeEvents = {
   reply: {
     ok: boolean,
     error: optional(text),
+    /** True for a failed write that certainly had no effect. */
+    definite: optional(boolean),
     siblings: optional(number),
     /** Live values of a get, unless one of them is long. */
     values: optional(texts),
@@ -402,9 +404,22 @@ export const labEvents = {
   /** The lab has sent a request by hand. It is recorded only if the node is paused, or the cluster is joined. */
   "request-sent": sentRequest,
   /** No answer came for a request that was sent `ms` before. Without `ms`, one that has a "request-sent" was refused. */
-  "request-failed": { ...sentRequest, ms: optional(number), error: text },
-  /** A node that was paused or had a slow disk has answered a request that was sent `ms` before. Its own events show a shorter time. */
-  "request-answered": { ...sentRequest, ms: number },
+  "request-failed": { ...sentRequest, ms: optional(number), error: text, definite: optional(boolean) },
+  /** A request that was sent `ms` before has ended for its client, with `error` if it failed. It is recorded where the node's events may lack the request, or a part of its time. */
+  "request-ended": {
+    ...sentRequest,
+    key: optional(text),
+    /** "transaction", a module's function, or the operation of a program or a real server. */
+    type: optional(text),
+    /** The id that the request gets if it still reaches its program. */
+    request: optional(text),
+    ms: number,
+    error: optional(text),
+    /** It certainly had no effect. */
+    definite: optional(boolean),
+  },
+  /** The successful requests to real nodes since the last such event: when each was sent, and how long its client waited. */
+  "client-times": { answers: list(object({ request: text, sentAt: number, ms: number })) },
   /** The lab is about to write these keys itself. `text` says what for. */
   demonstration: { text, keys: texts },
   /** The node was sent a request of its kind's own. */
@@ -443,7 +458,8 @@ export const labEvents = {
 export const requestNotes = [
   "request-sent",
   "request-failed",
-  "request-answered",
+  "request-ended",
+  "client-times",
   "demonstration",
   "load-skipped",
 ] as const;

@@ -1,7 +1,6 @@
 /**
  * Sends a put, get or delete, and records what the node's own events may not tell: that the request waits for a paused
- * node, how long a paused node or a slow disk made it wait, or that its client got no answer. A request that goes the
- * usual way needs no event of the lab.
+ * node, how long its client waited, or that it got no answer. A request that goes the usual way needs no event of its own.
  */
 import type { DataAnswer } from "../contract/contract.ts";
 import { LabError } from "../contract/errors.ts";
@@ -37,7 +36,7 @@ function isAnnounced({ backend, supervisor }: Sender, node: string): boolean {
 }
 
 /** Whether the node's events may show less time than its clients wait: it is paused, or its replies wait for a slow disk. */
-export function isStalled({ backend, supervisor }: Sender, node: string): boolean {
+function isStalled({ backend, supervisor }: Sender, node: string): boolean {
   const { status, diskFaults = [] } = supervisor.all().find(({ id }) => id === node) ?? {};
   const isSlow = diskFaults.some((fault) => fault.kind === "slow");
   return (status === "paused" || isSlow) && isAble(backend.kind.state.features, "host");
@@ -48,17 +47,24 @@ export async function sendRequest(sender: Sender, node: string, request: DataReq
   const { backend, recorder } = sender;
   const isSent = request.isLoad !== true && isAnnounced(sender, node);
   if (isSent) recorder.lab("request-sent", detailOf(node, request));
-  const wasStalled = isStalled(sender, node);
+  const [sentAt, wasStalled] = [backend.now?.(), isStalled(sender, node)];
+  const recordEnd = (failure?: { error: string; definite: boolean }) => {
+    // A real node may refuse a request without an event, for example while it starts.
+    const isNews = backend.clientTimes ? failure !== undefined : wasStalled || isStalled(sender, node);
+    if (isNews && sentAt !== undefined)
+      recorder.lab("request-ended", { ...detailOf(node, request), ms: backend.now!() - sentAt, ...failure });
+  };
   try {
     const answer = await backend.data(node, request);
-    if (wasStalled || isStalled(sender, node))
-      recorder.lab("request-answered", { ...detailOf(node, request), ms: answer.latencyMs });
+    recordEnd();
     return answer;
   } catch (error) {
-    if (error instanceof NoAnswer || (isSent && error instanceof LabError)) {
+    if (!(error instanceof LabError)) throw error;
+    const failure = { error: error.code, definite: error.definite };
+    if (error instanceof NoAnswer || isSent) {
       const waited = error instanceof NoAnswer && { ms: error.waitedMs };
-      recorder.lab("request-failed", { ...detailOf(node, request), error: error.code, ...waited });
-    }
+      recorder.lab("request-failed", { ...detailOf(node, request), ...failure, ...waited });
+    } else if (error.code !== "bad_input") recordEnd(failure);
     throw error;
   }
 }

@@ -92,6 +92,10 @@ export interface LabBackend {
   readonly faults: readonly FaultFamily[];
   /** The sentence that says why it lacks something now, on every node or on this one. Null when it has it. */
   obstacle?(need: Need, node?: string): string | null;
+  /** The clients' clock, in milliseconds. Absent when the backend records all outcomes of its clients itself. */
+  now?(): number;
+  /** Present when it collects how long each successful request took. */
+  readonly clientTimes?: { recordIn(recorder: LabRecorder): void };
   /** For a kind with the feature "keys". */
   data(node: string, request: DataRequest): Promise<DataAnswer>;
   call(node: string, request: Tagged): Promise<unknown>;

@@ -11,7 +11,7 @@ import type { NodeId, RequestId, TimeMs } from "../ids.ts";
 import type { Detail } from "../events/event.ts";
 import { isTracedWhole, tracedValue } from "../events/traced-value.ts";
 import type { Feature } from "./features.ts";
-import { internal, Outbox } from "./outbox.ts";
+import { internal, Outbox, markedDefinite } from "./outbox.ts";
 import type { Row } from "./tables/types.ts";
 import type {
   About,
@@ -195,7 +195,7 @@ class DefinedNode<Types extends NodeTypes>
     this.#keyRequests.delete(request);
     if (about !== undefined)
       this.#out.local("reply", about, () => ({
-        ...replyDetail(about, outcome),
+        ...markedDefinite(replyDetail(about, outcome), about, outcome),
         ...(answered && { answered }),
       }));
     this.#out.answer(request, outcome);

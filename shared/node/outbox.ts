@@ -203,3 +203,7 @@ export class Outbox<Body extends Tagged> {
     this.#events = added(this.#events, event);
   }
 }
+
+/** Adds to the detail of a "reply" that its write certainly had no effect. A read never has one. */
+export const markedDefinite = (detail: Detail, { op }: About, outcome: Outcome): Detail =>
+  outcome.ok || op === "get" || outcome.error.definite === false ? detail : { ...detail, definite: true };

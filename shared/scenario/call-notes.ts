@@ -2,14 +2,32 @@
 import type { LabEventDetails } from "../events/names.ts";
 import { tracedValue } from "../events/traced-value.ts";
 import { withoutAbsent } from "../fields.ts";
-import type { ClientCall } from "./run.types.ts";
+import type { CallAnswer, ClientCall } from "./run.types.ts";
 
 type Note =
   | readonly ["request-failed", LabEventDetails["request-failed"]]
-  | readonly ["request-answered", LabEventDetails["request-answered"]];
+  | readonly ["request-ended", LabEventDetails["request-ended"]];
 
-/** The event for a call that has ended after `ms`. `error` says why no answer came. Null unless it is a put, get or delete. */
-export function callNote({ id, node, request }: ClientCall, ms: number, error?: string): Note | null {
+/** "unanswered": the node has not answered. "unusual": it has, but its events may lack the request or a part of its time. */
+export type CallEnding = "usual" | "unusual" | "unanswered";
+
+/** The event for a call that has ended after `ms`. Null when it needs none. */
+export function callNote(
+  { id, node, request }: ClientCall,
+  answer: CallAnswer,
+  ms: number,
+  ending: CallEnding,
+): Note | null {
+  // A node records no request for a call on its own tables.
+  const isOfModule = request.kind === "reduce" || request.kind === "query";
+  if (ending === "usual" && !isOfModule) return null;
+  const seen = { call: id, ms, ...(!answer.ok && { error: answer.code, definite: answer.definite }) };
+  if (isOfModule) {
+    const op = request.kind === "query" ? "get" : "put";
+    return ["request-ended", { node, op, type: `${request.module}.${request.name}`, ...seen }];
+  }
+  if (request.kind === "transaction")
+    return ["request-ended", { node, op: "put", type: request.kind, ...seen }];
   if (request.kind !== "data") return null;
   const { op, key, value, consistency } = request;
   const detail = {
@@ -17,8 +35,9 @@ export function callNote({ id, node, request }: ClientCall, ms: number, error?: 
     op,
     key,
     ...withoutAbsent({ value: value && tracedValue(value), consistency }),
-    call: id,
-    ms,
+    ...seen,
   };
-  return error === undefined ? ["request-answered", detail] : ["request-failed", { ...detail, error }];
+  return ending === "unanswered" && !answer.ok
+    ? ["request-failed", { ...detail, error: answer.code }]
+    : ["request-ended", detail];
 }

@@ -10,7 +10,7 @@ import type { NodeTime } from "../node/node-time.ts";
 import type { Outcome, Tagged } from "../node/types.ts";
 import type { Caller, SimulatedHost } from "./host.ts";
 import type { VirtualTime } from "./virtual-time.ts";
-import { callNote } from "../scenario/call-notes.ts";
+import { type CallEnding, callNote } from "../scenario/call-notes.ts";
 
 export interface ClientsOptions {
   readonly time: VirtualTime;
@@ -61,27 +61,25 @@ export class Clients {
 
   /** A call of a scenario. The answer comes once, at the latest at its time-out. */
   call(call: ClientCall, returned: (answer: CallAnswer) => void): void {
-    const answered = (answer: CallAnswer) => returned(harmless(call, answer));
     const translated = this.#options.translate(call.request);
     const consistency = call.request.kind === "data" ? call.request.consistency : undefined;
     const options = this.#options;
     const [sentUs, wasStalled] = [options.time.us, options.isStalled(call.node)];
-    const record = (error?: string) => {
-      const note = callNote(call, (options.time.us - sentUs) / 1_000, error);
+    const end = (given: CallAnswer, ending: CallEnding) => {
+      const answer = harmless(call, given);
+      const note = callNote(call, answer, (options.time.us - sentUs) / 1_000, ending);
       if (note !== null) options.record(note[0], note[1]);
+      returned(answer);
     };
     this.visit<Outcome>(call.node, {
       send: (host, caller) => host.request(translated.request, caller),
       timeoutUs: this.waitsLikeLab ? 1_000 * answerMsFor(consistency) : answerUs,
       answered: (outcome, id) => {
-        if (wasStalled || options.isStalled(call.node)) record();
-        if (outcome.ok) return answered(translated.answer(outcome.result, id));
-        answered(failed(outcome.error.code, outcome.error.message, outcome.error.definite ?? true));
+        const ending = wasStalled || options.isStalled(call.node) ? "unusual" : "usual";
+        if (outcome.ok) return end(translated.answer(outcome.result, id), ending);
+        end(failed(outcome.error.code, outcome.error.message, outcome.error.definite ?? true), ending);
       },
-      failed: (code, message, definite) => {
-        record(code);
-        answered(failed(code, message, definite));
-      },
+      failed: (code, message, definite) => end(failed(code, message, definite), "unanswered"),
     });
   }
 

@@ -18,7 +18,8 @@ const subjectOf = ({ message, request }: RecordedEvent): string | undefined => m
 
 /** These say which nodes and faults there are, and where the recording was limited. */
 const isSetting = ({ node, type, name }: RecordedEvent): boolean =>
-  node === labLane || (type === "local" && ["start", "role", "limited", "misbehaved"].includes(name));
+  (node === labLane && name !== "request-ended" && name !== "client-times") ||
+  (type === "local" && ["start", "role", "limited", "misbehaved"].includes(name));
 
 /**
  * Returns `events` itself when they are few. Otherwise it returns those that are nearest in time to the events with

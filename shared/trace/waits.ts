@@ -14,6 +14,7 @@ import { hasTimes } from "./imported/times.ts";
 import { durationOfTrace, tracesOf } from "./imported/traces.ts";
 import { detailOf, fieldOf } from "../events/typed.ts";
 import { handPeriod } from "./hand.ts";
+import { requestNotes } from "../events/names.ts";
 
 export interface Wait {
   readonly from: TimeMs;
@@ -78,7 +79,7 @@ const noActs: ReadonlySet<string> = new Set([
   "effect",
   "exited",
   "load",
-  "load-skipped",
+  ...requestNotes,
   "node-added",
   "node-started",
 ]);
@@ -145,12 +146,15 @@ function betweenWork(eventLog: EventLog): Scale {
   return waits.length === 0 ? evenScale : new Scale(waits, messagesShown * unit);
 }
 
+/** The lab records these by the clock, and not when something happens. */
+const isTally = ({ name }: RecordedEvent): boolean => name === "effect" || name === "client-times";
+
 /** Events that a viewer can see. For membership, each piece of news counts once, when the first node has it. */
 function happenings(eventLog: EventLog): readonly RecordedEvent[] {
   const seen = new Set<string>();
   return eventLog.all.filter((each) => {
     const { node, name, op, type } = each;
-    if (node === labLane) return name !== "effect";
+    if (node === labLane) return !isTally(each);
     if (op !== "membership") return true;
     if (type !== "local") return false;
     const { about, status } = detailOf(each, "member");
@@ -184,7 +188,7 @@ export class IdleTime {
   constructor(eventLog: EventLog, isDrawn: (event: RecordedEvent) => boolean) {
     this.#eventLog = eventLog;
     const later = (event: RecordedEvent) => {
-      if (event.node === labLane ? event.name !== "effect" : isDrawn(event)) this.#fresh.push(event.at);
+      if (event.node === labLane ? !isTally(event) : isDrawn(event)) this.#fresh.push(event.at);
     };
     // A moment that is taken twice changes nothing.
     this.#following = new Following(eventLog, { later });

@@ -28,6 +28,7 @@ import {
 } from "../http.ts";
 import { ChildProcesses } from "./child-processes.ts";
 import { roundTripMsMax } from "../../../shared/lab/pacer.ts";
+import { ClientTimes } from "../client-times.ts";
 
 /** Long enough for slow motion, and shorter than the lab waits, so that a node reports its own time-out first. */
 const requestTimeoutMs = 5 * roundTripMsMax;
@@ -44,6 +45,8 @@ const valuesSchema = z.union([
 
 export class WorkerBackend implements NodeBackend {
   readonly kind: LabKind;
+  readonly now = hostTime.now;
+  readonly clientTimes = new ClientTimes();
   readonly source: NodeStarter | NodeFinder;
   readonly faults: readonly FaultFamily[];
   readonly time?: NodeTime;
@@ -144,11 +147,15 @@ export class WorkerBackend implements NodeBackend {
     const agent = this.#loadAgents[client.isTls ? "https" : "http"];
     this.#requests.set(id, this.requestsAt(id) + 1);
     try {
-      return await httpRequest(
+      const sentAt = this.now();
+      const result = await httpRequest(
         { id, client, after: this.time?.after },
         request,
         request.isLoad === true ? agent : undefined,
       );
+      const { request_id: answered } = (result.body ?? {}) as { request_id?: unknown };
+      if (typeof answered === "string") this.clientTimes.note(answered, sentAt, result.ms);
+      return result;
     } finally {
       this.#requests.set(id, this.requestsAt(id) - 1);
     }

@@ -20,23 +20,7 @@ import { type Call, type CallReader, type Part, plainCallReader, valuesIn, writt
 import { SessionFaults } from "./faults.ts";
 import type { FaultInterval, History, Operation, Verdict } from "../types.ts";
 import { detailOf, fieldOf, typed } from "../../events/typed.ts";
-
-/**
- * Errors with which a request is refused before it has any effect. After any other error the operation may have had an
- * effect.
- */
-const definiteErrors = new Set([
-  "bad_quorum",
-  "bad_context",
-  "bad_value",
-  "too_large",
-  "out_of_memory",
-  "session_too_large",
-  "needs_consensus",
-  "not_leader",
-  "compare_failed",
-  "leaving",
-]);
+import { definiteErrors } from "../../trace/clients/requests.ts";
 
 const isClientOperation = ({ op }: TraceEvent) => op === "put" || op === "get" || op === "delete";
 

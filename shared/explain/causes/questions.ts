@@ -15,6 +15,7 @@ import { explainReported } from "../failure.ts";
 import { reportsFailure } from "../../trace/proof.ts";
 import { readerOf } from "../../kinds/readers.ts";
 import { detailOf } from "../../events/typed.ts";
+import { isFailureNote, isReply, isRequest, requestOf } from "../../trace/clients/requests.ts";
 
 /** The most pressing question comes first. A request has the questions of its reply. */
 export const questionsAbout = (inquiry: Inquiry, event: RecordedEvent): Question[] =>
@@ -70,10 +71,11 @@ export function* findingsOf(inquiry: Inquiry): Generator<number, Question[]> {
   const events = inquiry.eventLog.all.slice();
   const { findingOf = proofFinding } = explainerOf(inquiry.eventLog);
   const losses = new Set(lossesOf(inquiry).map((row) => row.events[0]));
-  const answered = new Set(events.filter(({ name }) => name === "reply").map(({ request }) => request));
+  const answered = new Set(events.filter(isReply).map(requestOf));
   const isOutcome = (event: RecordedEvent) =>
-    ["reply", "request-failed"].includes(event.name) ||
-    (event.name === "request" && !answered.has(event.request)) ||
+    isReply(event) ||
+    isFailureNote(event) ||
+    (isRequest(event) && !answered.has(requestOf(event))) ||
     failureOf(event) !== null ||
     losses.has(event.id);
   for (const [index, event] of events.entries()) {

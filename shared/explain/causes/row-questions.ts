@@ -5,14 +5,14 @@ import type { RecordedEvent } from "../../events/event.ts";
 import { factsOf, outlineOf } from "../../trace/outline/outline.ts";
 import type { OutlineRow } from "../../trace/outline/types.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import { isReply, isRequest } from "../../trace/clients/requests.ts";
-import { fieldOf, isLab } from "../../events/typed.ts";
+import { isReply, isRequest, isFailureNote, requestOf } from "../../trace/clients/requests.ts";
+import { fieldOf } from "../../events/typed.ts";
 import type { Draft, Inquiry } from "../explanation.ts";
 import type { Question } from "./question.ts";
 import { explainUnanswered } from "./unanswered.ts";
 import { foldedIn, rowOf } from "../../trace/outline/rows.ts";
 import { isOutcome } from "../../trace/impact/figures.ts";
-import { keyTitle } from "../../trace/keys/requests.ts";
+import { sentTitle } from "../../trace/keys/requests.ts";
 
 export const lossesOf = memoise(({ eventLog }: Inquiry): OutlineRow[] =>
   explainerOf(eventLog).explainRow ? outlineOf(eventLog).rows.filter(({ kind }) => kind === "loss") : [],
@@ -36,8 +36,8 @@ function unlistedRows(eventLog: EventLog, listed: readonly OutlineRow[]): Outlin
     .filter(({ isOk, events }) => !isOk && !known.has(events[0]!))
     .map(({ at, node, events }) => {
       const asked = eventLog.event(events[0]!)!;
-      const row = rowOf("request", asked, `${keyTitle(asked)}, at ${node}`, {
-        request: asked.request ?? null,
+      const row = rowOf("request", asked, `${sentTitle(asked)}, at ${node}`, {
+        request: requestOf(asked) ?? null,
       });
       return { ...row, at, events, status: "failed" };
     });
@@ -45,7 +45,7 @@ function unlistedRows(eventLog: EventLog, listed: readonly OutlineRow[]): Outlin
 
 /** Those that their node has not recorded, or has answered when nobody waited any more. */
 const abandonedOf = memoise(({ eventLog }: Inquiry): OutlineRow[] => {
-  const notes = new Set(eventLog.lab.filter((each) => isLab(each, "request-failed")).map(({ id }) => id));
+  const notes = new Set(eventLog.lab.filter(isFailureNote).map(({ id }) => id));
   if (notes.size === 0) return [];
   const listed = outlineOf(eventLog)
     .rows.flatMap((row) => foldedIn(row) ?? row)
@@ -60,7 +60,7 @@ export function rowQuestions(inquiry: Inquiry, asked: RecordedEvent): Question<D
   const losses =
     asked.type === "local" ? lossesOf(inquiry).filter(({ events }) => events[0] === asked.id) : [];
   const abandoned = abandonedOf(inquiry).filter(
-    ({ events, subject }) => events.includes(asked.id) || subject.request === asked.request,
+    ({ events, subject }) => events.includes(asked.id) || subject.request === requestOf(asked),
   );
   return [
     ...losses.map((row): Question<Draft> => ({

@@ -5,8 +5,8 @@ import type { RecordedEvent } from "../../events/event.ts";
 import { blindSpot } from "../../trace/gaps.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import type { OutlineRow } from "../../trace/outline/types.ts";
-import { isReply } from "../../trace/clients/requests.ts";
-import { fieldOf, isLab } from "../../events/typed.ts";
+import { isReply, isFailureNote, isUnanswered } from "../../trace/clients/requests.ts";
+import { fieldOf } from "../../events/typed.ts";
 import { eventOf } from "./acts.ts";
 import { claimedCause } from "./cause.ts";
 import { type Draft, type Inquiry, is } from "../explanation.ts";
@@ -59,13 +59,18 @@ export function explainUnanswered(
   const [began] = events;
   if (kind !== "request" || status === "ok" || began === undefined || isReply(began)) return null;
   const node = began.op === "lab" ? (fieldOf(began, "node") ?? "The node") : began.node;
-  const end =
-    events.find((each) => isLab(each, "request-failed")) ?? interruptionOf(eventLog, began) ?? began;
+  const end = events.find(isFailureNote) ?? interruptionOf(eventLog, began) ?? began;
   const sentAt = Math.min(at, end.at - (fieldOf(end, "ms") ?? 0));
   const from =
     events.find((each) => each.at <= sentAt) ?? eventLog.lab.findLast((each) => each.at <= sentAt) ?? end;
   const faults = [...stallOf(inquiry, node, from, end), ...stallOf(inquiry, node, end, end)];
   const [cause] = claimedCause(eventLog, faults, began);
+  if (isFailureNote(end) && (cause === undefined || !isUnanswered(end))) {
+    const sentences = inquiry.inTime([...faults, ...events.map((each) => inquiry.tell(each))]);
+    // The explainer of the node's kind knows more about a request that has arrived.
+    if (began === end)
+      return { question: `Why did “${title}” fail?`, answer: [inquiry.tell(end)], sentences };
+  }
   if (cause === undefined) return null;
   const outcome = status === "pending" ? "is still waiting" : "got no answer";
   const late = events

@@ -61,7 +61,8 @@ export class HandEvents {
       if (served !== undefined && this.#loadRequests.has(served)) return false;
       return (
         name !== "effect" &&
-        name !== "request-answered" &&
+        name !== "request-ended" &&
+        name !== "client-times" &&
         (this.keepsLoad || detailOf(event, "request-failed").load !== true)
       );
     }

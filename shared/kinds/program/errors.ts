@@ -19,6 +19,10 @@ type ErrorName = keyof typeof protocolErrors;
 
 const errorNames = Object.keys(protocolErrors) as ErrorName[];
 
+export const definiteErrorNames: ReadonlySet<string> = new Set(
+  errorNames.filter((name) => protocolErrors[name].definite),
+);
+
 /** The protocol makes `text` optional, but some programs crash without it. */
 export const errorBody = (name: ErrorName, text: string): Body => ({
   type: "error",

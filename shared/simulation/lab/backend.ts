@@ -24,6 +24,10 @@ export class SimulatedBackend implements LabBackend {
     this.parts = parts;
   }
 
+  now(): number {
+    return this.parts.world.time.us / 1_000;
+  }
+
   async data(node: string, { op, key, value, isLoad, client }: DataRequest): Promise<DataAnswer> {
     const problem = keyProblem(key) ?? valueProblem(value ?? "");
     if (problem !== null) throw refusalOf(problem);

@@ -24,7 +24,32 @@ export const isReply = ({ name }: RecordedEvent): boolean => name === "reply" ||
 /** Whether the event only adds a client's view to a request. Earlier releases did not record these, so no verdict depends on them. */
 export const isClientNote = (event: RecordedEvent): boolean =>
   event.op === "lab" &&
-  (isLab(event, "request-answered") || detailOf(event, "request-failed").call !== undefined);
+  (isLab(event, "request-ended", "client-times") || detailOf(event, "request-failed").call !== undefined);
+
+/** Whether the lab says in this event that a request has failed for its client. */
+export const isFailureNote = (event: RecordedEvent): boolean =>
+  isLab(event, "request-failed", "request-ended") && fieldOf(event, "error") !== undefined;
+
+/** Whether such a note says that no answer came. Otherwise the answer was an error. */
+export const isUnanswered = (note: RecordedEvent): boolean =>
+  note.name === "request-failed" || ["unreachable", "timed_out"].includes(fieldOf(note, "error") ?? "");
+
+/**
+ * Errors with which a request is refused before it has any effect. After any other error the operation may have had an
+ * effect.
+ */
+export const definiteErrors: ReadonlySet<string> = new Set([
+  "bad_quorum",
+  "bad_context",
+  "bad_value",
+  "too_large",
+  "out_of_memory",
+  "session_too_large",
+  "needs_consensus",
+  "not_leader",
+  "compare_failed",
+  "leaving",
+]);
 
 export interface FlowStep {
   readonly label: string;

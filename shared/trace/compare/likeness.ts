@@ -52,6 +52,8 @@ const incidental = new Set([
   "of",
   "clockStore",
   "outcomes",
+  "queuedMs",
+  "definite",
 ]);
 /** By event: what the nodes of a lab record, and those of a simulated scenario do not. */
 const onlyInLab = new Map([

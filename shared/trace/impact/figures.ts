@@ -9,9 +9,9 @@ import type { TimeSpan } from "../search/subject.ts";
 
 /**
  * Who has seen how a request ended. "node": it may come from a client outside the lab. "old": the recording is older
- * than the record of clients' outcomes. "host": the host of a program or server, which sees no request while that is down.
+ * than the record of clients' outcomes.
  */
-export type Witness = "client" | "node" | "old" | "host";
+export type Witness = "client" | "node" | "old";
 
 /** A request that has ended. */
 export interface ClientOutcome {
@@ -22,6 +22,8 @@ export interface ClientOutcome {
   readonly endedAt: TimeMs;
   /** False if it has failed, or if its outcome is unknown. */
   readonly isOk: boolean;
+  /** A write that has not succeeded, and may have taken effect all the same. */
+  readonly isUnknown?: true;
   readonly witness: Witness;
   /** As in its row of the outline. */
   readonly events: readonly number[];
@@ -41,6 +43,8 @@ export interface RequestCount {
   readonly requests: number;
   /** With those whose outcome is unknown. */
   readonly failed: number;
+  /** The part of `failed` whose outcome is unknown. */
+  readonly unknown: number;
 }
 
 interface Percentiles {
@@ -92,6 +96,7 @@ function longestGapMs(outcomes: readonly ClientOutcome[], to: TimeMs): number {
 const countOf = (outcomes: readonly ClientOutcome[]): RequestCount => ({
   requests: outcomes.length,
   failed: outcomes.filter(({ isOk }) => !isOk).length,
+  unknown: outcomes.filter(({ isUnknown }) => isUnknown).length,
 });
 
 /** The span includes `from` and excludes `to`. The facts may be in any order, and may lie outside it. */

@@ -30,6 +30,10 @@ export interface FaultImpact extends Pick<FaultPeriod, "sides">, Pick<Phases, "a
   /** Both are null while the fault lasts. */
   readonly after: Figures | null;
   readonly endedAt: TimeMs | null;
+  /** It was over at once, like a wiped disk or the kill of a restart. */
+  readonly isBrief?: boolean;
+  /** Each read was judged, so the table says so when none was stale. */
+  readonly findsStaleReads?: boolean;
   /** The time that all three cover. It has no end while the fault lasts. */
   readonly span: { readonly from: TimeMs; readonly to: TimeMs | null };
 }

@@ -29,14 +29,14 @@ export interface ImpactTable {
 
 const none = "–";
 
-export function describeShare({ requests, failed }: RequestCount): string {
+export function describeShare({ requests, failed }: Omit<RequestCount, "unknown">): string {
   if (requests < percentFrom) return requests === 0 ? none : `${failed} of ${requests}`;
   const rounded = Math.round((100 * failed) / requests);
   if (rounded === 0 && failed > 0) return "< 1 %";
   return rounded === 100 && failed < requests ? "> 99 %" : `${rounded} %`;
 }
 
-/** A node's events leave out the way to its client, so fractions of a millisecond would say too much. */
+/** A simulated node's events leave out the way to its client, so fractions of a millisecond would say too much. */
 export function describeMs(ms: number | null | undefined): string {
   if (ms == null) return none;
   return ms < 1 ? "< 1 ms" : duration(Math.round(ms));
@@ -44,7 +44,7 @@ export function describeMs(ms: number | null | undefined): string {
 
 export function countAt({ byNode }: Figures, nodes: readonly string[]): RequestCount {
   const sum = (what: keyof RequestCount) => nodes.reduce((all, node) => all + (byNode[node]?.[what] ?? 0), 0);
-  return { requests: sum("requests"), failed: sum("failed") };
+  return { requests: sum("requests"), failed: sum("failed"), unknown: sum("unknown") };
 }
 
 /** Without sides, or with sides that share a node, each node stands alone. */
@@ -61,8 +61,8 @@ export const anomalyLabels = [
   ["loss", "lost writes"],
 ] as const;
 
-/** An anomaly has a row only if it was found, because not every kind of node is searched for it. */
-function rowsOf(columns: readonly Figures[], sides: FaultImpact["sides"]): TableRow[] {
+/** Most anomalies have a row only if one was found, because not every kind of node is searched for them. */
+function rowsOf(columns: readonly Figures[], { sides, findsStaleReads = false }: FaultImpact): TableRow[] {
   const row = (
     label: string,
     text: (each: Figures) => string,
@@ -74,18 +74,22 @@ function rowsOf(columns: readonly Figures[], sides: FaultImpact["sides"]): Table
   });
   const badRow = (label: string, count: (each: Figures) => number) =>
     row(label, (each) => withCommas(count(each)), count);
-  const groups = columns.some(({ failed }) => failed > 0) ? groupsOf(columns, sides) : [];
+  const occurs = (what: "failed" | "unknown") => columns.some((each) => each[what] > 0);
+  const partsOf = (what: "failed" | "unknown") =>
+    (occurs(what) ? groupsOf(columns, sides) : []).map((nodes) => ({
+      ...row(
+        `at ${nodesLabel(nodes)}`,
+        (each) => describeShare({ ...countAt(each, nodes), failed: countAt(each, nodes)[what] }),
+        (each) => (what === "failed" ? countAt(each, nodes).failed : 0),
+      ),
+      isPart: true,
+    }));
   return [
     row("requests", ({ requests }) => withCommas(requests)),
     badRow("failed", ({ failed }) => failed),
-    ...groups.map((nodes) => ({
-      ...row(
-        `at ${nodesLabel(nodes)}`,
-        (each) => describeShare(countAt(each, nodes)),
-        (each) => countAt(each, nodes).failed,
-      ),
-      isPart: true,
-    })),
+    ...partsOf("failed"),
+    ...(occurs("unknown") ? [row("of these, unknown", ({ unknown }) => withCommas(unknown))] : []),
+    ...partsOf("unknown"),
     ...(["reads", "writes"] as const)
       .filter((kind) => columns.some((each) => each[kind] !== null))
       .flatMap((kind) => [
@@ -94,22 +98,38 @@ function rowsOf(columns: readonly Figures[], sides: FaultImpact["sides"]): Table
       ]),
     row("no success for", ({ longestGapMs }) => describeMs(longestGapMs)),
     ...anomalyLabels
-      .filter(([kind]) => columns.some(({ anomalies }) => anomalies[kind] > 0))
+      .filter(
+        ([kind]) =>
+          (kind === "stale read" && findsStaleReads) || columns.some(({ anomalies }) => anomalies[kind] > 0),
+      )
       .map(([kind, label]) => badRow(label, ({ anomalies }) => anomalies[kind])),
   ];
 }
 
-function describeFailed(count: RequestCount): string {
-  const { requests, failed } = count;
-  if (failed === 0) return "No request";
-  return requests < percentFrom
-    ? `${failed} of ${counted(requests, "request")}`
-    : `${describeShare(count)} of the requests`;
+/** A brief fault shows in the requests that follow it. */
+function countOf({ during, after, isBrief = false }: FaultImpact): Omit<RequestCount, "unknown"> {
+  if (!isBrief) return during;
+  return { requests: during.requests + after!.requests, failed: during.failed + after!.failed };
+}
+
+/** "19 % failed", for the end of a fault's row. Null when none has. A share of the calm after a brief fault would say little. */
+export function impactSummary(impact: FaultImpact): string | null {
+  const count = countOf(impact);
+  if (count.failed === 0) return null;
+  return `${impact.isBrief === true ? withCommas(count.failed) : describeShare(count)} failed`;
+}
+
+function headlineOf(impact: FaultImpact): string {
+  const [{ during, isBrief = false }, count] = [impact, countOf(impact)];
+  const when = `${isBrief ? (during.requests === 0 ? "after" : "during or after") : "during"} this fault`;
+  if (count.failed === 0) return `No request failed ${when}.`;
+  return isBrief || count.requests < percentFrom
+    ? `${withCommas(count.failed)} of ${counted(count.requests, "request")} failed ${when}.`
+    : `${describeShare(count)} of the requests failed ${when}.`;
 }
 
 export const caveats = {
   client: [],
-  host: ["Requests to a node that was down are not counted."],
   node: ["Any requests from outside the lab are counted as the nodes saw them."],
   old: ["This older recording has the nodes' view. It may lack requests to a node that was down or paused."],
 } as const;
@@ -122,13 +142,33 @@ function notesOf({ alongside, after, endedAt }: FaultImpact): string[] {
   return [`The last failed request began ${duration(after.lastFailedAt - endedAt!)} after the fault ended.`];
 }
 
+const forgotten: ImpactTable = {
+  headline: "This fault has no figures.",
+  columns: [],
+  rows: [],
+  notes: ["Its time has more requests than the index of a long session keeps."],
+};
+
+/** The table of a row of the outline. Null when it has none. */
+export function tableOfRow(row: {
+  readonly impact?: FaultImpact;
+  readonly isImpactForgotten?: true;
+}): ImpactTable | null {
+  if (row.impact !== undefined) return impactTable(row.impact);
+  return row.isImpactForgotten ? forgotten : null;
+}
+
 export function impactTable(impact: FaultImpact): ImpactTable {
-  const names = (["before", "during", "after"] as const).filter((name) => impact[name] !== null);
+  const { requests, anomalies } = impact.during;
+  const isEmpty = requests === 0 && Object.values(anomalies).every((count) => count === 0);
+  const names = (["before", "during", "after"] as const).filter(
+    (name) => impact[name] !== null && !(name === "during" && isEmpty),
+  );
   const columns = names.map((name) => impact[name]!);
   return {
-    headline: `${describeFailed(impact.during)}${impact.during.witness === "host" ? " to a running node" : ""} failed during this fault.`,
+    headline: headlineOf(impact),
     columns: names,
-    rows: rowsOf(columns, impact.sides),
+    rows: rowsOf(columns, impact),
     notes: [...notesOf(impact), ...new Set(columns.flatMap(({ witness }) => caveats[witness]))],
   };
 }

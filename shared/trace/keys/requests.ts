@@ -48,6 +48,13 @@ export function keyTitle(asked: RecordedEvent, client?: string): string {
   return [act, ...(isStrongAsked(asked) ? ["strong"] : [...causal, ...quorums, ...counting])].join(", ");
 }
 
+/** The title of a request of any kind, from the lab's event about it. */
+export function sentTitle(note: RecordedEvent, client?: string): string {
+  const [type, key] = [fieldOf(note, "type"), keyAsked(note)];
+  if (type === undefined) return keyTitle(note, client);
+  return key === undefined ? type : `${type} ${key}`;
+}
+
 /** Undefined unless the reply lists what was read. An import may list numbers. */
 export function valuesRead({ name, op, detail }: RecordedEvent): string[] | undefined {
   if (name !== "reply" || op !== "get" || detail?.["ok"] !== true) return undefined;

@@ -112,7 +112,7 @@ function diskAct(node: string, detail: DetailOf<"disk">): Act {
   if (detail["power-cut"] === true) return downAct(node, "lost its power");
   const faults = describeDiskFaults(detail).join("; ").replace("the disk is full", "full");
   if (faults !== "") return fault(`Disk of ${node}: ${faults}`, { begins: `disk ${node}` });
-  if (detail.only !== undefined) return fault(`One fault of the disk of ${node} ended`);
+  if (detail.only !== undefined) return fault(`One fault of the disk of ${node} ended`, { ends: [] });
   return fault(`Disk of ${node} healed`, { ends: [`disk ${node}`] });
 }
 

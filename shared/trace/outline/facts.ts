@@ -1,6 +1,8 @@
 /**
  * The outcome of each request, and the anomalies, by the second in which they began. A fact may be corrected later, as
- * when a node has answered and its client has given up all the same. Of very many, the oldest are forgotten.
+ * when a node has answered and its client has given up all the same.
+ *
+ * With a limit, the oldest are forgotten. The figures of a span are then either whole or absent.
  */
 import type { TimeMs } from "../../ids.ts";
 import { type Fact, type Figures, figuresOf } from "../impact/figures.ts";
@@ -8,8 +10,8 @@ import type { TimeSpan } from "../search/subject.ts";
 import type { Cell, Journal, Table } from "./journal.ts";
 import { areSame } from "./rows.ts";
 
-/** A million events of the store have fewer requests. */
-const factsMax = 100_000;
+/** After this time, each request has ended and its outcome is recorded. */
+const settledMs = 30_000;
 
 /** The ids of the facts that have changed in one second, the latest first. So any change makes it another object. */
 interface Changes {
@@ -19,17 +21,25 @@ interface Changes {
 
 const secondOf = (at: TimeMs): number => Math.floor(at / 1_000);
 
+const nameOf = ({ from, to }: TimeSpan): string => `${from} ${to}`;
+
 /** The id of the fact that the request with this id was a stale read. */
 export const staleId = (request: string): string => `stale-${request}`;
 
 export class Facts {
+  /** The spans whose figures are kept when their facts are forgotten. */
+  spansToKeep: () => readonly TimeSpan[] = () => [];
+  readonly #factsMax: number;
+  readonly #kept: Table<string, Figures>;
   readonly #facts: Table<string, Fact>;
   readonly #seconds: Table<number, Changes>;
   readonly #keptFrom: Cell<TimeMs>;
   readonly #lastSecond: Cell<number>;
   readonly #computed = new WeakMap<TimeSpan, { seconds: readonly Changes[]; figures: Figures }>();
 
-  constructor(journal: Journal) {
+  constructor(journal: Journal, factsMax: number) {
+    this.#factsMax = factsMax;
+    this.#kept = journal.table();
     this.#facts = journal.table();
     this.#seconds = journal.table();
     this.#keptFrom = journal.cell(-Infinity);
@@ -50,7 +60,7 @@ export class Facts {
     if (fact.at < this.#keptFrom.value) return;
     this.#facts.set(id, fact);
     this.#note(id, fact);
-    if (this.#facts.all.size > factsMax) this.#forgetOldest();
+    if (this.#facts.all.size > this.#factsMax) this.#forgetOldest();
   }
 
   remove(id: string): void {
@@ -60,7 +70,7 @@ export class Facts {
 
   /** Null if a part of the span is forgotten. For the same object `span`, it is computed again only after a change. */
   figures(span: TimeSpan): Figures | null {
-    if (span.from < this.#keptFrom.value) return null;
+    if (span.from < this.#keptFrom.value) return this.#kept.get(nameOf(span)) ?? null;
     const [seconds, known] = [this.#secondsIn(span), this.#computed.get(span)];
     if (known !== undefined && areSame(known.seconds, seconds)) return known.figures;
     const ids = new Set<string>();
@@ -92,7 +102,16 @@ export class Facts {
 
   /** Forgets a tenth at once, so that it is seldom needed. */
   #forgetOldest(): void {
-    const last = secondOf(new Float64Array(this.all.map(({ at }) => at)).sort()[factsMax / 10]!);
+    const last = secondOf(
+      new Float64Array(this.all.map(({ at }) => at)).sort()[Math.floor(this.#factsMax / 10)]!,
+    );
+    const spans = new Map(this.spansToKeep().map((span) => [nameOf(span), span]));
+    this.#kept.deleteIf((_, name) => !spans.has(name));
+    for (const [name, span] of spans) {
+      const isDue = secondOf(span.from) <= last && secondOf(span.to + settledMs) < this.#lastSecond.value;
+      const figures = isDue ? this.figures(span) : null;
+      if (figures !== null) this.#kept.set(name, figures);
+    }
     this.#keptFrom.value = 1_000 * (last + 1);
     this.#facts.deleteIf(({ at }) => secondOf(at) <= last);
     this.#seconds.deleteIf((_, second) => second <= last);

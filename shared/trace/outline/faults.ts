@@ -149,6 +149,10 @@ export class Faults {
     const listed = this.#joined(event, act) ?? this.#listed(event, act);
     const { id } = (this.#latest.value = listed);
     if (isLab(listed.events[0]!, "heal")) this.#nameHeal(id);
+    if (act.kind === "fault" && (act.begins ?? act.ends) === undefined && listed.events.length === 1) {
+      this.#impacts.begin(id, event, act.title);
+      this.#impacts.end(id, event.at);
+    }
     if (act.begins === undefined) return id;
     if (act.isUntimed === true) this.#untimed.set(id, true);
     this.#lasting.set(id, [...(this.#lasting.get(id) ?? []), act.begins]);

@@ -53,7 +53,7 @@ export class Findings {
 
   /** `missed` is the request of the write. */
   staleRead({ id, at, asked, parent }: Request, reply: RecordedEvent, missed: RecordedEvent): void {
-    this.#facts.put(staleId(id), { kind: "stale read", at });
+    this.#facts.put(staleId(id), { kind: "stale read", at: this.#facts.get(id)?.at ?? at });
     const title = `Stale read${asked.key === undefined ? "" : ` of ${asked.key}`} at ${asked.node}`;
     const row = rowOf("stale read", reply, title, subjectOf(asked, missed.at, reply.at));
     this.add({ ...row, events: [reply.id, asked.id, missed.id] }, parent);

@@ -59,7 +59,7 @@ export class OutlineFold {
   /** False after an event came too late to be put into its place. It was taken as the newest one instead. */
   isExact = true;
   readonly #journal = new Journal();
-  readonly facts = new Facts(this.#journal);
+  readonly facts: Facts;
   readonly #impacts: Impacts;
   readonly #second = this.#journal.cell(Number.NEGATIVE_INFINITY);
   readonly #parts: Parts;
@@ -75,16 +75,17 @@ export class OutlineFold {
   #arrivedIn = Number.NaN;
   #readAt: number | null = null;
 
-  /** `first` is the session's first event, which names the kind of node. */
-  constructor(first: RecordedEvent, revisions = new Revisions()) {
+  /** `first` is the session's first event, which names the kind of node. Whoever does not hold all events sets `factsMax`. */
+  constructor(first: RecordedEvent, revisions = new Revisions(), factsMax = Infinity) {
     const journal = this.#journal;
+    this.facts = new Facts(journal, factsMax);
     const cluster = startsCluster(first) ? first : undefined;
     const kind = outlinerFor(cluster === undefined ? defaultCluster : clusterOf(cluster));
     const rows = new Rows(journal);
     const hand = new HandMode(journal);
     const loads = new Loads(journal, rows, kind, cluster, hand);
     const requests = new Requests(journal, rows, loads, kind, hand, this.facts);
-    this.#impacts = new Impacts(journal, rows, this.facts);
+    this.#impacts = new Impacts(journal, rows, this.facts, kind.findsStaleReads === true);
     const faults = new Faults(journal, rows, loads, this.#impacts, first);
     this.#parts = {
       cluster,

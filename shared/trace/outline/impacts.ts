@@ -1,4 +1,4 @@
-/** Adds to the row of each lasting fault what the clients saw before, during and after it. */
+/** Adds to the row of each fault what the clients saw before, during and after it. */
 import type { TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { detailOf, fieldOf } from "../../events/typed.ts";
@@ -8,24 +8,31 @@ import type { Journal, Table } from "./journal.ts";
 import { areSame, type Rows } from "./rows.ts";
 import type { OutlineRow } from "./types.ts";
 
-/** Fewer requests around a fault need no table: their own rows say more. */
-const requestsMin = 10;
+/** Of a shorter fault, such as the kill of a restart, the clients see mostly what follows. */
+const briefMs = 500;
 /** Beyond this number, the periods of rows that the outline has left out are dropped. */
 const periodsMax = 4_000;
 
 export class Impacts {
   readonly #rows: Rows;
   readonly #facts: Facts;
+  readonly #findsStaleReads: boolean;
   /** By the id of the row. */
   readonly #periods: Table<string, FaultPeriod>;
   #phased: readonly FaultPeriod[] = [];
   #phases = new Map<FaultPeriod, Phases>();
   readonly #made = new WeakMap<OutlineRow, { from: readonly unknown[]; row: OutlineRow }>();
 
-  constructor(journal: Journal, rows: Rows, facts: Facts) {
+  constructor(journal: Journal, rows: Rows, facts: Facts, findsStaleReads: boolean) {
+    this.#findsStaleReads = findsStaleReads;
     this.#rows = rows;
     this.#facts = facts;
     this.#periods = journal.table();
+    facts.spansToKeep = () =>
+      [...this.#periods.all.values()].flatMap((period, _, all) => {
+        const { before, during, after } = phasesOf(period, all);
+        return after === null ? before : [before, during, after];
+      });
   }
 
   begin(id: string, act: RecordedEvent, title: string): void {
@@ -41,9 +48,9 @@ export class Impacts {
     if (period !== undefined) this.#periods.set(id, { ...period, to });
   }
 
-  /** In the order of their beginning, as of the last `addTo`. */
+  /** Those that lasted, in the order of their beginning, as of the last `addTo`. */
   get periods(): readonly FaultPeriod[] {
-    return this.#phased;
+    return this.#phased.filter(({ from, to }) => from < to);
   }
 
   /** A row stays the same object while its figures do not change. */
@@ -69,17 +76,28 @@ export class Impacts {
     if (period === undefined) return row;
     const phases = this.#phases.get(period)!;
     const [before, during] = [this.#facts.figures(phases.before), this.#facts.figures(phases.during)];
-    if (before === null || during === null || during.requests === 0) return row;
     const after = phases.after && this.#facts.figures(phases.after);
-    const aside = before.requests + (after?.requests ?? 0);
-    if (aside + during.requests < requestsMin) return row;
+    if (before === null || during === null || (after === null && phases.after !== null))
+      return { ...row, isImpactForgotten: true };
+    const isBrief = period.to - period.from < briefMs;
+    if (during.requests + (isBrief ? after!.requests : 0) === 0) return row;
     const [from, known] = [[before, during, after], this.#made.get(row)];
     if (known !== undefined && areSame(known.from, from)) return known.row;
     const endedAt = after && period.to;
     const span = { from: phases.before.from, to: phases.after?.to ?? null };
     const made = {
       ...row,
-      impact: { before, during, after, endedAt, span, sides: period.sides, alongside: phases.alongside },
+      impact: {
+        before,
+        during,
+        after,
+        endedAt,
+        span,
+        sides: period.sides,
+        alongside: phases.alongside,
+        ...(isBrief && { isBrief }),
+        ...(this.#findsStaleReads && { findsStaleReads: true }),
+      },
     };
     this.#made.set(row, { from, row: made });
     return made;

@@ -30,5 +30,7 @@ export interface Watcher {
 export interface Outliner extends RequestReader {
   /** Watchers get the events of the lab, those of requests, and those with these names. */
   readonly names: ReadonlySet<string>;
+  /** True when its watchers judge each read, so that finding no stale one means something. */
+  readonly findsStaleReads?: true;
   readonly watchers: (parts: Parts) => Watcher[];
 }

@@ -146,7 +146,7 @@ export class Loads {
 
   #isByHand(asked: RecordedEvent): boolean {
     const type = fieldOf(asked, "type");
-    if (type !== undefined && consume(this.#called, `${asked.node} ${type}`)) return true;
+    if (type !== undefined && consume(this.#called, `${nodeAsked(asked)} ${type}`)) return true;
     if (!this.#stepWords.value.includes(nodeAsked(asked))) return false;
     return consume(this.#stepWords, keyAsked(asked) ?? type ?? this.#kind.title(asked).split(" ")[0]!);
   }

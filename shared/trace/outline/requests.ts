@@ -2,22 +2,31 @@
  * The rows of requests, each with the outcome that its client saw.
  *
  * A paused node records a request late or never, and it may answer when nobody waits any more. So the lab records such
- * requests too (../../lab/requests.ts). Its events have no request id, and are matched by node, key, value and time.
+ * requests too (../../lab/requests.ts). Most of its events have no request id, and are matched by node, key, value and time.
  */
 import type { Key, TimeMs } from "../../ids.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
-import { isReply, isRequest, requestOf } from "../clients/requests.ts";
+import { isReply, isRequest, requestOf, definiteErrors, isUnanswered } from "../clients/requests.ts";
 import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
 import { Buckets } from "./buckets.ts";
 import type { Cell, Journal, Table } from "./journal.ts";
 import type { Loads } from "./loads.ts";
 import type { Draft, Rows } from "./rows.ts";
 import type { OutlineRow, RequestStatus, RequestReader } from "./types.ts";
-import { isStrongAsked, keyAsked, keyTitle, nodeAsked, opAsked, valueAsked } from "../keys/requests.ts";
+import {
+  isStrongAsked,
+  keyAsked,
+  keyOutcome,
+  nodeAsked,
+  opAsked,
+  sentTitle,
+  valueAsked,
+} from "../keys/requests.ts";
 import type { HandMode } from "./hand-mode.ts";
 import { isFurtherClient } from "../clients/names.ts";
 import { type Facts, staleId } from "./facts.ts";
 import type { Witness } from "../impact/figures.ts";
+import type { TimeSpan } from "../search/subject.ts";
 
 /** After this time a request counts as unanswered, until an answer comes. */
 const patienceMs = 20_000;
@@ -25,8 +34,9 @@ const patienceMs = 20_000;
 const followedMs = { answered: 30_000, unanswered: 600_000 };
 /** Beyond this number, a request is followed only until its client has given up at the latest. */
 const followedMax = 1_000;
-/** Beyond this number, it is followed only until it is over. */
+/** Beyond this number, it is followed only until the lab has recorded its times. */
 const crowdedMax = 5_000;
+const timesDueMs = 3_000;
 const clientWaitMs = 10_000;
 /** The clocks of the lab and of a node may differ by so much. */
 const skewMs = 100;
@@ -45,10 +55,12 @@ export interface Request {
   /** The event that was recorded first. */
   readonly first: RecordedEvent;
   readonly reply: RecordedEvent | undefined;
-  /** The lab's event that says that its client got no answer. */
+  /** The lab's event that says that its client got no answer, or a refusal that the node has not recorded. */
   readonly givenUp: RecordedEvent | undefined;
-  /** The lab's event that says how long its client has waited for the answer. */
-  readonly timed?: RecordedEvent;
+  /** The lab's event that says how it has ended for its client. */
+  readonly ended?: RecordedEvent;
+  /** When its client sent it, and had the answer. */
+  readonly waited?: TimeSpan;
 }
 
 /** The first is the one to explain. */
@@ -59,10 +71,37 @@ function eventsOf({ asked, first, reply, givenUp }: Request): number[] {
 
 const clientAsking = (asked: RecordedEvent) => fieldOf(asked, "client");
 
-/** A joined node of an earlier release records no client. */
-const areAlike = (a: RecordedEvent, b: RecordedEvent): boolean =>
-  [nodeAsked, keyAsked, opAsked, valueAsked].every((read) => read(a) === read(b)) &&
-  new Set([a, b].flatMap((asked) => clientAsking(asked) ?? [])).size < 2;
+/** A node's text names a transaction with its keys, and shortens a long name. */
+function isOfType(asked: RecordedEvent, type: string): boolean {
+  const [name = ""] = detailOf(asked, "raft-request").text?.split(" on ") ?? [];
+  return name === type || (name.endsWith("…") && type.startsWith(name.slice(0, -1)));
+}
+
+/** Whether the lab's `note` may be about this request. A joined node of an earlier release records no client. */
+function areAlike(asked: RecordedEvent, note: RecordedEvent): boolean {
+  if (nodeAsked(asked) !== nodeAsked(note)) return false;
+  const { request, type } = detailOf(note, "request-ended");
+  if (request !== undefined) return request === asked.request;
+  if (type !== undefined) return isOfType(asked, type);
+  return (
+    [keyAsked, opAsked, valueAsked].every((read) => read(asked) === read(note)) &&
+    new Set([asked, note].flatMap((each) => clientAsking(each) ?? [])).size < 2
+  );
+}
+
+function describeOutcome({ status, reply, givenUp }: Request, kind: RequestReader): string {
+  if (givenUp !== undefined) return isUnanswered(givenUp) ? "no answer" : keyOutcome(givenUp);
+  if (reply !== undefined) return kind.outcome(reply);
+  return status === "ok" ? "ok" : "no answer";
+}
+
+/** The client's times where they are recorded, and else the node's. */
+function timesOf({ waited, givenUp, ended, asked, reply, at, to }: Request): TimeSpan {
+  if (waited !== undefined && givenUp === undefined) return waited;
+  const note = givenUp ?? ended;
+  if (note !== undefined) return { from: note.at - (fieldOf(note, "ms") ?? 0), to: note.at };
+  return { from: at - (fieldOf(asked, "queuedMs") ?? 0), to: reply?.at ?? to };
+}
 
 function quotaOf({ parent, status }: Request): string {
   if (parent === undefined) return status === "failed" ? "failure" : "request";
@@ -75,15 +114,14 @@ function wordRow(
   isByHand: boolean,
   client: string | undefined,
 ): OutlineRow {
-  const { id, at, to, status, asked, reply, givenUp } = request;
-  const answer = givenUp === undefined ? reply : undefined;
+  const { id, at, to, status, asked } = request;
   const key = keyAsked(asked) ?? detailOf(asked, "raft-request").keys?.[0] ?? null;
   return {
     id,
     kind: "request",
     at,
-    title: `${(asked.node === labLane ? keyTitle : kind.title)(asked, client)}, at ${nodeAsked(asked)}`,
-    ...(status !== "pending" && { outcome: answer === undefined ? "no answer" : kind.outcome(answer) }),
+    title: `${(asked.node === labLane ? sentTitle : kind.title)(asked, client)}, at ${nodeAsked(asked)}`,
+    ...(status !== "pending" && { outcome: describeOutcome(request, kind) }),
     ...(status === "pending" && isByHand && { outcome: "waits" }),
     status,
     subject: {
@@ -104,6 +142,7 @@ export class Requests {
   readonly #facts: Facts;
   /** Whose outcomes the session records. */
   readonly #outcomes: Cell<"all" | "own" | undefined>;
+  readonly #isJoined: Cell<boolean>;
   readonly #kind: RequestReader;
   /** By the id of the request. */
   readonly #recorded: Table<string, Request>;
@@ -116,6 +155,7 @@ export class Requests {
   constructor(journal: Journal, rows: Rows, loads: Loads, kind: RequestReader, hand: HandMode, facts: Facts) {
     this.#facts = facts;
     this.#outcomes = journal.cell<"all" | "own" | undefined>(undefined);
+    this.#isJoined = journal.cell(false);
     this.#hand = hand;
     this.buckets = new Buckets(journal);
     this.#rows = rows;
@@ -158,7 +198,8 @@ export class Requests {
       table.deleteIf(
         ({ status, reply, to }) =>
           status !== "pending" &&
-          (size > crowdedMax || this.#hand.ageMs(to, now) > limits[reply ? "answered" : "unanswered"]),
+          this.#hand.ageMs(to, now) >
+            (size > crowdedMax ? timesDueMs : limits[reply ? "answered" : "unanswered"]),
       );
     }
   }
@@ -166,7 +207,9 @@ export class Requests {
   #takeAct(act: RecordedEvent): void {
     if (isLab(act, "request-sent")) this.#announce(act);
     else if (isLab(act, "request-failed")) this.#giveUp(act);
-    else if (isLab(act, "request-answered")) this.#time(act);
+    else if (isLab(act, "request-ended")) this.#end(act);
+    else if (isLab(act, "client-times")) this.#time(act);
+    else if (isLab(act, "cluster")) this.#isJoined.value = fieldOf(act, "joined") !== undefined;
     else if (isLab(act, "node-added")) this.#outcomes.value ??= fieldOf(act, "outcomes");
     else if (isLab(act, "hand-mode"))
       for (const each of this.#select(({ status }) => status === "pending")) this.#put(each, each);
@@ -209,7 +252,7 @@ export class Requests {
 
   #arrive(asked: RecordedEvent): void {
     const isAwaited = this.#sent.all.size > 0;
-    const [sent] = isAwaited ? this.#select((each) => areAlike(each.asked, asked), [this.#sent]) : [];
+    const [sent] = isAwaited ? this.#select((each) => areAlike(asked, each.asked), [this.#sent]) : [];
     if (sent === undefined) return void this.#begin(asked, asked.at);
     this.#sent.delete(sent.id);
     this.#put({ ...sent, asked, to: asked.at }, sent);
@@ -220,8 +263,10 @@ export class Requests {
     if (ms === undefined) return this.#refuse(act);
     const sentAt = act.at - ms;
     const alike = this.#select(
-      ({ givenUp, at, reply, asked }) =>
-        givenUp === undefined && at >= sentAt - (reply ? lagMs : skewMs) && areAlike(asked, act),
+      ({ givenUp, ended, waited, at, reply, asked }) =>
+        (givenUp ?? ended ?? waited) === undefined &&
+        at >= sentAt - (reply ? lagMs : skewMs) &&
+        areAlike(asked, act),
     );
     const offset = ({ at }: Request) => Math.abs(at - sentAt);
     alike.sort((a, b) => offset(a) - offset(b));
@@ -234,17 +279,35 @@ export class Requests {
     if (!isTimedOut) this.#sent.delete(known.id);
   }
 
-  /** A node answers requests that are alike in the order of their arrival. */
   #time(act: RecordedEvent): void {
-    const sentAt = act.at - (fieldOf(act, "ms") ?? 0);
+    for (const { request, sentAt, ms } of detailOf(act, "client-times").answers ?? []) {
+      const known = this.withId(request);
+      if (known !== undefined) this.#put({ ...known, waited: { from: sentAt, to: sentAt + ms } }, known);
+    }
+  }
+
+  /** A node answers requests that are alike in the order of their arrival. */
+  #end(act: RecordedEvent): void {
+    const { ms = 0, error, type } = detailOf(act, "request-ended");
+    const [sentAt, status] = [act.at - ms, error === undefined ? "ok" : "failed"] as const;
     const alike = this.#select(
-      ({ asked, timed, givenUp }) =>
-        asked.at >= sentAt - lagMs && (timed ?? givenUp) === undefined && areAlike(asked, act),
+      (each) =>
+        each.asked.at >= sentAt - lagMs &&
+        each.status === status &&
+        (each.ended ?? each.givenUp) === undefined &&
+        each.reply !== undefined &&
+        areAlike(each.asked, act),
       [this.#recorded],
     );
-    const answered = alike.filter(({ status }) => status !== "pending");
-    const known = answered.find(({ asked }) => asked.at >= sentAt) ?? answered.at(-1) ?? alike[0];
-    if (known !== undefined) this.#put({ ...known, timed: act }, known);
+    const known = alike.find(({ asked }) => asked.at >= sentAt) ?? alike.at(-1);
+    if (known !== undefined) return this.#put({ ...known, ended: act }, known);
+    // By the clock of a joined node, its reply may be yet to come.
+    if (this.#isJoined.value) return;
+    if (error !== undefined) return this.#giveUp(act);
+    if (type === undefined) return;
+    const begun = this.#begin(act, sentAt);
+    this.#put({ ...begun, ended: act, to: act.at, status }, begun);
+    this.#sent.delete(begun.id);
   }
 
   /** A node that has recorded the request has recorded its refusal too. */
@@ -293,34 +356,42 @@ export class Requests {
     else if (parent !== undefined && more !== 0) this.#loads.count(parent, at, 0, more);
     if (this.#kind.hasOutsideClients && !this.#showsClients.value) this.#noteClient(request);
     this.#list(request, before);
-    const isNews = (["status", "asked", "reply", "givenUp", "timed"] as const).some(
+    const isNews = (["status", "asked", "reply", "givenUp", "ended", "waited"] as const).some(
       (field) => request[field] !== before?.[field],
     );
     if (status !== "pending" && isNews) this.#noteOutcome(request);
   }
 
   #noteOutcome(request: Request): void {
-    const { id, asked, reply, status, to } = request;
-    const note = request.givenUp ?? request.timed;
-    const at = note === undefined ? request.at : note.at - (fieldOf(note, "ms") ?? 0);
+    const { id, asked, reply, status } = request;
+    const note = request.givenUp ?? request.ended;
+    const { from: at, to: endedAt } = timesOf(request);
+    const isRead = opAsked(note ?? asked) === "get";
     this.#facts.put(id, {
-      kind: opAsked(asked) === "get" ? "read" : "write",
+      kind: isRead ? "read" : "write",
       node: nodeAsked(asked),
       at,
-      endedAt: (note ?? reply)?.at ?? to,
+      endedAt,
       isOk: status === "ok",
+      ...(status === "failed" && !isRead && !this.#isDefinite(note ?? reply) && { isUnknown: true }),
       witness: this.#witnessOf(request),
       events: eventsOf(request),
     });
-    if (note !== undefined && this.#facts.get(staleId(id)))
-      this.#facts.put(staleId(id), { kind: "stale read", at });
+    if (this.#facts.get(staleId(id))) this.#facts.put(staleId(id), { kind: "stale read", at });
   }
 
-  #witnessOf({ asked, first }: Request): Witness {
+  #isDefinite(end: RecordedEvent | undefined): boolean {
+    if (end === undefined) return false;
+    return (
+      fieldOf(end, "definite") ??
+      (this.#kind.definiteErrors ?? definiteErrors).has(fieldOf(end, "error") ?? "")
+    );
+  }
+
+  #witnessOf({ asked, first, waited, ended, givenUp }: Request): Witness {
     const outcomes = this.#outcomes.value;
-    if (!this.#kind.hasOutsideClients) return "host";
-    if (outcomes === "all") return "client";
     if (outcomes === undefined) return "old";
+    if (outcomes === "all" || !this.#kind.hasOutsideClients || (waited ?? ended ?? givenUp)) return "client";
     return first.node === labLane || fieldOf(asked, "load") === true ? "client" : "node";
   }
 

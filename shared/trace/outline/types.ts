@@ -54,8 +54,10 @@ export interface OutlineRow {
   readonly leftOut?: number;
   /** Of a load or a demonstration: how many of its requests have failed, listed or not. */
   readonly failed?: number;
-  /** Of a fault that lasts and has met requests: what the clients saw before, during and after it. */
+  /** Of a fault that has met requests: what the clients saw before, during and after it. */
   readonly impact?: FaultImpact;
+  /** In place of `impact`, when too many requests have followed to keep them all. */
+  readonly isImpactForgotten?: true;
 }
 
 interface OutlineCounts {
@@ -91,6 +93,8 @@ export interface RequestReader {
   /** True when the nodes record the requests, and clients choose their own names. `title` then gets the name to show. */
   readonly hasOutsideClients?: true;
   readonly outcome: (reply: RecordedEvent) => string;
+  /** The errors after which a request certainly had no effect, if they are not the usual ones. */
+  readonly definiteErrors?: ReadonlySet<string>;
   /** `hadLoad`: the lab has started its load at some time before. */
   readonly isOfLoad: (asked: RecordedEvent, hadLoad: boolean) => boolean;
   /** Recognises the requests and faults of a demonstration that the lab has not announced. */

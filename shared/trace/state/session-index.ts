@@ -13,6 +13,9 @@ import { OutlineFold } from "../outline/fold.ts";
 import type { OutlineUpdate } from "../outline/revisions.ts";
 import { fieldOf } from "../../events/typed.ts";
 
+/** A million events of the store have fewer requests. */
+const factsMax = 100_000;
+
 /** Older events of a key tell nothing about its versions that newer ones do not tell. */
 const ofKeyMax = 5_000;
 /** Messages that hand over keys and may still arrive. */
@@ -36,7 +39,8 @@ export class SessionIndex {
   /** Takes events as they were recorded, in the order of ids and without gaps. */
   take(events: readonly RecordedEvent[]): void {
     this.keyframes.take(events);
-    if (events[0] !== undefined) (this.#outline ??= new OutlineFold(events[0])).take(events);
+    if (events[0] !== undefined)
+      (this.#outline ??= new OutlineFold(events[0], undefined, factsMax)).take(events);
     for (const event of events) {
       this.#count.take(event);
       if (changesAllKeys(event)) this.#holdings.push(event.id);

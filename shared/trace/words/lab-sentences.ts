@@ -6,6 +6,7 @@ import { number, text } from "../../events/detail.ts";
 import type { Detail, RecordedEvent } from "../../events/event.ts";
 import { type DetailOf, fieldOf, typed } from "../../events/typed.ts";
 import { duration } from "../../text/time.ts";
+import { keyOutcome, sentTitle } from "../keys/requests.ts";
 
 /** `isSimulated`: the nodes are not processes. */
 export function labSentence(event: RecordedEvent, isSimulated: boolean): string {
@@ -56,8 +57,12 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
       return `The lab asked ${node} to ${detail.op ?? "use"} ${detail.key ?? "a key"}.`;
     case "request-failed":
       return `The lab asked ${node} to ${detail.op ?? "use"} ${detail.key ?? "a key"}, and got ${detail.ms === undefined ? "an error" : "no answer"}.`;
-    case "request-answered":
-      return `The lab asked ${node} to ${detail.op ?? "use"} ${detail.key ?? "a key"}, and got the answer after ${duration(detail.ms ?? 0)}.`;
+    case "request-ended": {
+      const end = detail.error === undefined ? "was answered" : `failed (${keyOutcome(event)})`;
+      return `The request “${sentTitle(event)}” to ${node} ${end} after ${duration(detail.ms ?? 0)}.`;
+    }
+    case "client-times":
+      return `The lab noted how long its clients waited for ${plural(detail.answers?.length ?? 0, "answer")}.`;
     case "demonstration":
       return `The lab began to write keys of its own: ${detail.text ?? "a demonstration"}.`;
     case "step":

@@ -7,6 +7,7 @@ import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { eventually, RunningLab } from "./running-lab.ts";
 import { DrivenLab } from "../../shared/simulation/lab/driven-lab.ts";
 import { sharedSetup } from "../../shared-setup.ts";
+import { isClientNote } from "../../../shared/trace/clients/requests.ts";
 
 interface Subject {
   call: LabConnection["call"];
@@ -52,7 +53,9 @@ describe.each(Object.keys(subjects))("a %s lab", (kind) => {
   /** Waits until these are the lab's newest acts. */
   const expectActs = (...names: string[]) =>
     lab.until(async () => {
-      const acts = (await lab.recorded()).filter(({ node, name }) => node === "lab" && name !== "effect");
+      const acts = (await lab.recorded()).filter(
+        (event) => event.node === "lab" && event.name !== "effect" && !isClientNote(event),
+      );
       expect(acts.slice(-names.length).map(({ name }) => name)).toEqual(names);
     });
 

@@ -17,6 +17,7 @@ import { isRunning } from "../lab/running-lab.ts";
 import { workersOf } from "./workers.ts";
 import { workerEntry } from "../../entries.ts";
 import { temporaryVariable } from "../lab/temporary.ts";
+import { isClientNote } from "../../../shared/trace/clients/requests.ts";
 
 const linuxOnly = skipped(process.platform !== "linux", "the test finds processes in /proc");
 
@@ -47,7 +48,9 @@ function play(yaml: string, { signal, onStep }: Options = {}): Promise<RealRunRe
 }
 
 const labActs = ({ record }: RealRunResult): RecordedEvent[] =>
-  record.events.filter(({ op, name }) => op === "lab" && name !== "step" && name !== "effect");
+  record.events
+    .filter(({ op, name }) => op === "lab" && name !== "step" && name !== "effect")
+    .filter((event) => !isClientNote(event));
 /** Shows what does not hold. */
 function expectHolds({ verdict, results, broken }: RunVerdict): void {
   expect(results.filter((result) => result.verdict !== "holds")).toEqual([]);

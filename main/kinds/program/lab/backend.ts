@@ -9,7 +9,7 @@ import { withoutAbsent } from "../../../../shared/fields.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
 import { type KindSettings, labKindOf } from "../../../../shared/kinds/labs.ts";
 import type { FaultFamily } from "../../../../shared/faults/row.ts";
-import type { LabKind, LabNode, Need } from "../../../../shared/lab/types.ts";
+import type { LabKind, LabNode, Need, LabRecorder } from "../../../../shared/lab/types.ts";
 import type { Tagged } from "../../../../shared/node/types.ts";
 import type { ProgramCounts, ProgramView } from "../../../../shared/kinds/program/counts.ts";
 import type { ProgramSettings } from "../../../../shared/kinds/program/settings.ts";
@@ -31,6 +31,7 @@ import { Host, type HostOptions } from "./host.ts";
 import { ProgramProcess } from "./program-process.ts";
 import { type Spawned, Workplace } from "../../../lab/hosting/workplace.ts";
 import { programOf } from "../../../../shared/kinds/program/lab/lab.ts";
+import { effectOf } from "./clients.ts";
 
 const viewLines = 20;
 
@@ -39,6 +40,7 @@ export class ProgramBackend implements NodeBackend, NodeStarter {
   readonly source: NodeStarter = this;
   readonly faults: readonly FaultFamily[] = ["kill", "pause", "link"];
   readonly kind: LabKind;
+  recorder: LabRecorder | null = null;
   readonly settings: ProgramSettings;
   readonly #options: HostOptions;
   readonly #workplace = new Workplace("program");
@@ -75,7 +77,7 @@ export class ProgramBackend implements NodeBackend, NodeStarter {
     const id = asNodeId(node.id);
     // The first node starts first, so this is the order of the cluster.
     const nodes = [id, ...peers.map((peer) => asNodeId(peer.id))];
-    const host = (this.#host ??= new Host(this.settings, nodes, isRun, this.#options));
+    const host = (this.#host ??= new Host(this.settings, nodes, isRun, this.#options, this.recorder));
     const spawned = host.nodes.includes(id)
       ? this.#spawn()
       : Promise.resolve("Programs learn all their nodes from init: start a new cluster with more nodes.");
@@ -105,7 +107,7 @@ export class ProgramBackend implements NodeBackend, NodeStarter {
   async ask(node: string, request: ClientCall["request"], client: string): Promise<CallAnswer> {
     if (request.kind !== "call")
       throw new LabError("refused", "A program takes only the requests of its workload.");
-    const host = this.#hostOf(node);
+    const host = this.#hostOf(node, request.request);
     const name = `${node} ${client}`;
     if (!this.#named.has(name))
       this.#named.set(name, host.clientOn(host.clients.open(asNodeId(node), client)));
@@ -117,7 +119,7 @@ export class ProgramBackend implements NodeBackend, NodeStarter {
   }
 
   async call(node: string, request: Tagged): Promise<unknown> {
-    const host = this.#hostOf(node);
+    const host = this.#hostOf(node, request);
     const idle = this.#idle.get(node) ?? [];
     this.#idle.set(node, idle);
     const client = idle.pop() ?? host.clientOn(host.clients.open(asNodeId(node)));
@@ -156,8 +158,10 @@ export class ProgramBackend implements NodeBackend, NodeStarter {
   }
 
   /** Throws LabError when the node takes no requests, so that nothing is sent. */
-  #hostOf(node: string): Host {
+  #hostOf(node: string, request: Tagged): Host {
     if (this.#processes.get(node)?.isServing === true) return this.#host!;
+    const sent = { node, op: effectOf(request.kind, request as ProgramRequest), type: request.kind };
+    this.recorder?.lab("request-ended", { ...sent, ms: 0, error: "unreachable", definite: true });
     throw new LabError("unreachable", `${node} is not running, or has not answered init yet.`);
   }
 }

@@ -12,11 +12,11 @@ import { failureOf } from "../../../../shared/kinds/program/errors.ts";
 import { type Message, nameOf } from "../../../../shared/kinds/program/host/message.ts";
 import { type strayReplies, strayReply } from "../../../../shared/kinds/program/host/sentences.ts";
 import type { Body, ClientLine, Completion, Exchange } from "../../../../shared/kinds/program/types.ts";
-import type { EventOperation } from "../../../../shared/events/event.ts";
 import { now } from "../../../time.ts";
 import type { Envelope } from "./envelope.ts";
 import type { Misbehaviours } from "../../../lab/hosting/misbehaviours.ts";
 import type { ProgramTrace } from "./trace.ts";
+import type { LabRecorder } from "../../../../shared/lab/types.ts";
 
 /** The host's own clients are numbered from here, apart from those of a load. */
 const firstOwnNumber = 1_001;
@@ -26,7 +26,9 @@ const readingTypes = new Set(["read", "poll", "list_committed_offsets"]);
 
 interface Request {
   readonly id: RequestId;
-  readonly op: EventOperation;
+  readonly op: "internal" | "get" | "put";
+  readonly type: string;
+  readonly sentAt: number;
   readonly timer: NodeJS.Timeout;
   readonly resolve: (exchange: Exchange) => void;
   isDelivered: boolean;
@@ -47,6 +49,8 @@ interface Session {
 export interface ClientsOptions {
   readonly nodes: readonly NodeId[];
   readonly trace: ProgramTrace;
+  /** It takes the requests whose clients give up before the delivery. */
+  readonly recorder: LabRecorder | null;
   readonly misbehaviours: Misbehaviours;
   readonly send: (message: Message, onDelivered: () => void) => void;
   /** A reply has been ignored for this reason. */
@@ -160,18 +164,32 @@ export class Clients {
     const { name, node, label: client } = session;
     const number = (session.lastId += 1);
     const { promise, resolve } = Promise.withResolvers<Exchange>();
-    const op = session.isSetUp ? "internal" : onlyReads(type, fields) ? "get" : "put";
+    const op = session.isSetUp ? "internal" : effectOf(type, fields);
     const expire = () => {
       if (session.requests.has(number)) this.#giveUp(session, number);
     };
     // When the lab was busy, its timers fire before it reads a reply that is there already.
     const timer = setTimeout(() => setImmediate(expire), timeoutMs);
-    const request: Request = { id: asRequestId(`${name}.${number}`), op, timer, resolve, isDelivered: false };
+    const request: Request = {
+      id: asRequestId(`${name}.${number}`),
+      op,
+      type: typeof type === "string" ? type : "",
+      sentAt: now(),
+      timer,
+      resolve,
+      isDelivered: false,
+    };
     session.requests.set(number, request);
     const body = JSON.stringify({ type, ...fields, msg_id: number });
     send({ src: name, dest: node, body, name: nameOf(type) }, () => {
       request.isDelivered = true;
-      const detail = { client, type: typeof type === "string" ? type : "", ...trace.clientBody(node, body) };
+      const queuedMs = Math.round(1_000 * (now() - request.sentAt)) / 1_000;
+      const detail = {
+        client,
+        type: request.type,
+        ...trace.clientBody(node, body),
+        ...(op !== "internal" && { queuedMs }),
+      };
       trace.local(node, "request", detail, op, request.id);
       // The client of a paused node may have given up before the delivery.
       if (!session.requests.has(number)) this.#recordTimeout(session, request);
@@ -186,11 +204,18 @@ export class Clients {
     requests.delete(number);
     if (givenUp.add(number).size > givenUpMax) givenUp.delete(givenUp.values().next().value!);
     if (request.isDelivered) this.#recordTimeout(session, request);
+    else this.#recordUndelivered(session, request);
     request.resolve({ body: null, request: request.id });
   }
 
   #recordTimeout({ node, label }: Session, { op, id }: Request): void {
     this.#options.trace.local(node, "reply", { client: label, ok: false, error: "timeout" }, op, id);
+  }
+
+  #recordUndelivered({ node, label: client }: Session, { op, id, type, sentAt }: Request): void {
+    if (op === "internal") return;
+    const sent = { node, op, type, client, request: id, ms: now() - sentAt };
+    this.#options.recorder?.lab("request-ended", { ...sent, error: "timed_out", definite: false });
   }
 
   #stray(node: NodeId, client: string, body: string, kind: keyof typeof strayReplies): void {
@@ -201,6 +226,10 @@ export class Clients {
 }
 
 const errorNameOf = ({ code }: Body) => failureOf({ code: typeof code === "number" ? code : null }).code;
+
+/** The `op` of a request's events. */
+export const effectOf = (type: unknown, fields: Body): "get" | "put" =>
+  onlyReads(type, fields) ? "get" : "put";
 
 const onlyReads = (type: unknown, { txn = null }: Body): boolean =>
   isList(txn) ? txn.every((step) => isList(step) && step[0] === "r") : readingTypes.has(type as string);

@@ -10,6 +10,7 @@ import { Misbehaviours } from "../../../lab/hosting/misbehaviours.ts";
 import { Router } from "./router.ts";
 import { ProgramTrace, type RecordingLimits, recordingLimits } from "./trace.ts";
 import { protocols } from "../../../../shared/kinds/program/protocols/all.ts";
+import type { LabRecorder } from "../../../../shared/lab/types.ts";
 
 /** The stderr that a run keeps of all its nodes together. */
 const keptLogChars = 64 * 2 ** 20;
@@ -50,7 +51,13 @@ export class Host {
   /** Empty in a live lab. */
   readonly logs: ReadonlyMap<string, KeptLog>;
 
-  constructor(settings: ProgramSettings, nodes: readonly NodeId[], isRun: boolean, options: HostOptions) {
+  constructor(
+    settings: ProgramSettings,
+    nodes: readonly NodeId[],
+    isRun: boolean,
+    options: HostOptions,
+    recorder: LabRecorder | null,
+  ) {
     this.nodes = nodes;
     this.options = options;
     this.logs = new Map(isRun ? nodes.map((node) => [node, new KeptLog(keptLogChars / nodes.length)]) : []);
@@ -66,6 +73,7 @@ export class Host {
     const notify = (message: string) => void (isRun || tellLab({ kind: "warning", message }));
     const misbehaviours = (this.misbehaviours = new Misbehaviours(trace, notify));
     this.clients = new Clients({
+      recorder,
       nodes,
       trace,
       misbehaviours,

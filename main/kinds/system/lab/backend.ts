@@ -9,7 +9,7 @@ import { asNodeId } from "../../../../shared/ids.ts";
 import { type KindSettings, labKindOf } from "../../../../shared/kinds/labs.ts";
 import type { FaultFamily } from "../../../../shared/faults/row.ts";
 import type { Proxies } from "../../../../shared/lab/network/network.ts";
-import type { DataRequest, LabKind, LabNode, Need } from "../../../../shared/lab/types.ts";
+import type { DataRequest, LabKind, LabNode, Need, LabRecorder } from "../../../../shared/lab/types.ts";
 import type { Tagged } from "../../../../shared/node/types.ts";
 import { failed } from "../../../../shared/scenario/client-answers.ts";
 import type { CallAnswer, ClientCall } from "../../../../shared/scenario/run.types.ts";
@@ -33,7 +33,7 @@ import type {
 } from "../../../lab/backend.ts";
 import { loopback } from "../../../lab/processes/ports.ts";
 import { noProcess } from "../../../lab/processes/process-host.ts";
-import type { Completion } from "./clients.ts";
+import { type Completion, effectOf } from "./clients.ts";
 import { connectionFaultsOf } from "./connection-faults.ts";
 import { Host, type HostOptions } from "./host.ts";
 import { Life } from "./life.ts";
@@ -46,6 +46,7 @@ export class SystemBackend implements NodeBackend, NodeStarter {
   readonly source: NodeStarter = this;
   readonly faults: readonly FaultFamily[] = ["kill", "pause", "stop", "wipe", "link"];
   readonly kind: LabKind;
+  recorder: LabRecorder | null = null;
   readonly info: SystemInfo;
   readonly proxies: Proxies = {
     follow: (links) => {
@@ -195,8 +196,18 @@ export class SystemBackend implements NodeBackend, NodeStarter {
       throw badInput(`${name} has no operation "${operation.f}": ${advice}.`);
     }
     const clients = this.#host?.opened?.clients ?? null;
-    if (clients === null || this.#lives.get(node)?.stage !== "ready")
+    if (clients === null || this.#lives.get(node)?.stage !== "ready") {
+      const { f: type, key } = operation;
+      const sent = {
+        node,
+        op: effectOf(type, this.#options.workload),
+        type,
+        ...withoutAbsent({ key }),
+        client,
+      };
+      this.recorder?.lab("request-ended", { ...sent, ms: 0, error: "unreachable", definite: true });
       throw new LabError("unreachable", `${node} is not running, or is not ready yet.`);
+    }
     return clients.invoke(asNodeId(node), client, operation);
   }
 

@@ -3,7 +3,6 @@ import { withoutAbsent } from "../../../../shared/fields.ts";
 import { asKey, asRequestId, type NodeId, type RequestId } from "../../../../shared/ids.ts";
 import { hidePasswords } from "../../../../shared/kinds/system/passwords.ts";
 import type { SystemOperation, SystemOutcome } from "../../../../shared/kinds/system/types.ts";
-import type { EventOperation } from "../../../../shared/events/event.ts";
 import type { OwnWorkload } from "../../../../shared/workloads/types.ts";
 import type { DriverHost } from "./driver/types.ts";
 import type { SystemTrace } from "./trace.ts";
@@ -15,6 +14,15 @@ export type Completion = SystemOutcome & { readonly request: RequestId };
 /** The process that makes the calls of a user's workload. */
 export interface WorkloadCalls extends Pick<OwnWorkload, "access"> {
   readonly driver: DriverHost;
+}
+
+/** The `op` of an operation's events. */
+export function effectOf(f: string, workload?: Pick<OwnWorkload, "access"> | null): "get" | "put" | "delete" {
+  const isRead =
+    workload && Object.hasOwn(workload.access, f)
+      ? workload.access[f] === "read"
+      : f === "get" || f === "read";
+  return isRead ? "get" : f === "delete" ? "delete" : "put";
 }
 
 export class Clients {
@@ -45,8 +53,7 @@ export class Clients {
     const trace = this.#trace;
     const request = asRequestId(`r${(this.#requests += 1)}`);
     const own = this.#workload && Object.hasOwn(this.#workload.access, f) ? this.#workload : null;
-    const isRead = own === null ? f === "get" || f === "read" : own.access[f] === "read";
-    const op: EventOperation = isRead ? "get" : f === "delete" ? "delete" : "put";
+    const op = effectOf(f, own);
     const key = operation.key === undefined ? undefined : asKey(operation.key);
     const recorded = value !== undefined && trace.recordedPart(node, value);
     trace.local(node, "request", { client, f, ...recorded }, op, request, key);

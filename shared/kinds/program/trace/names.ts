@@ -29,8 +29,8 @@ export const programEvents = {
   send: { ...tracedBody, src: optional(text) },
   /** The process was started. Each life of a node begins with it. */
   start: {},
-  /** A client's message was delivered. The op is "get" for one that only reads, "internal" for set-up, otherwise "put". */
-  request: { ...tracedBody, client: text, type: text },
+  /** A client's message was delivered. The op is "get" for one that only reads, "internal" for set-up, otherwise "put". The client sent it `queuedMs` before. */
+  request: { ...tracedBody, client: text, type: text, queuedMs: optional(number) },
   /**
    * The process printed the reply, which may be for a request that another node has got. When the client gave up, this
    * is on the lane of the request, with the error "timeout" and without a body.

@@ -1,7 +1,7 @@
 /** The outbox of a node of the store. It adds the numbers of log entries, and turns records into mutations. */
 import { emptyClock } from "../../../clock/vector-clock.ts";
 import type { RequestId, TimeMs } from "../../../ids.ts";
-import { Outbox } from "../../../node/outbox.ts";
+import { Outbox, markedDefinite } from "../../../node/outbox.ts";
 import type { Mutation } from "../../../node/tables/types.ts";
 import type { About } from "../../../node/types.ts";
 import type { OperationOutcome } from "../replication/types.ts";
@@ -22,7 +22,7 @@ export class StoreOutbox extends Outbox<MessageBody> {
 
   /** Answers a put, get or delete, and emits "reply". */
   reply(request: RequestId, about: About, outcome: OperationOutcome, mayOvertake = false): void {
-    this.local("reply", about, () => replyDetail(outcome));
+    this.local("reply", about, () => markedDefinite(replyDetail(outcome), about, outcome));
     this.answer(request, outcome, mayOvertake);
   }
 

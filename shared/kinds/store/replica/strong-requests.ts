@@ -182,7 +182,7 @@ export class StrongRequests {
       this.#fx.note("raft-reply", () => ({
         request,
         ok: outcome.ok,
-        ...(!outcome.ok && { error: outcome.error.code }),
+        ...(!outcome.ok && { error: outcome.error.code, definite: outcome.error.definite ?? true }),
       }));
       this.#out.answer(request, outcome);
     };

@@ -98,8 +98,8 @@ export const raftEvents = {
     action: optional(text),
     options: optional(record(json)),
   },
-  /** The answer to a "raft-request" has left. */
-  "raft-reply": { request: text, ok: boolean, error: optional(text) },
+  /** The answer to a "raft-request" has left. `definite`: it has failed, and certainly had no effect. */
+  "raft-reply": { request: text, ok: boolean, error: optional(text), definite: optional(boolean) },
 };
 export type RaftEventDetails = WrittenDetails<typeof raftEvents>;
 

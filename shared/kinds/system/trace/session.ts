@@ -31,7 +31,8 @@ export function leadersIn(eventLog: EventLog, node?: string): string[] {
 
 /** A request or a reply of a live lab's own load. Its clients are "load at A", "load 2 at A" and so on. */
 export const isOfLoad = (event: RecordedEvent): boolean =>
-  event.request !== undefined && fieldOf(event, "client")?.startsWith("load ") === true;
+  (event.request !== undefined || event.name === "request-ended") &&
+  fieldOf(event, "client")?.startsWith("load ") === true;
 
 /** A line of the log that the system file has chosen. */
 export const isNote = (event: RecordedEvent): boolean =>

@@ -22,7 +22,7 @@ import {
   writeConditions,
 } from "./sections.ts";
 import { counted } from "../../../text/phrases.ts";
-import { impactTable } from "../../../trace/impact/table.ts";
+import { tableOfRow } from "../../../trace/impact/table.ts";
 
 export interface Page {
   /** That of its episode, or `summaryId`. */
@@ -120,8 +120,8 @@ function episodePage(
     writeConditions(column, eventLog, episode);
     column.write("title", asLine(episode.title));
     writeAccount(column, episode, account);
-    if (episode.kind === "fault" && episode.example.impact !== undefined)
-      column.writeTable(impactTable(episode.example.impact));
+    const table = episode.kind === "fault" ? tableOfRow(episode.example) : null;
+    if (table !== null) column.writeTable(table);
     if (illustration !== null) writeIllustration(column, illustration);
     if (diagram !== null) column.add(diagram, diagramGap);
     writeSteps(column, eventLog, account, stepsMax);

@@ -33,6 +33,7 @@ function isOfDemonstration(event: RecordedEvent): boolean {
 export const storeOutliner: Outliner = {
   title: (asked, client) => detailOf(asked, "raft-request").text ?? keyTitle(asked, client),
   hasOutsideClients: true,
+  findsStaleReads: true,
   outcome: keyOutcome,
   isOfLoad: plainOutliner.isOfLoad,
   isOfDemonstration,
