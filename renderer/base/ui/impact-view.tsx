@@ -18,8 +18,8 @@ export function ImpactView({ table: { headline, columns, rows, notes } }: { read
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ label, isPart, cells }) => (
-            <tr key={label}>
+          {rows.map(({ label, isPart, cells }, place) => (
+            <tr key={`${place} ${label}`}>
               <th scope="row" data-part={isPart}>
                 {label}
               </th>

@@ -190,12 +190,14 @@ it("the row of a fault compares the requests before, during and after it", async
   await untilLoadGoesOn();
   await real.running.call("node.kill", { node: "node-2" });
   await untilLoadGoesOn();
+  await real.running.call("load.set", { running: true, opsPerSecond: 20, to: "all" });
+  await row(/node-2 killed.*\d( %)? failed/).waitFor();
   await real.running.call("node.restart", { node: "node-2" });
   await row("node-2 killed").click();
   const table = row("node-2 killed").locator("table");
   await expect
     .poll(() => table.innerText())
-    .toMatch(/failed during this fault\.\s+before\s+during\s+after\s+requests\s+[1-9]/);
+    .toMatch(/failed during (or after )?this fault\.\s+before\s+during\s+after\s+requests\s+[1-9]/);
   await row("node-2 killed")
     .getByText(/^Conditions: .*load of/)
     .waitFor();

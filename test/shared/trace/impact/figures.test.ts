@@ -14,7 +14,7 @@ import { scenarioSchema } from "../../../../shared/scenario/schema.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { type Figures, figuresOf } from "../../../../shared/trace/impact/figures.ts";
-import { impactTable } from "../../../../shared/trace/impact/table.ts";
+import { impactTable, impactSummary, tableOfRow } from "../../../../shared/trace/impact/table.ts";
 import { Causality } from "../../../../shared/trace/order/causality.ts";
 import { factsOf, outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import { finish } from "../../../../shared/work.ts";
@@ -24,6 +24,7 @@ import { episodesIn } from "../../../../shared/explain/episodes/episodes.ts";
 import { pagesOf } from "../../../../shared/pictures/handouts/episodes/pages.ts";
 import { layoutFlaws, wordsOf } from "../../improvised/episodes/check.ts";
 import { measure } from "../../improvised/labels/measure.ts";
+import { OutlineFold } from "../../../../shared/trace/outline/fold.ts";
 
 const nodes = ["node-1", "node-2", "node-3", "node-4", "node-5"];
 const groups = [nodes.slice(0, 3), nodes.slice(3)];
@@ -32,7 +33,7 @@ const wayMs = 1;
 const near = (ms: number): unknown =>
   expect.toSatisfy((found: number) => Math.abs(found - ms) < wayMs, `near ${ms}`);
 
-function play(seed: number, cluster: object, load: object, steps: readonly object[]) {
+function play(seed: number, cluster: object, load: object | undefined, steps: readonly object[]) {
   const network = { latency: { min: "2ms", max: "10ms" } };
   const scenario = scenarioSchema.parse({
     name: "Faults",
@@ -49,16 +50,18 @@ function play(seed: number, cluster: object, load: object, steps: readonly objec
     from: record.span!.from + invokedAt,
     to: record.span!.from + returnedAt!,
     isOk: outcome === "ok",
+    isUnknown: outcome === "unknown",
   }));
   return { record, verdict, noted, eventLog: EventLog.of(record.events) };
 }
 
 type Noted = ReturnType<typeof play>["noted"];
 
-function countsOf(noted: readonly { node: string; isOk: boolean }[]) {
+function countsOf(noted: readonly { node: string; isOk: boolean; isUnknown: boolean }[]) {
   const count = (some: typeof noted) => ({
     requests: some.length,
     failed: some.filter(({ isOk }) => !isOk).length,
+    unknown: some.filter(({ isUnknown }) => isUnknown).length,
   });
   const byNode = [...Map.groupBy(noted, ({ node }) => node)].map(
     ([node, own]) => [node, count(own)] as const,
@@ -112,7 +115,12 @@ it.each(sweepSeeds(12, 1))("equals the clients' own record of a run: seed %i", (
     .sort((a, b) => a.at - b.at)
     .map((step) => ({ ...step, at: `${step.at}ms` }));
   const quorums = { r: draw.between(1, 2), w: draw.between(1, 3) };
-  const { eventLog, noted } = play(seed, quorums, { for: "16s", rate: 15, clients: 60, keys: 6 }, steps);
+  const { eventLog, noted } = play(
+    seed,
+    [quorums, quorums, { replication: { consistency: "strong" } }, { kind: "register" }][seed % 4]!,
+    { for: "16s", rate: 15, clients: 60, keys: 6 },
+    steps,
+  );
   const facts = factsOf(eventLog);
   const borders = Array.from({ length: 8 }, () => noted[0]!.from + draw.between(0, 16_000)).filter((at) =>
     noted.every(({ from }) => Math.abs(from - at) > wayMs),
@@ -187,8 +195,8 @@ it("counts a lab's requests to a paused node with their wait, and names faults t
   await lab.call("cluster.new", { nodes: 5, preset: "lab" });
   const ask = (node: string) =>
     lab.send("data.put", { node, key: node, value: "v", w: 1 }).then(
-      () => ({ node, isOk: true }),
-      () => ({ node, isOk: false }),
+      () => ({ node, isOk: true, isUnknown: false }),
+      (error: { definite: boolean }) => ({ node, isOk: false, isUnknown: !error.definite }),
     );
   await lab.call("node.kill", { node: "node-1" });
   await lab.call("node.pause", { node: "node-2" });
@@ -248,4 +256,98 @@ it("lets why list more failures than the outline has rows for", () => {
   const { failed } = countsOf(noted);
   expect(failed).toBeGreaterThan(1_050);
   expect(foundBy(eventLog).filter(({ kind }) => kind === "failed request")).toHaveLength(failed);
+});
+
+it("counts transactions and calls of modules, also at a node that is paused or down", () => {
+  const calls = (node: string) => [
+    { transaction: { node, success: [{ delete: "a" }] } },
+    ...["strong", "eventual"].flatMap((consistency) => [
+      { reduce: { node, name: "counter.add", args: { name: "a", by: 1 }, consistency } },
+      { query: { node, name: "counter.get", args: { name: "a" }, consistency } },
+    ]),
+  ];
+  const steps = [
+    ...calls("node-1"),
+    { kill: "node-2" },
+    ...calls("node-2"),
+    { pause: "node-3" },
+    ...calls("node-3"),
+    ...calls("node-1"),
+    { resume: "node-3" },
+    ...calls("node-3"),
+  ].map((action) => ({ after: "100ms", do: action }));
+  const { eventLog, noted, record } = play(
+    1,
+    { nodes: 3, replication: { consistency: "strong" } },
+    undefined,
+    steps,
+  );
+  const ops = record.calls.map(({ call }) => (call.request.kind === "query" ? "get" : "put"));
+  const figures = figuresOf(factsOf(eventLog), { from: 0, to: Infinity });
+  expectFigures(
+    figures,
+    noted.map((each, index) => ({ ...each, op: ops[index]! })),
+    0,
+    Infinity,
+  );
+  expect(figures.byNode["node-2"]).toEqual({ requests: 5, failed: 5, unknown: 0 });
+  expect(foundBy(eventLog).filter(({ kind }) => kind === "failed request")).toHaveLength(figures.failed);
+});
+
+it("counts stale reads, conflicts and lost writes in the span in which they came about", async () => {
+  const lab = new DrivenLab();
+  await lab.call("cluster.new", { nodes: 3, preset: "lab" });
+  const put = (node: string, key: string) => lab.call("data.put", { node, key, value: node, w: 1 });
+  await lab.call("partition.make", { kind: "isolate", node: "node-1" });
+  for (const key of ["a", "b"]) for (const node of ["node-1", "node-2"]) await put(node, key);
+  await put("node-2", "c");
+  await lab.pass(1_000);
+  await lab.call("data.get", { node: "node-1", key: "c", r: 1 });
+  await lab.call("undo", {});
+  await lab.pass(20_000);
+  await lab.call("partition.make", { kind: "isolate", node: "node-3" });
+  for (const key of ["x", "y", "z"]) await put("node-3", key);
+  await lab.call("node.kill", { node: "node-3" });
+  await lab.call("node.wipe", { node: "node-3" });
+  await lab.pass(3_000);
+  const [first, second] = impactsIn(lab.recorded()).map((impact) =>
+    Object.fromEntries(
+      impactTable(impact).rows.map(({ label, cells }) => [label, cells.map(({ text }) => text).join(" ")]),
+    ),
+  );
+  expect(first).toMatchObject({ requests: "0 6 0", "stale reads": "0 1 0", conflicts: "0 0 2" });
+  expect(second).toMatchObject({ requests: "0 3", "stale reads": "0 0", "lost writes": "0 3" });
+});
+
+it("counts what follows a fault that is over at once", async () => {
+  const lab = new DrivenLab();
+  await lab.call("cluster.new", { nodes: 3, preset: "lab" });
+  await lab.call("node.restart", { node: "node-1" });
+  await lab.pass(3_000);
+  await lab.call("data.put", { node: "node-1", key: "k", value: "v" });
+  await lab.call("node.kill", { node: "node-2" });
+  await lab.pass(1_000);
+  await lab.call("node.wipe", { node: "node-2" });
+  await expect(lab.call("data.get", { node: "node-1", key: "k", r: 3 })).rejects.toThrow(/./);
+  expect(impactsIn(lab.recorded()).map((each) => [impactTable(each).headline, impactSummary(each)])).toEqual([
+    ["No request failed after this fault.", null],
+    ["1 of 1 request failed during this fault.", "1 of 1 failed"],
+    ["1 of 1 request failed after this fault.", "1 failed"],
+  ]);
+});
+
+it("gives whole figures or says that it has none, when it forgets old requests", () => {
+  const steps = [2, 4, 6, 75, 77, 79].map((second, index) => ({
+    at: `${second}s`,
+    do: { [index % 2 === 0 ? "kill" : "restart"]: "node-1" },
+  }));
+  const { events } = play(1, { nodes: 1, n: 1, r: 1, w: 1 }, { for: "82s", rate: 5, keys: 2 }, steps).record;
+  const [whole, limited] = [Infinity, 250].map((factsMax) => {
+    const fold = new OutlineFold(events[0]!, undefined, factsMax);
+    fold.take(events);
+    const tables = fold.read().outline.rows.flatMap((row) => tableOfRow(row) ?? []);
+    expect(fold.facts.all.length).toBeLessThanOrEqual(factsMax);
+    return tables;
+  });
+  expect(limited).toMatchObject([whole![0], { headline: "This fault has no figures.", rows: [] }, whole![2]]);
 });
