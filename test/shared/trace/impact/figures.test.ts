@@ -263,7 +263,7 @@ it("counts transactions and calls of modules, also at a node that is paused or d
     { transaction: { node, success: [{ delete: "a" }] } },
     ...["strong", "eventual"].flatMap((consistency) => [
       { reduce: { node, name: "counter.add", args: { name: "a", by: 1 }, consistency } },
-      { query: { node, name: "counter.get", args: { name: "a" }, consistency } },
+      { query: { node, name: "counter.value", args: { name: "a" }, consistency } },
     ]),
   ];
   const steps = [
