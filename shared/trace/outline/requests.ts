@@ -282,7 +282,8 @@ export class Requests {
   #time(act: RecordedEvent): void {
     for (const { request, sentAt, ms } of detailOf(act, "client-times").answers ?? []) {
       const known = this.withId(request);
-      if (known !== undefined) this.#put({ ...known, waited: { from: sentAt, to: sentAt + ms } }, known);
+      if (known === undefined || sentAt === undefined || ms === undefined) continue;
+      this.#put({ ...known, waited: { from: sentAt, to: sentAt + ms } }, known);
     }
   }
 
