@@ -2121,6 +2121,8 @@ export interface RequestCount {
   readonly requests: number;
   /** With those whose outcome is unknown. */
   readonly failed: number;
+  /** The part of `failed` whose outcome is unknown. */
+  readonly unknown: number;
 }
 
 export interface Percentiles {
@@ -2136,9 +2138,9 @@ export interface AnomalyFact {
 
 /**
  * Who has seen how a request ended. "node": it may come from a client outside the lab. "old": the recording is older
- * than the record of clients' outcomes. "host": the host of a program or server, which sees no request while that is down.
+ * than the record of clients' outcomes.
  */
-export type Witness = "client" | "node" | "old" | "host";
+export type Witness = "client" | "node" | "old";
 
 export interface FaultFigures extends Pick<FaultPeriod, "title" | "sides">, Pick<Phases, "alongside"> {
   readonly during: Figures;
