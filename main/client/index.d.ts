@@ -722,6 +722,7 @@ export type CommandParams = {
     allowCode?: readonly string[] | undefined;
     settings?: Record<string, unknown> | undefined;
     load?: number | undefined;
+    loadTo?: "all" | "running" | undefined;
     clientsAt?: string | undefined;
     preset?: "classroom" | "lab" | "lan" | undefined;
     n?: number | undefined;
@@ -2259,6 +2260,7 @@ export type LabState = {
     r: number;
     w: number;
     virtualNodes: number;
+    replication?: Record<string, unknown> | undefined;
   };
   nodes: {
     id: string;
@@ -2449,6 +2451,7 @@ export type LabState = {
     to?: "all" | "running" | undefined;
     skipped?: number | undefined;
   };
+  startLoad?: number | undefined;
   session: {
     id: string;
     name: string;

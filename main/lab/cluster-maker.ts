@@ -31,6 +31,8 @@ export interface Prepared {
   readonly start: () => Promise<void>;
 }
 
+type FirstLoad = Pick<CommandParams<"cluster.new">, "load" | "loadTo">;
+
 export interface ClusterMakerOptions extends Pick<ClusterOptions, "opsPerSecond" | "onChange" | "onNotice"> {
   /** Pace of a cluster that starts now. */
   readonly pace: () => Pace;
@@ -82,7 +84,7 @@ export class ClusterMaker {
       if (copyCode !== undefined) this.#clusters.note(record);
       const ofCopy = copyCode?.(this.#clusters.pathOf(name)) ?? {};
       const files = codeFilesIn(this.#clusters.pathOf(name), record).concat(outer?.sealed ?? []);
-      const cluster = await this.#prepare(this.#clusters.allowing(record, files), ofCopy, params.load);
+      const cluster = await this.#prepare(this.#clusters.allowing(record, files), ofCopy, params);
       const start = async () => {
         await cluster.start(nodes);
         if (params.clientsAt !== undefined) cluster.locateClients(params.clientsAt);
@@ -190,7 +192,7 @@ export class ClusterMaker {
   }
 
   /** `ofCode`: the settings that come from a copy of a user's code, and are not noted in the record. */
-  async #prepare(record: ClusterRecord, ofCode: object, load?: number): Promise<Cluster> {
+  async #prepare(record: ClusterRecord, ofCode: object, load: FirstLoad = {}): Promise<Cluster> {
     this.#clusters.begin(record.name);
     let cluster: Cluster | null = null;
     try {
@@ -204,7 +206,11 @@ export class ClusterMaker {
     }
   }
 
-  #make(record: ClusterRecord, ofKind: KindSettings, load = this.#options.opsPerSecond): Cluster {
+  #make(
+    record: ClusterRecord,
+    ofKind: KindSettings,
+    { load = this.#options.opsPerSecond, loadTo }: FirstLoad,
+  ): Cluster {
     const { merges, modules: _, onRecorded, pace, ...options } = this.#options;
     const { clockStore, storage, secret } = record.settings;
     const host = hostOf(ofKind);
@@ -212,6 +218,7 @@ export class ClusterMaker {
       ...options,
       pace: host.isForeign ? "real" : pace(),
       opsPerSecond: load,
+      loadTo,
       settings: { name: record.name, clockStore, storage: withoutAbsent(storage), secret },
       backend: options.backendFor(withMerges(ofKind, merges)),
       workloadOf: (hosted) => host.workload?.(hosted),

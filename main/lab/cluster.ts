@@ -8,7 +8,7 @@
 import { setTimeout as wait } from "node:timers/promises";
 import type { LabState, NodeState } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
-import { type Pace, restingLink } from "../../shared/contract/state.ts";
+import { type LoadTargets, type Pace, restingLink } from "../../shared/contract/state.ts";
 import { asNodeId } from "../../shared/ids.ts";
 import type { LabCluster } from "../../shared/lab/cluster.ts";
 import type { Hand } from "../../shared/lab/hand/hand.ts";
@@ -38,6 +38,7 @@ import type { NodeBackend, NodeFinder } from "./backend.ts";
 import { Follower } from "./joined/follower.ts";
 import type { Roster } from "./roster.ts";
 import type { HostedCluster, HostedWorkload, LiveWatch } from "./kind-host.ts";
+import type { ScenarioConditions } from "../../shared/trace/conditions.ts";
 
 const beatMs = 1_000;
 /** A cluster that is not ready by then is shown as it is: somebody may want to see why. */
@@ -49,6 +50,9 @@ export interface ClusterOptions {
   readonly sessions: Sessions;
   /** Operations per second of the load. When absent, the usual load of the pace; when 0, none. */
   readonly opsPerSecond?: number | undefined;
+  readonly loadTo?: LoadTargets | undefined;
+  /** For a run: what its scenario sets beyond the cluster. */
+  readonly scenario?: ScenarioConditions | undefined;
   /** Takes effect when the cluster is ready; real speed when absent. */
   readonly pace?: Pace;
   /** Title of the session; the usual one when absent. */
@@ -172,6 +176,7 @@ export class Cluster implements LabCluster {
     this.tempo = new Tempo({
       pace: options.pace ?? "real",
       opsPerSecond: options.opsPerSecond,
+      loadTo: options.loadTo,
       pacer: this.#pacer,
       hand: this.hand,
       recorder: this.recorder,
@@ -269,7 +274,14 @@ export class Cluster implements LabCluster {
       ...(source.role === "finder" && { joined: source.addresses }),
     });
     const outcomes = this.settings.scratch === undefined ? "own" : "all";
-    for (const { id, address } of nodes) this.recorder.lab("node-added", { node: id, address, outcomes });
+    const { scenario } = this.#options;
+    for (const [index, { id: node, address }] of nodes.entries())
+      this.recorder.lab("node-added", {
+        node,
+        address,
+        outcomes,
+        ...(index === 0 && scenario && { scenario }),
+      });
     for (const { state } of nodes) this.#introduceNode(state);
     this.network.recordLinks();
     const { partition } = this.network;

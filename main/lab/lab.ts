@@ -38,6 +38,7 @@ import { SqlQueries } from "../sessions/sql/queries.ts";
 import { createTransfers, type Transfers } from "./transfers.ts";
 import { loadSqlite } from "../storage/sqlite-binary.ts";
 import { isAlgorithmFile } from "../../shared/text/code-file.ts";
+import { usualLoad } from "../../shared/lab/pacer.ts";
 
 /** `nodes`, `kind`, `settings`, `preset` and `clientsAt` are those of the first cluster. */
 export interface LabOptions extends Pick<
@@ -311,11 +312,13 @@ class RunningLab implements Lab {
   #state(): LabState {
     const { version, pace = "real" } = this.#options;
     const { state: studio } = this.#studio;
-    if (this.#cluster !== null) return { ...this.#cluster.state(version), studio };
+    const startLoad = this.#options.opsPerSecond ?? usualLoad[this.#cluster?.tempo.pace ?? pace];
+    const own = { studio, ...(startLoad > 0 && { startLoad }) };
+    if (this.#cluster !== null) return { ...this.#cluster.state(version), ...own };
     // Windows find the data directory by the path of the session.
     const path = join(this.#dataDir.sessions, "none");
     const session = { id: "", name: "", path, createdAt: 0, events: 0, bytes: 0, recording: false };
-    return { ...withoutCluster, version, pace, session, studio };
+    return { ...withoutCluster, version, pace, session, ...own };
   }
 
   /** Pushes the newest state now, or as soon as the last push is long enough ago. */

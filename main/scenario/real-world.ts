@@ -27,6 +27,7 @@ import type { NodeBackend } from "../lab/backend.ts";
 import type { KindRun } from "./kind-run.ts";
 import { type CallEnding, callNote } from "../../shared/scenario/call-notes.ts";
 import { NoAnswer } from "../../shared/lab/answers.ts";
+import { recordedConditions } from "../../shared/scenario/recorded-conditions.ts";
 
 /** Watches a run while it is being recorded. */
 export interface Audience {
@@ -89,6 +90,7 @@ export class RealWorld {
       sessions: this.#sessions,
       opsPerSecond: 0,
       title: scenario.name,
+      scenario: recordedConditions(scenario),
       readyMs: readyMsOf(scenario),
       onChange: () => undefined,
       onRecorded: (events) => this.#recorded(events),

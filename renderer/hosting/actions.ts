@@ -123,6 +123,7 @@ async function startAgain(): Promise<void> {
     settings: cluster.settings,
     nodes: nodes.map(({ id }) => id),
     load: load.running ? load.opsPerSecond : 0,
+    loadTo: load.to,
   };
   const started =
     liveKind().hosting?.again?.start(lab!, params) ?? startAgreed("cluster.new", params, undefined);

@@ -45,7 +45,7 @@ export function ReportView({ page }: { readonly page: ReportPage }) {
         </p>
         <h1>{headline}</h1>
         {more.length > 0 && <p>{more.join(" ")}</p>}
-        {page.conditions?.map((text) => (
+        {page.conditionRemarks?.map((text) => (
           <p key={text}>{text}</p>
         ))}
       </header>

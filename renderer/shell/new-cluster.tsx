@@ -92,8 +92,13 @@ function Conditions({
   readonly kind: KindInfo;
 }) {
   const isSlow = useLab(({ lab }) => lab?.pace === "slow") && isAble(kind.features, "host");
+  const startLoad = useLab(({ lab }) => lab?.startLoad ?? 0);
   const setup = { ...params, kind: kind.name, features: kind.features } as Detail;
-  const words = describePlanned(setup, isSlow);
+  const words = describePlanned(
+    setup,
+    isSlow,
+    isAble(kind.features, "load") ? (params.load ?? startLoad) : 0,
+  );
   return words.length > 0 && <p className={styles["hint"]}>Starts with: {words.join(" · ")}</p>;
 }
 
@@ -129,7 +134,12 @@ export function NewCluster() {
     fields: kind && <Settings key={chosen} kind={kind} values={settings} onChange={setSettings} />,
   };
   const problem = countProblem(count) ?? form.problem ?? null;
-  const params = { nodes: count, ...form.params, ...(hasStorage && storageParams(storage)) };
+  const params = {
+    nodes: count,
+    loadTo: "all" as const,
+    ...form.params,
+    ...(hasStorage && storageParams(storage)),
+  };
   const submit = async () => {
     setBusy(true);
     if (!(await (form.start ?? start)(params))) return setBusy(false);

@@ -145,6 +145,8 @@ export const commandSchemas = {
     settings: z.record(z.string(), z.unknown()).optional(),
     /** Operations a second of the load that starts with the cluster, 0 for none. When absent, as the lab was started. */
     load: z.literal(0).or(loadRate).optional(),
+    /** The nodes that this load asks, like `to` of `load.set`. */
+    loadTo: z.enum(loadTargets).optional(),
     /** Only for real servers: the location of your own clients, as `clients.locate` sets it. */
     clientsAt: nodeIdSchema.optional(),
     /** Only for the store, like `n`, `r`, `w` and `replication`; "lab" when absent. */
@@ -600,6 +602,8 @@ const labStateSchema = z.object({
     r: z.number(),
     w: z.number(),
     virtualNodes: z.number(),
+    /** The settings of replication that were chosen. */
+    replication: z.record(z.string(), z.unknown()).optional(),
   }),
   nodes: z.array(nodeStateSchema),
   /** The links between all nodes, one for each ordered pair. */
@@ -615,6 +619,8 @@ const labStateSchema = z.object({
     /** The requests that were due and not sent, because too many were open or no node could be asked. Absent means 0. */
     skipped: z.number().optional(),
   }),
+  /** Operations a second of the load that a new cluster gets, unless it names its own. Absent means none. */
+  startLoad: z.number().optional(),
   session: sessionInfoSchema,
   /** The action that Ctrl+Z would undo, in words; null when there is nothing to undo. */
   undo: z.string().nullable(),

@@ -250,6 +250,8 @@ export const labEvents = {
     address: text,
     // It is not in "cluster", because earlier releases cannot save a scenario from one that has an unknown field.
     outcomes: optional(oneOf("all", "own")),
+    /** On the first node of a run: its scenario's `load` or number of planned `requests`, and the unusual `settings` that "cluster" lacks. */
+    scenario: optional(jsonObject),
   },
   /** The lab has removed a node. */
   "node-removed": { node: text },

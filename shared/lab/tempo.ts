@@ -1,5 +1,5 @@
 /** The pace of a cluster and its load. They belong together, because the usual load depends on the pace. */
-import type { Pace } from "../contract/state.ts";
+import type { LoadTargets, Pace } from "../contract/state.ts";
 import { isAble } from "../node/features.ts";
 import { Load, loadDetail, type LoadOptions, type LoadSettings, type LoadState } from "./load.ts";
 import { type Pacer, usualLoad } from "./pacer.ts";
@@ -10,6 +10,7 @@ export interface TempoOptions extends LoadOptions {
   readonly pace: Pace;
   /** Operations per second of the load. When absent, the usual load of the pace; when 0, none. */
   readonly opsPerSecond: number | undefined;
+  readonly loadTo: LoadTargets | undefined;
   readonly pacer: Pacer;
   readonly recorder: LabRecorder;
   readonly onChange: () => void;
@@ -39,9 +40,9 @@ export class Tempo {
   /** Call it when the cluster is ready, because a cluster forms at real speed and without a load. */
   async begin(): Promise<void> {
     if (this.#pace === "slow") await this.#keepPace();
-    const { opsPerSecond = usualLoad[this.#pace] } = this.#options;
+    const { opsPerSecond = usualLoad[this.#pace], loadTo: to = "running" } = this.#options;
     const hasLoad = isAble(this.#options.backend.kind.state.features, "load");
-    if (hasLoad && opsPerSecond > 0 && !this.#isClosed) this.setLoad({ running: true, opsPerSecond });
+    if (hasLoad && opsPerSecond > 0 && !this.#isClosed) this.setLoad({ running: true, opsPerSecond, to });
   }
 
   setLoad(settings: LoadSettings): void {

@@ -24,6 +24,7 @@ export function reportLines(report: Report, columns = Infinity): string[] {
     evidenceLines(report, "evidence".padEnd(margin.length)),
     laidOut(timingRows(report.timing)),
     figures,
+    (report.conditionRemarks ?? []).flatMap((text) => wrapped(oneSentenceALine(text), columns, "", "  ")),
     laidOut(faultRows(report)),
   ];
   return paragraphs.flatMap((lines) => (lines.length === 0 ? [] : ["", ...lines]));

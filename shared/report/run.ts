@@ -13,7 +13,7 @@ import { bandOf, courseOfEvents, courseOfHistory } from "./course.ts";
 import { byUrgency, type ExplainedRun, isFailure } from "./explained.ts";
 import { timingOf } from "./timing.ts";
 import type { FaultTable, Finding, Report, ReportPage } from "./types.ts";
-import { conditionRemarks, conditionsOf } from "../trace/conditions.ts";
+import { conditionRemarks, conditionsOf, describeConditions } from "../trace/conditions.ts";
 import { impactTable } from "../trace/impact/table.ts";
 import { OutlineFold } from "../trace/outline/fold.ts";
 import { elapsed } from "../text/time.ts";
@@ -60,6 +60,7 @@ interface Judged extends ExplainedRun {
 }
 
 export function runReport(title: string, verdict: RunVerdict, run: Judged, told: CommandFacts): Report {
+  const conditions = conditionsOf(run.record.events);
   const tables = verdict.results.flatMap(({ evidence }) =>
     evidence === undefined ? [] : [evidenceRows(evidence)],
   );
@@ -71,6 +72,8 @@ export function runReport(title: string, verdict: RunVerdict, run: Judged, told:
     findings: findingsOf(verdict, run),
     evidence: [...new Map(tables.map((rows) => [rows.join(), rows])).values()],
     timing: timingOf(run.history),
+    conditions: describeConditions(conditions),
+    conditionRemarks: conditionRemarks(conditions),
     figures: told.figures ?? [],
     faults: told.faults ?? [],
     warnings: (told.warnings ?? []).filter((warning) => warning !== verdict.broken),
@@ -103,7 +106,6 @@ export function runPage(report: Report, { record, history, events, isVirtual }: 
   return {
     ...report,
     course,
-    conditions: conditionRemarks(conditionsOf(events)),
     impacts: history.length > 0 && faults.length > 0 ? faultTables(events, first) : [],
   };
 }

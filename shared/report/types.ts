@@ -66,6 +66,10 @@ export interface Report {
   /** Small tables. */
   readonly evidence: readonly (readonly Row[])[];
   readonly timing: Timing;
+  /** Of a run: its speed, its load, and the settings that are not the default. */
+  readonly conditions?: readonly string[];
+  /** The paragraph that states them. */
+  readonly conditionRemarks?: readonly string[];
   /** The lines of tables that only one kind of node has. */
   readonly figures: readonly string[];
   /** A sentence for each fault. */
@@ -120,8 +124,6 @@ export interface ReportPage extends Report {
   /** In the order of time. */
   readonly impacts?: readonly FaultTable[];
   readonly course: Course | null;
-  /** Paragraphs on the speed, and on the settings that are not the default. */
-  readonly conditions?: readonly string[];
   /** The page beside this one that has the run's timeline. */
   readonly timeline?: string | undefined;
 }

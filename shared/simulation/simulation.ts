@@ -18,6 +18,7 @@ import { recorded } from "./recorded.ts";
 import { Streams } from "./streams.ts";
 import type { SimulationOptions, SimulationResult } from "./types.ts";
 import { World } from "./world.ts";
+import { recordedConditions } from "../scenario/recorded-conditions.ts";
 
 /** Time-out for a cluster of up to ten nodes to become ready. For a larger cluster, it grows with its size. */
 const readyLimitUs = 60_000_000;
@@ -78,6 +79,7 @@ export class Simulation {
       algorithm: options.algorithm,
       modules: options.modules,
       network: scenario.network,
+      scenario: recordedConditions(scenario),
       byHand: scenario.byHand,
       mayHold: scenario.steps.some((step) => step.do.some(({ name }) => name === "hold")),
       exact: scenario.exact,

@@ -32,6 +32,7 @@ import { SimulatedPace } from "./pace.ts";
 import type { WorldParts } from "./parts.ts";
 import { Unstaging } from "./unstaging.ts";
 import { WhatIfs } from "./what-ifs.ts";
+import type { ScenarioConditions } from "../trace/conditions.ts";
 
 /**
  * In larger clusters, nodes start one after the other, as operators would do it. Joining nodes enter the ring one at a
@@ -51,6 +52,7 @@ export interface WorldOptions {
   readonly algorithm?: LoadedAlgorithm | undefined;
   readonly modules?: readonly Module[] | undefined;
   readonly network: Scenario["network"];
+  readonly scenario?: ScenarioConditions | undefined;
   readonly byHand?: Scenario["byHand"];
   /** True when the scenario has the action `hold`. */
   readonly mayHold?: boolean;
@@ -194,7 +196,7 @@ export class World implements WorldParts {
    * node does not start.
    */
   start(failed: (why: string) => void): void {
-    const { name, cluster, network } = this.#options;
+    const { name, cluster, network, scenario } = this.#options;
     const { nodes } = cluster;
     const storage = withoutAbsent({ sync: cluster.storage?.sync, recovery: cluster.storage?.recovery });
     this.lab("cluster", {
@@ -205,7 +207,12 @@ export class World implements WorldParts {
     });
     for (const node of nodes) {
       this.machines.add(node);
-      this.lab("node-added", { node, address: simulatedAddress(node), outcomes: "all" });
+      this.lab("node-added", {
+        node,
+        address: simulatedAddress(node),
+        outcomes: "all",
+        ...(node === nodes[0] && scenario && { scenario }),
+      });
     }
     if (network !== undefined) this.networkFaults.act({ name: "link", value: {} });
     const isLarge = this.#adapter.isSettled !== undefined && nodes.length > togetherMax;

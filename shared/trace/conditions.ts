@@ -3,20 +3,23 @@
  *
  * They come only from the lab's events. A default is never stated, so a recording that lacks a fact says nothing of it.
  */
-import type { Detail, TraceEvent } from "../events/event.ts";
+import { z } from "zod";
+import type { Detail, Json, TraceEvent } from "../events/event.ts";
 import { type DetailOf, detailOf, isLab, typed } from "../events/typed.ts";
 import type { TimeMs } from "../ids.ts";
 import { readerFor } from "../kinds/readers.ts";
 import { listed } from "../text/listed.ts";
 import { counted } from "../text/phrases.ts";
-import { elapsed } from "../text/time.ts";
+import { duration, elapsed } from "../text/time.ts";
 import { clusterOf, defaultCluster } from "./cluster.ts";
 import type { EventLog } from "./event-log.ts";
 import { lastingList } from "./outside.ts";
-import { unusualStorage } from "./unusual-settings.ts";
+import { describeUnusual, unusualStorage, withDurations } from "./unusual-settings.ts";
+import { isRecord } from "../events/detail.ts";
 
 export const conditionEvents = [
   "cluster",
+  "node-added",
   "settings",
   "restart",
   "pace",
@@ -25,7 +28,19 @@ export const conditionEvents = [
   "load-skipped",
 ] as const;
 
-export const setsConditions = (event: TraceEvent): boolean => isLab(event, ...conditionEvents);
+export const setsConditions = (event: TraceEvent): boolean =>
+  isLab(event, ...conditionEvents) &&
+  (event.name !== "node-added" || detailOf(event, "node-added").scenario !== undefined);
+
+const values = z.custom<Detail>((value) => isRecord(value as Json));
+const scenarioConditionsSchema = z.object({
+  load: z
+    .object({ rate: z.number(), clients: z.number().exactOptional(), ms: z.number(), options: values })
+    .exactOptional(),
+  requests: z.number().exactOptional(),
+  settings: values.exactOptional(),
+});
+export type ScenarioConditions = z.infer<typeof scenarioConditionsSchema>;
 
 /** In the order in which they are told. A "headline" is a setting that the cluster's description has anyway. */
 const kinds = ["slow", "hand", "load", "skipped", "headline", "setting"] as const;
@@ -53,6 +68,13 @@ interface Span {
 const describeLoad = ({ opsPerSecond = 0, to }: DetailOf<"load">): string =>
   `load of ${opsPerSecond} ops/s${to === "all" ? "" : " to running nodes"}`;
 
+function describeScenarioLoad({ load, requests }: ScenarioConditions): string[] {
+  if (load === undefined) return requests === undefined ? [] : [counted(requests, "planned operation")];
+  const clients = load.clients === undefined ? "" : ` by ${counted(load.clients, "client")}`;
+  const options = describeUnusual(load.options, {}).join(", ");
+  return [`load of ${load.rate} ops/s${clients} for ${duration(load.ms)}${options && ` (${options})`}`];
+}
+
 /** What holds after the events that it has taken. */
 class InForce {
   #cluster = defaultCluster;
@@ -60,6 +82,7 @@ class InForce {
   /** Of the nodes that were restarted with other settings. */
   readonly #storage = new Map<string, Detail>();
   #load: DetailOf<"load"> = {};
+  #scenario: ScenarioConditions = {};
   #isSlow = false;
   #isByHand = false;
 
@@ -69,6 +92,8 @@ class InForce {
     else if (name === "settings" && detail.node === undefined) this.#setup = { ...this.#setup, ...detail };
     else if (name === "restart" && detail.node && detail.storage)
       this.#storage.set(detail.node, detail.storage);
+    else if (name === "node-added")
+      this.#scenario = scenarioConditionsSchema.safeParse(detail.scenario).data ?? {};
     else if (name === "pace") this.#isSlow = detail.pace === "slow";
     else if (name === "hand-mode") this.#isByHand = detail.on === true;
     else if (name === "load") this.#load = detail;
@@ -81,10 +106,15 @@ class InForce {
         ? { hand: ["messages by hand"] }
         : {
             slow: this.#isSlow ? ["slow motion"] : [],
-            load: this.#load.running === true ? [describeLoad(this.#load)] : [],
+            load:
+              this.#load.running === true ? [describeLoad(this.#load)] : describeScenarioLoad(this.#scenario),
           }),
       headline,
-      setting: [...this.#storageWords(), ...others],
+      setting: [
+        ...this.#storageWords(),
+        ...others,
+        ...describeUnusual(withDurations(this.#scenario.settings ?? {}), {}),
+      ],
     };
     return kinds.flatMap((kind) => words[kind]?.map((each) => ({ kind, words: each })) ?? []);
   }
@@ -125,10 +155,12 @@ export function conditionsOf(events: readonly TraceEvent[], span?: Span, first?:
       else if (!holds && last?.to === null) last.to = ms;
     }
   };
-  for (const event of changes) if (event.at <= from) inForce.take(event);
+  // What a scenario sets holds from the start, though a real run records it a moment later.
+  const isEarlier = ({ at, name }: TraceEvent): boolean => at <= from || name === "node-added";
+  for (const event of changes) if (isEarlier(event)) inForce.take(event);
   note(null);
   let skipped = 0;
-  for (const event of changes.filter(({ at }) => at > from)) {
+  for (const event of changes.filter((each) => !isEarlier(each))) {
     skipped += detailOf(event, "load-skipped").count ?? 0;
     inForce.take(event);
     note(event.at - (first ?? start));
@@ -140,10 +172,15 @@ export function conditionsOf(events: readonly TraceEvent[], span?: Span, first?:
 }
 
 /** The conditions of a cluster that has not started yet. `setup` has the fields of its event "cluster". */
-export function describePlanned(setup: Detail, isSlow: boolean): string[] {
+export function describePlanned(setup: Detail, isSlow: boolean, opsPerSecond: number): string[] {
   const inForce = new InForce();
   inForce.take({ type: "local", name: "cluster", detail: setup });
   if (isSlow) inForce.take({ type: "local", name: "pace", detail: { pace: "slow" } });
+  inForce.take({
+    type: "local",
+    name: "load",
+    detail: { running: opsPerSecond > 0, opsPerSecond, to: "all" },
+  });
   return inForce.facts.map(({ words }) => words);
 }
 

@@ -1,4 +1,5 @@
 /** Words for the settings that differ from their defaults: "sync off", "read repair blocking". */
+import { duration } from "../text/time.ts";
 
 type Settings = Readonly<Record<string, unknown>>;
 
@@ -18,6 +19,15 @@ export const describeUnusual = (given: Settings, defaults: Settings): string[] =
       ? []
       : `${name.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)} ${words}`;
   });
+
+/** For the lab's own settings, whose times are milliseconds. */
+export const withDurations = (settings: Settings): Settings =>
+  Object.fromEntries(
+    Object.entries(settings).map(([name, value]) => [
+      name,
+      typeof value === "number" && /(Timeout|Interval|^latency)$/.test(name) ? duration(value) : value,
+    ]),
+  );
 
 /** What a recording means when it names nothing else. */
 const usualStorage = {

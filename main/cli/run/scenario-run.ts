@@ -69,6 +69,7 @@ export const leftJson = ({ folder, page, reportFile, report }: LeftRun): object 
   page: page ?? undefined,
   report: reportFile,
   ...report.timing,
+  conditions: report.conditions,
 });
 
 export const againCommand = (command: string, named: NamedScenario, seed: number): string =>

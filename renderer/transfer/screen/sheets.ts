@@ -20,11 +20,19 @@ import { captioned, type Drawing } from "./captioned.ts";
 import { elementDrawing } from "./element-shapes.ts";
 import { storyDrawing } from "./story-drawing.ts";
 import { isShown } from "./is-shown.ts";
+import { conditionRemarks, conditionsIn } from "../../../shared/trace/conditions.ts";
+import type { TimeSpan } from "../../../shared/trace/search/subject.ts";
 
 export const windowMeasure = (): Measure => measureIn(readTokens(document.body));
 
-const titled = (parts: readonly string[], drawing: Drawing): Sheet =>
-  captioned(parts.filter(Boolean).join(" · "), drawing, readTokens(document.body).size, windowMeasure());
+/** States the conditions of `span`. Without it, those up to the time cursor, which have led to what a view shows. */
+function titled(parts: readonly string[], drawing: Drawing, span?: TimeSpan | null): Sheet {
+  const { eventLog, cursor } = labStore.getState();
+  const conditions = conditionsIn(eventLog, span ?? { from: eventLog.first, to: cursor ?? Infinity });
+  const sentences = [...drawing.sentences, ...conditionRemarks(conditions)];
+  const title = parts.filter(Boolean).join(" · ");
+  return captioned(title, { ...drawing, sentences }, readTokens(document.body).size, windowMeasure());
+}
 
 const wordsOf = (selector: string): string => document.querySelector(selector)?.textContent ?? "";
 
@@ -80,7 +88,7 @@ export function timelineSheet(): Sheet | null {
       : [`Hidden lanes: ${listed(hidden.map((node) => laneName(eventLog, node)))}.`]),
     ...faultsInSight(timeline),
   ];
-  return titled(["Timeline", ...subjectOf(timeline)], { ...drawing, sentences });
+  return titled(["Timeline", ...subjectOf(timeline)], { ...drawing, sentences }, timeline.shownSpan());
 }
 
 /** With the chosen answer, the cone of the selected event, and any what-if. */

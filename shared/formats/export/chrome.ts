@@ -7,7 +7,7 @@ import { jsonOf } from "../../text/escape.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { laneName } from "../../trace/imported/sketched.ts";
 import { requestEnds } from "./requests.ts";
-import { inOrder, lanesOf, sendOf, slotsOf, type Source } from "./source.ts";
+import { conditionsText, inOrder, lanesOf, sendOf, slotsOf, type Source } from "./source.ts";
 import { eventText, faultsField } from "./labels.ts";
 
 const pid = 1;
@@ -44,5 +44,6 @@ export function* chrome(source: Source): Generator<string> {
     yield entry({ ph: "s", ...arrow, ...placeOf(send) });
     yield entry({ ph: "f", bp: "e", ...arrow, ...place });
   }
-  yield "\n]}\n";
+  const conditions = conditionsText(source);
+  yield `\n]${conditions && `,"otherData":${jsonOf({ conditions })}`}}\n`;
 }

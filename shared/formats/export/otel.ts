@@ -10,7 +10,7 @@ import type { RecordedEvent } from "../../events/event.ts";
 import { guessesOf } from "../../trace/imported/imported.ts";
 import { laneName } from "../../trace/imported/sketched.ts";
 import { errorOf, requestEnds } from "./requests.ts";
-import { inOrder, sendOf, type Source } from "./source.ts";
+import { conditionsText, inOrder, sendOf, type Source } from "./source.ts";
 import { eventText, faultsText } from "./labels.ts";
 
 export const eventAttribute = "lightcone.event";
@@ -35,12 +35,17 @@ export function* otel(source: Source): Generator<string> {
   // Traces of different sessions must not have the same ids in one backend.
   const salt = bytesToHex(sha256(utf8ToBytes(jsonOf([name, eventLog.first, eventLog.last])))).slice(0, 16);
   const idsOf = ({ root, event }: Span) => ({ traceId: salt + hex(root), spanId: hex(event.id) });
+  const conditions = conditionsText(source);
   yield `{"resourceSpans":[`;
   for (const [index, [node, spans]] of [
     ...Map.groupBy(spansOf(source), ({ event }) => event.node),
   ].entries()) {
     const resource = {
-      attributes: attributesOf({ "service.name": laneName(eventLog, node), "service.namespace": name }),
+      attributes: attributesOf({
+        "service.name": laneName(eventLog, node),
+        "service.namespace": name,
+        "lightcone.conditions": conditions,
+      }),
     };
     yield `${index > 0 ? "," : ""}\n{"resource":${jsonOf(resource)},"scopeSpans":[{"scope":{"name":"lightcone"},"spans":[`;
     for (const span of spans) {

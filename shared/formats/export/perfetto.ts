@@ -9,11 +9,11 @@ import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
 import type { RecordedEvent } from "../../events/event.ts";
 import { laneName } from "../../trace/imported/sketched.ts";
 import { requestEnds } from "./requests.ts";
-import { inOrder, lanesOf, sendOf, slotsOf, type Source } from "./source.ts";
+import { conditionsText, inOrder, lanesOf, sendOf, slotsOf, type Source } from "./source.ts";
 import { eventText, faultsText } from "./labels.ts";
 
 const tracePacket = { timestamp: 8, sequence: 10, event: 11, track: 60 } as const;
-const track = { uuid: 1, name: 2, parent: 5, childOrdering: 11, rank: 12 } as const;
+const track = { uuid: 1, name: 2, parent: 5, childOrdering: 11, rank: 12, description: 14 } as const;
 const trackEvent = {
   annotation: 4,
   type: 9,
@@ -74,7 +74,9 @@ export function* perfetto(source: Source): Generator<Uint8Array> {
   const lanes = new Map(
     lanesOf(source.eventLog).map((node) => [node, { uuid: ++uuids, requests: [] as RequestTrack[] }]),
   );
-  yield trackPacket(root, source.name, integer(track.childOrdering, explicitOrder));
+  const conditions = conditionsText(source);
+  const about = conditions === "" ? [] : [string(track.description, conditions)];
+  yield trackPacket(root, source.name, integer(track.childOrdering, explicitOrder), ...about);
   for (const [node, { uuid }] of lanes) yield childPacket(uuid, laneName(source.eventLog, node), 2 * uuid);
 
   const events = inOrder(source);

@@ -7,6 +7,7 @@ import { causeFirst } from "../../trace/order/cause-first.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { sketchedLanes } from "../../trace/imported/sketched.ts";
+import { conditionRemarks, conditionsIn } from "../../trace/conditions.ts";
 
 export interface Source {
   /** Name of the session. */
@@ -60,4 +61,15 @@ export function slotsOf(source: Source, events: readonly RecordedEvent[]): Reado
     free.set(event.node, slot + 1);
   }
   return slots;
+}
+
+/** The conditions during the wanted events, as a paragraph. Empty if everything was the default. */
+export function conditionsText({ eventLog, isWanted }: Source): string {
+  const span = { from: Infinity, to: -Infinity };
+  for (const event of eventLog.all) {
+    if (!isWanted(event)) continue;
+    span.from = Math.min(span.from, event.at);
+    span.to = Math.max(span.to, event.at);
+  }
+  return conditionRemarks(conditionsIn(eventLog, span)).join(" ");
 }

@@ -108,6 +108,7 @@ export class SimulatedCluster implements LabCluster {
     this.tempo = new Tempo({
       pace: options.pace,
       opsPerSecond: settings.load,
+      loadTo: settings.loadTo,
       pacer: this.#pacer,
       hand: this.hand,
       recorder,

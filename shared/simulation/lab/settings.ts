@@ -16,6 +16,7 @@ export interface SimulatedSettings {
   readonly world: WorldSettings;
   /** Operations a second, 0 for none. */
   readonly load: number;
+  readonly loadTo: NewCluster["loadTo"];
   backend(parts: SimulatedParts): LabBackend;
 }
 
@@ -30,7 +31,7 @@ const defaults = {
 
 /** Throws LabError for what a simulated cluster cannot do. */
 export function settingsOf(name: string, params: NewCluster): SimulatedSettings {
-  const { storage = {}, clockStore, load = 0 } = params;
+  const { storage = {}, clockStore, load = 0, loadTo } = params;
   const kind = simulatedKindOf(params);
   const refusal = kind.refusal?.(params) ?? null;
   if (refusal !== null) throw new LabError("refused", refusal);
@@ -48,6 +49,7 @@ export function settingsOf(name: string, params: NewCluster): SimulatedSettings 
     name,
     kind,
     load,
+    loadTo,
     world: kind.world?.(world, settings) ?? world,
     backend: (parts) =>
       kind.backend?.(labKind, parts, name, settings) ?? new SimulatedBackend(labKind, parts),

@@ -54,6 +54,7 @@ const incidental = new Set([
   "outcomes",
   "queuedMs",
   "definite",
+  "scenario",
 ]);
 /** By event: what the nodes of a lab record, and those of a simulated scenario do not. */
 const onlyInLab = new Map([

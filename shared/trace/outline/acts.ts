@@ -131,6 +131,8 @@ function otherAct(event: RecordedEvent, node: string): Act | null {
       return { kind: "violation", title: detail.headline ?? "The run has failed" };
     case "note":
       return { kind: "note", title: detail.text ?? "A note" };
+    case "pace":
+      return { kind: "note", title: `Switched to ${detail.pace === "slow" ? "slow motion" : "real speed"}` };
     case "compare":
       return { kind: "note", title: `${node} compares its keys with ${detail.with ?? "another node"}` };
     case "disconnected":

@@ -126,6 +126,8 @@ export class Faults {
       }));
     if (isLab(event, "exited", "disconnected") && this.#isForeseen(event, node)) return;
     if (isLab(event, "heal") && !this.#isHealing(event)) return;
+    // Before the first row, nothing has happened at the other speed.
+    if (isLab(event, "pace") && this.#rows.isEmpty) return;
     const act = actOf(event);
     if (act === null) return;
     if (isLab(event, "partition")) this.#cut(event, act);

@@ -1,4 +1,5 @@
 /** The places in which the window states the conditions of a real cluster. */
+import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { useRealWindow } from "../shell/real-window.ts";
 import { command, enlarge, goTo, openView } from "../shell/ways.ts";
@@ -7,14 +8,26 @@ const real = useRealWindow(3, { hasLessons: false });
 
 it("states them in the bar, the form, the statistics and the list of recordings", async () => {
   const { page, running } = real;
-  await running.call("cluster.new", { nodes: 3, storage: { sync: "off" }, replication: { hints: false } });
+  await running.call("cluster.new", {
+    nodes: 3,
+    r: 1,
+    storage: { sync: "off" },
+    replication: { hints: false },
+  });
   await running.call("pace.set", { pace: "slow" });
   const bar = page.getByRole("region", { name: "Lab controls" });
   await bar.getByText("sync off · hints off").waitFor();
 
   await command(page, "New cluster…");
-  await page.getByText("Starts with: slow motion · sync off", { exact: true }).waitFor();
+  await page
+    .getByText("Starts with: slow motion · N 3, R 1, W 2 · sync off · hints off", { exact: true })
+    .waitFor();
   await page.keyboard.press("Escape");
+
+  await running.call("data.put", { node: "node-1", key: "cart", value: "tea" });
+  await page.locator('[data-picture="ring"]').waitFor();
+  const [picture] = await Promise.all([page.waitForEvent("download"), command(page, "Save the ring as SVG")]);
+  expect(readFileSync(await picture.path(), "utf8")).toContain("Conditions: slow motion");
 
   await openView(page, "statistics");
   await enlarge(page, "cluster");
@@ -38,4 +51,20 @@ it("states them in the bar, the form, the statistics and the list of recordings"
     .getByText(/sync off · hints off · slow motion/)
     .waitFor();
   expect(real.complaints).toEqual([]);
+});
+
+it("says how far it lags, on the timeline and above an enlarged view", async () => {
+  const { page, running } = real;
+  let delayMs = 0;
+  await page.routeWebSocket(/./, (socket) =>
+    socket.connectToServer().onMessage((message) => void setTimeout(() => socket.send(message), delayMs)),
+  );
+  await page.reload();
+  await page.getByRole("heading", { name: "A real cluster of 3 nodes" }).waitFor();
+  await running.call("data.put", { node: "node-1", key: "cart", value: "tea" });
+  await page.getByRole("treeitem").first().waitFor();
+  delayMs = 3_000;
+  await page.getByRole("button", { name: /^This window is [\d.]+ s behind/ }).waitFor();
+  await enlarge(page, "cluster");
+  await page.getByRole("button", { name: /^[\d.]+ s behind\. Skip to now/ }).waitFor();
 });

@@ -47,3 +47,14 @@ it("keeps its nodes when the pace changes or a change is undone, but not for a c
   const changes = lab.recorded().filter(({ name }) => name === "load");
   expect(changes.map((event) => detailOf(event, "load").to)).toEqual(["all", "all", undefined, "all"]);
 });
+
+it.each([undefined, "all"] as const)(
+  "starts with its cluster, and asks the nodes of loadTo: %s",
+  async (loadTo) => {
+    const lab = new DrivenLab();
+    await lab.call("cluster.new", { nodes: 3, load: 20, loadTo });
+    await lab.call("node.kill", { node: "node-3" });
+    await lab.pass(1_000);
+    expect(lab.state().load.failed > 0).toBe(loadTo === "all");
+  },
+);

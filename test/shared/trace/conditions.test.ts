@@ -19,6 +19,9 @@ import { SessionIndex } from "../../../shared/trace/state/session-index.ts";
 import { wordsOf } from "../improvised/episodes/check.ts";
 import { measure } from "../improvised/labels/measure.ts";
 import { DrivenLab } from "../simulation/lab/driven-lab.ts";
+import { episodeDeck } from "../../../shared/pictures/handouts/episodes/deck.ts";
+import { drawSlide, sizeFor } from "../../../shared/pictures/slides/draw-slide.ts";
+import { writers } from "../../../shared/formats/export/writers.ts";
 
 type Act = readonly [name: string, detail: object];
 
@@ -62,6 +65,21 @@ it("names each other setting, but no folder", () => {
     "raft (voters 3)",
     "anti-entropy off",
   ]);
+});
+
+it("names the settings of programs, real servers and the register", () => {
+  const program = { command: ["./mine"], workload: "echo", topology: "grid", latency: 100 };
+  expect(told(["cluster", { kind: "program", features: ["program"], settings: program }])).toEqual([
+    "latency 100 ms",
+  ]);
+  const system = { settings: { reads: { default: "linearizable" }, fast: { default: false } } };
+  const settings = { reads: "serializable", fast: false };
+  expect(told(["cluster", { kind: "etcd", features: ["system"], system, settings }])).toEqual([
+    "reads serializable",
+  ]);
+  const ofRegister = (requestTimeout: number) =>
+    told(["cluster", { kind: "register", features: ["keys"], settings: { requestTimeout } }]);
+  expect([ofRegister(5_000), ofRegister(200)]).toEqual([[], ["request timeout 200 ms"]]);
 });
 
 it("follows a restart with other storage", () => {
@@ -117,6 +135,37 @@ describe("the exports of a write in slow motion and one at real speed", () => {
       expect.stringContaining(ofSlow),
       expect.stringContaining("Conditions: hints off."),
     ]);
+  });
+
+  it("state them on every slide", () => {
+    const all = episodes();
+    const deck = episodeDeck({ title: "Two writes", episodes: all, ids: all.defaultIds });
+    expect(deck.slides).toHaveLength(4);
+    for (const index of deck.slides.keys())
+      expect(JSON.stringify(drawSlide(deck, index, { ...sizeFor(4, 3), measure }).layers)).toContain(
+        "Conditions:",
+      );
+  });
+
+  it.each(["chrome", "perfetto", "otel", "mermaid", "plantuml"] as const)(
+    "state those of a part as %s",
+    (format) => {
+      const isWanted = ({ key }: RecordedEvent) => key === "slow";
+      const source = {
+        name: "",
+        eventLog,
+        causality: new Causality(eventLog),
+        isWanted,
+        warn: () => undefined,
+      };
+      const file = Buffer.concat([...writers[format](source)].map((piece) => Buffer.from(piece)));
+      expect(file.toString()).toMatch(/Conditions\S+ slow motion\S+ hints off/);
+    },
+  );
+
+  it("have a row for the change of speed between the writes", () => {
+    const rows = episodes().outline.rows.map(({ kind, title }) => (kind === "note" ? title : kind));
+    expect(rows).toEqual(["request", "Switched to real speed", "request"]);
   });
 
   it("state them under a diagram", () => {

@@ -30,16 +30,23 @@ export interface ReplicationForm {
 const secondMs = 1_000;
 const usualVoters = strongSettingsOf({}).voters;
 
-export const firstReplication: ReplicationForm = {
-  consistency: "eventual",
-  voters: String(usualVoters),
-  sloppy: replicationDefaults.sloppy,
-  hints: replicationDefaults.hints,
-  autoCleanup: true,
-  readRepair: replicationDefaults.readRepair,
-  antiEntropy: String(replicationDefaults.antiEntropyInterval / secondMs),
-  conflicts: [],
-};
+/** The form that begins with these settings, as far as it has fields for them. */
+export function formOf(chosen: Partial<ReplicationSettings>): ReplicationForm {
+  const all = { ...replicationDefaults, autoCleanup: true, ...chosen };
+  const { sloppy, hints, autoCleanup, readRepair } = all;
+  return {
+    consistency: all.consistency === "strong" ? "strong" : "eventual",
+    voters: String(strongSettingsOf(all.raft).voters),
+    sloppy,
+    hints,
+    autoCleanup,
+    readRepair,
+    antiEntropy: String(all.antiEntropyInterval / secondMs),
+    conflicts: Object.entries(all.conflicts).flatMap(([prefix, name]) =>
+      conflictStrategies.flatMap((strategy) => (strategy === name ? { prefix, strategy } : [])),
+    ),
+  };
+}
 
 /** Why the settings cannot be sent, or null. */
 export function replicationProblem({

@@ -8,7 +8,7 @@ import type { KindForm } from "../../../base/ui/kind-fields.tsx";
 import {
   quorumHint,
   quorumProblem,
-  firstReplication,
+  formOf,
   replicationProblem,
   settingsFrom,
   votersHint,
@@ -25,14 +25,14 @@ const presetLabels: Record<Preset, string> = {
 
 export function useStoreForms({ lab: running, nodes }: Chosen): { store: KindForm } {
   // Only a running store has settings to begin with.
-  const lab = running?.cluster.kind === undefined ? running : null;
+  const lab = (running?.cluster.kind ?? "store") === "store" ? running : null;
   const [preset, setPreset] = useState<Preset>(lab?.cluster.preset ?? "lab");
   const [quorum, setQuorum] = useState({
     n: String(lab?.cluster.n ?? 3),
     r: String(lab?.cluster.r ?? 2),
     w: String(lab?.cluster.w ?? 2),
   });
-  const [replication, setReplication] = useState(firstReplication);
+  const [replication, setReplication] = useState(() => formOf(lab?.cluster.replication ?? {}));
   const numbers = { n: Number(quorum.n), r: Number(quorum.r), w: Number(quorum.w) };
   const store: KindForm = {
     params: { ...numbers, preset, replication: settingsFrom(replication) },

@@ -8,6 +8,8 @@ import { programSentence } from "./sentences.ts";
 import { beginsProgramStep } from "./session.ts";
 import { programText } from "./words.ts";
 import { detailOf } from "../../../events/typed.ts";
+import { describeUnusual, withDurations } from "../../../trace/unusual-settings.ts";
+import { programSettingsSchema } from "../settings.ts";
 
 /** A body is printed as it was sent, and a proof as its sentences. */
 function programDetail(event: RecordedEvent): string {
@@ -17,6 +19,8 @@ function programDetail(event: RecordedEvent): string {
   return `${Object.keys(others).length === 0 ? "" : `${JSON.stringify(others)} `}${escapeLine(body)}`;
 }
 
+const usual = withDurations(programSettingsSchema.omit({ command: true, workload: true }).parse({}));
+
 export const programReader: TraceReader = {
   ...plainReader,
   reportsItself: false,
@@ -24,6 +28,10 @@ export const programReader: TraceReader = {
   sentence: programSentence,
   words: programText,
   detailText: programDetail,
+  unusualSettings({ settings = {} }) {
+    const { command: _command, workload: _workload, ...others } = settings;
+    return { headline: [], others: describeUnusual(withDurations(others), usual) };
+  },
   describeSettings(model) {
     const workload = text(model.cluster?.settings["workload"]);
     return workload === null ? plainReader.describeSettings(model) : [workload];

@@ -3,6 +3,8 @@ import { firstOfLab } from "../../../trace/cluster.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { type Need, type OpenRequest, plainReader, type TraceReader } from "../../../trace/reader.ts";
 import { detailOf } from "../../../events/typed.ts";
+import { describeUnusual, withDurations } from "../../../trace/unusual-settings.ts";
+import { register } from "../register.ts";
 
 function needOf(eventLog: EventLog, { began, events }: OpenRequest): Need {
   const isWriting = events.some(({ name }) => name === "WRITE");
@@ -28,4 +30,14 @@ function needOf(eventLog: EventLog, { began, events }: OpenRequest): Need {
   };
 }
 
-export const registerReader: TraceReader = { ...plainReader, needOf };
+export const registerReader: TraceReader = {
+  ...plainReader,
+  needOf,
+  unusualSettings: (setup) => ({
+    ...plainReader.unusualSettings(setup),
+    others: describeUnusual(
+      withDurations({ requestTimeout: setup.settings?.["requestTimeout"] }),
+      withDurations(register.settings.parse({})),
+    ),
+  }),
+};

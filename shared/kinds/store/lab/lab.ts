@@ -13,10 +13,15 @@ export const storeLab: KindLab<StoreSettings> = {
   nodesFor: numberedNodes,
   labKindOf(settings) {
     const { preset, quorum, virtualNodes, replication } = settings;
-    const shown = { preset, ...quorum, virtualNodes };
+    const shown = {
+      preset,
+      ...quorum,
+      virtualNodes,
+      ...(Object.keys(replication).length > 0 && { replication }),
+    };
     return {
       state: { kind: store.name, features: store.features, ...shown },
-      recorded: { ...shown, ...(Object.keys(replication).length > 0 && { replication }) },
+      recorded: shown,
       timers: storeTimers(settings),
       requests: store.requests,
     };

@@ -4,10 +4,26 @@ import { roleSpans } from "./roles.ts";
 import { lossOf, systemSentence } from "./sentences.ts";
 import { beginsSystemStep, systemNameIn } from "./session.ts";
 import { sentName, systemText } from "./words.ts";
+import { describeUnusual } from "../../../trace/unusual-settings.ts";
+import { isRecord } from "../../../events/detail.ts";
+
+/** The defaults are those that the session has recorded of the system file. Its passwords are recorded as stars. */
+const unusualSettings: TraceReader["unusualSettings"] = ({ settings = {}, system }) => {
+  const declared = isRecord(system?.["settings"]) ? system["settings"] : {};
+  const changed = Object.fromEntries(
+    Object.entries(settings).filter(
+      ([name, value]) => isRecord(declared[name]) && declared[name]["default"] !== value,
+    ),
+  );
+  const { headline } = plainReader.unusualSettings({ settings: changed });
+  const others = Object.entries(changed).filter(([, value]) => value !== false);
+  return { headline, others: describeUnusual(Object.fromEntries(others), {}) };
+};
 
 export const systemReader: TraceReader = {
   ...plainReader,
   nameIn: systemNameIn,
+  unusualSettings,
   seesInside: false,
   reportsItself: false,
   beginsStep: beginsSystemStep,

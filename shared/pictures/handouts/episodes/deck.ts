@@ -59,14 +59,16 @@ export function episodeDeck(choice: Choice): EpisodeDeck {
       writeConditions(column, inquiry.eventLog);
       writeActs(column, episodes, actsMax);
     }),
-    slideOf(summaryId, "What came of it", (column) =>
-      writeOutcome(column, choice, (index) => `slide ${index + 3}`, { saysWhy: false, namedMax }),
-    ),
+    slideOf(summaryId, "What came of it", (column) => {
+      writeOutcome(column, choice, (index) => `slide ${index + 3}`, { saysWhy: false, namedMax });
+      writeConditions(column, inquiry.eventLog);
+    }),
   ];
   const ofEpisode = (episode: Episode) =>
     slideOf(episode.id, asLine(episode.title), (column, heightMax) => {
       const account = accountOf(inquiry, episode);
       writeAccount(column, episode, account);
+      writeConditions(column, inquiry.eventLog, episode);
       // A slide has room for one picture.
       const illustration = illustrationFor(inquiry, episode);
       if (illustration !== null) return writeIllustration(column, illustration);

@@ -46,6 +46,18 @@ function refused(...args: string[]): string {
 }
 
 describe("lightcone simulate", () => {
+  it("names the scenario's load and unusual settings in its lines, its JSON and its page", () => {
+    const file = scenario(
+      "loaded.yaml",
+      "name: loaded\ncluster: { nodes: 3, requestTimeout: 300ms, replication: { hints: false } }\nload: { rate: 10, for: 2s, w: 3 }\n",
+    );
+    const conditions = ["load of 10 ops/s by 3 clients for 2 s (w 3)", "hints off", "request timeout 300 ms"];
+    const line = `Conditions: ${conditions.join("; ")}.`;
+    expect(simulate(file, "--out", "loaded").stdout).toContain(`\n${line}\n`);
+    expect(JSON.parse(simulate(file, "--out", "loaded", "--json").stdout)).toMatchObject({ conditions });
+    expect(readFileSync(join(dir, "loaded", "report.html"), "utf8")).toContain(line);
+  });
+
   it("finds a shipped scenario by its name, unless a file has that name", () => {
     expect(simulate("04-lamport-is-not-enough").stdout).toContain("verdict: holds");
     expect(simulate("03-clocks-lie.yaml").stdout).toContain("verdict: holds");

@@ -58,6 +58,20 @@ describe("a live cluster of programs", () => {
     expect(rows.slice(-2).map(({ kind }) => kind)).toEqual(["load", "request"]);
   });
 
+  it("has a load that asks a dead and a paused node, and goes on at the third", async () => {
+    setup.spoil();
+    const load = async () => (await lab.state()).load;
+    await lab.call("cluster.new", { kind: "program", nodes: 3, settings, load: 100, loadTo: "all" });
+    await lab.call("node.kill", { node: "n0" });
+    await lab.call("node.pause", { node: "n1" });
+    const before = await load();
+    await eventually(async () => {
+      const now = await load();
+      for (const name of ["ok", "failed", "skipped"] as const)
+        expect(now[name] ?? 0, name).toBeGreaterThan((before[name] ?? 0) + 10);
+    });
+  });
+
   it("has no connections to reset, and no bandwidth", async () => {
     if ((await lab.state()).nodes.length === 1) await setup.fresh();
     const refused = { code: "refused", message: expect.stringMatching(/^Only real servers/) as string };

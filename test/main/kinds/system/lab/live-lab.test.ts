@@ -54,6 +54,20 @@ describe("a live cluster of real servers", () => {
     expect((await ask("A", "get")).result).toBe("1");
   });
 
+  it("has a load that asks a dead node only when it is told to ask all", async () => {
+    const load = async () => (await lab.state()).load;
+    await setup.fresh();
+    setup.spoil();
+    await lab.call("node.kill", { node: "B" });
+    await lab.call("load.set", { running: true, opsPerSecond: 100 });
+    await eventually(async () => expect((await load()).ok).toBeGreaterThan(10));
+    expect((await load()).failed).toBe(0);
+    await lab.call("load.set", { running: true, to: "all" });
+    await eventually(async () => expect((await load()).failed).toBeGreaterThan(5));
+    const { ok } = await load();
+    await eventually(async () => expect((await load()).ok).toBeGreaterThan(ok + 5));
+  });
+
   it("holds the bytes of a client outside, until it has another location", async () => {
     // A resumed cluster may have lost the location.
     if ((await lab.state()).system?.clientsAt !== "B") await setup.fresh();

@@ -1,14 +1,28 @@
 import { describe, expect, it } from "vitest";
 import {
-  firstReplication,
+  formOf,
   replicationProblem,
   settingsFrom,
 } from "../../../../../renderer/kinds/store/new-cluster/replication.ts";
+
+const firstReplication = formOf({});
 
 describe("the replication part of a new cluster", () => {
   it("sends nothing while all is as usual", () => {
     expect(settingsFrom(firstReplication)).toEqual({ autoCleanup: true });
     expect(replicationProblem(firstReplication)).toBeNull();
+  });
+
+  it("begins with the settings of the running cluster", () => {
+    const chosen = {
+      hints: false,
+      autoCleanup: true,
+      antiEntropyInterval: 0,
+      consistency: "strong",
+      raft: { voters: 3 },
+      conflicts: { "cart:": "set" },
+    } as const;
+    expect(settingsFrom(formOf(chosen))).toEqual(chosen);
   });
 
   it("sends what differs, times in milliseconds, strategies by prefix", () => {
