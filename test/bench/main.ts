@@ -29,6 +29,7 @@ import { put1BesideRelease, put64BesideRelease, put64WithTls } from "./put-share
 import { failover, raftCore, splitVotes } from "./raft.ts";
 import { clusterSnapshot } from "./snapshots.ts";
 import { foreignMillion, million, millionAsStory, tenMillion } from "./recording.ts";
+import { experimentBesideSimulate } from "./experiment.ts";
 import { recorder } from "./recorder.ts";
 import { recoverFive, recoverMillion, recoverTail } from "./recover.ts";
 import { allDemonstrations, simulateFive, simulateForAnHour, thousandMembers } from "./simulate.ts";
@@ -92,6 +93,7 @@ const benches: Record<string, () => Promise<void>> = {
   "check-porcupine": checkPorcupine,
   "check-public": checkPublic,
   "sim-5": simulateFive,
+  experiment: experimentBesideSimulate,
   "hunt-release": huntBesideRelease,
   "hunt-algorithm": huntAlgorithm,
   explore,

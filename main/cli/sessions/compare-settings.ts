@@ -1,6 +1,7 @@
 /** `lightcone compare --with`: one scenario or session under several settings. */
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, extname, join, resolve } from "node:path";
+import { setFlagsFromString } from "node:v8";
 import { badInput } from "../../../shared/contract/errors.ts";
 import type { Experiment } from "../../../shared/contract/experiment.ts";
 import {
@@ -74,6 +75,10 @@ async function played(trials: Trials, threads: readonly ExperimentThread[]): Pro
 export async function compareSettings(typed: string, flags: SettingsFlags): Promise<void> {
   const { with: settings = [], output, save } = flags;
   const format = output === undefined ? undefined : formatOf(output);
+  // As in a hunt: V8 would make a run's objects in the old generation, where they keep finished runs alive.
+  setFlagsFromString("--no-allocation-site-pretenuring");
+  // No core is left for V8's optimising compiler, so it gets only the hottest functions.
+  setFlagsFromString("--invocation-count-for-turbofan=30000");
   const threads = threadsFor(usableCores(), programsDir);
   try {
     const original = await planned(typed, threads[0]!);

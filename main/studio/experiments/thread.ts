@@ -6,7 +6,7 @@ import { experimentLimits, type SeedFigures } from "../../../shared/contract/exp
 import { cancelled, type Simulator } from "../../../shared/kinds/experiments.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
 import { assertInstalled } from "../../files/installation.ts";
-import type { Jobs, News } from "./worker.ts";
+import type { Jobs, News } from "./jobs.ts";
 
 export class ExperimentThread implements Simulator {
   readonly #worker: Worker;

@@ -1,70 +1,7 @@
-/** A thread that does the long work of experiments, one job at a time. */
-import { setFlagsFromString } from "node:v8";
-import { parentPort } from "node:worker_threads";
-import { LabError } from "../../../shared/contract/errors.ts";
-import { usualSeed } from "../../../shared/contract/runs.ts";
-import {
-  type Column,
-  columnFile,
-  planScenario,
-  planSession,
-  seedFigures,
-} from "../../../shared/kinds/experiments.ts";
-import { ScenarioError } from "../../../shared/scenario/parse.ts";
-import type { Scenario } from "../../../shared/scenario/schema.ts";
-import { simulate } from "../../../shared/simulation/simulate.ts";
-import { finish, type Work } from "../../../shared/work.ts";
-import { closing } from "../../files/with-file.ts";
+/** Starts a thread of experiments. It loads ./jobs.ts through the compile cache, which a short experiment notices. */
+import { enableCompileCache, flushCompileCache } from "node:module";
 
-export type Jobs = typeof jobs;
-export type News = { readonly share: number } | { readonly result: unknown } | { readonly refusal: string };
-
-const reportEveryMs = 250;
-
-// As in a hunt: V8 would make a run's objects in the old generation, where they keep finished runs alive.
-setFlagsFromString("--no-allocation-site-pretenuring");
-
-const post = (news: News): void => parentPort!.postMessage(news, []);
-
-function reporting<Result>(work: Work<Result>): Result {
-  for (let next = 0; ;) {
-    const step = work.next();
-    if (step.done === true) return step.value;
-    if (performance.now() < next) continue;
-    post({ share: step.value });
-    next = performance.now() + reportEveryMs;
-  }
-}
-
-/** Most threads only simulate, so the code for files is loaded when it is needed. */
-const jobs = {
-  planScenario: (scenario: Scenario) => finish(planScenario(scenario)),
-  async planSession(path: string, check: boolean) {
-    const { SessionFile } = await import("../../sessions/file.ts");
-    return closing(SessionFile.open(path, check), (file) =>
-      finish(
-        planSession({ name: file.meta.name, source: file.source, note: file.note, pages: file.pages() }),
-      ),
-    );
-  },
-  figures: (scenario: Scenario, seed: number) => reporting(seedFigures(scenario, seed)),
-  file: columnFile,
-  async record(column: Column, leftOut: readonly string[], folder: string, version: string) {
-    const { leaveRun, simulatedRun } = await import("../../scenario/run-folder.ts");
-    const [{ scenario }, { file, text }] = [column, columnFile(column, leftOut)];
-    const result = simulate({ scenario, seed: usualSeed, version, buggify: false, hasher: null });
-    const run = simulatedRun(`${scenario.name}, seed ${usualSeed}, simulated`, text, result, false);
-    leaveRun(folder, run, { force: true, file });
-  },
-};
-
-async function work(name: keyof Jobs, args: unknown[]): Promise<void> {
-  try {
-    post({ result: await (jobs[name] as (...all: unknown[]) => unknown)(...args) });
-  } catch (error) {
-    if (!(error instanceof LabError || error instanceof ScenarioError)) throw error;
-    post({ refusal: error.message });
-  }
-}
-
-parentPort!.on("message", ([name, args]: Parameters<typeof work>) => void work(name, args));
+enableCompileCache();
+await import("./jobs.ts");
+// The thread is ended from outside, and would not write the cache then.
+flushCompileCache();
