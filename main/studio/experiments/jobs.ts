@@ -20,7 +20,6 @@ export type News = { readonly share: number } | { readonly result: unknown } | {
 
 const reportEveryMs = 250;
 
-
 const post = (news: News): void => parentPort!.postMessage(news, []);
 
 function reporting<Result>(work: Work<Result>): Result {

@@ -61,8 +61,7 @@ export class HandEvents {
       if (served !== undefined && this.#loadRequests.has(served)) return false;
       return (
         name !== "effect" &&
-        name !== "request-ended" &&
-        name !== "client-times" &&
+        (this.keepsLoad || (name !== "request-ended" && name !== "client-times")) &&
         (this.keepsLoad || detailOf(event, "request-failed").load !== true)
       );
     }

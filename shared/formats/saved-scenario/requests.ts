@@ -72,7 +72,40 @@ export function requestsOf(events: readonly RecordedEvent[]): Requests {
       request.wasDivergent = differ(dotsAt(request.detail.replicas ?? []));
     }
   }
-  return { all: asClientsSaw([...byId.values()], events), held, hasMoved };
+  for (const event of events)
+    for (const { request: id, sentAt } of detailOf(event, "client-times").answers ?? []) {
+      const request = byId.get(id);
+      if (request !== undefined && request.at - sentAt > skewMs) request.at = sentAt;
+    }
+  return { all: withEnded(asClientsSaw([...byId.values()], events), events), held, hasMoved };
+}
+
+/**
+ * A request of the load that has waited for a paused node gets the time at which it was sent. One that its node has
+ * refused without an event is added.
+ */
+function withEnded(requests: Request[], events: readonly RecordedEvent[]): Request[] {
+  const unclaimed = Map.groupBy(requests, placeOf);
+  for (const event of events.filter((each) => isLab(each, "request-ended"))) {
+    const { ms = 0, error, type, ...detail } = detailOf(event, "request-ended");
+    if (type !== undefined) continue;
+    const sent = sentRequest(detail, event.at - ms);
+    const others = unclaimed.get(placeOf(sent)) ?? [];
+    const index = others.findIndex(
+      (each) =>
+        each.at >= sent.at - skewMs &&
+        each.answeredAt <= event.at + skewMs &&
+        each.reply?.ok === (error === undefined) &&
+        isAlike(each, sent),
+    );
+    const [request] = index === -1 ? [] : others.splice(index, 1);
+    if (request !== undefined) request.at = Math.min(request.at, sent.at);
+    else if (error !== undefined) {
+      fail(sent, error, event.at);
+      requests.push(sent);
+    }
+  }
+  return requests.sort((a, b) => a.at - b.at);
 }
 
 function fail(request: Request, error: string, at: TimeMs): void {
@@ -85,16 +118,21 @@ function fail(request: Request, error: string, at: TimeMs): void {
  * node has recorded such a request later in the same life, or never.
  */
 function asClientsSaw(requests: Request[], events: readonly RecordedEvent[]): Request[] {
-  const starts = events.filter((event) => isLab(event, "node-started"));
+  // A real node may serve before the lab has recorded its start.
+  const starts = events.filter((event) => isLab(event, "restart", "node-started"));
   for (const name of ["request-sent", "request-failed"] as const) {
     const unclaimed = new Set(requests);
     const byPlace = Map.groupBy(requests, placeOf);
     for (const event of events.filter((each) => isLab(each, name))) {
-      const { ms, error } = detailOf(event, "request-failed");
+      const { ms, error, definite } = detailOf(event, "request-failed");
       // The node itself has refused.
       if (error !== undefined && ms === undefined) continue;
       const sent = sentRequest(detailOf(event, name), event.at - (ms ?? 0));
       const nextStart = starts.find((start) => start.at > sent.at && fieldOf(start, "node") === sent.node);
+      const latest = Math.min(
+        nextStart?.at ?? Infinity,
+        definite === true && error === "unreachable" ? event.at + skewMs : Infinity,
+      );
       const earliest = ({ reply, answeredAt }: Request) =>
         error !== undefined && (answeredAt > sent.at || reply?.error === error)
           ? sent.at - lagMs
@@ -102,10 +140,7 @@ function asClientsSaw(requests: Request[], events: readonly RecordedEvent[]): Re
       const [request = sent] = (byPlace.get(placeOf(sent)) ?? [])
         .filter(
           (each) =>
-            unclaimed.has(each) &&
-            isAlike(each, sent) &&
-            each.at >= earliest(each) &&
-            each.at < (nextStart?.at ?? Infinity),
+            unclaimed.has(each) && isAlike(each, sent) && each.at >= earliest(each) && each.at < latest,
         )
         .sort((a, b) => Math.abs(a.at - sent.at) - Math.abs(b.at - sent.at));
       if (!unclaimed.delete(request)) requests.push(request);

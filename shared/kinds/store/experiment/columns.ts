@@ -9,7 +9,7 @@ import { allActionsOf, Names } from "../../../scenario/parse/names.ts";
 import { isLeaderFault } from "../../../scenario/run/leader-faults.ts";
 import type { Action, DataAction, Scenario } from "../../../scenario/schema.ts";
 import { describeUnusual } from "../../../trace/unusual-settings.ts";
-import { asksForRaft } from "../replication/strong-settings.ts";
+import { asksForRaft, strongSettingsOf } from "../replication/strong-settings.ts";
 import { quorumProblems, storeProblems } from "../scenario/problems.ts";
 import { quorumOf } from "../scenario/quorum.ts";
 import { isStrong } from "../scenario/strong.ts";
@@ -69,7 +69,10 @@ function labelOf(scenario: Scenario, { change, pairs }: ReturnType<typeof parseC
     isWhole && wholeLabel(scenario),
     !isWhole && (change.n ?? change.r ?? change.w) !== undefined && words?.quorum,
     !isWhole && change.sloppy !== undefined && words?.sloppy,
-    ...describeUnusual(Object.fromEntries(others), {}),
+    ...describeUnusual(
+      Object.fromEntries(others.map(([name, value]) => [name.replace(/^raft\./, "raft "), value])),
+      {},
+    ),
   ]
     .filter(Boolean)
     .join(", ");
@@ -147,6 +150,12 @@ export function offerOf({ plan, scenario }: Planned): ExperimentOffer {
   const majority = Math.floor(n / 2) + 1;
   const original = { change: "", label: wholeLabel(scenario) };
   const eventual = original.label === strongLabel ? "consistency=eventual," : "";
+  const { reads, preVote, electionTimeout } = strongSettingsOf(scenario.cluster.replication?.raft);
+  const ofRaft = [
+    `raft.reads=${reads === "index" ? "lease" : "index"}`,
+    `raft.electionTimeout=${2 * electionTimeout}ms`,
+    `raft.preVote=${!preVote}`,
+  ];
   const wishes = [
     `${eventual}r=1,w=1`,
     `${eventual}sloppy=true`,
@@ -155,6 +164,7 @@ export function offerOf({ plan, scenario }: Planned): ExperimentOffer {
     `${eventual}r=${majority},w=${majority}`,
     `${eventual}r=1,w=${n}`,
     `${eventual}r=${n},w=1`,
+    ...(original.label === strongLabel ? ofRaft : []),
   ];
   const seen = new Set([original.label]);
   const offered: Setting[] = [];
@@ -162,7 +172,7 @@ export function offerOf({ plan, scenario }: Planned): ExperimentOffer {
     try {
       const { scenario: other, ...setting } = columnOf(scenario, wish);
       const whole = wholeLabel(other);
-      if (!seen.has(whole)) offered.push(setting);
+      if (!seen.has(whole) || ofRaft.includes(wish)) offered.push(setting);
       seen.add(whole);
     } catch (error) {
       if (!(error instanceof LabError)) throw error;

@@ -7,7 +7,7 @@ import { experimentLimits, type ExperimentPlan } from "../../../contract/experim
 import { usualSeed } from "../../../contract/runs.ts";
 import type { Source } from "../../../contract/source.ts";
 import type { Detail, RecordedEvent } from "../../../events/event.ts";
-import { detailOf } from "../../../events/typed.ts";
+import { detailOf, fieldOf } from "../../../events/typed.ts";
 import { describeLink } from "../../../faults/describe-network.ts";
 import { withoutAbsent } from "../../../fields.ts";
 import { HandEvents } from "../../../formats/saved-scenario/hand-events.ts";
@@ -78,6 +78,8 @@ export function* planSession({ name, source, pages, note }: Session): Work<Plann
   const skipped = events.reduce((sum, event) => sum + (detailOf(event, "load-skipped").count ?? 0), 0);
   const general = [
     note,
+    !events.some((event) => fieldOf(event, "outcomes") !== undefined) &&
+      "This older recording may lack requests to a node that was down or paused.",
     skipped > 0 && `The load had skipped ${counted(skipped, "request")}. Skipped requests are not played.`,
     timed.some(({ at }, index) => (timed[index + 1] ?? events.at(-1)!).at - at > pauseMsMax) &&
       `Pauses without a request or a fault are shortened to ${duration(pauseMsMax)}.`,
@@ -135,6 +137,8 @@ const leftOutOf = (scenario: Scenario, actions: readonly Action[]): string[] =>
   [
     actions.some(({ name, value }) => name === "pace" && value !== "real") &&
       "Slow motion is left out: messages and time-outs run at real speed.",
+    actions.some(({ name }) => name === "transfer" || name === "voters") &&
+      'Orders to Raft, such as "transfer", are counted as further requests.',
     scenario.expect.length > 0 && "The scenario's expectations are not checked.",
     takesRarePaths(scenario) && "Rare paths are off, because on them any request may time out.",
     scenario.whatIf !== undefined &&

@@ -25,7 +25,8 @@ interface Trial {
 }
 
 /** A run of Raft takes longest. If it began last, the other threads would wait for it. */
-const cost = ({ column }: Trial): number => Number(column.scenario.cluster.replication?.consistency === "strong");
+const cost = ({ column }: Trial): number =>
+  Number(column.scenario.cluster.replication?.consistency === "strong");
 
 export class Trials {
   readonly plan: ExperimentPlan;
@@ -64,7 +65,9 @@ export class Trials {
   /** It closes the simulators, and never rejects: a failure is in the state. */
   async play(simulators: readonly Simulator[], onChange: () => void): Promise<void> {
     this.#simulators = simulators;
-    const waiting = this.#trials.toSorted((a, b) => a.seed - b.seed || (simulators.length > 1 ? cost(b) - cost(a) : 0));
+    const waiting = this.#trials.toSorted(
+      (a, b) => a.seed - b.seed || (simulators.length > 1 ? cost(b) - cost(a) : 0),
+    );
     await Promise.all(
       simulators.map(async (simulator) => {
         while (waiting.length > 0 && this.#outcome.status === "running")

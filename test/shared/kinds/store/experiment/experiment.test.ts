@@ -95,7 +95,7 @@ it("offers only settings that are possible and new", () => {
   const offered = (cluster: string) => offerOf(planOf(light, cluster)).offered.map(({ change }) => change);
   expect(offered("nodes: 5").slice(0, 3)).toEqual(usual);
   expect(offered("nodes: 5, r: 1, w: 1").slice(0, 3)).toEqual([...usual.slice(1), "r=2,w=2"]);
-  for (const change of offered("nodes: 3, replication: { consistency: strong }"))
+  for (const change of offered("nodes: 3, replication: { consistency: strong }").slice(0, 3))
     expect(change).toContain("consistency=eventual");
 });
 
@@ -118,6 +118,7 @@ describe("a refusal", () => {
       `${light}\nsteps: [{ do: { kill-leader: {} } }]`,
       "nodes: 3, replication: { consistency: strong }",
     );
+    expect(offerOf(failover).offered[0]!.label).toBe("raft reads lease");
     expect(() => columnsOf(failover, ["consistency=eventual"])).toThrow("needs a Raft leader");
     expect(() => columnsOf(planOf("load: { for: 1s, r: 3 }"), ["n=2"])).toThrow("its own quorum");
     expect(() => columnsOf(planOf(light), [...usual, "r=3"])).toThrow("1 to 3 settings");
@@ -142,7 +143,7 @@ describe("a session", () => {
       await lab.call("cluster.new", { nodes: 3, replication: { consistency } });
       await lab.pass(2_000);
       await lab.call("load.set", { running: true, opsPerSecond: 20, to: "all" });
-      for (const act of ["node.kill"] as const) {
+      for (const act of ["node.pause", "node.resume", "node.kill"] as const) {
         await lab.call(act, { node: "node-3" });
         await lab.pass(700);
       }
