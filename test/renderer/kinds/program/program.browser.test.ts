@@ -25,7 +25,7 @@ describe("a program in the window", () => {
     await dialog.getByLabel("Workload").selectOption("echo");
     await dialog.getByText("A node sends each text back.").waitFor();
     await dialog.getByLabel("Nodes", { exact: true }).fill("2");
-    await dialog.getByText("Starts with: load of 1 ops/s", { exact: true }).waitFor();
+    await dialog.getByText("Starts with: load of 1 ops/s · latency 100 ms", { exact: true }).waitFor();
     await dialog.getByLabel("Requests/s").fill("0");
     await dialog.getByLabel("Command").fill("./missing");
     await button("Start the cluster").click();
