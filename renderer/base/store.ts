@@ -55,6 +55,7 @@ export type Overlay =
   | "restart"
   | "disk"
   | "tidy"
+  | "settings"
   | `${string}.${string}`
   | null;
 

@@ -10,10 +10,12 @@ import { Select } from "../base/ui/field.tsx";
 import { dateText } from "../base/format.ts";
 import styles from "./compare.module.css";
 import { cancelComparing, compare, openComparison, useComparing } from "./comparing.ts";
+import { hasExperiment, openExperiment } from "./experimenting.ts";
 
 /** Chooses the two runs of a comparison. */
 export function ComparePanel() {
   const { progress, error, shown } = useComparing();
+  const hasTable = useLab(hasExperiment);
   return (
     <>
       <Progress />
@@ -28,6 +30,7 @@ export function ComparePanel() {
         </div>
         <div className={styles["bar"]}>
           <OwnSessions />
+          {hasTable && <Button onClick={openExperiment}>Back to the table of settings</Button>}
           {shown !== null && (
             <Button variant="primary" onClick={openComparison}>
               Back to the comparison

@@ -71,6 +71,7 @@ function clusterEntries(openLink: (link: Link) => void): MenuEntry[] {
     "separator",
     item("load.toggle"),
     { label: "Rate of the load", needs: item("load.toggle").needs, entries: rateEntries() },
+    item("experiment.new"),
     "separator",
     ...linkMenu(openLink),
     ...faultMenus.map(({ name, heading, needs, network }) => ({

@@ -2,6 +2,7 @@
 import { useMemo } from "react";
 import { explainRow } from "../../shared/explain/causes/rows.ts";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
+import { findCommand, isEnabled, runCommand } from "../base/commands.ts";
 import { openTransferDialog } from "../base/host/transfer-dialog.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
@@ -22,6 +23,7 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
   );
   const isLive = useLab(({ mode }) => mode.kind === "live");
   const canExport = useLab(({ isPage, subject }) => !isPage && subject?.row === row.id);
+  const canTry = useLab((state) => row.kind === "fault" && isEnabled(findCommand("experiment.new")!, state));
   // oxlint-disable-next-line react/exhaustive-deps -- A long session is read in parts, each with a history of its own.
   const explanation = useMemo(() => (isRead ? explainRow(inquiryOf(), row) : null), [row, eventLog, isRead]);
   const sent = useData(({ operations }) =>
@@ -53,6 +55,7 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
         <Button onClick={() => showSteps(explanation)}>All {explanation.sentences.length} steps</Button>
       )}
       {followUp !== null && <Button onClick={followUp.run}>{followUp.label}</Button>}
+      {canTry && <Button onClick={() => runCommand("experiment.new")}>Try other settings…</Button>}
       {canExport && (
         <Button onClick={() => openTransferDialog({ kind: "export", format: "pdf", episode: row.id })}>
           Export this

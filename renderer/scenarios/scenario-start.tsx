@@ -1,7 +1,8 @@
-import { Cpu, FastForward, Play } from "lucide-react";
+import { Columns4, Cpu, FastForward, Play } from "lucide-react";
 import { useId } from "react";
 import type { ScenarioInfo, World } from "../../shared/contract/studio.ts";
 import { useLab } from "../base/store.ts";
+import { trySettings } from "../base/try-settings.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Input } from "../base/ui/field.tsx";
 import { Form, Problem } from "../base/ui/form.tsx";
@@ -85,6 +86,11 @@ function StartForm({ scenario }: { readonly scenario: ScenarioInfo }) {
             {...(isOnlyReal ? { variant: "primary", type: "submit" } : { onClick: () => start("real") })}
           >
             Run on real processes
+          </Button>
+        )}
+        {!isOnlyReal && scenario.codeFiles === undefined && (
+          <Button icon={Columns4} onClick={() => trySettings({ from: { scenario: scenario.id } })}>
+            Try other settings…
           </Button>
         )}
       </div>

@@ -1,9 +1,10 @@
-import { Download, FolderInput, History, Play, Save, Trash2 } from "lucide-react";
+import { Columns4, Download, FolderInput, History, Play, Save, Trash2 } from "lucide-react";
 import { useEffect } from "react";
 import type { ClusterInfo, SessionInfo } from "../../shared/contract/state.ts";
 import { bytesOf } from "../../shared/contract/tidy.ts";
 import { runCommand } from "../base/commands.ts";
 import { lacksCluster, useLab } from "../base/store.ts";
+import { trySettings } from "../base/try-settings.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
@@ -68,6 +69,11 @@ function Row(props: {
         >
           {isLive ? "Keep…" : "Open"}
         </Button>
+        <IconButton
+          icon={Columns4}
+          label="Try other settings…"
+          onClick={() => trySettings({ from: { session: session.id } })}
+        />
         {hasFiles && (
           <IconButton
             icon={Download}

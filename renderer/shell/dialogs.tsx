@@ -3,6 +3,7 @@ import { closeOverlay, labStore, type Overlay, useLab } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { InputField } from "../base/ui/field.tsx";
 import { FormDialog } from "../base/ui/form.tsx";
+import { SettingsDialog } from "../compare/settings-dialog.tsx";
 import { kindViews } from "../kinds/index.ts";
 import { DiskDialog } from "../storage/disk-dialog.tsx";
 import { RestartDialog } from "../storage/restart-dialog.tsx";
@@ -60,6 +61,7 @@ const dialogs: Partial<Record<NonNullable<Overlay>, ComponentType>> = {
   restart: RestartDialog,
   disk: DiskDialog,
   tidy: Tidy,
+  settings: SettingsDialog,
   ...Object.fromEntries(kindViews.flatMap((kind) => Object.entries(kind.dialogs ?? {}))),
 };
 

@@ -10,6 +10,7 @@ import { Popover } from "../base/ui/popover.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { dateText, plural } from "../base/format.ts";
 import { openComparison, useComparing } from "../compare/comparing.ts";
+import { openExperiment, useExperimenting } from "../compare/experimenting.ts";
 import { LabBar } from "../controls/lab-bar.tsx";
 import { backToSlides } from "../slides/moves.ts";
 import { hasWrittenSlides, isExplorable, useSlides } from "../slides/store.ts";
@@ -28,6 +29,7 @@ export function RecordingBar() {
   const backToLive = useLab((state) => state.backToLive);
   const isWithoutCluster = useLab(lacksCluster);
   const isCompared = useComparing(({ shown }) => shown !== null);
+  const isColumn = useExperimenting(({ opened }) => opened === session?.id);
   const hasSlides = useSlides(isExplorable);
   const isWritten = useSlides(hasWrittenSlides);
   const note = useLateNotes((notes) => notes[session?.id ?? ""]) ?? session?.note;
@@ -57,6 +59,11 @@ export function RecordingBar() {
         <Tooltip text="Show the steps of this run as slides" keys="X">
           <Button onClick={backToSlides}>Show as slides</Button>
         </Tooltip>
+      )}
+      {isColumn && (
+        <Button variant="primary" onClick={openExperiment}>
+          Back to the table
+        </Button>
       )}
       {isCompared && <Button onClick={openComparison}>Back to the comparison</Button>}
       {isWithoutCluster && <Button onClick={() => runCommand("cluster.new")}>Start a cluster…</Button>}

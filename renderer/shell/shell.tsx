@@ -26,6 +26,8 @@ import { TopBar } from "./top-bar.tsx";
 import { causeCommands } from "../causes/asking.ts";
 import { useComparing } from "../compare/comparing.ts";
 import { ComparisonView } from "../compare/comparison-view.tsx";
+import { ExperimentView } from "../compare/experiment-view.tsx";
+import { experimentCommands, useExperimenting } from "../compare/experimenting.ts";
 import { slideCommands } from "../slides/commands.ts";
 import { Player } from "../slides/player.tsx";
 import { watchPresenting } from "../slides/present.ts";
@@ -47,6 +49,7 @@ registerCommands([
   ...scenarioCommands,
   ...slideCommands,
   ...sessionCommands,
+  ...experimentCommands,
   ...transferCommands,
   ...kinds.flatMap((each) => each.commands ?? []),
   ...viewCommands,
@@ -86,6 +89,7 @@ const slideTools = (
 export function Shell() {
   const isLecture = useLab((state) => state.lecture !== "off");
   const compared = useComparing(({ isOpen, shown }) => (isOpen ? shown : null));
+  const isExperimenting = useExperimenting(({ isOpen }) => isOpen);
   const isOnSlides = useLab((state) => state.slides === "shown");
   // A place that plays a deck of its own keeps its state below the slides.
   const isKept = useSlides(({ own }) => own !== null);
@@ -101,6 +105,8 @@ export function Shell() {
       <div className={styles["shell"]}>
         {compared !== null ? (
           <ComparisonView shown={compared} />
+        ) : isExperimenting ? (
+          <ExperimentView />
         ) : isLecture && !isOnSlides ? (
           <Lecture />
         ) : (

@@ -135,6 +135,7 @@ const timeline: readonly Spot[] = [
   "replay.beginning",
   "replay.now",
   "-",
+  "experiment.*",
   "compare.*",
 ];
 

@@ -9,6 +9,12 @@ import { codeBlocks, guideText, textOfFile } from "../../docs/guides/guide.ts";
 import { follow, instructionsOf } from "../../docs/tutorial.ts";
 import { cliEntry } from "../../entries.ts";
 import { twoWays } from "../../main/hunt/sometimes.ts";
+import {
+  cutUnderLoad,
+  openSettings,
+  settingsForm,
+  simulateSettings,
+} from "../../renderer/compare/first-experiment.ts";
 import { lostValueFile } from "../../renderer/kinds/program/lost-value.ts";
 import {
   click,
@@ -335,6 +341,20 @@ const files: Scene = {
   },
 };
 
+const firstExperiment: Scene = {
+  pictures: ["first-experiment-fault", "other-settings", "first-experiment"],
+  flags: [],
+  size: [1280, 720],
+  async play({ page, take }) {
+    await cutUnderLoad(page, (isCut) => page.waitForTimeout(isCut ? 15_000 : 5_000));
+    await take("first-experiment-fault");
+    await openSettings(page);
+    await take("other-settings", settingsForm(page));
+    await simulateSettings(page);
+    await take("first-experiment");
+  },
+};
+
 const algorithm: Scene = {
   pictures: ["algorithm"],
   size: [1440, 860],
@@ -459,6 +479,7 @@ export const scenes: readonly Scene[] = [
   writingLessons,
   firstLesson,
   firstHunt,
+  firstExperiment,
   firstAlgorithm,
   mergedHunt,
   algorithmInLab,

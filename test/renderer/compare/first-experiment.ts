@@ -1,0 +1,38 @@
+/** The clicks of docs/tutorials/first-experiment.md, for its test and its pictures. */
+import type { Locator, Page } from "playwright-core";
+import { liveSign, outlineRow } from "../shell/ways.ts";
+
+const click = (within: Page | Locator, name: string): Promise<void> =>
+  within.getByRole("button", { name, exact: true }).click();
+
+export const settingsForm = (page: Page): Locator => page.getByRole("dialog", { name: "Try other settings" });
+export const settingsTable = (page: Page): Locator => page.getByRole("main", { name: "Other settings" });
+
+/** Steps 1 and 2. `wait` stands for the seconds that the reader lets pass before, during and after the cut. */
+export async function cutUnderLoad(page: Page, wait: (isCut: boolean) => Promise<unknown>): Promise<void> {
+  const bar = page.getByRole("region", { name: "Lab controls" });
+  await click(bar, "Real speed");
+  await liveSign(page, 5).click();
+  await page.getByRole("menuitem", { name: "Rate of the load" }).click();
+  await page.getByRole("menu").getByText("20", { exact: true }).click();
+  await wait(false);
+  await click(bar, "Partition");
+  await click(page, "Cut off nodes 4, 5");
+  await wait(true);
+  await click(bar, "Heal");
+  await wait(false);
+  await liveSign(page, 5).click();
+  await page.getByRole("menuitem", { name: "Pause the load" }).click();
+  await outlineRow(page, /nodes 4, 5 cut off/i).click();
+  await page.getByRole("rowheader", { name: "at nodes 4, 5" }).waitFor();
+}
+
+export async function openSettings(page: Page): Promise<void> {
+  await click(page.locator("[data-details]"), "Try other settings…");
+  await settingsForm(page).getByText("R 2, W 2 (yours)").waitFor();
+}
+
+export async function simulateSettings(page: Page): Promise<void> {
+  await click(settingsForm(page), "Simulate");
+  await settingsTable(page).getByText("ranges over 5 seeds").waitFor({ timeout: 150_000 });
+}
