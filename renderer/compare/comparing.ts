@@ -97,7 +97,7 @@ export async function compare(
     if (comparison === null) return;
     const kind = sources.opensWith ?? null;
     const row = walkedOf(comparison, kind)[0] ?? null;
-    const table = twoRunsTable(runs, comparison);
+    const table = twoRunsTable(runs);
     // A built-in pair is a lesson on its differences. Runs that have been read are compared again from among those.
     const isOfRecordings = "session" in sources.left && !("eventLog" in sources.left);
     useComparing.setState({

@@ -128,7 +128,7 @@ function report(runs: Both<Run>, flags: CompareFlags): void {
   const { settings, joined, counts } = comparison;
   if (flags.json)
     return printJson({ settings, joined, counts: Object.fromEntries(counts), differences, more });
-  const table = twoRunsTable(runs, comparison);
+  const table = twoRunsTable(runs);
   if (table !== null) print(...sideBySideLines(table), "");
   print(...headOf(runs, comparison));
   for (const [step, rows] of Map.groupBy(differences, (row) => row.step)) {

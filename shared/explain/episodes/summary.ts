@@ -16,20 +16,24 @@ import { describeRow, isUsersNote } from "./groups.ts";
 
 const lanesNamedMax = 8;
 
+/** "Store", "5 nodes", "N 3, R 2, W 2". */
+export function clusterPhrases(eventLog: EventLog): string[] {
+  const { nodes } = detailOf(firstOfLab(eventLog), "cluster");
+  const names = eventLog.lanes.map((node) => laneName(eventLog, node));
+  return nodes === undefined
+    ? [`Events of ${names.length > lanesNamedMax ? `${names.length} processes` : listed(names)}`]
+    : [
+        readerOf(eventLog).nameIn?.(eventLog) ?? capitalised(clusterIn(eventLog).kind),
+        counted(nodes.length, "node"),
+        ...readerOf(eventLog).describeSettings(modelAt(eventLog, null)),
+      ];
+}
+
 /** "Store · 5 nodes · N 3, R 2, W 2 · recorded for 2 min". */
 export function describeCluster(eventLog: EventLog): string {
-  const { nodes, simulated } = detailOf(firstOfLab(eventLog), "cluster");
+  const { simulated } = detailOf(firstOfLab(eventLog), "cluster");
   const length = `${simulated ? "simulated" : "recorded"} for ${duration(eventLog.last - eventLog.first)}`;
-  const names = eventLog.lanes.map((node) => laneName(eventLog, node));
-  const facts =
-    nodes === undefined
-      ? [`Events of ${names.length > lanesNamedMax ? `${names.length} processes` : listed(names)}`]
-      : [
-          readerOf(eventLog).nameIn?.(eventLog) ?? capitalised(clusterIn(eventLog).kind),
-          counted(nodes.length, "node"),
-          ...readerOf(eventLog).describeSettings(modelAt(eventLog, null)),
-        ];
-  return [...facts, ...(hasTimes(eventLog) ? [length] : [])].join(" · ");
+  return [...clusterPhrases(eventLog), ...(hasTimes(eventLog) ? [length] : [])].join(" · ");
 }
 
 /** The meanings of the terms that a text uses. Empty if it has none. */

@@ -1,12 +1,18 @@
 /** The two tables of runs side by side, with their headlines and notes: of other settings, and of two finished runs. */
 import type { Experiment } from "../../contract/experiment.ts";
 import { detailOf } from "../../events/typed.ts";
+import { clusterPhrases } from "../../explain/episodes/summary.ts";
 import type { NodeId } from "../../ids.ts";
 import { simulatedAddress } from "../../simulation/network.ts";
 import { counted } from "../../text/phrases.ts";
-import { type Both, type Comparison, sides } from "../../trace/compare/comparison.ts";
-import { valuesOf } from "../../trace/compare/likeness.ts";
-import { conditionsIn, describeConditions, hasSlowMotion, slowMotionCaveat } from "../../trace/conditions.ts";
+import { type Both, sides } from "../../trace/compare/comparison.ts";
+import {
+  conditionsIn,
+  describeConditions,
+  hasSlowMotion,
+  slowMotionCaveat,
+  withoutHeadline,
+} from "../../trace/conditions.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { runFigures } from "../../trace/outline/run-figures.ts";
 import { type Column, type SideBySide, sideBySide } from "./table.ts";
@@ -54,18 +60,19 @@ const isSimulated = ({ lab }: EventLog): boolean =>
   });
 
 /** Null if neither run has a request. */
-export function twoRunsTable(runs: Both<FinishedRun>, { settings }: Comparison): SideBySide | null {
+export function twoRunsTable(runs: Both<FinishedRun>): SideBySide | null {
   const logs = sides.map((side) => runs[side].eventLog);
   if (logs.some(({ size }) => size === 0)) return null;
   const conditions = logs.map((eventLog) => conditionsIn(eventLog));
   const words = conditions.map((own, index) => [
+    ...clusterPhrases(logs[index]!),
     ...(isSimulated(logs[index]!) ? ["simulated"] : []),
-    ...describeConditions(own),
+    ...describeConditions(withoutHeadline(own)),
   ]);
   const common = words[0]!.filter((each) => words[1]!.includes(each));
   const columns = sides.map((side, index) => ({
     title: runs[side].title + (runs.left.title === runs.right.title ? ` (${side})` : ""),
-    about: [...valuesOf(settings, side), ...words[index]!.filter((each) => !common.includes(each))],
+    about: words[index]!.filter((each) => !common.includes(each)),
     runs: [runFigures(runs[side].eventLog.all)],
   }));
   if (columns.every((column) => column.runs[0]!.whole.requests === 0)) return null;

@@ -1,6 +1,7 @@
 /** "Try other settings…", from each place that offers it. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
+import { isRequest } from "../../../shared/trace/clients/requests.ts";
 import { Axe } from "../shell/axe.ts";
 import { useRealWindow } from "../shell/real-window.ts";
 import {
@@ -21,9 +22,9 @@ async function savedBy(name: string): Promise<string> {
 }
 
 async function moreRequests(count: number): Promise<void> {
-  const sent = async () => (await real.running.state()).load.sent;
+  const sent = async () => (await real.running.recorded()).filter(isRequest).length;
   const before = await sent();
-  await expect.poll(sent, { timeout: 60_000 }).toBeGreaterThan(before + count);
+  await expect.poll(sent, { timeout: 60_000, interval: 500 }).toBeGreaterThan(before + count);
 }
 
 it(

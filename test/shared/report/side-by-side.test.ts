@@ -3,12 +3,10 @@ import { sideBySideLines } from "../../../shared/report/side-by-side/lines.ts";
 import { sideBySidePage } from "../../../shared/report/side-by-side/page.ts";
 import type { SideBySide } from "../../../shared/report/side-by-side/table.ts";
 import { experimentTable, twoRunsTable } from "../../../shared/report/side-by-side/tables.ts";
-import { compareRuns } from "../../../shared/trace/compare/comparison.ts";
 import { pairs } from "../../../shared/trace/compare/pairs.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import { type Fact, type Figures, figuresOf } from "../../../shared/trace/impact/figures.ts";
 import type { RunFigures } from "../../../shared/trace/outline/run-figures.ts";
-import { finish } from "../../../shared/work.ts";
 import { played } from "../explain/causes/played.ts";
 
 /** 100 writes at each of two nodes. Those that fail are at B. */
@@ -112,10 +110,7 @@ In all
 
 describe("the table of two finished runs", () => {
   const ofLogs = (left: EventLog, right: EventLog) =>
-    twoRunsTable(
-      { left: { title: "run", eventLog: left }, right: { title: "run", eventLog: right } },
-      finish(compareRuns({ left, right })),
-    );
+    twoRunsTable({ left: { title: "run", eventLog: left }, right: { title: "run", eventLog: right } });
 
   it("has the failures of each history, and the settings that differ", () => {
     const { left, right } = pairs.find(({ id }) => id === "strong-eventual")!;
@@ -123,7 +118,9 @@ describe("the table of two finished runs", () => {
     const failed = runs.map(({ record }) => record.calls.filter(({ outcome }) => outcome !== "ok").length);
     const table = ofLogs(runs[0]!.eventLog, runs[1]!.eventLog)!;
     expect(textOf(table)).toContain(`  failed | ${failed.join(" | ")}\n`);
-    expect(textOf(table)).toMatch(/simulated[^]*consistency: strong[^]*run \(left\) \| run \(right\)/);
+    expect(textOf(table)).toMatch(
+      /simulated[^]*left\): .*Raft.*\n.*right\): N 3, R 1, W 1[^]*run \(left\) \| run \(right\)/,
+    );
   });
 
   it("is absent without requests", () => expect(ofLogs(new EventLog(), new EventLog())).toBeNull());
