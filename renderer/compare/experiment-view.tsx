@@ -1,6 +1,6 @@
 /** The table of an experiment, which fills as its runs end. It takes the place of all panels. */
 import { X } from "lucide-react";
-import { useEffect, useMemo, useRef } from "react";
+import { useEffect, useMemo } from "react";
 import { experimentTable } from "../../shared/report/side-by-side/tables.ts";
 import { registerCommands, type WindowCommand } from "../base/commands.ts";
 import { useLab } from "../base/store.ts";
@@ -9,6 +9,8 @@ import { Button, IconButton } from "../base/ui/button.tsx";
 import { Problem } from "../base/ui/form.tsx";
 import styles from "./compare.module.css";
 import {
+  abandonWork,
+  cancelExperiment,
   closeExperiment,
   openColumn,
   saveColumn,
@@ -35,12 +37,10 @@ const actions = [
 export function ExperimentView() {
   const { experiment, started } = useExperimenting();
   const table = useMemo(() => experiment && experimentTable(experiment), [experiment]);
-  const main = useRef<HTMLElement>(null);
   useEffect(() => registerCommands(commands), []);
   useEffect(watchExperiment, []);
-  useEffect(() => main.current?.focus(), []);
   return (
-    <main ref={main} tabIndex={-1} className={styles["sheet"]} aria-label="Other settings">
+    <main className={styles["sheet"]} aria-label="Other settings">
       <header className={styles["bar"]}>
         <h1>Other settings</h1>
         <div className={styles["status"]}>
@@ -57,7 +57,6 @@ export function ExperimentView() {
 
 function Status() {
   const state = useLab(({ lab }) => lab?.studio.experiment);
-  const run = useLab((lab) => lab.run);
   const opened = useExperimenting(
     ({ opening, experiment }) => opening && experiment?.columns[opening.column],
   );
@@ -66,7 +65,7 @@ function Status() {
       <>
         <output>Recording “{opened.label}”…</output>
         <progress aria-label="Recording" />
-        <Button onClick={() => useExperimenting.setState({ opening: null })}>Cancel</Button>
+        <Button onClick={abandonWork}>Cancel</Button>
       </>
     );
   if (state == null) return null;
@@ -83,7 +82,7 @@ function Status() {
       {status === "running" && (
         <>
           <progress aria-label="Simulating" value={share} />
-          <Button onClick={() => void run("experiment.cancel", {})}>Cancel</Button>
+          <Button onClick={cancelExperiment}>Cancel</Button>
         </>
       )}
       <Problem text={error} />

@@ -2,6 +2,7 @@
 import { create } from "zustand";
 import type { CommandParams } from "../../shared/contract/contract.ts";
 import type { Experiment } from "../../shared/contract/experiment.ts";
+import { showFailure } from "../base/allow-code.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { saveText } from "../base/host/save.ts";
 import { isImported } from "../base/session/imported.ts";
@@ -49,6 +50,15 @@ export async function startExperiment(started: Start): Promise<void> {
   openExperiment();
 }
 
+export const cancelExperiment = (): void => void labStore.getState().run("experiment.cancel", {});
+
+/** Stops a plan or a recording that nobody waits for any more, unless that would stop a running experiment too. */
+export function abandonWork(): void {
+  const { lab } = labStore.getState();
+  useExperimenting.setState({ opening: null });
+  if (lab?.studio.experiment?.status !== "running") cancelExperiment();
+}
+
 async function readResult(): Promise<void> {
   const experiment = await labStore.getState().run("experiment.result", {});
   if (experiment !== undefined) useExperimenting.setState({ experiment });
@@ -68,8 +78,10 @@ export function watchExperiment(): () => void {
 export async function openColumn(column: number): Promise<void> {
   const opening = { column };
   useExperimenting.setState({ opening });
-  const recorded = await labStore.getState().run("experiment.record", opening);
-  if (useExperimenting.getState().opening !== opening) return;
+  const isAwaited = () => useExperimenting.getState().opening === opening;
+  const recording = labStore.getState().connection!.call("experiment.record", opening);
+  const recorded = await recording.catch((error: unknown) => (isAwaited() ? showFailure(error) : undefined));
+  if (!isAwaited()) return;
   if (recorded === undefined) return useExperimenting.setState({ opening: null });
   useExperimenting.setState({ opened: recorded.session });
   await openSession(recorded.session, () => {});

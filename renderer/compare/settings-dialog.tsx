@@ -1,6 +1,6 @@
 /** The form "Try other settings". The lab plans the experiment, offers settings, and says why it refuses one. */
 import { Plus, X } from "lucide-react";
-import { useEffect, useState } from "react";
+import { useCallback, useEffect, useRef, useState } from "react";
 import { experimentLimits, type ExperimentOffer, type Setting } from "../../shared/contract/experiment.ts";
 import { counted, messageOf } from "../../shared/text/phrases.ts";
 import { closeOverlay, labStore } from "../base/store.ts";
@@ -10,11 +10,17 @@ import form from "../base/ui/dialog-form.module.css";
 import { Dialog } from "../base/ui/dialog.tsx";
 import { Input, Select } from "../base/ui/field.tsx";
 import { FormDialog, Problem } from "../base/ui/form.tsx";
+import { WithCode } from "../base/ui/with-code.tsx";
 import styles from "./compare.module.css";
-import { startExperiment } from "./experimenting.ts";
+import { abandonWork, cancelExperiment, startExperiment } from "./experimenting.ts";
 
 const title = "Try other settings";
 const othersMax = experimentLimits.columns - 1;
+
+function stopPlanning(): void {
+  abandonWork();
+  closeOverlay();
+}
 
 export function SettingsDialog() {
   const request = useSettingsRequest((state) => state.request)!;
@@ -26,7 +32,11 @@ export function SettingsDialog() {
   }, [request]);
   if (offer !== null) return <SettingsForm request={request} offer={offer} />;
   return (
-    <Dialog title={title} onClose={closeOverlay} actions={<Button onClick={closeOverlay}>Cancel</Button>}>
+    <Dialog
+      title={title}
+      onClose={stopPlanning}
+      actions={<Button onClick={stopPlanning}>{refusal === null ? "Cancel" : "Close"}</Button>}
+    >
       {refusal === null && (
         <label>
           Reading the requests and faults…
@@ -50,6 +60,15 @@ function SettingsForm({
   const [refusal, setRefusal] = useState<string | null>(null);
   const [isStarting, setStarting] = useState(false);
   const filled = settings.map((each) => each.trim()).filter((each) => each !== "");
+  // A new function would make the dialog open again, and move the focus.
+  const isAwaited = useRef(false);
+  const close = useCallback(() => {
+    if (isAwaited.current) cancelExperiment();
+    closeOverlay();
+  }, []);
+  useEffect(() => {
+    isAwaited.current = isStarting;
+  }, [isStarting]);
   function edit(next: readonly string[]) {
     setSettings(next);
     setRefusal(null);
@@ -65,7 +84,7 @@ function SettingsForm({
     <FormDialog
       title={title}
       className={form["form"]}
-      onClose={closeOverlay}
+      onClose={close}
       submitLabel={isStarting ? "Starting…" : "Simulate"}
       onSubmit={isStarting || filled.length === 0 ? null : start}
     >
@@ -96,8 +115,7 @@ function SettingsForm({
       </div>
       <Problem className={form["failure"]} text={refusal} />
       <p className={form["hint"]}>
-        Choose a setting, or type what differs from yours, such as <code>r=1,w=3</code> or{" "}
-        <code>hints=false</code>.
+        <WithCode text="Choose a setting, or type what differs from yours, such as `r=1,w=3` or `hints=false`." />
       </p>
       <div className={form["hint"]}>
         {[offer.conditions.join(" · "), ...offer.leftOut].map((text) => (

@@ -1,9 +1,10 @@
 /** A table of runs side by side, with a bar for each figure. The pale end of a bar is the range over the seeds. */
-import { useId } from "react";
+import { useEffect, useId, useRef } from "react";
 import { barWidth, sideBySidePage } from "../../shared/report/side-by-side/page.ts";
 import type { Row } from "../../shared/report/side-by-side/rows.ts";
 import type { SideBySide } from "../../shared/report/side-by-side/table.ts";
 import { saveText } from "../base/host/save.ts";
+import { listenOn } from "../base/listen.ts";
 import { Button } from "../base/ui/button.tsx";
 import styles from "./side-by-side.module.css";
 
@@ -13,13 +14,25 @@ interface Props {
   readonly actions: readonly { readonly label: string; readonly run: (column: number) => unknown }[];
 }
 
+/** These keys scroll the table. They must not start the load or move the cursor of the session behind it. */
+function keepScrollKeys(event: KeyboardEvent): void {
+  if (/^( |Home|End|Page.+|Arrow.+)$/.test(event.key)) event.stopPropagation();
+}
+
 export function SideBySideView({
   table: { headline, conditions, columns, sections, notes },
   actions,
 }: Props) {
   const id = useId();
+  const page = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const ending = new AbortController();
+    listenOn(page.current!, ending.signal)("keydown", keepScrollKeys);
+    page.current!.focus();
+    return () => ending.abort();
+  }, []);
   return (
-    <div className={styles["page"]}>
+    <div ref={page} tabIndex={-1} className={styles["page"]}>
       <h2 id={id}>{headline}</h2>
       <p>{conditions}</p>
       <table aria-labelledby={id} style={{ maxWidth: `${16 + 20 * columns.length}em` }}>

@@ -55,7 +55,7 @@ export function RecordingBar() {
           </Button>
         </Tooltip>
       )}
-      {hasSlides && !isWritten && (
+      {hasSlides && !isWritten && !isColumn && (
         <Tooltip text="Show the steps of this run as slides" keys="X">
           <Button onClick={backToSlides}>Show as slides</Button>
         </Tooltip>

@@ -36,7 +36,7 @@ function describeRange(low: string, high: string): string {
 
 /** Without `full`, the row's highest figure fills a bar. */
 function rowOf(
-  { label, tone, full }: Omit<Row, "cells"> & { readonly full?: number },
+  { label, tone, full }: Omit<Row, "cells"> & { readonly full?: number | undefined },
   samples: Samples,
   read: (figures: Figures) => Reading | null,
 ): Row {
@@ -74,8 +74,9 @@ export const timeRow = (
   label: string,
   samples: Samples,
   msOf: (each: Figures) => number | null | undefined,
+  fullMs?: number,
 ): Row =>
-  rowOf({ label, tone: "plain" }, samples, (each) => {
+  rowOf({ label, tone: "plain", full: fullMs }, samples, (each) => {
     const value = msOf(each);
     return value == null ? null : { value, text: describeMs(value) };
   });

@@ -20,6 +20,8 @@ export interface Column {
   readonly title: string;
   /** The conditions that only this column has. */
   readonly about?: readonly string[];
+  /** True if its kind of node is not searched for anomalies, so that zero would be a guess. */
+  readonly lacksAnomalies?: boolean;
   readonly runs: readonly RunFigures[];
 }
 
@@ -42,7 +44,7 @@ export interface SideBySide {
 type FaultFigures = RunFigures["faults"][number] & { readonly turn: number; readonly place: number };
 
 /** One fault, in each run that has it. */
-interface Fault {
+interface MatchedFault {
   readonly found: readonly FaultFigures[];
   readonly samples: Samples;
 }
@@ -61,7 +63,7 @@ function faultsIn({ runs }: Column): FaultFigures[] {
   });
 }
 
-function faultsOf(columns: readonly Column[]): Fault[] {
+function faultsOf(columns: readonly Column[]): MatchedFault[] {
   const byColumn = columns.map((column) => Map.groupBy(faultsIn(column), keyOf));
   const inOrder = columns.flatMap(faultsIn).sort((a, b) => a.place - b.place);
   return [...Map.groupBy(inOrder, keyOf)].map(([key, found]) => ({
@@ -70,7 +72,7 @@ function faultsOf(columns: readonly Column[]): Fault[] {
   }));
 }
 
-function describeFault({ found }: Fault): string {
+function describeFault({ found }: MatchedFault): string {
   const { title, turn } = found[0]!;
   const others = [...new Set(found.flatMap(({ alongside }) => alongside))].map((each) => `“${each}”`);
   const named = others.length > namedMax ? counted(others.length, "other fault") : others.join(", ");
@@ -78,7 +80,7 @@ function describeFault({ found }: Fault): string {
   return `During ${which}“${title}”${others.length === 0 ? "" : `, which overlaps with ${named}`}`;
 }
 
-function faultSection(fault: Fault, whole: Samples): Section {
+function faultSection(fault: MatchedFault, whole: Samples): Section {
   const { samples, found } = fault;
   const { sides } = found[0]!;
   const isAside = (nodes: readonly string[]) => sides.length === 1 && !sides[0]!.includes(nodes[0]!);
@@ -99,25 +101,27 @@ function faultSection(fault: Fault, whole: Samples): Section {
   };
 }
 
-const medianRow = (kind: (typeof kinds)[number], samples: Samples): Row =>
-  timeRow(`ok ${kind}, median`, samples, (each) => each[kind]?.medianMs);
+const medianRow = (kind: (typeof kinds)[number], samples: Samples, fullMs?: number): Row =>
+  timeRow(`ok ${kind}, median`, samples, (each) => each[kind]?.medianMs, fullMs);
 
-/** An anomaly has a row only if it was found, as in the table of a fault. */
-function wholeSection(samples: Samples): Section {
+/** An anomaly has a row only if it was found, as in the table of a fault. All latencies have one scale. */
+function wholeSection(columns: readonly Column[], samples: Samples): Section {
   const all = samples.flat();
+  const slowestMs = Math.max(...all.flatMap((each) => kinds.map((kind) => each[kind]?.p99Ms ?? 0)));
+  const searched = samples.map((seeds, index) => (columns[index]!.lacksAnomalies === true ? [] : seeds));
   const requests = countRow("requests", "plain", samples, (each) => each.requests);
   const rows = [
     // The headline has a number that is the same everywhere.
     ...(all.every((each) => each.requests === all[0]!.requests) ? [] : [requests]),
     countRow("failed", "failure", samples, ({ failed }) => failed),
     ...anomalyLabels
-      .filter(([kind]) => all.some(({ anomalies }) => anomalies[kind] > 0))
-      .map(([kind, label]) => countRow(label, "anomaly", samples, ({ anomalies }) => anomalies[kind])),
+      .filter(([kind]) => searched.flat().some(({ anomalies }) => anomalies[kind] > 0))
+      .map(([kind, label]) => countRow(label, "anomaly", searched, ({ anomalies }) => anomalies[kind])),
     ...kinds
       .filter((kind) => all.some((each) => each[kind] !== null))
       .flatMap((kind) => [
-        medianRow(kind, samples),
-        timeRow(`ok ${kind}, 99 %`, samples, (each) => each[kind]?.p99Ms),
+        medianRow(kind, samples, slowestMs),
+        timeRow(`ok ${kind}, 99 %`, samples, (each) => each[kind]?.p99Ms, slowestMs),
       ]),
     timeRow("no success for", samples, ({ longestGapMs }) => longestGapMs),
   ];
@@ -144,10 +148,14 @@ interface Words {
 
 export function sideBySide(columns: readonly Column[], { headline, conditions, notes }: Words): SideBySide {
   const whole = columns.map(({ runs }) => runs.map((run) => run.whole));
-  const faults = faultsOf(columns).filter(({ found }) => found.some(({ during }) => during.requests > 0));
-  const worst = ({ found }: Fault) => Math.max(...found.map(({ during }) => during.failed));
+  const matched = faultsOf(columns);
+  const faults = matched.filter(({ found }) => found.some(({ during }) => during.requests > 0));
+  const worst = ({ found }: MatchedFault) => Math.max(...found.map(({ during }) => during.failed));
   const unlisted = faults.toSorted((a, b) => worst(b) - worst(a)).slice(faultsMax);
   const listed = faults.filter((fault) => !unlisted.includes(fault));
+  const isPartial = listed.some(({ samples }) =>
+    samples.some((seeds, column) => seeds.length > 0 && seeds.length < whole[column]!.length),
+  );
   const isLacking = listed.some(({ samples }) =>
     samples.some((seeds, column) => seeds.length === 0 && whole[column]!.length > 0),
   );
@@ -155,10 +163,12 @@ export function sideBySide(columns: readonly Column[], { headline, conditions, n
     headline,
     conditions: conditions.join(" · "),
     columns: columns.map(({ title, about = [] }) => ({ title, about: about.join(" · ") })),
-    sections: [...listed.map((fault) => faultSection(fault, whole)), wholeSection(whole)],
+    sections: [...listed.map((fault) => faultSection(fault, whole)), wholeSection(columns, whole)],
     notes: [
       ...notes,
       ...(isLacking ? [`A run has “${noFigure}” for a fault that it did not have.`] : []),
+      ...(isPartial ? ["The seeds had different faults. A range covers the seeds that had the fault."] : []),
+      ...(faults.length < matched.length ? ["Faults during which no request began are not listed."] : []),
       ...(unlisted.length > 0
         ? [`Of ${faults.length} faults, the ${faultsMax} with the most failed requests are listed.`]
         : []),

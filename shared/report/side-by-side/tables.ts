@@ -5,6 +5,7 @@ import { clusterPhrases } from "../../explain/episodes/summary.ts";
 import type { NodeId } from "../../ids.ts";
 import { simulatedAddress } from "../../simulation/network.ts";
 import { counted } from "../../text/phrases.ts";
+import { clusterIn, isStore } from "../../trace/cluster.ts";
 import { type Both, sides } from "../../trace/compare/comparison.ts";
 import {
   conditionsIn,
@@ -29,7 +30,7 @@ function requestsOfEach(columns: readonly Column[]): string | null {
 function describeSeeds({ columns, seeds }: Experiment): string {
   const ended = columns.flatMap(({ runs }) => runs);
   if (ended.length < columns.length * seeds)
-    return `only ${ended.length} of ${columns.length * seeds} runs have ended`;
+    return `not complete: ${ended.length} of ${columns.length * seeds} runs have ended`;
   return seeds === 1 ? `seed ${ended[0]!.seed}` : `ranges over ${seeds} seeds`;
 }
 
@@ -73,6 +74,7 @@ export function twoRunsTable(runs: Both<FinishedRun>): SideBySide | null {
   const columns = sides.map((side, index) => ({
     title: runs[side].title + (runs.left.title === runs.right.title ? ` (${side})` : ""),
     about: words[index]!.filter((each) => !common.includes(each)),
+    lacksAnomalies: !isStore(clusterIn(runs[side].eventLog)),
     runs: [runFigures(runs[side].eventLog.all)],
   }));
   if (columns.every((column) => column.runs[0]!.whole.requests === 0)) return null;

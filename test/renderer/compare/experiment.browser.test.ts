@@ -14,7 +14,6 @@ import {
 
 const real = useRealWindow(5, { hasLessons: false });
 const { button } = real;
-const shot = (n: string) => real.page.screenshot({ path: `/tmp/shots/compare-${n}.png` }); // SHOT
 
 async function savedBy(name: string): Promise<string> {
   const [download] = await Promise.all([real.page.waitForEvent("download"), button(name).click()]);
@@ -34,13 +33,12 @@ it(
     const { page } = real;
     const [axe, table] = [new Axe(real), settingsTable(page)];
     await cutUnderLoad(page, (isCut) => moreRequests(isCut ? 60 : 5));
-    await shot("row"); // SHOT
     await openSettings(page);
-    await shot("form"); // SHOT
     await axe.look("form", "dialog");
     await simulateSettings(page);
-    await shot("table"); // SHOT
+    await page.keyboard.press("Space");
     await axe.look("table", "main");
+    expect((await real.running.state()).load.running).toBe(false);
     const titles = ["R 2, W 2 (yours)", "R 1, W 1", "sloppy quorum", "strong (Raft)"];
     expect(await table.getByRole("columnheader").allTextContents()).toEqual(titles);
     const cells = await table
@@ -50,22 +48,15 @@ it(
     expect(Number.parseFloat(cells[1]!)).toBeLessThan(Number.parseFloat(cells[0]!));
 
     const exported = await savedBy("Export as a page");
-    (await import("node:fs")).writeFileSync("/tmp/shots/compare-page.html", exported); // SHOT
     for (const text of [...titles, ...cells, "latencies are a model"]) expect(exported).toContain(text);
     expect(await savedBy("Save as a scenario: sloppy quorum")).toContain("sloppy: true");
     await button("Open this run: R 1, W 1").click();
     await real.panel("recording").getByText("N 3, R 1, W 1").waitFor();
-    await real.idle();
-    await shot("column"); // SHOT
     await button("Back to the table").click();
     await table.getByText("All 20 runs have ended.").waitFor();
     await page.keyboard.press("Escape");
 
     await real.goTo("Recordings");
-    await button("Compare these").click();
-    await page.getByText("In all").waitFor();
-    await shot("two");
-    await page.keyboard.press("Escape"); // SHOT
     await page
       .getByRole("row", { name: "R 1, W 1" })
       .getByRole("button", { name: "Try other settings…" })
@@ -97,12 +88,9 @@ it("refuses with the reason, takes typed settings for a scenario, and cancels", 
   await form.getByLabel("Changes of setting 3").fill("w=7");
   await page.keyboard.press("Enter");
   await form.getByRole("alert").getByText(/w=7/).waitFor();
-  await page.evaluate("document.documentElement.dataset.theme='dark'");
-  await shot("refused"); // SHOT
   await form.getByLabel("Changes of setting 3").fill("w=3");
   await page.keyboard.press("Enter");
   await table.getByRole("progressbar").waitFor();
-  await shot("running"); // SHOT
   await table.getByRole("button", { name: "Cancel" }).click();
   await table.getByText(/Cancelled after \d+ of 15 runs/).waitFor();
   await button("Change the settings…").click();

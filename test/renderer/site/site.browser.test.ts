@@ -9,6 +9,8 @@ import { testBrowsers } from "../browsers/test-browsers.ts";
 import { AlgorithmPlace } from "../kinds/algorithm/place/place.ts";
 import { backtracking, counter, endless } from "../kinds/algorithm/place/samples.ts";
 import { beginByHand, click, forgetfulAcceptor, takeDiskAway } from "../kinds/algorithm/place/by-hand.ts";
+import { simulateSettings } from "../compare/first-experiment.ts";
+import { listScenarios } from "../shell/ways.ts";
 import { slideIn } from "../slides/ways.ts";
 import { bytesOf, serve, siteBytesMax, slideText } from "./built-site.ts";
 import { testCluster } from "./cluster/test-cluster.ts";
@@ -85,6 +87,23 @@ it("loads the recordings of real servers only for their lessons, and judges them
   expect(await page.getByRole("button", { name: "Run on real processes" }).count()).toBe(0);
   await follow(page, "#lesson=45-etcd-stale-reads-cured");
   await told(page, "A run on real processes");
+});
+
+it("tries other settings on a scenario, and opens a column", async () => {
+  const { page, problems } = await visits.open(visits.site.hosted);
+  const button = (name: string | RegExp) => page.getByRole("button", { name });
+  await listScenarios(page);
+  await page.getByText("A read races with a copy").first().click();
+  await button("Try other settings…").click();
+  for (const setting of [4, 3]) await button(`Remove setting ${setting}`).click();
+  await simulateSettings(page);
+  await page.screenshot({ path: "/tmp/shots/compare-site.png" }); // SHOT
+  await button(/^Open this run/)
+    .last()
+    .click();
+  await button("Back to the table").click();
+  await page.getByText("All 10 runs have ended.").waitFor();
+  expect(problems).toEqual([]);
 });
 
 it("asks what if by click and key, keeps it in a link and a file, and says where there is none", async () => {

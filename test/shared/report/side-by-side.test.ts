@@ -78,7 +78,7 @@ In all
   });
 
   it("says that it is not complete, and gives no zero for a column without runs", () => {
-    expect(textOf(tableOf(seeds(5, 5), []))).toMatch(/only 2 of 4 runs[^]*failed \| 5 \| –/);
+    expect(textOf(tableOf(seeds(5, 5), []))).toMatch(/not complete: 2 of 4 runs[^]*failed \| 5 \| –/);
   });
 
   it("matches faults by title and turn, and not by their place", () => {
@@ -93,6 +93,12 @@ In all
       ["During the 2nd “kill”", "2 %", "–"],
     ]);
     expect(textOf(table)).toContain("a fault that it did not have");
+  });
+
+  it("says when only some seeds had a fault", () => {
+    expect(textOf(tableOf([run(["A killed", 1]), run(["B killed", 2])]))).toContain(
+      "seeds had different faults",
+    );
   });
 
   it("has the median during a fault that only slows requests", () => {
