@@ -24,7 +24,7 @@ export async function cutUnderLoad(page: Page, wait: (isCut: boolean) => Promise
   await liveSign(page, 5).click();
   await page.getByRole("menuitem", { name: "Pause the load" }).click();
   await outlineRow(page, /nodes 4, 5 cut off/i).click();
-  await page.getByRole("rowheader", { name: "at nodes 4, 5" }).waitFor();
+  await page.getByRole("rowheader", { name: "at nodes 4, 5" }).first().waitFor();
 }
 
 export async function openSettings(page: Page): Promise<void> {
