@@ -104,7 +104,7 @@ function faultSection(fault: MatchedFault, whole: Samples): Section {
 const medianRow = (kind: (typeof kinds)[number], samples: Samples, fullMs?: number): Row =>
   timeRow(`ok ${kind}, median`, samples, (each) => each[kind]?.medianMs, fullMs);
 
-/** An anomaly has a row only if it was found, as in the table of a fault. All latencies have one scale. */
+/** Conflicts and losses have a row only if one was found, as in the table of a fault. All latencies have one scale. */
 function wholeSection(columns: readonly Column[], samples: Samples): Section {
   const all = samples.flat();
   const slowestMs = Math.max(...all.flatMap((each) => kinds.map((kind) => each[kind]?.p99Ms ?? 0)));
@@ -115,7 +115,9 @@ function wholeSection(columns: readonly Column[], samples: Samples): Section {
     ...(all.every((each) => each.requests === all[0]!.requests) ? [] : [requests]),
     countRow("failed", "failure", samples, ({ failed }) => failed),
     ...anomalyLabels
-      .filter(([kind]) => searched.flat().some(({ anomalies }) => anomalies[kind] > 0))
+      .filter(([kind]) =>
+        searched.flat().some(({ anomalies }) => kind === "stale read" || anomalies[kind] > 0),
+      )
       .map(([kind, label]) => countRow(label, "anomaly", searched, ({ anomalies }) => anomalies[kind])),
     ...kinds
       .filter((kind) => all.some((each) => each[kind] !== null))

@@ -40,8 +40,9 @@ export function experimentTable(experiment: Experiment): SideBySide {
     title: change === "" ? `${label} (yours)` : label,
     runs,
   }));
-  const faults = columns[0]?.runs[0]?.faults.length ?? 0;
-  const played = counted(requests, "request") + (faults === 0 ? "" : ` and ${counted(faults, "fault")}`);
+  // A count would lack the faults that are over at once.
+  const hasFaults = columns.some(({ runs }) => runs.some(({ faults }) => faults.length > 0));
+  const played = counted(requests, "request") + (hasFaults ? " and the same faults" : "");
   return sideBySide(columns, {
     headline: `The same ${played}, under ${counted(columns.length, "setting")}`,
     conditions: [name, ...conditions, "all simulated", describeSeeds(experiment)],

@@ -54,7 +54,7 @@ describe("the table of an experiment", () => {
 
   it("gives the range over the seeds, with its conditions and notes", () => {
     const table = tableOf(seeds(40, 9, 20), seeds(80, 80, 80));
-    expect(table.headline).toBe("The same 200 requests and 1 fault, under 2 settings");
+    expect(table.headline).toBe("The same 200 requests and the same faults, under 2 settings");
     expect(textOf(table)).toContain(`W 1 (yours) | W 2
 During “B killed”
   failed at B | 9 to 40 % | 80 %
