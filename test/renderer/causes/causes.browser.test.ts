@@ -137,11 +137,6 @@ it("compares a pair, walks its differences, and opens one in its session", async
   await panel("inspector").getByText("A gave out the number A:3.").waitFor();
   await real.goTo("Recordings");
   await button("Compare these").click();
-  await page
-    .getByRole("table", { name: /^What the clients saw/ })
-    .getByText("In all")
-    .waitFor();
-  await page.keyboard.press("N");
   await page.getByText("There are 4 differences.").waitFor();
   await page.keyboard.press("Escape");
   await button("Back to the comparison").waitFor();

@@ -57,6 +57,12 @@ it(
     await page.keyboard.press("Escape");
 
     await real.goTo("Recordings");
+    await button("Compare these").click();
+    const ofTwo = page.getByRole("table", { name: /^What the clients saw/ });
+    await ofTwo.getByText("failed at nodes 4, 5").waitFor();
+    await page.keyboard.press("N");
+    await page.getByRole("region", { name: "The left run" }).waitFor();
+    await page.keyboard.press("Escape");
     await page
       .getByRole("row", { name: "R 1, W 1" })
       .getByRole("button", { name: "Try other settings…" })

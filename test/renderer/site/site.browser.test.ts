@@ -97,7 +97,6 @@ it("tries other settings on a scenario, and opens a column", async () => {
   await button("Try other settings…").click();
   for (const setting of [4, 3]) await button(`Remove setting ${setting}`).click();
   await simulateSettings(page);
-  await page.screenshot({ path: "/tmp/shots/compare-site.png" }); // SHOT
   await button(/^Open this run/)
     .last()
     .click();
