@@ -1,4 +1,4 @@
-/** The figures of real labs come from their events. Here they are compared with what the clients have noted. */
+/** The figures of real labs and runs come from their events. Here they are compared with what the clients have noted. */
 import { expect, it, onTestFinished } from "vitest";
 import { now } from "../../../main/time.ts";
 import type { LabError } from "../../../shared/contract/errors.ts";
@@ -12,12 +12,21 @@ import { factsOf, outlineOf } from "../../../shared/trace/outline/outline.ts";
 import { finish } from "../../../shared/work.ts";
 import { broadcastCommand } from "../kinds/program/lab/live-programs.ts";
 import { eventually, RunningLab } from "./running-lab.ts";
+import { runScenario } from "../../../main/scenario/real-run.ts";
+import { parseScenario } from "../../../shared/scenario/parse.ts";
+import { workerEntry } from "../../entries.ts";
 
 const clusters = {
   store: {},
   program: { kind: "program", settings: { command: broadcastCommand, workload: "broadcast" } },
   etcd: { kind: "etcd" },
 };
+
+/** What `why` says about each failed request. */
+const failuresIn = (eventLog: EventLog) =>
+  finish(findingsOf(new Inquiry(eventLog, new Causality(eventLog))))
+    .filter(({ kind }) => kind === "failed request")
+    .map((each) => each.explain().answer);
 
 it.each(["store", "program", "etcd"] as const)("equals the clients' own record: %s", async (name) => {
   const lab = await RunningLab.start(clusters[name]);
@@ -80,8 +89,33 @@ it.each(["store", "program", "etcd"] as const)("equals the clients' own record: 
     expect(rows.filter(({ kind }) => kind === "load").at(-1)?.failed).toBe(load.failed);
     const failed = load.failed + noted.filter(({ isOk }) => !isOk).length;
     expect(counts).toMatchObject({ requests: noted.length + ofLoad.requests, failed });
-    const found = finish(findingsOf(new Inquiry(eventLog, new Causality(eventLog))));
-    const failures = found.filter(({ kind }) => kind === "failed request");
-    expect(failures.map((each) => each.explain().answer).filter(Boolean)).toHaveLength(failed);
+    expect(failuresIn(eventLog)).toHaveLength(failed);
   });
+});
+
+it("equals the history of a real run, with transactions and calls of modules", async () => {
+  const calls = `
+      - transaction: { node: C, success: [{ delete: a }] }
+      - reduce: { node: C, name: counter.add, args: { name: a, by: 1 }, consistency: strong }
+      - query: { node: C, name: counter.value, args: { name: a } }`;
+  const yaml = `
+name: Outcomes
+cluster: { nodes: [A, B, C], w: 3 }
+load: { for: 3s, rate: 30, keys: 3, clients: 30 }
+steps:
+  - do: ${calls}
+      - kill: C ${calls}
+  - { after: 500ms, do: { restart: C } }`;
+  const scenario = parseScenario(yaml, "test.yaml");
+  const { record } = await runScenario({ scenario, seed: 1, workerEntry, version: "0.0.0" });
+  const eventLog = EventLog.of(record.events);
+  const figures = figuresOf(factsOf(eventLog), { from: 0, to: Infinity });
+  for (const [node, own] of Map.groupBy(record.calls, ({ call }) => call.node))
+    expect(figures.byNode[node]).toEqual({
+      requests: own.length,
+      failed: own.filter(({ outcome }) => outcome !== "ok").length,
+      unknown: own.filter(({ outcome }) => outcome === "unknown").length,
+    });
+  expect(figures.failed).toBeGreaterThan(2);
+  expect(failuresIn(eventLog)).toHaveLength(figures.failed);
 });
