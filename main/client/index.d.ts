@@ -2139,9 +2139,9 @@ export interface AnomalyFact {
 
 /**
  * Who has seen how a request ended. "node": it may come from a client outside the lab. "old": the recording is older
- * than the record of clients' outcomes.
+ * than the record of clients' outcomes. "part": the events are an excerpt, which lacks other requests.
  */
-export type Witness = "client" | "node" | "old";
+export type Witness = "client" | "node" | "old" | "part";
 
 export interface FaultFigures extends Pick<FaultPeriod, "title" | "sides">, Pick<Phases, "alongside"> {
   readonly during: Figures;

@@ -244,12 +244,12 @@ export const labEvents = {
     /** Settings of storage that were chosen. */
     storage: optional(jsonObject),
   },
-  /** The lab has added a node to the cluster. On a session's first nodes, `outcomes` says whose outcomes it records: those of "all" clients, or only of the lab's "own". */
+  /** The lab has added a node to the cluster. On a session's first nodes, `outcomes` says whose outcomes it records: those of "all" clients, or only of the lab's "own". It is "part" on a page that leaves events out. */
   "node-added": {
     node: text,
     address: text,
     // It is not in "cluster", because earlier releases cannot save a scenario from one that has an unknown field.
-    outcomes: optional(oneOf("all", "own")),
+    outcomes: optional(oneOf("all", "own", "part")),
     /** On the first node of a run: its scenario's `load` or number of planned `requests`, and the unusual `settings` that "cluster" lacks. */
     scenario: optional(jsonObject),
   },

@@ -51,15 +51,23 @@ export function excerptOf(
   const isKept = (event: RecordedEvent, index: number) =>
     isSetting(event) || isNear(event, index) || subjects.has(subjectOf(event)!);
   const first = events.find(startsCluster);
-  if (readerFor(first ? clusterOf(first) : null).seesInside) return events.filter(isKept);
+  if (readerFor(first ? clusterOf(first) : null).seesInside) return events.filter(isKept).map(asPart);
   // There is at most one gap between two steps.
   const gaps = Map.groupBy(
     events.filter((event, index) => !isKept(event, index)),
     ({ at }) => times.filter((time) => time <= at).length,
   );
   const marks = marksOf(gaps.values());
-  return events.flatMap((event, index) => (isKept(event, index) ? event : (marks.get(event.id) ?? [])));
+  return events.flatMap((event, index) =>
+    isKept(event, index) ? asPart(event) : (marks.get(event.id) ?? []),
+  );
 }
+
+/** Tells readers that they cannot count the requests. */
+const asPart = (event: RecordedEvent): RecordedEvent =>
+  event.name === "node-added" && event.node === labLane
+    ? { ...event, detail: { ...event.detail, outcomes: "part" } }
+    : event;
 
 const what = "excerpt";
 const begins = {

@@ -9,9 +9,9 @@ import type { TimeSpan } from "../search/subject.ts";
 
 /**
  * Who has seen how a request ended. "node": it may come from a client outside the lab. "old": the recording is older
- * than the record of clients' outcomes.
+ * than the record of clients' outcomes. "part": the events are an excerpt, which lacks other requests.
  */
-export type Witness = "client" | "node" | "old";
+export type Witness = "client" | "node" | "old" | "part";
 
 /** A request that has ended. */
 export interface ClientOutcome {

@@ -30,6 +30,8 @@ export interface FaultImpact extends Pick<FaultPeriod, "sides">, Pick<Phases, "a
   /** Both are null while the fault lasts. */
   readonly after: Figures | null;
   readonly endedAt: TimeMs | null;
+  /** The recording of a joined cluster lacks events of this time. */
+  readonly hasGap?: boolean;
   /** It was over at once, like a wiped disk or the kill of a restart. */
   readonly isBrief?: boolean;
   /** Each read was judged, so the table says so when none was stale. */

@@ -61,6 +61,8 @@ export const anomalyLabels = [
   ["loss", "lost writes"],
 ] as const;
 
+const describeUnknown = ({ unknown }: RequestCount): string => withCommas(unknown);
+
 /** Most anomalies have a row only if one was found, because not every kind of node is searched for them. */
 function rowsOf(columns: readonly Figures[], { sides, findsStaleReads = false }: FaultImpact): TableRow[] {
   const row = (
@@ -74,22 +76,22 @@ function rowsOf(columns: readonly Figures[], { sides, findsStaleReads = false }:
   });
   const badRow = (label: string, count: (each: Figures) => number) =>
     row(label, (each) => withCommas(count(each)), count);
-  const occurs = (what: "failed" | "unknown") => columns.some((each) => each[what] > 0);
-  const partsOf = (what: "failed" | "unknown") =>
-    (occurs(what) ? groupsOf(columns, sides) : []).map((nodes) => ({
-      ...row(
-        `at ${nodesLabel(nodes)}`,
-        (each) => describeShare({ ...countAt(each, nodes), failed: countAt(each, nodes)[what] }),
-        (each) => (what === "failed" ? countAt(each, nodes).failed : 0),
-      ),
-      isPart: true,
-    }));
+  const groups = columns.some(({ failed }) => failed > 0) ? groupsOf(columns, sides) : [];
+  const inDoubt = groups.filter((nodes) => columns.some((each) => countAt(each, nodes).unknown > 0));
+  const partRow = (nodes: string[], text: (count: RequestCount) => string, isBad: boolean): TableRow => ({
+    ...row(
+      `at ${nodesLabel(nodes)}`,
+      (each) => text(countAt(each, nodes)),
+      (each) => (isBad ? countAt(each, nodes).failed : 0),
+    ),
+    isPart: true,
+  });
   return [
     row("requests", ({ requests }) => withCommas(requests)),
     badRow("failed", ({ failed }) => failed),
-    ...partsOf("failed"),
-    ...(occurs("unknown") ? [row("of these, unknown", ({ unknown }) => withCommas(unknown))] : []),
-    ...partsOf("unknown"),
+    ...groups.map((nodes) => partRow(nodes, describeShare, true)),
+    ...(inDoubt.length > 0 ? [row("of these, unknown", describeUnknown)] : []),
+    ...inDoubt.map((nodes) => partRow(nodes, describeUnknown, false)),
     ...(["reads", "writes"] as const)
       .filter((kind) => columns.some((each) => each[kind] !== null))
       .flatMap((kind) => [
@@ -106,6 +108,9 @@ function rowsOf(columns: readonly Figures[], { sides, findsStaleReads = false }:
   ];
 }
 
+const isOfExcerpt = ({ during, after }: FaultImpact): boolean =>
+  [during.witness, after?.witness].includes("part");
+
 /** A brief fault shows in the requests that follow it. */
 function countOf({ during, after, isBrief = false }: FaultImpact): Omit<RequestCount, "unknown"> {
   if (!isBrief) return during;
@@ -115,7 +120,7 @@ function countOf({ during, after, isBrief = false }: FaultImpact): Omit<RequestC
 /** "19 % failed", for the end of a fault's row. Null when none has. A share of the calm after a brief fault would say little. */
 export function impactSummary(impact: FaultImpact): string | null {
   const count = countOf(impact);
-  if (count.failed === 0) return null;
+  if (count.failed === 0 || isOfExcerpt(impact)) return null;
   return `${impact.isBrief === true ? withCommas(count.failed) : describeShare(count)} failed`;
 }
 
@@ -130,6 +135,7 @@ function headlineOf(impact: FaultImpact): string {
 
 export const caveats = {
   client: [],
+  part: ["This page has only a part of the requests. session.lightcone has them all."],
   node: ["Any requests from outside the lab are counted as the nodes saw them."],
   old: ["This older recording has the nodes' view. It may lack requests to a node that was down or paused."],
 } as const;
@@ -159,6 +165,7 @@ export function tableOfRow(row: {
 }
 
 export function impactTable(impact: FaultImpact): ImpactTable {
+  if (isOfExcerpt(impact)) return { ...forgotten, notes: caveats.part };
   const { requests, anomalies } = impact.during;
   const isEmpty = requests === 0 && Object.values(anomalies).every((count) => count === 0);
   const names = (["before", "during", "after"] as const).filter(
@@ -169,6 +176,12 @@ export function impactTable(impact: FaultImpact): ImpactTable {
     headline: headlineOf(impact),
     columns: names,
     rows: rowsOf(columns, impact),
-    notes: [...notesOf(impact), ...new Set(columns.flatMap(({ witness }) => caveats[witness]))],
+    notes: [
+      ...notesOf(impact),
+      ...(impact.hasGap === true
+        ? ["The recording has a gap in this time, so requests may be missing."]
+        : []),
+      ...new Set(columns.flatMap(({ witness }) => caveats[witness])),
+    ],
   };
 }

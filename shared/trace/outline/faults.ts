@@ -114,6 +114,7 @@ export class Faults {
       return;
     }
     this.#loads.takeAct(event);
+    this.#impacts.noteGap(event);
     const node = fieldOf(event, "node") ?? "";
     for (const founder of detailOf(event, "cluster").nodes ?? []) this.#founders.set(founder, true);
     if (isLab(event, "step")) this.#isScenario.value = true;

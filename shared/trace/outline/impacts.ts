@@ -1,12 +1,13 @@
 /** Adds to the row of each fault what the clients saw before, during and after it. */
 import type { TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../events/event.ts";
-import { detailOf, fieldOf } from "../../events/typed.ts";
+import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
 import { type FaultPeriod, type Phases, phasesOf } from "../impact/phases.ts";
 import type { Facts } from "./facts.ts";
 import type { Journal, Table } from "./journal.ts";
 import { areSame, type Rows } from "./rows.ts";
 import type { OutlineRow } from "./types.ts";
+import type { TimeSpan } from "../search/subject.ts";
 
 /** Of a shorter fault, such as the kill of a restart, the clients see mostly what follows. */
 const briefMs = 500;
@@ -19,6 +20,9 @@ export class Impacts {
   readonly #findsStaleReads: boolean;
   /** By the id of the row. */
   readonly #periods: Table<string, FaultPeriod>;
+  /** By node: when the lab last lost its connection. */
+  readonly #unheardSince: Table<string, TimeMs>;
+  readonly #gaps: Table<number, TimeSpan>;
   #phased: readonly FaultPeriod[] = [];
   #phases = new Map<FaultPeriod, Phases>();
   readonly #made = new WeakMap<OutlineRow, { from: readonly unknown[]; row: OutlineRow }>();
@@ -28,6 +32,8 @@ export class Impacts {
     this.#rows = rows;
     this.#facts = facts;
     this.#periods = journal.table();
+    this.#unheardSince = journal.table();
+    this.#gaps = journal.table();
     facts.spansToKeep = () =>
       [...this.#periods.all.values()].flatMap((period, _, all) => {
         const { before, during, after } = phasesOf(period, all);
@@ -41,6 +47,13 @@ export class Impacts {
     if (this.#periods.all.size >= periodsMax)
       this.#periods.deleteIf(({ to }, each) => to < Infinity && !this.#rows.has(each));
     this.#periods.set(id, { title, sides, from: act.at, to: Infinity });
+  }
+
+  noteGap(act: RecordedEvent): void {
+    const node = fieldOf(act, "node") ?? "";
+    if (isLab(act, "disconnected")) this.#unheardSince.set(node, act.at);
+    if (isLab(act, "gap"))
+      this.#gaps.set(act.id, { from: this.#unheardSince.get(node) ?? act.at, to: act.at });
   }
 
   end(id: string, to: TimeMs): void {
@@ -81,7 +94,10 @@ export class Impacts {
       return { ...row, isImpactForgotten: true };
     const isBrief = period.to - period.from < briefMs;
     if (during.requests + (isBrief ? after!.requests : 0) === 0) return row;
-    const [from, known] = [[before, during, after], this.#made.get(row)];
+    const hasGap = this.#gaps.all
+      .values()
+      .some((gap) => phases.before.from < gap.to && gap.from < (phases.after?.to ?? Infinity));
+    const [from, known] = [[before, during, after, hasGap], this.#made.get(row)];
     if (known !== undefined && areSame(known.from, from)) return known.row;
     const endedAt = after && period.to;
     const span = { from: phases.before.from, to: phases.after?.to ?? null };
@@ -96,6 +112,7 @@ export class Impacts {
         sides: period.sides,
         alongside: phases.alongside,
         ...(isBrief && { isBrief }),
+        ...(hasGap && { hasGap }),
         ...(this.#findsStaleReads && { findsStaleReads: true }),
       },
     };

@@ -141,7 +141,7 @@ export class Requests {
   readonly #hand: HandMode;
   readonly #facts: Facts;
   /** Whose outcomes the session records. */
-  readonly #outcomes: Cell<"all" | "own" | undefined>;
+  readonly #outcomes: Cell<"all" | "own" | "part" | undefined>;
   readonly #isJoined: Cell<boolean>;
   readonly #kind: RequestReader;
   /** By the id of the request. */
@@ -154,7 +154,7 @@ export class Requests {
 
   constructor(journal: Journal, rows: Rows, loads: Loads, kind: RequestReader, hand: HandMode, facts: Facts) {
     this.#facts = facts;
-    this.#outcomes = journal.cell<"all" | "own" | undefined>(undefined);
+    this.#outcomes = journal.cell<"all" | "own" | "part" | undefined>(undefined);
     this.#isJoined = journal.cell(false);
     this.#hand = hand;
     this.buckets = new Buckets(journal);
@@ -392,6 +392,7 @@ export class Requests {
   #witnessOf({ asked, first, waited, ended, givenUp }: Request): Witness {
     const outcomes = this.#outcomes.value;
     if (outcomes === undefined) return "old";
+    if (outcomes === "part") return "part";
     if (outcomes === "all" || !this.#kind.hasOutsideClients || (waited ?? ended ?? givenUp)) return "client";
     return first.node === labLane || fieldOf(asked, "load") === true ? "client" : "node";
   }

@@ -25,6 +25,7 @@ import { pagesOf } from "../../../../shared/pictures/handouts/episodes/pages.ts"
 import { layoutFlaws, wordsOf } from "../../improvised/episodes/check.ts";
 import { measure } from "../../improvised/labels/measure.ts";
 import { OutlineFold } from "../../../../shared/trace/outline/fold.ts";
+import { excerptEventsMax, excerptOf } from "../../../../shared/trace/excerpt.ts";
 
 const nodes = ["node-1", "node-2", "node-3", "node-4", "node-5"];
 const groups = [nodes.slice(0, 3), nodes.slice(3)];
@@ -350,4 +351,25 @@ it("gives whole figures or says that it has none, when it forgets old requests",
     return tables;
   });
   expect(limited).toMatchObject([whole![0], { headline: "This fault has no figures.", rows: [] }, whole![2]]);
+});
+
+it("gives no figures of an excerpt, and names a gap", () => {
+  const steps = [{ at: "1s", do: { kill: "node-1" } }];
+  const { events } = play(1, { nodes: 1, n: 1, r: 1, w: 1 }, { for: "2s", rate: 10, keys: 2 }, steps).record;
+  const last = events.findLast(({ name }) => name === "request-failed")!;
+  const withEvent = (name: string, detail: Record<string, string>) => [
+    ...events,
+    { ...last, id: events.length + 1, seq: events.length, name, detail },
+  ];
+  const [ofExcerpt] = impactsIn(
+    excerptOf(withEvent("note", { text: "x".repeat(200 * excerptEventsMax) }), []),
+  );
+  expect(impactTable(ofExcerpt!)).toMatchObject({
+    rows: [],
+    notes: [expect.stringContaining("only a part")],
+  });
+  expect(impactSummary(ofExcerpt!)).toBeNull();
+  expect(impactTable(impactsIn(withEvent("gap", { node: "node-1" }))[0]!).notes.join()).toContain(
+    "has a gap",
+  );
 });
