@@ -8,6 +8,9 @@ const asideMsMax = 60_000;
 /** Faults that begin or end within this time of each other do so together, like the kills of several nodes. */
 const togetherMs = 500;
 
+/** Of such a fault, like the kill of a restart, the clients see mostly what follows. */
+export const isOverAtOnce = ({ from, to }: TimeSpan): boolean => to - from < togetherMs;
+
 /** `to` is Infinity while the fault lasts. */
 export interface FaultPeriod extends TimeSpan {
   readonly title: string;
@@ -47,7 +50,8 @@ export function phasesOf(fault: FaultPeriod, all: readonly FaultPeriod[]): Phase
   let [first, last] = [from - asideMsMax, to + asideMsMax];
   for (const other of all) {
     if (other === fault) continue;
-    const overlaps = other.from < to && from < other.to;
+    const reachMs = isOverAtOnce(fault) || isOverAtOnce(other) ? togetherMs : 0;
+    const overlaps = other.from < to + reachMs && from - reachMs < other.to;
     if (overlaps) alongside.add(other.title);
     const marginMs = overlaps ? togetherMs : 0;
     for (const at of [other.from, other.to]) {

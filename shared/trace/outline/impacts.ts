@@ -2,15 +2,13 @@
 import type { TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
-import { type FaultPeriod, type Phases, phasesOf } from "../impact/phases.ts";
+import { type FaultPeriod, type Phases, phasesOf, isOverAtOnce } from "../impact/phases.ts";
 import type { Facts } from "./facts.ts";
 import type { Journal, Table } from "./journal.ts";
 import { areSame, type Rows } from "./rows.ts";
 import type { OutlineRow } from "./types.ts";
 import type { TimeSpan } from "../search/subject.ts";
 
-/** Of a shorter fault, such as the kill of a restart, the clients see mostly what follows. */
-const briefMs = 500;
 /** Beyond this number, the periods of rows that the outline has left out are dropped. */
 const periodsMax = 4_000;
 
@@ -92,7 +90,7 @@ export class Impacts {
     const after = phases.after && this.#facts.figures(phases.after);
     if (before === null || during === null || (after === null && phases.after !== null))
       return { ...row, isImpactForgotten: true };
-    const isBrief = period.to - period.from < briefMs;
+    const isBrief = isOverAtOnce(period);
     if (during.requests + (isBrief ? after!.requests : 0) === 0) return row;
     const hasGap = this.#gaps.all
       .values()

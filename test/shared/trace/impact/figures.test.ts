@@ -323,7 +323,7 @@ it("counts stale reads, conflicts and lost writes in the span in which they came
 it("counts what follows a fault that is over at once", async () => {
   const lab = new DrivenLab();
   await lab.call("cluster.new", { nodes: 3, preset: "lab" });
-  await lab.call("node.restart", { node: "node-1" });
+  await Promise.all(["node-1", "node-3"].map((node) => lab.call("node.restart", { node })));
   await lab.pass(3_000);
   await lab.call("data.put", { node: "node-1", key: "k", value: "v" });
   await lab.call("node.kill", { node: "node-2" });
@@ -331,6 +331,7 @@ it("counts what follows a fault that is over at once", async () => {
   await lab.call("node.wipe", { node: "node-2" });
   await expect(lab.call("data.get", { node: "node-1", key: "k", r: 3 })).rejects.toThrow(/./);
   expect(impactsIn(lab.recorded()).map((each) => [impactTable(each).headline, impactSummary(each)])).toEqual([
+    ["No request failed after this fault.", null],
     ["No request failed after this fault.", null],
     ["1 of 1 request failed during this fault.", "1 of 1 failed"],
     ["1 of 1 request failed after this fault.", "1 failed"],
