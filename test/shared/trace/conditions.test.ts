@@ -150,12 +150,11 @@ describe("the exports of a write in slow motion and one at real speed", () => {
   it.each(["chrome", "perfetto", "otel", "mermaid", "plantuml"] as const)(
     "state those of a part as %s",
     (format) => {
-      const isWanted = ({ key }: RecordedEvent) => key === "slow";
       const source = {
         name: "",
         eventLog,
         causality: new Causality(eventLog),
-        isWanted,
+        isWanted: ({ key }: RecordedEvent) => key === "slow",
         warn: () => undefined,
       };
       const file = Buffer.concat([...writers[format](source)].map((piece) => Buffer.from(piece)));
