@@ -259,14 +259,15 @@ it("lets why list more failures than the outline has rows for", () => {
   expect(foundBy(eventLog).filter(({ kind }) => kind === "failed request")).toHaveLength(failed);
 });
 
+const calls = (node: string) => [
+  { transaction: { node, success: [{ delete: "a" }] } },
+  ...["strong", "eventual"].flatMap((consistency) => [
+    { reduce: { node, name: "counter.add", args: { name: "a", by: 1 }, consistency } },
+    { query: { node, name: "counter.value", args: { name: "a" }, consistency } },
+  ]),
+];
+
 it("counts transactions and calls of modules, also at a node that is paused or down", () => {
-  const calls = (node: string) => [
-    { transaction: { node, success: [{ delete: "a" }] } },
-    ...["strong", "eventual"].flatMap((consistency) => [
-      { reduce: { node, name: "counter.add", args: { name: "a", by: 1 }, consistency } },
-      { query: { node, name: "counter.value", args: { name: "a" }, consistency } },
-    ]),
-  ];
   const steps = [
     ...calls("node-1"),
     { kill: "node-2" },

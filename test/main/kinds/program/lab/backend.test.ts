@@ -241,10 +241,9 @@ describe.concurrent("latency", () => {
     await cluster.do("n0", 'send("n1", { type: "slow" }); send("n1", { type: "fast" }, message.src)');
     cluster.lab.network.makePartition({ kind: "isolate", node: "n1" });
     await eventually(() => expect(cluster.backend.counts!.lost.blocked).toBe(1));
-    const types = cluster.events
-      .filter(({ name }) => name === "SLOW" || name === "FAST")
-      .map(({ type }) => type);
-    expect(types.slice(0, 3)).toEqual(["send", "send", "receive"]);
+    const types = () =>
+      cluster.events.filter(({ name }) => name === "SLOW" || name === "FAST").map(({ type }) => type);
+    await eventually(() => expect(types().slice(0, 3)).toEqual(["send", "send", "receive"]));
   });
 });
 
