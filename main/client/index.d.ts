@@ -436,6 +436,7 @@ export type CommandName =
   | "events.outline"
   | "events.page"
   | "events.piece"
+  | "events.requests"
   | "experiment.cancel"
   | "experiment.plan"
   | "experiment.record"
@@ -898,6 +899,8 @@ export type CommandParams = {
    * It contains as many events as belong together.
    */
   "events.piece": { session: string; before?: number | undefined; at?: number | undefined };
+  /** Returns the requests of a whole session, summed for their chart. */
+  "events.requests": { session: string };
   "experiment.cancel": Record<string, never>;
   "experiment.plan": { from: { session: string } | { scenario: string } };
   "experiment.record": { column: number };
@@ -1286,6 +1289,10 @@ export interface CommandResults
   "events.density": {
     /** In the window's own form; null for a session without events. */
     density: unknown;
+  };
+  "events.requests": {
+    /** In the window's own form; null for a session without events. */
+    chart: unknown;
   };
   "events.outline": {
     /** In the window's own form. */
@@ -2320,6 +2327,7 @@ export type LabState = {
               | "events.outline"
               | "events.page"
               | "events.piece"
+              | "events.requests"
               | "experiment.cancel"
               | "experiment.plan"
               | "experiment.record"
@@ -2512,6 +2520,7 @@ export type LabState = {
           | "events.outline"
           | "events.page"
           | "events.piece"
+          | "events.requests"
           | "experiment.cancel"
           | "experiment.plan"
           | "experiment.record"

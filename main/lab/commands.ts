@@ -91,6 +91,7 @@ function readingHandlers({ sessions }: CommandContext) {
     "events.find": async ({ session, ...search }) => ({ found: await sessions.find(session, search) }),
     "events.density": async ({ session }) => ({ density: await sessions.density(session) }),
     "events.outline": async ({ session, since }) => ({ update: await sessions.outline(session, since) }),
+    "events.requests": async ({ session }) => ({ chart: await sessions.chart(session) }),
     "events.piece": ({ session, before, at }) =>
       at === undefined ? sessions.piece(session, before) : sessions.around(session, at),
   } satisfies Partial<Handlers>;

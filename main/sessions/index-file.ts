@@ -14,6 +14,7 @@ import type { Density } from "../../shared/trace/state/density.ts";
 import type { Keyframe, Opening } from "../../shared/trace/event-log.ts";
 import type { Keyframes } from "../../shared/trace/state/keyframes.ts";
 import { type OutlineUpdate, outlineVersion } from "../../shared/trace/outline/revisions.ts";
+import type { SessionChart } from "../../shared/trace/impact/sums.ts";
 import { stateVersion } from "../../shared/trace/state/state.ts";
 import { idsOfKey, type SessionIndex } from "../../shared/trace/state/session-index.ts";
 import { closing } from "../files/with-file.ts";
@@ -67,6 +68,7 @@ export function storeIndex(file: SessionFile, index: SessionIndex, version: stri
     const { keys, holdings } = index.places;
     for (const [key, ids] of keys) put(`key ${key}`, ids);
     put("outline", index.outlineSince(0));
+    put("requests", { chart: index.chart() });
     put("head", {
       stamp: stampOf(file, version),
       density: index.density,
@@ -133,6 +135,10 @@ export class IndexFile {
   /** Always the whole outline. */
   outlineSince(): OutlineUpdate {
     return this.#read("outline") as OutlineUpdate;
+  }
+
+  chart(): SessionChart | null {
+    return (this.#read("requests") as { chart: SessionChart | null }).chart;
   }
 
   ofKey(key: Key, before: number): number[] {

@@ -17,6 +17,7 @@ import type { Key, TimeMs } from "../../shared/ids.ts";
 import { pieceAround, pieceBefore } from "../../shared/lab/pieces.ts";
 import type { Density } from "../../shared/trace/state/density.ts";
 import type { OutlineUpdate } from "../../shared/trace/outline/revisions.ts";
+import type { SessionChart } from "../../shared/trace/impact/sums.ts";
 import { SessionIndex } from "../../shared/trace/state/session-index.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
 import { isFull } from "../storage/refused-access.ts";
@@ -236,6 +237,10 @@ export class Sessions {
   /** The number of events over time. */
   async density(id: string): Promise<Density | null> {
     return (await this.#indexOf(id)).density;
+  }
+
+  async chart(id: string): Promise<SessionChart | null> {
+    return (await this.#indexOf(id)).chart();
   }
 
   /** Revisions count only while the session is recorded: a later index is another one. */

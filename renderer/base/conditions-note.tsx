@@ -1,6 +1,7 @@
 /** The conditions of the figures beside it. After slow motion, it offers real speed. */
 import type { TimeMs } from "../../shared/ids.ts";
 import {
+  type Condition,
   conditionRemarks,
   conditionsIn,
   hasSlowMotion,
@@ -11,10 +12,18 @@ import styles from "./conditions-note.module.css";
 import { useLab } from "./store.ts";
 import { Button } from "./ui/button.tsx";
 
-export function ConditionsNote(span: { readonly from: TimeMs; readonly to: TimeMs }) {
+/** `known`: the conditions of a span that reaches beyond the events that the page holds. */
+export function ConditionsNote({
+  known,
+  ...span
+}: {
+  readonly from: TimeMs;
+  readonly to: TimeMs;
+  readonly known?: readonly Condition[];
+}) {
   const eventLog = useLab((state) => state.eventLog);
   const isSlowNow = useLab(({ mode, lab }) => mode.kind === "live" && lab?.pace === "slow");
-  const conditions = withoutHeadline(conditionsIn(eventLog, span));
+  const conditions = withoutHeadline(known ?? conditionsIn(eventLog, span));
   if (conditions.length === 0) return null;
   return (
     <p className={styles["note"]}>

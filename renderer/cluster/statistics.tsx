@@ -7,9 +7,8 @@ import { labStore } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { TableHead } from "../base/ui/table-head.tsx";
-import { LineChart, StackChart } from "./charts.tsx";
 import { shortCount } from "./describe-link.ts";
-import { dataOperations, type Rates, ratesOf } from "./rates.ts";
+import { type Rates, ratesOf } from "./rates.ts";
 import { ScrollPart } from "../base/ui/scroll-part.tsx";
 import { Sign } from "../base/ui/sign.tsx";
 import styles from "./statistics.module.css";
@@ -20,17 +19,9 @@ const windowMs = 30_000;
 
 export function Statistics() {
   const model = useSteadyModel(500);
-  const [hasKeys, hasSiblings] = [useFeature("keys"), useFeature("dots")];
+  const hasSiblings = useFeature("dots");
   const { eventLog } = labStore.getState();
-  if (eventLog.size === 0)
-    return (
-      <EmptyState
-        icon={ChartNoAxesColumn}
-        title={hasKeys ? "Throughput, latency and messages appear here" : "Messages appear here"}
-      >
-        {hasKeys ? "Write a value, or run the load with Space." : undefined}
-      </EmptyState>
-    );
+  if (eventLog.size === 0) return <EmptyState icon={ChartNoAxesColumn} title="Messages appear here" />;
   const to = Math.floor(model.at / 1000) * 1000;
   const from = Math.max(to - windowMs, Math.floor(eventLog.first / 1000) * 1000);
   const rates = ratesOf(eventsBetween(eventLog, from, to), from, to);
@@ -44,8 +35,6 @@ export function Statistics() {
       </p>
       <ConditionsNote from={from} to={to} />
       <div className={styles["cards"]}>
-        {hasKeys && <Throughput rates={rates} />}
-        {hasKeys && <Latency rates={rates} />}
         <Messages rates={rates} />
         <Nodes rates={rates} />
       </div>
@@ -62,67 +51,6 @@ function* eventsBetween(eventLog: EventLog, from: number, to: number): Generator
 }
 
 const perSecond = (value: number) => `${value < 10 ? value.toFixed(1) : Math.round(value)}/s`;
-const ms = (value: number) => `${value < 10 ? value.toFixed(1) : Math.round(value)} ms`;
-
-function Throughput({ rates }: { readonly rates: Rates }) {
-  const failed = dataOperations.reduce((sum, op) => sum + rates.operations[op].failed, 0);
-  return (
-    <ScrollPart className={styles["card"]} label="Operations per second">
-      <h3>Operations</h3>
-      <StackChart
-        label="Operations of each second, by kind"
-        unit="/s"
-        series={[...dataOperations, "failed"] as const}
-        rows={rates.seconds}
-      />
-      <dl className={styles["figures"]}>
-        {dataOperations.map((op) => (
-          <div key={op}>
-            <dt>
-              <Sign op={op} /> {op.toUpperCase()}
-            </dt>
-            <dd>{perSecond(rates.operations[op].perSecond)}</dd>
-          </div>
-        ))}
-        <div className={cx(failed > 0 && styles["bad"])}>
-          <dt>✕ failed</dt>
-          <dd>{failed}</dd>
-        </div>
-      </dl>
-    </ScrollPart>
-  );
-}
-
-function Latency({ rates }: { readonly rates: Rates }) {
-  return (
-    <ScrollPart className={styles["card"]} label="Latency">
-      <h3>Latency, request to reply</h3>
-      <LineChart
-        label="Latency of each second: median and 95th percentile"
-        unit=" ms"
-        rows={rates.seconds.map(({ at, p50, p95 }) => ({ at, low: p50, high: p95 }))}
-      />
-      <table className={cx(styles["numbers"], styles["latencies"])}>
-        <TableHead corner="Operation" titles={["p50", "p95", "p99", "longest"]} />
-        <tbody>
-          {dataOperations.map((op) => {
-            const { latency } = rates.operations[op];
-            return (
-              <tr key={op}>
-                <th scope="row">
-                  <Sign op={op} /> {op.toUpperCase()}
-                </th>
-                {[latency?.p50, latency?.p95, latency?.p99, latency?.max].map((value, index) => (
-                  <td key={`${op}-${index}`}>{value === undefined ? "–" : ms(value)}</td>
-                ))}
-              </tr>
-            );
-          })}
-        </tbody>
-      </table>
-    </ScrollPart>
-  );
-}
 
 function Messages({ rates }: { readonly rates: Rates }) {
   const most = rates.messages[0]?.perSecond ?? 0;

@@ -8,8 +8,8 @@ import { RequestsView } from "./views.tsx";
 
 export const requestsView: View<never> = {
   id: "requests",
-  title: "Requests",
-  named: "the requests",
+  title: "Request list",
+  named: "the list of requests",
   keywords: "program clients answers replies workload",
   needs: ["foreign"],
   usual: { when: "foreign", rank: 2 },

@@ -1,10 +1,13 @@
-/** Latency, rate and the whole history. They share one axis of time, so they zoom and pan together. */
-import { type KeyboardEvent, useCallback, useMemo, useState } from "react";
+/** The chart of requests and the whole history. They share one axis of time, so they zoom and pan together. */
+import { type KeyboardEvent, type Ref, useCallback, useMemo, useRef, useState } from "react";
 import { msText } from "../../shared/report/timing.ts";
-import type { Bar, Course, Timing } from "../../shared/report/types.ts";
+import type { Bar, Course, ReportRequests, Timing } from "../../shared/report/types.ts";
+import { sumRequests } from "../../shared/trace/impact/sums.ts";
+import { barOf, requestsOfCourse } from "../../shared/report/requests.ts";
+import { RequestsChart } from "../requests/chart.tsx";
 import { Button } from "../base/ui/button.tsx";
 import { useTokens } from "../timeline/paint/use-tokens.ts";
-import { edge, extentOf, paintBars, paintLatency, paintRate, type Plot, rowHeightOf, xOf } from "./paint.ts";
+import { edge, extentOf, paintBars, type Plot, rowHeightOf, xOf } from "./paint.ts";
 import { type Move, PlotCanvas } from "./plot-canvas.tsx";
 import styles from "./report.module.css";
 import { moved, rowsOf, type Span, spanOf } from "./span.ts";
@@ -22,43 +25,67 @@ function useColours({ bars }: Course): ReadonlyMap<string, string> {
   }, [bars, nodes]);
 }
 
-export function CourseView({ course, timing }: { readonly course: Course; readonly timing: Timing }) {
+interface CourseProps {
+  readonly course: Course;
+  readonly timing: Timing;
+  readonly recorded: ReportRequests | undefined;
+}
+
+export function CourseView({ course, timing, recorded }: CourseProps) {
+  const requests = useMemo(() => recorded ?? requestsOfCourse(course), [recorded, course]);
   const [tokens, colours] = [useTokens(), useColours(course)];
-  const whole = useMemo(() => spanOf(course.bars), [course]);
+  const whole = useMemo(() => spanOf(course.bars, recorded?.all), [course, recorded]);
   const [span, setSpan] = useState(whole);
   const onMove = useCallback((move: Move) => setSpan((before) => moved(before, whole, move)), [whole]);
   const shown = useMemo(() => ({ tokens, course, span, colours }), [tokens, course, span, colours]);
-  const hasCharts = course.of === "operations" && course.unit !== "order";
-  const legend = <Legend course={course} colours={colours} />;
+  const [place, setPlace] = useState(-1);
+  const history = useRef<HTMLDivElement>(null);
+  const charted = useMemo(() => {
+    if (requests === null) return null;
+    const [from, to] = span;
+    const inView = requests.all.filter(({ at }) => from <= at && at <= to);
+    return {
+      span: { from, to },
+      sums: sumRequests(inView, { origin: 0, lengthMs: to - from }),
+      faults: requests.faults,
+    };
+  }, [requests, span]);
+  const showAround = (from: number, to: number, factor: number) =>
+    setSpan(moved([from, to > from ? to : from + (whole[1] - whole[0]) / 500], whole, { factor }));
   return (
     <>
-      {(hasCharts || timing.errors.length > 0) && (
-        <Section title={hasCharts ? "Latency and rate" : "Errors"}>
-          {hasCharts && (
-            <>
-              {legend}
-              <PlotCanvas
-                label="The latency of each operation over time"
-                height={210}
-                shown={shown}
-                paint={paintLatency}
-                onMove={onMove}
+      {(charted !== null || timing.errors.length > 0) && (
+        <Section title={charted === null ? "Errors" : "Requests"}>
+          {charted !== null && (
+            <div className={styles["requests"]}>
+              <RequestsChart
+                charted={charted}
+                cursor={course.bars[place]?.[1] ?? null}
+                hint={
+                  span[1] - span[0] < (whole[1] - whole[0]) * 0.999
+                    ? "This is a part of the history. Click beside the requests to show all."
+                    : "Click a request to see it in the history."
+                }
+                onRequest={(request) => {
+                  setPlace(barOf(course, request));
+                  showAround(request.at, request.endedAt ?? request.at, 5);
+                  history.current!.focus({ preventScroll: true });
+                  history.current!.scrollIntoView({ block: "end" });
+                }}
+                onFault={({ from, to }) => showAround(from, to ?? whole[1], 1.5)}
+                onMoment={() => setSpan(whole)}
               />
-              <PlotCanvas
-                label="Operations a second over time"
-                height={150}
-                shown={shown}
-                paint={paintRate}
-                onMove={onMove}
-              />
-            </>
+            </div>
+          )}
+          {course.unit === "virtual ms" && (
+            <p className={styles["note"]}>The run is simulated, so its latencies are a model.</p>
           )}
           <TimingTables timing={timing} />
         </Section>
       )}
       <Section title={course.of === "operations" ? "The whole history" : "The whole run"}>
-        {!hasCharts && legend}
-        <Bars shown={shown} whole={whole} onMove={onMove} onShow={setSpan} />
+        <Legend course={course} colours={colours} />
+        <Bars ref={history} {...{ shown, whole, onMove, place, setPlace }} onShow={setSpan} />
       </Section>
     </>
   );
@@ -71,8 +98,8 @@ function Legend({ course, colours }: Pick<Plot, "course" | "colours">) {
     ...(course.bars.some((bar) => bar[3] === "ok" && !colours.has(bar[4]))
       ? [["■", "others", "var(--lc-text-3)"]]
       : []),
-    ...(has("fail") ? [["+", course.of === "events" ? "lost" : "failed", "var(--lc-danger)"]] : []),
-    ...(has("unknown") ? [["+", "outcome unknown", "var(--lc-warning)"]] : []),
+    ...(has("fail") ? [["■", course.of === "events" ? "lost" : "failed", "var(--lc-danger)"]] : []),
+    ...(has("unknown") ? [["■", "outcome unknown", "var(--lc-warning)"]] : []),
   ];
   return (
     <ul className={styles["legend"]}>
@@ -93,6 +120,10 @@ function Legend({ course, colours }: Pick<Plot, "course" | "colours">) {
 }
 
 interface BarsProps {
+  readonly ref: Ref<HTMLDivElement>;
+  /** Of the selected bar, or -1. */
+  readonly place: number;
+  readonly setPlace: (place: number) => void;
   readonly shown: Pick<Plot, "tokens" | "course" | "span" | "colours">;
   readonly whole: Span;
   readonly onMove: (move: Move) => void;
@@ -109,11 +140,10 @@ const keySteps: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 
 /** How far beside a bar the pointer may be, in pixels. */
 const reach = 5;
 
-function Bars({ shown, whole, onMove, onShow }: BarsProps) {
+function Bars({ ref, place, setPlace, shown, whole, onMove, onShow }: BarsProps) {
   const { course, span } = shown;
   const { bars, proof, leftOut, of } = course;
   const rows = useMemo(() => rowsOf(course), [course]);
-  const [place, setPlace] = useState(-1);
   const selected = bars[place];
   const paint = useCallback((plot: Plot) => paintBars(plot, rows, selected), [rows, selected]);
   const onPoint = (x: number, y: number, width: number) => {
@@ -143,7 +173,7 @@ function Bars({ shown, whole, onMove, onShow }: BarsProps) {
   return (
     // It takes the focus, so that the keys work after a click on the bars.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions, jsx-a11y/prefer-tag-over-role
-    <div role="group" aria-label={`All ${of}`} tabIndex={-1} onKeyDown={onKeyDown}>
+    <div ref={ref} role="group" aria-label={`All ${of}`} tabIndex={-1} onKeyDown={onKeyDown}>
       <div className={styles["tools"]}>
         <Button onClick={() => onMove({ factor: 0.4 })}>Zoom in</Button>
         <Button onClick={() => onMove({ factor: 2.5 })}>Zoom out</Button>

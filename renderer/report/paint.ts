@@ -1,10 +1,8 @@
-/** Paints the three plots of a report over one axis of time: latency, rate, and the bars of the history. */
-import { scaleLinear, scaleLog } from "d3-scale";
-import { msText } from "../../shared/report/timing.ts";
+/** Paints the bars of a report's history over an axis of time. */
+import { scaleLinear } from "d3-scale";
 import type { Bar, Course } from "../../shared/report/types.ts";
 import type { TimelineTokens } from "../timeline/paint/tokens.ts";
 import type { Rows, Span } from "./span.ts";
-import { ellipsise } from "../../shared/text/abbreviate.ts";
 
 /** The room around a plot, in pixels. */
 export const edge = { left: 72, right: 8, top: 20, bottom: 22 };
@@ -60,17 +58,18 @@ function framed(plot: Plot, marks: readonly (readonly [y: number, text: string])
   ctx.beginPath();
   ctx.rect(edge.left, 0, width - edge.left - edge.right, bottom + 3);
   ctx.clip();
-  let free = 0;
+  let free = edge.left;
   for (const { name, from, to } of course.faults) {
     const [left, right] = [Math.max(edge.left, x(from)), Math.min(width, x(to ?? span[1]))];
     if (right < left) continue;
     [ctx.fillStyle, ctx.globalAlpha] = [tokens.cut, 0.12];
     ctx.fillRect(left, edge.top - 4, Math.max(2, right - left), bottom - edge.top + 4);
     ctx.globalAlpha = 1;
-    if (left < free) continue;
-    const text = ellipsise(name, 40);
-    write(plot, text, left, 8, tokens.cut);
-    free = left + ctx.measureText(text).width + 10;
+    const wide = ctx.measureText(name).width;
+    const start = Math.min(left, width - edge.right - wide);
+    if (start < free) continue;
+    write(plot, name, start, 8, tokens.cut);
+    free = start + wide + 10;
   }
   paint();
   ctx.restore();
@@ -78,78 +77,6 @@ function framed(plot: Plot, marks: readonly (readonly [y: number, text: string])
 
 const inView = ({ course, span }: Plot): Bar[] =>
   course.bars.filter(([, from, to]) => from <= span[1] && (to ?? from) >= span[0]);
-
-/** A dot for each answer, at the time of its request. Errors are crosses. */
-export function paintLatency(plot: Plot): void {
-  const { ctx, height, course } = plot;
-  let [least, most] = [Infinity, 0];
-  for (const [, from, to] of course.bars)
-    if (to !== null && to > from) [least, most] = [Math.min(least, to - from), Math.max(most, to - from)];
-  const domain = most === 0 ? [0.1, 1] : [least * 0.99, most * 1.01];
-  const y = scaleLog(domain, [height - edge.bottom, edge.top])
-    .nice()
-    .clamp(true);
-  const powers = y.ticks().filter((tick) => Number.isInteger(Number(Math.log10(tick).toFixed(6))));
-  const [x, bars] = [xOf(plot), inView(plot).filter(([, , to]) => to !== null)];
-  const half = bars.length > 2_000 ? 1 : 2;
-  framed(
-    plot,
-    powers.map((ms) => [y(ms), msText(ms)]),
-    () => {
-      // Errors are painted last, and a pixel once for each colour.
-      for (const [colour, some] of [...Map.groupBy(bars, (bar) => colourOf(plot, bar))].sort(
-        (a, b) => b[1].length - a[1].length,
-      )) {
-        const painted = new Set<number>();
-        ctx.fillStyle = colour;
-        for (const [, from, to, outcome] of some) {
-          const [left, top] = [Math.round(x(from)), Math.round(y(Math.max(to! - from, 1e-6)))];
-          if (painted.size === painted.add(left * height + top).size) continue;
-          if (outcome === "ok") ctx.fillRect(left - half, top - half, 2 * half, 2 * half);
-          else
-            for (const [wide, high] of [
-              [4, 1],
-              [1, 4],
-            ] as const)
-              ctx.fillRect(left - wide, top - high, 2 * wide, 2 * high);
-        }
-      }
-    },
-  );
-}
-
-const bucketsMax = 60;
-/** With fewer operations in a bucket, the line would show chance. */
-const perBucket = 8;
-
-/** Operations a second by the time of their answers. The lines of errors are dashed. */
-export function paintRate(plot: Plot): void {
-  const { ctx, height, span } = plot;
-  const bars = inView(plot).filter(([, from, to]) => (to ?? from) < span[1]);
-  const count = Math.max(1, Math.min(bucketsMax, Math.floor(bars.length / perBucket)));
-  const length = (span[1] - span[0]) / count;
-  const lines = [...Map.groupBy(bars, (bar) => colourOf(plot, bar))].map(([colour, some]) => {
-    const rates = new Float64Array(count);
-    for (const [, from, to] of some) rates[Math.floor(((to ?? from) - span[0]) / length)]! += 1_000 / length;
-    return { colour, rates, isError: some[0]![3] !== "ok" };
-  });
-  const most = Math.max(1e-3, ...lines.flatMap(({ rates }) => [...rates]));
-  const [x, y] = [xOf(plot), scaleLinear([0, most], [height - edge.bottom, edge.top]).nice(3)];
-  framed(
-    plot,
-    y.ticks(3).map((rate) => [y(rate), `${rate}/s`]),
-    () => {
-      for (const { colour, rates, isError } of lines) {
-        [ctx.strokeStyle, ctx.lineWidth] = [colour, 2];
-        ctx.setLineDash(isError ? [5, 3] : []);
-        ctx.beginPath();
-        for (const [index, rate] of rates.entries())
-          for (const end of [index, index + 1]) ctx.lineTo(x(span[0] + end * length), y(rate));
-        ctx.stroke();
-      }
-    },
-  );
-}
 
 export const rowHeightOf = ({ names }: Rows): number => Math.max(2, Math.min(26, 700 / names.length));
 

@@ -1,4 +1,4 @@
-/** A report from top to bottom: the verdict, the proof, the evidence, latency and rate, the whole history, the command. */
+/** A report from top to bottom: the verdict, the proof, the evidence, the requests, the whole history, the command. */
 import { CircleCheck, CircleHelp, CircleX } from "lucide-react";
 import type { Finding, ReportPage } from "../../shared/report/types.ts";
 import { oneSentenceALine } from "../../shared/text/layout.ts";
@@ -59,7 +59,9 @@ export function ReportView({ page }: { readonly page: ReportPage }) {
       )}
       <EvidenceSection report={page} />
       <ImpactSection tables={page.impacts ?? []} />
-      {course !== null && course.bars.length > 0 && <CourseView course={course} timing={page.timing} />}
+      {course !== null && course.bars.length > 0 && (
+        <CourseView course={course} timing={page.timing} recorded={page.requests} />
+      )}
       <Section title="To repeat it">
         <pre className={styles["command"]}>{again.command}</pre>
         {again.caveat !== undefined && <p>{again.caveat}</p>}

@@ -1,12 +1,13 @@
 /** The part of a history that is in view, and where its bars lie. */
-import type { Bar, Course } from "../../shared/report/types.ts";
+import type { Bar, Course, ReportRequests } from "../../shared/report/types.ts";
 
 export type Span = readonly [from: number, to: number];
 
 /** With a little room on both sides. */
-export function spanOf(bars: readonly Bar[]): Span {
+export function spanOf(bars: readonly Bar[], requests: ReportRequests["all"] = []): Span {
   let [first, last] = [Infinity, -Infinity];
   for (const [, from, to] of bars) [first, last] = [Math.min(first, from), Math.max(last, to ?? from)];
+  for (const { at } of requests) [first, last] = [Math.min(first, at), Math.max(last, at)];
   const room = (last - first || 1) * 0.03;
   return [first - room, last + room];
 }

@@ -8,6 +8,7 @@ import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Panel } from "../base/ui/panel.tsx";
 import { Choice, WordChoice } from "../base/ui/toggle.tsx";
+import { RequestsButton } from "../requests/chart-view.tsx";
 import { TimelineMenu } from "../timeline/menus.tsx";
 import { useShownStory } from "../timeline/story/shown-story.ts";
 import { KeyChoice, useSpanText } from "../timeline/subject-title.tsx";
@@ -81,6 +82,7 @@ function Tools() {
         value={detail}
         onChange={setDetail}
       />
+      <RequestsButton />
       <TimelineMenu />
     </>
   );

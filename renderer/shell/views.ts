@@ -5,6 +5,7 @@ import { LinkMatrix } from "../cluster/link-matrix.tsx";
 import { Members } from "../cluster/members.tsx";
 import { Statistics } from "../cluster/statistics.tsx";
 import { EventLogView } from "../data/event-log.tsx";
+import { ChartView } from "../requests/chart-view.tsx";
 import { SqlPanel } from "../sql/sql-panel.tsx";
 import { StoragePanel } from "../storage/storage-panel.tsx";
 import type { Contents } from "./contents.ts";
@@ -58,7 +59,7 @@ export const views: readonly View[] = [
         id: "statistics",
         title: "Statistics",
         named: "the statistics",
-        keywords: "latency rates charts",
+        keywords: "messages rates lost",
         Content: Statistics,
       },
     ],
@@ -71,6 +72,14 @@ export const views: readonly View[] = [
     keywords: "disk log records snapshots",
     needs: ["storage", "files"],
     Content: StoragePanel,
+  },
+  {
+    id: "chart",
+    title: "Requests",
+    named: "the chart of requests",
+    keywords: "latency failures availability",
+    needs: ["cluster"],
+    Content: ChartView,
   },
   events,
 ];

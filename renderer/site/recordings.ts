@@ -89,6 +89,7 @@ export class Recordings {
     },
     "events.find": (search) => this.get(search.session).find(search),
     "events.outline": ({ session, since = 0 }) => ({ update: this.get(session).index.outlineSince(since) }),
+    "events.requests": ({ session }) => ({ chart: this.get(session).index.chart() }),
     "events.density": ({ session }) => ({ density: this.get(session).index.density }),
   } satisfies Partial<Handlers>;
 }

@@ -385,6 +385,8 @@ export const commandSchemas = {
   }),
   /** Returns the number of events over time. */
   "events.density": z.object({ session: z.string() }),
+  /** Returns the requests of a whole session, summed for their chart. */
+  "events.requests": z.object({ session: z.string() }),
   /** Returns what happened: requests, faults and what followed. With `since`, only the changes after that revision. */
   "events.outline": z.object({ session: z.string(), since: z.number().int().min(0).optional() }),
   ...algorithmSchemas,
@@ -515,6 +517,10 @@ export interface CommandResults
   "events.density": {
     /** In the window's own form; null for a session without events. */
     density: unknown;
+  };
+  "events.requests": {
+    /** In the window's own form; null for a session without events. */
+    chart: unknown;
   };
   "events.outline": {
     /** In the window's own form. */

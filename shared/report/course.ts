@@ -39,6 +39,11 @@ export const bandOf = ({ name, from, to }: Pick<FaultInterval, "name" | "from" |
 
 const msOf = (ns: number) => Math.round(ns) / 1e6;
 
+export function inOrderOfBars(history: History): History {
+  const start = hasTimes(history) ? "invokedNs" : "invoked";
+  return history.toSorted((a, b) => Math.round(a[start]) - Math.round(b[start]));
+}
+
 /**
  * `faults` are in milliseconds, or positions if the history has no times. The operations of `proof` may be copies under
  * other names, so they are known by their positions.
@@ -57,7 +62,7 @@ export function courseOfHistory(
       : [invoked, returned === Infinity ? null : returned];
   const unit = isTimed ? (isVirtual ? "virtual ms" : "ms") : "order";
   return courseOf(
-    history.toSorted((a, b) => spanOf(a)[0] - spanOf(b)[0]),
+    inOrderOfBars(history),
     { of: "operations", unit, faults },
     {
       isProof: ({ invoked }) => guilty.has(invoked),
@@ -65,7 +70,15 @@ export function courseOfHistory(
       barOf(operation, lane) {
         const { outcome, f, node, line } = operation;
         const where = [node && `at ${node}`, line && `line ${line}`].filter(Boolean).join(", ");
-        return [lane, ...spanOf(operation), outcome, f, `${asked(operation)}: ${answered(operation)}`, where];
+        return [
+          lane,
+          ...spanOf(operation),
+          outcome,
+          f,
+          `${asked(operation)}: ${answered(operation)}`,
+          where,
+          node ?? "",
+        ];
       },
     },
   );

@@ -11,8 +11,9 @@ import { sentenceOf } from "../trace/words/sentences.ts";
 import { later } from "./clock.ts";
 import { bandOf, courseOfEvents, courseOfHistory } from "./course.ts";
 import { byUrgency, type ExplainedRun, isFailure } from "./explained.ts";
+import { requestsOfRun } from "./requests.ts";
 import { timingOf } from "./timing.ts";
-import type { FaultTable, Finding, Report, ReportPage } from "./types.ts";
+import type { Course, FaultTable, Finding, Report, ReportPage } from "./types.ts";
 import { conditionRemarks, conditionsOf, describeConditions } from "../trace/conditions.ts";
 import { impactTable } from "../trace/impact/table.ts";
 import { OutlineFold } from "../trace/outline/fold.ts";
@@ -91,11 +92,12 @@ export function runPage(report: Report, { record, history, events, isVirtual }: 
   const faults = faultsIn(record).map(({ name, from, to }) =>
     bandOf({ name, from: from + readyMs, to: to + readyMs }),
   );
+  const timed = later(history, readyMs);
   let trace: EventLog | undefined;
   const course =
     history.length > 0
       ? courseOfHistory(
-          later(history, readyMs),
+          timed,
           calls ?? operationsAt(proof, history, events).map(({ invoked }) => invoked),
           faults,
           isVirtual,
@@ -106,14 +108,27 @@ export function runPage(report: Report, { record, history, events, isVirtual }: 
   return {
     ...report,
     course,
-    impacts: history.length > 0 && faults.length > 0 ? faultTables(events, first) : [],
+    impacts: [],
+    ...(history.length > 0 && events.length > 0 && outlined(events, first, timed, course)),
   };
 }
 
 /** They come from the outline, so that the report and the window agree. */
-function faultTables(events: readonly RecordedEvent[], first: number): FaultTable[] {
+function outlined(
+  events: readonly RecordedEvent[],
+  first: number,
+  history: History,
+  course: Course,
+): Pick<ReportPage, "impacts" | "requests"> {
   const fold = new OutlineFold(events[0]!);
   fold.take(events);
+  const requests = requestsOfRun(fold, first, history, events);
+  // A recording may lack operations, and a page has no room for very many.
+  const isWhole = course.leftOut === 0 && requests.all.length >= course.bars.length;
+  return { impacts: faultTables(fold, first), ...(isWhole && { requests }) };
+}
+
+function faultTables(fold: OutlineFold, first: number): FaultTable[] {
   return fold.read().outline.rows.flatMap(({ at, title, outcome, impact }) =>
     impact === undefined
       ? []

@@ -4,6 +4,7 @@
  */
 import type { ErrorCount, Outcome } from "../checks/types.ts";
 import type { Explanation } from "../explain/explanation.ts";
+import type { ChartRequest } from "../trace/impact/sums.ts";
 import type { ImpactTable } from "../trace/impact/table.ts";
 
 export type VerdictName = "holds" | "violated" | "unknown";
@@ -89,6 +90,8 @@ export type Bar = readonly [
   words: string,
   /** Its line or its node. */
   where: string,
+  /** The node that was asked. It is empty if that is not known. */
+  node?: string,
 ];
 
 export interface Band {
@@ -120,7 +123,19 @@ export interface FaultTable extends ImpactTable {
   readonly title: string;
 }
 
+export interface ReportRequest extends ChartRequest {
+  /** The place of its bar in the course, if that is known. */
+  readonly bar: number | undefined;
+}
+
+export interface ReportRequests {
+  readonly all: readonly ReportRequest[];
+  readonly faults: readonly Band[];
+}
+
 export interface ReportPage extends Report {
+  /** Without it, the chart shows the operations of the course. */
+  readonly requests?: ReportRequests;
   /** In the order of time. */
   readonly impacts?: readonly FaultTable[];
   readonly course: Course | null;

@@ -28,7 +28,7 @@ import { put1, put64, strongGet64, strongPut1, strongPut64 } from "./put.ts";
 import { put1BesideRelease, put64BesideRelease, put64WithTls } from "./put-shares.ts";
 import { failover, raftCore, splitVotes } from "./raft.ts";
 import { clusterSnapshot } from "./snapshots.ts";
-import { foreignMillion, million, millionAsStory, tenMillion } from "./recording.ts";
+import { chartMillion, foreignMillion, million, millionAsStory, tenMillion } from "./recording.ts";
 import { experimentBesideSimulate } from "./experiment.ts";
 import { recorder } from "./recorder.ts";
 import { recoverFive, recoverMillion, recoverTail } from "./recover.ts";
@@ -78,6 +78,7 @@ const benches: Record<string, () => Promise<void>> = {
   "frames-slow": framesSlow,
   "open-million": million,
   "open-million-story": millionAsStory,
+  "chart-million": chartMillion,
   "open-foreign-million": foreignMillion,
   "start-to-cluster": startToCluster,
   "start-commands": shortCommands,

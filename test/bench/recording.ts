@@ -14,12 +14,16 @@ const rounds = 20;
 const idle = (page: Page) => page.evaluate(() => window.__lightcone.idle());
 const canvasOf = (page: Page) => page.getByLabel(/^Timeline of/);
 
+async function addLongSession(lab: LabConnection, events: number): Promise<void> {
+  await lab.call("load.set", { running: false });
+  const { session, version } = await lab.call("lab.state", {});
+  for (const file of await keptLongSession(events, version))
+    linkSync(file, join(dirname(session.path), basename(file)));
+}
+
 async function measure(name: string, events: number, openTargetMs: number, detail: Detail): Promise<void> {
   await withLab([], async (page, lab) => {
-    await lab.call("load.set", { running: false });
-    const { session, version } = await lab.call("lab.state", {});
-    for (const file of await keptLongSession(events, version))
-      linkSync(file, join(dirname(session.path), basename(file)));
+    await addLongSession(lab, events);
     const meter = await PageMeter.of(page);
     const lower = (what: string, value: number, unit: string, target: number, more = {}) =>
       report({ bench: `${what}-${name}`, value, unit, target, better: "lower", detail: more });
@@ -220,6 +224,35 @@ export async function foreignMillion(): Promise<void> {
         detail,
       });
     });
+}
+
+/** From the click on *Requests* until the chart of the whole recording has been painted. */
+export async function chartMillion(): Promise<void> {
+  await withLab([], async (page, lab) => {
+    await addLongSession(lab, 1_000_000);
+    await goTo(page, "Recordings");
+    await page.getByRole("button", { name: "Open", exact: true }).evaluate(openAndWait);
+    await idle(page);
+    const { value, ...detail } = await page
+      .getByRole("button", { name: "Requests", exact: true })
+      .evaluate(async (button: HTMLElement) => {
+        const start = performance.now();
+        button.click();
+        while (performance.now() - start < 30_000) {
+          await new Promise(requestAnimationFrame);
+          const chart = document.querySelector('[data-part="chart"] [role="slider"]');
+          if (chart === null) continue;
+          await new Promise(requestAnimationFrame);
+          return {
+            value: performance.now() - start,
+            shown: chart.ariaValueText,
+            marks: Number(chart.ariaValueMax),
+          };
+        }
+        throw new Error("The chart was not drawn within 30 s.");
+      });
+    report({ bench: "chart-million", value, unit: "ms", target: 1_000, better: "lower", detail });
+  });
 }
 
 export const million = (): Promise<void> => measure("million", 1_000_000, 2_000, "messages");

@@ -1,4 +1,4 @@
-/** The report of 100,000 operations: the time from opening its page until the proof and the three plots are drawn. */
+/** The report of 100,000 operations: the time from opening its page until the proof and both plots are drawn. */
 import { mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -48,7 +48,8 @@ export async function reportPage(): Promise<void> {
       const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, offline: true });
       await page.goto(pathToFileURL(path).href);
       await page.locator('[aria-label="Proof"]').getByRole("figure").waitFor();
-      await page.locator("canvas[width]").nth(2).waitFor();
+      await page.locator("canvas[width]").waitFor();
+      await page.getByRole("slider").waitFor();
       const drawn =
         "new Promise((done) => requestAnimationFrame(() => setTimeout(() => done(performance.now()))))";
       times.push(Math.round(await page.evaluate(drawn)));

@@ -19,7 +19,8 @@ const unread = () => ({ outline: emptyOutline, revision: 0, isAsking: false, isF
 let sent = unread();
 let timer: ReturnType<typeof setTimeout> | undefined;
 
-const comesFromLab = ({ eventLog }: LabStore): boolean => eventLog.isPart || eventLog.earlier > pastMax;
+export const comesFromLab = ({ eventLog }: LabStore): boolean =>
+  eventLog.isPart || eventLog.earlier > pastMax;
 
 /** Not throttled, unless it comes from the lab. */
 export function currentOutline(): Outline {

@@ -2,10 +2,12 @@
  * The outcome of each request, and the anomalies, by the second in which they began. A fact may be corrected later, as
  * when a node has answered and its client has given up all the same.
  *
- * With a limit, the oldest are forgotten. The figures of a span are then either whole or absent.
+ * With a limit, the oldest are forgotten. The figures of a span are then either whole or absent, and the sums
+ * for the chart stay.
  */
 import type { TimeMs } from "../../ids.ts";
-import { type Fact, type Figures, figuresOf } from "../impact/figures.ts";
+import { type ClientOutcome, type Fact, type Figures, figuresOf, isOutcome } from "../impact/figures.ts";
+import { type SessionChart, sumRequests } from "../impact/sums.ts";
 import type { TimeSpan } from "../search/subject.ts";
 import type { Cell, Journal, Table } from "./journal.ts";
 import { areSame } from "./rows.ts";
@@ -18,6 +20,8 @@ interface Changes {
   readonly id: string;
   readonly earlier: Changes | undefined;
 }
+
+type Summed = Pick<SessionChart, "sums" | "witnesses">;
 
 const secondOf = (at: TimeMs): number => Math.floor(at / 1_000);
 
@@ -36,10 +40,15 @@ export class Facts {
   readonly #keptFrom: Cell<TimeMs>;
   readonly #lastSecond: Cell<number>;
   readonly #computed = new WeakMap<TimeSpan, { seconds: readonly Changes[]; figures: Figures }>();
+  readonly #origin: TimeMs;
+  readonly #forgotten: Cell<Summed | null>;
 
-  constructor(journal: Journal, factsMax: number) {
+  /** `origin` is the time at which the session began. */
+  constructor(journal: Journal, factsMax: number, origin: TimeMs) {
     this.#factsMax = factsMax;
     this.#kept = journal.table();
+    this.#origin = origin;
+    this.#forgotten = journal.cell<Summed | null>(null);
     this.#facts = journal.table();
     this.#seconds = journal.table();
     this.#keptFrom = journal.cell(-Infinity);
@@ -55,9 +64,10 @@ export class Facts {
     return this.#facts.get(id);
   }
 
-  put(id: string, fact: Fact): void {
+  /** `isNew`: it corrects no earlier fact. Then it counts for the chart, even if it began in a forgotten time. */
+  put(id: string, fact: Fact, isNew = false): void {
+    if (fact.at < this.#keptFrom.value && !isNew && !this.#facts.all.has(id)) return;
     this.remove(id);
-    if (fact.at < this.#keptFrom.value) return;
     this.#facts.set(id, fact);
     this.#note(id, fact);
     if (this.#facts.all.size > this.#factsMax) this.#forgetOldest();
@@ -82,6 +92,21 @@ export class Facts {
     );
     this.#computed.set(span, { seconds, figures });
     return figures;
+  }
+
+  /** All requests of a session that ends at this time, the forgotten ones too. */
+  summed(end: TimeMs): Summed {
+    return this.#withForgotten(this.all.filter(isOutcome), end);
+  }
+
+  #withForgotten(outcomes: readonly ClientOutcome[], end: TimeMs): Summed {
+    const [origin, earlier] = [this.#origin, this.#forgotten.value];
+    const witnesses = new Set(earlier?.witnesses);
+    for (const { witness } of outcomes) witnesses.add(witness);
+    return {
+      sums: sumRequests(outcomes, { origin, lengthMs: end - origin }, earlier?.sums),
+      witnesses: [...witnesses].sort(),
+    };
   }
 
   #secondsIn({ from, to }: TimeSpan): Changes[] {
@@ -112,7 +137,9 @@ export class Facts {
       const figures = isDue ? this.figures(span) : null;
       if (figures !== null) this.#kept.set(name, figures);
     }
-    this.#keptFrom.value = 1_000 * (last + 1);
+    this.#keptFrom.value = Math.max(this.#keptFrom.value, 1_000 * (last + 1));
+    const oldest = this.all.filter(({ at }) => secondOf(at) <= last).filter(isOutcome);
+    this.#forgotten.value = this.#withForgotten(oldest, 1_000 * last);
     this.#facts.deleteIf(({ at }) => secondOf(at) <= last);
     this.#seconds.deleteIf((_, second) => second <= last);
   }

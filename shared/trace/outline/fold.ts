@@ -9,6 +9,9 @@ import { outlinerFor } from "../../kinds/outliners.ts";
 import { clusterOf, defaultCluster, startsCluster } from "../cluster.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { lowerBound, timeOrder } from "../event-log.ts";
+import type { TimeMs } from "../../ids.ts";
+import { conditionsOf, setsConditions } from "../conditions.ts";
+import type { SessionChart } from "../impact/sums.ts";
 import { endsSpan, failureOf } from "../imported/imported.ts";
 import { isMisbehaviour } from "../misbehaviour.ts";
 import { detailOf } from "../../events/typed.ts";
@@ -60,6 +63,8 @@ export class OutlineFold {
   isExact = true;
   readonly #journal = new Journal();
   readonly facts: Facts;
+  readonly #span: { readonly from: TimeMs; to: TimeMs };
+  readonly #conditionEvents: RecordedEvent[] = [];
   readonly #impacts: Impacts;
   readonly #second = this.#journal.cell(Number.NEGATIVE_INFINITY);
   readonly #parts: Parts;
@@ -78,7 +83,8 @@ export class OutlineFold {
   /** `first` is the session's first event, which names the kind of node. Whoever does not hold all events sets `factsMax`. */
   constructor(first: RecordedEvent, revisions = new Revisions(), factsMax = Infinity) {
     const journal = this.#journal;
-    this.facts = new Facts(journal, factsMax);
+    this.facts = new Facts(journal, factsMax, first.at);
+    this.#span = { from: first.at, to: first.at };
     const cluster = startsCluster(first) ? first : undefined;
     const kind = outlinerFor(cluster === undefined ? defaultCluster : clusterOf(cluster));
     const rows = new Rows(journal);
@@ -121,6 +127,8 @@ export class OutlineFold {
       if (secondOf(event) !== this.#arrivedIn || this.#matters(event) || isOfConsensus(event))
         this.#waiting.push(event);
       this.#arrivedIn = secondOf(event);
+      if (event.at > this.#span.to) this.#span.to = event.at;
+      if (event.node === labLane && setsConditions(event)) this.#conditionEvents.push(event);
     }
     if (this.#waiting.length >= batchSize) this.#catchUp();
   }
@@ -146,6 +154,17 @@ export class OutlineFold {
       ...(buckets.length > 0 && { buckets }),
     });
     return this.#revisions;
+  }
+
+  /** The chart of requests. It is summed anew with each call. */
+  chart(): SessionChart {
+    this.#catchUp();
+    return {
+      ...this.facts.summed(this.#span.to),
+      span: { ...this.#span },
+      faults: this.#impacts.charted,
+      conditions: conditionsOf(this.#conditionEvents.sort(timeOrder)),
+    };
   }
 
   #matters(event: RecordedEvent): boolean {

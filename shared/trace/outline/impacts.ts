@@ -3,6 +3,7 @@ import type { TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
 import { type FaultPeriod, type Phases, phasesOf, isOverAtOnce } from "../impact/phases.ts";
+import type { ChartFault } from "../impact/sums.ts";
 import type { Facts } from "./facts.ts";
 import type { Journal, Table } from "./journal.ts";
 import { areSame, type Rows } from "./rows.ts";
@@ -52,6 +53,13 @@ export class Impacts {
     if (isLab(act, "disconnected")) this.#unheardSince.set(node, act.at);
     if (isLab(act, "gap"))
       this.#gaps.set(act.id, { from: this.#unheardSince.get(node) ?? act.at, to: act.at });
+  }
+
+  /** In the order of time. */
+  get charted(): ChartFault[] {
+    return [...this.#periods.all]
+      .map(([row, { title, from, to }]) => ({ row, name: title, from, to: to === Infinity ? null : to }))
+      .sort((a, b) => a.from - b.from || (a.row < b.row ? -1 : 1));
   }
 
   end(id: string, to: TimeMs): void {

@@ -6,6 +6,7 @@ import { OutlineFold } from "./fold.ts";
 import { Revisions } from "./revisions.ts";
 import { emptyOutline, type Outline } from "./types.ts";
 import type { Fact } from "../impact/figures.ts";
+import type { SessionChart } from "../impact/sums.ts";
 
 const followerOf = oncePer((eventLog: EventLog) => {
   const revisions = new Revisions();
@@ -28,6 +29,9 @@ const followerOf = oncePer((eventLog: EventLog) => {
 /** Costs only what the event log has grown by. The same object while nothing in it has changed, and so is each row. */
 export const outlineOf = (eventLog: EventLog): Outline =>
   eventLog.size === 0 ? emptyOutline : followerOf(eventLog)().read().outline;
+
+export const chartOf = (eventLog: EventLog): SessionChart | null =>
+  eventLog.size === 0 ? null : followerOf(eventLog)().chart();
 
 /** The outcomes of its requests and its anomalies, also those that the outline does not list. */
 export function factsOf(eventLog: EventLog): Fact[] {

@@ -25,7 +25,7 @@ import {
 import type { HandMode } from "./hand-mode.ts";
 import { isFurtherClient } from "../clients/names.ts";
 import { type Facts, staleId } from "./facts.ts";
-import type { Witness } from "../impact/figures.ts";
+import type { ClientOutcome, Witness } from "../impact/figures.ts";
 import type { TimeSpan } from "../search/subject.ts";
 
 /** After this time a request counts as unanswered, until an answer comes. */
@@ -360,15 +360,16 @@ export class Requests {
     const isNews = (["status", "asked", "reply", "givenUp", "ended", "waited"] as const).some(
       (field) => request[field] !== before?.[field],
     );
-    if (status !== "pending" && isNews) this.#noteOutcome(request);
+    if (status !== "pending" && isNews)
+      this.#noteOutcome(request, (before?.status ?? "pending") === "pending");
   }
 
-  #noteOutcome(request: Request): void {
+  #noteOutcome(request: Request, isNew: boolean): void {
     const { id, asked, reply, status } = request;
     const note = request.givenUp ?? request.ended;
     const { from: at, to: endedAt } = timesOf(request);
     const isRead = opAsked(note ?? asked) === "get";
-    this.#facts.put(id, {
+    const outcome: ClientOutcome = {
       kind: isRead ? "read" : "write",
       node: nodeAsked(asked),
       at,
@@ -377,7 +378,8 @@ export class Requests {
       ...(status === "failed" && !isRead && !this.#isDefinite(note ?? reply) && { isUnknown: true }),
       witness: this.#witnessOf(request),
       events: eventsOf(request),
-    });
+    };
+    this.#facts.put(id, outcome, isNew);
     if (this.#facts.get(staleId(id))) this.#facts.put(staleId(id), { kind: "stale read", at });
   }
 

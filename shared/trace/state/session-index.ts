@@ -1,13 +1,14 @@
 /**
  * What the lab keeps in memory of a session, so that windows can read any part of it at once: states at intervals,
- * where the events of each key are, the number of events over time, and the outline. For the session that is being
- * recorded it grows with it; for a recorded one it is made when a window needs it.
+ * where the events of each key are, the number of events over time, the outline and the chart of requests. For
+ * the session that is being recorded it grows with it; for a recorded one it is made when a window needs it.
  */
 import type { Key, MessageId, NodeId } from "../../ids.ts";
 import { type Density, DensityCount } from "./density.ts";
 import { texts } from "../../events/detail.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { changesAllKeys } from "../keys/holdings.ts";
+import type { SessionChart } from "../impact/sums.ts";
 import { Keyframes } from "./keyframes.ts";
 import { OutlineFold } from "../outline/fold.ts";
 import type { OutlineUpdate } from "../outline/revisions.ts";
@@ -68,6 +69,10 @@ export class SessionIndex {
   /** For a reader that has this revision, or 0. */
   outlineSince(revision: number): OutlineUpdate {
     return this.#outline?.read().since(revision) ?? { revision: 0, outline: null };
+  }
+
+  chart(): SessionChart | null {
+    return this.#outline?.chart() ?? null;
   }
 
   get density(): Density | null {

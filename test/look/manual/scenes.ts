@@ -99,6 +99,34 @@ const outline: Scene = {
   },
 };
 
+const requests: Scene = {
+  pictures: ["requests"],
+  flags: ["--pace=real"],
+  size: [1366, 700],
+  async play({ page, lab, take }) {
+    const groups = [
+      ["node-1", "node-2", "node-3"],
+      ["node-4", "node-5"],
+    ];
+    await openView(page, "chart");
+    await enlarge(page, "chart");
+    for (const act of [
+      () => lab.call("load.set", { running: true, opsPerSecond: 40, to: "all" }),
+      () => lab.call("partition.make", { kind: "custom", groups }),
+      () => lab.call("partition.heal", {}),
+      () => lab.call("node.kill", { node: "node-2" }),
+      () => lab.call("node.restart", { node: "node-2" }),
+    ]) {
+      await act();
+      await page.waitForTimeout(9_000);
+    }
+    await part(page, "chart")
+      .getByRole("button", { name: /cut off/ })
+      .click();
+    await take("requests");
+  },
+};
+
 const labByHand: Scene = {
   pictures: ["lab-by-hand"],
   flags: ["--nodes=3", "--pace=slow"],
@@ -470,6 +498,7 @@ export const scenes: readonly Scene[] = [
   animation,
   partition,
   outline,
+  requests,
   labByHand,
   merkle,
   raft,

@@ -26,11 +26,15 @@ const answers = async () => [
   await sessions.ofKey(id, asKey("key-7"), 7_000),
   await sessions.density(id),
   await sessions.outline(id),
+  await sessions.chart(id),
 ];
 
 it("a stored index answers like the one of the recording, and is deleted with its session", async () => {
   const live = await answers();
   expect(live[0]).toMatchObject({ start: { opening: { first: 0 } } });
+  expect((await sessions.chart(id))!.sums.requests).toBe(
+    (await sessions.outline(id)).outline!.counts.requests,
+  );
   sessions.close();
   expect(sessions.piece(id, 7_000)).toEqual(live[1]);
   expect(await answers()).toEqual(live);

@@ -225,17 +225,16 @@ describe("members", () => {
 });
 
 describe("statistics", () => {
-  it("gives rates and latencies with units, and what was lost", async () => {
+  it("gives rates with units, and what was lost", async () => {
     await open("panel=statistics");
     await page
-      .getByRole("region", { name: "Latency" })
-      .getByRole("row", { name: /PUT .* ms/ })
+      .getByRole("region", { name: "By node" })
+      .getByRole("row", { name: /node-1 .*\/s/ })
       .waitFor();
     await page
       .getByText(/✕ \d+ lost/)
       .first()
       .waitFor();
-    await page.getByRole("figure", { name: /Operations of each second/ }).waitFor();
   });
 });
 
@@ -384,7 +383,7 @@ it.each([
   ["map", "The nodes and their links appear here"],
   ["links", "Every link from each node to each other appears here"],
   ["members", "What each node believes of the others appears here"],
-  ["statistics", "Throughput, latency and messages appear here"],
+  ["statistics", "Messages appear here"],
   ["ring", "The hash ring appears here"],
   ["keys", "Keys and their conflicts appear here"],
   ["log", "Every event appears here, in the order it was recorded"],

@@ -66,7 +66,7 @@ it("an invalid history has each part in its order, and a user's text stays text"
   expect(await page.locator("h1").innerText()).toMatch(/^Not linearizable: a read found 1/);
   expect(await page.locator("h2").allInnerTexts()).toEqual([
     "Evidence",
-    "Latency and rate",
+    "Requests",
     "The whole history",
     "To repeat it",
   ]);
@@ -100,6 +100,11 @@ it("an invalid history has each part in its order, and a user's text stays text"
   await page.getByRole("button", { name: "Show all" }).click();
   for (let step = 0; step < 4; step++) await page.keyboard.press("ArrowRight");
   await page.getByText("Process 1 (line 8), at 70 ms, took 10 ms: read: 1").waitFor();
+  const chart = page.getByRole("region", { name: "Requests" });
+  await chart.getByText("1 of 4 requests failed.").waitFor();
+  await chart.getByRole("slider").press("Shift+ArrowRight");
+  await page.keyboard.press("Enter");
+  await page.getByText("Process 2 (line 6), at 50 ms").waitFor();
 
   const again = await page.getByRole("region", { name: "To repeat it" }).locator("pre").innerText();
   expect(lightcone(cwd, again.replace("lightcone ", "")).stdout).toMatch(/^invalid: Not linearizable/);

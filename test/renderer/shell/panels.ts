@@ -9,6 +9,7 @@ export const storeViews = [
   "raft",
   "keys",
   "storage",
+  "chart",
   "events",
   "links",
   "members",

@@ -30,4 +30,8 @@ it.each(recordedLessons)("%s: the proof's bars are its operations, on the clock 
   for (const [index, { events }] of operations.entries())
     expect(Math.abs(eventAt(trace, events![0]!)!.at - trace.first - bars[index]![1])).toBeLessThan(100);
   expect(course!.faults).not.toEqual([]);
+  // The chart also has the requests that no model judges.
+  expect(page.requests!.all.map(({ node, isOk }) => `${node} ${isOk}`).sort()).toEqual(
+    record.calls.map(({ call, outcome }) => `${call.node} ${outcome === "ok"}`).sort(),
+  );
 });

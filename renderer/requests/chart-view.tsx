@@ -1,0 +1,81 @@
+/** The view "Requests": the chart of the whole session, under its conditions. */
+import { ChartScatter } from "lucide-react";
+import { caveats } from "../../shared/trace/impact/table.ts";
+import { runCommand } from "../base/commands.ts";
+import { ConditionsNote } from "../base/conditions-note.tsx";
+import { useFeature } from "../base/features.ts";
+import { isImported } from "../base/session/imported.ts";
+import { useOutline } from "../base/session/use-outline.ts";
+import { labStore, useLab } from "../base/store.ts";
+import { Button } from "../base/ui/button.tsx";
+import { EmptyState } from "../base/ui/empty-state.tsx";
+import styles from "./chart.module.css";
+import { RequestsChart } from "./chart.tsx";
+import { openFault, openRequest } from "./open.ts";
+import { useChart } from "./use-chart.ts";
+
+/** For the title row of the timeline. It appears with the first request. */
+export function RequestsButton() {
+  const hasClients = useOutline().counts.requests > 0;
+  const isOffered = useLab((state) => state.place === "lab" && state.lecture === "off" && !isImported(state));
+  if (!hasClients || !isOffered) return null;
+  return (
+    <Button
+      variant="quiet"
+      icon={ChartScatter}
+      aria-label="Requests"
+      title="Requests: failures and latencies over the whole session"
+      onClick={() => labStore.getState().openView("chart", { isEnlarged: true })}
+    >
+      <span className={styles["word"]}>Requests</span>
+    </Button>
+  );
+}
+
+function NoRequests() {
+  const isLive = useLab(({ mode }) => mode.kind === "live");
+  const canLoad = [useFeature("load"), useLab(({ lab }) => lab?.load.running === false)].every(Boolean);
+  if (!isLive) return <EmptyState icon={ChartScatter} title="This session has no finished requests" />;
+  return (
+    <EmptyState
+      icon={ChartScatter}
+      title="Failures and latencies of requests appear here"
+      action={canLoad && <Button onClick={() => runCommand("load.toggle")}>Run the load</Button>}
+    />
+  );
+}
+
+export function ChartView() {
+  const { chart, error } = useChart();
+  const [cursor, lanes] = [useLab((state) => state.cursor), useLab((state) => state.eventLog.lanes)];
+  if (useLab(({ unfolding }) => unfolding) && cursor !== null) {
+    const show = <Button onClick={() => labStore.setState({ unfolding: false })}>Show the whole run</Button>;
+    return (
+      <EmptyState
+        icon={ChartScatter}
+        title="The chart would show steps that are still to come"
+        action={show}
+      />
+    );
+  }
+  if (error !== undefined)
+    return <EmptyState title="The requests could not be read. Trying again…">{error}</EmptyState>;
+  if (chart === undefined) return <EmptyState icon={ChartScatter} title="The requests are being counted…" />;
+  if (chart === null || chart.sums.requests === 0) return <NoRequests />;
+  const notes = chart.witnesses.flatMap((witness) => caveats[witness]);
+  return (
+    <div className={styles["view"]}>
+      <ConditionsNote {...chart.span} known={chart.conditions} />
+      <RequestsChart
+        charted={chart}
+        lanes={lanes}
+        cursor={cursor}
+        hint="Click a request to see its story."
+        onRequest={(request) => void openRequest(request)}
+        onFault={openFault}
+        onMoment={labStore.getState().setCursor}
+      />
+      {notes.length > 0 && <p className={styles["note"]}>{notes.join(" ")}</p>}
+    </div>
+  );
+}

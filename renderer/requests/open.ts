@@ -1,0 +1,42 @@
+/** Leads from the chart to the story of a request, or to the row of a fault. */
+import { subjectOfEvent } from "../../shared/trace/clients/latest-request.ts";
+import type { ClientOutcome } from "../../shared/trace/impact/figures.ts";
+import type { ChartFault } from "../../shared/trace/impact/sums.ts";
+import { keyAsked } from "../../shared/trace/keys/requests.ts";
+import type { OutlineRow } from "../../shared/trace/outline/types.ts";
+import type { Key } from "../../shared/ids.ts";
+import { currentOutline } from "../base/session/use-outline.ts";
+import { showEvent } from "../base/show-event.ts";
+import { labStore } from "../base/store.ts";
+import { chooseSubject } from "../base/subject.ts";
+
+/** Returns false if the outline lists no such row. */
+function chooseRow(isWanted: (row: OutlineRow) => boolean): boolean {
+  const row = currentOutline()
+    .rows.flatMap((each) => [each, ...(each.rows ?? [])])
+    .find(isWanted);
+  if (row !== undefined) chooseSubject({ ...row.subject, row: row.id }, row.events);
+  return row !== undefined;
+}
+
+/** A request without a row has its event selected, so that the inspector explains it. */
+export async function openRequest({ at, endedAt, events }: ClientOutcome): Promise<void> {
+  const { eventLog, session, run, setDetail, openInspector } = labStore.getState();
+  const id = events[0]!;
+  setDetail("story");
+  openInspector(false);
+  if (chooseRow((row) => row.kind === "request" && row.events.includes(id)) || session === null) return;
+  const event =
+    eventLog.event(id) ?? (await run("events.page", { session, after: id - 1, limit: 1 }))?.events[0];
+  if (event === undefined || labStore.getState().session !== session) return;
+  const subject = subjectOfEvent(eventLog, event);
+  const key = (subject.key ?? keyAsked(event) ?? null) as Key | null;
+  const span = { from: at, to: Math.max(endedAt, event.at) };
+  chooseSubject({ ...subject, key, span, row: null }, events);
+  await showEvent(id, span.to);
+}
+
+export function openFault({ row, from }: ChartFault): void {
+  labStore.setState(({ hidden }) => ({ hidden: { ...hidden, inspector: false } }));
+  if (!chooseRow(({ id }) => id === row)) labStore.getState().setCursor(from);
+}

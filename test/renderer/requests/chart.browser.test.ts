@@ -1,0 +1,54 @@
+/** The chart of requests in the window of a live lab. */
+import axe from "axe-core";
+import { expect, it } from "vitest";
+import { violationsIn } from "../shell/axe.ts";
+import { useSimulatedWindow } from "../shell/real-window.ts";
+import { subjectButton } from "../shell/ways.ts";
+
+const real = useSimulatedWindow(3);
+
+it("is one click from the timeline, follows the lab, and leads to a fault's row and a request's story", async () => {
+  const { page, running } = real;
+  const view = real.panel("chart");
+  const chosen = page.getByRole("treeitem", { selected: true });
+  await real.openView("chart");
+  await view.getByText("Failures and latencies of requests appear here").waitFor();
+
+  await running.call("data.put", { node: "node-1", key: "early", value: "a" });
+  await running.call("node.kill", { node: "node-3" });
+  await expect(running.call("data.put", { node: "node-1", key: "all", value: "b", w: 3 })).rejects.toThrow(
+    /./,
+  );
+  await running.call("data.put", { node: "node-2", key: "late", value: "c" });
+  await view.getByText("1 of 3 requests failed.").waitFor();
+  await page.evaluate(axe.source);
+  expect(await violationsIn(page, '[data-part="chart"]', null)).toEqual([]);
+
+  // In a recording the marks stand still.
+  await running.call("session.save", { name: "Killed" });
+  await real.goTo("Recordings");
+  await page
+    .getByRole("row", { name: /^Killed/ })
+    .getByRole("button", { name: "Open" })
+    .click();
+  await real.button("Back to live").waitFor();
+  await real.button("Requests").click();
+  await view.getByRole("button", { name: "node-3 killed" }).click();
+  await chosen.getByText("node-3 killed").first().waitFor();
+  await view.locator("[data-cursor]").waitFor();
+
+  await view.locator("[data-failures]").click();
+  await chosen
+    .getByText(/write all = b/)
+    .first()
+    .waitFor();
+  await subjectButton(page).getByText("all").waitFor();
+  expect(await page.locator("[inert] [data-timeline]").count()).toBe(0);
+
+  await page.mouse.move(0, 0);
+  await view.getByRole("slider").press("End");
+  await view.getByText(/to node-2: ok after .* During: node-3 killed/).waitFor();
+  await page.keyboard.press("Enter");
+  await subjectButton(page).getByText("late").waitFor();
+  expect(real.complaints).toEqual([]);
+});
