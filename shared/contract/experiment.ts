@@ -27,7 +27,7 @@ export interface SeedFigures extends RunFigures {
   readonly seed: number;
 }
 
-export interface ExperimentColumn extends Setting {
+interface ExperimentColumn extends Setting {
   /** The runs that have ended, in the order of their seeds. */
   readonly runs: readonly SeedFigures[];
 }

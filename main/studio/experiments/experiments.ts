@@ -22,11 +22,16 @@ export function labExperiments(
   ): Promise<Result> {
     const thread = new ExperimentThread(programsDir);
     const folder = mkdtempSync(join(scratchDir(), "lightcone-experiment-"));
-    const done = work(thread, folder).finally(async () => {
-      await thread.close();
-      busy.delete(thread);
-      rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
-    });
+    const workAndClose = async (): Promise<Result> => {
+      try {
+        return await work(thread, folder);
+      } finally {
+        await thread.close();
+        busy.delete(thread);
+        rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+      }
+    };
+    const done = workAndClose();
     busy.set(thread, done);
     return done;
   }

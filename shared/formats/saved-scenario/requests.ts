@@ -75,7 +75,7 @@ export function requestsOf(events: readonly RecordedEvent[]): Requests {
   for (const event of events)
     for (const { request: id, sentAt } of detailOf(event, "client-times").answers ?? []) {
       const request = byId.get(id);
-      if (request !== undefined && request.at - sentAt > skewMs) request.at = sentAt;
+      if (request !== undefined && sentAt !== undefined && request.at - sentAt > skewMs) request.at = sentAt;
     }
   return { all: withEnded(asClientsSaw([...byId.values()], events), events), held, hasMoved };
 }

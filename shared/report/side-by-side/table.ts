@@ -148,11 +148,12 @@ interface Words {
   readonly notes: readonly string[];
 }
 
+const worst = ({ found }: MatchedFault) => Math.max(...found.map(({ during }) => during.failed));
+
 export function sideBySide(columns: readonly Column[], { headline, conditions, notes }: Words): SideBySide {
   const whole = columns.map(({ runs }) => runs.map((run) => run.whole));
   const matched = faultsOf(columns);
   const faults = matched.filter(({ found }) => found.some(({ during }) => during.requests > 0));
-  const worst = ({ found }: MatchedFault) => Math.max(...found.map(({ during }) => during.failed));
   const unlisted = faults.toSorted((a, b) => worst(b) - worst(a)).slice(faultsMax);
   const listed = faults.filter((fault) => !unlisted.includes(fault));
   const isPartial = listed.some(({ samples }) =>

@@ -316,9 +316,9 @@ it("a recording keeps the text of its scenario, also when only a caption has cha
   });
 });
 
-describe("an experiment", () => {
-  const status = async () => (await lab.state()).studio.experiment?.status;
+const status = async () => (await lab.state()).studio.experiment?.status;
 
+describe("an experiment", () => {
   it("plays the live session, and a column opens as a run and plays on real processes", async () => {
     await lab.call("data.put", { node: "node-1", key: "tried", value: "v" });
     const from = { session: (await lab.state()).session.id };

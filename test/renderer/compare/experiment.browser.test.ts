@@ -20,8 +20,9 @@ async function savedBy(name: string): Promise<string> {
   return readFileSync(await download.path(), "utf8");
 }
 
+const sent = async () => (await real.running.recorded()).filter(isRequest).length;
+
 async function moreRequests(count: number): Promise<void> {
-  const sent = async () => (await real.running.recorded()).filter(isRequest).length;
   const before = await sent();
   await expect.poll(sent, { timeout: 60_000, interval: 500 }).toBeGreaterThan(before + count);
 }

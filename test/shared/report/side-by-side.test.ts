@@ -49,9 +49,9 @@ const textOf = (table: SideBySide): string =>
     .join("\n")
     .replaceAll(/(?<=\S) {2,}/g, " | ");
 
-describe("the table of an experiment", () => {
-  const seeds = (...failed: number[]) => failed.map((count) => run(["B killed", count]));
+const seeds = (...failed: number[]) => failed.map((count) => run(["B killed", count]));
 
+describe("the table of an experiment", () => {
   it("gives the range over the seeds, with its conditions and notes", () => {
     const table = tableOf(seeds(40, 9, 20), seeds(80, 80, 80));
     expect(table.headline).toBe("The same 200 requests and the same faults, under 2 settings");
@@ -114,10 +114,10 @@ In all
   });
 });
 
-describe("the table of two finished runs", () => {
-  const ofLogs = (left: EventLog, right: EventLog) =>
-    twoRunsTable({ left: { title: "run", eventLog: left }, right: { title: "run", eventLog: right } });
+const ofLogs = (left: EventLog, right: EventLog) =>
+  twoRunsTable({ left: { title: "run", eventLog: left }, right: { title: "run", eventLog: right } });
 
+describe("the table of two finished runs", () => {
   it("has the failures of each history, and the settings that differ", () => {
     const { left, right } = pairs.find(({ id }) => id === "strong-eventual")!;
     const runs = [left, right].map(({ scenario, seed }) => played(scenario, seed));

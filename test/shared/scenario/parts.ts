@@ -141,13 +141,14 @@ const actions = partsOf(
   (example) => `${steps}  - do: { ${example} }`,
 );
 
-const { context, token, n, r, w, sloppy, consistency, if: condition } = needs.requestNeeds;
+const { context, orBlind, token, n, r, w, sloppy, consistency, if: condition } = needs.requestNeeds;
 
 const requestOptions = partsOf(
-  { context, token, n, r, w, sloppy, consistency, if: condition },
+  { context, orBlind, token, n, r, w, sloppy, consistency, if: condition },
   actionSchemas.put.shape,
   {
     context: "read",
+    orBlind: "true",
     token: "order-17",
     n: "4",
     r: "1",

@@ -164,6 +164,6 @@ function conditionsOf({ cluster, network = {} }: Scenario): string[] {
     ...(requestTimeout === clusterDefaults.requestTimeout
       ? []
       : [`request timeout ${duration(requestTimeout)}`]),
-    ...describePlanned(setup as Detail, false),
+    ...describePlanned(setup as Detail, false, 0),
   ];
 }

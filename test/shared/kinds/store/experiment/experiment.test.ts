@@ -40,6 +40,8 @@ const script = `steps:
   - { when: { idle: true }, do: { get-all: { node: node-1, keys: 3 } } }
   - do: { get: { node: node-2, key: a } }`;
 
+const figures = (scenario: Scenario, seed: number) => Promise.resolve(finish(seedFigures(scenario, seed)));
+
 describe("the columns", () => {
   it.each(Object.entries({ cut, script }))("of a %s make the same requests at the same times", (_, text) => {
     const planned = planOf(text);
@@ -81,8 +83,6 @@ describe("the columns", () => {
   it("get their first seed before any gets its second, and keep it when cancelled", async () => {
     const planned = planOf("load: { for: 300ms }");
     const trials = new Trials(planned.plan, columnsOf(planned, ["r=1"]));
-    const figures = (scenario: Scenario, seed: number) =>
-      Promise.resolve(finish(seedFigures(scenario, seed)));
     await trials.play([{ figures, close: () => Promise.resolve() }], () => {
       if (trials.state.done === 3) void trials.cancel();
     });
@@ -91,8 +91,9 @@ describe("the columns", () => {
   });
 });
 
+const offered = (cluster: string) => offerOf(planOf(light, cluster)).offered.map(({ change }) => change);
+
 it("offers only settings that are possible and new", () => {
-  const offered = (cluster: string) => offerOf(planOf(light, cluster)).offered.map(({ change }) => change);
   expect(offered("nodes: 5").slice(0, 3)).toEqual(usual);
   expect(offered("nodes: 5, r: 1, w: 1").slice(0, 3)).toEqual([...usual.slice(1), "r=2,w=2"]);
   for (const change of offered("nodes: 3, replication: { consistency: strong }").slice(0, 3))
