@@ -102,6 +102,7 @@ export function isPresent(command: WindowCommand, state: LabStore): boolean {
   if (state.slides === "shown" ? command.slides === undefined : command.slides === "only") return false;
   if (state.isSite && command.needsInstall === true) return false;
   if (command.place !== undefined && command.place !== state.place) return false;
+  if (command.live === true && state.isCovered) return false;
   if (command.live === true && lacksCluster(state)) return command.startsCluster === true;
   return state.mode.kind === "live" ? command.recorded !== true : command.live !== true;
 }

@@ -77,6 +77,8 @@ export interface LabStore extends Prefs {
   readonly isPage: boolean;
   /** True in the site, where the page itself is the lab. It has no processes and no files, and its nodes are simulated. */
   readonly isSite: boolean;
+  /** True while a comparison fills the window. Keys must not act on the cluster behind it. */
+  readonly isCovered: boolean;
   /** The present state of the lab, even while a recording is open. Null until the first answer. */
   readonly lab: LabState | null;
   readonly mode: Mode;
@@ -249,6 +251,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   files: null,
   isPage: false,
   isSite: false,
+  isCovered: false,
   lab: null,
   mode: { kind: "live" },
   modeBehind: { kind: "live" },

@@ -2,7 +2,7 @@ import { useEffect } from "react";
 import { watchAnnotations } from "../base/session/annotations.ts";
 import { registerCommands } from "../base/commands.ts";
 import { kinds } from "../base/kind-views.ts";
-import { useLab } from "../base/store.ts";
+import { labStore, useLab } from "../base/store.ts";
 import { Question } from "../base/ui/question.tsx";
 import { Toaster } from "../base/ui/toaster.tsx";
 import { TooltipProvider } from "../base/ui/tooltip.tsx";
@@ -93,6 +93,8 @@ export function Shell() {
   const isOnSlides = useLab((state) => state.slides === "shown");
   // A place that plays a deck of its own keeps its state below the slides.
   const isKept = useSlides(({ own }) => own !== null);
+  const isCovered = compared !== null || isExperimenting;
+  useEffect(() => labStore.setState({ isCovered }), [isCovered]);
   useNodeCommands();
   useEffect(watchKinds, []);
   useEffect(watchProofs, []);
