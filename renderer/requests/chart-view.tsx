@@ -70,7 +70,7 @@ export function ChartView() {
         charted={chart}
         lanes={lanes}
         cursor={cursor}
-        hint="Click a request to see its story."
+        hint="A dot is a success, and a cross a failure. Click one to see its story."
         onRequest={(request) => void openRequest(request)}
         onFault={openFault}
         onMoment={labStore.getState().setCursor}
