@@ -7,7 +7,7 @@ import { stepText } from "../base/format.ts";
 import { faultFlag } from "../../shared/faults/table.ts";
 import { smallerSide } from "../../shared/trace/faults/network.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { requestNotes } from "../../shared/events/names.ts";
+import { labNotes } from "../../shared/events/names.ts";
 import type { Layout } from "./lanes/layout.ts";
 import type { Tracks } from "./lanes/tracks.ts";
 import type { View } from "./types.ts";
@@ -45,7 +45,7 @@ const unflagged = new Set([
   "hand-all",
   "hand-pass",
   "hand-passed",
-  ...requestNotes,
+  ...labNotes,
 ]);
 
 /** The visible actions of the lab. The end of a process has a flag only when nobody ended it on purpose. */

@@ -393,6 +393,21 @@ export const labEvents = {
     key: optional(text),
     request: optional(text),
   },
+  /** A message waits to be chosen from now on. The fields are those of `byHand.waiting` in the lab's state. */
+  waiting: {
+    id: number,
+    label: text,
+    messageId: text,
+    message: text,
+    words: text,
+    from: text,
+    to: text,
+    key: optional(text),
+    request: optional(text),
+    values: optional(texts),
+  },
+  /** The message with this `id` no longer waits: it was delivered or lost. */
+  "waiting-ended": { id: number },
   /** The lab delivers messages until none waits. */
   "hand-all": {},
   /** The nodes' time begins to pass, for at most `ms`. */
@@ -456,14 +471,16 @@ export const labEvents = {
   /** A note of a person or a scenario. */
   note: { text },
 };
-/** The lab's events about its own requests. They do not act on the cluster. */
-export const requestNotes = [
+/** The lab's events about its own requests and the messages that it keeps. They do not act on the cluster. */
+export const labNotes = [
   "request-sent",
   "request-failed",
   "request-ended",
   "client-times",
   "demonstration",
   "load-skipped",
+  "waiting",
+  "waiting-ended",
 ] as const;
 export type LabEventDetails = WrittenDetails<typeof labEvents>;
 

@@ -14,7 +14,7 @@ import { hasTimes } from "./imported/times.ts";
 import { durationOfTrace, tracesOf } from "./imported/traces.ts";
 import { detailOf, fieldOf } from "../events/typed.ts";
 import { handPeriod } from "./hand.ts";
-import { requestNotes } from "../events/names.ts";
+import { labNotes } from "../events/names.ts";
 
 export interface Wait {
   readonly from: TimeMs;
@@ -79,7 +79,7 @@ const noActs: ReadonlySet<string> = new Set([
   "effect",
   "exited",
   "load",
-  ...requestNotes,
+  ...labNotes,
   "node-added",
   "node-started",
 ]);

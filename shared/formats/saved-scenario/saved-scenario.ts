@@ -23,7 +23,7 @@ import { listed } from "../../text/listed.ts";
 import { elapsed } from "../../text/time.ts";
 import { detailOf, fieldOf } from "../../events/typed.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../events/event.ts";
-import { requestNotes } from "../../events/names.ts";
+import { labNotes } from "../../events/names.ts";
 import { Clients, compareSteps } from "./clients.ts";
 import { beforePassing, deliverySteps } from "./deliveries.ts";
 import { fileOf } from "./file.ts";
@@ -57,7 +57,7 @@ const notesMax = 5;
 const knownActs: ReadonlySet<string> = new Set(
   `cluster load pace note node-added node-started node-removed exited restart
   disk disk-copy clock old-disk damage link partition heal rule end-rule call connected lease-ended property-broken
-  hand-mode hand-choice hand-all hand-pass hand-passed ${requestNotes.join(" ")}`.split(/\s+/),
+  hand-mode hand-choice hand-all hand-pass hand-passed ${labNotes.join(" ")}`.split(/\s+/),
 );
 const ofTimes =
   "The steps keep their times, because outcomes depend on them. Another seed, or real processes, may give others.";

@@ -7,6 +7,7 @@ import { withoutAbsent } from "../../fields.ts";
 import type { NodeId } from "../../ids.ts";
 import { lostEvent } from "../../node/lost-event.ts";
 import type { OutgoingMessage } from "../../node/types.ts";
+import { type Obstacle, obstacleOf } from "../../trace/demonstration/waiting.ts";
 import type { HandCluster, Handling } from "./types.ts";
 
 interface Held extends Pick<Handling, "lane" | "queue"> {
@@ -59,25 +60,25 @@ export class Mailbox {
       ...handling,
       shown: { ...name, messageId, message: body.kind, from, to, ...content },
     };
-    if (time.isStopped && held.lane !== "direct") this.#held.push(held);
+    if (time.isStopped && held.lane !== "direct") this.#keep(held, this.#held.length);
     else this.#pass(held);
     if (held.lane === "listed") this.#cluster.onChange();
   }
 
   /** A message with an obstacle is lost. Like the next two, it takes the id of one that waits. */
   deliver(id: number): void {
-    this.#pass(this.#held.splice(this.#placeOf(id), 1)[0]!);
+    this.#pass(this.#remove(this.#placeOf(id)));
   }
 
   drop(id: number): void {
-    const { outgoing, to } = this.#held.splice(this.#placeOf(id), 1)[0]!;
+    const { outgoing, to } = this.#remove(this.#placeOf(id));
     this.#lose(outgoing, to, "hand");
   }
 
   duplicate(id: number): void {
     const place = this.#placeOf(id);
     const held = this.#held[place]!;
-    this.#held.splice(place + 1, 0, { ...held, shown: { ...held.shown, ...this.#nextName() } });
+    this.#keep({ ...held, shown: { ...held.shown, ...this.#nextName() } }, place + 1);
   }
 
   /** Delivers the background messages that are behind no listed one. Returns false when there was none. */
@@ -103,7 +104,18 @@ export class Mailbox {
   }
 
   empty(): void {
-    while (this.#held.length > 0) this.#pass(this.#held.shift()!);
+    while (this.#held.length > 0) this.#pass(this.#remove(0));
+  }
+
+  #keep(held: Held, place: number): void {
+    this.#held.splice(place, 0, held);
+    if (held.lane === "listed") this.#cluster.record("waiting", held.shown);
+  }
+
+  #remove(place: number): Held {
+    const held = this.#held.splice(place, 1)[0]!;
+    if (held.lane === "listed") this.#cluster.record("waiting-ended", { id: held.shown.id });
+    return held;
   }
 
   #placeOf(id: number): number {
@@ -123,15 +135,11 @@ export class Mailbox {
     return status === "running" || status === "paused" || status === "stopping";
   }
 
-  #obstacle({ from, to }: Held): { readonly reason: string; readonly sentence: string } | null {
-    if (!this.#isUp(to))
-      return { reason: "unreachable", sentence: `${to} is down: restart it, or drop the message.` };
+  #obstacle(held: Held): Obstacle | null {
+    const { from, to } = held;
     const isMember = this.#cluster.nodes().some(({ id }) => id === from);
-    if (!isMember || !this.#cluster.isCut(from, to)) return null;
-    return {
-      reason: "blocked",
-      sentence: `The link from ${from} to ${to} is cut: heal it, or drop the message.`,
-    };
+    const isUp = this.#isUp(to);
+    return obstacleOf(held, isUp, isUp && isMember && this.#cluster.isCut(from, to));
   }
 
   #pass(held: Held): void {

@@ -77,6 +77,10 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
         : "Delivery by hand ends: messages and timers go by themselves again.";
     case "hand-choice":
       return choiceSentence(detail);
+    case "waiting":
+      return `The message “${detail.words ?? "?"}” from ${detail.from ?? "a node"} to ${detail.to ?? "a node"} waits to be chosen.`;
+    case "waiting-ended":
+      return "A message no longer waits.";
     case "hand-all":
       return "The lab began to deliver all waiting messages, the oldest first.";
     case "hand-pass":

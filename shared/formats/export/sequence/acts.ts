@@ -4,7 +4,7 @@ import type { RecordedEvent } from "../../../events/event.ts";
 import { faultLabel, nodesLabel } from "../../../trace/faults/labels.ts";
 import { type Fault, standingAt } from "../../../trace/faults/in-force.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
-import { requestNotes } from "../../../events/names.ts";
+import { labNotes } from "../../../events/names.ts";
 import { isDown } from "../../../trace/faults/processes.ts";
 import { sentenceOf, stepText } from "../../../trace/words/sentences.ts";
 import { isSketched, laneName } from "../../../trace/imported/sketched.ts";
@@ -20,7 +20,7 @@ const silent: ReadonlySet<string> = new Set([
   "pace",
   "hand-choice",
   "hand-all",
-  ...requestNotes,
+  ...labNotes,
 ]);
 
 function describeBegin(eventLog: EventLog, fault: Fault): string {

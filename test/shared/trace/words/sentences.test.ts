@@ -48,6 +48,8 @@ const ofLab: { readonly [Name in keyof LabEventDetails]: Detail } = {
   pace: { pace: "slow" },
   "hand-mode": { on: true },
   "hand-choice": { choice: "drop", words: "copy", from: "A", to: "B", key: "cart" },
+  waiting: { words: "copy", from: "A", to: "B" },
+  "waiting-ended": { id: 1 },
   "hand-all": {},
   "hand-pass": { ms: 30_000 },
   "hand-passed": { ms: 500, until: "message" },
