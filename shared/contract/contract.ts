@@ -13,7 +13,7 @@ import type { RecordedEvent } from "../events/event.ts";
 import { type AlgorithmResults, algorithmSchemas, sourceSchema } from "./algorithm.ts";
 import type { SentError } from "./errors.ts";
 import { type AnnotationResults, annotationSchemas } from "./annotations.ts";
-import { type HandResults, handSchemas, type HandState } from "./hand.ts";
+import { type Continuing, type HandResults, handSchemas, type HandState } from "./hand.ts";
 import type { Source } from "./source.ts";
 import { allowCodeSchema, type StudioResults, studioSchemas, type StudioState } from "./studio.ts";
 import { type TransferResults, transferSchemas } from "./transfer.ts";
@@ -491,6 +491,7 @@ export interface CommandResults
   "data.put": DataAnswer;
   "data.get": DataAnswer;
   "data.delete": DataAnswer;
+  "hand.answer": DataAnswer;
   /** Id of the exchange that began, by which its events are found. Null when the node did not name it. */
   "merkle.compare": { exchange: string | null };
   /** The key that differs now. */
@@ -641,6 +642,8 @@ export type LabState = z.infer<typeof labStateSchema> & {
   readonly isSimulated?: true;
   /** Present when `hand.set` can work on this cluster. It is null while messages and timers go by themselves. */
   readonly byHand?: HandState | null;
+  /** Present while `hand.continue` repeats steps on a new cluster. */
+  readonly continuing?: Continuing;
   /** Present when the nodes are a user's program. */
   readonly program?: ProgramState;
   /** Present when the nodes are real servers. */

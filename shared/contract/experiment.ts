@@ -56,7 +56,8 @@ export interface ExperimentState {
 }
 
 const id = z.string().min(1).max(200);
-const from = z.union([z.strictObject({ session: id }), z.strictObject({ scenario: id })]);
+export const sessionOrScenario = z.union([z.strictObject({ session: id }), z.strictObject({ scenario: id })]);
+const from = sessionOrScenario;
 export type ExperimentSource = z.infer<typeof from>;
 const column = z.int().min(0);
 

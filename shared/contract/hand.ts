@@ -1,5 +1,7 @@
 /** The commands and the state of a cluster whose messages are delivered by hand (../lab/hand). */
 import { z } from "zod";
+import { sessionOrScenario } from "./experiment.ts";
+import { allowCodeSchema } from "./studio.ts";
 
 export const passMsUsual = 30_000;
 export const passMsMax = 3_600_000;
@@ -26,8 +28,21 @@ export const handSchemas = {
   "hand.deliverAll": z.object({}),
   /** Lets the nodes' time pass until a new message waits, a request ends, or `ms` are over. By default, 30 s. */
   "hand.passTime": z.object({ ms: z.number().int().min(1).max(passMsMax).optional() }),
-  /** Ends a `hand.deliverAll` or `hand.passTime` that is under way. */
+  /** Ends a `hand.deliverAll`, `hand.passTime` or `hand.continue` that is under way. */
   "hand.cancel": z.object({}),
+  /** Lists the steps of a demonstration, by default the live one. `problem` says why they cannot be repeated. */
+  "hand.steps": z.object({ from: sessionOrScenario.optional() }),
+  /**
+   * Starts a new cluster, and repeats a demonstration up to `step`: by default all of the live one. If the new cluster
+   * equals the recording, it replaces the live one, and its messages wait. Otherwise the live cluster goes on.
+   */
+  "hand.continue": z.object({
+    from: sessionOrScenario.optional(),
+    step: z.number().int().min(0).optional(),
+    allowCode: allowCodeSchema,
+  }),
+  /** Waits for the answer to a request that `hand.continue` has repeated, by its `number`. */
+  "hand.answer": z.object({ request: z.number().int().min(1) }),
 } as const;
 
 /** What a message says, in the user's terms. */
@@ -71,6 +86,22 @@ export interface PassedTime {
   readonly until: "message" | "request" | "limit" | "cancel";
 }
 
+/** How many steps `hand.continue` has repeated. */
+export interface Continuing {
+  readonly done: number;
+  readonly of: number;
+}
+
+export interface RepeatedRequest {
+  /** Counts from 1, in the order in which they were sent. */
+  readonly number: number;
+  readonly client?: string;
+  readonly op: "put" | "get" | "delete";
+  readonly node: string;
+  readonly key: string;
+  readonly value?: string;
+}
+
 type StillWaiting = Pick<HandState, "waiting">;
 
 export interface HandResults {
@@ -81,4 +112,7 @@ export interface HandResults {
   "hand.deliverAll": StillWaiting;
   "hand.passTime": StillWaiting & PassedTime;
   "hand.cancel": Record<string, never>;
+  "hand.steps": { steps: { number: number; title: string }[]; problem: string | null };
+  /** The waiting messages have the labels of the recording. `earlier` is the recording of the cluster that has ended. */
+  "hand.continue": StillWaiting & { earlier: string | null; requests: RepeatedRequest[] };
 }
