@@ -46,7 +46,7 @@ describe.each(Object.keys(subjects))("a %s lab", (kind) => {
     refusal(lab.call("data.put", { node: "node-1", key: "a", value: "1", ...more }));
   const untilReady = () =>
     lab.until(async () => {
-      const readiness = new Readiness(true);
+      const readiness = new Readiness({ gossip: true, replication: {} });
       readiness.observe(await lab.recorded());
       expect(readiness.isReady((await lab.state()).nodes)).toBe(true);
     });

@@ -53,7 +53,7 @@ export class StoreBackend extends WorkerBackend implements StoreOperator {
   constructor(settings: StoreSettings, from: string | NodeFinder) {
     super(settings, from);
     this.#settings = settings;
-    this.#readiness = new Readiness(settings.gossip ?? true);
+    this.#readiness = new Readiness(settings);
   }
 
   override observe(events: readonly RecordedEvent[]): void {

@@ -28,7 +28,7 @@ async function leaderOf(cluster: StoreCluster, group: number): Promise<Leader> {
   if (leader !== undefined) return leader;
   throw new LabError(
     "wrong_state",
-    `No running node leads Raft group ${group}. Wait for the election, or send a strong request if this cluster has had none yet.`,
+    `No running node leads Raft group ${group}. Wait for the election or start one, or send a strong request if this cluster has had none yet.`,
   );
 }
 

@@ -301,7 +301,8 @@ export class Leader<Command, Chunk> implements Source<Command, Chunk> {
     this.#confirmReads();
     if (log.isConfigurationCommitted && log.configuration.outgoing.length > 0) {
       this.#configure({ ...log.configuration, outgoing: [] });
-    } else if (this.#isRemoved && this.successor !== undefined) this.#handOverIfReady(this.successor);
+    } else if (this.#isRemoved && this.#settings.elections !== "manual" && this.successor !== undefined)
+      this.#handOverIfReady(this.successor);
   }
 
   /** One round for reads is under way at a time. All reads that arrive meanwhile share the next one. */

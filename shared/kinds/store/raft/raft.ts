@@ -111,15 +111,25 @@ export class Raft<Command, Chunk> {
     return this.#timerFactor * this.timers.patience;
   }
 
+  get hasElectionTimer(): boolean {
+    return this.#settings.elections !== "manual";
+  }
+
   /** When `tick` is due. */
   get deadline(): TimeMs {
-    return this.#leading?.deadline ?? this.#timerStart + this.timeout;
+    if (this.#leading !== null) return this.#leading.deadline;
+    if (this.hasElectionTimer) return this.#timerStart + this.timeout;
+    // No timer follows up on a new group's election, whose requests may reach members that do not know the group yet.
+    const isFirstCampaign = this.#role !== "follower" && this.log.lastTerm === 0 && this.#term <= 1;
+    return isFirstCampaign ? this.#timerStart + this.timers.election : Infinity;
   }
 
   tick(): void {
     const leading = this.#stillLeading();
     if (leading !== null) leading.tick();
-    else if (this.#fx.now >= this.deadline) this.campaign();
+    else if (this.#fx.now < this.deadline) return;
+    else if (this.hasElectionTimer || this.#role === "pre-candidate") this.campaign();
+    else this.#askAgain();
   }
 
   /** Sets the timers for links with this round trip. Shorter ones start anew, because they may have run out already. */
@@ -283,6 +293,15 @@ export class Raft<Command, Chunk> {
     this.#become("candidate", this.#term + 1, this.self, null);
     const { lastIndex, lastTerm } = this.log;
     this.#ask({ kind: "VOTE", term: this.#term, transfer, lastIndex, lastTerm });
+  }
+
+  /** Repeats the requests for the votes that are missing, in the same term. */
+  #askAgain(): void {
+    this.#timerStart = this.#fx.now;
+    const { lastIndex, lastTerm, configuration } = this.log;
+    for (const voter of configuration.voters)
+      if (!this.#granted.has(voter))
+        this.#fx.send(voter, { kind: "VOTE", term: this.#term, transfer: false, lastIndex, lastTerm });
   }
 
   #ask(question: MessageOf<"PRE_VOTE" | "VOTE">): void {

@@ -47,6 +47,8 @@ export interface Stored<Command> {
 export interface RaftSettings {
   /** A follower that hears no leader campaigns after one to two times this long. */
   readonly electionTimeout: TimeMs;
+  /** "manual": there is no election timer, and no leader hands over by itself. Only the owner starts an election. */
+  readonly elections?: "manual";
   /** A member asks before it raises its term, and members that still hear a leader refuse. */
   readonly preVote: boolean;
   /** A leader that no majority has answered for two election timeouts steps down. */

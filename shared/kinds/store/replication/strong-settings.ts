@@ -45,8 +45,13 @@ const allSettings = z.strictObject({
     .describe(
       '"index": a quorum confirms the leader for each read. "lease": the leader trusts its clock instead. "local": nobody is asked, so reads may be stale; only to show why.',
     ),
+  elections: z
+    .enum(["timer", "manual"])
+    .describe(
+      '"manual": the first leader is elected as usual. After that, a node starts an election only when it is told to. Heartbeats keep their pace.',
+    ),
   preVote: z.boolean().describe("False: a node that hears no leader raises its term at once."),
-  checkQuorum: z.boolean().describe("False: a leader without a majority does not step down."),
+  checkQuorum: z.boolean().describe("False: a leader without a majority does not step down. That is the default with manual elections."),
   batch: z.int().min(1).max(10_000).describe("Most entries in one message (256)."),
   keptEntries: z
     .int()
@@ -57,19 +62,32 @@ const allSettings = z.strictObject({
 export const raftSchema = allSettings.partial();
 export type RaftOptions = z.infer<typeof raftSchema>;
 
-/** Its `splits` are sorted, each once. */
-export type StrongSettings = Readonly<Omit<z.infer<typeof allSettings>, "timers">>;
+/** Raft as in the paper, for a lecturer: no pre-vote, one entry in a message, and no election timer. */
+export const paperRaft = { elections: "manual", preVote: false, batch: 1 } as const satisfies RaftOptions;
+
+export const isPaperRaft = ({ elections, preVote, batch }: RaftOptions = {}): boolean =>
+  elections === paperRaft.elections && preVote === paperRaft.preVote && batch === paperRaft.batch;
+
+/**
+ * Its `splits` are sorted, each once. `elections` is absent for timers, because nodes compare a digest of these settings,
+ * also with nodes of earlier versions.
+ */
+export type StrongSettings = Readonly<
+  Omit<z.infer<typeof allSettings>, "timers" | "elections"> & { elections?: "manual" }
+>;
 
 export function strongSettingsOf(raft: RaftOptions = {}): StrongSettings {
+  const isManual = raft.elections === "manual";
   return {
     voters: raft.voters ?? 5,
     splits: [...new Set(raft.splits)].sort(),
     electionTimeout: raft.electionTimeout ?? electionTimeouts[raft.timers ?? "default"],
     reads: raft.reads ?? "index",
     preVote: raft.preVote ?? true,
-    checkQuorum: raft.checkQuorum ?? true,
+    checkQuorum: raft.checkQuorum ?? !isManual,
     batch: raft.batch ?? 256,
     keptEntries: raft.keptEntries ?? 2_000,
+    ...(isManual && { elections: "manual" }),
   };
 }
 

@@ -31,23 +31,32 @@ interface Member {
   members: RaftEventDetails["raft-log"]["members"];
 }
 
+type Cluster = Pick<Scenario["cluster"], "nodes" | "gossip" | "replication">;
+
 export class RaftGroups {
-  readonly #cluster: Scenario["cluster"];
+  readonly #cluster: Cluster;
   /** The members of each process, by group. */
   readonly #nodes = new Map<NodeId, Member[]>();
 
-  constructor(cluster: Scenario["cluster"]) {
+  constructor(cluster: Cluster) {
     this.#cluster = cluster;
   }
 
   /** True when the groups that the settings ask for are complete. Nodes without gossip never meet to found any. */
   get isReady(): boolean {
-    const { nodes, gossip, replication: { consistency, raft } = {} } = this.#cluster;
+    return this.areComplete(this.#cluster.nodes);
+  }
+
+  /** With manual elections, each node must also know of the last commit, so that all such clusters begin alike. */
+  areComplete(nodes: readonly NodeId[]): boolean {
+    const { gossip, replication: { consistency, raft } = {} } = this.#cluster;
     if (!gossip || !asksForRaft(consistency, raft)) return true;
     const voters = Math.min(nodes.length, strongSettingsOf(raft).voters);
     return (
       this.lag(nodes) === null &&
-      this.#nodes.get(nodes[0]!)!.every(({ members }) => members.voters.length === voters)
+      this.#nodes.get(nodes[0]!)!.every(({ members }) => members.voters.length === voters) &&
+      (raft?.elections !== "manual" ||
+        nodes.every((node) => this.#nodes.get(node)!.every(({ commit, last }) => commit === last)))
     );
   }
 

@@ -49,7 +49,10 @@ export const storeAdapter = ({ gossip, replication }: Cluster, own: readonly Mod
   settings:
     own.length === 0 ? settings : (...given) => ({ ...settings(...given), modules: withUserModules(own) }),
   ...(gossip && { isSettled: (host) => replicaOf(host).isSettled }),
-  isReady: (host, nodes) => !gossip || seesAllAlive(host, nodes),
+  isReady: (host, nodes) =>
+    !gossip ||
+    // With manual elections, a cluster begins with its first leader.
+    (seesAllAlive(host, nodes) && (replication?.raft?.elections !== "manual" || replicaOf(host).obstacles.length === 0)),
   recovered: (host, lines, at) => recoveredEvent(replicaOf(host), lines, 0, at),
   translate,
   ...(hasStoppedTimers(replication?.raft) && { ordinaryTimers }),

@@ -88,6 +88,7 @@ export function tracedRole(
   now: TimeMs,
 ): Omit<RaftEventDetails["raft-role"], "group"> {
   const { role, term, vote, leader, timeout, deadline } = raft;
+  if (!raft.hasElectionTimer) return { role, term, vote, leader, timeout: 0, due: 0 };
   return {
     role,
     term,

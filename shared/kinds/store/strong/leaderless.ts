@@ -7,6 +7,9 @@ import type { Group } from "./group.ts";
 
 const electionsMax = 5;
 
+export const manualElectionAdvice =
+  'Elections are manual: choose "Start an election" at a node, or send it POST /api/v1/raft/campaign.';
+
 export class Leaderless {
   readonly #since = new WeakMap<Group, TimeMs>();
 
@@ -21,7 +24,7 @@ export class Leaderless {
   /** `introduced`: the member that each node is now, as far as that is known. */
   sentences(groups: readonly Group[], introduced: ReadonlyMap<NodeId, MemberId>, now: TimeMs): string[] {
     const isOverdue = (group: Group): boolean =>
-      now - (this.#since.get(group) ?? now) > electionsMax * group.raft.timers.election;
+      !group.raft.hasElectionTimer || now - (this.#since.get(group) ?? now) > electionsMax * group.raft.timers.election;
     return groups
       .filter((group) => group.raft.leader === null && group.violation === null && isOverdue(group))
       .map((group) => sentenceOf(group, introduced));
@@ -32,6 +35,7 @@ function sentenceOf({ number, raft }: Group, introduced: ReadonlyMap<NodeId, Mem
   const { voters } = raft.log.configuration;
   if (voters.length === 0)
     return `${nodeOfMember(raft.self)} has no log of Raft group ${number}, and waits for a leader to send it. If the node has had one, check that --data-dir is the right folder.`;
+  if (!raft.hasElectionTimer) return `Raft group ${number} waits for a leader. ${manualElectionAdvice}`;
   const replaced = voters.filter((voter) => (introduced.get(nodeOfMember(voter)) ?? voter) !== voter);
   const folders =
     replaced.length === 0

@@ -13,6 +13,7 @@ import type { MemberId } from "../raft/types.ts";
 import type { RequestId, TimeMs } from "../../../ids.ts";
 import { nodeOfMember } from "./charter.ts";
 import type { LeaderRequests } from "./leader-requests.ts";
+import { manualElectionAdvice } from "./leaderless.ts";
 import type { Chunk } from "./machine.ts";
 import {
   type Command,
@@ -249,10 +250,12 @@ export class Requests {
     const majority = voters.length === 0 ? "a majority of its voters" : `a majority of ${voters.join(", ")}`;
     const slowness =
       "If they are up and connected, their disks or links may be too slow: raise raft.electionTimeout.";
+    // Without a timer, a follower never finds out that its leader is gone.
+    const replacement = raft.hasElectionTimer || raft.role === "leader" ? "" : ` If it is down or cut off, no node takes over by itself. ${manualElectionAdvice}`;
     const cause =
       raft.leader === null
-        ? `${fx.node} reaches no leader of Raft group ${group}, which needs ${majority}. ${slowness}`
-        : `${nodeOfMember(raft.leader)}, the leader of Raft group ${group}, did not confirm the request in time.`;
+        ? `${fx.node} reaches no leader of Raft group ${group}, which needs ${majority}. ${raft.hasElectionTimer ? slowness : manualElectionAdvice}`
+        : `${nodeOfMember(raft.leader)}, the leader of Raft group ${group}, did not confirm the request in time.${replacement}`;
     if (term === null || isRead(ticket.operation))
       return failure("quorum_not_met", `${cause} The request had no effect: try again, or ask another node.`);
     const advice = isAdminCommand(ticket.operation)

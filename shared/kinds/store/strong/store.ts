@@ -124,7 +124,7 @@ export class StrongStore {
       this.#early.length === 0 &&
       this.#recoveries.length === 0 &&
       !this.groups.some(({ raft }) => isVoteMoving(raft.log.configuration, nodes)) &&
-      this.groups.every(({ requests, raft }) => requests.isIdle && raft.leading?.successor === undefined)
+      this.groups.every(({ requests, raft }) => requests.isIdle && (!raft.hasElectionTimer || raft.leading?.successor === undefined))
     );
   }
 
@@ -492,7 +492,7 @@ export class StrongStore {
       raft.reconfigure({ ...next, learners: [...new Set([...next.learners, ...relieved])].sort() });
     }
     // The members come first: voters that leave together might only pass the leadership back and forth.
-    if (this.#isLeaving && leading.isSteady && leading.successor !== undefined)
+    if (this.#isLeaving && raft.hasElectionTimer && leading.isSteady && leading.successor !== undefined)
       raft.transfer(leading.successor);
   }
 

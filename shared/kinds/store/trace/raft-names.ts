@@ -47,7 +47,8 @@ export const raftEvents = {
   },
   /**
    * Role, term, vote or leader changed. The election timer fires `due` ms after this event. Each APPEND, HEARTBEAT,
-   * COMMIT or SNAPSHOT of the present term sets it to `timeout` ms again.
+   * COMMIT or SNAPSHOT of the present term sets it to `timeout` ms again. With manual elections there is no timer, and
+   * both are 0.
    */
   "raft-role": {
     group: number,

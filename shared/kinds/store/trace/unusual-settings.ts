@@ -3,6 +3,7 @@ import { duration } from "../../../text/time.ts";
 import type { TraceReader } from "../../../trace/reader.ts";
 import { describeUnusual } from "../../../trace/unusual-settings.ts";
 import { replicationDefaults } from "../replication/settings.ts";
+import { isPaperRaft, type RaftOptions } from "../replication/strong-settings.ts";
 
 const timeOf = (ms: unknown): unknown => (typeof ms !== "number" ? ms : ms === 0 ? "off" : duration(ms));
 
@@ -24,6 +25,9 @@ export const unusualSettings: TraceReader["unusualSettings"] = (setup) => {
   const { consistency, ...replication } = shown(setup.replication ?? {});
   const isStrong = consistency === "strong";
   const quorum = n === 3 && r === 2 && w === 2 ? [] : [`N ${n}, R ${r}, W ${w}`];
-  const given = { ...(!isStrong && { consistency }), ...replication, failureDetection, virtualNodes };
-  return { headline: isStrong ? ["Raft"] : quorum, others: describeUnusual(given, defaults) };
+  const raft = (replication["raft"] ?? {}) as RaftOptions;
+  const isPaper = isStrong && isPaperRaft(raft);
+  const { elections: _elections, preVote: _preVote, batch: _batch, ...beyondPaper } = raft;
+  const given = { ...(!isStrong && { consistency }), ...replication, ...(isPaper && { raft: beyondPaper }), failureDetection, virtualNodes };
+  return { headline: isStrong ? [isPaper ? "Raft as in the paper" : "Raft"] : quorum, others: describeUnusual(given, defaults) };
 };

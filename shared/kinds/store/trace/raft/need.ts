@@ -53,12 +53,14 @@ export function strongNeedOf(eventLog: EventLog, request: OpenRequest): Need {
       sentence: `${began.node} is not in a Raft group yet.`,
       helpful,
     };
-  if (leader?.role !== "leader")
+  if (leader?.role !== "leader") {
+    const isManual = raft.isManual === true && ![...nodes.keys()].some((node) => (memberAt(node)?.role ?? "follower") !== "follower");
     return {
-      label: "waits for a leader",
-      sentence: `${began.node} knows no leader that is in office, and waits for the result of an election.`,
+      label: isManual ? "waits for a leader: start an election" : "waits for a leader",
+      sentence: `${began.node} knows no leader that is in office, and waits for the result of an election.${isManual ? " Elections are manual, so start one." : ""}`,
       helpful: helpful.filter(({ peer }) => memberAt(peer) !== undefined),
     };
+  }
   const need = began.op === "get" ? readNeed(flow, leader, now.at) : writeNeed(request, leader);
   return {
     label: `waits for the leader ${leader.node}`,

@@ -76,7 +76,7 @@ function roleSentence(event: RecordedEvent): string {
     case "candidate":
       return `${node} is a candidate in term ${term}, and votes for itself.`;
     case "pre-candidate":
-      return `The election timer of ${node} ran out. It asks whether it could win term ${term + 1}.`;
+      return `${detail.timeout === 0 ? `${node} starts an election` : `The election timer of ${node} ran out`}. It asks whether it could win term ${term + 1}.`;
     case "follower":
       if (leader !== null) return `${node} follows ${leader} in term ${term}.`;
       return `${node} is a follower in term ${term} and knows no leader.${vote === null || vote === node ? "" : ` It has voted for ${vote}.`}`;

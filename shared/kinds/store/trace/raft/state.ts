@@ -55,6 +55,8 @@ export interface RaftState {
   /** The first keys of the groups after group 0. */
   readonly splits: readonly string[];
   readonly members: readonly RaftMember[];
+  /** Present when the members have no election timer. */
+  readonly isManual?: true;
   /** While the timers stand in delivery by hand: since when. Each `dueAt` then counts from this time. */
   readonly stoppedAt?: TimeMs;
   /** While time passes by hand: the places of the members whose timers were set meanwhile. */
@@ -100,19 +102,20 @@ export function foldRaft(state: RaftState, event: RecordedEvent): RaftState {
   return {
     ...state,
     ...(restarted && { restarted }),
+    ...(detailOf(event, "raft-role").timeout === 0 && { isManual: true }),
     members: members.with(place, { ...before, ...change }),
   };
 }
 
 /** A timer that was set while time passed counts as set at the end of that time, because its moment is not recorded. */
 function afterTurn(state: RaftState, turn: RecordedEvent): RaftState {
-  const { splits, members, stoppedAt = turn.at, restarted = [] } = state;
+  const { members, stoppedAt = turn.at, restarted = [], ...lasting } = state;
   const shifted = (ms: (place: number) => number) =>
     members.map((member, place) => ({ ...member, dueAt: member.dueAt + ms(place) }));
   if (turn.name === "hand-pass") return { ...state, restarted: [] };
-  if (fieldOf(turn, "on") === false) return { splits, members: shifted(() => turn.at - stoppedAt) };
+  if (fieldOf(turn, "on") === false) return { ...lasting, members: shifted(() => turn.at - stoppedAt) };
   return {
-    splits,
+    ...lasting,
     stoppedAt,
     members: shifted((place) => (restarted.includes(place) ? 0 : -numberIn(turn, "ms"))),
   };

@@ -27,7 +27,7 @@ const running = (...ids: string[]) => ids.map((id) => ({ id, status: "running" a
 
 describe("a cluster is ready", () => {
   it("when all who run see each other alive, and no move is under way", () => {
-    const readiness = new Readiness(true);
+    const readiness = new Readiness({ gossip: true, replication: {} });
     const nodes = running("a", "b");
     expect(readiness.isReady(nodes)).toBe(false);
     readiness.observe(events(["a", "start"], ["b", "start"]));
@@ -42,13 +42,13 @@ describe("a cluster is ready", () => {
   });
 
   it("whatever became of those who do not run", () => {
-    const readiness = new Readiness(true);
+    const readiness = new Readiness({ gossip: true, replication: {} });
     readiness.observe(events(["a", "start"]));
     expect(readiness.isReady([...running("a"), { id: "b", status: "failed" }])).toBe(true);
   });
 
   it("only when a node that started again has met the others again", () => {
-    const readiness = new Readiness(true);
+    const readiness = new Readiness({ gossip: true, replication: {} });
     const nodes = running("a", "b");
     readiness.observe(events(["a", "start"], ["b", "start"]));
     readiness.observe(events(["a", "member", "b", "alive"], ["b", "member", "a", "alive"]));
@@ -58,7 +58,7 @@ describe("a cluster is ready", () => {
   });
 
   it("without gossip as soon as all have started", () => {
-    const readiness = new Readiness(false);
+    const readiness = new Readiness({ gossip: false, replication: {} });
     readiness.observe(events(["a", "start"], ["b", "start"]));
     expect(readiness.isReady(running("a", "b"))).toBe(true);
   });
