@@ -3,8 +3,9 @@
  * The outline, Back and Forward, the exports and `hand.continue` all count them in this way.
  */
 import type { TimeMs } from "../../ids.ts";
+import { oncePer } from "../../memoise.ts";
 import type { Outline, OutlineRow, RowKind } from "../outline/types.ts";
-import { justBefore } from "../search/subject.ts";
+import { justBefore, type Subject } from "../search/subject.ts";
 
 export interface DemonstrationStep {
   /** Counts from 1. */
@@ -14,19 +15,31 @@ export interface DemonstrationStep {
   readonly until: TimeMs | null;
 }
 
-const chosen: ReadonlySet<RowKind> = new Set(["request", "fault", "membership", "hand"]);
+const chosenKinds: ReadonlySet<RowKind> = new Set(["request", "demonstration", "fault", "membership", "hand"]);
 
-const isMode = ({ title }: OutlineRow): boolean => title.startsWith("Delivery by hand");
+const beginningOf = ({ chosenAt, at }: OutlineRow): TimeMs => chosenAt ?? at;
+
+function chosenIn(row: OutlineRow): readonly OutlineRow[] {
+  const isChosen = row.chosenAt === undefined ? chosenKinds.has(row.kind) : row.chosenAt !== null;
+  if (!isChosen) return [];
+  return row.kind === "load" ? (row.rows ?? []) : [row];
+}
+
+/** Whether messages were delivered by hand at any time. */
+export const isDemonstration = ({ rows }: Outline): boolean => rows.some(({ kind }) => kind === "hand");
 
 /** Empty for a session that was never by hand. It includes what was done before the mode began. */
-export function stepsOf(outline: Outline): readonly DemonstrationStep[] {
-  if (!outline.rows.some(({ kind }) => kind === "hand")) return [];
-  const rows = outline.rows
-    .flatMap((row) => (row.kind === "request" ? [row, ...(row.rows ?? [])] : row))
-    .filter((row) => chosen.has(row.kind) && !isMode(row))
-    .sort((a, b) => a.at - b.at);
+export const stepsOf = oncePer((outline: Outline): readonly DemonstrationStep[] => {
+  if (!isDemonstration(outline)) return [];
+  const rows = outline.rows.flatMap(chosenIn).sort((a, b) => beginningOf(a) - beginningOf(b));
   return rows.map((row, index) => {
     const next = rows[index + 1];
-    return { number: index + 1, row, until: next === undefined ? null : justBefore(next.at) };
+    return { number: index + 1, row, until: next === undefined ? null : justBefore(beginningOf(next)) };
   });
+});
+
+/** What the views show of a step: the state after it. The span of its row may reach into later steps. */
+export function subjectAfter({ row, until }: DemonstrationStep): Subject {
+  const { from } = row.subject.span!;
+  return { ...row.subject, span: until === null ? null : { from: Math.min(from, until), to: until } };
 }

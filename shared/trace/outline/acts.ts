@@ -19,6 +19,8 @@ export interface Act {
   readonly ends?: readonly string[];
   /** The fault does not begin or end at this moment, so its row does not say how long it lasted. */
   readonly isUntimed?: boolean;
+  /** Whether it is a step of a demonstration, where its kind does not tell. */
+  readonly isChosen?: boolean;
 }
 
 const fault = (title: string, more: Pick<Act, "begins" | "ends"> = {}): Act => ({
@@ -31,6 +33,11 @@ const shortened = (sentence: string): string => capitalised(sentence.replace(/^T
 
 export const downAct = (node: string, how: string): Act =>
   fault(`${node} ${how}`, { begins: `down ${node}`, ends: [`pause ${node}`] });
+
+const crashAct = (node: string): Act => ({ ...downAct(node, "crashed"), isChosen: false });
+
+export const comparisonTitle = (node: string, peer = "another node"): string =>
+  `${node} compares its keys with ${peer}`;
 
 /** Null for an event that needs no row. */
 export function actOf(event: RecordedEvent): Act | null {
@@ -54,10 +61,10 @@ function processAct(event: RecordedEvent, node: string): Act | null {
       // It runs on until it has handed its data over.
       return { ...downAct(node, "told to stop"), isUntimed: true };
     case "crash":
-      return downAct(node, "crashed");
+      return crashAct(node);
     case "exited":
       if (detail.signal === "SIGKILL") return downAct(node, `killed${by}`);
-      return downAct(node, detail.code === 0 || detail.signal === "SIGTERM" ? `stopped${by}` : "crashed");
+      return detail.code === 0 || detail.signal === "SIGTERM" ? downAct(node, `stopped${by}`) : crashAct(node);
     case "pause":
       return fault(`${node} paused${by}`, { begins: `pause ${node}` });
     case "resume":
@@ -134,7 +141,7 @@ function otherAct(event: RecordedEvent, node: string): Act | null {
     case "pace":
       return { kind: "note", title: `Switched to ${detail.pace === "slow" ? "slow motion" : "real speed"}` };
     case "compare":
-      return { kind: "note", title: `${node} compares its keys with ${detail.with ?? "another node"}` };
+      return { kind: "note", title: comparisonTitle(node, detail.with), isChosen: true };
     case "disconnected":
       if (detail.ended === true) return downAct(node, "stopped");
       return { kind: "note", title: `The lab lost its connection to ${node}` };

@@ -9,6 +9,7 @@
 import type { TimeMs } from "../../ids.ts";
 import { duration } from "../../text/time.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
+import { isRequest } from "../clients/requests.ts";
 import { justBefore } from "../search/subject.ts";
 import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
 import { type Act, actOf, linksTitle } from "./acts.ts";
@@ -23,6 +24,8 @@ const actMs = { simulated: 0, real: 100 };
 /** A fault that was shorter, such as the kill of a restart, does not say how long it lasted. */
 const briefMs = 100;
 const aftermathMs = 5_000;
+/** A restart or a removal ends the process first, and goes on within this time after its end. */
+const sameCommandMs = 150;
 
 interface Listed {
   readonly id: string;
@@ -40,6 +43,9 @@ function isLinkOf({ events }: Listed, link: RecordedEvent, { begins }: Act): boo
 
 const isKillOf = (powerCut: RecordedEvent, event: RecordedEvent): boolean =>
   fieldOf(powerCut, "power-cut") === true && detailOf(event, "kill").node === fieldOf(powerCut, "node");
+
+const isOtherChoice = (event: RecordedEvent): boolean =>
+  isRequest(event) || isLab(event, "step", "hand-choice", "hand-all", "hand-pass");
 
 const endedAt = (row: OutlineRow, at: TimeMs, isUntimed: boolean): OutlineRow => ({
   ...row,
@@ -68,6 +74,8 @@ export class Faults {
   /** The first nodes of the cluster, until they are added. */
   readonly #founders: Table<string, true>;
   readonly #lives: Table<string, number>;
+  /** The latest end of a process, until anything else is chosen. */
+  readonly #exit: Cell<RecordedEvent | null>;
   /** In a scenario, the faults of a disk outlast the process. */
   readonly #isScenario: Cell<boolean>;
 
@@ -87,6 +95,7 @@ export class Faults {
     this.#growing = journal.table();
     this.#founders = journal.table();
     this.#lives = journal.table();
+    this.#exit = journal.cell<RecordedEvent | null>(null);
     this.#isScenario = journal.cell(false);
   }
 
@@ -108,9 +117,11 @@ export class Faults {
   }
 
   take(event: RecordedEvent): void {
+    if (isLab(event, "exited")) this.#exit.value = event;
+    else if (this.#exit.value !== null && isOtherChoice(event)) this.#exit.value = null;
     if (event.node !== labLane) {
       if (event.name === "stop" && fieldOf(event, "failure") !== undefined)
-        this.add(event, { kind: "membership", title: `${event.node} could not leave the cluster` });
+        this.add(event, { kind: "membership", title: `${event.node} could not leave the cluster`, isChosen: false });
       return;
     }
     this.#loads.takeAct(event);
@@ -133,7 +144,8 @@ export class Faults {
     if (act === null) return;
     if (isLab(event, "partition")) this.#cut(event, act);
     else if (isLab(event, "node-removed")) this.#removed(event, act, node);
-    else this.add(event, act);
+    else if (isLab(event, "restart")) this.#addAfterKill(event, act, node);
+    else this.add(event, isLab(event, "link") && this.#lives.all.size === 0 ? { ...act, isChosen: false } : act);
   }
 
   pass(now: TimeMs): void {
@@ -185,7 +197,24 @@ export class Faults {
   #removed(event: RecordedEvent, act: Act, node: string): void {
     const order = this.#untimed.all.keys().find((id) => this.#lasting.get(id)?.includes(`down ${node}`));
     const from = this.#begun.get(order) ?? event.at;
-    this.#rows.change(this.add(event, act), (row) => reaching(row, from));
+    const isPartOfStop = order !== undefined && this.#followsExit(event, node);
+    const id = this.#addAfterKill(event, isPartOfStop ? { ...act, isChosen: false } : act, node);
+    this.#rows.change(id, (row) => reaching(row, from));
+  }
+
+  #followsExit({ at }: RecordedEvent, node: string): boolean {
+    const exit = this.#exit.value;
+    return exit !== null && fieldOf(exit, "node") === node && at - exit.at <= sameCommandMs;
+  }
+
+  /** If the act has killed its node first, the two rows are one step. Returns the id of its row. */
+  #addAfterKill(event: RecordedEvent, act: Act, node: string): string {
+    const [before, id] = [this.#latest.value, this.add(event, act)];
+    const kill = before?.events[0];
+    if (detailOf(kill, "kill").node !== node || !this.#followsExit(event, node)) return id;
+    this.#rows.change(before!.id, (row) => ({ ...row, chosenAt: null }));
+    this.#rows.change(id, (row) => ({ ...row, chosenAt: kill!.at }));
+    return id;
   }
 
   /** The links that it heals apart from a partition have events of their own. */
@@ -210,8 +239,11 @@ export class Faults {
     else this.add(event, { kind: "fault", title: `${node} restarted`, ends: [`down ${node}`] });
   }
 
-  #listed(event: RecordedEvent, { kind, title }: Act): Listed {
-    const row = rowOf(kind, event, title);
+  #listed(event: RecordedEvent, { kind, title, isChosen }: Act): Listed {
+    const row = {
+      ...rowOf(kind, event, title),
+      ...(isChosen !== undefined && { chosenAt: isChosen ? event.at : null }),
+    };
     // A violation is the end of its story.
     if (kind === "violation")
       this.#rows.add(reaching(row, Math.max(this.#first, event.at - 2 * aftermathMs)));

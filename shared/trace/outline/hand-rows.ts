@@ -1,9 +1,8 @@
-/** The rows of delivery by hand. A choice stands under its request, and its span reaches to what became of the message. */
+/** The rows of delivery by hand. The span of a choice reaches from its request to what became of the message. */
 import type { Key, TimeMs } from "../../ids.ts";
 import { duration } from "../../text/time.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
-import { isStrongAsked, keyAsked } from "../keys/requests.ts";
-import { choiceVerbs } from "../words/lab-sentences.ts";
+import { isStrongAsked, keyAsked, valueAsked } from "../keys/requests.ts";
 import { isRequest, requestOf } from "../clients/requests.ts";
 import type { Subject } from "../search/subject.ts";
 import { detailOf, typed } from "../../events/typed.ts";
@@ -14,6 +13,8 @@ import type { OutlineRow } from "./types.ts";
 
 /** Beyond this number, the older half of the sent messages is forgotten. */
 const sentMax = 2_000;
+/** The plain copy of a write goes by its value: "deliver milk". */
+const copyWord = "copy";
 
 /** A step of a node, with an event of the request that it serves. */
 interface Step {
@@ -71,18 +72,18 @@ export class HandRows implements Watcher {
 
   #takeAct(act: RecordedEvent): void {
     const { name, detail } = typed(act);
-    const add = (title: string) => this.#add(rowOf("hand", act, title, this.#followed.value));
+    const row = (title: string) => rowOf("hand", act, title, this.#followed.value);
     if (name === "hand-choice") this.#choose(act);
-    else if (name === "hand-all") add("Deliver all");
-    else if (name === "hand-pass") add("Time passes");
+    else if (name === "hand-all") this.#add(row("deliver all"));
+    else if (name === "hand-pass") this.#add(row("let time pass"));
     else if (name === "hand-mode") {
-      add(detail.on === true ? "Delivery by hand begins" : "Delivery by hand ends");
+      this.#add({ ...row(`Delivery by hand ${detail.on === true ? "begins" : "ends"}`), chosenAt: null });
       this.#followed.value = {};
     } else if (name === "hand-passed")
-      this.#parts.rows.change(this.#acting.value, (row) => ({
-        ...reaching(row, act.at),
+      this.#parts.rows.change(this.#acting.value, (passing) => ({
+        ...reaching(passing, act.at),
         outcome: duration(detail.ms ?? 0),
-        events: [...row.events, act.id],
+        events: [...passing.events, act.id],
       }));
   }
 
@@ -98,19 +99,19 @@ export class HandRows implements Watcher {
     } = detailOf(act, "hand-choice");
     const sent = this.#sent.get(messageId);
     const request = this.#parts.requests.withId(named ?? (sent && requestOf(sent.serves)));
-    // The outline has two levels, so the request of a load holds no rows.
-    const parent = request?.parent === undefined ? request?.id : undefined;
+    const [followed, isStrong] = [this.#followed.value, sent?.serves.op === "consensus"];
     const subject = request
       ? { ...keyOf(request.asked), request: requestOf(request.asked) ?? null }
-      : key === undefined
-        ? this.#followed.value
-        : { key: key as Key, isStrong: sent?.serves.op === "consensus" };
-    const title = `${choiceVerbs[choice]}: ${words}${parent === undefined ? ` from ${from}` : ""} to ${to}`;
-    this.#add(reaching(rowOf("hand", act, title, subject), request?.at ?? sent?.at ?? act.at), parent);
+      : key === undefined && (!isStrong || followed.isStrong === true)
+        ? followed
+        : { key: (key ?? null) as Key | null, isStrong };
+    const value = words === copyWord && request !== undefined ? valueAsked(request.asked) : undefined;
+    const title = `${choice} ${value?.trim() || words}, ${from} to ${to}`;
+    this.#add(reaching(rowOf("hand", act, title, subject), request?.at ?? sent?.at ?? act.at));
   }
 
-  #add(row: OutlineRow, parent?: string): void {
-    this.#parts.rows.add(row, parent);
+  #add(row: OutlineRow): void {
+    this.#parts.rows.add(row);
     this.#acting.value = row.id;
   }
 }

@@ -59,6 +59,7 @@ export class Loads {
   readonly #isRunning: Cell<boolean>;
   /** The keys that the demonstration has yet to write. */
   readonly #announced: Cell<readonly string[]>;
+  readonly #isScenario: Cell<boolean>;
   readonly #stepWords: Cell<readonly string[]>;
   /** The calls by hand that have not arrived yet, each as its node and its type. */
   readonly #called: Cell<readonly string[]>;
@@ -79,6 +80,7 @@ export class Loads {
     this.#latest = journal.table();
     this.#isRunning = journal.cell(false);
     this.#announced = journal.cell<readonly string[]>([]);
+    this.#isScenario = journal.cell(false);
     this.#stepWords = journal.cell<readonly string[]>([]);
     this.#called = journal.cell<readonly string[]>([]);
     this.#burst = journal.cell<readonly RecordedEvent[]>([]);
@@ -86,8 +88,10 @@ export class Loads {
 
   takeAct(act: RecordedEvent): void {
     const { name, detail } = typed(act);
-    if (name === "step") this.#stepWords.value = detail.words?.split(/[,:]?\s+/) ?? [];
-    else if (name === "call")
+    if (name === "step") {
+      this.#isScenario.value = true;
+      this.#stepWords.value = detail.words?.split(/[,:]?\s+/) ?? [];
+    } else if (name === "call")
       this.#called.value = [
         ...this.#called.value.slice(-burst.requests),
         `${detail.node} ${text(detail.request?.["kind"])}`,
@@ -119,7 +123,7 @@ export class Loads {
       return this.#latest.get("marked") ?? this.#begin("marked", asked);
     const demonstration = this.demonstrationOf(asked);
     if (demonstration !== undefined || (asked.op === "lab" && !isClientNote(asked))) return demonstration;
-    // By hand, each request keeps its own row, which holds the choices.
+    // By hand, each request is a step, and keeps its own row.
     if (this.#hand.isOn) return undefined;
     const running = this.#loads.get(this.#latest.get("unmarked"));
     if (running !== undefined && asked.at - running.last < stallMs) return running.row.id;
@@ -152,10 +156,11 @@ export class Loads {
   }
 
   #begin(source: "marked" | "unmarked" | "demonstration", event: RecordedEvent, title?: string): string {
+    const isOfScript = source === "unmarked" && !this.#isScenario.value;
     const row =
       source === "demonstration"
         ? rowOf(source, event, title ?? "Demonstration")
-        : rowOf("load", event, "Load");
+        : { ...rowOf("load", event, "Load"), ...(isOfScript && { chosenAt: event.at }) };
     const load = { row, requests: 0, failed: 0, last: event.at };
     this.#loads.set(row.id, load);
     this.#latest.set(source, row.id);

@@ -46,7 +46,7 @@ export function reaching(row: OutlineRow, at: TimeMs): OutlineRow {
   return { ...row, subject: { ...row.subject, span: { from: Math.min(from, at), to: Math.max(to, at) } } };
 }
 
-/** The rows for which a row of many stands. A request stands for itself, also when it holds choices by hand. */
+/** The rows for which a row of many stands. In the page of an earlier release, a request holds its choices by hand. */
 export const foldedIn = ({ kind, rows }: OutlineRow): OutlineRow["rows"] =>
   kind === "request" ? undefined : rows;
 

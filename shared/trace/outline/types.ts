@@ -21,7 +21,7 @@ export type RowKind =
   | "repair"
   /** A broken property, a failed check, or a program that broke its protocol. */
   | "violation"
-  /** An act of delivery by hand. The choice of a message stands in the `rows` of its request. */
+  /** An act of delivery by hand, or the switch of that mode. */
   | "hand"
   | "note";
 
@@ -36,6 +36,11 @@ export interface OutlineRow {
   readonly id: string;
   readonly kind: RowKind;
   readonly at: TimeMs;
+  /**
+   * Only where kind and time do not tell whether the row is a step of a demonstration: when it was chosen, or null if it
+   * is none, such as a crash. A load has it if a script has sent its requests. Then each of them is a step.
+   */
+  readonly chosenAt?: TimeMs | null;
   /** Whole, with no value cut: "write seat:12A = sold, W 1", "Disk of node-1 wiped". */
   readonly title: string;
   /** A few words for the end of the row: "ok", "no quorum", "35 failed", or what a read returned. */

@@ -94,7 +94,7 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
   }
 }
 
-export const choiceVerbs = { deliver: "delivered", drop: "dropped", duplicate: "duplicated" } as const;
+const choiceVerbs = { deliver: "delivered", drop: "dropped", duplicate: "duplicated" } as const;
 
 const stopReasons = {
   message: ", because a new message waits",

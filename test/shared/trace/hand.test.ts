@@ -55,7 +55,7 @@ async function byHand(cluster: CommandParams<"cluster.new"> = { nodes: 3 }, isSt
 const eggs = { node: "node-1", key, value: "eggs" };
 
 describe("an eventual request", () => {
-  it("waits with its count, and holds its choices", async () => {
+  it("waits with its count, and each choice is a row", async () => {
     const { lab, act, choose, deliver, bar, row, rows, why, log } = await byHand();
     await act("data.put", eggs);
     await choose("duplicate", "REPLICATE", "node-3");
@@ -70,19 +70,17 @@ describe("an eventual request", () => {
     await act("hand.deliverAll", {});
     await act("hand.passTime", { ms: 500 });
     await lab.call("hand.set", { on: false });
-    expect(
-      rows().flatMap((each) => [describeRow(each), ...(each.rows ?? []).map(({ title }) => `  ${title}`)]),
-    ).toMatchInlineSnapshot(`
+    expect(rows().map(describeRow)).toMatchInlineSnapshot(`
       [
         "write cart = bread, at node-1: ok",
         "Delivery by hand begins",
         "write cart = eggs, at node-1: ok",
-        "  duplicated: copy to node-3",
-        "  delivered: copy to node-2",
-        "  delivered: ack to node-1",
-        "  dropped: copy to node-3",
-        "Deliver all",
-        "Time passes: 500 ms",
+        "duplicate eggs, node-1 to node-3",
+        "deliver eggs, node-1 to node-2",
+        "deliver ack, node-2 to node-1",
+        "drop eggs, node-1 to node-3",
+        "deliver all",
+        "let time pass: 500 ms",
         "Delivery by hand ends",
       ]
     `);
@@ -182,7 +180,7 @@ it("a strong request names its stage, and election timers stand", async () => {
     await deliver(message);
     bars.push(bar());
   }
-  expect(row().rows).toHaveLength(3);
+  expect(row("hand").subject.request).toBe(row().subject.request);
   await act("hand.deliverAll", {});
   await act("data.get", { ...strong, node });
   await deliver("READ_INDEX");

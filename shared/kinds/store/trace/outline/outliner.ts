@@ -10,6 +10,7 @@ import { keptApartName } from "../divergence/kept-apart.ts";
 import { reportingEvents } from "../replicas/reports.ts";
 import { conflictWatcher } from "./conflicts.ts";
 import { leaderWatcher } from "./leaders.ts";
+import { orderNames, orderWatcher } from "./orders.ts";
 import { Repairs } from "./repairs.ts";
 import { staleReadWatcher } from "./stale-reads.ts";
 import { StrongWrites } from "./strong-writes.ts";
@@ -41,6 +42,7 @@ export const storeOutliner: Outliner = {
     ...plainOutliner.names,
     ...carriers,
     ...reportingEvents,
+    ...orderNames,
     "discarded",
     "renamed",
     "move",
@@ -58,6 +60,7 @@ export const storeOutliner: Outliner = {
       new Repairs(parts, copies),
       new StrongWrites(parts),
       leaderWatcher(parts),
+      orderWatcher(parts),
     ];
   },
 };
