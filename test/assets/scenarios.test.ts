@@ -122,7 +122,7 @@ describe("crash amnesia and its cure", () => {
     const [lost, kept] = ["18-crash-amnesia.yaml", "18-crash-amnesia-cured.yaml"].map((file) => {
       const { record } = play(parseScenario(textOf(file), file), 1);
       return record.events.map(({ detail, ...event }) => {
-        const { clockStore: _, name: __, ...others } = detail ?? {};
+        const { clockStore: _, name: __, scenario: ___, ...others } = detail ?? {};
         return JSON.stringify({ ...event, detail: others });
       });
     });
