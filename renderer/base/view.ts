@@ -50,6 +50,8 @@ export interface View<Own extends string = string> extends Declared<Own> {
   readonly Presented?: Content;
   /** A lecture gives it the larger part below the timeline, or the smaller part ("low"), or the room of the map. */
   readonly inLecture?: "low" | "map";
+  /** True when Present shows it in place of the map while messages are delivered by hand. */
+  readonly replacesMapByHand?: true;
   /** One at a time stands beside the content while the view is open. */
   readonly parts?: readonly Part[];
   /** In a session with `when`, it is shown without being opened. The three of the lowest rank are. */

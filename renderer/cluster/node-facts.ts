@@ -1,6 +1,7 @@
 /** Everything that the cluster picture says about a node, for the eye and for screen readers. */
 import { readerFor } from "../../shared/kinds/readers.ts";
 import { statusLabel } from "../../shared/trace/faults/labels.ts";
+import { inItsLog } from "../../shared/trace/keys/versions.ts";
 import type { SessionModel } from "../../shared/trace/state/model.ts";
 import type { NodeMarks } from "../base/kind-views.ts";
 import { type ShownNode, shownNodes, mayRun } from "../base/nodes.ts";
@@ -44,6 +45,7 @@ export function describeNode(facts: NodeFacts): string {
     byOwners(values).map((group) => {
       const keptFor = group[0]?.keptFor;
       const texts = group.map(({ text }) => text).join(" and ");
+      if (group[0]?.isLogged) return `${key}: ${texts}, ${inItsLog}`;
       return `${key}: ${texts}${keptFor === undefined ? "" : ` kept for ${keptFor.join(" and ")}`}`;
     }),
   );

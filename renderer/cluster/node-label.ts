@@ -1,6 +1,7 @@
 /** The label beside a node: its values as chips, and what is unusual about it in words. */
 import { nodesLabel, statusLabel } from "../../shared/trace/faults/labels.ts";
 import { isDown } from "../../shared/trace/faults/processes.ts";
+import { inItsLog } from "../../shared/trace/keys/versions.ts";
 import { shortName } from "../base/nodes.ts";
 import { doubtText } from "./beliefs.ts";
 import { byOwners, type ValueChip } from "./value-chips.ts";
@@ -62,9 +63,10 @@ export function labelForms(
     ]);
   const withOwners = (lengthMax: number, isStacked: boolean, isNarrow = true): Row[] =>
     chips(lengthMax).flatMap((row, index): Row[] => {
-      const { keptFor } = groups[index]!.values[0]!;
+      const { keptFor, isLogged } = groups[index]!.values[0]!;
       if (groups[index]!.isRepeated) return hintRows("+ hint", nodesLabel(keptFor!), isNarrow);
       const rows = isStacked && !namesKeys ? row.map((piece) => [piece]) : [row];
+      if (isLogged) return [...rows, [{ text: inItsLog, look: "plain" }]];
       return keptFor ? [...rows, ...hintRows("hint", nodesLabel(keptFor), isNarrow)] : rows;
     });
   const notes = notesOn(facts, showsDoubt);

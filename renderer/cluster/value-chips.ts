@@ -2,7 +2,7 @@
 import type { NodeId } from "../../shared/ids.ts";
 import { valueLabel } from "../../shared/pictures/story/labels.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
-import { contentOf, type KeyCopies } from "../../shared/trace/keys/versions.ts";
+import { contentOf, type KeyCopies, type LoggedWrite, loggedText } from "../../shared/trace/keys/versions.ts";
 
 /** One version, or the fact that there is none. */
 export interface ValueChip {
@@ -11,6 +11,8 @@ export interface ValueChip {
   readonly tone: ValueTone;
   /** Of a hint: the owners for which this node keeps the version. */
   readonly keptFor?: readonly string[];
+  /** Of a strong key: the node has the write in its log, and has not applied it. */
+  readonly isLogged?: true;
 }
 
 /** If there are more concurrent versions than this, only their number is shown. */
@@ -33,10 +35,22 @@ export function chipsOf(node: NodeId, copies: KeyCopies, owners: readonly NodeId
       hints.flatMap(({ dots }) => dots),
       hints,
     ),
+    ...loggedChips(copies, copy?.logged ?? []),
   ];
-  return chips.length === 0 && owners.includes(node) && (writes.size > 0 || copies.newest.length > 0)
-    ? [nothing]
-    : chips;
+  const isWritten = writes.size > 0 || copies.newest.length > 0 || copies.copies.some(({ logged }) => logged);
+  return chips.length === 0 && owners.includes(node) && isWritten ? [nothing] : chips;
+}
+
+function loggedChips(copies: KeyCopies, logged: readonly LoggedWrite[]): ValueChip[] {
+  if (logged.length === 0) return [];
+  const toneOf = valueTones(copies);
+  const chips = logged.map((write): ValueChip => ({
+    kind: write.op === "put" ? "value" : "deleted",
+    text: loggedText(write, (value) => valueLabel(value, Infinity)),
+    tone: toneOf(write.dot ?? ""),
+    isLogged: true,
+  }));
+  return chips.length > listedMax ? [{ ...chips.at(-1)!, kind: "count", text: `${chips.length} writes` }] : chips;
 }
 
 /** `hints` is empty for a node's own versions. */
@@ -67,7 +81,7 @@ function versionChips(copies: KeyCopies, held: readonly string[], hints: KeyCopi
   });
 }
 
-/** The chips in groups that are kept for the same owners. A node's own versions are one group. */
+/** The chips in groups that are kept for the same owners. A node's own versions are one group, and those in its log another. */
 export const byOwners = (chips: readonly ValueChip[]): ValueChip[][] => [
-  ...Map.groupBy(chips, ({ keptFor }) => keptFor?.join()).values(),
+  ...Map.groupBy(chips, ({ keptFor, isLogged }) => isLogged ?? keptFor?.join()).values(),
 ];

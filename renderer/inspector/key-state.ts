@@ -4,7 +4,7 @@ import type { NodeId } from "../../shared/ids.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import { listed } from "../../shared/text/listed.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { type Content, contentOf, contentText, type KeyCopies } from "../../shared/trace/keys/versions.ts";
+import { type Content, contentOf, contentText, describeLogged, type KeyCopies } from "../../shared/trace/keys/versions.ts";
 import { abbreviateAll } from "../../shared/text/abbreviate.ts";
 import type { ShownKey } from "../base/shown-key.ts";
 
@@ -22,7 +22,7 @@ export interface KeyState {
 
 export function keyState(eventLog: EventLog, { copies, owners, isStrong }: ShownKey): KeyState {
   const toneOf = valueTones(copies);
-  const holdings = copies.copies.map(({ node, versions, isUnknown }) => ({
+  const holdings = copies.copies.map(({ node, versions, isUnknown, logged }) => ({
     node,
     values: versions.map(({ dot }) => ({
       id: dot,
@@ -30,7 +30,7 @@ export function keyState(eventLog: EventLog, { copies, owners, isStrong }: Shown
       tone: toneOf(dot),
     })),
     note:
-      isUnknown === true ? "not known" : owners.length === 0 || owners.includes(node) ? null : "not an owner",
+      logged !== undefined ? describeLogged(logged) : isUnknown === true ? "not known" : owners.length === 0 || owners.includes(node) ? null : "not an owner",
   }));
   const sentence = isStrong ? strongSentence(copies) : sentenceOf(eventLog, copies, owners);
   return { sentence, holdings, isConflict: copies.newest.length > 1 };

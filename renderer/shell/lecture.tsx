@@ -113,18 +113,16 @@ function useInspectorOpen(): boolean {
   return isOpen;
 }
 
-/** The lecture has a map of its own. */
-function Waiting() {
-  return <WaitingPanel views={usualViews(useContents()).filter(({ id }) => id !== "cluster")} />;
-}
-
 /** The map, the timeline, the view of a step, and below them the lab's controls and a card that is running. */
 function LabLecture() {
   const isRecorded = useLab((state) => state.mode.kind === "recorded");
   const show = usePointed((pointed) => pointed.show);
   const hasWaiting = useLab(isByHand);
+  const views = usualViews(useContents());
+  const side = hasWaiting ? views.find(({ replacesMapByHand }) => replacesMapByHand) : undefined;
+  const Side = side?.Content ?? ClusterMap;
   const pointed = hasWaiting ? (
-    <Waiting />
+    <WaitingPanel views={views.filter(({ id }) => id !== (side?.id ?? "cluster"))} />
   ) : (
     show && createElement(shownAlone(viewShown(show)), { isLarge: true })
   );
@@ -136,7 +134,7 @@ function LabLecture() {
   const hasKeys = useFeature("keys");
   const hasInspector = useInspectorOpen();
   return (
-    <main className={styles["lecture"]} data-panel={panel} data-card={isInCard} aria-label="Lecture mode">
+    <main className={styles["lecture"]} data-panel={panel} data-card={isInCard} data-side={side !== undefined && !isInCard} aria-label="Lecture mode">
       <header className={styles["head"]}>
         {hasKeys && !isInCard && <KeyChoice />}
         {!isRecorded && (
@@ -153,7 +151,7 @@ function LabLecture() {
         <Leave />
       </header>
       {!isInCard && !hasInspector && (
-        <div className={styles["map"]}>{panel === "map" ? pointed : <ClusterMap />}</div>
+        <div className={styles["map"]}>{panel === "map" ? pointed : <Side />}</div>
       )}
       <div className={styles["timeline"]}>
         <Timeline />

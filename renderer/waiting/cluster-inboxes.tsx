@@ -4,6 +4,7 @@ import { valueLabel } from "../../shared/pictures/story/labels.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import { naturalOrder } from "../../shared/trace/event-log.ts";
 import { nodesLabel } from "../../shared/trace/faults/labels.ts";
+import { inItsLog } from "../../shared/trace/keys/versions.ts";
 import { useWaiting } from "../actions/waiting.ts";
 import { registerCommands, runCommand } from "../base/commands.ts";
 import { type ShownNode, shownNodes } from "../base/nodes.ts";
@@ -31,14 +32,13 @@ function roomIn(size: Size | null): { readonly columns: number; readonly cards: 
 function Holdings({ node, status, shown }: ShownNode & { readonly shown: ShownKey | undefined }) {
   const isPast = useLab(({ cursor }) => cursor !== null);
   const chips = shown === undefined ? [] : chipsOf(node, shown.copies, shown.owners);
-  // A follower may have a newer entry in its log.
   const [now, then] = shown?.isStrong === true ? ["has applied", "had applied"] : ["holds", "held then"];
   return (
     <>
       {status !== "running" && <Chip tone="danger" text={status} />}
-      {chips.length > 0 && status === "running" && <Quiet>{isPast ? then : now}</Quiet>}
-      {chips.map(({ text, tone, keptFor }, index) => (
-        <Chip key={index} tone={tone} text={keptFor ? `${text} for ${nodesLabel(keptFor)}` : text} />
+      {chips.some(({ isLogged }) => !isLogged) && status === "running" && <Quiet>{isPast ? then : now}</Quiet>}
+      {chips.map(({ text, tone, keptFor, isLogged }, index) => (
+        <Chip key={index} tone={tone} text={keptFor ? `${text} for ${nodesLabel(keptFor)}` : isLogged ? `${text}, ${inItsLog}` : text} />
       ))}
     </>
   );

@@ -54,6 +54,7 @@ const views: readonly View<Fact>[] = [
     Content: RaftPanel,
     // Logs need less room, and elections need the words on the lanes.
     inLecture: "low",
+    replacesMapByHand: true,
   },
   {
     id: "keys",

@@ -17,6 +17,8 @@ export interface Value {
   readonly text: string;
   readonly tone: ValueTone;
   readonly isTombstone?: true;
+  /** Present when it tells of a write that is only in the node's Raft log: the version that the node has applied. */
+  readonly applied?: Value | null;
 }
 
 export type MarkKind =

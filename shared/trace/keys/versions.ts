@@ -2,7 +2,8 @@
  * The versions of one key on the nodes, as the events up to a moment show them. A node reports each version that it
  * adopts with the event "stored". The store, whose nodes may hold several at once, has its own (store/trace/replicas).
  */
-import type { Key, NodeId, TimeMs } from "../../ids.ts";
+import type { Key, NodeId, RequestId, TimeMs } from "../../ids.ts";
+import { plural } from "../../text/phrases.ts";
 import { text } from "../../events/detail.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { type EventLog, naturalOrder } from "../event-log.ts";
@@ -29,11 +30,34 @@ export interface Write {
 /** What a version says. */
 export type Content = Pick<Write, "op" | "value">;
 
+/** A write of a strong key in a node's Raft log. */
+export interface LoggedWrite {
+  readonly request: RequestId;
+  readonly index: number;
+  readonly op: Write["op"] | "transaction";
+  readonly value: string | null;
+  /** The name of its version, once another node has applied it. */
+  readonly dot?: string;
+}
+
+export const inItsLog = "in its log";
+
+export const loggedText = ({ op, value }: LoggedWrite, label: (value: string | null) => string): string =>
+  op === "put" ? label(value) : op === "delete" ? "deletion" : "transaction";
+
+/** "v1, in its log", or "v3 and 2 earlier writes, in its log". */
+export function describeLogged(logged: readonly LoggedWrite[]): string {
+  const newest = loggedText(logged.at(-1)!, (value) => contentText({ op: "put", value }));
+  return `${newest}${logged.length > 1 ? ` and ${plural(logged.length - 1, "earlier write")}` : ""}, ${inItsLog}`;
+}
+
 export interface Copy {
   readonly node: NodeId;
   readonly versions: readonly { readonly dot: string; readonly at: TimeMs; readonly event: number }[];
   /** The newest versions that this copy lacks. */
   readonly missing: readonly string[];
+  /** Of a strong key: the writes that the node has in its log, and has not applied. */
+  readonly logged?: readonly LoggedWrite[];
   /** Present when the recording does not tell the copy. Both lists are empty then. */
   readonly isUnknown?: true;
 }

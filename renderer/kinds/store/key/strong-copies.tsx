@@ -1,5 +1,7 @@
 import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import { groupOfKey, groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
+import { entriesOfKey, loggedAt } from "../../../../shared/kinds/store/trace/raft/logged.ts";
+import { describeLogged } from "../../../../shared/trace/keys/versions.ts";
 import { formatIndex } from "../../../../shared/kinds/store/trace/raft/state.ts";
 import {
   type StrongVersion,
@@ -22,8 +24,12 @@ export function StrongCopies(props: { readonly model: SessionModel; readonly key
     ({ eventLog, cursor }) => knownStrongVersions(eventLog, asKey(keyName), cursor),
     [model, keyName],
   );
+  const entries = useAtCursor(
+    ({ eventLog, cursor }) => entriesOfKey(eventLog, asKey(keyName), cursor),
+    [model, keyName],
+  );
   const group = groupsOf(model).find(({ number }) => number === groupOfKey(model.raft, keyName));
-  if (group === undefined || versions.length === 0)
+  if (group === undefined || versions.length + entries.size === 0)
     return (
       <p className={styles["hint"]}>
         No strong write of {keyName} has been committed in this session so far.
@@ -37,6 +43,7 @@ export function StrongCopies(props: { readonly model: SessionModel; readonly key
           <tbody>
             {group.members.map((member) => {
               const version = versionAt(member, versions);
+              const logged = loggedAt(member, entries);
               const { status } = model.nodes.get(member.node)!;
               return (
                 <tr key={member.node}>
@@ -46,10 +53,9 @@ export function StrongCopies(props: { readonly model: SessionModel; readonly key
                     {status !== "running" && <span className={styles["down"]}>{status}</span>}
                   </th>
                   <td>
-                    {version === undefined ? (
-                      <span className={styles["none"]}>nothing yet</span>
-                    ) : (
-                      <Version {...version} />
+                    {version !== undefined && <Version {...version} />}{" "}
+                    {(version === undefined || logged.length > 0) && (
+                      <span className={styles["none"]}>{logged.length > 0 ? describeLogged(logged) : "nothing yet"}</span>
                     )}
                   </td>
                   <td>

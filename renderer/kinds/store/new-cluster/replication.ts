@@ -6,6 +6,8 @@ import {
 } from "../../../../shared/kinds/store/replication/settings.ts";
 import {
   type ClusterConsistency,
+  isPaperRaft,
+  paperRaft,
   strongSettingsOf,
 } from "../../../../shared/kinds/store/replication/strong-settings.ts";
 import { plural } from "../../../base/format.ts";
@@ -15,7 +17,8 @@ import type { Quorum } from "../../../../shared/kinds/store/replication/types.ts
 export type Strategy = (typeof conflictStrategies)[number];
 
 export interface ReplicationForm {
-  readonly consistency: ClusterConsistency;
+  /** "paper" is strong, with Raft as in the paper. */
+  readonly consistency: ClusterConsistency | "paper";
   /** The most voters of a Raft group, as typed text. It counts only for strong consistency. */
   readonly voters: string;
   readonly sloppy: boolean;
@@ -35,7 +38,7 @@ export function formOf(chosen: Partial<ReplicationSettings>): ReplicationForm {
   const all = { ...replicationDefaults, autoCleanup: true, ...chosen };
   const { sloppy, hints, autoCleanup, readRepair } = all;
   return {
-    consistency: all.consistency === "strong" ? "strong" : "eventual",
+    consistency: all.consistency !== "strong" ? "eventual" : isPaperRaft(all.raft) ? "paper" : "strong",
     voters: String(strongSettingsOf(all.raft).voters),
     sloppy,
     hints,
@@ -55,7 +58,7 @@ export function replicationProblem({
   antiEntropy,
   conflicts,
 }: ReplicationForm): string | null {
-  if (consistency === "strong" && !/^[1-9]$/.test(voters.trim()))
+  if (consistency !== "eventual" && !/^[1-9]$/.test(voters.trim()))
     return "Voters: a whole number from 1 to 9.";
   const seconds = Number(antiEntropy);
   if (antiEntropy.trim() === "" || !Number.isFinite(seconds) || seconds < 0)
@@ -70,14 +73,15 @@ export function settingsFrom(form: ReplicationForm): Partial<ReplicationSettings
   const antiEntropyInterval = Number(form.antiEntropy) * secondMs;
   const { sloppy, hints, autoCleanup, readRepair, conflicts } = form;
   const voters = Number(form.voters);
+  const raft = { ...(form.consistency === "paper" && paperRaft), ...(voters !== usualVoters && { voters }) };
   const wanted = { sloppy, hints, autoCleanup, readRepair, antiEntropyInterval };
   const differing = Object.entries(wanted).filter(
     ([name, value]) => value !== replicationDefaults[name as keyof typeof wanted],
   );
   return {
     ...Object.fromEntries(differing),
-    ...(form.consistency === "strong" && { consistency: form.consistency }),
-    ...(form.consistency === "strong" && voters !== usualVoters && { raft: { voters } }),
+    ...(form.consistency !== "eventual" && { consistency: "strong" }),
+    ...(form.consistency !== "eventual" && Object.keys(raft).length > 0 && { raft }),
     ...(conflicts.length > 0 && {
       conflicts: Object.fromEntries(conflicts.map(({ prefix, strategy }) => [prefix, strategy])),
     }),

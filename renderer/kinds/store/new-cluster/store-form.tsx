@@ -37,7 +37,7 @@ export function useStoreForms({ lab: running, nodes }: Chosen): { store: KindFor
   const store: KindForm = {
     params: { ...numbers, preset, replication: settingsFrom(replication) },
     problem: quorumProblem(numbers) ?? replicationProblem(replication),
-    hint: replication.consistency === "strong" ? votersHint(nodes, replication) : quorumHint(nodes, numbers),
+    hint: replication.consistency !== "eventual" ? votersHint(nodes, replication) : quorumHint(nodes, numbers),
     besideNodes: (["n", "r", "w"] as const).map((name) => (
       <InputField
         key={name}
@@ -51,13 +51,15 @@ export function useStoreForms({ lab: running, nodes }: Chosen): { store: KindFor
       <>
         <SelectField
           label="Consistency"
+          {...(replication.consistency === "paper" && { hint: "Strong, without pre-vote, and with one entry in a message. The cluster begins with a leader." })}
           value={replication.consistency}
           onValue={(consistency) => setReplication({ ...replication, consistency })}
         >
           <option value="eventual">eventual: quorums; concurrent writes become siblings</option>
           <option value="strong">strong: Raft; one order, and a minority refuses</option>
+          <option value="paper">Raft as in the paper: you start each election</option>
         </SelectField>
-        {replication.consistency === "strong" && (
+        {replication.consistency !== "eventual" && (
           <InputField
             label="Voters, at most"
             inputMode="numeric"

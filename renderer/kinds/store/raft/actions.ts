@@ -20,7 +20,7 @@ const nobody: RaftGroup = {
 
 const groupsNow = (): RaftGroup[] => groupsOf(modelAt(labStore.getState().eventLog, null));
 const needsLeader = ({ leader }: RaftGroup) =>
-  leader === null ? "The group has no leader now: wait for the election." : null;
+  leader === null ? "The group has no leader now: wait for the election, or start one." : null;
 
 type Three = readonly [Action, Action, Action];
 
@@ -87,7 +87,7 @@ export function memberActions(
       title: `Start an election at ${node}`,
       label: "Start an election",
       problem: cannotLead,
-      ...(leader !== null && {
+      ...(leader !== null && leader.timeout > 0 && {
         note: `The election timer of ${node} ran out. With pre-vote, voters that still hear ${leader.node} refuse, and the term stays.`,
       }),
       calls: [{ command: "raft.campaign", params: { group, node } }],

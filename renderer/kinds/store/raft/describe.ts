@@ -8,10 +8,10 @@ import { plural } from "../../../base/format.ts";
 const majority = (voters: readonly string[]): number => Math.floor(voters.length / 2) + 1;
 const names = (members: readonly string[]): string => listed(members.map(nodeOf).sort());
 
-function describeLead({ leader, unheard }: RaftGroup): string {
+function describeLead({ leader, unheard }: RaftGroup, isManual: boolean): string {
   if (leader === null)
     return unheard.length === 0
-      ? "Nobody leads, so strong requests wait."
+      ? isManual ? "Nobody leads until a node wins an election that you start." : "Nobody leads, so strong requests wait."
       : "None of the nodes that the lab hears leads.";
   const { node, term } = leader;
   return unheard.includes(node)
@@ -19,13 +19,13 @@ function describeLead({ leader, unheard }: RaftGroup): string {
     : `${node} leads term ${term}.`;
 }
 
-export function describeGroup(group: RaftGroup): string {
+export function describeGroup(group: RaftGroup, isManual = false): string {
   const { leader, members, configuration } = group;
   const { voters, outgoing } = configuration;
   const leaders = members.filter(({ role, term }) => role === "leader" && term === leader?.term);
   if (leaders.length > 1)
     return `Election safety is broken: ${listed(leaders.map(({ node }) => node))} lead the same term.`;
-  const lead = describeLead(group);
+  const lead = describeLead(group, isManual);
   if (outgoing.length > 0)
     return `${lead} Joint consensus: it takes a majority of ${names(outgoing)}, and one of ${names(voters)}.`;
   return voters.length === 0

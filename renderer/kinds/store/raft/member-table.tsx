@@ -1,11 +1,12 @@
-import { Crown, Ellipsis } from "lucide-react";
+import { AlarmClock, Crown, Ellipsis } from "lucide-react";
 import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import type { RaftGroup } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import type { RaftMember } from "../../../../shared/kinds/store/trace/raft/state.ts";
 import { type MarkedEntry, marksIn } from "../../../../shared/kinds/store/trace/raft/marked.ts";
-import { actionEntries } from "../../../actions/act.ts";
-import { memberEntries } from "./actions.ts";
+import { actionEntries, perform } from "../../../actions/act.ts";
+import { memberActions, memberEntries } from "./actions.ts";
 import { Aloud } from "../../../base/ui/aloud.tsx";
+import { IconButton } from "../../../base/ui/button.tsx";
 import { Menu } from "../../../base/ui/menu.tsx";
 import { useSize } from "../../../base/ui/use-size.ts";
 import { duration } from "../../../base/format.ts";
@@ -21,6 +22,8 @@ export interface Shown {
   /** True when the live cluster is shown as it is now. */
   readonly isNow: boolean;
   readonly hasControls: boolean;
+  /** True when no timer runs out unless the user says so. Each row then has a button for that. */
+  readonly offersElections: boolean;
 }
 
 export function MemberTable(props: Shown) {
@@ -34,7 +37,7 @@ export function MemberTable(props: Shown) {
     props.marked.map(({ index }) => index),
   );
   return (
-    <table className={styles["table"]}>
+    <table className={styles["table"]} data-timers={props.model.raft.isManual !== true}>
       <thead>
         <tr>
           <th scope="col" className={styles["node"]}>
@@ -56,6 +59,11 @@ export function MemberTable(props: Shown) {
           >
             Timer
           </th>
+          {props.offersElections && (
+            <th scope="col" className={styles["election"]} title="Start an election">
+              Elect
+            </th>
+          )}
           <th scope="col" ref={head}>
             <Aloud>Log</Aloud>
             <Indexes columns={columns} />
@@ -106,7 +114,7 @@ function Member(
       <td>{term}</td>
       <td className={styles["vote"]}>{vote === node ? "itself" : (vote ?? "none")}</td>
       <td className={styles["time"]}>
-        {hasTimer && (
+        {hasTimer && model.raft.isManual !== true && (
           <Timer
             left={Math.max(0, member.dueAt - (stoppedAt ?? model.at))}
             whole={member.timeout}
@@ -114,6 +122,7 @@ function Member(
           />
         )}
       </td>
+      {props.offersElections && <td>{hasTimer && <ElectionButton group={group} node={node} />}</td>}
       <td>
         <LogCells
           member={member}
@@ -124,6 +133,12 @@ function Member(
       </td>
     </tr>
   );
+}
+
+function ElectionButton({ group, node }: { readonly group: RaftGroup; readonly node: string }) {
+  const [, campaign] = memberActions(group, node);
+  if (campaign.refusal !== undefined) return null;
+  return <IconButton icon={AlarmClock} label={campaign.title} onClick={() => void perform(campaign)} />;
 }
 
 /** Live, the bar goes on shrinking between events. A timer too short to follow is only drawn, or it would flicker. */

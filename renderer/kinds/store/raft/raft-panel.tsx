@@ -8,6 +8,7 @@ import {
 } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import { markedEntries } from "../../../../shared/kinds/store/trace/raft/marked.ts";
 import { perform } from "../../../actions/act.ts";
+import { isByHand } from "../../../actions/waiting.ts";
 import { groupActions, memberActions } from "./actions.ts";
 import { mayWrite, useRefusal } from "../../../base/joined.ts";
 import { labStore, useLab } from "../../../base/store.ts";
@@ -26,6 +27,8 @@ import { describeGroup, describeMarked } from "./describe.ts";
 export function RaftPanel({ isLarge = false }: { readonly isLarge?: boolean }) {
   const model = useSteadyModel();
   const isNow = useLab(({ mode, cursor }) => mode.kind === "live" && cursor === null);
+  const isLive = useLab(({ mode }) => mode.kind === "live");
+  const isHeld = useLab(isByHand);
   const subject = useSubject();
   const marked = useAtCursor(
     ({ eventLog, cursor }) => markedEntries(eventLog, subject, cursor),
@@ -54,6 +57,7 @@ export function RaftPanel({ isLarge = false }: { readonly isLarge?: boolean }) {
           marked={group.number === own ? marked : []}
           isNow={isNow}
           hasControls={isNow && isLarge}
+          offersElections={isHeld || (isLive && model.raft.isManual === true)}
         />
       ))}
       {isLarge && <CellLegend />}
@@ -99,7 +103,7 @@ function Group(props: Shown) {
               Group {group.number}, {describeRange(model.raft, group.number)}:{" "}
             </b>
           )}
-          {describeGroup(group)} <b>{describeMarked(group, props.marked)}</b>
+          {describeGroup(group, model.raft.isManual)} <b>{describeMarked(group, props.marked)}</b>
         </p>
         {hasControls && groupOfKey(model.raft, demoKey) === group.number && (
           <Button

@@ -5,7 +5,9 @@ import { stepOf } from "../../../pictures/story/steps.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, programOrder } from "../../../trace/event-log.ts";
 import { detailOf, fieldOf } from "../../../events/typed.ts";
+import { withRefusal } from "../trace/raft/refusals.ts";
 import { roleSpans } from "../trace/raft/role-spans.ts";
+import { isDemonstration } from "./logged.ts";
 
 const beginsCampaign = (event: RecordedEvent): boolean =>
   detailOf(event, "raft-role").role === "pre-candidate";
@@ -34,6 +36,22 @@ export function campaignOf(eventLog: EventLog, candidacy: RecordedEvent): Record
   ];
 }
 
+/** In a demonstration: the answers that these events of elections have sent, granted or not, with their arrivals. */
+export function castVotes(eventLog: EventLog, elections: readonly RecordedEvent[]): RecordedEvent[] {
+  if (!isDemonstration(eventLog)) return [];
+  return elections
+    .filter(({ name, type }) => name === "VOTE" && type === "receive")
+    .flatMap((question) => stepOf(eventLog, question).filter(({ name }) => name === "VOTE_REPLY"))
+    .flatMap((answer) => withOtherEnds(eventLog, answer));
+}
+
+/** In a demonstration: "votes for node-2", or "no: has voted". */
+export function voteLabel(eventLog: EventLog, events: readonly RecordedEvent[]): string | null {
+  const answer = events.find(({ name, type }) => name === "VOTE_REPLY" && type === "send");
+  if (answer === undefined || !isDemonstration(eventLog)) return null;
+  return detailOf(answer, "VOTE_REPLY").granted === true ? `votes for ${answer.peer}` : withRefusal("no", answer, "label");
+}
+
 export const isFollowing = (event: RecordedEvent): boolean =>
   detailOf(event, "raft-role").role === "follower";
 
@@ -52,5 +70,6 @@ export function campaignLabel(eventLog: EventLog, events: readonly RecordedEvent
   if (events.some(({ name, type }) => name === "PRE_VOTE" && type === "receive")) return "pre-vote";
   const began = events.find(beginsCampaign);
   if (began === undefined) return null;
-  return fieldOf(began, "term") === 0 ? "first election" : "election timeout";
+  if (fieldOf(began, "term") === 0) return "first election";
+  return fieldOf(began, "timeout") === 0 ? "starts an election" : "election timeout";
 }

@@ -10,7 +10,7 @@ import { isWritten } from "../../../trace/imported/imported.ts";
 import { beginsStrong, requestOf } from "../../../trace/clients/requests.ts";
 import { eventsOfKey, eventsOfRequest } from "../../../trace/search/subjects.ts";
 import { detailOf } from "../../../events/typed.ts";
-import { campaignOf, isFollowing, stepsDown } from "./campaigns.ts";
+import { campaignOf, castVotes, isFollowing, stepsDown } from "./campaigns.ts";
 import { awaitedMessages, winningVotes } from "./majorities.ts";
 
 const ofApplication: ReadonlySet<string> = new Set([
@@ -92,6 +92,7 @@ export function storeContext(
   return [
     ...strong.flatMap((event) => eventsOfRequest(eventLog, requestOf(event)!)),
     ...elected,
+    ...castVotes(eventLog, elected),
     ...(isThorough === true ? elected.flatMap((event) => campaignOf(eventLog, event)) : []),
     ...(isThorough === true && isAboutRaft
       ? take(followings()).filter((event) => stepsDown(eventLog, event))

@@ -10,7 +10,8 @@ import type { EventLog } from "../../../trace/event-log.ts";
 import { isWritten } from "../../../trace/imported/imported.ts";
 import { isReply } from "../../../trace/clients/requests.ts";
 import { fieldOf } from "../../../events/typed.ts";
-import { campaignLabel } from "./campaigns.ts";
+import { campaignLabel, voteLabel } from "./campaigns.ts";
+import { withLoggedValues } from "./logged.ts";
 import { isTold, storeContext, storePlot } from "./plot.ts";
 import { isOfStrongKey, roleBands, strongValues } from "./raft.ts";
 import { raftStates } from "./states.ts";
@@ -55,13 +56,15 @@ export const storeStyle: StoryStyle = {
   context: storeContext,
   meaning(eventLog, step, values, chosen) {
     const meaning = plainStyle.meaning(eventLog, step, values, chosen);
+    const vote = voteLabel(eventLog, step.chosen);
+    if (vote !== null) return { ...meaning, label: vote };
     return chosen.isThorough === true
       ? { ...meaning, label: meaning.label ?? campaignLabel(eventLog, step.chosen) }
       : meaning;
   },
   isOfStrongKey,
   copies: (eventLog, key, until, newFrom, isStrong = kindOfKey(eventLog, key) === "strong") => ({
-    ...(isStrong ? strongValues : storedValues)(eventLog, key, until, newFrom),
+    ...(isStrong ? withLoggedValues(eventLog, key, until, strongValues(eventLog, key, until, newFrom)) : storedValues(eventLog, key, until, newFrom)),
     isStrong,
   }),
   roles(eventLog, chosen, { key, nodes, marks, columns, values }, placeOf) {

@@ -32,6 +32,7 @@ export const raftEvents = {
   /**
    * The whole log of a group: at the `start` of a life or a member, after a `snapshot` replaced it, after it was
    * `compacted`, or as part of the `present` state. `terms` has the first index and the term of each run of entries after the base.
+   * With manual elections, `unapplied` has the last 48 puts and deletes after `commit`, with the beginning of each value.
    */
   "raft-log": {
     group: number,
@@ -44,6 +45,7 @@ export const raftEvents = {
     last: number,
     commit: number,
     members: members,
+    unapplied: optional(list(object({ index: number, term: number, key: text, value: nullable(text) }))),
   },
   /**
    * Role, term, vote or leader changed. The election timer fires `due` ms after this event. Each APPEND, HEARTBEAT,

@@ -9,6 +9,7 @@ import { dottedVersionsAt } from "./replicas/key-history.ts";
 import { ledgerOf } from "./replicas/ledger.ts";
 import { isStrongIn, ringOwners } from "./owners.ts";
 import { describeLedGroups, groupOfKey, groupsOf, isStaleLeaderIn } from "./raft/groups.ts";
+import { entriesOfKey } from "./raft/logged.ts";
 import { strongCopies, knownStrongVersions } from "./raft/versions.ts";
 import { storeSentence } from "./sentences.ts";
 import { detailOf } from "../../../events/typed.ts";
@@ -59,7 +60,7 @@ export const storeReader: TraceReader = {
   kept: (eventLog, node, at) => (startsWithLog(eventLog, node, at) ? "Raft log as on disk" : null),
   versionsAt: dottedVersionsAt,
   strongCopiesAt: (eventLog, { raft }, key, at) =>
-    strongCopies(raft, key, knownStrongVersions(eventLog, key, at)),
+    strongCopies(raft, key, knownStrongVersions(eventLog, key, at), () => entriesOfKey(eventLog, key, at)),
   isStrong: ({ replication }, key, consistency) =>
     replication !== null && (consistency === "" ? isStrongIn(replication, key) : consistency === "strong"),
   ownersOf: ringOwners,

@@ -1,5 +1,6 @@
 /** Rules about the key: its bands, the roles in its Raft group, and its requests with their outcomes and numbers. */
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
+import type { Value, ValueBand } from "../../../../shared/pictures/story/types.ts";
 import type { Subject } from "../../../../shared/trace/search/subject.ts";
 import {
   abbreviates,
@@ -55,6 +56,10 @@ function pastOf({ locals, byRequest }: Truth, { key, isStrong }: Subject) {
   return { copies: Map.groupBy(copies, ({ node }) => node), texts };
 }
 
+/** What a band says of a Raft log has a test of its own. */
+const appliedIn = ({ values }: ValueBand): Value[] =>
+  values.flatMap((value) => (value.applied === undefined ? value : (value.applied ?? [])));
+
 const bands: Rule = function* (drawn, truth) {
   const { story, row } = drawn;
   const { copies, texts } = pastOf(truth, row.subject);
@@ -64,11 +69,11 @@ const bands: Rule = function* (drawn, truth) {
       const held = copies.get(node)?.findLast(({ event }) => isUpTo(event, probe));
       const ids = new Set(held === undefined || truth.isDown(node, probe) ? [] : held.ids);
       const shown = story.bands.filter((band) => band.node === node && covers(band, probe.x));
-      const told = new Set(shown.flatMap(({ values }) => values.map(({ id }) => id)));
+      const told = new Set(shown.flatMap(appliedIn).map(({ id }) => id));
       if (!told.isSubsetOf(ids) || told.size < (held?.isSome === true ? Math.min(1, ids.size) : ids.size))
         yield `band: ${node} shows [${[...told].join()}] and holds [${[...ids].join()}]`;
     }
-  for (const { id, text } of new Set(story.bands.flatMap(({ values }) => values)))
+  for (const { id, text } of new Set(story.bands.flatMap(appliedIn)))
     if (!abbreviates(text, texts.get(id) ?? "")) yield `band's words: "${text}" for "${texts.get(id)}"`;
   for (const { value, asked, answered, request } of story.bars) {
     if (value === null || asked.lead.op !== "get") continue;

@@ -79,7 +79,7 @@ export function see(eventLog: EventLog, subject: Subject, at: number): Seen {
     },
     holdings: [
       ...nodes.map(({ node, holds }) => {
-        const chips = holds[0]?.values ?? [];
+        const chips = (holds[0]?.values ?? []).filter(({ isLogged }) => isLogged !== true);
         return {
           view: "map",
           node,

@@ -7,6 +7,7 @@ import { reportedGroups } from "../../../../trace/keys/holdings.ts";
 import { eventsOfKey, eventsOfRequest, listingsFor } from "../../../../trace/search/subjects.ts";
 import type { Copy, KeyCopies, Write } from "../../../../trace/keys/versions.ts";
 import { groupOfKey } from "./groups.ts";
+import { type KeyEntries, loggedAt } from "./logged.ts";
 import type { RaftMember, RaftState } from "./state.ts";
 import { detailOf, fieldOf } from "../../../../events/typed.ts";
 
@@ -121,26 +122,32 @@ export function versionAt(
   return versions.findLast(({ index, nodes }) => index === newest?.index && nodes.has(member.node)) ?? newest;
 }
 
-/** The version that each member of the key's group has applied. Null when the key has no strong version. */
+/** What each member of the key's group has applied, and has only in its log. Null when there is neither. */
 export function strongCopies(
   raft: RaftState,
   key: Key,
   versions: readonly StrongVersion[],
+  findEntries: () => KeyEntries,
 ): KeyCopies | null {
-  if (versions.length === 0) return null;
   const nameOf = ({ event }: StrongVersion) => String(event.id);
   const writes = versions.map((version): [string, Write] => {
     const [dot, { value, event }] = [nameOf(version), version];
     const op = value === null ? "delete" : "put";
     return [dot, { dot, op, value, node: event.node, at: event.at, stored: event.id, request: null }];
   });
-  const newest = [nameOf(versions.at(-1)!)];
+  const newest = versions.slice(-1).map(nameOf);
   const members = raft.members.filter(({ group }) => group === groupOfKey(raft, key));
   members.sort((a, b) => naturalOrder(a.node, b.node));
+  const entries: KeyEntries = members.some(({ commit, last }) => commit < last) ? findEntries() : new Map();
   const copies = members.map((member): Copy => {
     const applied = versionAt(member, versions);
     const own = applied ? [{ dot: nameOf(applied), at: applied.event.at, event: applied.event.id }] : [];
-    return { node: member.node, versions: own, missing: applied === versions.at(-1) ? [] : newest };
+    const logged = loggedAt(member, entries).map((write) => {
+      const version = versions.findLast(({ request }) => request === write.request);
+      return version === undefined ? write : { ...write, dot: nameOf(version) };
+    });
+    return { node: member.node, versions: own, missing: applied === versions.at(-1) ? [] : newest, ...(logged.length > 0 && { logged }) };
   });
+  if (versions.length === 0 && copies.every(({ logged }) => logged === undefined)) return null;
   return { writes: new Map(writes), copies, newest, hints: [], losses: [] };
 }

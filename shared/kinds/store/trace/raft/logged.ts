@@ -1,0 +1,63 @@
+/** The writes of a strong key that a node has in its log, and has not applied. They may still be overwritten. */
+import type { Key, RequestId, TimeMs } from "../../../../ids.ts";
+import { text } from "../../../../events/detail.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
+import { detailOf, fieldOf } from "../../../../events/typed.ts";
+import { memoise } from "../../../../memoise.ts";
+import { requestOf } from "../../../../trace/clients/requests.ts";
+import { listOf } from "../../../../trace/event-list.ts";
+import type { EventLog } from "../../../../trace/event-log.ts";
+import type { LoggedWrite } from "../../../../trace/keys/versions.ts";
+import { eventsOfKey, eventsOfRequest } from "../../../../trace/search/subjects.ts";
+import { type RaftMember, termAt } from "./state.ts";
+
+/** By index and term, which name one entry in all logs of a group. */
+export type KeyEntries = ReadonlyMap<string, LoggedWrite>;
+
+const listingsIn = memoise((eventLog: EventLog) =>
+  listOf(eventLog, (event) => detailOf(event, "raft-log").unapplied !== undefined),
+);
+
+function writeOf(event: RecordedEvent): Pick<LoggedWrite, "op" | "value"> | null {
+  const { name, op } = event;
+  if (name === "raft-request") return { op: "transaction", value: null };
+  if (name !== "request" || (op !== "put" && op !== "delete")) return null;
+  return { op, value: text(fieldOf(event, "value")) ?? fieldOf(event, "digest") ?? null };
+}
+
+/** The entries that write the key, in any log up to a moment. */
+export function entriesOfKey(eventLog: EventLog, key: Key, at: TimeMs | null): KeyEntries {
+  const found = new Map<string, LoggedWrite>();
+  const isPast = (event: RecordedEvent): boolean => at === null || event.at <= at;
+  for (const began of eventsOfKey(eventLog, key)) {
+    const write = writeOf(began);
+    const request = write === null ? undefined : requestOf(began);
+    if (write === null || request === undefined) continue;
+    for (const event of eventsOfRequest(eventLog, request)) {
+      if (event.name !== "raft-append" || !isPast(event)) continue;
+      const { index = 0, entries = [] } = detailOf(event, "raft-append");
+      const offset = entries.findIndex((entry) => entry.request === request);
+      const name = `${index + offset} ${entries[offset]?.term}`;
+      if (!found.has(name)) found.set(name, { ...write, request, index: index + offset });
+    }
+  }
+  // After a resume, the session lacks the requests.
+  for (const event of listingsIn(eventLog)().filter(isPast))
+    for (const { index = 0, term, key: own, value = null } of detailOf(event, "raft-log").unapplied ?? []) {
+      const name = `${index} ${term}`;
+      const request = `found-${name}` as RequestId;
+      if (own === key && !found.has(name))
+        found.set(name, { op: value === null ? "delete" : "put", value, request, index });
+    }
+  return found;
+}
+
+/** In the order of the member's log. */
+export function loggedAt(member: RaftMember, entries: KeyEntries): LoggedWrite[] {
+  const logged: LoggedWrite[] = [];
+  for (let index = member.commit + 1; index <= member.last; index++) {
+    const write = entries.get(`${index} ${termAt(member, index)}`);
+    if (write !== undefined) logged.push(write);
+  }
+  return logged;
+}
