@@ -8,6 +8,9 @@ import { badInput, LabError } from "../../shared/contract/errors.ts";
 import type { ClockStoreKind, Pace } from "../../shared/contract/state.ts";
 import type { StorageSettings } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
+import type { RecordedEvent } from "../../shared/events/event.ts";
+import { countOrNames } from "../../shared/lab/kind-lab.ts";
+import type { Repetition } from "../../shared/lab/hand/continue/types.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { Cluster, type ClusterOptions } from "./cluster.ts";
 import { codeFilesIn, outerCodeOf } from "./cluster-code.ts";
@@ -31,7 +34,22 @@ export interface Prepared {
   readonly start: () => Promise<void>;
 }
 
-type FirstLoad = Pick<CommandParams<"cluster.new">, "load" | "loadTo">;
+/** A cluster that runs beside the live one, without a word to windows and programs until `show`. */
+interface Unseen extends Prepared {
+  /** All that it has recorded until `show`. */
+  readonly events: readonly RecordedEvent[];
+  readonly show: () => void;
+  /** Ends its processes, and deletes its data and its recording. */
+  readonly discard: () => Promise<void>;
+}
+
+/** What differs from the lab's own options for one cluster. */
+interface Start
+  extends Pick<CommandParams<"cluster.new">, "load" | "loadTo">,
+    Partial<Pick<ClusterMakerOptions, "pace" | "onNotice" | "onRecorded">> {
+  /** Replace the numbers of its nodes. */
+  readonly names?: string[];
+}
 
 export interface ClusterMakerOptions extends Pick<ClusterOptions, "opsPerSecond" | "onChange" | "onNotice"> {
   /** Pace of a cluster that starts now. */
@@ -49,7 +67,12 @@ export interface ClusterMakerOptions extends Pick<ClusterOptions, "opsPerSecond"
   readonly onRecorded: (session: string, events: Parameters<ClusterOptions["onRecorded"]>[0]) => void;
 }
 
+/** As many as the recorder sends at once. */
+const batchEventsMax = 1_000;
+
 export class ClusterMaker {
+  /** The cluster of `prepareUnseen`, until it is shown or discarded. */
+  unseen: Cluster | null = null;
   readonly #options: ClusterMakerOptions;
   readonly #clusters: Clusters;
   /** The outer code that this lab has run. It may start again without a question, as long as it is the same. */
@@ -62,7 +85,7 @@ export class ClusterMaker {
   }
 
   /** Rejects with LabError. */
-  async prepareNew(params: CommandParams<"cluster.new">): Promise<Prepared> {
+  async prepareNew(params: CommandParams<"cluster.new"> & Start): Promise<Prepared> {
     const { clockStore = this.#options.clockStore, storage = {} } = params;
     const name = `cluster-${newSessionId()}`;
     const begunAt = Date.now();
@@ -75,7 +98,7 @@ export class ClusterMaker {
       ...withFullPaths({ clockStore, storage: { ...this.#options.storage, ...withoutAbsent(storage) } }),
       secret: newSecret(),
     };
-    const nodes = nodesFor(params, settings);
+    const nodes = params.names === undefined ? nodesFor(params, settings) : countOrNames(params.names);
     const roster = { nodes: [], removed: [], lastNumber: 0 };
     this.#clusters.make(name);
     try {
@@ -94,6 +117,37 @@ export class ClusterMaker {
       this.#clusters.delete(name);
       throw error;
     }
+  }
+
+  /** A new cluster at real speed. A lab that is killed before `show` resumes the live one. Rejects with LabError. */
+  async prepareUnseen({ nodes: names, ...params }: Repetition["cluster"]): Promise<Unseen> {
+    const { sessions, onNotice, onRecorded } = this.#options;
+    const events: RecordedEvent[] = [];
+    let isShown = false;
+    const { cluster, start } = await this.prepareNew({
+      ...params,
+      nodes: names.length,
+      names,
+      pace: () => "real",
+      onNotice: (level, text) => void (isShown && onNotice(level, text)),
+      onRecorded: (session, batch) => (isShown ? onRecorded(session, batch) : void events.push(...batch)),
+    });
+    const { name } = cluster.settings;
+    this.unseen = cluster;
+    this.#noting(() => this.#clusters.noteStart(name, 0));
+    const show = (): void => {
+      [isShown, this.unseen] = [true, null];
+      this.#noting(() => this.#clusters.noteStart(name, Date.now()));
+      while (events.length > 0) onRecorded(cluster.recorder.file.meta.id, events.splice(0, batchEventsMax));
+    };
+    const discard = async (): Promise<void> => {
+      await cluster.close();
+      this.unseen = null;
+      this.#clusters.end(name);
+      sessions.delete(cluster.recorder.file.meta.id);
+      this.#clusters.delete(name);
+    };
+    return { cluster, start, events, show, discard };
   }
 
   /**
@@ -192,11 +246,11 @@ export class ClusterMaker {
   }
 
   /** `ofCode`: the settings that come from a copy of a user's code, and are not noted in the record. */
-  async #prepare(record: ClusterRecord, ofCode: object, load: FirstLoad = {}): Promise<Cluster> {
+  async #prepare(record: ClusterRecord, ofCode: object, start: Start = {}): Promise<Cluster> {
     this.#clusters.begin(record.name);
     let cluster: Cluster | null = null;
     try {
-      cluster = this.#make(record, { ...record.settings, ...ofCode }, load);
+      cluster = this.#make(record, { ...record.settings, ...ofCode }, start);
       this.#clusters.note({ ...record, sessions: [...record.sessions, cluster.recorder.file.meta.id] });
       return cluster;
     } catch (error) {
@@ -209,9 +263,11 @@ export class ClusterMaker {
   #make(
     record: ClusterRecord,
     ofKind: KindSettings,
-    { load = this.#options.opsPerSecond, loadTo }: FirstLoad,
+    start: Start,
   ): Cluster {
-    const { merges, modules: _, onRecorded, pace, ...options } = this.#options;
+    const { merges, modules: _, ...options } = this.#options;
+    const { load = options.opsPerSecond, loadTo, pace = options.pace } = start;
+    const { onNotice = options.onNotice, onRecorded = options.onRecorded } = start;
     const { clockStore, storage, secret } = record.settings;
     const host = hostOf(ofKind);
     const cluster: Cluster = new Cluster({
@@ -219,6 +275,7 @@ export class ClusterMaker {
       pace: host.isForeign ? "real" : pace(),
       opsPerSecond: load,
       loadTo,
+      onNotice,
       settings: { name: record.name, clockStore, storage: withoutAbsent(storage), secret },
       backend: options.backendFor(withMerges(ofKind, merges)),
       workloadOf: (hosted) => host.workload?.(hosted),

@@ -85,6 +85,12 @@ export class Clusters {
     this.note(this.allowing({ ...found, roster }, named));
   }
 
+  /** The cluster that was started last is the one that `--resume` takes. */
+  noteStart(name: string, startedAt: number): void {
+    const found = this.#recordOf(name);
+    if (typeof found !== "string") this.note({ ...found, startedAt });
+  }
+
   /** The record, changed so that these files may run whenever the cluster is resumed. */
   allowing(record: ClusterRecord, files: readonly string[]): ClusterRecord {
     return sealed(this.pathOf(record.name), record, files);

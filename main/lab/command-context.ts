@@ -1,5 +1,6 @@
 /** What the handlers of the lab's commands work on. */
 import type { CommandParams, LabState } from "../../shared/contract/contract.ts";
+import type { Continuation } from "../../shared/lab/hand/continue/continuation.ts";
 import type { Sessions } from "../sessions/sessions.ts";
 import type { SqlQueries } from "../sessions/sql/queries.ts";
 import type { Cluster } from "./cluster.ts";
@@ -10,6 +11,9 @@ import type { Transfers } from "./transfers.ts";
 /** `cluster` is the running one. */
 export interface CommandContext {
   readonly cluster: () => Cluster;
+  /** The cluster that repeats steps beside it. */
+  readonly unseen: () => Cluster | null;
+  readonly continuation: Continuation;
   readonly sessions: Sessions;
   readonly state: () => LabState;
   readonly clusters: Clusters;

@@ -11,17 +11,19 @@ import { allHosts } from "../kinds/hosts.ts";
 
 export function createHandlers(context: CommandContext): Handlers {
   const { clusters, sessions, queries } = context;
+  const ofCluster = clusterHandlers(context.cluster);
   return {
     "lab.state": context.state,
     "cluster.new": context.newCluster,
     "cluster.join": context.joinCluster,
     "cluster.cancelJoin": context.cancelJoin,
-    "cluster.list": () => ({ clusters: clusters.list() }),
+    "cluster.list": () => ({ clusters: clusters.list().filter(({ name }) => name !== context.unseen()?.settings.name) }),
     "cluster.resume": ({ cluster, allowCode }) => context.resumeCluster(cluster, allowCode),
     "cluster.delete": ({ cluster }) => clusters.delete(cluster),
     "sql.query": ({ session, sql, id }) => queries.run({ path: sessions.open(session).path, sql }, id),
     "sql.cancel": ({ id }) => queries.cancel(id),
-    ...clusterHandlers(context.cluster),
+    ...ofCluster,
+    ...context.continuation.handlers(ofCluster["hand.cancel"]),
     "kind.list": () => ({
       kinds: [
         ...listKinds(),
@@ -38,9 +40,9 @@ export function createHandlers(context: CommandContext): Handlers {
   };
 }
 
-function sessionHandlers({ clusters, sessions, transfers }: CommandContext) {
+function sessionHandlers({ clusters, sessions, transfers, unseen }: CommandContext) {
   return {
-    "session.list": () => ({ sessions: sessions.list() }),
+    "session.list": () => ({ sessions: sessions.list().filter(({ id }) => id !== unseen()?.recorder.file.meta.id) }),
     "session.save": async ({ name }) => {
       const recorded = sessions.recording;
       const saved = await sessions.save(name, transfers.checkLong);

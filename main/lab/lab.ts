@@ -23,6 +23,7 @@ import { type Handlers, paramsOf } from "../../shared/contract/handlers.ts";
 import type { ClockStoreKind, Pace } from "../../shared/contract/state.ts";
 import type { StorageSettings } from "../../shared/contract/storage.ts";
 import { type KindSettings, kindSettingsFor } from "../../shared/kinds/labs.ts";
+import { Continuation } from "../../shared/lab/hand/continue/continuation.ts";
 import { checkByHand, checkCommand } from "../../shared/lab/needs.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
@@ -31,6 +32,7 @@ import { backendFor, hostOf } from "../kinds/hosts.ts";
 import type { Cluster } from "./cluster.ts";
 import { ClusterMaker, type Prepared } from "./cluster-maker.ts";
 import { createHandlers } from "./commands.ts";
+import { continuingLab } from "./continuing.ts";
 import { DataDir } from "./data-dir.ts";
 import { Sessions } from "../sessions/sessions.ts";
 import { noStudio, type Studio, type StudioMaker } from "./studio.ts";
@@ -144,6 +146,7 @@ class RunningLab implements Lab {
   readonly #queries = new SqlQueries();
   readonly #transfers: Transfers;
   readonly #studio: Studio;
+  readonly #continuation: Continuation;
   readonly #handlers: Handlers;
   readonly #listeners = new Map<LabEventName, Set<(payload: never) => void>>();
   #cluster: Cluster | null = null;
@@ -185,8 +188,21 @@ class RunningLab implements Lab {
     this.#transfers = createTransfers(this.#sessions, transferEntry, options.version);
     const check = this.#transfers.checkLong;
     this.#studio = studio({ dataDir, sessions: this.#sessions, check, onChange, onRecorded });
+    this.#continuation = new Continuation(
+      continuingLab({
+        sessions: this.#sessions,
+        maker: this.#maker,
+        studio: this.#studio,
+        check,
+        onChange,
+        live: () => this.#settled(),
+        replace: (prepared) => this.#changeTo(async () => prepared),
+      }),
+    );
     this.#handlers = createHandlers({
       cluster: () => this.#settledCluster(),
+      unseen: () => this.#maker.unseen,
+      continuation: this.#continuation,
       sessions: this.#sessions,
       state: () => this.#state(),
       clusters: this.#dataDir.clusters,
@@ -254,6 +270,7 @@ class RunningLab implements Lab {
 
   async #close(): Promise<void> {
     this.#maker.cancelJoin();
+    await this.#continuation.end(new LabError("wrong_state", "The lab is closing."));
     // Whether that change succeeds or fails, the cluster is closed below.
     await this.#changing?.catch(() => undefined);
     await Promise.all([this.#queries.cancel(), this.#transfers.close()]);
@@ -276,8 +293,13 @@ class RunningLab implements Lab {
     await this.#replaceCluster(() => this.#maker.prepareEarlier(name, allowCode));
   }
 
-  /** If the next cluster cannot be prepared, the old one goes on. */
   async #replaceCluster(prepare: () => Promise<Prepared>): Promise<void> {
+    this.#continuation.checkIdle();
+    await this.#changeTo(prepare);
+  }
+
+  /** If the next cluster cannot be prepared, the old one goes on. */
+  async #changeTo(prepare: () => Promise<Prepared>): Promise<void> {
     const old = this.#settled();
     const change = async () => {
       const { cluster, start } = await prepare();
@@ -313,7 +335,7 @@ class RunningLab implements Lab {
     const { version, pace = "real" } = this.#options;
     const { state: studio } = this.#studio;
     const startLoad = this.#options.opsPerSecond ?? usualLoad[this.#cluster?.tempo.pace ?? pace];
-    const own = { studio, ...(startLoad > 0 && { startLoad }) };
+    const own = { studio, ...this.#continuation.state, ...(startLoad > 0 && { startLoad }) };
     if (this.#cluster !== null) return { ...this.#cluster.state(version), ...own };
     // Windows find the data directory by the path of the session.
     const path = join(this.#dataDir.sessions, "none");

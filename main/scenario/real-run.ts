@@ -345,7 +345,7 @@ class Player {
   #arm(): void {
     clearTimeout(this.#timer);
     const { deadline } = this.#run;
-    if (deadline === null) return;
+    if (deadline === null || deadline === Infinity) return;
     const wait = (deadline - this.#now) * this.#slowdown;
     this.#timer = setTimeout(() => this.#feed({ kind: "tick" }), Math.max(0, Math.ceil(wait)));
   }

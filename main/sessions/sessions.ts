@@ -144,9 +144,9 @@ export class Sessions {
     }
   }
 
-  /** Id of the session that is being recorded. */
+  /** Id of the live cluster's session. That of a cluster which may replace it does not count yet. */
   get recording(): string | null {
-    return this.#live.at(-1)?.meta.id ?? null;
+    return this.#live[0]?.meta.id ?? null;
   }
 
   list(): SessionInfo[] {
@@ -207,6 +207,10 @@ export class Sessions {
   page(id: string, after: number, limit: number): { events: RecordedEvent[]; last: number } {
     const file = this.#file(id);
     return { events: file.page(after, limit), last: file.last };
+  }
+
+  pages(id: string): Iterable<RecordedEvent[]> {
+    return this.#file(id).pages();
   }
 
   /** The events around a moment: from one keyframe to the next. */
@@ -304,7 +308,7 @@ export class Sessions {
 
   /** Keeps everything recorded so far as a separate session. */
   async save(name: string, check?: AsyncCheck): Promise<SessionInfo> {
-    const live = this.#live.at(-1);
+    const [live] = this.#live;
     if (live === undefined) throw new LabError("wrong_state", "Nothing is being recorded.");
     const meta = this.#newMeta(name);
     await live.copyTo(this.#pathOf(meta.id), meta, { own: true });

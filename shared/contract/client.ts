@@ -52,6 +52,8 @@ const lasting: readonly CommandName[] = [
   "cluster.new",
   "cluster.join",
   "cluster.resume",
+  "hand.continue",
+  "hand.steps",
   "node.add",
   "node.remove",
   "node.restart",

@@ -100,6 +100,8 @@ export interface RepeatedRequest {
   readonly node: string;
   readonly key: string;
   readonly value?: string;
+  /** It has no answer yet. */
+  readonly isOpen: boolean;
 }
 
 type StillWaiting = Pick<HandState, "waiting">;
@@ -113,6 +115,6 @@ export interface HandResults {
   "hand.passTime": StillWaiting & PassedTime;
   "hand.cancel": Record<string, never>;
   "hand.steps": { steps: { number: number; title: string }[]; problem: string | null };
-  /** The waiting messages have the labels of the recording. `earlier` is the recording of the cluster that has ended. */
+  /** The waiting messages have the labels of the recording. `earlier` is the id of that recording. */
   "hand.continue": StillWaiting & { earlier: string | null; requests: RepeatedRequest[] };
 }

@@ -393,7 +393,7 @@ export const labEvents = {
     key: optional(text),
     request: optional(text),
   },
-  /** A message waits to be chosen from now on. The fields are those of `byHand.waiting` in the lab's state. */
+  /** A message waits to be chosen from now on. The fields are those of `byHand.waiting` in the lab's state. A second event with its `id` changes its `label`. */
   waiting: {
     id: number,
     label: text,

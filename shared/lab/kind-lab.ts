@@ -58,6 +58,10 @@ export function numberedNodes({ nodes = usualNodes }: NewCluster): number {
   );
 }
 
+/** The number of these nodes if they have the usual names, so that a later one gets the next. Otherwise their names. */
+export const countOrNames = (nodes: string[]): number | string[] =>
+  nodes.every((node, index) => node === `node-${index + 1}`) ? nodes.length : nodes;
+
 /** For a kind that shows the same fields in the lab's state as in the event "cluster". */
 export const shownAs = <Fields extends NamedSettings & Pick<NodeKind, "features">>(recorded: Fields) => ({
   state: { ...withoutCluster.cluster, ...recorded },

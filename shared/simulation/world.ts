@@ -118,7 +118,7 @@ export class World implements WorldParts {
       repliesEarly: options.repliesEarly ?? false,
       // The hand reads the events of replies.
       skipsMessages: options.skipsMessages === true && hand === undefined,
-      tracesOptions: options.lab !== undefined,
+      tracesOptions: options.lab !== undefined || options.mayHold === true,
       owner: {
         lab: (name, detail) => this.lab(name, detail),
         emitted: (host, events) => {

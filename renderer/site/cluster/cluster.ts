@@ -8,6 +8,7 @@ import { labStore } from "../../base/store.ts";
 import { dateText, groupedCount } from "../../base/format.ts";
 import type { SiteLab, SitePart } from "../lab.ts";
 import type { Recording } from "../recording.ts";
+import { readDemonstration } from "./demonstration.ts";
 import { Follower } from "./follower.ts";
 
 interface Memory {
@@ -29,7 +30,7 @@ export class SiteCluster implements SitePart {
 
   /** The cluster rests while it is not shown. */
   constructor(site: SiteLab, isShown: () => boolean, memory: Memory = usualMemory) {
-    const lab = new SimulatedLab({
+    const lab: SimulatedLab = new SimulatedLab({
       seed: Math.floor(Math.random() * 2 ** 32),
       now: Date.now(),
       pace: "slow",
@@ -38,7 +39,11 @@ export class SiteCluster implements SitePart {
         follower.wake();
       },
       onEvents: (events) => this.#record(events),
-      onChange: () => site.changed(),
+      read: (from) => readDemonstration(site, from),
+      onChange: () => {
+        site.changed();
+        if (lab.isStarting) follower.wake();
+      },
       onNotice: (notice) => site.notice(notice),
     });
     const follower = new Follower({

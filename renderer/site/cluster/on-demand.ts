@@ -35,6 +35,8 @@ export function addClusterOnDemand(lab: SiteLab): void {
     handlers: {
       "kind.list": async (params) => (await load()).handlers["kind.list"]!(params),
       "cluster.new": async (params) => (await load()).handlers["cluster.new"]!(params),
+      "hand.steps": async (params) => (await load()).handlers["hand.steps"]!(params),
+      "hand.continue": async (params) => (await load()).handlers["hand.continue"]!(params),
     },
   });
   labStore.subscribe((state, before) => {

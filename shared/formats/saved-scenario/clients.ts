@@ -68,6 +68,11 @@ export class Clients {
     });
   }
 
+  /** For a step of `dataSteps`. */
+  requestOf(step: TimedStep): Request {
+    return this.#requests.get(step)!;
+  }
+
   /** Transactions, orders for Raft, and the acts of the application that the lessons use. */
   otherSteps(events: readonly RecordedEvent[]): TimedStep[] {
     const replies = new Map(

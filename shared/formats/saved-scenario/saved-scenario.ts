@@ -242,7 +242,7 @@ function warnOfSession(
 }
 
 /** When the lab closes a cluster, it ends the processes without a step for it. */
-function untilClosing(events: readonly RecordedEvent[]): readonly RecordedEvent[] {
+export function untilClosing(events: readonly RecordedEvent[]): readonly RecordedEvent[] {
   const ended = new Set<string | undefined>();
   const closing = events.findIndex((event) => {
     const { node, name } = event;

@@ -175,6 +175,12 @@ export class Hand {
     }
   }
 
+  /** Gives all waiting messages these labels, by their ids. */
+  relabel(labels: ReadonlyMap<number, string>): void {
+    this.#mailbox.relabel(labels);
+    this.#cluster.onChange();
+  }
+
   cancel(): void {
     if (this.#work !== null) this.#work.isCancelled = true;
   }

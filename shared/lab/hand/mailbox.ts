@@ -103,6 +103,16 @@ export class Mailbox {
       );
   }
 
+  relabel(labels: ReadonlyMap<number, string>): void {
+    this.#held = this.#held.map((held) => {
+      const label = labels.get(held.shown.id) ?? held.shown.label;
+      if (label === held.shown.label) return held;
+      const shown = { ...held.shown, label };
+      this.#cluster.record("waiting", shown);
+      return { ...held, shown };
+    });
+  }
+
   empty(): void {
     while (this.#held.length > 0) this.#pass(this.#remove(0));
   }

@@ -143,6 +143,11 @@ export class SimulatedCluster implements LabCluster {
     time.rest(limit);
   }
 
+  /** What `takeEvents` would return. */
+  get untakenEvents(): readonly RecordedEvent[] {
+    return this.#untaken;
+  }
+
   /** The events since the last call, in the order of their ids. */
   takeEvents(): RecordedEvent[] {
     return this.#untaken.splice(0);

@@ -14,11 +14,13 @@ import type { TimeMs } from "../../ids.ts";
 import type { Machine } from "../machines.ts";
 import { messageOf } from "../../text/phrases.ts";
 import { clusterHandlers } from "../../lab/commands.ts";
+import { Continuation } from "../../lab/hand/continue/continuation.ts";
+import type { Attempt, ContinuingLab, Repetition } from "../../lab/hand/continue/types.ts";
 import { checkByHand, checkCommand } from "../../lab/needs.ts";
 import { Streams } from "../streams.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { type ClusterState, SimulatedCluster } from "./cluster.ts";
-import { settingsOf } from "./settings.ts";
+import { settingsOf, type SimulatedSettings } from "./settings.ts";
 
 export interface SimulatedLabOptions {
   /** 0 to 2^53 − 1. With the commands and their virtual times, it determines everything. */
@@ -30,18 +32,20 @@ export interface SimulatedLabOptions {
   /** A new cluster begins, and the ids of events count from 1 again. */
   readonly onCluster: () => void;
   readonly onEvents: (events: readonly RecordedEvent[]) => void;
+  /** Reads a recording for `hand.steps` and `hand.continue`. The host has all events by then. */
+  readonly read: ContinuingLab["read"];
   /** Called when `state` may have changed. */
   readonly onChange: () => void;
   readonly onNotice: (notice: LabEvents["notice"]) => void;
 }
 
 export class SimulatedLab {
-  readonly handlers: Partial<Handlers> = this.#afterStart({
-    ...clusterHandlers(() => this.#running()),
-    "cluster.new": (params) => this.#newCluster(params),
-  });
+  readonly handlers: Partial<Handlers>;
+  readonly #continuation: Continuation;
   readonly #options: SimulatedLabOptions;
   #cluster: SimulatedCluster | null = null;
+  /** The cluster that repeats steps beside the live one. */
+  #unseen: SimulatedCluster | null = null;
   #clusters = 0;
   /** Why the cluster cannot go on. */
   #failure: string | null = null;
@@ -50,11 +54,26 @@ export class SimulatedLab {
 
   constructor(options: SimulatedLabOptions) {
     this.#options = options;
+    this.#continuation = new Continuation({
+      live: () => this.#cluster,
+      read: (from, allowCode) => {
+        this.flush();
+        return options.read(from, allowCode);
+      },
+      prepare: async (cluster) => this.#attempt(cluster),
+      onChange: options.onChange,
+    });
+    const ofCluster = clusterHandlers(() => this.#running());
+    this.handlers = this.#afterStart({
+      ...ofCluster,
+      ...this.#continuation.handlers(ofCluster["hand.cancel"]),
+      "cluster.new": (params) => this.#newCluster(params),
+    });
   }
 
-  /** True while a cluster forms. Nobody wants to wait for that, so a host may advance as fast as it can. */
+  /** True while a cluster forms or repeats steps. Nobody wants to wait for that, so a host may advance as fast as it can. */
   get isStarting(): boolean {
-    return this.#starting !== null;
+    return this.#starting !== null || this.#unseen !== null;
   }
 
   /** A node's process and disk, to look at. They must not be changed. */
@@ -64,11 +83,12 @@ export class SimulatedLab {
 
   /** Null before the first cluster. */
   state(): ClusterState | null {
-    return this.#cluster?.state() ?? null;
+    return this.#cluster && { ...this.#cluster.state(), ...this.#continuation.state };
   }
 
   /** An error in the core leaves the world half way through a step. So the cluster ends, and a new one can be started. */
   advance(virtualMs: number): void {
+    this.#advanceUnseen(virtualMs);
     if (this.#failure !== null) return;
     try {
       this.#cluster?.advance(virtualMs);
@@ -85,26 +105,73 @@ export class SimulatedLab {
     if (events.length > 0) this.#options.onEvents(events);
   }
 
+  #advanceUnseen(virtualMs: number): void {
+    try {
+      this.#unseen?.advance(virtualMs);
+    } catch (error) {
+      const why = `The steps could not be repeated because of an error in Lightcone (${messageOf(error)}).`;
+      void this.#continuation.end(new LabError("internal", why));
+      this.#unseen?.close();
+    }
+  }
+
   /** If the settings are refused, the old cluster goes on. */
   async #newCluster(params: CommandParams<"cluster.new">): Promise<void> {
-    const { seed, now, pace, onCluster, onChange, onNotice } = this.#options;
-    const old = this.#cluster;
-    const settings = settingsOf(`simulated-${this.#clusters + 1}`, params);
+    this.#continuation.checkIdle();
+    const pace = this.#cluster?.tempo.pace ?? this.#options.pace;
+    const cluster = this.#make(settingsOf(this.#nextName, params), pace);
+    this.#replaceBy(cluster);
+    this.#starting = cluster.start().finally(() => (this.#starting = null));
+    this.#options.onCluster();
+    await this.#starting;
+  }
+
+  /** A simulated node has no files, so how the recorded ones stored their data is left out. */
+  #attempt({ nodes, storage: _, clockStore: __, ...params }: Repetition["cluster"]): Attempt {
+    const cluster = this.#make(settingsOf(this.#nextName, { ...params, nodes: nodes.length }, nodes), "real");
+    this.#unseen = cluster;
+    return {
+      cluster,
+      start: () => cluster.start(),
+      events: async () => cluster.untakenEvents,
+      adopt: async () => {
+        this.#unseen = null;
+        this.#replaceBy(cluster);
+        this.#options.onCluster();
+        this.flush();
+      },
+      discard: async () => {
+        this.#unseen = null;
+        cluster.close();
+      },
+    };
+  }
+
+  get #nextName(): string {
+    return `simulated-${this.#clusters + 1}`;
+  }
+
+  #make(settings: SimulatedSettings, pace: Pace): SimulatedCluster {
+    const { seed, now, onChange, onNotice } = this.#options;
     this.#clusters += 1;
-    this.#failure = null;
-    old?.close();
-    this.flush();
-    this.#cluster = new SimulatedCluster({
+    const cluster: SimulatedCluster = new SimulatedCluster({
       settings,
       seed: new Streams(seed).seedOf(settings.name),
-      now: old?.now ?? now,
-      pace: old?.tempo.pace ?? pace,
+      now: this.#cluster?.now ?? now,
+      pace,
       onChange,
-      onNotice,
+      onNotice: (notice) => {
+        if (cluster !== this.#unseen) onNotice(notice);
+      },
     });
-    this.#starting = this.#cluster.start().finally(() => (this.#starting = null));
-    onCluster();
-    await this.#starting;
+    return cluster;
+  }
+
+  #replaceBy(cluster: SimulatedCluster): void {
+    this.#failure = null;
+    this.#cluster?.close();
+    this.flush();
+    this.#cluster = cluster;
   }
 
   #running(): SimulatedCluster {

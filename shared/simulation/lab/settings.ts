@@ -29,8 +29,8 @@ const defaults = {
   clocks: "durable",
 } as const;
 
-/** Throws LabError for what a simulated cluster cannot do. */
-export function settingsOf(name: string, params: NewCluster): SimulatedSettings {
+/** `names` replace the numbers of its nodes. Throws LabError for what a simulated cluster cannot do. */
+export function settingsOf(name: string, params: NewCluster, names?: string[]): SimulatedSettings {
   const { storage = {}, clockStore, load = 0, loadTo } = params;
   const kind = simulatedKindOf(params);
   const refusal = kind.refusal?.(params) ?? null;
@@ -38,7 +38,7 @@ export function settingsOf(name: string, params: NewCluster): SimulatedSettings 
   const settings = kindSettingsFor(params);
   if (Object.keys(withoutAbsent({ ...storage, clockStore })).length > 0) throw noStorage();
   const labKind = labKindOf(settings);
-  const wanted = nodesFor(params, settings);
+  const wanted = names ?? nodesFor(params, settings);
   const nodes =
     typeof wanted === "number"
       ? Array.from({ length: wanted }, (_, index) => nodeName(index + 1))

@@ -1,4 +1,5 @@
 /** The commands that only the store has. */
+import type { CommandResults } from "../../../contract/contract.ts";
 import { badInput } from "../../../contract/errors.ts";
 import type { Handlers } from "../../../contract/handlers.ts";
 import type { LabCluster } from "../../../lab/cluster.ts";
@@ -16,12 +17,18 @@ export function storeHandlers(
   const cluster = running as () => StoreCluster;
   return {
     ...raftHandlers(cluster, faults),
-    "merkle.compare": async ({ from, to }) => {
-      if (from === to) throw badInput("A node is compared with another one: choose two.");
-      const [asker, peer] = [runningNode(cluster(), from), cluster().supervisor.get(to).id];
-      await allowComparison(cluster(), [from, to]);
-      return cluster().backend.compare(asker, peer);
-    },
+    "merkle.compare": ({ from, to }) => compareNodes(cluster(), from, to),
     "merkle.differ": ({ from, to }) => makeDiffer(cluster(), from, to),
   } satisfies Partial<Handlers>;
+}
+
+export async function compareNodes(
+  cluster: StoreCluster,
+  from: string,
+  to: string,
+): Promise<CommandResults["merkle.compare"]> {
+  if (from === to) throw badInput("A node is compared with another one: choose two.");
+  const [asker, peer] = [runningNode(cluster, from), cluster.supervisor.get(to).id];
+  await allowComparison(cluster, [from, to]);
+  return cluster.backend.compare(asker, peer);
 }

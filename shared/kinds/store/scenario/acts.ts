@@ -146,7 +146,7 @@ export class StoreActs implements KindActs {
   }
 }
 
-function steeringOf({ name: kind, value }: Action<Steering["kind"]>): {
+export function steeringOf({ name: kind, value }: Action<Steering["kind"]>): {
   node: NodeId;
   order: Steering;
 } {

@@ -198,10 +198,10 @@ export const stepNames = Object.keys(steps) as StepName[];
 /** Why the other commands need no step. */
 export const withoutStep = {
   "they only read, or copy":
-    /^(lab\.state|kind\.list|system\.describe|cluster\.list|node\.(storage|records|replay|findRecord)|disk\.copy|raft\.leader|snapshot\.(take|list|verify|collect|delete|progress))$/,
+    /^(lab\.state|hand\.steps|kind\.list|system\.describe|cluster\.list|node\.(storage|records|replay|findRecord)|disk\.copy|raft\.leader|snapshot\.(take|list|verify|collect|delete|progress))$/,
   "they are about recordings, or have nodes of their own":
     /^(note$|(session|events|annotations|sql|transfer|algorithm|scenario|hunt|experiment|speed)\.)/,
-  "they are about another cluster": /^cluster\.(new|join|cancelJoin|delete)$/,
+  "they are about another cluster": /^(cluster\.(new|join|cancelJoin|delete)|hand\.(continue|answer))$/,
   "they are for other kinds of node": /^(node\.call|clients\.locate|link\.reset|answers\.lose)$/,
 };
 

@@ -2,6 +2,10 @@
 import { setImmediate } from "node:timers/promises";
 import type { CommandName, CommandParams, CommandResults } from "../../../../shared/contract/contract.ts";
 import { paramsOf } from "../../../../shared/contract/handlers.ts";
+import type { Source } from "../../../../shared/contract/source.ts";
+import { demonstrationOf } from "../../../../shared/formats/saved-scenario/demonstration.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
+import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import type { Pace } from "../../../../shared/contract/state.ts";
 import type { ClusterState } from "../../../../shared/simulation/lab/cluster.ts";
 import { SimulatedLab } from "../../../../shared/simulation/lab/lab.ts";
@@ -13,14 +17,25 @@ const waitMsMax = 120_000;
 export class DrivenLab {
   readonly lab: SimulatedLab;
   readonly notices: string[] = [];
+  /** Recordings that `from` can name. Those of its clusters are here as "session-1" and so on. */
+  readonly recordings = new Map<string, { events: readonly RecordedEvent[]; source?: Source }>();
   #events: RecordedEvent[] = [];
+  #clusters = 0;
 
   constructor(pace: Pace = "real", seed = 1) {
     this.lab = new SimulatedLab({
       seed,
       pace,
       now: Date.UTC(2026, 0, 1),
-      onCluster: () => (this.#events = []),
+      onCluster: () => {
+        this.#clusters += 1;
+        this.recordings.set(`session-${this.#clusters}`, { events: (this.#events = []) });
+      },
+      read: async (from) => {
+        const session = from !== undefined && "session" in from ? from.session : `session-${this.#clusters}`;
+        const { events, source = null } = this.recordings.get(session)!;
+        return demonstrationOf({ session, source, outline: outlineOf(EventLog.of(events)), pages: () => [events] });
+      },
       onEvents: (events) => this.#events.push(...events),
       onChange: () => undefined,
       onNotice: ({ text }) => this.notices.push(text),

@@ -1,0 +1,202 @@
+/**
+ * Reads a recording as a demonstration that can be repeated up to any step (../../lab/hand/continue). The acts are those
+ * of a saved scenario. Whatever such a scenario would leave out is a reason to refuse.
+ */
+import { LabError } from "../../contract/errors.ts";
+import type { Source } from "../../contract/source.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
+import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
+import { withoutAbsent } from "../../fields.ts";
+import { handKindOf } from "../../kinds/hands.ts";
+import { parsedOrRefused } from "../../contract/handlers.ts";
+import { commandSchemas } from "../../contract/contract.ts";
+import { performerOf } from "../../lab/hand/continue/performers.ts";
+import type { Act, Demonstration, RepeatedCall, Repetition } from "../../lab/hand/continue/types.ts";
+import type { DataRequest } from "../../lab/types.ts";
+import { describeAction } from "../../scenario/describe.ts";
+import { parseScenario, ScenarioError } from "../../scenario/parse.ts";
+import type { Action, DataAction, Scenario } from "../../scenario/schema.ts";
+import { counted } from "../../text/phrases.ts";
+import { stepsOf } from "../../trace/demonstration/steps.ts";
+import { EventLog, lowerBound, type Moment, timeOrder } from "../../trace/event-log.ts";
+import type { Outline } from "../../trace/outline/types.ts";
+import { justBefore } from "../../trace/search/subject.ts";
+import type { Parts } from "./forms.ts";
+import { HandEvents } from "./hand-events.ts";
+import type { Request } from "./requests.ts";
+import { asSession, isDataAction } from "./run-events.ts";
+import { sessionParts, untilClosing } from "./saved-scenario.ts";
+import type { TimedStep } from "./types.ts";
+
+export interface Recording {
+  readonly session: string | null;
+  readonly outline: Outline;
+  readonly source: Source | null;
+  /** Throws LabError when they cannot be read. */
+  pages(): Iterable<readonly RecordedEvent[]>;
+}
+
+const eventsMax = 200_000;
+const hold: Action = { name: "hold", value: "all" };
+const beginAnew = "Start a new cluster without a load to be able to go back.";
+
+const unrepeatable = (reason: string): LabError =>
+  new LabError("refused", `This session cannot be repeated. ${reason}`);
+
+export function demonstrationOf(recording: Recording): Demonstration {
+  const steps = stepsOf(recording.outline);
+  const begins = steps.map(({ row }): Moment => ({ at: row.at, id: Math.min(...row.events) }));
+  let read: RecordedEvent[] | undefined;
+  const upTo = (step: number): Repetition => repetitionOf((read ??= eventsOf(recording)), begins, step);
+  return {
+    session: recording.session,
+    steps: steps.map(({ number, row }) => ({ number, title: row.title })),
+    upTo,
+    get problem() {
+      try {
+        upTo(steps.length);
+        return null;
+      } catch (error) {
+        if (error instanceof LabError) return error.message;
+        throw error;
+      }
+    },
+  };
+}
+
+/** In the order of time, and without gossip. Throws LabError as soon as the session turns out not to be repeatable. */
+function eventsOf(recording: Recording): RecordedEvent[] {
+  const events: RecordedEvent[] = [];
+  for (const page of recording.pages()) {
+    for (const event of page) {
+      const reason = obstacleIn(event);
+      if (reason !== null) throw unrepeatable(reason);
+      if (event.type === "local" || event.op !== "membership") events.push(event);
+    }
+    if (events.length > eventsMax)
+      throw unrepeatable(`It has more than ${counted(eventsMax, "event")}. ${beginAnew}`);
+  }
+  if (!events.some((event) => isLab(event, "hand-mode")))
+    throw unrepeatable("None of its messages was delivered by hand.");
+  events.sort(timeOrder);
+  const { source } = recording;
+  return source?.kind === "scenario" ? asSession(events, scenarioOf(source)) : events;
+}
+
+function obstacleIn(event: RecordedEvent): string | null {
+  if (fieldOf(event, "load") === true)
+    return `A background load has sent requests, and they were random. ${beginAnew}`;
+  if (!isLab(event, "cluster")) return null;
+  const { kind, joined, resumed } = detailOf(event, "cluster");
+  if (handKindOf(kind) === undefined) return "Only a store or a register can be continued by hand.";
+  if (joined !== undefined) return "The lab had joined its nodes, and cannot start them again.";
+  return resumed === true ? `Its cluster was resumed, and began with earlier data. ${beginAnew}` : null;
+}
+
+function scenarioOf({ text, file }: Source): Scenario {
+  try {
+    const scenario = parseScenario(text, file);
+    if ((scenario.load ?? scenario.storm ?? scenario.planned) === undefined) return scenario;
+  } catch (error) {
+    throw error instanceof ScenarioError ? unrepeatable(error.message) : error;
+  }
+  throw unrepeatable("Its scenario has a load or a storm.");
+}
+
+/** `begins` has the first moment of each step. */
+function repetitionOf(all: readonly RecordedEvent[], begins: readonly Moment[], step: number): Repetition {
+  const events = untilEndOf(step, all, begins);
+  // Simulated acts may share a millisecond, and a scenario's steps are ordered by their times alone.
+  let latest = -Infinity;
+  const spread = events.map((event) => ({ ...event, at: (latest = Math.max(event.at, latest + 0.001)) }));
+  const { parts, notes } = sessionParts(new HandEvents().add(spread), { name: "" }, true);
+  if (notes[0] !== undefined) throw unrepeatable(notes[0]);
+  const timed = endingHeld(parts, latest + 1);
+  const acts = timed.flatMap((each, index): Act[] => {
+    const first = events[lowerBound(spread, ({ at }) => at < each.at)];
+    const moment = first ?? { at: events.at(-1)!.at + 1, id: Infinity };
+    const begun = lowerBound(begins, (begin) => timeOrder(begin, moment) <= 0);
+    const common = {
+      step: Math.min(step, begun),
+      after: justBefore(moment.at),
+      isOvertaken: (each.request?.answeredAt ?? each.endedAt ?? 0) > (timed[index + 1]?.at ?? Infinity),
+    };
+    return each.actions.map((action) => {
+      if (action.name === "hold") return { ...common, action, pace: paceOfHold(all, moment) };
+      if (isDataAction(action)) return { ...common, action, request: callOf(action, parts.clients.requestOf(each)) };
+      if (performerOf(action, parts.cluster.kind) !== null) return { ...common, action };
+      throw unrepeatable(`The lab cannot do "${describeAction(action)}" again.`);
+    });
+  });
+  return {
+    cluster: clusterOf(parts.cluster, detailOf(all.find((event) => isLab(event, "cluster")), "cluster").clockStore),
+    acts,
+    recorded: EventLog.of(events.toSorted((a, b) => a.id - b.id)),
+    tellsWaiting: all.some((event) => isLab(event, "waiting")),
+  };
+}
+
+/** The last step ends before the messages are released, or the cluster is closed. */
+function untilEndOf(
+  step: number,
+  all: readonly RecordedEvent[],
+  begins: readonly Moment[],
+): readonly RecordedEvent[] {
+  const isAfter = (event: RecordedEvent, begin: Moment | undefined): boolean =>
+    begin === undefined || timeOrder(event, begin) >= 0;
+  if (step < begins.length) return all.filter((event) => !isAfter(event, begins[step]));
+  const events = untilClosing(all);
+  const stopped = new Set<string | undefined>();
+  const end = events.findIndex((event) => {
+    if (isLab(event, "stop")) stopped.add(fieldOf(event, "node"));
+    const isClosing = event.node !== labLane && event.name === "stop" && !stopped.delete(event.node);
+    return (isClosing || detailOf(event, "hand-mode").on === false) && isAfter(event, begins.at(-1));
+  });
+  return end === -1 ? events : events.slice(0, end);
+}
+
+/** The steps of the saved scenario, with a `hold` in force at their end. */
+function endingHeld({ timed }: Parts, end: number): TimedStep[] {
+  const isNamed = (each: TimedStep | undefined, name: string): boolean => each?.actions[0]!.name === name;
+  const steps = [...timed, { at: end, actions: [hold] }];
+  if (isNamed(steps.at(-2), "release") && steps.at(-2)!.at > end - 1) steps.length -= 2;
+  // The messages of a request that was open when the mode began must not run ahead.
+  for (let index = steps.length - 1; index > 0; index--) {
+    const [before, held] = [steps[index - 1]!, steps[index]!];
+    if (isNamed(held, "hold") && (before.request?.answeredAt ?? 0) > held.at)
+      steps.splice(index - 1, 2, { ...held, at: before.at }, before);
+  }
+  return steps;
+}
+
+/** The pace at the next beginning of the mode from this moment on, or else the last one. */
+function paceOfHold(all: readonly RecordedEvent[], from: Moment): NonNullable<Act["pace"]> {
+  const next = all.find((event) => detailOf(event, "hand-mode").on === true && timeOrder(event, from) >= 0);
+  const set = all.findLast((event) => isLab(event, "pace") && event.at <= (next?.at ?? Infinity));
+  return (detailOf(set, "pace").pace ?? "real") === "real" ? "real" : "slow";
+}
+
+/** A scenario leaves out usual options and renames clients. The titles of steps show both, so they are as recorded. */
+function callOf({ name: op, value: written }: DataAction, { detail }: Request): RepeatedCall {
+  const { node, key, as = "", client: caller } = written;
+  const { context, value }: Partial<Action<"put">["value"]> = written;
+  const { session, ...options } = detail.options ?? {};
+  const params = { ...options, node, key, client: detail.client, ...(context === "blind" && { context: {} }) };
+  const { node: _, ...checked } = parsedOrRefused(commandSchemas["data.delete"], params, "a recorded request");
+  return {
+    node,
+    as,
+    sent: withoutAbsent({ ...checked, op, value }) as DataRequest,
+    ...withoutAbsent({ caller, contextOf: context === "blind" ? undefined : context }),
+    continuesSession: session === true,
+  };
+}
+
+/** A recording may come from anywhere, so it does not choose a folder to write into. */
+function clusterOf(cluster: Scenario["cluster"], clockStore: string | undefined): Repetition["cluster"] {
+  const { kind, settings, nodes, preset, n, r, w, replication } = cluster;
+  const { clocks: _, logDir: __, ...storage } = cluster.storage ?? {};
+  const ofKind = kind === undefined ? { preset, n, r, w, replication } : { kind, settings };
+  const params = withoutAbsent({ ...ofKind, clockStore, storage, load: 0 });
+  return { ...parsedOrRefused(commandSchemas["cluster.new"], params, "the recorded cluster"), nodes: [...nodes] };
+}

@@ -1,0 +1,67 @@
+/** Carries out the actions of a saved scenario with the lab's own commands, so that they are recorded and undone as usual. */
+import type { LiveDiskFault } from "../../../contract/storage.ts";
+import { repeatingOf } from "../../../kinds/repeats.ts";
+import type { Action } from "../../../scenario/schema.ts";
+import { isHandAction } from "../../../scenario/schema/by-hand.ts";
+import type { LabCluster } from "../../cluster.ts";
+import { nodeHandlers } from "../../node-commands.ts";
+import { playByHand } from "../steps.ts";
+
+type Performer = (cluster: LabCluster) => Promise<unknown>;
+
+const onNodes =
+  (command: (handlers: ReturnType<typeof nodeHandlers>) => Promise<unknown>): Performer =>
+  (cluster) =>
+    command(nodeHandlers(() => cluster));
+
+/** For every action but a put, get or delete. Null when it cannot be repeated. The function rejects with LabError. */
+export function performerOf(action: Action, kind: string | undefined): Performer | null {
+  if (isHandAction(action)) return (cluster) => cluster.run(playByHand(cluster.hand!, action));
+  switch (action.name) {
+    case "kill":
+    case "pause":
+    case "resume":
+    case "stop":
+    case "remove":
+    case "wipe":
+      return onNodes((nodes) => nodes[`node.${action.name}`]({ node: action.value }));
+    case "restart":
+      return onNodes((nodes) => nodes["node.restart"](action.value));
+    case "add":
+      return onNodes((nodes) => nodes["node.add"]());
+    case "clock":
+      return onNodes((nodes) => nodes["node.clock"](action.value));
+    case "disk":
+      return diskPerformer(action.value);
+    case "note":
+      return async ({ recorder }) => recorder.lab("note", { text: action.value });
+    case "partition":
+    case "isolate":
+    case "heal":
+    case "cut":
+    case "link":
+    case "rule":
+    case "end-rule":
+      return ({ network, supervisor }) => {
+        network.act(action);
+        return supervisor.fence();
+      };
+    default:
+      return repeatingOf(kind)?.performer(action) ?? null;
+  }
+}
+
+/** What a power cut loses is chance. */
+function diskPerformer({ node, slow, full, fail, tear }: Action<"disk">["value"]): Performer | null {
+  if (tear === true) return null;
+  const faults: LiveDiskFault[] = [];
+  if (slow === 0 || full === false) faults.push({ kind: "heal" });
+  if (slow !== undefined && slow > 0) faults.push({ kind: "slow", ms: slow });
+  if (full === true) faults.push({ kind: "full" });
+  if (fail !== undefined) faults.push({ kind: "fail", ...fail });
+  return async (cluster) => {
+    // The faults of a disk have ended with its process.
+    if (cluster.supervisor.statusOf(node) !== "running") return;
+    for (const fault of faults) await nodeHandlers(() => cluster)["disk.fault"]({ node, fault });
+  };
+}

@@ -1,0 +1,151 @@
+/**
+ * Repeats the acts of a demonstration on a new cluster, and compares that cluster with the recording.
+ *
+ * It never waits for a recorded time. By hand, an act begins when the nodes have settled. While they run by themselves
+ * they never settle, so it begins when they hold what they held in the recording at that point.
+ */
+import type { DataAnswer } from "../../../contract/contract.ts";
+import { LabError } from "../../../contract/errors.ts";
+import type { RepeatedRequest } from "../../../contract/hand.ts";
+import { withoutAbsent } from "../../../fields.ts";
+import { isHandAction } from "../../../scenario/schema/by-hand.ts";
+import { plural } from "../../../text/phrases.ts";
+import { EventLog } from "../../../trace/event-log.ts";
+import type { LabCluster } from "../../cluster.ts";
+import { sendRequest } from "../../requests.ts";
+import type { Hand } from "../hand.ts";
+import { answerFacts, differences, labelsFor, nodeFacts, waitingFacts } from "./facts.ts";
+import { performerOf } from "./performers.ts";
+import type { Act, Attempt, Fact, RepeatedCall, Repetition } from "./types.ts";
+
+/** Steps are told apart by their times, and a node's events have whole milliseconds. */
+const gapMs = 2;
+const lookMs = 20;
+/** Nodes that run by themselves get as long as they had in the recording, within these bounds. */
+const [catchUpMsMin, catchUpMsMax] = [3_000, 20_000];
+const differencesMax = 3;
+
+/** These end only when messages have been delivered. */
+const needingMessages: ReadonlySet<string> = new Set(["stop", "remove", "transfer", "voters"]);
+
+const refusal = (sentences: string): LabError =>
+  new LabError("refused", `${sentences} Nothing was changed. If a random timer decided, try again.`);
+
+export class Repeater {
+  /** In the order of `requests`. */
+  readonly answers: Promise<DataAnswer>[] = [];
+  readonly #requests: RepeatedRequest[] = [];
+  readonly #attempt: Attempt;
+  readonly #cluster: LabCluster;
+  readonly #hand: Hand;
+  readonly #repetition: Repetition;
+  readonly #ended: Promise<void>;
+  readonly #eventLog = EventLog.of([]);
+  readonly #contexts = new Map<string, DataAnswer["context"]>();
+  readonly #sessions = new Map<string, string>();
+  #isEnded = false;
+  /** The nodes have once failed to reach the state of the recording, so it is not worth another long wait. */
+  #hasStrayed = false;
+
+  /** When `ended` resolves, it stops as soon as it can. */
+  constructor(attempt: Attempt, repetition: Repetition, ended: Promise<void>) {
+    this.#attempt = attempt;
+    this.#cluster = attempt.cluster;
+    this.#hand = attempt.cluster.hand!;
+    this.#repetition = repetition;
+    this.#ended = ended.then(() => {
+      this.#isEnded = true;
+      this.#hand.cancel();
+    });
+  }
+
+  get requests(): RepeatedRequest[] {
+    return this.#requests.map((request) => ({ ...request }));
+  }
+
+  /** `onStep` gets the number of each step that begins. Rejects with LabError when one is not possible. */
+  async play(onStep: (step: number) => void): Promise<void> {
+    let since = this.#repetition.recorded.first;
+    for (const act of this.#repetition.acts) {
+      if (!this.#hand.isOn) await this.#catchUp(act, act.after - since);
+      if (this.#isEnded) return;
+      since = act.after;
+      onStep(act.step);
+      try {
+        await this.#perform(act);
+      } catch (error) {
+        if (!(error instanceof LabError)) throw error;
+        throw refusal(`Step ${act.step} could not be repeated on the new cluster. ${error.message}`);
+      }
+      await this.#cluster.run(this.#hand.sleep(gapMs));
+    }
+  }
+
+  /** Rejects with LabError when the cluster differs. Otherwise its waiting messages get the labels of the recording. */
+  async compare(step: number): Promise<void> {
+    const { recorded, tellsWaiting } = this.#repetition;
+    await this.#cluster.run(this.#hand.settle());
+    const repeated = await this.#read();
+    const factsOf = (eventLog: EventLog): Fact[] => [
+      ...nodeFacts(eventLog, null).filter(({ isLoose }) => isLoose !== true),
+      ...answerFacts(eventLog),
+      ...(tellsWaiting ? waitingFacts(eventLog) : []),
+    ];
+    const found = differences(factsOf(recorded), factsOf(repeated));
+    if (found.length > 0) {
+      const more = found.length - differencesMax;
+      const rest = more > 0 ? [`There ${more === 1 ? "is" : "are"} ${plural(more, "more difference")}.`] : [];
+      const head = `The new cluster differs from the recording after step ${step}.`;
+      throw refusal([head, ...found.slice(0, differencesMax), ...rest].join(" "));
+    }
+    if (tellsWaiting) this.#hand.relabel(labelsFor(repeated, recorded));
+  }
+
+  async #perform({ action, request, pace, isOvertaken }: Act): Promise<void> {
+    const [cluster, hand] = [this.#cluster, this.#hand];
+    if (pace !== undefined && pace !== cluster.tempo.pace) await cluster.tempo.setPace(pace);
+    const done =
+      request === undefined
+        ? performerOf(action, this.#repetition.cluster.kind)!(cluster)
+        : this.#send(request);
+    if (request === undefined && !needingMessages.has(action.name)) await done;
+    else {
+      // It may have failed in the first run too. The comparison tells.
+      const over = Promise.allSettled([done]);
+      if (!hand.isOn && !isOvertaken) await Promise.race([over, this.#ended]);
+    }
+    if (!isHandAction(action)) await cluster.run(hand.settle());
+  }
+
+  #send({ node, sent, as, contextOf, caller, continuesSession }: RepeatedCall): Promise<unknown> {
+    const context = contextOf === undefined ? sent.context : this.#contexts.get(contextOf);
+    if (contextOf !== undefined && context === undefined)
+      throw new LabError("wrong_state", `It needs the context of "${contextOf}", which has not succeeded.`);
+    const session = continuesSession ? this.#sessions.get(caller!) : undefined;
+    const answer = sendRequest(this.#cluster, node, { ...sent, ...withoutAbsent({ context, session }) });
+    const { client, op, key, value } = sent;
+    const number = this.answers.push(answer);
+    const request = { number, op, node, key, ...withoutAbsent({ client, value }), isOpen: true };
+    this.#requests.push(request);
+    void Promise.allSettled([answer]).then(() => (request.isOpen = false));
+    return answer.then((given) => {
+      this.#contexts.set(as, given.context);
+      if (caller !== undefined && given.session !== undefined) this.#sessions.set(caller, given.session);
+    });
+  }
+
+  async #catchUp({ after }: Act, hadMs: number): Promise<void> {
+    const wanted = nodeFacts(this.#repetition.recorded, after);
+    const limitMs = this.#hasStrayed ? lookMs : Math.min(catchUpMsMax, Math.max(catchUpMsMin, hadMs));
+    for (let waitedMs = 0; !this.#isEnded; waitedMs += lookMs) {
+      this.#hasStrayed = differences(wanted, nodeFacts(await this.#read(), null)).length > 0;
+      if (!this.#hasStrayed || waitedMs >= limitMs) return;
+      await this.#cluster.run(this.#hand.sleep(lookMs));
+    }
+  }
+
+  async #read(): Promise<EventLog> {
+    this.#eventLog.append((await this.#attempt.events()).slice(this.#eventLog.size));
+    return this.#eventLog;
+  }
+}
