@@ -2,6 +2,7 @@
 import type { Handlers } from "../../shared/contract/handlers.ts";
 import { asKey } from "../../shared/ids.ts";
 import { clusterHandlers } from "../../shared/lab/commands.ts";
+import { continuingHandlers } from "../../shared/lab/hand/continue/continuation.ts";
 import { listKinds } from "../../shared/kinds/labs.ts";
 import { userPath } from "../files/path.ts";
 import type { CommandContext } from "./command-context.ts";
@@ -23,7 +24,7 @@ export function createHandlers(context: CommandContext): Handlers {
     "sql.query": ({ session, sql, id }) => queries.run({ path: sessions.open(session).path, sql }, id),
     "sql.cancel": ({ id }) => queries.cancel(id),
     ...ofCluster,
-    ...context.continuation.handlers(ofCluster["hand.cancel"]),
+    ...continuingHandlers(() => context.continuation, ofCluster["hand.cancel"]),
     "kind.list": () => ({
       kinds: [
         ...listKinds(),

@@ -32,7 +32,7 @@ export const continuingLab = (parts: LabParts): ContinuingLab => ({
 async function read(
   parts: LabParts,
   from: ExperimentSource | undefined,
-  allowCode: string[] | undefined,
+  allowCode: readonly string[] | undefined,
 ): Promise<Demonstration> {
   const { sessions, check } = parts;
   const session = await sessionOf(parts, from, allowCode);
@@ -50,7 +50,7 @@ async function read(
 async function sessionOf(
   parts: LabParts,
   from: ExperimentSource | undefined,
-  allowCode: string[] | undefined,
+  allowCode: readonly string[] | undefined,
 ): Promise<string> {
   if (from !== undefined && "scenario" in from)
     return (await parts.studio.handlers["scenario.record"]({ ...from, seed: usualSeed, allowCode })).session;

@@ -35,6 +35,8 @@ export interface ScenarioInfo {
   readonly isOnlyReal?: true;
   /** Present when it has a recording of real servers. */
   readonly isRecorded?: true;
+  /** Present when it holds all messages, so that `hand.continue` can open it. */
+  readonly isDemonstration?: true;
 }
 
 /** A step of the scenario that was carried out. */

@@ -12,6 +12,7 @@ import { largeValues, smallKeys } from "./data/data.ts";
 import { explore } from "./explore.ts";
 import { exploreBesideSpin } from "./explore-spin.ts";
 import { faults } from "./faults.ts";
+import { handContinue } from "./hand-continue.ts";
 import { hotIdempotent, hotSiblings } from "./hot-key.ts";
 import { huntAlgorithm, huntBesideRelease, huntPublished } from "./hunt.ts";
 import { fourHours, liveMinute, liveTenMinutes } from "./feeding.ts";
@@ -94,6 +95,7 @@ const benches: Record<string, () => Promise<void>> = {
   "check-porcupine": checkPorcupine,
   "check-public": checkPublic,
   "sim-5": simulateFive,
+  "hand-continue": handContinue,
   experiment: experimentBesideSimulate,
   "hunt-release": huntBesideRelease,
   "hunt-algorithm": huntAlgorithm,

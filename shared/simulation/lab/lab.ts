@@ -14,7 +14,7 @@ import type { TimeMs } from "../../ids.ts";
 import type { Machine } from "../machines.ts";
 import { messageOf } from "../../text/phrases.ts";
 import { clusterHandlers } from "../../lab/commands.ts";
-import { Continuation } from "../../lab/hand/continue/continuation.ts";
+import { Continuation, continuingHandlers } from "../../lab/hand/continue/continuation.ts";
 import type { Attempt, ContinuingLab, Repetition } from "../../lab/hand/continue/types.ts";
 import { checkByHand, checkCommand } from "../../lab/needs.ts";
 import { Streams } from "../streams.ts";
@@ -66,7 +66,7 @@ export class SimulatedLab {
     const ofCluster = clusterHandlers(() => this.#running());
     this.handlers = this.#afterStart({
       ...ofCluster,
-      ...this.#continuation.handlers(ofCluster["hand.cancel"]),
+      ...continuingHandlers(() => this.#continuation, ofCluster["hand.cancel"]),
       "cluster.new": (params) => this.#newCluster(params),
     });
   }

@@ -1,26 +1,14 @@
 /** Delivery by hand on real processes. */
-import { setTimeout as sleep } from "node:timers/promises";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it } from "vitest";
 import { runScenario } from "../../../main/scenario/real-run.ts";
-import { answerMsFor } from "../../../shared/lab/pacer.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { workerEntry } from "../../entries.ts";
 import { demonstrations } from "../../shared/lab/hand/demonstrations.ts";
 import { handContract } from "../../shared/lab/hand/hand-contract.ts";
-import { Instructor, type Subject } from "../../shared/lab/hand/instructor.ts";
-import { eventually, RunningLab } from "./running-lab.ts";
+import { Instructor } from "../../shared/lab/hand/instructor.ts";
+import { realLab } from "./hand-lab.ts";
 
-async function realLab(): Promise<Subject> {
-  const lab = await RunningLab.start({ nodes: 1, pace: "slow" });
-  onTestFinished(() => lab.close());
-  return Object.assign(lab, {
-    send: lab.call.bind(lab),
-    until: eventually,
-    talk: () => sleep(answerMsFor() + 500),
-  });
-}
-
-handContract(realLab);
+handContract(() => realLab());
 
 it("saves a scenario that repeats the order on real processes", async () => {
   const by = new Instructor(await realLab());

@@ -3,6 +3,7 @@
  * clock. It starts in a fraction of the time of real nodes, so each test can have its own.
  */
 import { expect } from "vitest";
+import { readDemonstration } from "../../../renderer/site/cluster/demonstration.ts";
 import { Follower } from "../../../renderer/site/cluster/follower.ts";
 import { SiteLab } from "../../../renderer/site/lab.ts";
 import type { CommandName } from "../../../shared/contract/contract.ts";
@@ -22,6 +23,7 @@ function openSimulatedLab(): InProcessLab {
       site.changed();
     },
     onEvents: (events) => site.recordings.record(events),
+    read: (from) => readDemonstration(site, from),
     onChange: () => site.changed(),
     onNotice: (notice) => site.notice(notice),
   });

@@ -34,17 +34,9 @@ export class Continuation {
     return this.#work === null ? {} : { continuing: this.#work.progress };
   }
 
-  /** `cancelOther` is the cluster's own `hand.cancel`. */
-  handlers(cancelOther: Handlers["hand.cancel"]) {
-    return {
-      "hand.steps": async ({ from }) => {
-        const { steps, problem } = await this.#lab.read(from, undefined);
-        return { steps, problem };
-      },
-      "hand.continue": (params) => this.#continue(params),
-      "hand.answer": ({ request }) => this.#answer(request),
-      "hand.cancel": async (params) => void (await (this.#work === null ? cancelOther(params) : this.end())),
-    } satisfies Partial<Handlers>;
+  async steps({ from }: CommandParams<"hand.steps">): Promise<CommandResults["hand.steps"]> {
+    const { steps, problem } = await this.#lab.read(from, undefined);
+    return { steps, problem };
   }
 
   /** Throws LabError while steps are being repeated. */
@@ -64,7 +56,7 @@ export class Continuation {
     await this.#work.over.promise;
   }
 
-  async #continue(params: CommandParams<"hand.continue">): Promise<CommandResults["hand.continue"]> {
+  async continue(params: CommandParams<"hand.continue">): Promise<CommandResults["hand.continue"]> {
     this.checkIdle();
     const work: Work = {
       progress: { done: 0, of: params.step ?? 0 },
@@ -116,7 +108,7 @@ export class Continuation {
     return { waiting, earlier: demonstration.session, requests: repeater.requests };
   }
 
-  #answer(request: number): Promise<DataAnswer> {
+  answer(request: number): Promise<DataAnswer> {
     const live = this.#lab.live();
     const answers = (live && this.#answers.get(live)) ?? [];
     const answer = answers[request - 1];
@@ -124,3 +116,14 @@ export class Continuation {
     throw badInput(`There is no request ${request}: this cluster has repeated ${plural(answers.length, "request")}.`);
   }
 }
+
+/** `cancelOther` is the cluster's own `hand.cancel`. */
+export const continuingHandlers = (continuation: () => Continuation, cancelOther: Handlers["hand.cancel"]) =>
+  ({
+    "hand.steps": (params) => continuation().steps(params),
+    "hand.continue": (params) => continuation().continue(params),
+    "hand.answer": ({ request }) => continuation().answer(request),
+    "hand.cancel": async (params) => {
+      await (continuation().state.continuing === undefined ? cancelOther(params) : continuation().end());
+    },
+  }) satisfies Partial<Handlers>;

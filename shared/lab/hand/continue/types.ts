@@ -75,7 +75,7 @@ export interface Attempt {
 export interface ContinuingLab {
   live(): LabCluster | null;
   /** Without `from`, the live session. */
-  read(from: ExperimentSource | undefined, allowCode: string[] | undefined): Promise<Demonstration>;
+  read(from: ExperimentSource | undefined, allowCode: readonly string[] | undefined): Promise<Demonstration>;
   /** The cluster has real speed and no load. */
   prepare(cluster: Repetition["cluster"], allowCode: readonly string[]): Promise<Attempt>;
   onChange(): void;

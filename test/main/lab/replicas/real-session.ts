@@ -12,13 +12,13 @@ import {
   stepNames,
   takeStep,
 } from "../../../shared/improvised/replicas/steps.ts";
-import { type TableRow, truthOf } from "../../../shared/improvised/replicas/truth.ts";
+import { type NodeTruth, type TableRow, truthOf } from "../../../shared/improvised/replicas/truth.ts";
 import { RunningLab } from "../running-lab.ts";
 
 /** Events and tables cannot be read in one moment. So a difference counts when it lasts for this many readings. */
 const readingsMax = 60;
 
-const truthAt = ({ id, address }: NodeState) =>
+export const truthAt = ({ id, address }: NodeState): Promise<NodeTruth> =>
   truthOf(id, async (module, table) => {
     const answer = await fetch(`http://${address}/api/v1/tables/${module}/${table}?limit=1000`);
     if (!answer.ok) throw new Error(await answer.text());

@@ -18,7 +18,7 @@ function tablesOf({ disk, process }: Machine, module: string): Tables[] {
   return replicaOf(process).strong.groups.map(({ machine }) => machine.tables);
 }
 
-const truthAt = (node: string, machine: Machine) =>
+export const truthAt = (node: string, machine: Machine): Promise<NodeTruth> =>
   truthOf(node, async (module, table) =>
     tablesOf(machine, module).flatMap((tables) => [...tables.rows(module, table)]),
   );

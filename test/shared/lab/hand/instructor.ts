@@ -5,6 +5,7 @@ import type { ClusterState } from "../../../../shared/simulation/lab/cluster.ts"
 import { HandEvents } from "../../../../shared/formats/saved-scenario/hand-events.ts";
 import { savedScenario } from "../../../../shared/formats/saved-scenario/saved-scenario.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
+import type { NodeTruth } from "../../improvised/replicas/truth.ts";
 
 export interface Subject {
   call: LabConnection["call"];
@@ -15,6 +16,12 @@ export interface Subject {
   until(check: () => unknown): Promise<unknown>;
   /** Waits for longer than any time-out of an eventual request. */
   talk(): Promise<void>;
+}
+
+export interface Examined extends Subject {
+  /** What a running node of the store has in its own tables. */
+  truthAt(node: string): Promise<NodeTruth>;
+  wait(ms: number): Promise<void>;
 }
 
 export interface Asked {
@@ -101,6 +108,11 @@ export class Instructor {
 
   async save() {
     return savedScenario(new HandEvents().add(await this.events()), { name: "By hand" });
+  }
+
+  /** Takes up a request that `hand.continue` has repeated. */
+  answer(request: number): Promise<Asked> {
+    return this.#ask(() => this.lab.send("hand.answer", { request }));
   }
 
   async #ask(send: () => Promise<DataAnswer>): Promise<Asked> {

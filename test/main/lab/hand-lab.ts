@@ -1,0 +1,24 @@
+/** A lab of real processes for an instructor. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { onTestFinished } from "vitest";
+import { answerMsFor } from "../../../shared/lab/pacer.ts";
+import type { LabOptions } from "../../../main/lab/lab.ts";
+import type { Examined } from "../../shared/lab/hand/instructor.ts";
+import { truthAt } from "./replicas/real-session.ts";
+import { eventually, RunningLab } from "./running-lab.ts";
+
+export const forInstructor = (lab: RunningLab): Examined & RunningLab =>
+  Object.assign(lab, {
+    send: lab.call.bind(lab),
+    until: eventually,
+    talk: () => sleep(answerMsFor() + 500),
+    wait: (ms: number) => sleep(ms),
+    truthAt: async (node: string) => truthAt(await lab.node(node)),
+  });
+
+/** It is closed when the test ends. */
+export async function realLab(options: Partial<LabOptions> = {}): Promise<Examined & RunningLab> {
+  const lab = await RunningLab.start({ nodes: 1, pace: "slow", ...options });
+  onTestFinished(() => lab.close());
+  return forInstructor(lab);
+}
