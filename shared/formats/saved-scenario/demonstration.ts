@@ -10,8 +10,9 @@ import { withoutAbsent } from "../../fields.ts";
 import { handKindOf } from "../../kinds/hands.ts";
 import { parsedOrRefused } from "../../contract/handlers.ts";
 import { commandSchemas } from "../../contract/contract.ts";
-import { performerOf } from "../../lab/hand/continue/performers.ts";
+import { apartMs, isOfNetwork, performerOf } from "../../lab/hand/continue/performers.ts";
 import type { Act, Demonstration, RepeatedCall, Repetition } from "../../lab/hand/continue/types.ts";
+import type { PartitionRequest } from "../../lab/network/partition.ts";
 import type { DataRequest } from "../../lab/types.ts";
 import { describeAction } from "../../scenario/describe.ts";
 import { parseScenario, ScenarioError } from "../../scenario/parse.ts";
@@ -45,7 +46,7 @@ const unrepeatable = (reason: string): LabError =>
 
 export function demonstrationOf(recording: Recording): Demonstration {
   const steps = stepsOf(recording.outline);
-  const begins = steps.map(({ row }): Moment => ({ at: row.at, id: Math.min(...row.events) }));
+  const begins = steps.map(({ row }): Moment => ({ at: row.chosenAt ?? row.at, id: Math.min(...row.events) }));
   let read: RecordedEvent[] | undefined;
   const upTo = (step: number): Repetition => repetitionOf((read ??= eventsOf(recording)), begins, step);
   return {
@@ -106,21 +107,26 @@ function scenarioOf({ text, file }: Source): Scenario {
 /** `begins` has the first moment of each step. */
 function repetitionOf(all: readonly RecordedEvent[], begins: readonly Moment[], step: number): Repetition {
   const events = untilEndOf(step, all, begins);
-  // Simulated acts may share a millisecond, and a scenario's steps are ordered by their times alone.
+  const stepAt = (moment: Moment): number => lowerBound(begins, (begin) => timeOrder(begin, moment) <= 0);
+  // A saved scenario orders acts by their times alone, and joins those that follow each other closely.
   let latest = -Infinity;
-  const spread = events.map((event) => ({ ...event, at: (latest = Math.max(event.at, latest + 0.001)) }));
+  const spread = events.map((event) => {
+    latest = Math.max(event.at + stepAt(event) * apartMs, latest + 0.001);
+    return { ...event, at: latest };
+  });
   const { parts, notes } = sessionParts(new HandEvents().add(spread), { name: "" }, true);
   if (notes[0] !== undefined) throw unrepeatable(notes[0]);
-  const timed = endingHeld(parts, latest + 1);
+  const timed = endingHeld(parts, latest + 0.5);
   const acts = timed.flatMap((each, index): Act[] => {
-    const first = events[lowerBound(spread, ({ at }) => at < each.at)];
-    const moment = first ?? { at: events.at(-1)!.at + 1, id: Infinity };
-    const begun = lowerBound(begins, (begin) => timeOrder(begin, moment) <= 0);
+    const [from, to] = [each, timed[index + 1]].map((one) => lowerBound(spread, ({ at }) => at < (one?.at ?? Infinity)));
+    const moment = events[from!] ?? { at: events.at(-1)!.at + 1, id: Infinity };
     const common = {
-      step: Math.min(step, begun),
+      step: Math.min(step, stepAt(moment)),
       after: justBefore(moment.at),
       isOvertaken: (each.request?.answeredAt ?? each.endedAt ?? 0) > (timed[index + 1]?.at ?? Infinity),
     };
+    const partition = isOfNetwork(each.actions[0]!) ? partitionIn(events.slice(from, to)) : null;
+    if (partition !== null) return [{ ...common, action: each.actions[0]!, partition }];
     return each.actions.map((action) => {
       if (action.name === "hold") return { ...common, action, pace: paceOfHold(all, moment) };
       if (isDataAction(action)) return { ...common, action, request: callOf(action, parts.clients.requestOf(each)) };
@@ -159,7 +165,7 @@ function untilEndOf(
 function endingHeld({ timed }: Parts, end: number): TimedStep[] {
   const isNamed = (each: TimedStep | undefined, name: string): boolean => each?.actions[0]!.name === name;
   const steps = [...timed, { at: end, actions: [hold] }];
-  if (isNamed(steps.at(-2), "release") && steps.at(-2)!.at > end - 1) steps.length -= 2;
+  if (isNamed(steps.at(-2), "release") && steps.at(-2)!.at > end) steps.length -= 2;
   // The messages of a request that was open when the mode began must not run ahead.
   for (let index = steps.length - 1; index > 0; index--) {
     const [before, held] = [steps[index - 1]!, steps[index]!];
@@ -167,6 +173,15 @@ function endingHeld({ timed }: Parts, end: number): TimedStep[] {
       steps.splice(index - 1, 2, { ...held, at: before.at }, before);
   }
   return steps;
+}
+
+/** A scenario has only the cut links of a partition, and the title of its step tells its kind. */
+function partitionIn(events: readonly RecordedEvent[]): PartitionRequest | null {
+  const last = events.findLast((event) => isLab(event, "partition", "heal", "link"));
+  if (last?.name !== "partition") return null;
+  const { kind, groups } = detailOf(last, "partition");
+  const params = { kind, ...(kind !== "majorities-ring" && { groups }) };
+  return parsedOrRefused(commandSchemas["partition.make"], params, "a recorded partition");
 }
 
 /** The pace at the next beginning of the mode from this moment on, or else the last one. */

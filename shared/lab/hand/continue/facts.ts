@@ -30,6 +30,7 @@ export function nodeFacts(eventLog: EventLog, at: TimeMs | null): Fact[] {
       about: `the state of ${node}`,
       value: [isDown(status) ? "down" : status],
     })),
+    { about: "the links that the partition cuts", value: model.partition?.cut.toSorted() ?? [] },
     ...(repeatingOf(clusterIn(eventLog).kind)?.factsOf(model) ?? []),
     ...[...keys].flatMap((key) => keyFacts(eventLog, key, at)),
   ];

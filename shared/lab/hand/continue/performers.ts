@@ -4,10 +4,28 @@ import { repeatingOf } from "../../../kinds/repeats.ts";
 import type { Action } from "../../../scenario/schema.ts";
 import { isHandAction } from "../../../scenario/schema/by-hand.ts";
 import type { LabCluster } from "../../cluster.ts";
+import type { Network, NetworkAction } from "../../network/network.ts";
 import { nodeHandlers } from "../../node-commands.ts";
 import { playByHand } from "../steps.ts";
 
 type Performer = (cluster: LabCluster) => Promise<unknown>;
+
+/** The outline and a saved scenario take two acts for one command if they follow each other faster than this. */
+export const apartMs = 160;
+
+export const isOfNetwork = (action: Action): action is NetworkAction =>
+  ["partition", "isolate", "heal", "cut", "link", "rule", "end-rule"].includes(action.name);
+
+/** Whether one command of the lab might have done both. */
+export const looksLikeOne = (first: Action, second: Action): boolean =>
+  isOfNetwork(first) ? isOfNetwork(second) : (first.name === "kill" || first.name === "stop") && (second.name === "restart" || second.name === "remove");
+
+export const onNetwork =
+  (change: (network: Network) => void): Performer =>
+  ({ network, supervisor }) => {
+    change(network);
+    return supervisor.fence();
+  };
 
 const onNodes =
   (command: (handlers: ReturnType<typeof nodeHandlers>) => Promise<unknown>): Performer =>
@@ -17,6 +35,7 @@ const onNodes =
 /** For every action but a put, get or delete. Null when it cannot be repeated. The function rejects with LabError. */
 export function performerOf(action: Action, kind: string | undefined): Performer | null {
   if (isHandAction(action)) return (cluster) => cluster.run(playByHand(cluster.hand!, action));
+  if (isOfNetwork(action)) return onNetwork((network) => network.act(action));
   switch (action.name) {
     case "kill":
     case "pause":
@@ -35,17 +54,6 @@ export function performerOf(action: Action, kind: string | undefined): Performer
       return diskPerformer(action.value);
     case "note":
       return async ({ recorder }) => recorder.lab("note", { text: action.value });
-    case "partition":
-    case "isolate":
-    case "heal":
-    case "cut":
-    case "link":
-    case "rule":
-    case "end-rule":
-      return ({ network, supervisor }) => {
-        network.act(action);
-        return supervisor.fence();
-      };
     default:
       return repeatingOf(kind)?.performer(action) ?? null;
   }

@@ -15,7 +15,7 @@ import type { LabCluster } from "../../cluster.ts";
 import { sendRequest } from "../../requests.ts";
 import type { Hand } from "../hand.ts";
 import { answerFacts, differences, labelsFor, nodeFacts, waitingFacts } from "./facts.ts";
-import { performerOf } from "./performers.ts";
+import { apartMs, looksLikeOne, onNetwork, performerOf } from "./performers.ts";
 import type { Act, Attempt, Fact, RepeatedCall, Repetition } from "./types.ts";
 
 /** Steps are told apart by their times, and a node's events have whole milliseconds. */
@@ -65,11 +65,13 @@ export class Repeater {
 
   /** `onStep` gets the number of each step that begins. Rejects with LabError when one is not possible. */
   async play(onStep: (step: number) => void): Promise<void> {
-    let since = this.#repetition.recorded.first;
+    let before: Act | undefined;
     for (const act of this.#repetition.acts) {
-      if (!this.#hand.isOn) await this.#catchUp(act, act.after - since);
+      if (!this.#hand.isOn) await this.#catchUp(act, act.after - (before?.after ?? this.#repetition.recorded.first));
       if (this.#isEnded) return;
-      since = act.after;
+      if (before !== undefined && before.step !== act.step && looksLikeOne(before.action, act.action))
+        await this.#cluster.run(this.#hand.sleep(apartMs));
+      before = act;
       onStep(act.step);
       try {
         await this.#perform(act);
@@ -101,13 +103,14 @@ export class Repeater {
     if (tellsWaiting) this.#hand.relabel(labelsFor(repeated, recorded));
   }
 
-  async #perform({ action, request, pace, isOvertaken }: Act): Promise<void> {
+  async #perform({ action, request, partition, pace, isOvertaken }: Act): Promise<void> {
     const [cluster, hand] = [this.#cluster, this.#hand];
     if (pace !== undefined && pace !== cluster.tempo.pace) await cluster.tempo.setPace(pace);
-    const done =
-      request === undefined
-        ? performerOf(action, this.#repetition.cluster.kind)!(cluster)
-        : this.#send(request);
+    const perform =
+      partition === undefined
+        ? performerOf(action, this.#repetition.cluster.kind)
+        : onNetwork((network) => network.makePartition(partition));
+    const done = request === undefined ? perform!(cluster) : this.#send(request);
     if (request === undefined && !needingMessages.has(action.name)) await done;
     else {
       // It may have failed in the first run too. The comparison tells.

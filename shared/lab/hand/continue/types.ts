@@ -8,6 +8,7 @@ import type { EventLog } from "../../../trace/event-log.ts";
 import type { SessionModel } from "../../../trace/state/model.ts";
 import type { LabCluster } from "../../cluster.ts";
 import type { NewCluster } from "../../kind-lab.ts";
+import type { PartitionRequest } from "../../network/partition.ts";
 import type { DataRequest } from "../../types.ts";
 
 /** A recording of delivery by hand, as ../../../formats/saved-scenario/demonstration.ts reads it. */
@@ -40,6 +41,8 @@ export interface Act {
   readonly after: TimeMs;
   /** For `hold`: the pace whose time-outs apply from then on. */
   readonly pace?: Pace;
+  /** For a partition: how it was asked for. */
+  readonly partition?: PartitionRequest;
   /** For a put, get or delete. */
   readonly request?: RepeatedCall;
   /** It was still under way when the next act began. */

@@ -7,12 +7,13 @@ import type { DataAnswer } from "../../../../shared/contract/contract.ts";
 import { type Draw, drawFrom } from "../../../../shared/draw.ts";
 import { withoutAbsent } from "../../../../shared/fields.ts";
 import { paperRaft } from "../../../../shared/kinds/store/replication/strong-settings.ts";
+import { apartMs } from "../../../../shared/lab/hand/continue/performers.ts";
 import { type Asked, type Examined, Instructor } from "./instructor.ts";
 
 const variants = ["eventual", "paper", "register", "strong"] as const;
 type Variant = (typeof variants)[number];
 
-export interface Continued {
+interface Continued {
   readonly variant: Variant;
   /** Time has passed on nodes whose timers are random, so chance may have decided. */
   readonly hadTimers: boolean;
@@ -37,7 +38,7 @@ export async function playContinued(lab: Examined, seed: number): Promise<Contin
   let [titles, labels, count] = [[] as string[], [] as string[], 0];
   for (let index = 0; index <= moveCount; index++) {
     if (index === cut) [titles, labels, count] = [await titlesIn(lab), await labelsIn(lab), asked.length];
-    moves.push(await script.next(by, asked));
+    moves.push(await script.next(lab, asked));
     await moves.at(-1)!(by, asked);
   }
   const [first, allTitles] = [await endingOf(lab, variant, asked), await titlesIn(lab)];
@@ -56,6 +57,17 @@ export async function playContinued(lab: Examined, seed: number): Promise<Contin
     const values = actual === undefined ? "" : `\n${JSON.stringify(expected)}\n${JSON.stringify(actual)}`;
     return { variant, hadTimers, difference: `Seed ${seed}, ${variant}: ${message}${values}` };
   }
+}
+
+/** Prints the share that differed. */
+export async function expectEqualEndings(count: number, labFor: (seed: number) => Promise<Examined>): Promise<void> {
+  const all: Continued[] = [];
+  for (let seed = 1; seed <= count; seed++) all.push(await playContinued(await labFor(seed), seed));
+  const timed = all.filter(({ hadTimers }) => hadTimers);
+  const differing = timed.flatMap(({ difference }) => difference?.split("\n")[0] ?? []);
+  const share = `${differing.length} of the ${timed.length} in which random timers ran differ, of ${count} in all.`;
+  process.stdout.write(`${[share, ...differing].join("\n")}\n`);
+  expect(all.flatMap(({ hadTimers, difference }) => (hadTimers ? [] : (difference ?? [])))).toEqual([]);
 }
 
 export const titlesIn = async (lab: Examined): Promise<string[]> =>
@@ -124,7 +136,7 @@ class Script {
     return asked;
   }
 
-  async next({ lab }: Instructor, asked: readonly Asked[]): Promise<Move> {
+  async next(lab: Examined, asked: readonly Asked[]): Promise<Move> {
     const draw = this.#draw;
     const { byHand, nodes, partition } = await lab.state();
     const number = draw.between(1, this.#nodes);
@@ -153,8 +165,10 @@ class Script {
     return () => this.#fault(lab, lab.call("partition.make", { kind, node }));
   }
 
-  async #fault(lab: Instructor["lab"], act: Promise<unknown>): Promise<void> {
+  async #fault(lab: Examined, act: Promise<unknown>): Promise<void> {
     await act;
+    // A script's kill and restart would count as one step.
+    await lab.wait(apartMs);
     await lab.call("hand.set", { on: true });
   }
 
