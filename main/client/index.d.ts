@@ -443,13 +443,16 @@ export type CommandName =
   | "experiment.result"
   | "experiment.scenario"
   | "experiment.start"
+  | "hand.answer"
   | "hand.cancel"
+  | "hand.continue"
   | "hand.deliver"
   | "hand.deliverAll"
   | "hand.drop"
   | "hand.duplicate"
   | "hand.passTime"
   | "hand.set"
+  | "hand.steps"
   | "hunt.cancel"
   | "hunt.list"
   | "hunt.open"
@@ -762,6 +765,7 @@ export type CommandParams = {
                 timers?: "classroom" | "default" | "fast" | undefined;
                 electionTimeout?: string | number | undefined;
                 reads?: "index" | "lease" | "local" | undefined;
+                elections?: "manual" | "timer" | undefined;
                 preVote?: boolean | undefined;
                 checkQuorum?: boolean | undefined;
                 batch?: number | undefined;
@@ -907,13 +911,20 @@ export type CommandParams = {
   "experiment.result": Record<string, never>;
   "experiment.scenario": { column: number };
   "experiment.start": { from: { session: string } | { scenario: string }; settings: readonly string[] };
+  "hand.answer": { request: number };
   "hand.cancel": Record<string, never>;
+  "hand.continue": {
+    from?: { session: string } | { scenario: string } | undefined;
+    step?: number | undefined;
+    allowCode?: readonly string[] | undefined;
+  };
   "hand.deliver": { id: number };
   "hand.deliverAll": Record<string, never>;
   "hand.drop": { id: number };
   "hand.duplicate": { id: number };
   "hand.passTime": { ms?: number | undefined };
   "hand.set": { on: boolean };
+  "hand.steps": { from?: { session: string } | { scenario: string } | undefined };
   /** Stops the running hunt. */
   "hunt.cancel": Record<string, never>;
   /** Lists the hunts that `hunt.open` can open. */
@@ -1263,6 +1274,7 @@ export interface CommandResults
   "data.put": DataAnswer;
   "data.get": DataAnswer;
   "data.delete": DataAnswer;
+  "hand.answer": DataAnswer;
   /** Id of the exchange that began, by which its events are found. Null when the node did not name it. */
   "merkle.compare": { exchange: string | null };
   /** The key that differs now. */
@@ -1923,6 +1935,9 @@ export interface HandResults {
   "hand.deliverAll": StillWaiting;
   "hand.passTime": StillWaiting & PassedTime;
   "hand.cancel": Record<string, never>;
+  "hand.steps": { steps: { number: number; title: string }[]; problem: string | null };
+  /** The waiting messages have the labels of the recording. `earlier` is the id of that recording. */
+  "hand.continue": StillWaiting & { earlier: string | null; requests: RepeatedRequest[] };
 }
 
 export type StillWaiting = Pick<HandState, "waiting">;
@@ -1966,6 +1981,18 @@ export interface PassedTime {
   readonly ms: number;
   /** What has stopped the time again. */
   readonly until: "message" | "request" | "limit" | "cancel";
+}
+
+export interface RepeatedRequest {
+  /** Counts from 1, in the order in which they were sent. */
+  readonly number: number;
+  readonly client?: string;
+  readonly op: "put" | "get" | "delete";
+  readonly node: string;
+  readonly key: string;
+  readonly value?: string;
+  /** It has no answer yet. */
+  readonly isOpen: boolean;
 }
 
 export interface SnapshotResults {
@@ -2198,6 +2225,8 @@ export interface ScenarioInfo {
   readonly isOnlyReal?: true;
   /** Present when it has a recording of real servers. */
   readonly isRecorded?: true;
+  /** Present when it holds all messages, so that `hand.continue` can open it. */
+  readonly isDemonstration?: true;
 }
 
 /** A hunt in the folder `hunts` of the lab's data directory. */
@@ -2334,13 +2363,16 @@ export type LabState = {
               | "experiment.result"
               | "experiment.scenario"
               | "experiment.start"
+              | "hand.answer"
               | "hand.cancel"
+              | "hand.continue"
               | "hand.deliver"
               | "hand.deliverAll"
               | "hand.drop"
               | "hand.duplicate"
               | "hand.passTime"
               | "hand.set"
+              | "hand.steps"
               | "hunt.cancel"
               | "hunt.list"
               | "hunt.open"
@@ -2479,6 +2511,7 @@ export type LabState = {
   readonly studio: StudioState;
   readonly isSimulated?: true;
   readonly byHand?: HandState | null;
+  readonly continuing?: Continuing;
   readonly program?: ProgramState;
   readonly system?: SystemState;
   readonly joined?: {
@@ -2527,13 +2560,16 @@ export type LabState = {
           | "experiment.result"
           | "experiment.scenario"
           | "experiment.start"
+          | "hand.answer"
           | "hand.cancel"
+          | "hand.continue"
           | "hand.deliver"
           | "hand.deliverAll"
           | "hand.drop"
           | "hand.duplicate"
           | "hand.passTime"
           | "hand.set"
+          | "hand.steps"
           | "hunt.cancel"
           | "hunt.list"
           | "hunt.open"
@@ -2928,6 +2964,12 @@ export interface WatchedFile {
   readonly sha256: string;
   /** Why it cannot be read now; null when it can. */
   readonly problem: string | null;
+}
+
+/** How many steps `hand.continue` has repeated. */
+export interface Continuing {
+  readonly done: number;
+  readonly of: number;
 }
 
 /** What the lab knows of a running cluster of programs. The counts are exact, also when the recording is limited. */

@@ -99,7 +99,9 @@ function describeVacancy(
     ? `The leader ${old} handed over to ${node}.`
     : old === node
       ? `${node} had been the leader, and had to be elected again.`
-      : `${node} no longer heard from the leader ${old}.`;
+      : fieldOf(elected, "timeout") === 0
+        ? `${node} had followed ${old}, and was told to start an election.`
+        : `${node} no longer heard from the leader ${old}.`;
   return {
     answer: [
       ...claimedCause(eventLog, faults, elected),

@@ -1,0 +1,40 @@
+/** The demonstrations of Raft on real processes. */
+import { expect, onTestFinished } from "vitest";
+import { runScenario } from "../../../main/scenario/real-run.ts";
+import { parseScenario } from "../../../shared/scenario/parse.ts";
+import { workerEntry } from "../../entries.ts";
+import { Instructor } from "../../shared/lab/hand/instructor.ts";
+import { appliedIn, logsIn } from "../../shared/lab/hand/raft-demonstrations.ts";
+import { eventually, RunningLab } from "./running-lab.ts";
+
+export const instructorOf = (lab: RunningLab): Instructor =>
+  new Instructor({
+    call: lab.call.bind(lab),
+    send: lab.call.bind(lab),
+    state: () => lab.state(),
+    recorded: () => lab.recorded(),
+    until: eventually,
+    talk: () => Promise.resolve(),
+  });
+
+export async function realInstructor(): Promise<Instructor> {
+  const lab = await RunningLab.start({ nodes: 1 });
+  onTestFinished(() => lab.close());
+  return instructorOf(lab);
+}
+
+/** Saves the session. Each real run of that file must hold, and end with the session's roles, logs and values. */
+export async function expectRealRuns(by: Instructor, count: number): Promise<void> {
+  const events = await by.events();
+  const { text, notes } = await by.save();
+  expect(notes, text).toEqual([]);
+  for (let seed = 1; seed <= count; seed++) {
+    const scenario = parseScenario(text, "saved.yaml");
+    const { verdict, record } = await runScenario({ scenario, workerEntry, seed, version: "test" });
+    expect([verdict.verdict, logsIn(record.events), appliedIn(record.events)], `run ${seed} of ${text}`).toEqual([
+      "holds",
+      logsIn(events),
+      appliedIn(events),
+    ]);
+  }
+}
