@@ -7,6 +7,7 @@ import type { Source } from "../../contract/source.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
 import { withoutAbsent } from "../../fields.ts";
+import type { TimeMs } from "../../ids.ts";
 import { handKindOf } from "../../kinds/hands.ts";
 import { parsedOrRefused } from "../../contract/handlers.ts";
 import { commandSchemas } from "../../contract/contract.ts";
@@ -107,21 +108,15 @@ function scenarioOf({ text, file }: Source): Scenario {
 /** `begins` has the first moment of each step. */
 function repetitionOf(all: readonly RecordedEvent[], begins: readonly Moment[], step: number): Repetition {
   const events = untilEndOf(step, all, begins);
-  const stepAt = (moment: Moment): number => lowerBound(begins, (begin) => timeOrder(begin, moment) <= 0);
-  // A saved scenario orders acts by their times alone, and joins those that follow each other closely.
-  let latest = -Infinity;
-  const spread = events.map((event) => {
-    latest = Math.max(event.at + stepAt(event) * apartMs, latest + 0.001);
-    return { ...event, at: latest };
-  });
+  const spread = spreadOut(events, begins);
   const { parts, notes } = sessionParts(new HandEvents().add(spread), { name: "" }, true);
   if (notes[0] !== undefined) throw unrepeatable(notes[0]);
-  const timed = endingHeld(parts, latest + 0.5);
+  const timed = endingHeld(parts, spread.at(-1)!.at + 0.5);
   const acts = timed.flatMap((each, index): Act[] => {
     const [from, to] = [each, timed[index + 1]].map((one) => lowerBound(spread, ({ at }) => at < (one?.at ?? Infinity)));
     const moment = events[from!] ?? { at: events.at(-1)!.at + 1, id: Infinity };
     const common = {
-      step: Math.min(step, stepAt(moment)),
+      step: Math.min(step, stepAt(moment, begins)),
       after: justBefore(moment.at),
       isOvertaken: (each.request?.answeredAt ?? each.endedAt ?? 0) > (timed[index + 1]?.at ?? Infinity),
     };
@@ -140,6 +135,21 @@ function repetitionOf(all: readonly RecordedEvent[], begins: readonly Moment[], 
     recorded: EventLog.of(events.toSorted((a, b) => a.id - b.id)),
     tellsWaiting: all.some((event) => isLab(event, "waiting")),
   };
+}
+
+const stepAt = (moment: Moment, begins: readonly Moment[]): number =>
+  lowerBound(begins, (begin) => timeOrder(begin, moment) <= 0);
+
+/** Moves the steps apart. A saved scenario orders acts by their times alone, and joins those that follow closely. */
+function spreadOut(events: readonly RecordedEvent[], begins: readonly Moment[]): RecordedEvent[] {
+  const moved = (moment: Moment): TimeMs => moment.at + stepAt(moment, begins) * apartMs;
+  let at = -Infinity;
+  return events.map((event) => {
+    at = Math.max(moved(event), at + 0.001);
+    const { ms } = detailOf(event, "request-failed");
+    if (ms === undefined) return { ...event, at };
+    return { ...event, at, detail: { ...event.detail, ms: at - moved({ at: event.at - ms, id: Infinity }) } };
+  });
 }
 
 /** The last step ends before the messages are released, or the cluster is closed. */
