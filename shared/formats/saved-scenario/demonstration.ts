@@ -23,6 +23,7 @@ import { stepsOf } from "../../trace/demonstration/steps.ts";
 import { EventLog, lowerBound, type Moment, timeOrder } from "../../trace/event-log.ts";
 import type { Outline } from "../../trace/outline/types.ts";
 import { justBefore } from "../../trace/search/subject.ts";
+import { endsHeld } from "./deliveries.ts";
 import type { Parts } from "./forms.ts";
 import { HandEvents } from "./hand-events.ts";
 import type { Request } from "./requests.ts";
@@ -172,14 +173,13 @@ function untilEndOf(
 }
 
 /** The steps of the saved scenario, with a `hold` in force at their end. */
-function endingHeld({ timed }: Parts, end: number): TimedStep[] {
-  const isNamed = (each: TimedStep | undefined, name: string): boolean => each?.actions[0]!.name === name;
-  const steps = [...timed, { at: end, actions: [hold] }];
-  if (isNamed(steps.at(-2), "release") && steps.at(-2)!.at > end) steps.length -= 2;
+function endingHeld({ timed, events }: Parts, end: number): TimedStep[] {
+  // A scenario that ends by hand releases the messages in its last step.
+  const steps = endsHeld(events) ? timed.slice(0, -1) : [...timed, { at: end, actions: [hold] }];
   // The messages of a request that was open when the mode began must not run ahead.
   for (let index = steps.length - 1; index > 0; index--) {
     const [before, held] = [steps[index - 1]!, steps[index]!];
-    if (isNamed(held, "hold") && (before.request?.answeredAt ?? 0) > held.at)
+    if (held.actions[0]!.name === "hold" && (before.request?.answeredAt ?? 0) > held.at)
       steps.splice(index - 1, 2, { ...held, at: before.at }, before);
   }
   return steps;

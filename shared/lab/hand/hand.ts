@@ -98,7 +98,8 @@ export class Hand {
     this.#mailbox.empty();
     const lagMs = Math.max(0, Math.floor(time.host.now() - time.now()));
     this.#setTime(on ? { stoppedAt: Math.ceil(time.now()) } : { lagMs });
-    if (on) yield* this.settle();
+    // A probe that is under way would make it chance which nodes suspect one that is killed later.
+    if (on) yield* this.#runBackground();
   }
 
   *choose(choice: Choice, id: number): Job {

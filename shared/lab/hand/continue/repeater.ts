@@ -7,6 +7,7 @@
 import type { DataAnswer } from "../../../contract/contract.ts";
 import { LabError } from "../../../contract/errors.ts";
 import type { RepeatedRequest } from "../../../contract/hand.ts";
+import { labLane } from "../../../events/event.ts";
 import { withoutAbsent } from "../../../fields.ts";
 import { isHandAction } from "../../../scenario/schema/by-hand.ts";
 import { plural } from "../../../text/phrases.ts";
@@ -23,6 +24,8 @@ const gapMs = 2;
 const lookMs = 20;
 /** Nodes that run by themselves get as long as they had in the recording, within these bounds. */
 const [catchUpMsMin, catchUpMsMax] = [3_000, 20_000];
+/** Nodes finish some work on a short timer, such as saving what they have applied. */
+const restMsMax = 75;
 const differencesMax = 3;
 
 /** These end only when messages have been delivered. */
@@ -138,13 +141,16 @@ export class Repeater {
   }
 
   async #catchUp({ after }: Act, hadMs: number): Promise<void> {
-    const wanted = nodeFacts(this.#repetition.recorded, after);
+    const { recorded } = this.#repetition;
+    const wanted = nodeFacts(recorded, after);
     const limitMs = this.#hasStrayed ? lookMs : Math.min(catchUpMsMax, Math.max(catchUpMsMin, hadMs));
     for (let waitedMs = 0; !this.#isEnded; waitedMs += lookMs) {
       this.#hasStrayed = differences(wanted, nodeFacts(await this.#read(), null)).length > 0;
-      if (!this.#hasStrayed || waitedMs >= limitMs) return;
+      if (!this.#hasStrayed || waitedMs >= limitMs) break;
       await this.#cluster.run(this.#hand.sleep(lookMs));
     }
+    const busy = recorded.all.findLast(({ at, type, node }) => at <= after && type === "local" && node !== labLane);
+    await this.#cluster.run(this.#hand.sleep(Math.min(restMsMax, after - (busy?.at ?? after))));
   }
 
   async #read(): Promise<EventLog> {

@@ -130,7 +130,7 @@ class Script {
       this.#requests.push(request);
       asked.push({ answer, outcome: answer.values.map(({ value }) => value).toSorted() });
       // A person is slower than the last copy, and than the news of a commit.
-      await lab.wait(1_000);
+      await lab.wait(variant === "eventual" || variant === "register" ? 1_500 : 3_000);
     }
     await lab.call("hand.set", { on: true });
     return asked;
