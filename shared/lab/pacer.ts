@@ -17,6 +17,8 @@ import type { Travel } from "./network/link.ts";
 /** Gives a node other periods and time-outs. Its kind defines the other fields. */
 interface Retime {
   readonly kind: "retime";
+  /** The node begins no periodic repair. */
+  readonly skipsRepairs?: true;
 }
 
 /** `travel`: how long messages travel in slow motion, apart from faults. Null switches that off. */
@@ -92,6 +94,7 @@ export class Pacer {
   /** What each node is told about its timers. */
   #retime: Retime | null = null;
   #isSlow = false;
+  #skipsRepairs = false;
   /** Changes are made one after the other. */
   #changing: Promise<void> = Promise.resolve();
 
@@ -106,12 +109,19 @@ export class Pacer {
     return this.#changing;
   }
 
+  /** Leaves out the nodes' periodic repairs, or brings them back. Resolves when every node follows. */
+  skipRepairs(isSkipped: boolean): Promise<void> {
+    this.#skipsRepairs = isSkipped;
+    this.sendToAll();
+    return this.#options.fence();
+  }
+
   /** Call it when a node has started, or when nodes were added or removed. */
   sendToAll(): void {
     const { nodes, send } = this.#options;
     const all = nodes();
     for (const node of all) {
-      if (this.#retime !== null) send(node, this.#retime);
+      if (this.#retime !== null) send(node, { ...this.#retime, ...(this.#skipsRepairs && { skipsRepairs: true }) });
       send(node, { kind: "travel", travel: this.#isSlow ? travelFrom(node, all) : null });
     }
   }

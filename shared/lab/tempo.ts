@@ -59,6 +59,10 @@ export class Tempo {
     await this.#keepPace();
   }
 
+  skipRepairs(isSkipped: boolean): Promise<void> {
+    return this.#options.pacer.skipRepairs(isSkipped);
+  }
+
   close(): void {
     this.#isClosed = true;
     this.#load.set({ ...this.load, running: false });

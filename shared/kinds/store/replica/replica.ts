@@ -460,6 +460,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
       case "retime":
         membership.retime(command.membership);
         antiEntropy.rarity = command.rarity;
+        antiEntropy.skipsTurns = command.skipsRepairs === true;
         this.#parts.allowFor(command.roundTrip ?? 0);
         this.#strong.store.allowFor(command.roundTrip ?? 0);
         break;

@@ -114,6 +114,8 @@ export type StoreCommand =
       readonly kind: "retime";
       readonly membership: MembershipConfig;
       readonly rarity: number;
+      /** No periodic comparison begins. */
+      readonly skipsRepairs?: true;
       readonly roundTrip?: TimeMs;
     }
   /** Raft's election timeout is at most this from now on. Leases are safe only if all nodes get it at one moment. */

@@ -59,6 +59,8 @@ interface Wanted {
 export class AntiEntropy implements ReplicationPart {
   /** Comparisons are less frequent than the settings say by this factor. */
   rarity = 1;
+  /** True while the periodic comparisons are left out. */
+  skipsTurns = false;
   readonly kinds = [
     "COMPARE",
     "COMPARED",
@@ -163,6 +165,7 @@ export class AntiEntropy implements ReplicationPart {
 
   #turn(fx: ReplicationEffects): void {
     this.#nextAt = fx.now + this.#wait();
+    if (this.skipsTurns) return;
     this.#verify(fx);
     if (this.#options.view.isJoining?.()) return;
     this.#strays.turn(fx);

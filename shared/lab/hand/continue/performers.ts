@@ -16,9 +16,14 @@ export const apartMs = 160;
 export const isOfNetwork = (action: Action): action is NetworkAction =>
   ["partition", "isolate", "heal", "cut", "link", "rule", "end-rule"].includes(action.name);
 
+const isEnding = ({ name }: Action): boolean => name === "kill" || name === "stop";
+
+/** Whether a command of the lab might go on after it. */
+export const mayGoOn = (action: Action): boolean => isOfNetwork(action) || isEnding(action);
+
 /** Whether one command of the lab might have done both. */
 export const looksLikeOne = (first: Action, second: Action): boolean =>
-  isOfNetwork(first) ? isOfNetwork(second) : (first.name === "kill" || first.name === "stop") && (second.name === "restart" || second.name === "remove");
+  isOfNetwork(first) ? isOfNetwork(second) : isEnding(first) && (second.name === "restart" || second.name === "remove");
 
 export const onNetwork =
   (change: (network: Network) => void): Performer =>

@@ -16,7 +16,7 @@ import type { LabCluster } from "../../cluster.ts";
 import { sendRequest } from "../../requests.ts";
 import type { Hand } from "../hand.ts";
 import { answerFacts, differences, labelsFor, nodeFacts, waitingFacts } from "./facts.ts";
-import { apartMs, looksLikeOne, onNetwork, performerOf } from "./performers.ts";
+import { apartMs, looksLikeOne, mayGoOn, onNetwork, performerOf } from "./performers.ts";
 import type { Act, Attempt, Fact, RepeatedCall, Repetition } from "./types.ts";
 
 /** Steps are told apart by their times, and a node's events have whole milliseconds. */
@@ -69,6 +69,8 @@ export class Repeater {
   /** `onStep` gets the number of each step that begins. Rejects with LabError when one is not possible. */
   async play(onStep: (step: number) => void): Promise<void> {
     let before: Act | undefined;
+    // They come at random times. Those of the first run are among the acts.
+    await this.#cluster.tempo.skipRepairs(true);
     for (const act of this.#repetition.acts) {
       if (!this.#hand.isOn) await this.#catchUp(act, act.after - (before?.after ?? this.#repetition.recorded.first));
       if (this.#isEnded) return;
@@ -84,6 +86,8 @@ export class Repeater {
       }
       await this.#cluster.run(this.#hand.sleep(gapMs));
     }
+    await this.#cluster.tempo.skipRepairs(false);
+    if (before !== undefined && mayGoOn(before.action)) await this.#cluster.run(this.#hand.sleep(apartMs));
   }
 
   /** Rejects with LabError when the cluster differs. Otherwise its waiting messages get the labels of the recording. */

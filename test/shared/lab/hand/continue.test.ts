@@ -56,6 +56,24 @@ it("takes the other way, goes back again, and can be saved", async () => {
   expect([await titlesIn(lab), await by.waiting()]).toEqual([[], []]);
 });
 
+it("repeats a long wait among replicas that differ, and repairs them afterwards", async () => {
+  for (const seed of sweepSeeds(6, 2)) {
+    const lab = simulatedLab(seed, "real");
+    const by = new Instructor(lab);
+    await by.begin({ replication: { antiEntropyInterval: 300 } });
+    await by.put(1, "milk");
+    await by.choose("drop", "copy 1>3");
+    await by.deliverAll();
+    const step = (await titlesIn(lab)).length;
+    expect((await by.pass()).until).toBe("message");
+    const waiting = await by.waiting();
+    await lab.call("hand.continue", {});
+    expect(await by.waiting()).toEqual(waiting);
+    await lab.call("hand.continue", { from: { session: "session-1" }, step });
+    expect((await by.pass()).until).toBe("message");
+  }
+});
+
 it("reaches both endings of figure 8", async () => {
   const lab = simulatedLab();
   const by = new Instructor(lab);
