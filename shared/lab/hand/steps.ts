@@ -5,6 +5,8 @@ import { type Hand, isNamed } from "./hand.ts";
 import type { Job } from "./job.ts";
 
 export function* playByHand(hand: Hand, { name, value }: HandAction): Job {
+  // A request of the step before may not have reached its node yet.
+  if (name === "release") yield* hand.settle();
   if (name === "hold" || name === "release") return yield* hand.set(name === "hold");
   if (name === "deliver-all") return yield* hand.deliverAll();
   if (name === "pass-time") return void (yield* hand.passTime(Math.ceil(value.for)));

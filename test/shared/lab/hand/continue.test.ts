@@ -99,6 +99,13 @@ it.each(["figure 3 of the Dynamo paper", "an answer before its question, and a c
   },
 );
 
+it("opens a run that ends with a request before its messages are released", async () => {
+  const { lab, by } = await twoWrites();
+  const waiting = await by.waiting();
+  await lab.call("hand.continue", { from: recordRun(lab, (await by.save()).text) });
+  expect(await by.waiting()).toEqual(waiting);
+});
+
 it("opens the manual's scenario at a step, with the names of its nodes", async () => {
   const lab = simulatedLab();
   const { text } = codeBlocks(guideText("by-hand.md")).find(({ language }) => language === "yaml")!;
