@@ -3,6 +3,7 @@ import { featuresNeededBy } from "../../shared/contract/needs.ts";
 import type { Ability } from "../../shared/node/features.ts";
 import { standingFaults } from "../../shared/trace/faults/in-force.ts";
 import { confirm } from "../base/ask.ts";
+import { choiceMoment, choiceProblem, labAtChoice } from "../base/demonstration.ts";
 import { refusalOf } from "../base/joined.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
@@ -12,13 +13,14 @@ import { type Action, actionsFor, type Call, type Lab, refusalOfCalls, type Targ
 
 export const noLab: Lab = { nodes: [], links: [] };
 
-/** What decides which actions are possible now. Only the events tell of the faults of disks and clocks. */
-export function labOf({ lab, eventLog }: Pick<LabStore, "lab" | "eventLog">): Lab {
+/** What decides which actions are possible at the next choice. Only the events tell of the faults of disks and clocks. */
+export function labOf(state: LabStore): Lab {
+  const lab = labAtChoice(state);
   if (lab === null) return noLab;
-  const faults = standingFaults(eventLog, null);
+  const faults = standingFaults(state.eventLog, choiceMoment(state));
   const disks = faults.flatMap((fault) => (fault.kind === "disk" ? [fault.node] : []));
   const wrongClocks = faults.flatMap((fault) => (fault.kind === "clock" ? [fault.node] : []));
-  return { ...lab, brokenDisks: [...new Set(disks)], wrongClocks };
+  return { ...lab, brokenDisks: [...new Set(disks)], wrongClocks, choiceProblem: choiceProblem(state) };
 }
 
 /** The features that an action needs are those of its commands. */
@@ -44,9 +46,9 @@ export const linkRefusal = (from?: string): string | null =>
 export async function act(calls: readonly Call[], note?: string): Promise<void> {
   const refusal = refusalNow(...calls);
   if (refusal !== null) return tellProblem(refusal);
-  const { run, cursor, follow } = labStore.getState();
-  // The effect could not be seen in the past.
-  if (cursor !== null) follow(true);
+  const { run, cursor, step, follow } = labStore.getState();
+  // The effect could not be seen in the past. From a step that the user has gone back to, `run` continues.
+  if (cursor !== null && step === null) follow(true);
   for (const { command, params } of calls) {
     const answer = await run(command, params as never);
     if (answer === undefined) return;

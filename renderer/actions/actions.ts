@@ -12,7 +12,9 @@ import { isImpaired, pairName } from "../base/nodes.ts";
 import { kindWith } from "../base/kind-views.ts";
 
 type CallOf<Name extends CommandName> = { readonly command: Name; readonly params: CommandParams<Name> };
-type Acts = FaultCommand | Extract<CommandName, `${"raft" | "hand"}.${string}`>;
+type Acts =
+  | FaultCommand
+  | Exclude<Extract<CommandName, `${"raft" | "hand"}.${string}`>, "hand.steps" | "hand.continue">;
 export type Call = { [Name in Acts]: CallOf<Name> }[Acts];
 
 export type Target =
@@ -53,13 +55,15 @@ export interface Lab extends Pick<LabState, "nodes" | "links" | "isSimulated" | 
   readonly brokenDisks?: readonly string[];
   /** The nodes whose wall clocks are wrong. */
   readonly wrongClocks?: readonly string[];
+  /** Why no action is possible at the step that is shown. */
+  readonly choiceProblem?: string | null;
 }
 
 const kindOf = ({ cluster }: Lab) => kindWith(cluster?.features ?? []);
 
-/** Why a joined cluster refuses one of the calls, on one of the nodes that it acts on. */
+/** Why a joined cluster refuses one of the calls, on one of the nodes that it acts on; or why a past step refuses all. */
 export function refusalOfCalls(lab: Lab, calls: readonly Call[]): string | null {
-  if (lab.joined === undefined) return null;
+  if (lab.joined === undefined) return lab.choiceProblem ?? null;
   const refusals = calls.flatMap((call) =>
     nodesOf(call).flatMap((node) => refusalIn(lab, call.command, node) ?? []),
   );

@@ -2,6 +2,7 @@
 import type { NodeStatus } from "../../shared/contract/state.ts";
 import { confirm } from "../base/ask.ts";
 import type { WindowCommand } from "../base/commands.ts";
+import { labAtChoice } from "../base/demonstration.ts";
 import { refusalOf, refusalOfDiskFault } from "../base/joined.ts";
 import { type LabStore, labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
@@ -9,7 +10,7 @@ import type { MenuEntry } from "../base/ui/menu.tsx";
 import { type DiskGesture, diskGestures, healDisk, powerCut, powerQuestion } from "./disk-faults.ts";
 
 const isRunning = (node: string) => (state: LabStore) =>
-  state.lab?.nodes.find(({ id }) => id === node)?.status === "running";
+  labAtChoice(state)?.nodes.find(({ id }) => id === node)?.status === "running";
 
 function select(node: string): void {
   labStore.getState().select({ kind: "node", node });
@@ -47,8 +48,8 @@ export async function copyDisk(node: string): Promise<void> {
  * replaced while it runs.
  */
 export async function putBack(node: string, label: string): Promise<void> {
-  const { lab, run } = labStore.getState();
-  const runs = lab?.nodes.find(({ id }) => id === node)?.pid !== null;
+  const { run } = labStore.getState();
+  const runs = labAtChoice(labStore.getState())?.nodes.find(({ id }) => id === node)?.pid !== null;
   if (runs && (await run("node.kill", { node })) === undefined) return;
   await run("disk.putBack", { node, label });
 }

@@ -2,6 +2,7 @@
 import { X } from "lucide-react";
 import { faultLabel } from "../../shared/trace/faults/labels.ts";
 import { type Fault, standingFaults } from "../../shared/trace/faults/in-force.ts";
+import { choiceMoment, choiceProblem } from "../base/demonstration.ts";
 import { type LabStore, labStore, useLab } from "../base/store.ts";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { labOf, perform } from "./act.ts";
@@ -11,7 +12,9 @@ import styles from "./fault-chip.module.css";
 /** With the cursor in the past, a fault that is shown may be over by now. */
 function endingNow(label: string, state: LabStore): Ending | null {
   if (state.mode.kind !== "live") return null;
-  const fault = standingFaults(state.eventLog, null).find((each) => faultLabel(each) === label);
+  const fault = standingFaults(state.eventLog, choiceMoment(state)).find(
+    (each) => faultLabel(each) === label,
+  );
   return fault === undefined ? null : endingOf(fault, labOf(state));
 }
 
@@ -19,6 +22,8 @@ function FaultChip({ label }: { readonly label: string }) {
   // The ending is worked out again only when one of these changes, not for every event.
   useLab(({ eventLog }) => standingFaults(eventLog, null));
   useLab((state) => state.mode);
+  useLab(choiceMoment);
+  useLab(choiceProblem);
   useLab((state) => state.lab);
   const ending = endingNow(label, labStore.getState());
   return (

@@ -2,9 +2,10 @@
 import type { NodeState } from "../../shared/contract/contract.ts";
 import { faultMenus } from "../../shared/faults/table.ts";
 import { editToUndo, undoEdit } from "../base/session/annotations.ts";
-import type { WindowCommand } from "../base/commands.ts";
+import { findCommand, isEnabled, runCommand, type WindowCommand } from "../base/commands.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
+import { showsDemonstration } from "../base/demonstration.ts";
 import { refusalOf } from "../base/joined.ts";
 import { labOf, needsOf, noLab, perform } from "./act.ts";
 import { type Action, actionsFor, clockActions, type Lab, type Target } from "./actions.ts";
@@ -113,14 +114,22 @@ export const faultCommands: readonly WindowCommand[] = [
     title(state) {
       const edit = editToUndo(state);
       if (edit !== null) return `Undo: ${edit}`;
+      if (showsDemonstration(state)) return "Undo: go back one step";
       return state.mode.kind !== "live" || state.lab?.undo == null ? "Undo" : undoTitle(state.lab.undo);
     },
     group: "Session",
     keys: ["Ctrl+Z"],
-    enabled: (state) => editToUndo(state) !== null || (state.mode.kind === "live" && state.lab?.undo != null),
+    enabled(state) {
+      if (editToUndo(state) !== null) return true;
+      if (showsDemonstration(state)) return isEnabled(findCommand("waiting.back")!, state);
+      return state.mode.kind === "live" && state.lab?.undo != null;
+    },
     refusal: (state) =>
       editToUndo(state) === null && state.mode.kind === "live" ? refusalOf(state.lab, ["undo"]) : null,
-    run: (state) => (editToUndo(state) === null ? undoInLab() : undoEdit()),
+    run(state) {
+      if (editToUndo(state) !== null) return undoEdit();
+      return showsDemonstration(state) ? void runCommand("waiting.back") : undoInLab();
+    },
   },
 ];
 

@@ -3,14 +3,15 @@ import type { NodeState } from "../../shared/contract/contract.ts";
 import { nodeTone } from "../../shared/pictures/story/tones.ts";
 import { actionOf, perform } from "./act.ts";
 import { colourOf } from "../base/colours.ts";
+import { labAtChoice } from "../base/demonstration.ts";
 import { labStore } from "../base/store.ts";
 import type { MenuEntry, MenuItem } from "../base/ui/menu.tsx";
 
 type Part = Omit<MenuItem, "label"> | { readonly entries: readonly MenuEntry[] };
 
 export function forEachNode(partOf: (node: NodeState) => Part): MenuEntry[] {
-  const { lab, eventLog } = labStore.getState();
-  return (lab?.nodes ?? []).map((node) => ({
+  const { eventLog } = labStore.getState();
+  return (labAtChoice(labStore.getState())?.nodes ?? []).map((node) => ({
     label: node.status === "running" ? node.id : `${node.id} (${node.status})`,
     colour: colourOf(nodeTone(node.id, eventLog.lanes)).strong,
     ...partOf(node),

@@ -1,3 +1,4 @@
+import { labAtChoice } from "../base/demonstration.ts";
 import { kinds } from "../base/kind-views.ts";
 import { labStore } from "../base/store.ts";
 import type { MenuEntry } from "../base/ui/menu.tsx";
@@ -8,7 +9,7 @@ import { diskEntries } from "./disk-commands.ts";
  * The context menu of a node, on the map and on the timeline. The entries `more` come after the actions on its links.
  */
 export function nodeMenu(node: string, more: readonly MenuEntry[] = []): MenuEntry[] {
-  const status = labStore.getState().lab?.nodes.find(({ id }) => id === node)?.status;
+  const status = labAtChoice(labStore.getState())?.nodes.find(({ id }) => id === node)?.status;
   if (status === undefined) return [];
   const target = { kind: "node", node } as const;
   return [

@@ -3,6 +3,7 @@ import type { CommandName, LabState } from "../../shared/contract/contract.ts";
 import { diskRefusal, refusalIn } from "../../shared/contract/needs.ts";
 import type { LiveDiskFault } from "../../shared/contract/storage.ts";
 import { confirm } from "./ask.ts";
+import { choiceProblem, isChoice } from "./demonstration.ts";
 import { labStore, useLab } from "./store.ts";
 
 /** The lab's sentence for the first of these commands that cannot work, on this node if one is given; else null. */
@@ -20,7 +21,9 @@ export const refusalOfDiskFault = (lab: LabState | null, node: string, fault: Li
   lab?.joined === undefined ? null : (refusalOf(lab, ["disk.fault"], node) ?? diskRefusal(fault));
 
 export const useRefusal = (command: CommandName, node?: string): string | null =>
-  useLab(({ lab }) => refusalOf(lab, [command], node));
+  useLab(
+    (state) => refusalOf(state.lab, [command], node) ?? (isChoice(command) ? choiceProblem(state) : null),
+  );
 
 /** Asks before the window writes data of its own into a joined cluster. `text` says what would be written. */
 export const mayWrite = async (text: string): Promise<boolean> =>

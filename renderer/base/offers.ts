@@ -21,6 +21,10 @@ export interface OfferedMessage extends Waiting, Readonly<Record<Verb, Offer>> {
   readonly to: string;
   /** What it carries: the values of its key, or the fields of an algorithm's message. */
   readonly values?: readonly string[];
+  /** The id of the client's request that it serves. */
+  readonly request?: string;
+  /** Why it cannot reach its receiver. */
+  readonly obstacle?: string | null;
 }
 
 interface ByHand {

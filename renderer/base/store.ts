@@ -102,6 +102,10 @@ export interface LabStore extends Prefs {
   readonly silentSeconds: number;
   /** The moment that is shown; null for the present (live) or the end (recording). */
   readonly cursor: TimeMs | null;
+  /** The step of a demonstration that the user has gone back to, and the moment after it (./demonstration.ts). */
+  readonly step: { readonly number: number; readonly at: TimeMs } | null;
+  /** Why the lab cannot repeat the shown demonstration. It is asked when a choice would need that. */
+  readonly whyUnrepeatable: string | null;
   /** True while a scenario is played step by step. Events after the cursor are then hidden. */
   readonly unfolding: boolean;
   /** True when the live timeline follows the present. Removing the cursor starts that again. */
@@ -173,6 +177,11 @@ export interface LabStore extends Prefs {
   readonly keepSizes: (group: string, sizes: Readonly<Record<string, number>>) => void;
   readonly setLecture: (lecture: LabStore["lecture"]) => void;
   readonly openOverlay: (overlay: Overlay) => void;
+  /**
+   * Brings the live cluster to the step that the user has gone back to, if the command is a choice. Resolves to false
+   * when that fails. Null means that the command can be sent at once.
+   */
+  readonly prepareFor: (command: CommandName) => Promise<boolean> | null;
   /** Sends a command to the lab. If it fails, shows the error as a message and resolves to undefined. */
   readonly run: <Name extends CommandName>(
     command: Name,
@@ -260,6 +269,8 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   rates: { eventsPerSecond: 0, behindMs: 0 },
   silentSeconds: 0,
   cursor: null,
+  step: null,
+  whyUnrepeatable: null,
   unfolding: false,
   following: true,
   stoppedAt: 0,
@@ -278,6 +289,7 @@ export const labStore = createStore<LabStore>()((set, get) => ({
 
   skipToNow: () => undefined,
   lookAt: () => false,
+  prepareFor: () => null,
   openRecorded: (session) =>
     set({
       mode: { kind: "recorded", session },
@@ -365,6 +377,8 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   async run(command, params) {
     const { connection } = get();
     if (connection === null) return undefined;
+    const preparing = get().prepareFor(command);
+    if (preparing !== null && !(await preparing)) return undefined;
     try {
       return await connection.call(command, params);
     } catch (error) {

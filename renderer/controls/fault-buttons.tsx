@@ -5,6 +5,7 @@ import { actionOf, perform } from "../actions/act.ts";
 import type { Action } from "../actions/actions.ts";
 import { openForm } from "../actions/disk-commands.ts";
 import { selectedNode } from "../actions/fault-commands.ts";
+import { choiceMoment, choiceProblem } from "../base/demonstration.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { commonProblem, Menu, type MenuEntry } from "../base/ui/menu.tsx";
@@ -67,9 +68,16 @@ const otherRestarts = (): MenuEntry[] => [
       ]),
 ];
 
+/** Draws again when other actions may have become possible. */
+function useChangesOfLab(): void {
+  useLab((state) => state.lab);
+  useLab(choiceMoment);
+  useLab(choiceProblem);
+}
+
 export function NodeButton({ id }: { readonly id: keyof typeof labels }) {
   const node = useLab((state) => selectedNode(state)?.id ?? null);
-  useLab((state) => state.lab);
+  useChangesOfLab();
   const action = node === null ? null : actionOf({ kind: "node", node }, id);
   return (
     <ActOrChoose
@@ -88,10 +96,10 @@ export function NodeButton({ id }: { readonly id: keyof typeof labels }) {
 const network = { kind: "network" } as const;
 
 export function HealButton() {
-  const hasBrokenDisk = useLab(({ eventLog }) =>
-    standingFaults(eventLog, null).some(({ kind }) => kind === "disk"),
+  const hasBrokenDisk = useLab((state) =>
+    standingFaults(state.eventLog, choiceMoment(state)).some(({ kind }) => kind === "disk"),
   );
-  useLab((state) => state.lab);
+  useChangesOfLab();
   const noFaults = useRefusal("partition.make");
   const heal = actionOf(network, "fault.heal");
   const all = actionOf(network, "partition.heal-all");

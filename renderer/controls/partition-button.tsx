@@ -21,6 +21,7 @@ import { useOwners } from "../base/use-owners.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import styles from "./lab-bar.module.css";
 import { sideBetween, usualSide } from "./sides.ts";
+import { labAtChoice } from "../base/demonstration.ts";
 
 export function PartitionButton() {
   const [isOpen, setOpen] = useState(false);
@@ -46,8 +47,8 @@ const replacing =
   "This replaces the partition that is in force. To add to it, isolate a node (X), or drag across links.";
 
 function PartitionForm({ close }: { readonly close: () => void }) {
-  const nodes = useLab(useShallow(({ lab }) => lab?.nodes.map(({ id }) => id) ?? []));
-  const isCut = useLab(({ lab }) => lab?.partition != null);
+  const nodes = useLab(useShallow((state) => labAtChoice(state)?.nodes.map(({ id }) => id) ?? []));
+  const isCut = useLab((state) => labAtChoice(state)?.partition != null);
   const [picked, setPicked] = useState((): readonly (readonly string[])[] => {
     const selected = selectedNode(labStore.getState());
     return [selected === null ? usualSide(nodes) : [selected.id]];

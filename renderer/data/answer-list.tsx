@@ -6,7 +6,7 @@ import { cx } from "../base/ui/cx.ts";
 import { consequence, contextText, type Operation, headline, isMerged, replicaMarks } from "./answers.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import styles from "./data.module.css";
-import { requestEventOf } from "./operations.ts";
+import { ownOperations, requestEventOf, useData } from "./operations.ts";
 import { sendRequest } from "./requests.ts";
 import { Fact } from "../base/ui/event-parts.tsx";
 import { sentBack } from "./memory.ts";
@@ -73,6 +73,15 @@ const opLabels = { put: "Write", get: "Read", delete: "Delete" } as const;
 
 const isShort = (answer: DataAnswer) => answer.failed.length > 0;
 
+/** Writes with the context of an answer. A cluster that continues from the past has given that answer again. */
+function keep({ number, key, answer }: Operation, value: string, node: string): void {
+  const place = ownOperations(useData.getState()).findIndex((each) => each.number === number);
+  void sendRequest("put", node, key, () => ({
+    value,
+    context: sentBack(ownOperations(useData.getState())[place]?.answer ?? answer!),
+  }));
+}
+
 /** The values that a read found. Each sibling has a button that ends the conflict with this value. */
 function Found(props: { readonly operation: Operation; readonly answer: DataAnswer; readonly node: string }) {
   const { operation, answer } = props;
@@ -90,13 +99,7 @@ function Found(props: { readonly operation: Operation; readonly answer: DataAnsw
           <span className={styles["value"]}>{value === "" ? "(empty)" : value}</span>
           {dot !== "" && <span className={styles["dot"]}>written at {dot}</span>}
           {isConflict && isLive && (
-            <Button
-              onClick={() =>
-                void sendRequest("put", props.node, answer.key, { value, context: sentBack(answer) })
-              }
-            >
-              Keep this one
-            </Button>
+            <Button onClick={() => keep(operation, value, props.node)}>Keep this one</Button>
           )}
         </li>
       ))}

@@ -5,6 +5,7 @@ import { clientRowsMax } from "../../shared/pictures/story/clients.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { copiesAt } from "../../shared/trace/keys/copies.ts";
 import { contentOf } from "../../shared/trace/keys/versions.ts";
+import { choiceMoment } from "../base/demonstration.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Picker } from "../base/ui/picker.tsx";
@@ -95,7 +96,7 @@ export function Replacing({ coordinator }: { readonly coordinator: string | null
 }
 
 function heldBy(eventLog: EventLog, key: string, node: string): PlannedWrite["held"] {
-  const all = copiesAt(eventLog, asKey(key), null, [asNodeId(node)]);
+  const all = copiesAt(eventLog, asKey(key), choiceMoment(), [asNodeId(node)]);
   const copy = all.copies.find((each) => each.node === node)!;
   const live = copy.versions
     .map(({ dot }) => contentOf(all, dot))

@@ -5,6 +5,7 @@ import { statusLabel } from "../../shared/trace/faults/labels.ts";
 import { standingFaults } from "../../shared/trace/faults/in-force.ts";
 import { modelAt, type SessionModel } from "../../shared/trace/state/model.ts";
 import { useNodeColours } from "../base/colours.ts";
+import { choiceMoment } from "../base/demonstration.ts";
 import { useFeature } from "../base/features.ts";
 import { type ShownNode, shortName, shownNodes } from "../base/nodes.ts";
 import { labStore, useLab } from "../base/store.ts";
@@ -26,6 +27,7 @@ import {
   type Condition,
   consistencyOf,
   memoryOf,
+  ownOperations,
   expectedVersion,
   useData,
 } from "./operations.ts";
@@ -38,10 +40,11 @@ import { AddClient, ClientPicker, ConsistencyPicker, Replacing, returnToField } 
 
 export function DataForm({ form }: { readonly form: FormName }) {
   useSteadyModel(250);
-  // A request goes to the cluster as it is now, wherever the cursor is.
-  const model = modelAt(labStore.getState().eventLog, null);
-  const { node: chosen, key, value, mode, asked, quorum, operations, client, clients } = useData();
-  const memory = useData(memoryOf);
+  // A request goes to the cluster as it is now, wherever the cursor is, unless the user has gone back to a step.
+  const step = useLab((state) => state.step);
+  const model = modelAt(labStore.getState().eventLog, step?.at ?? null);
+  const data = useData();
+  const { node: chosen, key, value, mode, asked, quorum, clients } = data;
   // A demonstration changes client and consistency often, so there each takes one click.
   const isWide = useLab(({ lab }) => lab?.byHand != null) || clients.size > 1;
   useKeyPast([key]);
@@ -53,13 +56,14 @@ export function DataForm({ form }: { readonly form: FormName }) {
   const owners = useOwners({ ...model, replication }, key === "" || strong || !hasRing ? null : key);
   const node = nodeFor(chosen, nodes, owners);
   const isWrite = form === "put";
-  const context =
-    strong || !hasDots ? {} : contextFor(mode, memory, key, strategyOf(labStore.getState().eventLog, key));
+  const strategy = strategyOf(labStore.getState().eventLog, key);
+  const context = () =>
+    strong || !hasDots ? {} : contextFor(mode, memoryOf(useData.getState()), key, strategy);
   const changed = useData((state) => changedSettings(state, isWrite).join(", "));
   const leader = strong ? readerFor(model.cluster).leaderOf(model, asKey(key))?.node : undefined;
   const isReady = key !== "" && node !== null;
   const refusal = useRefusal(`data.${form}`, node ?? undefined);
-  const own = operations.filter((each) => each.client === client);
+  const own = ownOperations(data);
   const add = () => addClient(runningOwnersFirst(nodes, owners), node);
   const deleting = isWrite && (
     <Button
@@ -75,7 +79,7 @@ export function DataForm({ form }: { readonly form: FormName }) {
       className={styles["form"]}
       onClick={isWide ? returnToField : undefined}
       data-wide={isWide || undefined}
-      onSubmit={() => isReady && sendRequest(form, node, key, isWrite ? { value, ...context } : {})}
+      onSubmit={() => isReady && sendRequest(form, node, key, () => (isWrite ? { value, ...context() } : {}))}
     >
       <KeyAndValue isWrite={isWrite} />
       {hasRing && note !== null && <output className={styles["hint"]}>{note}</output>}
@@ -93,6 +97,11 @@ export function DataForm({ form }: { readonly form: FormName }) {
         <Replacing coordinator={owners.find((owner) => owner === node) ?? null} />
       )}
       <LastFailure operations={own} form={form} hasQuorum={hasRing && !strong} />
+      {step !== null && refusal === null && (
+        <p className={styles["replacing"]}>
+          <b>It becomes step {step.number + 1}.</b> The later steps stay in the first run.
+        </p>
+      )}
       <Button type="submit" variant="primary" disabled={!isReady} problem={refusal}>
         {isWrite ? "Write" : "Read"}
         {node !== null && ` through ${node}`}
@@ -240,7 +249,7 @@ function LastFailure(props: {
 }) {
   const last = props.operations.find(({ op }) => formOf(op) === props.form);
   const key = useData((state) => state.key);
-  const faults = useLab(({ eventLog }) => standingFaults(eventLog, null));
+  const faults = useLab((state) => standingFaults(state.eventLog, choiceMoment(state)));
   if (last?.failure == null || last.key !== key) return null;
   const { failure } = last;
   const help = remedy(last, failure, faults, !props.hasQuorum);
@@ -299,8 +308,9 @@ const conditions: readonly { readonly name: Condition; readonly label: string }[
 
 /** The condition of a strong write: compare-and-set. */
 function StrongFields() {
-  const { key, condition, expected } = useData();
-  const version = expectedVersion(condition, useData(memoryOf), key);
+  const data = useData();
+  const { key, condition, expected } = data;
+  const version = expectedVersion(condition, memoryOf(data), key);
   return (
     <div className={styles["seen"]}>
       <span className={styles["label"]}>Write</span>

@@ -1,5 +1,5 @@
 import { create } from "zustand";
-import type { CommandParams } from "../../shared/contract/contract.ts";
+import type { CommandParams, DataAnswer, LabState } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { DataOperation } from "../../shared/node/types.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
@@ -7,11 +7,16 @@ import { type EventLog, lowerBound } from "../../shared/trace/event-log.ts";
 import { keyAsked, nodeAsked, opAsked } from "../../shared/trace/keys/requests.ts";
 import { isLab, fieldOf } from "../../shared/events/typed.ts";
 import { readerFor } from "../../shared/kinds/readers.ts";
+import { labLane } from "../../shared/events/event.ts";
+import { requestOf } from "../../shared/trace/clients/requests.ts";
+import { continuingOver, useContinuation } from "../actions/continuing.ts";
+import { answeredAt } from "../base/answered.ts";
+import { choiceMoment } from "../base/demonstration.ts";
 import { isSupported } from "../base/features.ts";
 import { labStore } from "../base/store.ts";
 import type { Operation, Failure, WriteMode } from "./answers.ts";
 import { modelAt } from "../../shared/trace/state/model.ts";
-import { asKey } from "../../shared/ids.ts";
+import { asKey, type TimeMs } from "../../shared/ids.ts";
 import { kindOfKey } from "../../shared/trace/keys/kind.ts";
 import { firstClient } from "../../shared/trace/clients/names.ts";
 import { type Context, type Memory, noMemory, remembering } from "./memory.ts";
@@ -51,14 +56,21 @@ interface DataStore {
   /** All clients, each with the choices that it had when the form last left it. */
   readonly clients: ReadonlyMap<string, { readonly node: string | null; readonly isCausal: boolean }>;
   readonly memories: ReadonlyMap<string, Memory>;
+  /** The requests that the memories were made from, in the order of their answers. */
+  readonly answered: readonly Operation[];
 }
 
 const operationsMax = 50;
+const answeredMax = 500;
 const usualQuorum = { n: "", r: "", w: "" };
-const oneClient: Pick<DataStore, "client" | "clients" | "memories"> = {
+const oneClient: Pick<DataStore, "client" | "clients"> = {
   client: firstClient,
   clients: new Map([[firstClient, { node: null, isCausal: false }]]),
+};
+const noAnswers: Pick<DataStore, "operations" | "memories" | "answered"> = {
+  operations: [],
   memories: new Map(),
+  answered: [],
 };
 let lastNumber = 0;
 
@@ -73,17 +85,19 @@ export const useData = create<DataStore>()(() => ({
   quorum: usualQuorum,
   asked: { sloppy: "", consistency: "", forward: true, token: "" },
   chosenFor: null,
-  operations: [],
+  ...noAnswers,
   ...oneClient,
 }));
 
 /**
  * Forgets all clients and answers when the cluster changes. Another cluster does not know them, and its events may have the same
- * numbers. The quorum may not fit it either.
+ * numbers. The quorum may not fit it either. A cluster that continues the live one keeps the clients and their choices.
  */
 labStore.subscribe(({ lab }, before) => {
-  if (before.lab !== null && lab !== null && lab.cluster.name !== before.lab.cluster.name)
-    useData.setState({ operations: [], quorum: usualQuorum, mode: "coordinator", ...oneClient });
+  if (before.lab === null || lab === null || lab.cluster.name === before.lab.cluster.name) return;
+  useData.setState(noAnswers);
+  if (useContinuation.getState().underWay !== "live")
+    useData.setState({ quorum: usualQuorum, mode: "coordinator", ...oneClient });
 });
 
 /** Names the folded settings that were changed and apply to this request, because they are out of sight. */
@@ -108,7 +122,14 @@ export function changedSettings(
   return [consistency, ...ofKind, isWrite && asked.token && "token"].flatMap((name) => name || []);
 }
 
-export const memoryOf = ({ memories, client }: DataStore): Memory => memories.get(client) ?? noMemory;
+/** What the present client remembers at the moment of the next choice. */
+export function memoryOf({ memories, answered, client }: DataStore): Memory {
+  const [{ eventLog }, at] = [labStore.getState(), choiceMoment()];
+  if (at === null) return memories.get(client) ?? noMemory;
+  return answered
+    .filter((each) => each.client === client && (answerTime(eventLog, each) ?? Infinity) <= at)
+    .reduce((memory, { op, answer }) => remembering(memory, op, answer!), noMemory);
+}
 
 /** The version that a compare-and-set expects; undefined for other writes. */
 export function expectedVersion(condition: Condition, { keys }: Memory, key: string): number | undefined {
@@ -144,7 +165,7 @@ function askedFor({ sloppy, consistency, token }: Asked, op: DataOperation, { se
 export function consistencyOf(key: string): { consistency: Asked["consistency"]; isStrong: boolean } {
   const { asked, chosenFor } = useData.getState();
   const { eventLog } = labStore.getState();
-  const model = modelAt(eventLog, null);
+  const model = modelAt(eventLog, choiceMoment());
   const isStrong = (consistency: string) => readerFor(model.cluster).isStrong(model, key, consistency);
   const kind = chosenFor === key ? null : kindOfKey(eventLog, asKey(key));
   const consistency =
@@ -179,45 +200,67 @@ function settingsFor(op: DataOperation, key: string, hasContext: boolean) {
   };
 }
 
-/** Sends a request to the chosen node and stores the answer or the error. Null without a lab, or if its cluster has ended. */
-export async function ask(
-  op: DataOperation,
-  node: string,
-  key: string,
-  write: { readonly value?: string; readonly context?: Context } = {},
-): Promise<Operation | null> {
-  const { connection, eventLog, lab } = labStore.getState();
-  if (connection === null) return null;
-  const number = ++lastNumber;
-  const { client } = useData.getState();
-  const first: Operation = {
-    number,
-    client,
-    op,
-    node,
-    key,
-    value: write.value ?? null,
-    after: eventLog.all.at(-1)?.id ?? 0,
-    answer: null,
-    failure: null,
-  };
-  useData.setState(({ operations }) => ({ operations: [first, ...operations].slice(0, operationsMax) }));
-  const params = { node, key, client, ...settingsFor(op, key, write.context !== undefined), ...write };
-  // A request to a paused node leaves no event, and its retry needs the same choice.
-  if (lab?.nodes.find(({ id }) => id === node)?.status === "running") useData.setState(withoutChoice);
-  const settled = await connection.call(`data.${op}`, params).then(
-    (answer): Operation => ({ ...first, answer }),
-    (error: unknown): Operation => ({ ...first, failure: failureOf(error) }),
+/** Puts a request that has no answer yet into the list. */
+export function listOperation(request: Omit<Operation, "number" | "answer" | "failure">): Operation {
+  const operation = { ...request, number: ++lastNumber, answer: null, failure: null };
+  useData.setState(({ operations }) => ({ operations: [operation, ...operations].slice(0, operationsMax) }));
+  return operation;
+}
+
+export const outcomeOf = (operation: Operation, call: Promise<DataAnswer>): Promise<Operation> =>
+  call.then(
+    (answer) => ({ ...operation, answer }),
+    (error: unknown) => ({ ...operation, failure: failureOf(error) }),
   );
-  if (labStore.getState().lab?.cluster.name !== lab?.cluster.name) return null;
-  const { answer } = settled;
-  useData.setState(({ operations, memories }) => ({
+
+/** The open requests of a cluster fail when another replaces it. So an error counts only if its cluster has stayed. */
+export async function settleLater(outcome: Promise<Operation>, asked: LabState | null): Promise<Operation | null> {
+  const settled = await outcome;
+  if (settled.failure !== null) await continuingOver();
+  return settle(settled, asked);
+}
+
+/** Stores the answer or the error. Null if the cluster that was asked has ended. */
+export function settle(settled: Operation, asked: LabState | null): Operation | null {
+  if (labStore.getState().lab?.cluster.name !== asked?.cluster.name) return null;
+  const { number, client, op, answer } = settled;
+  useData.setState(({ operations, memories, answered }) => ({
     ...(answer !== null && {
       memories: new Map(memories).set(client, remembering(memories.get(client) ?? noMemory, op, answer)),
+      answered: [...answered, settled].slice(-answeredMax),
     }),
     operations: operations.map((operation) => (operation.number === number ? settled : operation)),
   }));
   return settled;
+}
+
+interface Write {
+  readonly value?: string;
+  readonly context?: Context;
+}
+
+/**
+ * Sends a request to the chosen node and stores the answer or the error. Null without a lab, or if its cluster has ended.
+ * In the past of a demonstration, a new cluster takes over first. It refuses the old contexts, so `writeOf` is called
+ * only then, just before the request leaves.
+ */
+export async function ask(
+  op: DataOperation,
+  node: string,
+  key: string,
+  writeOf: () => Write = () => ({}),
+): Promise<Operation | null> {
+  const preparing = labStore.getState().prepareFor(`data.${op}`);
+  if (preparing !== null && !(await preparing)) return null;
+  const { connection, eventLog, lab } = labStore.getState();
+  if (connection === null) return null;
+  const [{ client }, write] = [useData.getState(), writeOf()];
+  const after = eventLog.all.at(-1)?.id ?? 0;
+  const first = listOperation({ client, op, node, key, value: write.value ?? null, after });
+  const params = { node, key, client, ...settingsFor(op, key, write.context !== undefined), ...write };
+  // A request to a paused node leaves no event, and its retry needs the same choice.
+  if (lab?.nodes.find(({ id }) => id === node)?.status === "running") useData.setState(withoutChoice);
+  return settleLater(outcomeOf(first, connection.call(`data.${op}`, params)), lab);
 }
 
 /** If an error does not say whether the operation happened, it counts as one that may have happened. */
@@ -242,4 +285,27 @@ export function requestEventOf(eventLog: EventLog, operation: Operation): number
     if (opAsked(event) === op && keyAsked(event) === key && nodeAsked(event) === node) return event.id;
   }
   return undefined;
+}
+
+const requestEvent = (eventLog: EventLog, operation: Operation) =>
+  eventLog.event(requestEventOf(eventLog, operation) ?? 0);
+
+/** When the node answered. Undefined if the events do not tell. */
+export function answerTime(eventLog: EventLog, operation: Operation): TimeMs | undefined {
+  let event = requestEvent(eventLog, operation);
+  // The lab's own event of a request to a paused node has no id of a request.
+  if (event?.node === labLane) event = requestEvent(eventLog, { ...operation, after: event.id });
+  return answeredAt(eventLog, event && requestOf(event));
+}
+
+/** The requests of the present client, newest first, as they stood at the moment of the next choice. */
+export function ownOperations({ operations, client }: DataStore): Operation[] {
+  const [{ eventLog }, at] = [labStore.getState(), choiceMoment()];
+  const own = operations.filter((each) => each.client === client);
+  if (at === null) return own;
+  return own
+    .filter((each) => (requestEvent(eventLog, each)?.at ?? Infinity) <= at)
+    .map((each) =>
+      (answerTime(eventLog, each) ?? Infinity) <= at ? each : { ...each, answer: null, failure: null },
+    );
 }

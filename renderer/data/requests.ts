@@ -8,6 +8,11 @@ import { showToast } from "../base/toasts.ts";
 import type { Operation } from "./answers.ts";
 import { ask, requestEventOf, useData } from "./operations.ts";
 import { chooseClient } from "./clients.ts";
+import { restoreClientsWith } from "../actions/continuing.ts";
+import { choiceProblem } from "../base/demonstration.ts";
+import { restoreClients } from "./repeated.ts";
+
+restoreClientsWith(restoreClients);
 
 /** The events of a request may reach the window a little later than its answer. */
 const eventsLagMs = 600;
@@ -26,11 +31,12 @@ export function openRequest(form: FormName, key?: string): void {
 export const closeRequest = (): void => useData.setState({ open: null });
 
 /** The form closes at once, because in slow motion the request is on its way for seconds, and that is what one watches. */
-export async function sendRequest(...request: Parameters<typeof ask>): Promise<void> {
-  const [, , key] = request;
+export async function sendRequest(...[op, node, key, writeOf]: Parameters<typeof ask>): Promise<void> {
   closeRequest();
-  followRequest(key);
-  const operation = await ask(...request);
+  const operation = await ask(op, node, key, () => {
+    followRequest(key);
+    return writeOf?.() ?? {};
+  });
   if (operation !== null) setTimeout(() => reportRefusal(operation), eventsLagMs);
 }
 
@@ -69,7 +75,7 @@ const command = (form: FormName, id: string, title: string, keywords: string): W
   keywords,
   live: true,
   needs: ["keys"],
-  refusal: ({ lab }) => refusalOf(lab, [`data.${form}`]),
+  refusal: (state) => refusalOf(state.lab, [`data.${form}`]) ?? choiceProblem(state),
   run: () => openRequest(form),
 });
 

@@ -1,5 +1,6 @@
 /** The lines of the outline's tree: the rows that pass the filter, and those inside the rows that are open. */
 import type { TimeMs } from "../../shared/ids.ts";
+import type { DemonstrationStep } from "../../shared/trace/demonstration/steps.ts";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 
 export const filters = {
@@ -72,6 +73,17 @@ export function linesOf(
     return earlier === 0 ? lines : [{ id, parent, level, earlier }, ...lines];
   };
   return list(all, null, 1);
+}
+
+/** When a row comes about. A conflict may have the time of its write, but shows only when the versions meet. */
+export const momentOf = ({ kind, at, chosenAt, subject }: OutlineRow): TimeMs =>
+  kind === "conflict" ? (subject.span?.to ?? at) : (chosenAt ?? at);
+
+/** The steps of a demonstration in their order, with what followed from them in between. */
+export function rowsAmong(steps: readonly DemonstrationStep[], rows: readonly OutlineRow[]): OutlineRow[] {
+  const ids = new Set(steps.map(({ row }) => row.id));
+  const others = rows.filter((row) => row.kind !== "hand" && !holds(row, ({ id }) => ids.has(id)));
+  return [...steps.map(({ row }) => row), ...others].sort((a, b) => momentOf(a) - momentOf(b));
 }
 
 /** The id of the last line up to a moment, or else of the first. */

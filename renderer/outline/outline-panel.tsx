@@ -1,12 +1,13 @@
 /** The panel "What happened": the outline of the session, under the counts that filter it. */
-import { useState } from "react";
+import { useMemo, useState } from "react";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
+import { showsDemonstration, useSteps } from "../base/demonstration.ts";
 import { groupedCount } from "../base/format.ts";
 import { showEpisode, usePageEpisodes } from "../base/session/page-episodes.ts";
 import { useOutline } from "../base/session/use-outline.ts";
 import { useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
-import type { Unfolding } from "./lines.ts";
+import { rowsAmong, type Unfolding } from "./lines.ts";
 import { OutlineTree } from "./outline-tree.tsx";
 import styles from "./outline.module.css";
 import { foldedIn } from "../../shared/trace/outline/rows.ts";
@@ -26,6 +27,9 @@ function spoken(rows: readonly OutlineRow[]): string {
 /** `isBrief`: it shares the column, so no row is explained. */
 export function OutlinePanel({ isBrief }: { readonly isBrief: boolean }) {
   const { rows, counts, leftOut = 0 } = useOutline();
+  const [allSteps, hasSteps] = [useSteps(), useLab(showsDemonstration)];
+  const steps = hasSteps ? allSteps : null;
+  const listed = useMemo(() => (steps === null ? rows : rowsAmong(steps, rows)), [steps, rows]);
   const unlisted = rows.reduce((sum, row) => sum + (row.leftOut ?? 0), leftOut);
   const [unfolding, setUnfolding] = useState(() => filtered("all"));
   const labels = {
@@ -61,7 +65,7 @@ export function OutlinePanel({ isBrief }: { readonly isBrief: boolean }) {
         </div>
       </div>
       <PageEpisodes />
-      <OutlineTree key={unfolding.filter} {...{ rows, unfolding, setUnfolding, isBrief }} />
+      <OutlineTree key={unfolding.filter} rows={listed} {...{ steps, unfolding, setUnfolding, isBrief }} />
       {unlisted > 0 && (
         <div className={styles["earlier"]}>
           Counted, but not listed: {groupedCount(unlisted)} from the middle of the session

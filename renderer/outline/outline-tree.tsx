@@ -3,13 +3,17 @@ import { ChevronRight } from "lucide-react";
 import { type KeyboardEvent, memo, type MouseEvent, useMemo, useState } from "react";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 import { isRequest } from "../../shared/trace/clients/requests.ts";
+import type { DemonstrationStep } from "../../shared/trace/demonstration/steps.ts";
+import { useListMoment } from "../actions/waiting.ts";
+import { answeredAt } from "../base/answered.ts";
+import { goToStep, useStepShown } from "../base/demonstration.ts";
 import { compared } from "../base/compared.ts";
 import { minutesText, plural } from "../base/format.ts";
 import { useHasTimes } from "../base/session/imported.ts";
 import { labStore, selectedEvent, selectedId, useLab } from "../base/store.ts";
 import { chooseSubject } from "../base/subject.ts";
 import { WholeNames } from "../base/ui/whole-names.tsx";
-import { filters, findRow, type Line, lineAt, linesOf, type Unfolding } from "./lines.ts";
+import { filters, findRow, type Line, lineAt, linesOf, momentOf, type Unfolding } from "./lines.ts";
 import styles from "./outline.module.css";
 import { RowDetails } from "./row-details.tsx";
 import { useScrolling } from "./use-scrolling.ts";
@@ -17,6 +21,8 @@ import { impactSummary } from "../../shared/trace/impact/table.ts";
 
 interface Props {
   readonly rows: readonly OutlineRow[];
+  /** Null unless the rows are those of a demonstration. */
+  readonly steps: readonly DemonstrationStep[] | null;
   readonly unfolding: Unfolding;
   readonly setUnfolding: (unfolding: Unfolding) => void;
   readonly isBrief: boolean;
@@ -55,7 +61,17 @@ function useCompared(): [string | null, (row: OutlineRow) => void] {
   return [id, setRow];
 }
 
-export function OutlineTree({ rows, unfolding, setUnfolding, isBrief }: Props) {
+/** The number of each row that is a step, the row of the shown step, and what had not happened by then. */
+function useNumbering(steps: Props["steps"]) {
+  const numbers = useMemo(() => new Map(steps?.map(({ row, number }) => [row.id, number])), [steps]);
+  const [shown, at, eventLog] = [useStepShown(), useListMoment(), useLab((state) => state.eventLog)];
+  const isLater = (row: OutlineRow) => at !== null && momentOf(row) > at;
+  const isOpen = ({ kind, subject }: OutlineRow) =>
+    at !== null && kind === "request" && (answeredAt(eventLog, subject.request) ?? at) > at;
+  return { numbers, current: steps?.[shown - 1]?.row.id ?? null, isLater, isOpen };
+}
+
+export function OutlineTree({ rows, steps, unfolding, setUnfolding, isBrief }: Props) {
   const chosen = useLab(({ subject }) => subject?.row ?? null);
   const lines = useMemo(() => linesOf(rows, unfolding, chosen), [rows, unfolding, chosen]);
   const [focused, setFocused] = useState<string | null>(null);
@@ -64,9 +80,16 @@ export function OutlineTree({ rows, unfolding, setUnfolding, isBrief }: Props) {
     const at = selectedEvent(state)?.at ?? state.cursor;
     return at === null ? null : lineAt(lines, at);
   });
-  const tree = useScrolling(compared ?? chosen ?? lookedAt);
-  const stop = lines.find(({ id }) => id === (focused ?? chosen)) ?? lines.at(-1);
-  const answered = useAnswered(rows);
+  const { numbers, current, isLater, isOpen: wasOpen } = useNumbering(steps);
+  const hasGoneBack = useLab(({ step }) => step !== null);
+  const tree = useScrolling(compared ?? chosen ?? (hasGoneBack ? current : null) ?? lookedAt);
+  const stop = lines.find(({ id }) => id === (focused ?? chosen ?? current)) ?? lines.at(-1);
+  // The steps of a demonstration stay one under the other, and none gives away what the class is asked.
+  const answered = useAnswered(steps === null ? rows : []);
+  const choose = (row: OutlineRow) => {
+    const number = numbers.get(row.id);
+    return number === undefined ? chooseRow(row) : goToStep(number, true);
+  };
   const { opened, pages } = unfolding;
 
   const open = (id: string, isOpen: boolean) =>
@@ -84,11 +107,13 @@ export function OutlineTree({ rows, unfolding, setUnfolding, isBrief }: Props) {
     // The first click on a request explains it, and leaves its choices in sight.
     if (line.isOpen !== undefined && (line.row.kind !== "request" || line.id === chosen))
       open(line.id, !line.isOpen);
-    chooseRow(line.row);
+    choose(line.row);
   };
   const onKey = (event: KeyboardEvent, index: number) => {
     const { key, target, currentTarget } = event;
     if (target !== currentTarget || event.ctrlKey || event.metaKey || event.altKey) return;
+    // In a demonstration, these are the keys of a clicker.
+    if (steps !== null && key.startsWith("Page")) return;
     const [line, goal] = [lines[index]!, goalOf(key, lines, index)];
     const isOpen = "row" in line ? line.isOpen : undefined;
     if (key === "Enter") press(line, event);
@@ -97,7 +122,7 @@ export function OutlineTree({ rows, unfolding, setUnfolding, isBrief }: Props) {
     else {
       const next = lines[goal]!;
       (tree.current!.children[goal] as HTMLElement).focus();
-      if ("row" in next && !event.shiftKey) chooseRow(next.row);
+      if ("row" in next && !event.shiftKey) choose(next.row);
     }
     event.preventDefault();
   };
@@ -118,11 +143,14 @@ export function OutlineTree({ rows, unfolding, setUnfolding, isBrief }: Props) {
             tabIndex={line === stop ? 0 : -1}
             aria-level={line.level}
             aria-selected={line.id === chosen || line.id === compared}
+            aria-current={line.id === current ? "step" : undefined}
             data-row={line.id}
             {...("row" in line && {
               "aria-expanded": line.isOpen,
               "data-kind": line.row.kind,
               "data-status": line.row.status,
+              "data-step": numbers.get(line.id),
+              "data-later": isLater(line.row) || undefined,
             })}
             onFocus={() => setFocused(line.id)}
             onClick={(event) =>
@@ -132,7 +160,12 @@ export function OutlineTree({ rows, unfolding, setUnfolding, isBrief }: Props) {
             onKeyDown={(event) => onKey(event, index)}
           >
             {"row" in line ? (
-              <RowHead row={line.row} hasDetails={line.id === chosen && !isBrief} />
+              <RowHead
+                row={line.row}
+                hasDetails={line.id === chosen && !isBrief}
+                number={steps === null ? undefined : (numbers.get(line.id) ?? null)}
+                hasOutcome={!isLater(line.row) && !wasOpen(line.row)}
+              />
             ) : (
               <div className={styles["earlier"]}>{plural(line.earlier, "earlier row")}…</div>
             )}
@@ -147,14 +180,24 @@ export function OutlineTree({ rows, unfolding, setUnfolding, isBrief }: Props) {
 /** An outcome of more letters gets a line of its own. */
 const besideTitleMax = 11;
 
+interface HeadProps {
+  readonly row: OutlineRow;
+  readonly hasDetails: boolean;
+  /** In a demonstration, it stands in place of the time. Null for a row that is no step. */
+  readonly number: number | null | undefined;
+  /** False while the shown step is before its outcome. */
+  readonly hasOutcome: boolean;
+}
+
 /** A row of the outline: its time, its title and its outcome. Long texts wrap, so that no value is cut. */
-const RowHead = memo(({ row, hasDetails }: { readonly row: OutlineRow; readonly hasDetails: boolean }) => {
+const RowHead = memo(({ row, hasDetails, number, hasOutcome }: HeadProps) => {
   const { at, title, impact, rows = [] } = row;
   const cost = impact === undefined || hasDetails ? null : impactSummary(impact);
-  const outcome = cost ?? row.outcome;
+  const outcome = hasOutcome ? (cost ?? row.outcome) : undefined;
   return (
     <div className={styles["head"]}>
-      {useHasTimes() && (
+      {number !== undefined && <span className={styles["number"]}>{number} </span>}
+      {useHasTimes() && number === undefined && (
         <span className={styles["time"]}>{minutesText(at - labStore.getState().eventLog.first)} </span>
       )}
       <span className={styles["words"]}>

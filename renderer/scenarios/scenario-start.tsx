@@ -10,6 +10,7 @@ import styles from "./panel.module.css";
 import { isRevealed, startRun, useStudio } from "./studio.ts";
 import { seedProblem } from "./describe.ts";
 import { WithCode } from "../base/ui/with-code.tsx";
+import { OpenByHand } from "../waiting/open-by-hand.tsx";
 
 /** The description of a scenario, with the ways to run it. */
 export function ScenarioStart({ scenario }: { readonly scenario: ScenarioInfo }) {
@@ -88,6 +89,7 @@ function StartForm({ scenario }: { readonly scenario: ScenarioInfo }) {
             Run on real processes
           </Button>
         )}
+        {scenario.isDemonstration && <OpenByHand from={{ scenario: scenario.id }} />}
         {!isOnlyReal && scenario.codeFiles === undefined && (
           <Button icon={Columns4} onClick={() => trySettings({ from: { scenario: scenario.id } })}>
             Try other settings…

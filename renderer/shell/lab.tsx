@@ -1,14 +1,15 @@
 /** The layout of the lab: its bar, the timeline, the views below it and the inspector beside them. */
 import { Network } from "lucide-react";
 import { type ReactNode, useSyncExternalStore } from "react";
-import { isByHand } from "../actions/waiting.ts";
 import { runCommand } from "../base/commands.ts";
+import { showsDemonstration } from "../base/demonstration.ts";
 import { isImported } from "../base/session/imported.ts";
 import { lacksCluster, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { LabBar } from "../controls/lab-bar.tsx";
 import { WaitingPanel } from "../waiting/panel.tsx";
+import { StepRow } from "../waiting/step-bar.tsx";
 import { useContents } from "./contents.ts";
 import { InspectorColumn } from "./inspector-column.tsx";
 import { LabGuard } from "./lab-guard.tsx";
@@ -34,10 +35,15 @@ const guardedInspector = (
 
 export function Lab() {
   const isLive = useLab((state) => state.mode.kind === "live");
+  // The timeline has this row otherwise. No choice may continue from the past without it.
+  const needsSteps = useLab(
+    ({ step, enlarged }) => step !== null && (enlarged === "view" || enlarged === "inspector"),
+  );
   if (useLab(lacksCluster) && isLive) return <NoCluster />;
   return (
     <LabGuard subject="session">
       {isLive ? <LabBar /> : <RecordingBar />}
+      {needsSteps && <StepRow />}
       <Layout />
     </LabGuard>
   );
@@ -89,7 +95,7 @@ function Layout() {
   const isCovered = open !== null && enlarged === "view";
   // A proof takes the room of the usual views.
   const isProof = useIsProofShown();
-  const hasWaiting = useLab(isByHand);
+  const hasWaiting = useLab(showsDemonstration);
   const hasViews =
     !hidden.views &&
     enlarged !== "timeline" &&

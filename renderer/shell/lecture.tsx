@@ -1,7 +1,7 @@
 import { X } from "lucide-react";
 import { createElement, useEffect, useState } from "react";
 import { useStore } from "zustand";
-import { isByHand } from "../actions/waiting.ts";
+import { showsDemonstration } from "../base/demonstration.ts";
 import { ClusterMap } from "../cluster/cluster-map.tsx";
 import { type KindPlace, kindPlace } from "../base/kind-views.ts";
 import { usePointed } from "../base/pointed.ts";
@@ -9,6 +9,7 @@ import { isSimulated, labStore, useLab } from "../base/store.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { viewShown } from "../scenarios/steps.ts";
 import { WaitingPanel } from "../waiting/panel.tsx";
+import { StepBar } from "../waiting/step-bar.tsx";
 import { useContents } from "./contents.ts";
 import { shownAlone, usualViews, viewWith } from "./views.ts";
 import { Cards } from "../lessons/cards.tsx";
@@ -117,7 +118,7 @@ function useInspectorOpen(): boolean {
 function LabLecture() {
   const isRecorded = useLab((state) => state.mode.kind === "recorded");
   const show = usePointed((pointed) => pointed.show);
-  const hasWaiting = useLab(isByHand);
+  const hasWaiting = useLab(showsDemonstration);
   const views = usualViews(useContents());
   const side = hasWaiting ? views.find(({ replacesMapByHand }) => replacesMapByHand) : undefined;
   const Side = side?.Content ?? ClusterMap;
@@ -137,7 +138,8 @@ function LabLecture() {
     <main className={styles["lecture"]} data-panel={panel} data-card={isInCard} data-side={side !== undefined && !isInCard} aria-label="Lecture mode">
       <header className={styles["head"]}>
         {hasKeys && !isInCard && <KeyChoice />}
-        {!isRecorded && (
+        {hasWaiting && <StepBar />}
+        {!isRecorded && !hasWaiting && (
           <span className={styles["about"]}>{[world, span, about].filter(Boolean).join(" · ")}</span>
         )}
         {!isInCard && (

@@ -16,6 +16,8 @@ import { backToSlides } from "../slides/moves.ts";
 import { hasWrittenSlides, isExplorable, useSlides } from "../slides/store.ts";
 import { backTitle } from "../session/session-commands.ts";
 import styles from "./recording-bar.module.css";
+import { showsDemonstration } from "../base/demonstration.ts";
+import { OpenByHand } from "../waiting/open-by-hand.tsx";
 
 /** The lab names its recordings by their date, and people often do. */
 const hasDate = ({ name, createdAt }: SessionInfo) =>
@@ -33,6 +35,7 @@ export function RecordingBar() {
   const hasSlides = useSlides(isExplorable);
   const isWritten = useSlides(hasWrittenSlides);
   const note = useLateNotes((notes) => notes[session?.id ?? ""]) ?? session?.note;
+  const hasSteps = useLab(showsDemonstration);
   if (session === null) return null;
   const facts = isWritten
     ? []
@@ -65,6 +68,7 @@ export function RecordingBar() {
           Back to the table
         </Button>
       )}
+      {hasSteps && !isPage && <OpenByHand from={{ session: session.id }} />}
       {isCompared && <Button onClick={openComparison}>Back to the comparison</Button>}
       {isWithoutCluster && <Button onClick={() => runCommand("cluster.new")}>Start a cluster…</Button>}
       {!isPage && !isWithoutCluster && (

@@ -36,6 +36,10 @@ import { watchRecordings } from "../slides/recording.ts";
 import { useSlides } from "../slides/store.ts";
 import { byHandCommands } from "../waiting/commands.ts";
 import { watchProofs } from "../base/shown-proof.ts";
+import { watchChoices } from "../actions/continuing.ts";
+import { showsDemonstration } from "../base/demonstration.ts";
+import { OpenByHand, OpenByHandDialog } from "../waiting/open-by-hand.tsx";
+import { stepCommands } from "../waiting/step-commands.ts";
 
 // Under `npm run dev`, an edit may run this module again.
 kinds.splice(0, kinds.length, ...kindViews);
@@ -43,6 +47,7 @@ registerCommands([
   ...causeCommands,
   ...clusterCommands,
   ...byHandCommands,
+  ...stepCommands,
   ...faultCommands,
   ...kinds.flatMap((each) => each.faults ?? []),
   ...lessonCommands,
@@ -78,8 +83,19 @@ function watchKinds(): () => void {
   return () => stops.forEach((stop) => stop());
 }
 
+function SlidesByHand() {
+  const session = useLab((state) =>
+    state.mode.kind === "recorded" && !state.isPage && showsDemonstration({ ...state, unfolding: false })
+      ? state.session
+      : null,
+  );
+  const isOwn = useSlides(({ own }) => own !== null);
+  return session !== null && !isOwn && <OpenByHand from={{ session }} />;
+}
+
 const slideTools = (
   <>
+    <SlidesByHand />
     <CopyLink />
     <TransferMenu />
   </>
@@ -101,6 +117,7 @@ export function Shell() {
   useEffect(watchRecordings, []);
   useEffect(watchPresenting, []);
   useEffect(watchRuns, []);
+  useEffect(watchChoices, []);
   useEffect(watchAnnotations, []);
   return (
     <TooltipProvider delayDuration={450} skipDelayDuration={150}>
@@ -123,6 +140,7 @@ export function Shell() {
         {isOnSlides && <Player tools={slideTools} />}
       </div>
       <Dialogs />
+      <OpenByHandDialog />
       <Question />
       <Toaster />
     </TooltipProvider>

@@ -20,6 +20,8 @@ import { BackToPresent, Transport } from "../session/transport.tsx";
 import { TraceSteps } from "../timeline/trace-steps.tsx";
 import { useIsProofShown } from "../base/shown-proof.ts";
 import { WithProof } from "../causes/proof-panel.tsx";
+import { showsDemonstration } from "../base/demonstration.ts";
+import { StepRow } from "../waiting/step-bar.tsx";
 
 const axes = ["1", "2", "3"] as const;
 const axisLabels = { "1": "Time", "2": "Events", "3": "Depth" } as const;
@@ -100,7 +102,15 @@ function StoryOverview() {
 
 function Time() {
   const isStory = useLab((state) => state.detail === "story");
-  return <Transport overview={isStory ? <StoryOverview /> : null} />;
+  const [hasSteps, isLive] = [useLab(showsDemonstration), useLab(({ mode }) => mode.kind === "live")];
+  const transport = <Transport overview={isStory ? <StoryOverview /> : null} />;
+  if (!hasSteps) return transport;
+  return (
+    <>
+      {!isLive && transport}
+      <StepRow>{transport}</StepRow>
+    </>
+  );
 }
 
 export function TimelinePanel() {

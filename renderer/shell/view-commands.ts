@@ -49,7 +49,7 @@ function escapeOf(state: LabStore): (() => void) | null {
   if (!state.hidden.views && openViewOf(state.view, contentsOf(state)) !== null) return state.closeView;
   if (state.selection !== null) return () => state.select(null);
   if (state.isAsking) return state.closeWhy;
-  return state.subject?.span ? state.showPresent : null;
+  return state.subject?.span || state.step !== null ? state.showPresent : null;
 }
 
 const showCommands: readonly WindowCommand[] = views

@@ -1,11 +1,12 @@
-/** The waiting messages of the live cluster, under what each node holds of the followed key. */
+/** The waiting messages of a demonstration, under what each node holds of the followed key. */
 import { Fragment, useLayoutEffect } from "react";
 import { valueLabel } from "../../shared/pictures/story/labels.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import { naturalOrder } from "../../shared/trace/event-log.ts";
 import { nodesLabel } from "../../shared/trace/faults/labels.ts";
 import { inItsLog } from "../../shared/trace/keys/versions.ts";
-import { useWaiting } from "../actions/waiting.ts";
+import { useListMoment, useWaiting } from "../actions/waiting.ts";
+import { answeredAt } from "../base/answered.ts";
 import { registerCommands, runCommand } from "../base/commands.ts";
 import { type ShownNode, shownNodes } from "../base/nodes.ts";
 import type { OfferedMessage } from "../base/offers.ts";
@@ -17,7 +18,7 @@ import { useSteadyModel } from "../base/use-steady-model.ts";
 import { useCopies, useShownKeys } from "../cluster/use-copies.ts";
 import { chipsOf } from "../cluster/value-chips.ts";
 import { waitingKeys } from "./commands.ts";
-import { Chip, Inbox, Inboxes, Quiet } from "./inboxes.tsx";
+import { Chip, ignoreSecondClick, Inbox, Inboxes, Quiet } from "./inboxes.tsx";
 import styles from "./panel.module.css";
 
 /** How many inboxes fit side by side, and how many full cards into each. The sizes are those of inboxes.module.css. */
@@ -30,13 +31,16 @@ function roomIn(size: Size | null): { readonly columns: number; readonly cards: 
 }
 
 function Holdings({ node, status, shown }: ShownNode & { readonly shown: ShownKey | undefined }) {
-  const isPast = useLab(({ cursor }) => cursor !== null);
+  const isPast = useLab(({ cursor, step }) => cursor !== null && step === null);
+  // A recording ends with the stop of all its nodes.
+  const hasEnded = useLab(({ cursor, mode }) => cursor === null && mode.kind === "recorded");
+  const isUp = status === "running" || (hasEnded && status === "stopped");
   const chips = shown === undefined ? [] : chipsOf(node, shown.copies, shown.owners);
   const [now, then] = shown?.isStrong === true ? ["has applied", "had applied"] : ["holds", "held then"];
   return (
     <>
-      {status !== "running" && <Chip tone="danger" text={status} />}
-      {chips.some(({ isLogged }) => !isLogged) && status === "running" && <Quiet>{isPast ? then : now}</Quiet>}
+      {!isUp && <Chip tone="danger" text={status} />}
+      {chips.some(({ isLogged }) => !isLogged) && isUp && <Quiet>{isPast ? then : now}</Quiet>}
       {chips.map(({ text, tone, keptFor, isLogged }, index) => (
         <Chip key={index} tone={tone} text={keptFor ? `${text} for ${nodesLabel(keptFor)}` : isLogged ? `${text}, ${inItsLog}` : text} />
       ))}
@@ -65,9 +69,10 @@ function bodyOf({ key, values }: OfferedMessage, shown: ShownKey | undefined) {
   ));
 }
 
-function Introduction() {
+function Introduction({ isPast }: { readonly isPast: boolean }) {
+  if (isPast) return <p className={styles["introduction"]}>Nothing waited at this step.</p>;
   return (
-    <div className={styles["introduction"]}>
+    <div className={styles["introduction"]} onClickCapture={ignoreSecondClick}>
       <p>
         <b>Nothing waits. You are the network.</b> Write or read, and each message waits here until you
         deliver or drop it. For time-outs, hints and elections, let time pass.
@@ -79,6 +84,10 @@ function Introduction() {
 
 export function ClusterInboxes() {
   const waiting = useWaiting();
+  const [at, eventLog] = [useListMoment(), useLab((state) => state.eventLog)];
+  // A message with a value still changes what its receiver holds or repairs, so it stays in sight.
+  const isFinished = ({ request, values }: OfferedMessage) =>
+    values === undefined && (answeredAt(eventLog, request) ?? Infinity) <= (at ?? eventLog.last);
   const model = useSteadyModel();
   const [shown] = useCopies(model, useShownKeys());
   const [box, size] = useSize<HTMLDivElement>();
@@ -103,8 +112,9 @@ export function ClusterInboxes() {
       <Inboxes>
         {names.map((name) => {
           const node = nodes.get(name);
-          const messages = byReceiver.get(name) ?? [];
-          const [obstacle] = messages.flatMap(({ deliver }) => deliver.obstacle ?? []);
+          const all = byReceiver.get(name) ?? [];
+          const [messages, finished] = [all.filter((each) => !isFinished(each)), all.filter(isFinished)];
+          const [obstacle] = all.flatMap((each) => each.obstacle ?? []);
           return (
             <Inbox
               key={name}
@@ -113,13 +123,14 @@ export function ClusterInboxes() {
               heading={node && <Holdings {...node} shown={shown} />}
               above={obstacle && <p className={styles["obstacle"]}>{obstacle}</p>}
               messages={messages}
+              finished={finished}
               isCompact={messages.length + (obstacle ? 1 : 0) > cards || names.length > columns}
               bodyOf={(message) => bodyOf(message, shown)}
             />
           );
         })}
       </Inboxes>
-      {waiting.length === 0 && <Introduction />}
+      {waiting.length === 0 && <Introduction isPast={at !== null} />}
     </div>
   );
 }

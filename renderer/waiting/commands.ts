@@ -1,16 +1,24 @@
 /** The commands of the live cluster's mode By hand. */
 import { create } from "zustand";
 import { passMsUsual } from "../../shared/contract/hand.ts";
+import { waitingAt } from "../../shared/trace/demonstration/waiting.ts";
 import { act } from "../actions/act.ts";
+import { cancelContinuing, useContinuation } from "../actions/continuing.ts";
 import { handOf, isByHand } from "../actions/waiting.ts";
 import type { WindowCommand } from "../base/commands.ts";
-import { labStore } from "../base/store.ts";
+import { choiceProblem } from "../base/demonstration.ts";
+import { labStore, type LabStore } from "../base/store.ts";
 import { focusMessage, listKeys } from "./keys.ts";
 
 /** The longest time that Let time pass takes. */
 export const usePassLimit = create<{ readonly ms: number }>()(() => ({ ms: passMsUsual }));
 
 const common = { group: "Cluster", live: true, needs: ["host", "keys"] } as const;
+
+const isIdle = (state: LabStore): boolean =>
+  handOf(state)?.busy === null && state.lab?.continuing === undefined;
+const isAnyWaiting = (state: LabStore): boolean =>
+  (state.step === null ? handOf(state)!.waiting : waitingAt(state.eventLog, state.step.at)).length > 0;
 
 export const byHandCommands: readonly WindowCommand[] = [
   {
@@ -40,7 +48,8 @@ export const byHandCommands: readonly WindowCommand[] = [
     title: "Deliver all waiting messages",
     keys: ["Shift+D"],
     keywords: "by hand",
-    enabled: (state) => handOf(state)?.busy === null && handOf(state)!.waiting.length > 0,
+    enabled: (state) => isIdle(state) && isAnyWaiting(state),
+    refusal: choiceProblem,
     run: () => act([{ command: "hand.deliverAll", params: {} }]),
   },
   {
@@ -49,21 +58,26 @@ export const byHandCommands: readonly WindowCommand[] = [
     title: "Let time pass",
     keys: ["Shift+P"],
     keywords: "by hand timers time-out election",
-    enabled: (state) => handOf(state)?.busy === null,
+    enabled: isIdle,
+    refusal: choiceProblem,
     run: () => act([{ command: "hand.passTime", params: usePassLimit.getState() }]),
   },
   {
     ...common,
     id: "waiting.cancel",
-    title: "Cancel “Deliver all” or “Let time pass”",
+    title: "Cancel “Deliver all”, “Let time pass” or the repeating of steps",
     keys: ["Shift+C"],
     keywords: "by hand stop",
-    enabled: (state) => handOf(state)?.busy != null,
-    run: () => act([{ command: "hand.cancel", params: {} }]),
+    live: false,
+    enabled: (state) => handOf(state)?.busy != null || useContinuation.getState().underWay !== null,
+    run: () =>
+      useContinuation.getState().underWay === null
+        ? act([{ command: "hand.cancel", params: {} }])
+        : cancelContinuing(),
   },
 ];
 
-/** The keys while these letters wait. A letter only points, because a delivery cannot be taken back. */
+/** The keys while these letters wait. A letter only points, so that a stray key delivers nothing. */
 export function waitingKeys(letters: string): WindowCommand[] {
   const point: Omit<WindowCommand, "group"> = {
     id: "point",
@@ -75,6 +89,7 @@ export function waitingKeys(letters: string): WindowCommand[] {
     ...command,
     ...common,
     id: `waiting.${command.id}`,
+    live: false,
     place: "lab",
     keyOnly: true,
   }));

@@ -1,11 +1,19 @@
 /** The waiting messages by receiver, for the live cluster and for an algorithm. */
 import { Copy, X } from "lucide-react";
-import { type ComponentProps, type ReactNode, useEffect, useLayoutEffect, useRef } from "react";
+import {
+  type ComponentProps,
+  type MouseEvent,
+  type ReactNode,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+} from "react";
 import type { MessageId, NodeId } from "../../shared/ids.ts";
 import type { ValueTone } from "../../shared/pictures/story/tones.ts";
 import { plural } from "../../shared/text/phrases.ts";
 import { colourOf, useNodeColours } from "../base/colours.ts";
 import { type OfferedMessage, pointAtNext, useByHand, type Verb } from "../base/offers.ts";
+import finishedStyles from "./finished.module.css";
 import styles from "./inboxes.module.css";
 import { focusChoice } from "./keys.ts";
 import { OfferButton } from "./offer-button.tsx";
@@ -54,6 +62,8 @@ interface InboxProps {
   readonly above?: ReactNode;
   readonly below?: readonly ReactNode[];
   readonly messages: readonly OfferedMessage[];
+  /** Further messages, which are folded because their requests have their answers. */
+  readonly finished?: readonly OfferedMessage[];
   /** Each message is one row, and a click on its words delivers it. */
   readonly isCompact: boolean;
   readonly bodyOf: (message: OfferedMessage) => ReactNode;
@@ -101,7 +111,7 @@ function Message({
   );
 }
 
-export function Inbox({ node, heading, above, below = [], messages, ...look }: InboxProps) {
+export function Inbox({ node, heading, above, below = [], messages, finished = [], ...look }: InboxProps) {
   const { strong } = useNodeColours()(node);
   return (
     <section className={styles["inbox"]} aria-label={node}>
@@ -126,8 +136,30 @@ export function Inbox({ node, heading, above, below = [], messages, ...look }: I
           {below}
         </ul>
       )}
+      {finished.length > 0 && (
+        <details className={finishedStyles["finished"]}>
+          <summary>
+            {plural(finished.length, "message")} of{" "}
+            {new Set(finished.map(({ request }) => request)).size === 1
+              ? "a finished request"
+              : "finished requests"}
+          </summary>
+          <ul>
+            {finished.slice(0, listedMax).map((message) => (
+              <Message key={message.id} message={message} {...look} isCompact />
+            ))}
+          </ul>
+        </details>
+      )}
     </section>
   );
+}
+
+/** After a choice, another button stands under the pointer. The second click of a double click is not meant for it. */
+export function ignoreSecondClick(event: MouseEvent): void {
+  if (event.detail < 2) return;
+  event.stopPropagation();
+  event.preventDefault();
 }
 
 export function Inboxes({ children }: { readonly children: ReactNode }) {
@@ -139,6 +171,7 @@ export function Inboxes({ children }: { readonly children: ReactNode }) {
   return (
     <div
       className={styles["inboxes"]}
+      onClickCapture={ignoreSecondClick}
       onFocus={({ target }) => (focused.current = target.matches(":focus-visible") ? target : null)}
     >
       {children}

@@ -5,7 +5,9 @@ import type { Verb } from "../base/offers.ts";
 
 /** Moves the focus along the messages and timers. */
 export function focusChoice(by: number): void {
-  const all = [...document.querySelectorAll<HTMLElement>("[data-choice]")];
+  const all = [...document.querySelectorAll<HTMLElement>("[data-choice]")].filter(
+    (choice) => choice.closest("details")?.open !== false,
+  );
   const at = all.findIndex((choice) => choice.closest("li")!.contains(document.activeElement));
   all.at(at < 0 ? Math.min(by, 0) : (at + by) % all.length)?.focus();
 }
@@ -13,8 +15,12 @@ export function focusChoice(by: number): void {
 const buttonOf = (state: string, verb: Verb) =>
   document.querySelector<HTMLElement>(`[data-message]${state} [data-verb=${verb}]`);
 
-export const focusMessage = (label: string): void =>
-  buttonOf(`[data-message="${label}"]`, "deliver")?.focus();
+/** Opens the fold that the message is in. */
+export function focusMessage(label: string): void {
+  const button = buttonOf(`[data-message="${label}"]`, "deliver");
+  button?.closest("details")?.setAttribute("open", "");
+  button?.focus();
+}
 
 /** Presses a button of the message that has the focus, or else of the one under the pointer. */
 function pressBeside(verb: Verb): void {

@@ -1,7 +1,6 @@
 /** The panel below the timeline in the mode By hand. One of the views that it replaces can stand beside its list. */
-import { useState } from "react";
-import { handOf } from "../actions/waiting.ts";
-import { useLab } from "../base/store.ts";
+import { create } from "zustand";
+import { useWaiting } from "../actions/waiting.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Panel } from "../base/ui/panel.tsx";
 import type { View, ViewId } from "../base/view.ts";
@@ -9,9 +8,13 @@ import { ClusterInboxes } from "./cluster-inboxes.tsx";
 import styles from "./panel.module.css";
 import { TimeStatus, TimeTools } from "./time-tools.tsx";
 
+/** It stays in Present, and when another cluster or a recording is shown. It is absent until the user chooses. */
+const useBeside = create<{ readonly chosen?: ViewId | null }>()(() => ({}));
+const choose = (chosen: ViewId | null): void => useBeside.setState({ chosen });
+
 export function WaitingPanel({ views }: { readonly views: readonly View[] }) {
-  const [chosen, choose] = useState<ViewId | null>(null);
-  const count = useLab((state) => handOf(state)?.waiting.length ?? 0);
+  const { chosen = views.find(({ replacesMapByHand }) => replacesMapByHand)?.id } = useBeside();
+  const count = useWaiting().length;
   const beside = views.find(({ id }) => id === chosen);
   const Beside = beside?.Presented ?? beside?.Content;
   const status = (

@@ -24,8 +24,10 @@ const endings = {
 const latestAct = ({ eventLog }: LabStore) => eventLog.lab.findLast(({ name }) => name.startsWith("hand-"));
 
 function statusOf(state: LabStore): string {
+  if (state.step !== null || state.mode.kind !== "live") return "";
   const busy = handOf(state)?.busy;
   if (busy != null) return busy === "passTime" ? "Time passes…" : "Delivering…";
+  if (state.cursor !== null) return "These wait now. The next choice follows the last step.";
   const { ms = 0, until } = detailOf(latestAct(state), "hand-passed");
   return until === undefined ? "The nodes’ timers stand still." : `${duration(ms)} passed${endings[until]}`;
 }
@@ -55,6 +57,8 @@ export function TimeStatus() {
 function CommandButton(props: { readonly id: string; readonly label: string; readonly about: string }) {
   const command = findCommand(props.id)!;
   const isPossible = useLab((state) => isEnabled(command, state));
+  const problem = useLab((state) => command.refusal?.(state) ?? null);
+  if (problem !== null) return <Button problem={problem}>{props.label}</Button>;
   return (
     <Tooltip text={props.about} keys={command.keys?.[0]}>
       <Button disabled={!isPossible} onClick={() => runCommand(props.id)}>
@@ -67,6 +71,17 @@ function CommandButton(props: { readonly id: string; readonly label: string; rea
 export function TimeTools() {
   const isBusy = useLab((state) => handOf(state)?.busy != null);
   const { ms } = usePassLimit();
+  const [isLive, isPage] = [useLab(({ mode }) => mode.kind === "live"), useLab((state) => state.isPage)];
+  if (!isLive)
+    return (
+      !isPage && (
+        <CommandButton
+          id="waiting.continue"
+          label="Continue by hand"
+          about="Repeat the steps up to here on a new cluster, which replaces the live one"
+        />
+      )
+    );
   return (
     <span className={styles["time"]}>
       <CommandButton

@@ -19,6 +19,7 @@ import { eventsOfKey, holdingsOf } from "../../../shared/trace/search/subjects.t
 import { type Trace, traceAround } from "../../../shared/trace/imported/traces.ts";
 import { isLocal } from "../../../shared/events/typed.ts";
 import { useWaiting } from "../../actions/waiting.ts";
+import { showsDemonstration } from "../../base/demonstration.ts";
 import { useSubject } from "../../base/subject.ts";
 import { useFollowedTrace } from "../../base/session/imported.ts";
 import { useByHand } from "../../base/offers.ts";
@@ -64,6 +65,12 @@ function untilOf(state: LabStore): TimeMs | null {
   if (cursor === null || unfolding) return cursor;
   return askedOf(state).reduce((until, id) => Math.max(until, eventLog.event(id)?.at ?? until), cursor);
 }
+
+/** Whether the list of waiting messages is of the moment that is drawn. */
+const isOfList = (state: LabStore): boolean =>
+  state.cursor === null ||
+  state.step !== null ||
+  (state.mode.kind === "recorded" && showsDemonstration(state));
 
 /** Beside the subject's key, the story has those of a lesson, and that of an event that is being compared. */
 function otherKeys({ eventLog, anchor }: LabStore, { keys }: Pointed): Key[] {
@@ -163,7 +170,7 @@ export function useStory(
           until: untilOf(state),
           around,
           also,
-          waiting: state.cursor === null ? waiting.slice(0, waitingMax) : [],
+          waiting: isOfList(state) ? waiting.slice(0, waitingMax) : [],
           ...(pointed.show?.panel === "members" && { beliefs: true }),
         });
         // The cluster picture has the bytes that wait now. A second figure here would never be quite the same.

@@ -26,7 +26,11 @@ import { command, enlarge, goTo, openView } from "../../renderer/shell/ways.ts";
 import { goOnTo, nextSlide, slideIn } from "../../renderer/slides/ways.ts";
 import { labelOf, pictureOf, writeOnBothSides } from "../../renderer/timeline/story/by-hand.ts";
 import { dropFile } from "../../renderer/transfer/ways.ts";
-import { beginFirstDemonstration } from "../../renderer/waiting/first-demonstration.ts";
+import {
+  beginFirstDemonstration,
+  endFirstRun,
+  goBackToStepFour,
+} from "../../renderer/waiting/first-demonstration.ts";
 import { animation, writeOtherKeys } from "./animation.ts";
 import { firstApplication } from "./first-application.ts";
 import { joined } from "./joined.ts";
@@ -128,12 +132,15 @@ const requests: Scene = {
 };
 
 const labByHand: Scene = {
-  pictures: ["lab-by-hand"],
+  pictures: ["lab-by-hand", "lab-back"],
   flags: ["--nodes=3", "--pace=slow"],
   size: [1366, 768],
   async play({ page, take }) {
     await beginFirstDemonstration(page);
     await take("lab-by-hand");
+    await endFirstRun(page);
+    await goBackToStepFour(page);
+    await take("lab-back");
   },
 };
 

@@ -1,45 +1,51 @@
-/** The clicks of docs/tutorials/first-demonstration.md, for its test and its picture. */
+/** The clicks of docs/tutorials/first-demonstration.md, for its test and its pictures. */
 import type { Page } from "playwright-core";
-import { labelOf } from "../timeline/story/by-hand.ts";
-import { choice, enterByHand } from "./ways.ts";
+import { atStep, choice, enterByHand, goBack, holdingsOf, sendWrite } from "./ways.ts";
+
+const milkForThird = "copy node-1 → node-3";
+
+async function deliverAll(page: Page): Promise<void> {
+  await page.getByRole("button", { name: "Deliver all" }).click();
+  await page.getByText("Nothing waits.").waitFor();
+  await atStep(page, 7, 7);
+}
 
 /** Goes as far as the question to the class. */
 export async function beginFirstDemonstration(page: Page): Promise<void> {
-  const form = page.getByRole("dialog");
   const row = (name: RegExp) => page.getByRole("treeitem", { name });
-  const open = (name: string) =>
-    page.getByLabel("Lab controls").getByRole("button", { name, exact: true }).click();
-  const send = async () => {
-    await page.keyboard.press("Enter");
-    await form.waitFor({ state: "detached" });
-  };
-  const writeAs = async (client: string, value: string) => {
-    await open("Write");
-    await form.getByRole("radio", { name: client }).click();
-    await form.getByText(`It replaces “bread”, which ${client} has seen.`).waitFor();
-    await page.keyboard.type(value);
-    await send();
-  };
-
-  await open("Write");
-  await form.getByLabel("Value", { exact: true }).fill("bread");
-  await send();
+  await sendWrite(page, "node-1", "bread");
   await row(/cart = bread.*ok/).waitFor();
-  await open("Read");
-  await form.getByText("More").click();
-  await form.getByRole("button", { name: "Add a client" }).click();
-  await form.getByRole("radio", { name: "node-3" }).click();
-  await send();
-  await row(/client 2 reads cart.*bread/).waitFor();
-
   await enterByHand(page);
-  await writeAs("client 1", "milk");
+  for (const node of ["node-2", "node-3"]) await holdingsOf(page, node).getByText("bread").waitFor();
+
+  await sendWrite(page, "node-1", "milk");
   await choice(page, "Deliver", "copy node-1 → node-2").click();
   await choice(page, "Deliver", "ack node-2 → node-1").click();
   await row(/cart = milk.*ok/).waitFor();
+  await sendWrite(page, "node-3", "eggs", "It replaces “bread”, which node-3 holds now.");
+  await choice(page, "Deliver", "copy node-3 → node-2").waitFor();
+  await atStep(page, 5, 5);
+}
 
-  await writeAs("client 2", "eggs");
-  await labelOf(page, "c").waitFor();
-  await row(/client 2 writes cart = eggs, at node-3/).click();
-  await page.getByText(/had seen, and replaces\s*bread\s*has not seen\s*milk/).waitFor();
+export async function endFirstRun(page: Page): Promise<void> {
+  await choice(page, "Deliver", milkForThird).click();
+  for (const value of ["milk", "eggs"]) await holdingsOf(page, "node-3").getByText(value).waitFor();
+  await deliverAll(page);
+}
+
+export async function goBackToStepFour(page: Page): Promise<void> {
+  for (const number of [6, 5, 4]) {
+    await goBack(page);
+    await atStep(page, number, 7);
+  }
+  await holdingsOf(page, "node-3").getByText("bread").waitFor();
+}
+
+export async function swapTheSteps(page: Page): Promise<void> {
+  await choice(page, "Deliver", milkForThird).click();
+  await atStep(page, 5, 5);
+  await holdingsOf(page, "node-3").getByText("milk").waitFor();
+  await sendWrite(page, "node-3", "eggs", "It replaces “milk”, which node-3 holds now.");
+  await atStep(page, 6, 6);
+  await deliverAll(page);
 }

@@ -3,7 +3,6 @@ import { afterEach, expect, it } from "vitest";
 import { Axe } from "../shell/axe.ts";
 import { useSimulatedWindow } from "../shell/real-window.ts";
 import { labelOf, pictureOf } from "../timeline/story/by-hand.ts";
-import { beginFirstDemonstration } from "./first-demonstration.ts";
 import { choice, enterByHand, letterOf, sendWrite } from "./ways.ts";
 
 const real = useSimulatedWindow(3, { width: 1366, height: 768 });
@@ -91,12 +90,27 @@ it("lets a stated time pass, or cancels it, while the load rests", async () => {
   await says("until you cancelled.");
 });
 
-it("follows the tutorial: two clients make siblings without a partition", async () => {
+it("takes one message for a double click, and folds the ack of a finished request", async () => {
   const { page } = real;
-  await beginFirstDemonstration(page);
-  await real.button("Deliver all").click();
-  for (const node of ["node-1", "node-2", "node-3"])
-    for (const value of ["milk", "eggs"]) await holds(node, value);
-  await page.getByRole("treeitem", { name: /Conflict in cart/ }).click();
-  await page.getByText("So both stay").first().waitFor();
+  await writeByHand();
+  await choice(page, "Duplicate", toSecond).click();
+  await labelOf(page, "c").waitFor();
+  const first = choice(page, "Drop", toSecond).first();
+  await first.hover();
+  await page.mouse.down();
+  await page.mouse.up();
+  await expect.poll(() => choice(page, "Drop", toSecond).count()).toBe(1);
+  await first.hover();
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+
+  await choice(page, "Deliver", toSecond).click();
+  await choice(page, "Deliver", ack).click();
+  await choice(page, "Deliver", toThird).click();
+  await says("1 message of a finished request");
+  const late = choice(page, "Deliver", "ack node-3 → node-1");
+  expect(await late.count()).toBe(0);
+  await real.idle();
+  await page.keyboard.press((await panel().locator("[data-message]").getAttribute("data-message"))!);
+  await late.waitFor();
 });

@@ -6,13 +6,14 @@ export async function enterByHand(page: Page): Promise<void> {
   await page.getByRole("region", { name: "Waiting messages" }).waitFor();
 }
 
-/** Writes the key "cart", and does not wait for the answer. */
-export async function sendWrite(page: Page, node: string, value: string): Promise<void> {
+/** Writes the key "cart", and does not wait for the answer. `told`: what the form must say before. */
+export async function sendWrite(page: Page, node: string, value: string, told?: string): Promise<void> {
   const form = page.getByRole("dialog");
   await page.getByLabel("Lab controls").getByRole("button", { name: "Write", exact: true }).click();
   await form.getByLabel("Key", { exact: true }).fill("cart");
   await form.getByRole("radio", { name: node }).check();
   await form.getByLabel("Value", { exact: true }).fill(value);
+  if (told !== undefined) await form.getByText(told).waitFor();
   await page.keyboard.press("Enter");
   await form.waitFor({ state: "detached" });
 }
@@ -23,3 +24,18 @@ export const choice = (page: Page, verb: string, message: string): Locator =>
 
 export const letterOf = async (page: Page, message: string): Promise<string> =>
   (await choice(page, "Deliver", message).locator("..").getAttribute("data-message"))!;
+
+export const stepBar = (page: Page): Locator => page.getByRole("region", { name: "Steps" });
+
+export const atStep = (page: Page, number: number, count: number): Promise<void> =>
+  stepBar(page).getByText(`After step ${number} of ${count}.`).waitFor();
+
+export const goBack = (page: Page): Promise<void> =>
+  stepBar(page).getByRole("button", { name: "Back" }).click();
+
+/** The values that the list shows for a node. */
+export const holdingsOf = (page: Page, node: string): Locator =>
+  page
+    .getByRole("region", { name: "Waiting messages" })
+    .getByRole("region", { name: node })
+    .locator("header");

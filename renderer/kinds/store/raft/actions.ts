@@ -3,9 +3,10 @@ import { modelAt } from "../../../../shared/trace/state/model.ts";
 import { groupsOf, type RaftGroup } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import { nodeOf } from "../../../../shared/kinds/store/trace/raft/state.ts";
 import { commandItem, type WindowCommand } from "../../../base/commands.ts";
+import { choiceMoment } from "../../../base/demonstration.ts";
 import { labStore } from "../../../base/store.ts";
 import type { MenuEntry } from "../../../base/ui/menu.tsx";
-import { noLab, perform } from "../../../actions/act.ts";
+import { labOf, perform } from "../../../actions/act.ts";
 import { type Action, withRefusal } from "../../../actions/actions.ts";
 import { forEachNode } from "../../../actions/node-entries.ts";
 
@@ -18,14 +19,14 @@ const nobody: RaftGroup = {
   configuration: { voters: [], outgoing: [], learners: [] },
 };
 
-const groupsNow = (): RaftGroup[] => groupsOf(modelAt(labStore.getState().eventLog, null));
+const groupsNow = (): RaftGroup[] => groupsOf(modelAt(labStore.getState().eventLog, choiceMoment()));
 const needsLeader = ({ leader }: RaftGroup) =>
   leader === null ? "The group has no leader now: wait for the election, or start one." : null;
 
 type Three = readonly [Action, Action, Action];
 
 function withRefusals([first, second, third]: Three): Three {
-  const lab = labStore.getState().lab ?? noLab;
+  const lab = labOf(labStore.getState());
   return [withRefusal(first, lab), withRefusal(second, lab), withRefusal(third, lab)];
 }
 
