@@ -24,11 +24,13 @@ export function ContinuingProgress() {
 function usePlace(): { readonly place: string; readonly consequence: string } {
   const [number, count] = [useStepShown(), useSteps().length];
   const consequence = useLab((state) => {
-    const { mode, step, isPage } = state;
+    const { mode, step, isPage, lecture } = state;
     const problem = choiceProblem(state);
     if (problem !== null) return `You can only look. ${problem}`;
     if (mode.kind === "recorded") return isPage ? "" : "A choice continues from here, in a new live cluster.";
-    return step === null ? "" : "Another choice continues from here. The first run stays under Recordings.";
+    if (step === null) return "";
+    const continues = "Another choice continues from here.";
+    return lecture === "off" ? `${continues} The first run stays under Recordings.` : continues;
   });
   const place =
     number > 0 ? `After step ${number} of ${count}.` : count > 0 ? "Before step 1." : "No steps yet.";
@@ -59,7 +61,7 @@ export function StepBar({ rest }: { readonly rest?: ReactNode }) {
   const hasFirstRun = useFirstRun() !== null;
   const isFree = underWay === null;
   return (
-    <section className={styles["bar"]} aria-label="Steps" data-past={isPast}>
+    <section className={styles["bar"]} aria-label="Steps">
       <Move id="waiting.back" isPossible={isFree && number > 0}>
         <ChevronLeft aria-hidden /> Back
       </Move>

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { asKey } from "../../../shared/ids.ts";
 import { readFileSync } from "node:fs";
 import { truthAt } from "../../main/lab/replicas/real-session.ts";
-import { chooseInMenu, downloaded, dropFile } from "../transfer/ways.ts";
+import { dropFile } from "../transfer/ways.ts";
 import { useRealWindow } from "../shell/real-window.ts";
 import { labelOf } from "../timeline/story/by-hand.ts";
 import {
@@ -36,6 +36,13 @@ async function stored(): Promise<string[]> {
   return truths.map(({ keys }) => (keys.get(asKey("cart"))?.versions ?? []).map(({ value }) => value).join());
 }
 
+async function savedScenario(): Promise<Buffer> {
+  const download = real.page.waitForEvent("download");
+  await real.button("Export").click();
+  await real.page.getByRole("menuitem", { name: "Save what I did as a scenario" }).click();
+  return readFileSync(await (await download).path());
+}
+
 it("follows the tutorial to both of its endings, and opens its saved file by hand", async () => {
   const { page } = real;
   await beginFirstDemonstration(page);
@@ -44,14 +51,14 @@ it("follows the tutorial to both of its endings, and opens its saved file by han
   await goBackToStepFour(page);
   await swapTheSteps(page);
   expect(await stored()).toEqual(["eggs", "eggs", "eggs"]);
-  const file = await downloaded(page, () => chooseInMenu(page, "Save what I did as a scenario"));
+  const file = await savedScenario();
 
   await real.button("Show the first run").click();
   await page.getByText("Recorded session").waitFor();
   await atStep(page, 7, 7);
   await holdingsOf(page, "node-1").getByText("milk").waitFor();
 
-  await dropFile(page, "cart.yaml", readFileSync(file));
+  await dropFile(page, "cart.yaml", file);
   await page.getByRole("navigation", { name: "Clicker" }).waitFor();
   await real.button("Open by hand…").click();
   await page.getByLabel("Begin after step").selectOption("5");
@@ -60,7 +67,6 @@ it("follows the tutorial to both of its endings, and opens its saved file by han
   await atStep(page, 5, 7);
   await holdingsOf(page, "node-3").getByText("milk").waitFor();
   expect(await stored()).toEqual(["eggs", "eggs", "eggs"]);
-  const again = await downloaded(page, () => chooseInMenu(page, "Save what I did as a scenario"));
-  expect(readFileSync(again, "utf8")).toContain("eggs");
+  expect(String(await savedScenario())).toContain("eggs");
   expect(real.complaints).toEqual([]);
 });

@@ -27,8 +27,15 @@ export const letterOf = async (page: Page, message: string): Promise<string> =>
 
 export const stepBar = (page: Page): Locator => page.getByRole("region", { name: "Steps" });
 
-export const atStep = (page: Page, number: number, count: number): Promise<void> =>
-  stepBar(page).getByText(`After step ${number} of ${count}.`).waitFor();
+/** A failure quotes the bar, because that says why the lab has refused to continue. */
+export async function atStep(page: Page, number: number, count: number): Promise<void> {
+  try {
+    await stepBar(page).getByText(`After step ${number} of ${count}.`).waitFor();
+  } catch (cause) {
+    const told = await stepBar(page).allInnerTexts();
+    throw new Error(`Step ${number} of ${count} is not shown: ${told.join()}`, { cause });
+  }
+}
 
 export const goBack = (page: Page): Promise<void> =>
   stepBar(page).getByRole("button", { name: "Back" }).click();
