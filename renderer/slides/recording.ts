@@ -39,7 +39,10 @@ function makeDeck(
   useSlides.setState(({ own, slide, isExplained }) => ({
     recorded: { deck, eventLog, source, readScenario, namesCode },
     // The verdict of a default deck names a single expectation, so all of them stand beside it.
-    ...(own === null && { slide: within(deck, slide), isExplained: isExplained || deck.isDefault === true }),
+    ...(own === null && {
+      slide: within(deck, slide || (deck.opensAt ?? 0)),
+      isExplained: isExplained || deck.isDefault === true,
+    }),
   }));
   return deck;
 }

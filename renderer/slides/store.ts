@@ -135,8 +135,8 @@ export function showSlide(slide: number): void {
 
 /** Whether the answer has been shown, so that nothing can give it away any more. */
 export function isAnswered(state: Slides): boolean {
-  const { slides = [], isDefault = false } = deckIn(state) ?? {};
-  if (isDefault && !slides.some(({ kind }) => kind === "question")) return true;
+  const { slides = [], isDefault = false, isDemonstration = false } = deckIn(state) ?? {};
+  if (isDefault && !isDemonstration && !slides.some(({ kind }) => kind === "question")) return true;
   const answer = slides.findIndex(({ kind }) => kind === "answer" || kind === "why" || kind === "change");
   return state.slide >= (answer === -1 ? slides.length - 1 : answer);
 }

@@ -25,6 +25,12 @@ function turnsIn(eventLog: EventLog): readonly RecordedEvent[] {
   return [...earlier.filter(({ id }) => eventLog.event(id) === undefined), ...turns()];
 }
 
+/** Whether the mode was on at any time. */
+export const wasByHand = (eventLog: EventLog): boolean => {
+  const { earlier, turns } = listsOf(eventLog);
+  return earlier.length + turns().length > 0;
+};
+
 /** The moment after all events of this time. Null means the end of the event log. */
 export const momentAfter = (at: TimeMs | null): Moment => ({ at: at ?? Infinity, id: Infinity });
 

@@ -29,6 +29,8 @@ export interface Episode extends Group {
 
 /** Among the ids of episodes, it stands for the first page. */
 export const summaryId = "summary";
+/** The summary of a demonstration comes with its whole diagram, under this title. */
+export const wholeTitle = "The whole demonstration";
 const groupPrefix = "group-";
 /** Unless the user chooses, so many episodes follow the first page. A session without findings shows its first requests. */
 const pagesMax = { episodes: 7, requests: 5 };

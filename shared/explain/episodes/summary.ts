@@ -5,6 +5,7 @@ import { listed } from "../../text/listed.ts";
 import { capitalised, withCommas, counted } from "../../text/phrases.ts";
 import { duration } from "../../text/time.ts";
 import { clusterIn, firstOfLab } from "../../trace/cluster.ts";
+import { stepsOf } from "../../trace/demonstration/steps.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { modelAt } from "../../trace/state/model.ts";
 import type { Outline, OutlineRow, RowKind } from "../../trace/outline/types.ts";
@@ -12,7 +13,7 @@ import { laneName } from "../../trace/imported/sketched.ts";
 import { hasTimes } from "../../trace/imported/times.ts";
 import { detailOf } from "../../events/typed.ts";
 import { describeKeys } from "./account.ts";
-import { describeRow, isUsersNote } from "./groups.ts";
+import { describeRow, isUsersNote, withInnerRows } from "./groups.ts";
 
 const lanesNamedMax = 8;
 
@@ -80,6 +81,22 @@ function describeAct(row: OutlineRow): string {
   return row.kind === "demonstration"
     ? `${describeRow(row)} (the lab's own demonstration)`
     : describeRow(row);
+}
+
+export interface StepAct extends Act {
+  /** Absent where it is no step, such as a crash or a repair. */
+  readonly number: number | undefined;
+}
+
+/** The steps of a demonstration, and between them what the cluster did by itself. */
+export function stepActsOf(eventLog: EventLog, outline: Outline): StepAct[] {
+  const numbers = new Map(stepsOf(outline).map(({ row, number }) => [row, number]));
+  const isOther = (row: OutlineRow) =>
+    row.kind !== "hand" && !consequences.has(row.kind) && !isUsersNote(eventLog, row);
+  return withInnerRows(outline.rows)
+    .filter((row) => numbers.has(row) || (isOther(row) && outline.rows.includes(row)))
+    .sort((a, b) => a.at - b.at)
+    .map((row) => ({ at: row.at, text: describeAct(row), kind: row.kind, number: numbers.get(row) }));
 }
 
 /** If there are more than `most`, the longest runs of successful requests become one line each. */

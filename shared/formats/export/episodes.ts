@@ -2,13 +2,14 @@
 import { badInput } from "../../contract/errors.ts";
 import type { PageView, SessionPart } from "../../contract/transfer.ts";
 import { accountOf } from "../../explain/episodes/account.ts";
-import type { Episodes } from "../../explain/episodes/episodes.ts";
+import { type Episodes, summaryId, wholeTitle } from "../../explain/episodes/episodes.ts";
 import { episodeSource } from "../../pictures/part/episode.ts";
 import { listed } from "../../text/listed.ts";
 import { type EpisodeFormat, episodeFormats, type FormatName } from "./formats.ts";
 import { isWholePart } from "./part.ts";
 import type { Source } from "./source.ts";
 import { wholeSpanOf } from "../../explain/episodes/groups.ts";
+import { stepsOf } from "../../trace/demonstration/steps.ts";
 import { conditionRemarks, conditionsIn } from "../../trace/conditions.ts";
 
 /** Throws LabError unless episodes can be chosen together with this format and part. */
@@ -38,12 +39,24 @@ export function sourceOfEpisode(episodes: Episodes, warn: Source["warn"], ids = 
   };
 }
 
-export function pageEpisodesOf(episodes: Episodes, ids = episodes.defaultIds): PageView["episodes"] {
-  return episodes.withIds(ids).map(({ title, notes, example: { id, events, subject } }) => ({
+type PageEpisodes = NonNullable<PageView["episodes"]>;
+
+/** The summary of a demonstration shows all of it. Its numbered steps are in the outline. */
+function wholeOf({ outline, inquiry: { eventLog } }: Episodes): PageEpisodes {
+  const rows = stepsOf(outline).map(({ row }) => row);
+  if (rows.length === 0) return [];
+  const { key, isStrong } = (rows.findLast(({ subject }) => subject.key !== null) ?? rows[0]!).subject;
+  const subject = { key, isStrong, request: null, span: { from: rows[0]!.at, to: eventLog.last } };
+  return [{ title: wholeTitle, notes: [], row: summaryId, events: [], subject }];
+}
+
+export function pageEpisodesOf(episodes: Episodes, ids = episodes.defaultIds): PageEpisodes {
+  const chosen = episodes.withIds(ids).map(({ title, notes, example: { id, events, subject } }) => ({
     title,
     notes: notes.map(({ text }) => text),
     row: id,
     events: [...events],
     subject,
   }));
+  return [...(ids.includes(summaryId) ? wholeOf(episodes) : []), ...chosen];
 }

@@ -40,7 +40,7 @@ export async function handoutOf(deck: Deck, wish: HandoutWish, press: Press): Pr
   const typesetter = new Typesetter(press);
   const size = isWide ? sizeFor(16, 9) : sizeFor(4, 3);
   const notes = [...deck.problems];
-  const indexes = slide === undefined ? [...deck.slides.keys()] : [slide];
+  const indexes = slide === undefined ? [...deck.slides.keys()].slice(deck.opensAt) : [slide];
   const sheets = indexes.map((index): Sheet => {
     const { layers, missing } = drawSlide(deck, index, { ...size, measure: typesetter.measure });
     if (missing.length > 0) notes.push(`Slide ${index + 1} has no room for ${quotedList(missing)}.`);

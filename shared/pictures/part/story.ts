@@ -6,6 +6,7 @@
  */
 import type { SessionPart } from "../../contract/transfer.ts";
 import type { Key, TimeMs } from "../../ids.ts";
+import { recordedWaiting } from "../story/by-hand.ts";
 import { choose } from "../story/choose.ts";
 import { type Chosen, withOtherEnds } from "../story/chosen.ts";
 import { type Shortener, shortenerOf } from "../story/labels.ts";
@@ -80,6 +81,7 @@ export function storyOfPart(source: StorySource, wish: StoryWish): PartStory {
   const from = Math.min(isLiteral ? first : Math.max(first, usual.from), shown[0]?.at ?? Infinity);
   const to = Math.max((next === undefined ? wanted : kept).at(-1)?.at ?? first, shown.at(-1)?.at ?? first);
   const keys = keysOf(kept);
+  const until = next === undefined ? (part.to === undefined ? null : eventLog.first + part.to) : to;
   const chosen: Chosen = {
     keys,
     from,
@@ -88,7 +90,9 @@ export function storyOfPart(source: StorySource, wish: StoryWish): PartStory {
     asked: new Set(isLiteral ? shown.map(({ id }) => id) : []),
     bands: usual.bands.filter((band) => band.from <= to && (band.to ?? Infinity) >= from),
     violations: (usual.violations ?? []).filter(({ at }) => from <= at && at <= to),
-    until: next === undefined ? (part.to === undefined ? null : eventLog.first + part.to) : to,
+    until,
+    waiting: recordedWaiting(eventLog, until),
+    ...(usual.kept && { kept: usual.kept }),
     hasEarlier: false,
     hasLater: false,
     hides: (event) => event.node !== labLane && isOutside(event),

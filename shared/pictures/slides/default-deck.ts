@@ -5,23 +5,21 @@ import type { Scenario } from "../../scenario/schema.ts";
 import { capitalised } from "../../text/phrases.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
+import { isDemonstration } from "../../trace/demonstration/steps.ts";
 import { outlineOf } from "../../trace/outline/outline.ts";
 import { isReply, isRequest, requestOf } from "../../trace/clients/requests.ts";
 import { stepText } from "../../trace/words/sentences.ts";
 import { shortened } from "../story/labels.ts";
 import type { Story } from "../story/types.ts";
+import { asDemonstration } from "./demonstration-deck.ts";
 import { Diagram } from "./diagram/diagram.ts";
 import { clientsOf } from "./diagram/figure.ts";
 import { Run } from "./shot.ts";
 import { stepsOf } from "./steps.ts";
-import type { Deck, Figure, Panel, Slide } from "./types.ts";
+import { type Deck, type Figure, lettersMax, marksMax, type Panel, type Slide } from "./types.ts";
 
-/** A step may have many actions, and a headline has three lines. */
-const lettersMax = 170;
 /** The text below the headline leaves most of the slide to the picture. */
 const textLettersMax = 150;
-/** More marks than these cannot be told apart on a slide. */
-const marksMax = 20;
 
 /** A storm is seen as a whole in the lab, unless it has a question or an answer. */
 export const hasDefaultDeck = ({ steps, storm, predict, answer }: Scenario): boolean =>
@@ -36,7 +34,7 @@ export function defaultDeck(scenario: Scenario, source: Source, eventLog: EventL
     const caption = shortened(`Step ${index + 1}: ${stepText(step.event.detail)}`, lettersMax);
     return { ...slideOf(run, step.next, look), kind: "step", caption, step };
   });
-  return {
+  const deck: Deck = {
     title: name,
     teaser: summary,
     isDefault: true,
@@ -51,6 +49,7 @@ export function defaultDeck(scenario: Scenario, source: Source, eventLog: EventL
     ],
     problems: [],
   };
+  return isDemonstration(outlineOf(eventLog)) ? asDemonstration(deck, run, source.holds) : deck;
 }
 
 /** Each is followed by an expectation, which must not read as a fact unless it held. */

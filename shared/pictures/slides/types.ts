@@ -13,6 +13,12 @@ import type { RecordedStep } from "./steps.ts";
 /** No text on a slide is smaller than this, in pixels of a slide of 1024 × 768. */
 export const sizeMin = 20;
 
+/** A step may have many actions, and a headline has three lines. */
+export const lettersMax = 170;
+
+/** More marks than these cannot be told apart on a slide. */
+export const marksMax = 20;
+
 /** The distance of a slide's text from its sides. */
 export const margin = 40;
 
@@ -137,6 +143,10 @@ export interface Deck {
   readonly teaser?: string | undefined;
   /** True when nobody has written it: it is made from the steps of a scenario without slides. */
   readonly isDefault?: true;
+  /** True when its steps were chosen by hand. The class is asked at each, so the explanation waits for the last slide. */
+  readonly isDemonstration?: true;
+  /** The index of the first slide that shows something. Those before it stay, because links count them. */
+  readonly opensAt?: number;
   /** The explanation for the presenter and for readers. It gives the answer away. */
   readonly notes: string | null;
   /** The answers that the slide with the question offers, and the index of the right one. */

@@ -15,7 +15,7 @@ import { eventsOfKey } from "../../trace/search/subjects.ts";
 import { isRestated } from "../../trace/state/present.ts";
 import { tracesOf } from "../../trace/imported/traces.ts";
 import { detailOf } from "../../events/typed.ts";
-import { handledEvents } from "./by-hand.ts";
+import { handledEvents, recordedWaiting } from "./by-hand.ts";
 import { type Chosen, type Plot, type Scope, type Take, withOtherEnds } from "./chosen.ts";
 import { isForeign } from "./steps.ts";
 
@@ -75,7 +75,14 @@ export function choose(eventLog: EventLog, scope: Scope): Chosen {
   const bounds = new Bounds(until ?? Infinity, around ?? Infinity, since);
   const take: Take = (list, most = eventsMax) => (isWhole ? list : bounds.take(list, most, ({ at }) => at));
   const pointedAt = also.slice(0, askedMax).flatMap((id) => eventLog.event(id) ?? []);
-  const search = { ...scope, take, pointedAt, moment: Math.min(until ?? Infinity, around ?? Infinity) };
+  const { waiting = recordedWaiting(eventLog, until) } = scope;
+  const search = {
+    ...scope,
+    waiting,
+    take,
+    pointedAt,
+    moment: Math.min(until ?? Infinity, around ?? Infinity),
+  };
   const plot: Plot =
     traces.length === 0
       ? style.plot(eventLog, search)
@@ -98,7 +105,7 @@ export function choose(eventLog: EventLog, scope: Scope): Chosen {
   if (!isWhole) bounds.take([...new Set(all.map(({ from }) => from))], bandsMax, (at) => at);
 
   const asked = pointedAt.flatMap((event) => withOtherEnds(eventLog, event));
-  const waits = new Set(scope.waiting?.map(({ messageId }) => messageId));
+  const waits = new Set(waiting.map(({ messageId }) => messageId));
   const waitingSince = handled.filter(({ message }) => waits.has(message!)).map(({ at }) => at);
   const from = Math.max(
     bounds.from,
@@ -123,7 +130,7 @@ export function choose(eventLog: EventLog, scope: Scope): Chosen {
     events,
     asked: new Set(asked.map(({ id }) => id)),
     ...(handled.length > 0 && { kept: new Set(handled.map(({ id }) => id)) }),
-    waiting: scope.waiting,
+    waiting,
     bands: shown,
     violations: (plot.violations ?? []).filter(({ at }) => from <= at && at <= to),
     countsHeld: true,

@@ -23,7 +23,7 @@ export interface Scope {
   readonly around?: TimeMs | null;
   /** Ids of events that are drawn whatever they are about. */
   readonly also?: readonly number[];
-  /** The messages that can be chosen now. */
+  /** The messages that can be chosen. By default, those that the recording has at `until`. */
   readonly waiting?: readonly Waiting[];
   /** Whether suspicions are drawn. Without a key they are, unless an application has something to tell. */
   readonly beliefs?: boolean;

@@ -5,6 +5,7 @@ import { listed } from "../../text/listed.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { nodesLabel } from "../../trace/faults/labels.ts";
 import { Following, type EventLog } from "../../trace/event-log.ts";
+import { wasByHand } from "../../trace/hand.ts";
 import { isRequest } from "../../trace/clients/requests.ts";
 import { writtenLines } from "../../trace/imported/sketched.ts";
 import { detailOf, fieldOf, typed } from "../../events/typed.ts";
@@ -13,6 +14,8 @@ import { keyOutcome, valueAsked, valuesRead, verbOf } from "../../trace/keys/req
 import { formatRequest } from "../../trace/clients/operation-words.ts";
 
 const valueMax = 18;
+/** A demonstration has few values, and its class must read them. */
+const uncutByHandMax = 32;
 const labelMax = 32;
 
 export const shortened = (label: string, most: number): string =>
@@ -46,7 +49,8 @@ export const shortenerOf = oncePer((eventLog: EventLog): Shortener => {
     later: add,
   });
   return (whole) => {
-    if (whole.length <= valueMax) return visible(whole);
+    if (whole.length <= valueMax || (whole.length <= uncutByHandMax && wasByHand(eventLog)))
+      return visible(whole);
     following.catchUp();
     return forms.of(visible(whole));
   };

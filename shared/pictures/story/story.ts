@@ -13,6 +13,7 @@ import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { styleOf } from "../../kinds/stories.ts";
 import { isSameJson } from "../../text/canonical.ts";
 import type { RecordedEvent } from "../../events/event.ts";
+import { wasByHand } from "../../trace/hand.ts";
 import { blindSpot } from "../../trace/gaps.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { bySides } from "../../trace/faults/sides.ts";
@@ -22,6 +23,7 @@ import { detailOf } from "../../events/typed.ts";
 import { arrange } from "./arrange.ts";
 import { placeInOrder, placeOf } from "./axis.ts";
 import { barsOf } from "./bars.ts";
+import { withListedName } from "./by-hand.ts";
 import { nodesOf } from "./choose.ts";
 import type { Chosen } from "./chosen.ts";
 import { faultsOf } from "./faults.ts";
@@ -112,11 +114,13 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
       byStep.get(step.sender)!,
       byStep.get(step)!,
     ];
-    return arrowOf(eventLog, send, { from, to }, values, key);
+    return withListedName(eventLog, arrowOf(eventLog, send, { from, to }, values, key), look);
   });
   const stubs = steps.flatMap((step): Stub[] => {
     const sends = step.chosen.filter(({ type }) => type === "send");
-    return stubsOf(eventLog, byStep.get(step)!, sends, values, chosen, obstacles);
+    return stubsOf(eventLog, byStep.get(step)!, sends, values, chosen, obstacles).map((stub) =>
+      withListedName(eventLog, stub, look),
+    );
   });
   for (const { from, events } of stubs) for (const { id } of events) markOf.set(id, from);
 
@@ -136,6 +140,7 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
   return {
     key,
     look,
+    ...(wasByHand(eventLog) && { isDemonstration: true }),
     hasUnseenBytes:
       lacksMessages(eventLog) ||
       (look.ordersByBytes && blindnessOf(eventLog, chosen.from, chosen.to) !== null),
@@ -179,6 +184,7 @@ export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (me
 
 const asJson = (story: Story): Record<keyof Story, unknown> => ({
   ...story,
+  isDemonstration: story.isDemonstration === true,
   nameOf: story.nodes.map(story.nameOf),
   tones: [...story.tones],
   markOf: [...story.markOf.keys()],

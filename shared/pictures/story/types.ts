@@ -73,6 +73,8 @@ interface Sent {
   readonly label: string | null;
   /** Stands for the label where that has no room: the type of an algorithm's message without its body. */
   readonly shortLabel?: string;
+  /** Stands for the `errand` of its style. */
+  readonly errand?: string;
   /** True when somebody has written the label. Then it is all that is said about the message. */
   readonly isNamed?: true;
   /** True when a slide is complete without the label. */
@@ -262,6 +264,8 @@ export interface Story {
   readonly look: Look;
   /** True when the recording lacks what the nodes have exchanged: some bytes of real servers, or the messages of a plain log. */
   readonly hasUnseenBytes: boolean;
+  /** True when messages were delivered by hand. Then the order of all requests is the subject. */
+  readonly isDemonstration?: true;
   /** The nodes in natural order, or that of their sketch or trace, without those that were removed before the story begins. */
   readonly nodes: readonly NodeId[];
   /** The same from top to bottom, sorted by the sides of the latest partition. */

@@ -19,6 +19,8 @@ const routine = new Set([
   "move",
   "exchange",
   "exchange-ended",
+  "waiting",
+  "waiting-ended",
 ]);
 
 /** What a cluster does whatever the scenario says: probes, rumours, routine comparisons, and getting to know each other. */
@@ -55,6 +57,7 @@ const incidental = new Set([
   "queuedMs",
   "definite",
   "scenario",
+  "messageId",
 ]);
 /** By event: what the nodes of a lab record, and those of a simulated scenario do not. */
 const onlyInLab = new Map([

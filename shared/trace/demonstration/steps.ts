@@ -15,9 +15,15 @@ export interface DemonstrationStep {
   readonly until: TimeMs | null;
 }
 
-const chosenKinds: ReadonlySet<RowKind> = new Set(["request", "demonstration", "fault", "membership", "hand"]);
+const chosenKinds: ReadonlySet<RowKind> = new Set([
+  "request",
+  "demonstration",
+  "fault",
+  "membership",
+  "hand",
+]);
 
-const beginningOf = ({ chosenAt, at }: OutlineRow): TimeMs => chosenAt ?? at;
+export const beginningOf = ({ chosenAt, at }: OutlineRow): TimeMs => chosenAt ?? at;
 
 function chosenIn(row: OutlineRow): readonly OutlineRow[] {
   const isChosen = row.chosenAt === undefined ? chosenKinds.has(row.kind) : row.chosenAt !== null;

@@ -64,7 +64,9 @@ function processAct(event: RecordedEvent, node: string): Act | null {
       return crashAct(node);
     case "exited":
       if (detail.signal === "SIGKILL") return downAct(node, `killed${by}`);
-      return detail.code === 0 || detail.signal === "SIGTERM" ? downAct(node, `stopped${by}`) : crashAct(node);
+      return detail.code === 0 || detail.signal === "SIGTERM"
+        ? downAct(node, `stopped${by}`)
+        : crashAct(node);
     case "pause":
       return fault(`${node} paused${by}`, { begins: `pause ${node}` });
     case "resume":

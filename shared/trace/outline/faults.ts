@@ -121,7 +121,11 @@ export class Faults {
     else if (this.#exit.value !== null && isOtherChoice(event)) this.#exit.value = null;
     if (event.node !== labLane) {
       if (event.name === "stop" && fieldOf(event, "failure") !== undefined)
-        this.add(event, { kind: "membership", title: `${event.node} could not leave the cluster`, isChosen: false });
+        this.add(event, {
+          kind: "membership",
+          title: `${event.node} could not leave the cluster`,
+          isChosen: false,
+        });
       return;
     }
     this.#loads.takeAct(event);
@@ -145,7 +149,8 @@ export class Faults {
     if (isLab(event, "partition")) this.#cut(event, act);
     else if (isLab(event, "node-removed")) this.#removed(event, act, node);
     else if (isLab(event, "restart")) this.#addAfterKill(event, act, node);
-    else this.add(event, isLab(event, "link") && this.#lives.all.size === 0 ? { ...act, isChosen: false } : act);
+    else
+      this.add(event, isLab(event, "link") && this.#lives.all.size === 0 ? { ...act, isChosen: false } : act);
   }
 
   pass(now: TimeMs): void {

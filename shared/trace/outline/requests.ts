@@ -116,10 +116,13 @@ function wordRow(
 ): OutlineRow {
   const { id, at, to, status, asked } = request;
   const key = keyAsked(asked) ?? detailOf(asked, "raft-request").keys?.[0] ?? null;
+  const sentAt = timesOf(request).from;
   return {
     id,
     kind: "request",
     at,
+    // The run of a scenario has no event for a request that waits for a paused node.
+    ...(at - sentAt > skewMs && { chosenAt: sentAt }),
     title: `${(asked.node === labLane ? sentTitle : kind.title)(asked, client)}, at ${nodeAsked(asked)}`,
     ...(status !== "pending" && { outcome: describeOutcome(request, kind) }),
     ...(status === "pending" && isByHand && { outcome: "waits" }),

@@ -12,6 +12,9 @@ import { type PartStory, type StorySource, storyOfPart } from "../../part/story.
 import { heightOf, paragraph, wrap } from "../../drawing/text.ts";
 import { type Measure, moved, type Shape } from "../../drawing/shapes.ts";
 import type { Mark, Story } from "../../story/types.ts";
+import { truncated } from "../../../text/phrases.ts";
+import { stepsOf } from "../../../trace/demonstration/steps.ts";
+import { outlineOf } from "../../../trace/outline/outline.ts";
 import { elapsed } from "../../../text/time.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { isUntimed } from "../../../trace/imported/imported.ts";
@@ -24,7 +27,7 @@ import { drawStripAfter, type DrawnStrip, type Job } from "./draw-strip.ts";
 import { namesLeft, paperOf } from "./layout.ts";
 import { drawLegend } from "./legend.ts";
 import { em, fonts, pixelsPerCm, pointsPerPixel } from "./sizes.ts";
-import { placedCaptions } from "./steps.ts";
+import { type Caption, placedCaptions } from "./steps.ts";
 import { beginningAt } from "./strip.ts";
 import { stripStories } from "./strip-keys.ts";
 import { relabel, withNamedArrows } from "./extra-labels.ts";
@@ -141,12 +144,20 @@ function partStoryOf(source: DiagramSource, { stepsMax = Infinity }: DiagramWish
   }
 }
 
+const stepCaptions = (eventLog: EventLog): Caption[] =>
+  stepsOf(outlineOf(eventLog)).flatMap(({ row, number }): Caption[] => {
+    const event = eventLog.event(Math.min(...row.events));
+    return event === undefined ? [] : [[event, truncated(row.title, 240), number]];
+  });
+
 /** A step of a lesson that was under way when the part begins has no place in it. */
 function captionsIn(source: DiagramSource, partStory: PartStory, { footnotesOf }: DiagramWish) {
   const { eventLog, part, origin = null } = source;
   const from = eventLog.first + (part?.from ?? 0);
   const until = partStory.cut === null ? eventLog.first + (part?.to ?? Infinity) : partStory.to;
-  const captions = [...captionsOf(origin, eventLog)].filter(([{ at }]) => from <= at && at <= until);
+  const written = [...captionsOf(origin, eventLog)];
+  const all: readonly Caption[] = written.length > 0 || source.tell ? written : stepCaptions(eventLog);
+  const captions = all.filter(([{ at }]) => from <= at && at <= until);
   const footnotes = (footnotesOf?.(partStory) ?? []).map(([{ events }, text]) => [events[0]!, text] as const);
   return [...captions, ...footnotes].sort(([a], [b]) => timeOrder(a, b));
 }

@@ -9,7 +9,7 @@ import { em, fonts } from "./sizes.ts";
 import type { Strip } from "./strip.ts";
 
 export interface StepCaption {
-  /** Numbers are taken by the messages that span rows. */
+  /** Numbers are taken by the messages that span rows. Only the steps of a demonstration keep theirs. */
   readonly letter: string;
   readonly text: string;
   /** The index of the first column that follows it in the whole story, or else of the last one. */
@@ -19,14 +19,18 @@ export interface StepCaption {
 const letterOf = (index: number): string =>
   (index < 26 ? "" : letterOf(Math.floor(index / 26) - 1)) + String.fromCharCode(97 + (index % 26));
 
-/** `captions`: by the event before which each stands, in their order. */
-export const placedCaptions = (
-  captions: readonly (readonly [RecordedEvent, string])[],
-  columns: readonly Column[],
-): StepCaption[] =>
-  captions.map(([{ at, id }, text], index) => {
+/** The event before which it stands, its words, and for the step of a demonstration its number. */
+export type Caption = readonly [before: RecordedEvent, text: string, number?: number];
+
+/** `captions` are in their order. */
+export const placedCaptions = (captions: readonly Caption[], columns: readonly Column[]): StepCaption[] =>
+  captions.map(([{ at, id }, text, number], index) => {
     const next = lowerBound(columns, (column) => column.at < at || (column.at === at && column.id < id));
-    return { letter: letterOf(index), text, column: Math.min(next, columns.length - 1) };
+    return {
+      letter: number?.toString() ?? letterOf(index),
+      text,
+      column: Math.min(next, columns.length - 1),
+    };
   });
 
 const font = { ...fonts.quiet, weight: 700 };

@@ -1,8 +1,10 @@
-/** The slides of a session: two for its summary, and one for each chosen episode. Their type is as large as fits. */
+/** The slides of a session: two for its summary, one for each chosen episode, and one for each step of a demonstration. Their type is as large as fits. */
 import { accountOf } from "../../../explain/episodes/account.ts";
 import { type Episode, summaryId } from "../../../explain/episodes/episodes.ts";
 import { describeCluster } from "../../../explain/episodes/summary.ts";
 import { moved, scaled } from "../../drawing/shapes.ts";
+import { stepSlides } from "../../slides/demonstration.ts";
+import { Moments } from "../../slides/shot.ts";
 import { type Canvas, type Deck, type Drawn, margin, type Slide } from "../../slides/types.ts";
 import { type Block, Column } from "./column.ts";
 import { writeIllustration } from "./illustration.ts";
@@ -75,6 +77,13 @@ export function episodeDeck(choice: Choice): EpisodeDeck {
       const hasRoom = ({ height }: Block) => column.height + diagramGap + height <= heightMax;
       column.add(fittingDiagram({ inquiry, episode, account }, column, hasRoom, diagramSizes), diagramGap);
     });
-  const slides = [...(ids.includes(summaryId) ? summary : []), ...episodes.withIds(ids).map(ofEpisode)];
+  const hasSummary = ids.includes(summaryId);
+  // The steps of a demonstration come last, so that the other slides keep their numbers.
+  const steps = hasSummary && !inquiry.eventLog.isPart ? stepSlides(new Moments(inquiry.eventLog)) : [];
+  const slides = [
+    ...(hasSummary ? summary : []),
+    ...episodes.withIds(ids).map(ofEpisode),
+    ...steps.map((slide) => ({ ...slide, id: summaryId })),
+  ];
   return { title, notes: null, choices: [], right: null, slides, problems: [] };
 }

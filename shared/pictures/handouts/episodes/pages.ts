@@ -1,15 +1,18 @@
 /**
  * The pages of a session: a summary, and one for each chosen episode. They are A4, and longer only where the words need
  * it. A page that is exported alone ends with its content, so that it fits into another document.
+ *
+ * The summary of a demonstration has its whole diagram: on the last pages, or below it if it is exported alone.
  */
 import { type Account, accountOf, describeMoment } from "../../../explain/episodes/account.ts";
-import { type Episode, summaryId } from "../../../explain/episodes/episodes.ts";
+import { type Episode, summaryId, wholeTitle } from "../../../explain/episodes/episodes.ts";
 import { describeCluster, explainTerms } from "../../../explain/episodes/summary.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { type Measure, moved } from "../../drawing/shapes.ts";
 import { pixelsPerCm, pointsPerPixel } from "../diagram/sizes.ts";
 import { type Sheet, sheetOf } from "../sheet.ts";
 import { type Block, Column } from "./column.ts";
+import { wholeDiagram } from "./demonstration.ts";
 import { writeIllustration } from "./illustration.ts";
 import {
   asLine,
@@ -34,6 +37,7 @@ const a4 = { width: 1190, height: 1684, margin: 80 };
 const roomHeight = a4.height - 2 * a4.margin;
 const figureMargin = 8;
 const diagramGap = 24;
+const diagramHeadHeight = 130;
 const termsGap = 16;
 const diagramSizes = [
   { events: 120, zoom: 1.25 },
@@ -67,21 +71,39 @@ export function pagesOf(choice: Choice, measure: Measure, widthCm?: number): Pag
   // A figure for another document has no page to fit into.
   const layouts = widthCm === undefined ? episodeLayouts : [];
   const newColumn = () => new Column(width - 2 * margin, measure);
-  return parts.map((episode, index) => ({
-    id: episode?.id ?? summaryId,
+  const isAlone = parts.length === 1;
+  const room = { width: width - 2 * margin, height: isAlone ? Infinity : roomHeight - diagramHeadHeight };
+  const diagrams = parts[0] === null ? wholeDiagram(choice.episodes, room, measure) : [];
+  const placeOf = (index: number) =>
+    isAlone ? "" : `page ${index + 1} of ${parts.length + diagrams.length}`;
+  const pageOf = (id: string, title: string, write: () => Column): Page => ({
+    id,
     draw() {
-      const place = parts.length > 1 ? `page ${index + 1} of ${parts.length}` : "";
-      const column = episode
-        ? episodePage(choice, episode, place, newColumn, layouts)
-        : summaryPage(choice, newColumn);
+      const column = write();
       const height = Math.max(heightMin, Math.ceil(column.height) + 2 * margin);
       const shapes = column.shapes.map((shape) => moved(shape, [margin, margin]));
-      return {
-        ...sheetOf({ caption: asLine((episode ?? choice).title), width, height }, [shapes]),
-        pointsPerPixel,
-      };
+      return { ...sheetOf({ caption: asLine(title), width, height }, [shapes]), pointsPerPixel };
     },
-  }));
+  });
+  const ofPart = (episode: Episode | null, index: number): Page =>
+    pageOf(episode?.id ?? summaryId, (episode ?? choice).title, () => {
+      if (episode !== null) return episodePage(choice, episode, placeOf(index), newColumn, layouts);
+      const column = summaryPage(choice, newColumn);
+      return isAlone && diagrams[0] !== undefined ? withDiagram(column, diagrams[0]) : column;
+    });
+  const ofDiagram = (diagram: Block, index: number): Page =>
+    pageOf(summaryId, wholeTitle, () => {
+      const column = newColumn();
+      column.write("quiet", `${asLine(choice.title)} · ${placeOf(parts.length + index)}`);
+      return withDiagram(column, diagram);
+    });
+  return [...parts.map(ofPart), ...(isAlone ? [] : diagrams.map(ofDiagram))];
+}
+
+function withDiagram(column: Column, diagram: Block): Column {
+  column.write("heading", wholeTitle);
+  column.add(diagram, diagramGap);
+  return column;
 }
 
 const fitsPage = ({ height }: Block): boolean => height <= roomHeight;

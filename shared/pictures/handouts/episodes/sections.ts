@@ -1,10 +1,11 @@
 /** The sections that the pages and the slides of a session share: its summary, and the words and diagram of an episode. */
 import { type Account, accountOf, describeMoment } from "../../../explain/episodes/account.ts";
 import type { Episode, Episodes } from "../../../explain/episodes/episodes.ts";
-import { actsOf, describeCounts } from "../../../explain/episodes/summary.ts";
+import { actsOf, describeCounts, type StepAct, stepActsOf } from "../../../explain/episodes/summary.ts";
 import type { Inquiry } from "../../../explain/explanation.ts";
 import { illustrationOf } from "../../../kinds/illustrations.ts";
 import { truncated, counted } from "../../../text/phrases.ts";
+import { isDemonstration } from "../../../trace/demonstration/steps.ts";
 import { hasTimes } from "../../../trace/imported/times.ts";
 import { scaled } from "../../drawing/shapes.ts";
 import { episodeSource } from "../../part/episode.ts";
@@ -31,8 +32,19 @@ const rankOf = (kind: string): number => ["fault", "load"].indexOf(kind);
 
 const actsPerLine = 3;
 
+/** No step is left out. If they need more than `most` lines, they run on in one paragraph. */
+function writeSteps(column: Column, acts: readonly StepAct[], most: number): void {
+  const lines = acts.map(({ number, text, kind }) => ({ label: number ? `${number}.` : "", text, kind }));
+  if (lines.length > most)
+    column.write("item", lines.map(({ label, text }) => `${label} ${asLine(text)}`.trim()).join(" · "));
+  else
+    for (const { label, text, kind } of lines)
+      column.write(kind === "fault" ? "fault" : "item", asLine(text), label);
+}
+
 /** In about `most` lines. Where even the faults need more, they run on in one paragraph. */
 export function writeActs(column: Column, { outline, inquiry }: Episodes, most: number): void {
+  if (isDemonstration(outline)) return writeSteps(column, stepActsOf(inquiry.eventLog, outline), most);
   const acts = actsOf(inquiry.eventLog, outline, most);
   const ranked = acts.toSorted((a, b) => rankOf(b.kind) - rankOf(a.kind));
   const main = ranked.filter(({ kind }) => rankOf(kind) >= 0);

@@ -23,6 +23,7 @@ const room = { before: 3, beforeWithCards: 2.4, behind: 3.2, unit: 6 };
 
 /** On the axis. */
 const looseEndRoom = 2;
+const openBarRoom = 5;
 
 export interface DrawnDiagram extends Drawn, Picture {
   /** The pixels for one unit of the axis. */
@@ -120,9 +121,12 @@ export class Diagram implements Figure {
     const plot = plotOf(still);
     // An accented message that ends in the air needs room for its words.
     const looseEnds = accented.map(({ id }) => (this.story.markOf.get(id)?.x ?? 0) + looseEndRoom);
+    const badges = this.story.stubs.flatMap(({ from, waiting }) => (waiting ? from.x + looseEndRoom : []));
     const span = Math.max(
       1,
       ...looseEnds,
+      ...badges,
+      ...this.story.bars.flatMap(({ from, awaited }) => (awaited === undefined ? [] : from + openBarRoom)),
       ...[this.#whole, this.story].map(({ columns }) => columns.at(-1)?.x ?? 0),
     );
     // The last band of a lane needs room for its words. A role that began early has it already.

@@ -17,6 +17,8 @@ export interface Script {
   readonly colouredFrom?: RecordedEvent;
   /** Nothing before this event is drawn. */
   readonly from?: RecordedEvent;
+  /** These are drawn although they lie before `from`, like the sends of the messages that wait. */
+  readonly lasting?: readonly RecordedEvent[];
   readonly keys?: readonly Key[];
   /** From top to bottom, which is also the order within vector clocks. */
   readonly lanes?: readonly Lane[] | undefined;

@@ -1,4 +1,5 @@
 /** Builds the story that a script asks for: the story level's own choice of events, less and more as the script says. */
+import type { MessageId } from "../../../ids.ts";
 import { styleOf } from "../../../kinds/stories.ts";
 import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
 import { isReply, isRequest, requestOf } from "../../../trace/clients/requests.ts";
@@ -48,7 +49,12 @@ export function chosenBy(eventLog: EventLog, script: Script): Chosen {
   const [left, wanted] = [idsOf(hidden.flatMap(ends)), idsOf(past(named).flatMap(ends))];
   const isDrawn = (node: string | undefined) =>
     node === undefined || (lanes?.some((lane) => lane.nodes.some((each) => each === node)) ?? true);
-  const isEarlier = (event: RecordedEvent) => from !== undefined && timeOrder(event, from) < 0;
+  const waiting = (usual.waiting ?? []).flatMap(
+    ({ messageId }) => eventLog.send(messageId as MessageId) ?? [],
+  );
+  const lasting = idsOf([...waiting, ...(script.lasting ?? [])]);
+  const isEarlier = (event: RecordedEvent) =>
+    from !== undefined && timeOrder(event, from) < 0 && !lasting.has(event.id);
   const hides = (event: RecordedEvent): boolean =>
     event.node === labLane
       ? left.has(event.id)

@@ -215,6 +215,8 @@ export function toldEvents(drawing: Drawing): RecordedEvent[] {
   const { eventLog, start } = drawing.run;
   const { events } = chosenBy(eventLog, { ...wholeScript(drawing), hidden: [] });
   const losses = events.flatMap(({ type, message }) => (type === "send" && eventLog.lost(message!)) || []);
-  const acts = eventLog.lab.filter((act) => act.id > start.id && !isLab(act, "step", "note"));
+  const acts = eventLog.lab.filter(
+    (act) => act.id > start.id && !isLab(act, "step", "note", "waiting", "waiting-ended"),
+  );
   return [...events, ...losses, ...acts].sort(timeOrder);
 }

@@ -98,7 +98,9 @@ export function untilSettled(
     .flatMap((whatIf) => messageIn(whatIf) ?? [])
     .flatMap((named) => sendNamed({ all: events }, named)?.message ?? []);
   const isCause = (event: RecordedEvent) =>
-    event.node === labLane ? !isLab(event, "step", "note") : hit.includes(event.message!);
+    event.node === labLane
+      ? !isLab(event, "step", "note", "waiting", "waiting-ended")
+      : hit.includes(event.message!);
   const lastAnswer = calls.reduce((last, { returnedAt }) => Math.max(last, returnedAt ?? 0), 0) + span!.from;
   const from = Math.max(events.findLast(isCause)!.at, lastAnswer);
   const end = Math.max(

@@ -1,8 +1,8 @@
 /** Draws the requests on a slide: each is a bar in the row of its client, with its outcome inside. */
 import { priorities } from "./priorities.ts";
 import type { Bar, Mark } from "../types.ts";
-import { level } from "./labels.ts";
-import { arrowhead, type Box, type Point } from "../../drawing/shapes.ts";
+import { level, type Places } from "./labels.ts";
+import { arrowhead, type Box, overlaps, type Point } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 import { barBox, besideBar, drawTie, fittingText, insideBar, paintBar } from "./bar.ts";
 
@@ -13,6 +13,16 @@ export function drawClients(sheet: Sheet): void {
   const ties: { box: Box; point: Point; stroke: string }[] = [];
   // Of the bars whose words have room only before them.
   const words: Box[] = [];
+  // Nobody has spaced the requests of a demonstration, so the words of one may reach the next.
+  const clearOfBars =
+    (places: Places): Places =>
+    (width, height) =>
+      places(width, height).filter(([left, top]) => {
+        const room = { left, top, right: left + width, bottom: top + height };
+        return (
+          sheet.story.isDemonstration !== true || ![...boxes.values()].some((box) => overlaps(box, room))
+        );
+      });
   for (const [bar, y] of rows.barY) {
     const stressed = stress?.get(bar);
     const tone = bar.outcome === "failed" ? "danger" : (bar.value?.tone ?? "value-old");
@@ -32,19 +42,21 @@ export function drawClients(sheet: Sheet): void {
     const fonts = [1.15, 1.05, 0.9]
       .slice(stressed === undefined ? 1 : 0)
       .map((scale) => sheet.font(scale, stressed === undefined ? 550 : 700));
-    const fitting = fittingText(sheet, [bar.text], fonts, right - left - em * 0.5);
+    const brief = bar.awaited === undefined ? bar.text : `${bar.asked.label}: waits`;
+    const fitting = fittingText(sheet, [...new Set([bar.text, brief])], fonts, right - left - em * 0.5);
+    const text = fitting?.text ?? brief;
     const font = fitting?.font ?? fonts[0]!;
     const isInside = fitting !== undefined;
     if (!isInside) sheet.taken.push(box);
     sheet.labels.push({
-      lines: [{ text: bar.text, fill: strong, font }],
+      lines: [{ text, fill: strong, font }],
       priority: priorities.clientBar,
-      places: isInside ? insideBar(box, [0.5]) : besideBar(box, em * 0.4),
+      places: isInside ? insideBar(box, [0.5]) : clearOfBars(besideBar(box, em * 0.4)),
       anchor: [(left + right) / 2, box.bottom],
       halo: null,
       target,
     });
-    const before = left - em * 0.4 - frame.measure(bar.text, font);
+    const before = left - em * 0.4 - frame.measure(text, font);
     if (!isInside && right + left - before > frame.width) words.push({ ...box, left: before });
     const point = stressed === undefined ? null : bar.answered && sheet.pointOf(bar.answered);
     if (point !== null) ties.push({ box, point, stroke: strong });

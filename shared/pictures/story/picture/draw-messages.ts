@@ -75,7 +75,7 @@ export function drawMessages(sheet: Sheet): void {
     const isSilent = isAnswer
       ? !counts
       : story.look.namesMessages && story.key !== null && !isHighlighted && !isAsked;
-    const phrase = isSilent ? null : (label ?? (isAsked ? errand : null));
+    const phrase = isSilent ? null : (label ?? (isAsked ? (arrow.errand ?? errand) : null));
     // Arrows side by side share their word, except for the values of a read.
     const isRepeated =
       (!isAnswer || story.look.namesMessages) &&

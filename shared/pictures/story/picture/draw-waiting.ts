@@ -67,7 +67,7 @@ function drawOne(sheet: Sheet, stub: Stub, { id, label, words }: Waiting, start:
 
   const linesOf = (text: string) => [{ text, fill: pen.colour, font: sheet.font(0.95, 500) }];
   sheet.labels.push({
-    lines: linesOf(`${words} for ${story.nameOf(stub.receivers[0]!)}`),
+    lines: linesOf(`${words} to ${story.nameOf(stub.receivers[0]!)}`),
     shorter: linesOf(words),
     priority: priorities.highlightedStub,
     places: level([end], radius + em * 0.45),

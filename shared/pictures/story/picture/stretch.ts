@@ -30,6 +30,11 @@ interface Need extends Interval {
 
 /** The room for a waiting message: its arrow, its badge and its words. */
 const waitingLength = 12;
+/** In a demonstration, steps without words stand closer, so that more requests are in sight. */
+const closeness = 0.55;
+
+/** The length of one unit of the story on the stretched axis, where no words need more. */
+export const plainUnitOf = ({ isDemonstration }: Story): number => (isDemonstration ? closeness : 1);
 
 const lengthOf = (text: string): number => lettersWide(text) * 0.57 + 1.2;
 
@@ -109,10 +114,14 @@ export const stretchOf = oncePer((story: Story): Stretch => {
     .filter(({ from, to }) => from < to)
     // A long part gains from the room of the short ones within it.
     .sort((a, b) => a.to - a.from - (b.to - b.from));
-  const stops = [...new Set([start, end, ...needs.flatMap(({ from, to }) => [from, to])])].sort(
+  const ends = story.isDemonstration ? [start + before, end - behind] : [];
+  const stops = [...new Set([start, end, ...ends, ...needs.flatMap(({ from, to }) => [from, to])])].sort(
     (a, b) => a - b,
   );
-  const gaps = stops.slice(1).map((stop, index) => stop - stops[index]!);
+  const gaps = stops.slice(1).map((stop, index) => {
+    const isMargin = stop <= start + before || stop > end - behind;
+    return (stop - stops[index]!) * (isMargin ? 1 : plainUnitOf(story));
+  });
   for (const { from, to, length } of needs) {
     const [first, last] = [lowerBound(stops, (x) => x < from), lowerBound(stops, (x) => x < to)];
     const factor = length / readableZoom / gaps.slice(first, last).reduce((sum, gap) => sum + gap);

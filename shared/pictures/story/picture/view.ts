@@ -4,7 +4,7 @@ import { lowerBound } from "../../../trace/event-log.ts";
 import { isRequest } from "../../../trace/clients/requests.ts";
 import { placeOf } from "../axis.ts";
 import type { Column, Story } from "../types.ts";
-import { margins, readableZoom, stretchOf } from "./stretch.ts";
+import { margins, plainUnitOf, readableZoom, stretchOf } from "./stretch.ts";
 import { clamp } from "../../drawing/shapes.ts";
 
 export type View =
@@ -84,7 +84,7 @@ function latestSight(story: Story, room: Room, kept = Infinity): Sight {
     return { unit, left: last - (width - margins.behind * em) / unit };
   }
   const unit = Math.min(
-    (room.isComplete === true ? zooms.spread : zooms.roomy) * em,
+    ((room.isComplete === true ? zooms.spread : zooms.roomy) * em) / plainUnitOf(story),
     fitting(start, last, room),
   );
   return { unit, left: start - (margins.before * em) / unit };
@@ -137,11 +137,12 @@ function stretchedSpan(
   ];
 }
 
-/** Whether the view asks for a span that is too long to be read at once. */
-export const cutsSpan = (story: Story, view: View, room: Room): boolean =>
-  view.kind === "span" &&
-  view.from < view.to &&
-  fitting(...stretchedSpan(story, view), room) < readableZoom * room.em;
+/** Whether the view asks for a span that is too long to be read at once. Of a demonstration, all is wanted. */
+export function cutsSpan(story: Story, view: View, room: Room): boolean {
+  const least = readableZoom * room.em;
+  if (view.kind === "latest") return story.isDemonstration === true && wholeUnit(story, room) < least;
+  return view.kind === "span" && view.from < view.to && fitting(...stretchedSpan(story, view), room) < least;
+}
 
 /** A span takes this share of the width, which leaves room for the values before it. */
 const spanShare = 0.68;

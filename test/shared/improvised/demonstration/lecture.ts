@@ -56,10 +56,12 @@ export async function lecture(seed: number, length = 20): Promise<Lecture> {
       const act = status === "running" ? draw.one(["kill", "pause", "restart"] as const) : "restart";
       return step(`node.${act}`, { node }, `${node} ${act.replace(/e$/, "")}ed`);
     },
-    network: (node: string) =>
-      (isCut = !isCut)
+    network(node: string) {
+      isCut = !isCut;
+      return isCut
         ? step("partition.make", { kind: "isolate", node }, `.*${node.slice(-1)}.*`)
-        : step("partition.heal", {}, "Network healed"),
+        : step("partition.heal", {}, "Network healed");
+    },
     order(node: string, status: string): Promise<void> {
       const other = lab.state().nodes.find(({ id }) => id !== node)!.id;
       if (status !== "running" || subject === "register") return moves.request(node);

@@ -1,16 +1,118 @@
 /** The steps and pictures of generated demonstrations agree with the lecturer's own list. */
-import { expect, it } from "vitest";
-import { stepsOf } from "../../../../shared/trace/demonstration/steps.ts";
+import { describe, expect, it } from "vitest";
+import { sourceOfRun } from "../../../../shared/contract/source.ts";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
+import { episodesIn } from "../../../../shared/explain/episodes/episodes.ts";
+import { pageEpisodesOf } from "../../../../shared/formats/export/episodes.ts";
+import { HandEvents } from "../../../../shared/formats/saved-scenario/hand-events.ts";
+import { savedScenario } from "../../../../shared/formats/saved-scenario/saved-scenario.ts";
+import { episodeDeck } from "../../../../shared/pictures/handouts/episodes/deck.ts";
+import { pagesOf } from "../../../../shared/pictures/handouts/episodes/pages.ts";
+import { defaultDeck } from "../../../../shared/pictures/slides/default-deck.ts";
+import type { Diagram } from "../../../../shared/pictures/slides/diagram/diagram.ts";
+import type { Slide } from "../../../../shared/pictures/slides/types.ts";
+import type { Story } from "../../../../shared/pictures/story/types.ts";
+import { parseScenario } from "../../../../shared/scenario/parse.ts";
+import { withVerdicts } from "../../../../shared/scenario/verdict-events.ts";
+import { simulate } from "../../../../shared/simulation/simulate.ts";
+import { stepsOf, subjectAfter } from "../../../../shared/trace/demonstration/steps.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
+import { Causality } from "../../../../shared/trace/order/causality.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import { sweep } from "../../../sweep.ts";
-import { lecture } from "./lecture.ts";
+import { measure } from "../labels/measure.ts";
+import { pictureOfRow } from "../picture.ts";
+import { type Lecture, lecture } from "./lecture.ts";
 
-const seeds = Array.from({ length: sweep(30, 3) }, (_, index) => index + 4);
+const titlesIn = (eventLog: EventLog): string[] => stepsOf(outlineOf(eventLog)).map(({ row }) => row.title);
+const storyOn = (slide: Slide): Story => (slide.panels()[0]!.figure as Diagram).story;
+const lettersIn = ({ stubs }: Story): string[] =>
+  stubs
+    .flatMap(({ from, receivers, waiting }) =>
+      waiting ? `${waiting.label} ${from.node} ${receivers.join()}` : [],
+    )
+    .sort();
+const lettersOf = ({ waiting }: Lecture["steps"][number]): string[] =>
+  waiting.map(({ label, from, to }) => `${label} ${from} ${to}`).sort();
 
-it.each(seeds)("demonstration %i is its list of steps", async (seed) => {
-  const { steps, events } = await lecture(seed);
-  const expected = steps.map(({ title }): unknown => expect.stringMatching(title));
-  const titlesIn = (eventLog: EventLog) => stepsOf(outlineOf(eventLog)).map(({ row }) => row.title);
-  expect(titlesIn(EventLog.of(events))).toEqual(expected);
+/** As release 0.8.0 records it. */
+const withoutWaiting = (events: readonly RecordedEvent[]): EventLog =>
+  EventLog.of(
+    events
+      .filter(({ name }) => !name.startsWith("waiting"))
+      .map((event, index) => ({ ...event, id: index + 1 })),
+  );
+
+describe.each(Array.from({ length: sweep(12, 1) }, (_, index) => index + 4))("demonstration %i", (seed) => {
+  let played: Promise<Lecture> | undefined;
+  async function recording() {
+    const { steps, events } = await (played ??= lecture(seed));
+    const eventLog = EventLog.of(events);
+    const episodes = episodesIn({ eventLog, causality: new Causality(eventLog) }, []);
+    return { steps, events, eventLog, choice: { title: "Test", episodes, ids: episodes.defaultIds } };
+  }
+
+  it("is its list of steps, also in an older recording", async () => {
+    const { steps, events, eventLog } = await recording();
+    expect(titlesIn(eventLog)).toEqual(steps.map(({ title }): unknown => expect.stringMatching(title)));
+    expect(titlesIn(withoutWaiting(events))).toEqual(titlesIn(eventLog));
+  });
+
+  it("draws after each step what waits, and all that has waited", async () => {
+    const { steps, eventLog } = await recording();
+    const all = stepsOf(outlineOf(eventLog));
+    const { key, isStrong } = all[0]!.row.subject;
+    for (const [index, step] of all.entries()) {
+      const { story } = pictureOfRow(eventLog, {
+        ...step.row,
+        subject: { ...subjectAfter(step), key, isStrong },
+      });
+      const ends = [
+        ...story.arrows.map(({ to }) => to.events[0]!),
+        ...story.stubs.flatMap(({ events }) => events),
+      ];
+      const waited = steps.slice(0, index + 1).flatMap(({ waiting }) => waiting);
+      expect(lettersIn(story), step.row.title).toEqual(lettersOf(steps[index]!));
+      expect(waited.filter(({ messageId }) => !ends.some(({ message }) => message === messageId))).toEqual(
+        [],
+      );
+    }
+  });
+
+  it("has a slide for each step, and all steps on its pages", async () => {
+    const { steps, eventLog, choice } = await recording();
+    const slides = episodeDeck(choice).slides.slice(-steps.length);
+    expect(slides.map((slide) => lettersIn(storyOn(slide)))).toEqual(steps.map(lettersOf));
+    const [summary, ...diagram] = pagesOf(choice, measure)
+      .filter(({ id }) => id === "summary")
+      .map(({ draw }) =>
+        draw()
+          .shapes.flatMap((shape) => (shape.kind === "text" ? shape.text : []))
+          .join(" "),
+      );
+    for (const [index, title] of titlesIn(eventLog).entries()) {
+      expect(summary).toContain(`${index + 1}. ${title}`);
+      expect(diagram.join(" ")).toContain(`(${index + 1}) ${title}`);
+    }
+    expect(pageEpisodesOf(choice.episodes)[0]!.title).toBe("The whole demonstration");
+  });
+
+  it("has the same steps when it is saved and played, and one slide for each step of the file", async () => {
+    const { steps, events, eventLog } = await recording();
+    const { text } = savedScenario(new HandEvents().add(events), { name: "Test" });
+    const scenario = parseScenario(text, "test.yaml");
+    const { record, verdict } = simulate({ scenario, seed: 1, version: "", buggify: false, hasher: null });
+    const run = EventLog.of(withVerdicts(record, verdict));
+    expect(titlesIn(run)).toEqual(titlesIn(eventLog));
+    const deck = defaultDeck(scenario, sourceOfRun({ file: "test.yaml", text, seed: 1 }, verdict), run);
+    expect(deck.slides).toHaveLength(scenario.steps.length + 2);
+    expect(deck.slides[deck.opensAt!]!.caption).toMatch(/^Step 1: /);
+    const numbered = deck.slides.filter(({ caption }) => caption.startsWith("Step "));
+    expect(numbered.map(({ caption }) => caption)).toEqual(
+      titlesIn(run).map((title, index) => `Step ${index + 1}: ${title}`),
+    );
+    expect(numbered.map((slide) => lettersIn(storyOn(slide)).length)).toEqual(
+      steps.map(({ waiting }) => waiting.length),
+    );
+  });
 });

@@ -69,8 +69,9 @@ function* flawsOf(session: Session): Generator<string> {
   const notes = notesFor(session);
   const episodes = episodesIn({ eventLog, causality: new Causality(eventLog) }, notes);
   const { defaultIds: ids, outline, inquiry } = episodes;
-  const [summary, ...pages] = pagesOf({ title: "Test", episodes, ids }, measure).map(({ draw }) => draw());
-  for (const sheet of [summary!, ...pages]) yield* layoutFlaws(sheet);
+  const sheets = pagesOf({ title: "Test", episodes, ids }, measure).map(({ draw }) => draw());
+  for (const sheet of sheets) yield* layoutFlaws(sheet);
+  const [summary, ...pages] = sheets.filter(({ caption }) => caption !== "The whole demonstration");
 
   if (pages.length > 7) yield `too many pages: ${pages.length + 1}`;
 

@@ -112,7 +112,7 @@ it("previews no empty diagram for a time that is not loaded, and offers only wha
 it("has the same episodes on slides and on the web page", () => {
   const deck = episodeDeck(choiceOf(taught));
   expect(deck.slides.slice(2).map(({ caption }) => caption)).toEqual(titles);
-  expect(pageEpisodesOf(taught)!.map(({ title }) => title)).toEqual(titles);
+  expect(pageEpisodesOf(taught).map(({ title }) => title)).toEqual(titles);
   for (const [index, { caption }] of deck.slides.entries()) {
     const { layers } = drawSlide(deck, index, { ...slideSize, measure });
     expect([...layoutFlaws(sheetOf({ caption, ...slideSize }, layers))]).toEqual([]);

@@ -37,7 +37,7 @@ export const linkWords = { loss: "lossy", latency: "slow", duplicate: "duplicati
 export const diskWords = { slow: "slow", full: "full", fail: "fails" };
 /** These break nothing, or another event reports their effect. */
 const harmless =
-  /^(cluster|effect|load|pace|hand-\w+|node-added|node-started|restart|wipe|request-sent|request-failed|request-ended|demonstration|step|compare|note|violation)$/;
+  /^(cluster|effect|load|pace|hand-\w+|waiting|waiting-ended|node-added|node-started|restart|wipe|request-sent|request-failed|request-ended|demonstration|step|compare|note|violation)$/;
 
 const wordsIn = (words: object, given: object, what: string) =>
   Object.entries(words).flatMap(([name, word]) => (name in given ? `${what} ${word}` : []));

@@ -17,7 +17,8 @@ export function orderWatcher({ journal, rows }: Parts): Watcher {
       const { node } = event;
       const { reason, peer } = detailOf(event, "exchange");
       if (isLab(event, "compare")) announced.set(detailOf(event, "compare").node ?? "", true);
-      else if (reason === "command" && !announced.delete(node)) add(event, comparisonTitle(node, peer), false);
+      else if (reason === "command" && !announced.delete(node))
+        add(event, comparisonTitle(node, peer), false);
       else if (isLocal(event, "ordered")) {
         const { action, options: { group = 0 } = {} } = detailOf(event, "ordered");
         const order = action === "recover" ? "recover the Raft groups" : "start an election";
