@@ -29,5 +29,7 @@ export const unusualSettings: TraceReader["unusualSettings"] = (setup) => {
   const isPaper = isStrong && isPaperRaft(raft);
   const { elections: _elections, preVote: _preVote, batch: _batch, ...beyondPaper } = raft;
   const given = { ...(!isStrong && { consistency }), ...replication, ...(isPaper && { raft: beyondPaper }), failureDetection, virtualNodes };
-  return { headline: isStrong ? [isPaper ? "Raft as in the paper" : "Raft"] : quorum, others: describeUnusual(given, defaults) };
+  const others = describeUnusual(given, defaults);
+  if (isPaper) return { headline: [], others: ["Raft as in the paper", ...others] };
+  return { headline: isStrong ? ["Raft"] : quorum, others };
 };
