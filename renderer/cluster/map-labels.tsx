@@ -64,7 +64,11 @@ function LabelPieces({ label }: { readonly label: Label & Point }) {
         ) : (
           <g
             key={index}
-            className={cx(styles["chip"], styles[look.kind], (look.keptFor !== undefined || look.isLogged === true) && styles["hint"])}
+            className={cx(
+              styles["chip"],
+              styles[look.kind],
+              (look.keptFor !== undefined || look.isLogged === true) && styles["hint"],
+            )}
             style={{ color: colourOf(look.tone).strong, fill: colourOf(look.tone).soft }}
           >
             <rect x={x - width / 2} y={y - height / 2} width={width} height={height} rx={em * 0.3} />

@@ -50,7 +50,11 @@ const fewNodes = 6;
 /** Where all of many nodes should hold a key, the most frequent value is said once, and only the others get chips. */
 export function usualValue(nodes: readonly NodeFacts[]): ValueChip | null {
   const chips = nodes.map(({ holds }) => holds.flatMap(({ values }) => values));
-  if (nodes.length <= fewNodes || chips.some((own) => own.length !== 1 || own[0]!.keptFor || own[0]!.isLogged)) return null;
+  if (
+    nodes.length <= fewNodes ||
+    chips.some((own) => own.length !== 1 || own[0]!.keptFor || own[0]!.isLogged)
+  )
+    return null;
   const alike = [...Map.groupBy(chips.flat(), ({ text }) => text).values()];
   return alike.sort((a, b) => b.length - a.length)[0]![0]!;
 }

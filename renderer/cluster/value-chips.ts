@@ -50,7 +50,9 @@ function loggedChips(copies: KeyCopies, logged: readonly LoggedWrite[]): ValueCh
     tone: toneOf(write.dot ?? ""),
     isLogged: true,
   }));
-  return chips.length > listedMax ? [{ ...chips.at(-1)!, kind: "count", text: `${chips.length} writes` }] : chips;
+  return chips.length > listedMax
+    ? [{ ...chips.at(-1)!, kind: "count", text: `${chips.length} writes` }]
+    : chips;
 }
 
 /** `hints` is empty for a node's own versions. */

@@ -4,7 +4,13 @@ import type { NodeId } from "../../shared/ids.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import { listed } from "../../shared/text/listed.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { type Content, contentOf, contentText, describeLogged, type KeyCopies } from "../../shared/trace/keys/versions.ts";
+import {
+  type Content,
+  contentOf,
+  contentText,
+  describeLogged,
+  type KeyCopies,
+} from "../../shared/trace/keys/versions.ts";
 import { abbreviateAll } from "../../shared/text/abbreviate.ts";
 import type { ShownKey } from "../base/shown-key.ts";
 
@@ -30,7 +36,13 @@ export function keyState(eventLog: EventLog, { copies, owners, isStrong }: Shown
       tone: toneOf(dot),
     })),
     note:
-      logged !== undefined ? describeLogged(logged) : isUnknown === true ? "not known" : owners.length === 0 || owners.includes(node) ? null : "not an owner",
+      logged !== undefined
+        ? describeLogged(logged)
+        : isUnknown === true
+          ? "not known"
+          : owners.length === 0 || owners.includes(node)
+            ? null
+            : "not an owner",
   }));
   const sentence = isStrong ? strongSentence(copies) : sentenceOf(eventLog, copies, owners);
   return { sentence, holdings, isConflict: copies.newest.length > 1 };

@@ -135,7 +135,13 @@ function LabLecture() {
   const hasKeys = useFeature("keys");
   const hasInspector = useInspectorOpen();
   return (
-    <main className={styles["lecture"]} data-panel={panel} data-card={isInCard} data-side={side !== undefined && !isInCard} aria-label="Lecture mode">
+    <main
+      className={styles["lecture"]}
+      data-panel={panel}
+      data-card={isInCard}
+      data-side={side !== undefined && !isInCard}
+      aria-label="Lecture mode"
+    >
       <header className={styles["head"]}>
         {hasKeys && !isInCard && <KeyChoice />}
         {hasWaiting && <StepBar />}

@@ -42,7 +42,11 @@ function Holdings({ node, status, shown }: ShownNode & { readonly shown: ShownKe
       {!isUp && <Chip tone="danger" text={status} />}
       {chips.some(({ isLogged }) => !isLogged) && isUp && <Quiet>{isPast ? then : now}</Quiet>}
       {chips.map(({ text, tone, keptFor, isLogged }, index) => (
-        <Chip key={index} tone={tone} text={keptFor ? `${text} for ${nodesLabel(keptFor)}` : isLogged ? `${text}, ${inItsLog}` : text} />
+        <Chip
+          key={index}
+          tone={tone}
+          text={keptFor ? `${text} for ${nodesLabel(keptFor)}` : isLogged ? `${text}, ${inItsLog}` : text}
+        />
       ))}
     </>
   );
@@ -75,7 +79,10 @@ function Introduction({ isPast }: { readonly isPast: boolean }) {
     <div className={styles["introduction"]} onClickCapture={ignoreSecondClick}>
       <p>
         <b>Nothing waits. You are the network.</b> Write or read, and each message waits here until you
-        deliver or drop it. For time-outs, hints and elections, let time pass.
+        deliver or drop it.{" "}
+        {isManual
+          ? "Start elections in the Raft logs. For time-outs and heartbeats, let time pass."
+          : "For time-outs, hints and elections, let time pass."}
       </p>
       <Button onClick={() => runCommand("data.write")}>Write a value…</Button>
     </div>

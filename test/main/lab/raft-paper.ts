@@ -31,10 +31,9 @@ export async function expectRealRuns(by: Instructor, count: number): Promise<voi
   for (let seed = 1; seed <= count; seed++) {
     const scenario = parseScenario(text, "saved.yaml");
     const { verdict, record } = await runScenario({ scenario, workerEntry, seed, version: "test" });
-    expect([verdict.verdict, logsIn(record.events), appliedIn(record.events)], `run ${seed} of ${text}`).toEqual([
-      "holds",
-      logsIn(events),
-      appliedIn(events),
-    ]);
+    expect(
+      [verdict.verdict, logsIn(record.events), appliedIn(record.events)],
+      `run ${seed} of ${text}`,
+    ).toEqual(["holds", logsIn(events), appliedIn(events)]);
   }
 }

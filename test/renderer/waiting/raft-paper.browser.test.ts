@@ -24,7 +24,8 @@ async function step(act: () => Promise<void>): Promise<void> {
   await expect.poll(place, { timeout: 90_000 }).toBe(`After step ${number} of ${number}.`);
 }
 
-const inBar = (name: string) => real.page.getByLabel("Lab controls").getByRole("button", { name, exact: true });
+const inBar = (name: string) =>
+  real.page.getByLabel("Lab controls").getByRole("button", { name, exact: true });
 
 const atNode = (verb: "Kill" | "Restart", node: number) =>
   step(async () => {
@@ -78,14 +79,20 @@ async function expectLogs(logs: readonly string[], applied: readonly string[]): 
 
 /** All logs, roles and waiting messages are in sight, and none is cut. */
 async function expectAllInSight(): Promise<void> {
-  const hidden = await real.page.locator("main tbody tr > *, main [data-message], main section > header").evaluateAll((all) =>
-    all.flatMap((element) => {
-      const { left, right, top, bottom, width } = element.getBoundingClientRect();
-      const isShown = (x: number, y: number) => element.contains(element.ownerDocument.elementFromPoint(x, y));
-      const isWhole = isShown(left + 4, top + 4) && isShown(right - 6, bottom - 4) && element.scrollWidth <= element.clientWidth + 1;
-      return width === 0 || isWhole ? [] : element.textContent;
-    }),
-  );
+  const hidden = await real.page
+    .locator("main tbody tr > *, main [data-message], main section > header")
+    .evaluateAll((all) =>
+      all.flatMap((element) => {
+        const { left, right, top, bottom, width } = element.getBoundingClientRect();
+        const isShown = (x: number, y: number) =>
+          element.contains(element.ownerDocument.elementFromPoint(x, y));
+        const isWhole =
+          isShown(left + 4, top + 4) &&
+          isShown(right - 6, bottom - 4) &&
+          element.scrollWidth <= element.clientWidth + 1;
+        return width === 0 || isWhole ? [] : element.textContent;
+      }),
+    );
   expect(hidden).toEqual([]);
 }
 

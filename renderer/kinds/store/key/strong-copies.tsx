@@ -55,7 +55,9 @@ export function StrongCopies(props: { readonly model: SessionModel; readonly key
                   <td>
                     {version !== undefined && <Version {...version} />}{" "}
                     {(version === undefined || logged.length > 0) && (
-                      <span className={styles["none"]}>{logged.length > 0 ? describeLogged(logged) : "nothing yet"}</span>
+                      <span className={styles["none"]}>
+                        {logged.length > 0 ? describeLogged(logged) : "nothing yet"}
+                      </span>
                     )}
                   </td>
                   <td>

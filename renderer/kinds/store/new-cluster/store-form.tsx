@@ -37,7 +37,8 @@ export function useStoreForms({ lab: running, nodes }: Chosen): { store: KindFor
   const store: KindForm = {
     params: { ...numbers, preset, replication: settingsFrom(replication) },
     problem: quorumProblem(numbers) ?? replicationProblem(replication),
-    hint: replication.consistency !== "eventual" ? votersHint(nodes, replication) : quorumHint(nodes, numbers),
+    hint:
+      replication.consistency !== "eventual" ? votersHint(nodes, replication) : quorumHint(nodes, numbers),
     besideNodes: (["n", "r", "w"] as const).map((name) => (
       <InputField
         key={name}
@@ -51,7 +52,9 @@ export function useStoreForms({ lab: running, nodes }: Chosen): { store: KindFor
       <>
         <SelectField
           label="Consistency"
-          {...(replication.consistency === "paper" && { hint: "Strong, without pre-vote, and with one entry in a message. The cluster begins with a leader." })}
+          {...(replication.consistency === "paper" && {
+            hint: "Strong, without pre-vote, and with one entry in a message. The cluster begins with a leader.",
+          })}
           value={replication.consistency}
           onValue={(consistency) => setReplication({ ...replication, consistency })}
         >

@@ -88,9 +88,10 @@ export function memberActions(
       title: `Start an election at ${node}`,
       label: "Start an election",
       problem: cannotLead,
-      ...(leader !== null && leader.timeout > 0 && {
-        note: `The election timer of ${node} ran out. With pre-vote, voters that still hear ${leader.node} refuse, and the term stays.`,
-      }),
+      ...(leader !== null &&
+        leader.timeout > 0 && {
+          note: `The election timer of ${node} ran out. With pre-vote, voters that still hear ${leader.node} refuse, and the term stays.`,
+        }),
       calls: [{ command: "raft.campaign", params: { group, node } }],
     },
     {

@@ -11,7 +11,9 @@ const names = (members: readonly string[]): string => listed(members.map(nodeOf)
 function describeLead({ leader, unheard }: RaftGroup, isManual: boolean): string {
   if (leader === null)
     return unheard.length === 0
-      ? isManual ? "Nobody leads until a node wins an election that you start." : "Nobody leads, so strong requests wait."
+      ? isManual
+        ? "Nobody leads until a node wins an election that you start."
+        : "Nobody leads, so strong requests wait."
       : "None of the nodes that the lab hears leads.";
   const { node, term } = leader;
   return unheard.includes(node)

@@ -51,7 +51,11 @@ const allSettings = z.strictObject({
       '"manual": the first leader is elected as usual. After that, a node starts an election only when it is told to. Heartbeats keep their pace.',
     ),
   preVote: z.boolean().describe("False: a node that hears no leader raises its term at once."),
-  checkQuorum: z.boolean().describe("False: a leader without a majority does not step down. That is the default with manual elections."),
+  checkQuorum: z
+    .boolean()
+    .describe(
+      "False: a leader without a majority does not step down. That is the default with manual elections.",
+    ),
   batch: z.int().min(1).max(10_000).describe("Most entries in one message (256)."),
   keptEntries: z
     .int()

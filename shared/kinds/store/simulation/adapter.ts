@@ -52,7 +52,8 @@ export const storeAdapter = ({ gossip, replication }: Cluster, own: readonly Mod
   isReady: (host, nodes) =>
     !gossip ||
     // With manual elections, a cluster begins with its first leader.
-    (seesAllAlive(host, nodes) && (replication?.raft?.elections !== "manual" || replicaOf(host).obstacles.length === 0)),
+    (seesAllAlive(host, nodes) &&
+      (replication?.raft?.elections !== "manual" || replicaOf(host).obstacles.length === 0)),
   recovered: (host, lines, at) => recoveredEvent(replicaOf(host), lines, 0, at),
   translate,
   ...(hasStoppedTimers(replication?.raft) && { ordinaryTimers }),

@@ -49,7 +49,9 @@ export function castVotes(eventLog: EventLog, elections: readonly RecordedEvent[
 export function voteLabel(eventLog: EventLog, events: readonly RecordedEvent[]): string | null {
   const answer = events.find(({ name, type }) => name === "VOTE_REPLY" && type === "send");
   if (answer === undefined || !isDemonstration(eventLog)) return null;
-  return detailOf(answer, "VOTE_REPLY").granted === true ? `votes for ${answer.peer}` : withRefusal("no", answer, "label");
+  return detailOf(answer, "VOTE_REPLY").granted === true
+    ? `votes for ${answer.peer}`
+    : withRefusal("no", answer, "label");
 }
 
 export const isFollowing = (event: RecordedEvent): boolean =>

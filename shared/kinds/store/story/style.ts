@@ -64,7 +64,9 @@ export const storeStyle: StoryStyle = {
   },
   isOfStrongKey,
   copies: (eventLog, key, until, newFrom, isStrong = kindOfKey(eventLog, key) === "strong") => ({
-    ...(isStrong ? withLoggedValues(eventLog, key, until, strongValues(eventLog, key, until, newFrom)) : storedValues(eventLog, key, until, newFrom)),
+    ...(isStrong
+      ? withLoggedValues(eventLog, key, until, strongValues(eventLog, key, until, newFrom))
+      : storedValues(eventLog, key, until, newFrom)),
     isStrong,
   }),
   roles(eventLog, chosen, { key, nodes, marks, columns, values }, placeOf) {

@@ -86,12 +86,20 @@ export function tracedLog(
 const unappliedMax = 48;
 
 /** Without an election timer, entries stay uncommitted until the user acts. A resumed session knows them only from here. */
-export function tracedUnapplied({ log, hasElectionTimer }: Raft<Command, Chunk>): Pick<RaftEventDetails["raft-log"], "unapplied"> {
+export function tracedUnapplied({
+  log,
+  hasElectionTimer,
+}: Raft<Command, Chunk>): Pick<RaftEventDetails["raft-log"], "unapplied"> {
   if (hasElectionTimer) return {};
   const unapplied = log.between(log.commit, log.lastIndex).flatMap(({ term, command }, offset) => {
     const write = command?.write;
     if (write?.kind !== "put" && write?.kind !== "delete") return [];
-    return { index: log.commit + 1 + offset, term, key: write.key, value: write.kind === "put" ? short(write.value) : null };
+    return {
+      index: log.commit + 1 + offset,
+      term,
+      key: write.key,
+      value: write.kind === "put" ? short(write.value) : null,
+    };
   });
   return unapplied.length === 0 ? {} : { unapplied: unapplied.slice(-unappliedMax) };
 }

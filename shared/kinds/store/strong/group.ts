@@ -9,7 +9,15 @@ import type { Tables } from "../../../node/tables/tables.ts";
 import type { Mutation } from "../../../node/tables/types.ts";
 import type { RaftEventDetails } from "../trace/raft-names.ts";
 import { nodeOfMember } from "./charter.ts";
-import { isOfKey, tracedEntry, tracedKeys, tracedLog, tracedRole, tracedMembers, tracedUnapplied } from "./describe.ts";
+import {
+  isOfKey,
+  tracedEntry,
+  tracedKeys,
+  tracedLog,
+  tracedRole,
+  tracedMembers,
+  tracedUnapplied,
+} from "./describe.ts";
 import { GroupDisk } from "./group-disk.ts";
 import { LeaderRequests } from "./leader-requests.ts";
 import { type Chunk, Machine, mutationOfRow } from "./machine.ts";
@@ -294,7 +302,14 @@ export class Group {
   #noteLog(reason: RaftEventDetails["raft-log"]["reason"]): void {
     const { fx, charter, member } = this.#options;
     this.#tracedConfiguration = this.raft.log.configuration;
-    fx.note("raft-log", () => ({ group: this.number, charter, member, reason, ...tracedLog(this.raft.log), ...tracedUnapplied(this.raft) }));
+    fx.note("raft-log", () => ({
+      group: this.number,
+      charter,
+      member,
+      reason,
+      ...tracedLog(this.raft.log),
+      ...tracedUnapplied(this.raft),
+    }));
   }
 
   #noteKeys(index: number, { request }: Command, changes: readonly Mutation[]): void {

@@ -4,11 +4,9 @@ import type { NodeId, TimeMs } from "../../../ids.ts";
 import { listed } from "../../../text/listed.ts";
 import { nodeOfMember } from "./charter.ts";
 import type { Group } from "./group.ts";
+import { manualElectionAdvice } from "./requests.ts";
 
 const electionsMax = 5;
-
-export const manualElectionAdvice =
-  'Elections are manual: choose "Start an election" at a node, or send it POST /api/v1/raft/campaign.';
 
 export class Leaderless {
   readonly #since = new WeakMap<Group, TimeMs>();
@@ -24,7 +22,8 @@ export class Leaderless {
   /** `introduced`: the member that each node is now, as far as that is known. */
   sentences(groups: readonly Group[], introduced: ReadonlyMap<NodeId, MemberId>, now: TimeMs): string[] {
     const isOverdue = (group: Group): boolean =>
-      !group.raft.hasElectionTimer || now - (this.#since.get(group) ?? now) > electionsMax * group.raft.timers.election;
+      !group.raft.hasElectionTimer ||
+      now - (this.#since.get(group) ?? now) > electionsMax * group.raft.timers.election;
     return groups
       .filter((group) => group.raft.leader === null && group.violation === null && isOverdue(group))
       .map((group) => sentenceOf(group, introduced));

@@ -13,7 +13,6 @@ import type { MemberId } from "../raft/types.ts";
 import type { RequestId, TimeMs } from "../../../ids.ts";
 import { nodeOfMember } from "./charter.ts";
 import type { LeaderRequests } from "./leader-requests.ts";
-import { manualElectionAdvice } from "./leaderless.ts";
 import type { Chunk } from "./machine.ts";
 import {
   type Command,
@@ -251,7 +250,10 @@ export class Requests {
     const slowness =
       "If they are up and connected, their disks or links may be too slow: raise raft.electionTimeout.";
     // Without a timer, a follower never finds out that its leader is gone.
-    const replacement = raft.hasElectionTimer || raft.role === "leader" ? "" : ` If it is down or cut off, no node takes over by itself. ${manualElectionAdvice}`;
+    const replacement =
+      raft.hasElectionTimer || raft.role === "leader"
+        ? ""
+        : ` If it is down or cut off, no node takes over by itself. ${manualElectionAdvice}`;
     const cause =
       raft.leader === null
         ? `${fx.node} reaches no leader of Raft group ${group}, which needs ${majority}. ${raft.hasElectionTimer ? slowness : manualElectionAdvice}`
@@ -264,6 +266,9 @@ export class Requests {
     return failure("timed_out", `${cause} ${advice}`, false);
   }
 }
+
+export const manualElectionAdvice =
+  'Elections are manual: choose "Start an election" at a node, or send it POST /api/v1/raft/campaign.';
 
 const mayHaveHappened =
   "It may have happened: read before you try again, or retry under the same Idempotency-Key.";

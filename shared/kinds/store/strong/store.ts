@@ -124,7 +124,10 @@ export class StrongStore {
       this.#early.length === 0 &&
       this.#recoveries.length === 0 &&
       !this.groups.some(({ raft }) => isVoteMoving(raft.log.configuration, nodes)) &&
-      this.groups.every(({ requests, raft }) => requests.isIdle && (!raft.hasElectionTimer || raft.leading?.successor === undefined))
+      this.groups.every(
+        ({ requests, raft }) =>
+          requests.isIdle && (!raft.hasElectionTimer || raft.leading?.successor === undefined),
+      )
     );
   }
 

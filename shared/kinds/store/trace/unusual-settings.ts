@@ -28,7 +28,13 @@ export const unusualSettings: TraceReader["unusualSettings"] = (setup) => {
   const raft = (replication["raft"] ?? {}) as RaftOptions;
   const isPaper = isStrong && isPaperRaft(raft);
   const { elections: _elections, preVote: _preVote, batch: _batch, ...beyondPaper } = raft;
-  const given = { ...(!isStrong && { consistency }), ...replication, ...(isPaper && { raft: beyondPaper }), failureDetection, virtualNodes };
+  const given = {
+    ...(!isStrong && { consistency }),
+    ...replication,
+    ...(isPaper && { raft: beyondPaper }),
+    failureDetection,
+    virtualNodes,
+  };
   const others = describeUnusual(given, defaults);
   if (isPaper) return { headline: [], others: ["Raft as in the paper", ...others] };
   return { headline: isStrong ? ["Raft"] : quorum, others };

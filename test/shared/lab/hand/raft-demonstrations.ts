@@ -33,7 +33,13 @@ export const appliedIn = (events: readonly RecordedEvent[]): (string | null)[] =
 ];
 
 export const expectedLogs = {
-  c: ["leader 3: 1 1=v2 3", "follower 3: 1 1=v2", "follower 3: 1 1=v2", "follower 3: 1", "leader 2: 1 2 2=v3"],
+  c: [
+    "leader 3: 1 1=v2 3",
+    "follower 3: 1 1=v2",
+    "follower 3: 1 1=v2",
+    "follower 3: 1",
+    "leader 2: 1 2 2=v3",
+  ],
   d: [
     "leader 3: 1 1=v2 3",
     "follower 4: 1 2 2=v3 4",

@@ -77,7 +77,11 @@ it("shows each write that is only in a log, and no other, after every step", asy
             lane: /(\w+), in its log$/.exec(lane)?.slice(1) ?? [],
           },
           `seed ${seed}, step ${step}, ${node}`,
-        ).toEqual({ chips: values.length > 3 ? [`${values.length} writes`] : values, note: newest, lane: newest });
+        ).toEqual({
+          chips: values.length > 3 ? [`${values.length} writes`] : values,
+          note: newest,
+          lane: newest,
+        });
         if (values.length > 0) expect(chips.map(({ kind }) => kind)).not.toContain("nothing");
       }
     }

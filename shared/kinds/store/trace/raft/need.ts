@@ -54,7 +54,9 @@ export function strongNeedOf(eventLog: EventLog, request: OpenRequest): Need {
       helpful,
     };
   if (leader?.role !== "leader") {
-    const isManual = raft.isManual === true && ![...nodes.keys()].some((node) => (memberAt(node)?.role ?? "follower") !== "follower");
+    const isManual =
+      raft.isManual === true &&
+      ![...nodes.keys()].some((node) => (memberAt(node)?.role ?? "follower") !== "follower");
     return {
       label: isManual ? "waits for a leader: start an election" : "waits for a leader",
       sentence: `${began.node} knows no leader that is in office, and waits for the result of an election.${isManual ? " Elections are manual, so start one." : ""}`,

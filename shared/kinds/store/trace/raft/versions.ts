@@ -146,7 +146,12 @@ export function strongCopies(
       const version = versions.findLast(({ request }) => request === write.request);
       return version === undefined ? write : { ...write, dot: nameOf(version) };
     });
-    return { node: member.node, versions: own, missing: applied === versions.at(-1) ? [] : newest, ...(logged.length > 0 && { logged }) };
+    return {
+      node: member.node,
+      versions: own,
+      missing: applied === versions.at(-1) ? [] : newest,
+      ...(logged.length > 0 && { logged }),
+    };
   });
   if (versions.length === 0 && copies.every(({ logged }) => logged === undefined)) return null;
   return { writes: new Map(writes), copies, newest, hints: [], losses: [] };
