@@ -1,12 +1,21 @@
 /** Scenarios and hunts by key and from the palette. */
 import { stepsOf } from "../../shared/pictures/slides/steps.ts";
 import type { WindowCommand } from "../base/commands.ts";
+import { showsDemonstration } from "../base/demonstration.ts";
 import type { LabStore } from "../base/store.ts";
 import { showNeighbourStep } from "./steps.ts";
 import { beginIn } from "./studio.ts";
 
 /** Only in the lab, so that a clicker does not lead there from another place. */
 const hasSteps = ({ eventLog, place }: LabStore) => place === "lab" && stepsOf(eventLog).length > 0;
+
+/** In a demonstration, the keys of a clicker belong to Back and Forward, also at either end. */
+const go =
+  (direction: 1 | -1): WindowCommand["run"] =>
+  (state, key = "") => {
+    const isClicker = key.startsWith("Page") || (key.startsWith("Arrow") && state.lecture !== "off");
+    if (!isClicker || !showsDemonstration(state)) showNeighbourStep(direction);
+  };
 
 export const scenarioCommands: readonly WindowCommand[] = [
   {
@@ -34,7 +43,7 @@ export const scenarioCommands: readonly WindowCommand[] = [
     keywords: "scenario forward",
     recorded: true,
     enabled: (state) => state.cursor !== null && hasSteps(state),
-    run: () => showNeighbourStep(1),
+    run: go(1),
   },
   {
     id: "step.previous",
@@ -44,7 +53,7 @@ export const scenarioCommands: readonly WindowCommand[] = [
     keywords: "scenario back",
     recorded: true,
     enabled: hasSteps,
-    run: () => showNeighbourStep(-1),
+    run: go(-1),
   },
   {
     id: "replay.beginning",
