@@ -74,6 +74,7 @@ function bodyOf({ key, values }: OfferedMessage, shown: ShownKey | undefined) {
 }
 
 function Introduction({ isPast }: { readonly isPast: boolean }) {
+  const { isManual } = useSteadyModel().raft;
   if (isPast) return <p className={styles["introduction"]}>Nothing waited at this step.</p>;
   return (
     <div className={styles["introduction"]} onClickCapture={ignoreSecondClick}>

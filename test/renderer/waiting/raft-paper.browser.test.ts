@@ -16,9 +16,10 @@ async function click(target: Locator): Promise<void> {
   await target.click();
 }
 
+const place = () => real.page.getByRole("region", { name: "Steps" }).locator("b").innerText();
+
 /** Each of these is one step, and is over when the window has counted it. */
 async function step(act: () => Promise<void>): Promise<void> {
-  const place = () => real.page.getByRole("region", { name: "Steps" }).locator("b").innerText();
   const number = Number(/After step (\d+)/.exec(await place())?.[1] ?? 0) + 1;
   await act();
   await expect.poll(place, { timeout: 90_000 }).toBe(`After step ${number} of ${number}.`);

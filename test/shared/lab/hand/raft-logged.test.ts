@@ -35,7 +35,7 @@ function views(events: readonly RecordedEvent[]) {
   const eventLog = EventLog.of(events);
   const shown = shownKey(eventLog, modelAt(eventLog, null), null, { key, isStrong: true });
   const { holdings } = keyState(eventLog, shown);
-  const { changes } = storeStyle.copies!(eventLog, key, null, null, true);
+  const { changes } = storeStyle.copies(eventLog, key, null, null, true);
   return (node: NodeId) => ({
     chips: chipsOf(node, shown.copies, shown.owners),
     note: holdings.find((each) => each.node === node)?.note ?? "",
