@@ -63,7 +63,7 @@ export class SiteCluster implements SitePart {
   }
 
   state(): Partial<LabState> {
-    return this.#lab.state() ?? {};
+    return this.#lab.state() ?? this.#lab.continuing;
   }
 
   #beginRecording(): void {

@@ -83,7 +83,12 @@ export class SimulatedLab {
 
   /** Null before the first cluster. */
   state(): ClusterState | null {
-    return this.#cluster && { ...this.#cluster.state(), ...this.#continuation.state };
+    return this.#cluster && { ...this.#cluster.state(), ...this.continuing };
+  }
+
+  /** It is also known before the first cluster. */
+  get continuing(): Continuation["state"] {
+    return this.#continuation.state;
   }
 
   /** An error in the core leaves the world half way through a step. So the cluster ends, and a new one can be started. */
