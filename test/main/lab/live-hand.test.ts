@@ -1,5 +1,5 @@
 /** Delivery by hand on real processes. */
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished } from "vitest";
 import { runScenario } from "../../../main/scenario/real-run.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { workerEntry } from "../../entries.ts";
@@ -33,4 +33,15 @@ it("lets a write survive the SIGKILL of its leader", async () => {
   expect((await by.events()).filter(({ name }) => name === "exited")).toMatchObject([
     { detail: { signal: "SIGKILL" } },
   ]);
+});
+
+it("lets time pass in a run without a timer that overflows", async () => {
+  const warnings: string[] = [];
+  const note = ({ name }: Error) => warnings.push(name);
+  process.on("warning", note);
+  onTestFinished(() => void process.off("warning", note));
+  const steps = "[{ do: [{ hold: all }, { pass-time: { for: 200ms } }, { release: all }] }]";
+  const text = `{ name: x, cluster: { kind: register, nodes: [A] }, steps: ${steps} }`;
+  const { verdict } = await runScenario({ scenario: parseScenario(text, "x"), workerEntry, seed: 1, version: "test" });
+  expect([verdict.broken, warnings]).toEqual([null, []]);
 });
