@@ -45,7 +45,8 @@ interface Unseen extends Prepared {
 
 /** What differs from the lab's own options for one cluster. */
 interface Start
-  extends Pick<CommandParams<"cluster.new">, "load" | "loadTo">,
+  extends
+    Pick<CommandParams<"cluster.new">, "load" | "loadTo">,
     Partial<Pick<ClusterMakerOptions, "pace" | "onNotice" | "onRecorded">> {
   /** Replace the numbers of its nodes. */
   readonly names?: string[];
@@ -260,11 +261,7 @@ export class ClusterMaker {
     }
   }
 
-  #make(
-    record: ClusterRecord,
-    ofKind: KindSettings,
-    start: Start,
-  ): Cluster {
+  #make(record: ClusterRecord, ofKind: KindSettings, start: Start): Cluster {
     const { merges, modules: _, ...options } = this.#options;
     const { load = options.opsPerSecond, loadTo, pace = options.pace } = start;
     const { onNotice = options.onNotice, onRecorded = options.onRecorded } = start;

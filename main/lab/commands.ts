@@ -18,7 +18,9 @@ export function createHandlers(context: CommandContext): Handlers {
     "cluster.new": context.newCluster,
     "cluster.join": context.joinCluster,
     "cluster.cancelJoin": context.cancelJoin,
-    "cluster.list": () => ({ clusters: clusters.list().filter(({ name }) => name !== context.unseen()?.settings.name) }),
+    "cluster.list": () => ({
+      clusters: clusters.list().filter(({ name }) => name !== context.unseen()?.settings.name),
+    }),
     "cluster.resume": ({ cluster, allowCode }) => context.resumeCluster(cluster, allowCode),
     "cluster.delete": ({ cluster }) => clusters.delete(cluster),
     "sql.query": ({ session, sql, id }) => queries.run({ path: sessions.open(session).path, sql }, id),
@@ -43,7 +45,9 @@ export function createHandlers(context: CommandContext): Handlers {
 
 function sessionHandlers({ clusters, sessions, transfers, unseen }: CommandContext) {
   return {
-    "session.list": () => ({ sessions: sessions.list().filter(({ id }) => id !== unseen()?.recorder.file.meta.id) }),
+    "session.list": () => ({
+      sessions: sessions.list().filter(({ id }) => id !== unseen()?.recorder.file.meta.id),
+    }),
     "session.save": async ({ name }) => {
       const recorded = sessions.recording;
       const saved = await sessions.save(name, transfers.checkLong);

@@ -3,7 +3,12 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { ExperimentSource } from "../../shared/contract/experiment.ts";
 import { usualSeed } from "../../shared/contract/runs.ts";
 import { demonstrationOf } from "../../shared/formats/saved-scenario/demonstration.ts";
-import type { Attempt, ContinuingLab, Demonstration, Repetition } from "../../shared/lab/hand/continue/types.ts";
+import type {
+  Attempt,
+  ContinuingLab,
+  Demonstration,
+  Repetition,
+} from "../../shared/lab/hand/continue/types.ts";
 import { isCodeFile } from "../../shared/text/code-file.ts";
 import { updated } from "../../shared/trace/outline/revisions.ts";
 import { emptyOutline } from "../../shared/trace/outline/types.ts";
@@ -57,7 +62,8 @@ async function sessionOf(
   const live = parts.live();
   const recorded = live?.recorder.file.meta.id;
   const session = from?.session ?? recorded;
-  if (session === undefined) throw new LabError("wrong_state", "No cluster is running: start a new one first.");
+  if (session === undefined)
+    throw new LabError("wrong_state", "No cluster is running: start a new one first.");
   if (session === recorded) await live!.recordAll();
   return session;
 }

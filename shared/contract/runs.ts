@@ -41,7 +41,9 @@ export function scenarioInfoOf({ id, path, scenario, isRecorded }: LoadedScenari
     ...(codeFiles.length > 0 && { codeFiles }),
     ...(isOnlyReal(scenario.cluster) && { isOnlyReal: true }),
     ...(isRecorded === true && { isRecorded }),
-    ...(scenario.steps.some((step) => step.do.some(({ name }) => name === "hold")) && { isDemonstration: true }),
+    ...(scenario.steps.some((step) => step.do.some(({ name }) => name === "hold")) && {
+      isDemonstration: true,
+    }),
   };
 }
 

@@ -121,7 +121,8 @@ export class Pacer {
     const { nodes, send } = this.#options;
     const all = nodes();
     for (const node of all) {
-      if (this.#retime !== null) send(node, { ...this.#retime, ...(this.#skipsRepairs && { skipsRepairs: true }) });
+      if (this.#retime !== null)
+        send(node, { ...this.#retime, ...(this.#skipsRepairs && { skipsRepairs: true }) });
       send(node, { kind: "travel", travel: this.#isSlow ? travelFrom(node, all) : null });
     }
   }

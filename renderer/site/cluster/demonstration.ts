@@ -11,7 +11,8 @@ export async function readDemonstration(
   site: SiteLab,
   from: ExperimentSource = { session: site.recordings.live.id },
 ): Promise<Demonstration> {
-  const { session } = "scenario" in from ? await site.call("scenario.record", { ...from, seed: usualSeed }) : from;
+  const { session } =
+    "scenario" in from ? await site.call("scenario.record", { ...from, seed: usualSeed }) : from;
   const recording = site.recordings.get(session);
   return demonstrationOf({
     session,

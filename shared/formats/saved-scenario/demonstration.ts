@@ -48,7 +48,10 @@ const unrepeatable = (reason: string): LabError =>
 
 export function demonstrationOf(recording: Recording): Demonstration {
   const steps = stepsOf(recording.outline);
-  const begins = steps.map(({ row }): Moment => ({ at: row.chosenAt ?? row.at, id: Math.min(...row.events) }));
+  const begins = steps.map(({ row }): Moment => ({
+    at: row.chosenAt ?? row.at,
+    id: Math.min(...row.events),
+  }));
   let read: RecordedEvent[] | undefined;
   const upTo = (step: number): Repetition => repetitionOf((read ??= eventsOf(recording)), begins, step);
   return {
@@ -114,7 +117,9 @@ function repetitionOf(all: readonly RecordedEvent[], begins: readonly Moment[], 
   if (notes[0] !== undefined) throw unrepeatable(notes[0]);
   const timed = endingHeld(parts, spread.at(-1)!.at + 0.5);
   const acts = timed.flatMap((each, index): Act[] => {
-    const [from, to] = [each, timed[index + 1]].map((one) => lowerBound(spread, ({ at }) => at < (one?.at ?? Infinity)));
+    const [from, to] = [each, timed[index + 1]].map((one) =>
+      lowerBound(spread, ({ at }) => at < (one?.at ?? Infinity)),
+    );
     const moment = events[from!] ?? { at: events.at(-1)!.at + 1, id: Infinity };
     const common = {
       step: Math.min(step, stepAt(moment, begins)),
@@ -125,13 +130,20 @@ function repetitionOf(all: readonly RecordedEvent[], begins: readonly Moment[], 
     if (partition !== null) return [{ ...common, action: each.actions[0]!, partition }];
     return each.actions.map((action) => {
       if (action.name === "hold") return { ...common, action, pace: paceOfHold(all, moment) };
-      if (isDataAction(action)) return { ...common, action, request: callOf(action, parts.clients.requestOf(each)) };
+      if (isDataAction(action))
+        return { ...common, action, request: callOf(action, parts.clients.requestOf(each)) };
       if (performerOf(action, parts.cluster.kind) !== null) return { ...common, action };
       throw unrepeatable(`The lab cannot do "${describeAction(action)}" again.`);
     });
   });
   return {
-    cluster: clusterOf(parts.cluster, detailOf(all.find((event) => isLab(event, "cluster")), "cluster").clockStore),
+    cluster: clusterOf(
+      parts.cluster,
+      detailOf(
+        all.find((event) => isLab(event, "cluster")),
+        "cluster",
+      ).clockStore,
+    ),
     acts,
     recorded: EventLog.of(events.toSorted((a, b) => a.id - b.id)),
     tellsWaiting: all.some((event) => isLab(event, "waiting")),
@@ -206,8 +218,18 @@ function callOf({ name: op, value: written }: DataAction, { detail }: Request): 
   const { node, key, as = "", client: caller } = written;
   const { context, value }: Partial<Action<"put">["value"]> = written;
   const { session, ...options } = detail.options ?? {};
-  const params = { ...options, node, key, client: detail.client, ...(context === "blind" && { context: {} }) };
-  const { node: _, ...checked } = parsedOrRefused(commandSchemas["data.delete"], params, "a recorded request");
+  const params = {
+    ...options,
+    node,
+    key,
+    client: detail.client,
+    ...(context === "blind" && { context: {} }),
+  };
+  const { node: _, ...checked } = parsedOrRefused(
+    commandSchemas["data.delete"],
+    params,
+    "a recorded request",
+  );
   return {
     node,
     as,
@@ -223,5 +245,8 @@ function clusterOf(cluster: Scenario["cluster"], clockStore: string | undefined)
   const { clocks: _, logDir: __, ...storage } = cluster.storage ?? {};
   const ofKind = kind === undefined ? { preset, n, r, w, replication } : { kind, settings };
   const params = withoutAbsent({ ...ofKind, clockStore, storage, load: 0 });
-  return { ...parsedOrRefused(commandSchemas["cluster.new"], params, "the recorded cluster"), nodes: [...nodes] };
+  return {
+    ...parsedOrRefused(commandSchemas["cluster.new"], params, "the recorded cluster"),
+    nodes: [...nodes],
+  };
 }

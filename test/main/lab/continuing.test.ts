@@ -28,9 +28,18 @@ const filesOf = ({ dataDir }: Lab): string[][] =>
   ["nodes", "sessions"].map((folder) => readdirSync(join(dataDir, folder)));
 
 /** Imports the live recording with changed events. */
-async function importChanged(lab: Lab, change: (event: RecordedEvent) => RecordedEvent, name = "changed"): Promise<{ session: string }> {
+async function importChanged(
+  lab: Lab,
+  change: (event: RecordedEvent) => RecordedEvent,
+  name = "changed",
+): Promise<{ session: string }> {
   const path = join(lab.dataDir, `${name}.lightcone`);
-  const file = SessionFile.create(path, { id: "changed", name: "Changed", createdAt: 1, recordedBy: "0.0.0" });
+  const file = SessionFile.create(path, {
+    id: "changed",
+    name: "Changed",
+    createdAt: 1,
+    recordedBy: "0.0.0",
+  });
   file.append((await lab.recorded()).map(change));
   file.close();
   return { session: (await lab.call("session.import", { path })).id };
@@ -43,7 +52,9 @@ it("ends a generated demonstration as its original did", async () => {
 it("continues the live session, the first run's recording and its saved scenario", async () => {
   const huntWorkerEntry = join(workerEntry, "..", "hunt-worker.js");
   const scenarios = join(import.meta.dirname, "../../../assets/scenarios");
-  const lab = await realLab({ studio: studio({ scenarios, workerEntry, huntWorkerEntry, version: "0.0.0" }) });
+  const lab = await realLab({
+    studio: studio({ scenarios, workerEntry, huntWorkerEntry, version: "0.0.0" }),
+  });
   const by = await openWrite(lab);
   const [titles, waiting, { text }] = [await titlesIn(lab), await by.waiting(), await by.save()];
   const first = await lab.state();
@@ -77,7 +88,9 @@ it("leaves nothing of an attempt that differs, is cancelled, or names code", asy
   const [files, before] = [filesOf(lab), await lab.state()];
   const sessions = new Set<string>();
   lab.connection.on("events", ({ session }) => sessions.add(session));
-  await expect(lab.call("hand.continue", { from: falsified })).rejects.toThrow('a message with "tea" in the recording');
+  await expect(lab.call("hand.continue", { from: falsified })).rejects.toThrow(
+    'a message with "tea" in the recording',
+  );
 
   const cancelled = lab.call("hand.continue", {}).catch((error: unknown) => error);
   await eventually(() => expect(filesOf(lab)[0]).toHaveLength(files[0]!.length + 1));
@@ -93,8 +106,14 @@ it("leaves nothing of an attempt that differs, is cancelled, or names code", asy
   expect([...sessions.difference(new Set([before.session.id]))]).toEqual([]);
   expect((await by.finish(await by.get(2))).outcome).toEqual(["eggs", "milk"]);
 
-  const withCode = await importChanged(lab, withDetail("cluster", { clockStore: join(lab.dataDir, "store.js") }), "code");
-  await expect(lab.call("hand.continue", { from: withCode })).rejects.toMatchObject({ code: "needs_agreement" });
+  const withCode = await importChanged(
+    lab,
+    withDetail("cluster", { clockStore: join(lab.dataDir, "store.js") }),
+    "code",
+  );
+  await expect(lab.call("hand.continue", { from: withCode })).rejects.toMatchObject({
+    code: "needs_agreement",
+  });
 });
 
 it("ends the attempt when the lab closes, and does not repeat a resumed cluster", async () => {

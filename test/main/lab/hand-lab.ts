@@ -7,7 +7,7 @@ import type { Examined } from "../../shared/lab/hand/instructor.ts";
 import { truthAt } from "./replicas/real-session.ts";
 import { eventually, RunningLab } from "./running-lab.ts";
 
-export const forInstructor = (lab: RunningLab): Examined & RunningLab =>
+export const forInstructor = (lab: RunningLab): RunningLab & Examined =>
   Object.assign(lab, {
     send: lab.call.bind(lab),
     until: eventually,
@@ -17,7 +17,7 @@ export const forInstructor = (lab: RunningLab): Examined & RunningLab =>
   });
 
 /** It is closed when the test ends. */
-export async function realLab(options: Partial<LabOptions> = {}): Promise<Examined & RunningLab> {
+export async function realLab(options: Partial<LabOptions> = {}): Promise<RunningLab & Examined> {
   const lab = await RunningLab.start({ nodes: 1, pace: "slow", ...options });
   onTestFinished(() => lab.close());
   return forInstructor(lab);

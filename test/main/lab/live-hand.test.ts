@@ -42,6 +42,11 @@ it("lets time pass in a run without a timer that overflows", async () => {
   onTestFinished(() => void process.off("warning", note));
   const steps = "[{ do: [{ hold: all }, { pass-time: { for: 200ms } }, { release: all }] }]";
   const text = `{ name: x, cluster: { kind: register, nodes: [A] }, steps: ${steps} }`;
-  const { verdict } = await runScenario({ scenario: parseScenario(text, "x"), workerEntry, seed: 1, version: "test" });
+  const { verdict } = await runScenario({
+    scenario: parseScenario(text, "x"),
+    workerEntry,
+    seed: 1,
+    version: "test",
+  });
   expect([verdict.broken, warnings]).toEqual([null, []]);
 });

@@ -49,6 +49,8 @@ const deathFacts = ({ beliefs, nodes }: SessionModel): Fact[] =>
     .filter(([, { status }]) => !isDown(status))
     .map(([node]) => ({
       about: `the nodes that ${node} takes for dead`,
-      value: [...(beliefs.get(node) ?? [])].flatMap(([of, { status }]) => (status === "dead" ? of : [])).sort(),
+      value: [...(beliefs.get(node) ?? [])]
+        .flatMap(([of, { status }]) => (status === "dead" ? of : []))
+        .sort(),
       isLoose: true,
     }));

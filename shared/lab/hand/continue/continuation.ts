@@ -83,7 +83,8 @@ export class Continuation {
     const { length } = demonstration.steps;
     const step = wanted ?? length;
     const repetition = demonstration.upTo(Math.min(step, length));
-    if (step > length) throw badInput(`There is no step ${step}: this session has ${plural(length, "step")}.`);
+    if (step > length)
+      throw badInput(`There is no step ${step}: this session has ${plural(length, "step")}.`);
     const report = (done: number): void => {
       if (work.ending !== null) throw work.ending;
       work.progress = { done, of: step };
@@ -113,7 +114,9 @@ export class Continuation {
     const answers = (live && this.#answers.get(live)) ?? [];
     const answer = answers[request - 1];
     if (answer !== undefined) return answer;
-    throw badInput(`There is no request ${request}: this cluster has repeated ${plural(answers.length, "request")}.`);
+    throw badInput(
+      `There is no request ${request}: this cluster has repeated ${plural(answers.length, "request")}.`,
+    );
   }
 }
 

@@ -23,7 +23,9 @@ export const mayGoOn = (action: Action): boolean => isOfNetwork(action) || isEnd
 
 /** Whether one command of the lab might have done both. */
 export const looksLikeOne = (first: Action, second: Action): boolean =>
-  isOfNetwork(first) ? isOfNetwork(second) : isEnding(first) && (second.name === "restart" || second.name === "remove");
+  isOfNetwork(first)
+    ? isOfNetwork(second)
+    : isEnding(first) && (second.name === "restart" || second.name === "remove");
 
 export const onNetwork =
   (change: (network: Network) => void): Performer =>

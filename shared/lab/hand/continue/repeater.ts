@@ -72,7 +72,8 @@ export class Repeater {
     // They come at random times. Those of the first run are among the acts.
     await this.#cluster.tempo.skipRepairs(true);
     for (const act of this.#repetition.acts) {
-      if (!this.#hand.isOn) await this.#catchUp(act, act.after - (before?.after ?? this.#repetition.recorded.first));
+      if (!this.#hand.isOn)
+        await this.#catchUp(act, act.after - (before?.after ?? this.#repetition.recorded.first));
       if (this.#isEnded) return;
       if (before !== undefined && before.step !== act.step && looksLikeOne(before.action, act.action))
         await this.#cluster.run(this.#hand.sleep(apartMs));
@@ -153,7 +154,9 @@ export class Repeater {
       if (!this.#hasStrayed || waitedMs >= limitMs) break;
       await this.#cluster.run(this.#hand.sleep(lookMs));
     }
-    const busy = recorded.all.findLast(({ at, type, node }) => at <= after && type === "local" && node !== labLane);
+    const busy = recorded.all.findLast(
+      ({ at, type, node }) => at <= after && type === "local" && node !== labLane,
+    );
     await this.#cluster.run(this.#hand.sleep(Math.min(restMsMax, after - (busy?.at ?? after))));
   }
 

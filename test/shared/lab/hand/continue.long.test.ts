@@ -3,6 +3,8 @@ import { it } from "vitest";
 import { expectEqualEndings } from "./continued.ts";
 import { simulatedLab } from "./simulated.ts";
 
-it("ends 200 demonstrations as their originals did, unless a random timer decided", { timeout: 1_800_000 }, () =>
-  expectEqualEndings(200, async (seed) => simulatedLab(seed, seed % 3 === 0 ? "real" : "slow")),
+it(
+  "ends 200 demonstrations as their originals did, unless a random timer decided",
+  { timeout: 1_800_000 },
+  () => expectEqualEndings(200, async (seed) => simulatedLab(seed, seed % 3 === 0 ? "real" : "slow")),
 );

@@ -26,16 +26,24 @@ async function twoWrites(): Promise<{ lab: Lab; by: Instructor }> {
 }
 
 function recordRun(lab: Lab, text: string): { session: string } {
-  const { record } = simulate({ scenario: parseScenario(text, "x"), seed: 1, version: "test", buggify: false });
+  const { record } = simulate({
+    scenario: parseScenario(text, "x"),
+    seed: 1,
+    version: "test",
+    buggify: false,
+  });
   const source: Source = { format: 1, kind: "scenario", file: "x", text, seed: 1, holds: true };
   lab.recordings.set("run", { events: record.events, source });
   return { session: "run" };
 }
 
-it.each(sweepSeeds(12, 4))("ends as generated demonstration %i did, unless a random timer decided", async (seed) => {
-  const { difference, hadTimers } = await playContinued(simulatedLab(seed), seed);
-  expect(hadTimers ? null : difference).toBeNull();
-});
+it.each(sweepSeeds(12, 4))(
+  "ends as generated demonstration %i did, unless a random timer decided",
+  async (seed) => {
+    const { difference, hadTimers } = await playContinued(simulatedLab(seed), seed);
+    expect(hadTimers ? null : difference).toBeNull();
+  },
+);
 
 it("takes the other way, goes back again, and can be saved", async () => {
   const { lab, by } = await twoWrites();
@@ -116,7 +124,9 @@ it("opens the manual's scenario at a step, with the names of its nodes", async (
 const changed =
   (name: string, detail: object, node?: string) =>
   (event: RecordedEvent): RecordedEvent[] => [
-    event.name === name && event.node === (node ?? event.node) ? { ...event, detail: { ...event.detail, ...detail } } : event,
+    event.name === name && event.node === (node ?? event.node)
+      ? { ...event, detail: { ...event.detail, ...detail } }
+      : event,
   ];
 
 it.each([
@@ -126,7 +136,10 @@ it.each([
   ],
   ["The waiting REPLICATE about cart from node-1 to node-3", changed("waiting", { values: ["tea"] })],
   ["The answer to the put of cart at node-1: no_quorum", changed("reply", { ok: false, error: "no_quorum" })],
-  ["Step 2 could not be repeated on the new cluster. No REPLICATE number 2", changed("hand-choice", { nth: 2 })],
+  [
+    "Step 2 could not be repeated on the new cluster. No REPLICATE number 2",
+    changed("hand-choice", { nth: 2 }),
+  ],
 ])("refuses a falsified recording: %s", async (sentence, falsify) => {
   const { lab, by } = await twoWrites();
   const before = lab.state();

@@ -60,7 +60,10 @@ export async function playContinued(lab: Examined, seed: number): Promise<Contin
 }
 
 /** Prints the share that differed. */
-export async function expectEqualEndings(count: number, labFor: (seed: number) => Promise<Examined>): Promise<void> {
+export async function expectEqualEndings(
+  count: number,
+  labFor: (seed: number) => Promise<Examined>,
+): Promise<void> {
   const all: Continued[] = [];
   for (let seed = 1; seed <= count; seed++) all.push(await playContinued(await labFor(seed), seed));
   const timed = all.filter(({ hadTimers }) => hadTimers);
@@ -74,17 +77,23 @@ export const titlesIn = async (lab: Examined): Promise<string[]> =>
   (await lab.call("hand.steps", {})).steps.map(({ title }) => title);
 
 const labelsIn = async (lab: Examined): Promise<string[]> =>
-  (await lab.state()).byHand!.waiting.map((each) => `${each.label} ${each.message} ${each.from} ${each.to}`).sort();
+  (await lab.state())
+    .byHand!.waiting.map((each) => `${each.label} ${each.message} ${each.from} ${each.to}`)
+    .sort();
 
 async function endingOf(lab: Examined, variant: Variant, asked: readonly Asked[]): Promise<unknown> {
   const { nodes } = await lab.state();
   const tables: unknown[] = [];
   for (const { id: node } of nodes.filter(({ status }) => status === "running")) {
     if (variant === "register")
-      for (const key of keys) tables.push(await lab.call("node.call", { node, request: { kind: "state", key } }));
+      for (const key of keys)
+        tables.push(await lab.call("node.call", { node, request: { kind: "state", key } }));
     else {
       const truth = await lab.truthAt(node);
-      const copies = [...truth.keys].map(([key, { versions }]) => [key, versions.map(({ value }) => value).sort()]);
+      const copies = [...truth.keys].map(([key, { versions }]) => [
+        key,
+        versions.map(({ value }) => value).sort(),
+      ]);
       tables.push([node, Object.fromEntries(copies), Object.fromEntries(truth.strong), truth.hints.length]);
     }
   }
@@ -146,14 +155,21 @@ class Script {
       const isDelivered = chosen.obstacle === null && draw.chance(0.8);
       const command = isDelivered ? "hand.deliver" : draw.one(["hand.drop", "hand.duplicate"] as const);
       const alike = (waiting: readonly (typeof chosen)[]) =>
-        waiting.filter((each) => (["message", "from", "to", "key"] as const).every((name) => each[name] === chosen[name]));
+        waiting.filter((each) =>
+          (["message", "from", "to", "key"] as const).every((name) => each[name] === chosen[name]),
+        );
       const place = alike(byHand!.waiting).indexOf(chosen);
-      return async () => lab.call(command, { id: alike((await lab.state()).byHand!.waiting)[place]?.id ?? 0 });
+      return async () =>
+        lab.call(command, { id: alike((await lab.state()).byHand!.waiting)[place]?.id ?? 0 });
     }
     if (status !== "running") return () => this.#fault(lab, lab.call("node.restart", { node }));
     if (draw.chance(0.5)) return this.#request(number, asked);
     if (this.#variant === "paper" && draw.chance(0.4))
-      return () => this.#fault(lab, lab.call("raft.campaign", { node }).catch(() => undefined));
+      return () =>
+        this.#fault(
+          lab,
+          lab.call("raft.campaign", { node }).catch(() => undefined),
+        );
     if (this.#withTime && draw.chance(0.4)) {
       this.hadTimers ||= this.#variant !== "register";
       return (by) => by.pass(500);
@@ -183,16 +199,21 @@ class Script {
     );
     const giver = isEventual && !isCausal ? own.findLast(({ key }) => key === request.key)?.index : undefined;
     const keeper = own.findLast(({ index }) => before[index]!.answer!.session !== undefined)?.index;
-    const isBusy = this.#requests.some(({ client }, index) => client === request.client && before[index]!.outcome === "waits");
+    const isBusy = this.#requests.some(
+      ({ client }, index) => client === request.client && before[index]!.outcome === "waits",
+    );
     const quorum = isEventual && draw.chance(0.3) && { r: 1, w: 1 };
     const value = draw.chance(0.6) ? `v${this.#requests.length}` : null;
     this.#requests.push(request);
     return async (by, asked) => {
       const answerOf = (index = -1): DataAnswer | undefined => asked[index]?.answer;
-      const causal = isCausal && !isBusy && { consistency: "causal" as const, session: answerOf(keeper)?.session };
+      const causal = isCausal &&
+        !isBusy && { consistency: "causal" as const, session: answerOf(keeper)?.session };
       const options = { ...request, ...quorum, ...withoutAbsent(causal || {}) };
       const context = withoutAbsent({ context: answerOf(giver)?.context });
-      asked.push(await (value === null ? by.get(node, options) : by.put(node, value, { ...options, ...context })));
+      asked.push(
+        await (value === null ? by.get(node, options) : by.put(node, value, { ...options, ...context })),
+      );
     };
   }
 }

@@ -34,7 +34,12 @@ export class DrivenLab {
       read: async (from) => {
         const session = from !== undefined && "session" in from ? from.session : `session-${this.#clusters}`;
         const { events, source = null } = this.recordings.get(session)!;
-        return demonstrationOf({ session, source, outline: outlineOf(EventLog.of(events)), pages: () => [events] });
+        return demonstrationOf({
+          session,
+          source,
+          outline: outlineOf(EventLog.of(events)),
+          pages: () => [events],
+        });
       },
       onEvents: (events) => this.#events.push(...events),
       onChange: () => undefined,
