@@ -14,8 +14,8 @@ import { keyOutcome, valueAsked, valuesRead, verbOf } from "../../trace/keys/req
 import { formatRequest } from "../../trace/clients/operation-words.ts";
 
 const valueMax = 18;
-/** A demonstration has few values, and its class must read them. */
-const uncutByHandMax = 32;
+/** A demonstration has few values, and its class must read them. With longer ones, a request outgrows a projector. */
+const uncutByHandMax = 24;
 const labelMax = 32;
 
 export const shortened = (label: string, most: number): string =>

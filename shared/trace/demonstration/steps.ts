@@ -5,7 +5,7 @@
 import type { TimeMs } from "../../ids.ts";
 import { oncePer } from "../../memoise.ts";
 import type { Outline, OutlineRow, RowKind } from "../outline/types.ts";
-import { justBefore, type Subject } from "../search/subject.ts";
+import { justBefore } from "../search/subject.ts";
 
 export interface DemonstrationStep {
   /** Counts from 1. */
@@ -43,9 +43,3 @@ export const stepsOf = oncePer((outline: Outline): readonly DemonstrationStep[] 
     return { number: index + 1, row, until: next === undefined ? null : justBefore(beginningOf(next)) };
   });
 });
-
-/** What the views show of a step: the state after it. The span of its row may reach into later steps. */
-export function subjectAfter({ row, until }: DemonstrationStep): Subject {
-  const { from } = row.subject.span!;
-  return { ...row.subject, span: until === null ? null : { from: Math.min(from, until), to: until } };
-}

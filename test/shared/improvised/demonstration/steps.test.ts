@@ -15,7 +15,7 @@ import type { Story } from "../../../../shared/pictures/story/types.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { withVerdicts } from "../../../../shared/scenario/verdict-events.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
-import { stepsOf, subjectAfter } from "../../../../shared/trace/demonstration/steps.ts";
+import { stepsOf } from "../../../../shared/trace/demonstration/steps.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { Causality } from "../../../../shared/trace/order/causality.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
@@ -63,9 +63,10 @@ describe.each(Array.from({ length: sweep(12, 1) }, (_, index) => index + 4))("de
     const all = stepsOf(outlineOf(eventLog));
     const { key, isStrong } = all[0]!.row.subject;
     for (const [index, step] of all.entries()) {
+      const span = step.until === null ? null : { from: step.row.at, to: step.until };
       const { story } = pictureOfRow(eventLog, {
         ...step.row,
-        subject: { ...subjectAfter(step), key, isStrong },
+        subject: { key, isStrong, request: null, span },
       });
       const ends = [
         ...story.arrows.map(({ to }) => to.events[0]!),
