@@ -129,7 +129,8 @@ export async function continueHere(): Promise<Continued | null> {
 }
 
 /** Resolves when no attempt is under way. */
-export const continuingOver = (): Promise<void> => until(useContinuation, ({ underWay }) => underWay === null);
+export const continuingOver = (): Promise<void> =>
+  until(useContinuation, ({ underWay }) => underWay === null);
 
 export function cancelContinuing(): void {
   useContinuation.setState({ isCancelled: true });

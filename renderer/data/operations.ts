@@ -214,7 +214,10 @@ export const outcomeOf = (operation: Operation, call: Promise<DataAnswer>): Prom
   );
 
 /** The open requests of a cluster fail when another replaces it. So an error counts only if its cluster has stayed. */
-export async function settleLater(outcome: Promise<Operation>, asked: LabState | null): Promise<Operation | null> {
+export async function settleLater(
+  outcome: Promise<Operation>,
+  asked: LabState | null,
+): Promise<Operation | null> {
   const settled = await outcome;
   if (settled.failure !== null) await continuingOver();
   return settle(settled, asked);

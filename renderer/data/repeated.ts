@@ -2,7 +2,15 @@
 import type { RepeatedRequest } from "../../shared/contract/hand.ts";
 import { labStore } from "../base/store.ts";
 import type { Operation } from "./answers.ts";
-import { answerTime, listOperation, requestEventOf, outcomeOf, settle, settleLater, useData } from "./operations.ts";
+import {
+  answerTime,
+  listOperation,
+  requestEventOf,
+  outcomeOf,
+  settle,
+  settleLater,
+  useData,
+} from "./operations.ts";
 
 /** A saved demonstration brings clients that the form does not know yet. */
 function addClients(operations: readonly Operation[]): void {
