@@ -339,6 +339,7 @@ export class Cluster implements LabCluster {
     this.#beat = null;
     this.tempo.close();
     this.hand?.cancel();
+    if (this.hand?.isOn === true) this.recorder.lab("closing", {});
     this.backend.clientTimes?.recordIn(this.recorder);
     this.backend.close();
     await this.#watch?.close();

@@ -408,6 +408,8 @@ export const labEvents = {
   },
   /** The message with this `id` no longer waits: it was delivered or lost. */
   "waiting-ended": { id: number },
+  /** The lab ends a cluster whose messages wait. What its nodes do from now on is no part of the demonstration. */
+  closing: {},
   /** The lab delivers messages until none waits. */
   "hand-all": {},
   /** The nodes' time begins to pass, for at most `ms`. */
@@ -481,6 +483,7 @@ export const labNotes = [
   "load-skipped",
   "waiting",
   "waiting-ended",
+  "closing",
 ] as const;
 export type LabEventDetails = WrittenDetails<typeof labEvents>;
 

@@ -14,7 +14,6 @@ import { commandSchemas } from "../../contract/contract.ts";
 import { apartMs, isOfNetwork, performerOf } from "../../lab/hand/continue/performers.ts";
 import type { Act, Demonstration, RepeatedCall, Repetition } from "../../lab/hand/continue/types.ts";
 import type { PartitionRequest } from "../../lab/network/partition.ts";
-import type { DataRequest } from "../../lab/types.ts";
 import { describeAction } from "../../scenario/describe.ts";
 import { parseScenario, ScenarioError } from "../../scenario/parse.ts";
 import type { Action, DataAction, Scenario } from "../../scenario/schema.ts";
@@ -165,14 +164,15 @@ function spreadOut(events: readonly RecordedEvent[], begins: readonly Moment[]):
   });
 }
 
+const isAfter = (event: RecordedEvent, begin: Moment | undefined): boolean =>
+  begin === undefined || timeOrder(event, begin) >= 0;
+
 /** The last step ends before the messages are released, or the cluster is closed. */
 function untilEndOf(
   step: number,
   all: readonly RecordedEvent[],
   begins: readonly Moment[],
 ): readonly RecordedEvent[] {
-  const isAfter = (event: RecordedEvent, begin: Moment | undefined): boolean =>
-    begin === undefined || timeOrder(event, begin) >= 0;
   if (step < begins.length) return all.filter((event) => !isAfter(event, begins[step]));
   const events = untilClosing(all);
   const stopped = new Set<string | undefined>();
@@ -233,7 +233,7 @@ function callOf({ name: op, value: written }: DataAction, { detail }: Request): 
   return {
     node,
     as,
-    sent: withoutAbsent({ ...checked, op, value }) as DataRequest,
+    sent: withoutAbsent({ ...checked, op, value }),
     ...withoutAbsent({ caller, contextOf: context === "blind" ? undefined : context }),
     continuesSession: session === true,
   };

@@ -197,7 +197,10 @@ function chosenEvents(
   { key, to = Infinity }: SaveWish,
   warn: Warn,
 ): RecordedEvent[] {
-  const inTime = kept.filter(({ at }) => at - cluster!.at <= to).sort((a, b) => a.at - b.at || a.id - b.id);
+  const closedAt = kept.find(({ node, name }) => node === labLane && name === "closing")?.at ?? Infinity;
+  const inTime = kept
+    .filter(({ at }) => at - cluster!.at <= to && at < closedAt)
+    .sort((a, b) => a.at - b.at || a.id - b.id);
   const events = inTime.filter((event) => key === undefined || (keyOf(event) ?? key) === key);
   const counted = keepsLoad ? inTime : events;
   const tooMany = counted.filter(({ name }) => name === "request" || name === "raft-request")[requestsMax];
@@ -249,6 +252,7 @@ export function untilClosing(events: readonly RecordedEvent[]): readonly Recorde
     if (name === "crash" || name === "error") ended.add(node);
     const about = fieldOf(event, "node");
     if (node !== labLane) return false;
+    if (name === "closing") return true;
     if (name === "kill" || name === "stop" || detailOf(event, "disk")["power-cut"] === true) ended.add(about);
     return name === "exited" && !ended.delete(about) && detailOf(event, "exited").expected === true;
   });

@@ -132,8 +132,9 @@ export class SimulatedLab {
   }
 
   /** A simulated node has no files, so how the recorded ones stored their data is left out. */
-  #attempt({ nodes, storage: _, clockStore: __, ...params }: Repetition["cluster"]): Attempt {
-    const cluster = this.#make(settingsOf(this.#nextName, { ...params, nodes: nodes.length }, nodes), "real");
+  #attempt({ nodes, ...recorded }: Repetition["cluster"]): Attempt {
+    const params = { ...recorded, nodes: nodes.length, storage: {}, clockStore: undefined };
+    const cluster = this.#make(settingsOf(this.#nextName, params, nodes), "real");
     this.#unseen = cluster;
     return {
       cluster,

@@ -21,6 +21,7 @@ const routine = new Set([
   "exchange-ended",
   "waiting",
   "waiting-ended",
+  "closing",
 ]);
 
 /** What a cluster does whatever the scenario says: probes, rumours, routine comparisons, and getting to know each other. */

@@ -81,6 +81,8 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
       return `The message “${detail.words ?? "?"}” from ${detail.from ?? "a node"} to ${detail.to ?? "a node"} waits to be chosen.`;
     case "waiting-ended":
       return "A message no longer waits.";
+    case "closing":
+      return "The lab ends the cluster.";
     case "hand-all":
       return "The lab began to deliver all waiting messages, the oldest first.";
     case "hand-pass":

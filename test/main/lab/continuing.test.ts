@@ -27,6 +27,9 @@ async function openWrite(lab: Lab): Promise<Instructor> {
 const filesOf = ({ dataDir }: Lab): string[][] =>
   ["nodes", "sessions"].map((folder) => readdirSync(join(dataDir, folder)));
 
+const withDetail = (name: string, detail: object) => (event: RecordedEvent) =>
+  event.name === name ? { ...event, detail: { ...event.detail, ...detail } } : event;
+
 /** Imports the live recording with changed events. */
 async function importChanged(
   lab: Lab,
@@ -82,8 +85,6 @@ it("leaves nothing of an attempt that differs, is cancelled, or names code", asy
   const lab = await realLab();
   const by = await openWrite(lab);
   await by.events();
-  const withDetail = (name: string, detail: object) => (event: RecordedEvent) =>
-    event.name === name ? { ...event, detail: { ...event.detail, ...detail } } : event;
   const falsified = await importChanged(lab, withDetail("waiting", { values: ["tea"] }));
   const [files, before] = [filesOf(lab), await lab.state()];
   const sessions = new Set<string>();

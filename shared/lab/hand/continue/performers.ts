@@ -41,7 +41,7 @@ const onNodes =
 
 /** For every action but a put, get or delete. Null when it cannot be repeated. The function rejects with LabError. */
 export function performerOf(action: Action, kind: string | undefined): Performer | null {
-  if (isHandAction(action)) return (cluster) => cluster.run(playByHand(cluster.hand!, action));
+  if (isHandAction(action)) return (cluster) => cluster.run(playByHand(cluster.hand!, action, true));
   if (isOfNetwork(action)) return onNetwork((network) => network.act(action));
   switch (action.name) {
     case "kill":

@@ -56,7 +56,7 @@ export class Repeater {
     this.#cluster = attempt.cluster;
     this.#hand = attempt.cluster.hand!;
     this.#repetition = repetition;
-    this.#ended = ended.then(() => {
+    this.#ended = ended.finally(() => {
       this.#isEnded = true;
       this.#hand.cancel();
     });
@@ -139,10 +139,11 @@ export class Repeater {
     const request = { number, op, node, key, ...withoutAbsent({ client, value }), isOpen: true };
     this.#requests.push(request);
     void Promise.allSettled([answer]).then(() => (request.isOpen = false));
-    return answer.then((given) => {
+    const keep = (given: DataAnswer): void => {
       this.#contexts.set(as, given.context);
       if (caller !== undefined && given.session !== undefined) this.#sessions.set(caller, given.session);
-    });
+    };
+    return answer.then(keep);
   }
 
   async #catchUp({ after }: Act, hadMs: number): Promise<void> {

@@ -92,7 +92,7 @@ async function endingOf(lab: Examined, variant: Variant, asked: readonly Asked[]
       const truth = await lab.truthAt(node);
       const copies = [...truth.keys].map(([key, { versions }]) => [
         key,
-        versions.map(({ value }) => value).sort(),
+        versions.map(({ value }) => String(value)).sort(),
       ]);
       tables.push([node, Object.fromEntries(copies), Object.fromEntries(truth.strong), truth.hints.length]);
     }

@@ -90,7 +90,7 @@ it("plays the manual's scenario", () => {
 it("is not offered for an algorithm", async () => {
   const lab = simulatedLab();
   await lab.call("cluster.new", { kind: "paxos" });
-  expect(await lab.state()).not.toHaveProperty("byHand");
+  expect(lab.state()).not.toHaveProperty("byHand");
   await expect(lab.call("hand.set", { on: true })).rejects.toThrow("needs a store or a register");
 });
 
