@@ -37,7 +37,7 @@ export function showsDemonstration({ mode, lab, eventLog, unfolding }: LabStore)
 /** A recording goes on after its last step: the waiting messages are let go, and the nodes stop. */
 function endOf(eventLog: EventLog, last: TimeMs): TimeMs {
   const closing = eventLog.lab.find(
-    (event) => event.at > last && isLab(event, "stop", "hand-mode") && fieldOf(event, "on") !== true,
+    (event) => event.at > last && isLab(event, "closing", "hand-mode") && fieldOf(event, "on") !== true,
   );
   return closing === undefined ? eventLog.last : justBefore(closing.at);
 }
