@@ -30,7 +30,7 @@ import { asSession, isDataAction } from "./run-events.ts";
 import { sessionParts, untilClosing } from "./saved-scenario.ts";
 import type { TimedStep } from "./types.ts";
 
-export interface Recording {
+interface Recording {
   readonly session: string | null;
   readonly outline: Outline;
   readonly source: Source | null;
