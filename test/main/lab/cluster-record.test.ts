@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { readRecord } from "../../../main/lab/cluster-record.ts";
+import { clusterFormatMax, readRecord } from "../../../main/lab/cluster-record.ts";
 import { temporaryDir } from "./temporary.ts";
 
 /** The settings as releases without kinds of node wrote them. */
@@ -32,8 +32,13 @@ it("a record that names a kind is never taken for one of the store", () => {
   expect(read(2, { ...settings, kind: "register" })).toMatch(/is damaged/);
 });
 
+it("a record of format 6 is read with its manual elections", () => {
+  const manual = { ...settings, replication: { raft: { elections: "manual" } } };
+  expect(read(6, manual)).toHaveProperty("settings", manual);
+});
+
 it("a record of a later format is refused", () => {
-  expect(read(6, settings)).toMatch(/A newer Lightcone/);
+  expect(read(clusterFormatMax + 1, settings)).toMatch(/A newer Lightcone/);
 });
 
 const system = {
