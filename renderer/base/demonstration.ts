@@ -9,7 +9,7 @@ import { type LinkSettings, type PartitionState, restingLink } from "../../share
 import { fieldOf, isLab } from "../../shared/events/typed.ts";
 import { faultOfCommand } from "../../shared/faults/table.ts";
 import type { TimeMs } from "../../shared/ids.ts";
-import { type DemonstrationStep, stepsOf } from "../../shared/trace/demonstration/steps.ts";
+import { beginningOf, type DemonstrationStep, stepsOf } from "../../shared/trace/demonstration/steps.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { handPeriod, momentAfter } from "../../shared/trace/hand.ts";
 import { justBefore } from "../../shared/trace/search/subject.ts";
@@ -42,12 +42,10 @@ function endOf(eventLog: EventLog, last: TimeMs): TimeMs {
   return closing === undefined ? eventLog.last : justBefore(closing.at);
 }
 
-const beginningOf = ({ row }: DemonstrationStep): TimeMs => row.chosenAt ?? row.at;
-
 /** The moment after a step; 0 stands for the beginning. Null is the present. */
 export function momentOfStep({ mode, eventLog }: LabStore, steps: Steps, number: number): TimeMs | null {
   const next = steps[number];
-  if (next !== undefined) return steps[number - 1]?.until ?? justBefore(beginningOf(next));
+  if (next !== undefined) return steps[number - 1]?.until ?? justBefore(beginningOf(next.row));
   return mode.kind === "live" ? null : endOf(eventLog, steps.at(-1)?.row.at ?? eventLog.first);
 }
 
@@ -55,7 +53,7 @@ export function momentOfStep({ mode, eventLog }: LabStore, steps: Steps, number:
 export function stepShown({ step, mode, cursor }: LabStore, steps: Steps): number {
   if (step !== null) return step.number;
   if (mode.kind === "live" || cursor === null) return steps.length;
-  return steps.findLastIndex((each) => beginningOf(each) <= cursor) + 1;
+  return steps.findLastIndex((each) => beginningOf(each.row) <= cursor) + 1;
 }
 
 export function useStepShown(): number {

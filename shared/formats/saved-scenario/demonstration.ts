@@ -18,7 +18,7 @@ import { describeAction } from "../../scenario/describe.ts";
 import { parseScenario, ScenarioError } from "../../scenario/parse.ts";
 import type { Action, DataAction, Scenario } from "../../scenario/schema.ts";
 import { counted } from "../../text/phrases.ts";
-import { stepsOf } from "../../trace/demonstration/steps.ts";
+import { beginningOf, stepsOf } from "../../trace/demonstration/steps.ts";
 import { EventLog, lowerBound, type Moment, timeOrder } from "../../trace/event-log.ts";
 import type { Outline } from "../../trace/outline/types.ts";
 import { justBefore } from "../../trace/search/subject.ts";
@@ -48,8 +48,8 @@ const unrepeatable = (reason: string): LabError =>
 export function demonstrationOf(recording: Recording): Demonstration {
   const steps = stepsOf(recording.outline);
   const begins = steps.map(({ row }): Moment => ({
-    at: row.chosenAt ?? row.at,
-    id: Math.min(...row.events),
+    at: beginningOf(row),
+    id: row.begunBy ?? Math.min(...row.events),
   }));
   let read: RecordedEvent[] | undefined;
   const upTo = (step: number): Repetition => repetitionOf((read ??= eventsOf(recording)), begins, step);

@@ -218,7 +218,7 @@ export class Faults {
     const kill = before?.events[0];
     if (detailOf(kill, "kill").node !== node || !this.#followsExit(event, node)) return id;
     this.#rows.change(before!.id, (row) => ({ ...row, chosenAt: null }));
-    this.#rows.change(id, (row) => ({ ...row, chosenAt: kill!.at }));
+    this.#rows.change(id, (row) => ({ ...row, chosenAt: kill!.at, begunBy: kill!.id }));
     return id;
   }
 

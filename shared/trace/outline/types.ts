@@ -41,6 +41,8 @@ export interface OutlineRow {
    * is none, such as a crash. A load has it if a script has sent its requests. Then each of them is a step.
    */
   readonly chosenAt?: TimeMs | null;
+  /** The id of the event with which its step began, if that has a row of its own, as the kill of a restart has. */
+  readonly begunBy?: number;
   /** Whole, with no value cut: "write seat:12A = sold, W 1", "Disk of node-1 wiped". */
   readonly title: string;
   /** A few words for the end of the row: "ok", "no quorum", "35 failed", or what a read returned. */

@@ -82,6 +82,53 @@ it("repeats a long wait among replicas that differ, and repairs them afterwards"
   }
 });
 
+const node = "node-2";
+const faults: Record<string, (lab: Lab, by: Instructor) => Promise<unknown>> = {
+  "a pause": (lab) => lab.call("node.pause", { node }),
+  "a pause and its end": async (lab, by) => {
+    await lab.call("node.pause", { node });
+    await by.deliver("copy 3>2");
+    await lab.call("node.resume", { node });
+  },
+  "a wiped disk": async (lab) => {
+    await lab.call("node.kill", { node });
+    await lab.wait(1_000);
+    await lab.call("node.wipe", { node });
+    await lab.call("node.restart", { node });
+  },
+  "a lost clock": (lab) => lab.call("node.restart", { node, clock: "lose" }),
+  "a wrong clock": (lab) => lab.call("node.clock", { node, offset: 60_000 }),
+  "a full disk": (lab) => lab.call("disk.fault", { node, fault: { kind: "full" } }),
+  "a blocked link": (lab) => lab.call("link.set", { from: "node-3", to: node, settings: { blocked: true } }),
+  "a new node": (lab) => lab.call("node.add", {}),
+  "a stop": async (lab) => void lab.send("node.stop", { node }).catch(() => undefined),
+  "a removal": async (lab) => void lab.send("node.remove", { node }).catch(() => undefined),
+  "the removal of a dead node": async (lab) => {
+    await lab.call("node.kill", { node });
+    await lab.wait(1_000);
+    void lab.send("node.remove", { node }).catch(() => undefined);
+  },
+};
+
+it.each(Object.keys(faults))("repeats %s", async (name) => {
+  const { lab, by } = await twoWrites();
+  const seen = async () => {
+    await lab.wait(1_000);
+    const { nodes, links } = lab.state();
+    const states = nodes.map(({ id, status, diskFaults }) => [id, status, diskFaults]);
+    return [await titlesIn(lab), states, links.map(({ settings }) => settings), await by.waiting()];
+  };
+  const before = await seen();
+  await faults[name]!(lab, by);
+  await lab.wait(1_000);
+  await by.put(3, "jam");
+  const after = await seen();
+  await lab.call("hand.continue", {});
+  expect(await seen()).toEqual(after);
+  await lab.call("hand.continue", { step: 4 });
+  expect(await seen()).toEqual(before);
+});
+
 it("reaches both endings of figure 8", async () => {
   const lab = simulatedLab();
   const by = new Instructor(lab);
