@@ -5,7 +5,8 @@ import { expect, it } from "vitest";
 import { Instructor } from "../../shared/lab/hand/instructor.ts";
 import { paperCluster, raftDemonstrations } from "../../shared/lab/hand/raft-demonstrations.ts";
 import { simulatedLab } from "../../shared/lab/hand/simulated.ts";
-import { expectRealRuns, realInstructor } from "./raft-paper.ts";
+import { realLab } from "./hand-lab.ts";
+import { expectRealRuns } from "./raft-paper.ts";
 
 it.each(Object.keys(raftDemonstrations))("repeats %s from its saved file", async (name) => {
   const by = new Instructor(simulatedLab());
@@ -14,7 +15,7 @@ it.each(Object.keys(raftDemonstrations))("repeats %s from its saved file", async
 });
 
 it("resumes without a leader, until an election is started", async () => {
-  const { lab } = await realInstructor();
+  const lab = await realLab({ pace: "real" });
   await lab.call("cluster.new", { ...paperCluster, nodes: 3, load: 0 });
   expect(await lab.call("raft.leader", {})).toEqual({ leader: { node: "node-1", term: 1 } });
   await lab.call("data.put", { node: "node-1", key: "x", value: "v1" });

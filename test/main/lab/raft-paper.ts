@@ -1,27 +1,10 @@
 /** The demonstrations of Raft on real processes. */
-import { expect, onTestFinished } from "vitest";
+import { expect } from "vitest";
 import { runScenario } from "../../../main/scenario/real-run.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { workerEntry } from "../../entries.ts";
-import { Instructor } from "../../shared/lab/hand/instructor.ts";
+import type { Instructor } from "../../shared/lab/hand/instructor.ts";
 import { appliedIn, logsIn } from "../../shared/lab/hand/raft-demonstrations.ts";
-import { eventually, RunningLab } from "./running-lab.ts";
-
-export const instructorOf = (lab: RunningLab): Instructor =>
-  new Instructor({
-    call: lab.call.bind(lab),
-    send: lab.call.bind(lab),
-    state: () => lab.state(),
-    recorded: () => lab.recorded(),
-    until: eventually,
-    talk: () => Promise.resolve(),
-  });
-
-export async function realInstructor(): Promise<Instructor> {
-  const lab = await RunningLab.start({ nodes: 1 });
-  onTestFinished(() => lab.close());
-  return instructorOf(lab);
-}
 
 /** Saves the session. Each real run of that file must hold, and end with the session's roles, logs and values. */
 export async function expectRealRuns(by: Instructor, count: number): Promise<void> {

@@ -1,7 +1,9 @@
 /** Figure 8 of the Raft paper and a split vote, by clicking in Present on a small projector. */
 import type { Locator } from "playwright-core";
 import { expect, it } from "vitest";
-import { expectRealRuns, instructorOf } from "../../main/lab/raft-paper.ts";
+import { forInstructor } from "../../main/lab/hand-lab.ts";
+import { expectRealRuns } from "../../main/lab/raft-paper.ts";
+import { Instructor } from "../../shared/lab/hand/instructor.ts";
 import { appliedIn, expectedLogs, logsIn } from "../../shared/lab/hand/raft-demonstrations.ts";
 import { useRealWindow } from "../shell/real-window.ts";
 import { choice, enterByHand } from "./ways.ts";
@@ -74,7 +76,7 @@ async function begin(): Promise<void> {
 }
 
 async function expectLogs(logs: readonly string[], applied: readonly string[]): Promise<void> {
-  const events = await instructorOf(real.running).events();
+  const events = await new Instructor(forInstructor(real.running)).events();
   expect([logsIn(events), appliedIn(events)]).toEqual([logs, applied]);
 }
 
@@ -138,7 +140,7 @@ it("shows figure 8, and goes back for its other ending", { timeout: 600_000 }, a
   await expectLogs(expectedLogs.e, ["v2"]);
   expect(actions).toBeLessThan(20);
   expect(real.complaints).toEqual([]);
-  await expectRealRuns(instructorOf(real.running), 1);
+  await expectRealRuns(new Instructor(forInstructor(real.running)), 1);
 });
 
 it("shows a split vote with its votes", async () => {

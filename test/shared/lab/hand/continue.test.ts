@@ -115,7 +115,7 @@ it.each(Object.keys(faults))("repeats %s", async (name) => {
   const seen = async () => {
     await lab.wait(1_000);
     const { nodes, links } = lab.state();
-    const states = nodes.map(({ id, status, diskFaults }) => [id, status, diskFaults]);
+    const states = nodes.map(({ id, status }) => [id, status, lab.lab.machineOf(id).disk.isFull]);
     return [await titlesIn(lab), states, links.map(({ settings }) => settings), await by.waiting()];
   };
   const before = await seen();
