@@ -5,6 +5,7 @@ import { expect, it } from "vitest";
 import { readPdf } from "../../../shared/pictures/handouts/pdf.ts";
 import { command, fillWrite, goTo } from "../../shell/ways.ts";
 import { labelOf, writeOnBothSides } from "../../timeline/story/by-hand.ts";
+import { atStep, choice, enterByHand, goBack, holdingsOf, sendWrite } from "../../waiting/ways.ts";
 import type { Visits } from "../visit.ts";
 
 const viewport = { width: 1440, height: 900 };
@@ -62,6 +63,25 @@ export function testCluster(visits: Visits): void {
     expect(await page.locator("body").innerText()).not.toMatch(
       /\blive\b|process|director|storage|snapshot|resume/i,
     );
+  });
+
+  it("goes back in a demonstration, and continues with another choice", async () => {
+    const { page, problems } = await visits.open(`${visits.site.hosted}#lab`, { viewport });
+    await page.getByRole("heading", { name: "A simulated cluster of 5 nodes" }).waitFor();
+    await enterByHand(page);
+    await sendWrite(page, "node-1", "milk");
+    const copy = (verb: string) => choice(page, verb, "copy node-1 → node-2");
+    await copy("Drop").click();
+    await atStep(page, 2, 2);
+    await goBack(page);
+    await atStep(page, 1, 2);
+    await copy("Deliver").click();
+    await atStep(page, 2, 2);
+    await holdingsOf(page, "node-2").getByText("milk").waitFor();
+
+    await page.getByRole("button", { name: "Show the first run" }).click();
+    await page.getByRole("treeitem", { name: /drop milk/ }).waitFor();
+    expect(problems).toEqual([]);
   });
 
   it("runs a cluster of another kind", async () => {
