@@ -7,10 +7,11 @@ import { messageStyleOf } from "../../kinds/messages.ts";
 import { oncePer } from "../../memoise.ts";
 import { listOf } from "../../trace/event-list.ts";
 import type { RecordedEvent } from "../../events/event.ts";
+import type { LabEventDetails } from "../../events/names.ts";
 import { type EventLog, Following } from "../../trace/event-log.ts";
 import { subjectOfEvent } from "../../trace/clients/latest-request.ts";
 import { waitingAt } from "../../trace/demonstration/waiting.ts";
-import { wasByHand } from "../../trace/hand.ts";
+import { waitsByHand, wasByHand } from "../../trace/hand.ts";
 import { detailOf, isLab } from "../../events/typed.ts";
 import { type Search, withOtherEnds } from "./chosen.ts";
 import type { Arrow, Look, Stub, Waiting } from "./types.ts";
@@ -38,9 +39,22 @@ const namesIn = oncePer((eventLog: EventLog) => {
   };
 });
 
+/** The messages that had left by then, but that the lab noted only later. A picture may end between the two. */
+function notYetNoted(eventLog: EventLog, at: TimeMs): LabEventDetails["waiting"][] {
+  const seen = new Set<string | undefined>();
+  return mentionsIn(eventLog)().flatMap((event) => {
+    const { messageId } = mentionOf(event);
+    if (event.name !== "waiting" || seen.has(messageId)) return [];
+    seen.add(messageId);
+    const send = event.at > at ? eventLog.send(messageId as MessageId) : undefined;
+    const waits = send !== undefined && send.at <= at && waitsByHand(eventLog, send, at);
+    return waits ? (event.detail as LabEventDetails["waiting"]) : [];
+  });
+}
+
 /** The messages that the recording says waited at a moment. Null means its end. */
 export const recordedWaiting = (eventLog: EventLog, at: TimeMs | null): Waiting[] =>
-  waitingAt(eventLog, at)
+  [...waitingAt(eventLog, at), ...(at === null ? [] : notYetNoted(eventLog, at))]
     .slice(0, badgesMax)
     .map((message) => ({ ...message, id: String(message.id) }));
 

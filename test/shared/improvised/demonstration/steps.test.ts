@@ -2,21 +2,25 @@
 import { describe, expect, it } from "vitest";
 import { sourceOfRun } from "../../../../shared/contract/source.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
+import { detailOf } from "../../../../shared/events/typed.ts";
 import { episodesIn } from "../../../../shared/explain/episodes/episodes.ts";
 import { pageEpisodesOf } from "../../../../shared/formats/export/episodes.ts";
 import { HandEvents } from "../../../../shared/formats/saved-scenario/hand-events.ts";
 import { savedScenario } from "../../../../shared/formats/saved-scenario/saved-scenario.ts";
+import type { MessageId, TimeMs } from "../../../../shared/ids.ts";
 import { episodeDeck } from "../../../../shared/pictures/handouts/episodes/deck.ts";
 import { pagesOf } from "../../../../shared/pictures/handouts/episodes/pages.ts";
 import { defaultDeck } from "../../../../shared/pictures/slides/default-deck.ts";
 import type { Diagram } from "../../../../shared/pictures/slides/diagram/diagram.ts";
 import type { Slide } from "../../../../shared/pictures/slides/types.ts";
+import { recordedWaiting } from "../../../../shared/pictures/story/by-hand.ts";
 import type { Story } from "../../../../shared/pictures/story/types.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { withVerdicts } from "../../../../shared/scenario/verdict-events.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
 import { stepsOf } from "../../../../shared/trace/demonstration/steps.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
+import { waitsByHand } from "../../../../shared/trace/hand.ts";
 import { Causality } from "../../../../shared/trace/order/causality.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import { sweep } from "../../../sweep.ts";
@@ -77,6 +81,26 @@ describe.each(Array.from({ length: sweep(12, 1) }, (_, index) => index + 4))("de
       expect(waited.filter(({ messageId }) => !ends.some(({ message }) => message === messageId))).toEqual(
         [],
       );
+    }
+  });
+
+  it("draws a message as waiting from its send on, although the lab notes it later", async () => {
+    const { events, eventLog } = await recording();
+    const notes = events.filter(({ name }) => name === "waiting");
+    const noted = Map.groupBy(notes, (note) => detailOf(note, "waiting").messageId as MessageId);
+    const lagging = EventLog.of(
+      events.map((event) =>
+        event.name.startsWith("waiting") ? { ...event, at: (event.at + 0.5) as TimeMs } : event,
+      ),
+    );
+    const sends = [...noted.keys()]
+      .flatMap((message) => eventLog.send(message) ?? [])
+      .filter((send) => waitsByHand(eventLog, send, send.at));
+    expect(sends).not.toEqual([]);
+    for (const { message, at } of sends) {
+      const copies = (moment: number) =>
+        recordedWaiting(lagging, moment as TimeMs).filter(({ messageId }) => messageId === message).length;
+      expect([copies(at - 0.1), copies(at)]).toEqual([0, 1]);
     }
   });
 
