@@ -145,6 +145,7 @@ function refuseMeanwhile(): Promise<boolean> {
 function prepareFor(command: CommandName): Promise<boolean> | null {
   if (!isChoice(command)) return null;
   if (useContinuation.getState().underWay !== null) return refuseMeanwhile();
+  useContinuation.setState({ failure: null });
   const state = labStore.getState();
   const { step, mode, subject } = state;
   if (mode.kind !== "live" || !showsDemonstration(state)) return null;
