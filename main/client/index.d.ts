@@ -2966,9 +2966,9 @@ export interface WatchedFile {
   readonly problem: string | null;
 }
 
-/** How many steps `hand.continue` has repeated. */
+/** The step that `hand.continue` is repeating. It is 0 while the new cluster starts. */
 export interface Continuing {
-  readonly done: number;
+  readonly step: number;
   readonly of: number;
 }
 

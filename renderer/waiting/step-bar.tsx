@@ -12,11 +12,11 @@ import styles from "./step-bar.module.css";
 
 export function ContinuingProgress() {
   const continuing = useLab(({ lab }) => lab?.continuing);
-  const { done = 0, of = 0 } = continuing ?? {};
+  const { step = 0, of = 0 } = continuing ?? {};
   return (
     <span className={styles["progress"]}>
-      <output>{done === 0 ? "Starting a new cluster…" : `Repeating step ${done} of ${of}…`}</output>
-      <progress aria-label="Steps repeated" {...(done > 0 && { value: done, max: of })} />
+      <output>{step === 0 ? "Starting a new cluster…" : `Repeating step ${step} of ${of}…`}</output>
+      <progress aria-label="Steps repeated" {...(step > 0 && { value: step - 1, max: of })} />
     </span>
   );
 }

@@ -86,9 +86,9 @@ export interface PassedTime {
   readonly until: "message" | "request" | "limit" | "cancel";
 }
 
-/** How many steps `hand.continue` has repeated. */
+/** The step that `hand.continue` is repeating. It is 0 while the new cluster starts. */
 export interface Continuing {
-  readonly done: number;
+  readonly step: number;
   readonly of: number;
 }
 

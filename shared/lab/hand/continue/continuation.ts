@@ -59,7 +59,7 @@ export class Continuation {
   async continue(params: CommandParams<"hand.continue">): Promise<CommandResults["hand.continue"]> {
     this.checkIdle();
     const work: Work = {
-      progress: { done: 0, of: params.step ?? 0 },
+      progress: { step: 0, of: params.step ?? 0 },
       ending: null,
       ended: Promise.withResolvers(),
       over: Promise.withResolvers(),
@@ -85,9 +85,9 @@ export class Continuation {
     const repetition = demonstration.upTo(Math.min(step, length));
     if (step > length)
       throw badInput(`There is no step ${step}: this session has ${plural(length, "step")}.`);
-    const report = (done: number): void => {
+    const report = (begun: number): void => {
       if (work.ending !== null) throw work.ending;
-      work.progress = { done, of: step };
+      work.progress = { step: begun, of: step };
       this.#lab.onChange();
     };
     report(0);
@@ -95,7 +95,7 @@ export class Continuation {
     const repeater = new Repeater(attempt, repetition, work.ended.promise);
     try {
       await attempt.start();
-      await repeater.play((begun) => report(Math.max(0, begun - 1)));
+      await repeater.play(report);
       report(step);
       await repeater.compare(step);
       report(step);

@@ -225,7 +225,7 @@ it("shows its progress, starts no other cluster meanwhile, and can be cancelled"
   const { lab, by } = await twoWrites();
   const before = lab.state();
   const outcome = lab.send("hand.continue", {}).catch((error: unknown) => error);
-  await lab.until(() => expect(lab.state().continuing).toEqual({ done: 1, of: 4 }));
+  await lab.until(() => expect(lab.state().continuing).toEqual({ step: 1, of: 4 }));
   for (const refused of [lab.send("cluster.new", {}), lab.send("hand.continue", {})])
     await expect(refused).rejects.toThrow("Steps are being repeated");
   await lab.call("hand.cancel", {});
