@@ -7,8 +7,8 @@ it("shows why an attempt has failed until the next choice", async () => {
   onTestFinished(watchChoices());
   const { prepareFor } = labStore.getState();
   useContinuation.setState({ failure: "The new cluster differs." });
-  await prepareFor!("lab.state");
+  await prepareFor("lab.state");
   expect(useContinuation.getState().failure).toBe("The new cluster differs.");
-  await prepareFor!("hand.deliverAll");
+  await prepareFor("hand.deliverAll");
   expect(useContinuation.getState().failure).toBeNull();
 });

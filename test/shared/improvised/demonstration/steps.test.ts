@@ -89,17 +89,15 @@ describe.each(Array.from({ length: sweep(12, 1) }, (_, index) => index + 4))("de
     const notes = events.filter(({ name }) => name === "waiting");
     const noted = Map.groupBy(notes, (note) => detailOf(note, "waiting").messageId as MessageId);
     const lagging = EventLog.of(
-      events.map((event) =>
-        event.name.startsWith("waiting") ? { ...event, at: (event.at + 0.5) as TimeMs } : event,
-      ),
+      events.map((event) => (event.name.startsWith("waiting") ? { ...event, at: event.at + 0.5 } : event)),
     );
     const sends = [...noted.keys()]
       .flatMap((message) => eventLog.send(message) ?? [])
       .filter((send) => waitsByHand(eventLog, send, send.at));
     expect(sends).not.toEqual([]);
     for (const { message, at } of sends) {
-      const copies = (moment: number) =>
-        recordedWaiting(lagging, moment as TimeMs).filter(({ messageId }) => messageId === message).length;
+      const copies = (moment: TimeMs) =>
+        recordedWaiting(lagging, moment).filter(({ messageId }) => messageId === message).length;
       expect([copies(at - 0.1), copies(at)]).toEqual([0, 1]);
     }
   });
