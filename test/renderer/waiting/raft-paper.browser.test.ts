@@ -125,6 +125,7 @@ it("shows figure 8, and goes back for its other ending", { timeout: 600_000 }, a
   await choose("Deliver", "vote? 1>2", "vote? 1>3", "vote? 1>4", "yes 2>1", "yes 3>1");
   await choose("Deliver", "entry 1>3", "log differs 3>1", "entry 1>3", "stored 3>1");
   await expectLogs(expectedLogs.c, []);
+  await real.page.getByText("Entry 4 of term 2, in 1 of 5 logs: put x = v3").waitFor();
   await expectAllInSight();
 
   await atNode("Kill", 1);
@@ -154,6 +155,7 @@ it("shows a split vote with its votes", async () => {
   await deliverAll();
   await expectLogs(expectedLogs.split, []);
   await expect.poll(() => page.getByRole("cell", { name: "candidate 2/5" }).count()).toBe(2);
+  expect(await page.getByText(/\d steps earlier/).count()).toBe(0);
   await expectAllInSight();
   expect(real.complaints).toEqual([]);
 });

@@ -1,7 +1,12 @@
 /** The state of a Raft group and of its members, in words. */
 import { listed } from "../../../../shared/text/listed.ts";
 import type { RaftGroup } from "../../../../shared/kinds/store/trace/raft/groups.ts";
-import { nodeOf, type RaftMember, formatIndex } from "../../../../shared/kinds/store/trace/raft/state.ts";
+import {
+  nodeOf,
+  type RaftMember,
+  formatIndex,
+  termAt,
+} from "../../../../shared/kinds/store/trace/raft/state.ts";
 import { type MarkedEntry, marksIn } from "../../../../shared/kinds/store/trace/raft/marked.ts";
 import { plural } from "../../../base/format.ts";
 
@@ -50,12 +55,16 @@ export function describeRole(member: RaftMember, { leader }: RaftGroup): string 
 export const describeLog = ({ node, base, commit, last }: RaftMember): string =>
   `Log of ${node}: compacted up to ${base}, committed and applied up to ${commit}, last entry ${last}`;
 
-/** "Entry 7, in 3 of 5 logs: put lock = mine". Empty without a marked entry. */
+/**
+ * "Entry 7, in 3 of 5 logs: put lock = mine". It names the term if a log has another entry at that index. Empty without a
+ * marked entry.
+ */
 export function describeMarked({ members }: RaftGroup, marked: readonly MarkedEntry[]): string {
   const last = marked.at(-1);
   if (last === undefined) return "";
   const count = members.filter((member) => marksIn(member, [last]).length > 0).length;
   const isCompacted = members.some(({ base }) => base >= last.index);
   const where = isCompacted ? "" : `, in ${count} of ${plural(members.length, "log")}`;
-  return `Entry ${formatIndex(last.index)}${where}: ${last.text}`;
+  const hasRival = members.some((member) => (termAt(member, last.index) ?? last.term) !== last.term);
+  return `Entry ${formatIndex(last.index)}${hasRival ? ` of term ${last.term}` : ""}${where}: ${last.text}`;
 }

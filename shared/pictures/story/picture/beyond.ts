@@ -22,9 +22,11 @@ function wordsOf(story: Story, isOutside: (x: number) => boolean, hasMore: boole
     ...(story.faults.some(({ from }) => isOutside(from)) ? ["faults"] : []),
     ...counted(marks.filter(({ lead }) => isRequest(lead)).length, "request"),
   ];
-  return (
-    main.join(" and ") || (counted(story.columns.filter(({ x }) => isOutside(x)).length, "step")[0] ?? null)
-  );
+  if (main.length > 0) return main.join(" and ");
+  const steps = story.columns.filter(({ x }) => isOutside(x)).length;
+  if (steps === 0) return null;
+  // These are the steps of nodes. A demonstration numbers its own steps beside them.
+  return story.isDemonstration === true ? "more" : plural(steps, "step");
 }
 
 export const beyondOf = (story: Story, { px, plot }: Picture): Beyond => ({

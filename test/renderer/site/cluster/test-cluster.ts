@@ -84,6 +84,19 @@ export function testCluster(visits: Visits): void {
     expect(problems).toEqual([]);
   });
 
+  it("runs Raft as in the paper", async () => {
+    const { page, problems } = await visits.open(`${visits.site.hosted}#lab`, { viewport });
+    await page.getByRole("heading", { name: "A simulated cluster of 5 nodes" }).waitFor();
+    await command(page, "New cluster");
+    await page.getByLabel("Consistency").selectOption("paper");
+    await page.getByRole("button", { name: "Start the cluster" }).click();
+    await page.getByRole("button", { name: /5 nodes.*Raft as in the paper/ }).waitFor();
+    await enterByHand(page);
+    await page.getByRole("button", { name: "Start an election at node-3" }).click();
+    await choice(page, "Deliver", "vote\\? node-3 → node-2").waitFor();
+    expect(problems).toEqual([]);
+  });
+
   it("runs a cluster of another kind", async () => {
     const { page } = await visits.open(visits.site.hosted, { viewport });
     await goTo(page, "Lab");
