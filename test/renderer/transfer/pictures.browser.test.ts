@@ -62,6 +62,16 @@ async function inkDiffering(pictures: readonly string[]): Promise<number> {
   return Math.min(...differing) / ink.length;
 }
 
+/** The cluster runs on. A hint that arrives between the screenshot and the file moves all marks of a story. */
+async function ofOneState(view: Locator, named: string) {
+  const textsNow = () => view.locator("text").allTextContents();
+  for (;;) {
+    const texts = await textsNow();
+    const [shot, png] = [await view.screenshot(), await saved(named, "PNG")];
+    if ((await textsNow()).join() === texts.join()) return { shot, png, texts };
+  }
+}
+
 /** `more`: words that are no text of an SVG on the screen. */
 async function expectSaved(
   name: string,
@@ -71,13 +81,14 @@ async function expectSaved(
 ): Promise<void> {
   await real.page.mouse.move(0, 0);
   await real.idle();
-  const labels = [...(await view.locator("text").allTextContents()), ...more];
   // The toasts about earlier files may cover the view.
   await real.page.locator("ol:has(> [data-swipe-direction])").evaluateAll((lists) => {
     for (const { style } of lists) style.visibility = "hidden";
   });
-  const shot = keep(`${name}.screen.png`, await view.screenshot());
-  const png = keep(`${name}.png`, await saved(named, "PNG"));
+  const { shot, png, texts } = await ofOneState(view, named);
+  const labels = [...texts, ...more];
+  keep(`${name}.screen.png`, shot);
+  keep(`${name}.png`, png);
   const differing = await real.page.evaluate(
     inkDiffering,
     [shot, png].map((bytes) => bytes.toString("base64")),

@@ -37,7 +37,14 @@ const atNode = (verb: "Kill" | "Restart", node: number) =>
   });
 
 const campaign = (node: number) => step(() => click(real.button(`Start an election at node-${node}`)));
-const deliverAll = () => step(() => click(real.button("Deliver all")));
+
+/** The window counts this step when it begins. */
+async function deliverAll(): Promise<void> {
+  await step(() => click(real.button("Deliver all")));
+  await expect
+    .poll(async () => (await real.running.state()).byHand)
+    .toMatchObject({ busy: null, waiting: [] });
+}
 
 /** Such as "entry 1>2". The oldest message of these words is taken. */
 async function choose(verb: "Deliver" | "Drop", ...lines: string[]): Promise<void> {
