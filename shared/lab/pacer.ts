@@ -122,7 +122,7 @@ export class Pacer {
     const all = nodes();
     for (const node of all) {
       if (this.#retime !== null)
-        send(node, { ...this.#retime, ...(this.#skipsRepairs && { skipsRepairs: true }) });
+        send(node, this.#skipsRepairs ? { ...this.#retime, skipsRepairs: true } : this.#retime);
       send(node, { kind: "travel", travel: this.#isSlow ? travelFrom(node, all) : null });
     }
   }
