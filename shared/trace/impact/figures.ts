@@ -60,7 +60,7 @@ export interface Figures extends RequestCount {
   readonly writes: Percentiles | null;
   /** The longest time without a success, from the first request to the last outcome or the end of the span. */
   readonly longestGapMs: number | null;
-  /** When the last failed request began. */
+  /** When the last failed request began. Null if it outlasted the span, because the next fault may have met it. */
   readonly lastFailedAt: TimeMs | null;
   readonly anomalies: Readonly<Record<AnomalyFact["kind"], number>>;
   /** The weakest among its requests. */
@@ -103,7 +103,10 @@ const countOf = (outcomes: readonly ClientOutcome[]): RequestCount => ({
 export function figuresOf(facts: readonly Fact[], { from, to }: TimeSpan): Figures {
   const within = facts.filter(({ at }) => from <= at && at < to);
   const outcomes = within.filter(isOutcome);
-  const failed = outcomes.filter(({ isOk }) => !isOk);
+  const lastFailed = outcomes
+    .filter(({ isOk }) => !isOk)
+    .sort((a, b) => a.at - b.at)
+    .at(-1);
   const byNode = Map.groupBy(outcomes, ({ node }) => node);
   const count = (wanted: AnomalyFact["kind"]) => within.filter(({ kind }) => kind === wanted).length;
   return {
@@ -112,7 +115,7 @@ export function figuresOf(facts: readonly Fact[], { from, to }: TimeSpan): Figur
     reads: percentilesOf(outcomes.filter(({ isOk, kind }) => isOk && kind === "read")),
     writes: percentilesOf(outcomes.filter(({ isOk, kind }) => isOk && kind === "write")),
     longestGapMs: outcomes.length === 0 ? null : longestGapMs(outcomes, to),
-    lastFailedAt: failed.length === 0 ? null : latest(failed.map(({ at }) => at)),
+    lastFailedAt: lastFailed !== undefined && lastFailed.endedAt < to ? lastFailed.at : null,
     anomalies: { "stale read": count("stale read"), conflict: count("conflict"), loss: count("loss") },
     witness: outcomes.find(({ witness }) => witness !== "client")?.witness ?? "client",
   };

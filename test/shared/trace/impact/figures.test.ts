@@ -375,3 +375,10 @@ it("gives no figures of an excerpt, and names a gap", () => {
     "has a gap",
   );
 });
+
+it("does not name a last failure that the next fault may have met", () => {
+  const failure = { kind: "read", node: "A", isOk: false, witness: "client", events: [] } as const;
+  const facts = [100, 990].map((at) => ({ ...failure, at, endedAt: at + 30 }));
+  const lastOf = (to: number) => figuresOf(facts, { from: 0, to }).lastFailedAt;
+  expect([500, 1_000, 2_000].map(lastOf)).toEqual([100, null, 990]);
+});
