@@ -337,13 +337,15 @@ describe("the sender", () => {
 
 describe("a bypass", () => {
   test("is named with both nodes, the port and the setting; other uses of a private port are not", async () => {
-    const net = await wire({ A, B });
+    // The shared peer may still hold a socket of an earlier test, to a port whose number is used again here.
+    const fresh = mortal();
+    const net = await wire({ A: fresh, B });
     await net.connect("A", "B");
     await net.dial(B, net.portOf("B").listen);
     await net.dial(C, net.portOf("B").listen);
     await net.network.lookForBypasses();
     expect(net.warnings).toEqual([]);
-    await net.dial(A, net.portOf("B").listen);
+    await net.dial(fresh, net.portOf("B").listen);
     await soon(() => net.warnings).toEqual([
       expect.stringMatching(/^A bypass: A talks to B past the lab, on the port "peer".* Set --advertise to/u),
     ]);
