@@ -63,7 +63,7 @@ function offered(message: WaitingMessage, problem: string | null): OfferedMessag
   };
 }
 
-/** The moment of the list of waiting messages. Null is the present, and any session that is no demonstration. */
+/** The moment of the list of waiting messages. Null is the present, and any session that is not a demonstration. */
 export function useListMoment(): TimeMs | null {
   const steps = useSteps();
   return useLab((state) => {

@@ -183,7 +183,7 @@ const besideTitleMax = 11;
 interface HeadProps {
   readonly row: OutlineRow;
   readonly hasDetails: boolean;
-  /** In a demonstration, it stands in place of the time. Null for a row that is no step. */
+  /** In a demonstration, it stands in place of the time. Null for a row that is not a step. */
   readonly number: number | null | undefined;
   /** False while the shown step is before its outcome. */
   readonly hasOutcome: boolean;

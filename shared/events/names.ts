@@ -408,7 +408,7 @@ export const labEvents = {
   },
   /** The message with this `id` no longer waits: it was delivered or lost. */
   "waiting-ended": { id: number },
-  /** The lab ends a cluster whose messages wait. What its nodes do from now on is no part of the demonstration. */
+  /** The lab ends a cluster whose messages wait. What its nodes do from now on is not a part of the demonstration. */
   closing: {},
   /** The lab delivers messages until none waits. */
   "hand-all": {},

@@ -84,7 +84,7 @@ function describeAct(row: OutlineRow): string {
 }
 
 export interface StepAct extends Act {
-  /** Absent where it is no step, such as a crash or a repair. */
+  /** Absent where it is not a step, such as a crash or a repair. */
   readonly number: number | undefined;
 }
 

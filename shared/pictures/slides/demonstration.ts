@@ -16,7 +16,7 @@ import { lettersMax, marksMax, type Panel, type Slide } from "./types.ts";
 
 const stepsIn = (eventLog: EventLog): readonly DemonstrationStep[] => stepsOf(outlineOf(eventLog));
 
-/** The last event that belongs to a step. When the mode ends, the waiting messages arrive: that is no part of it. */
+/** The last event that belongs to a step. When the mode ends, the waiting messages arrive: that is not a part of it. */
 export function endOf(moments: Moments, { row, until }: DemonstrationStep): RecordedEvent {
   const { all, lab } = moments.until(undefined);
   const from = beginningOf(row);

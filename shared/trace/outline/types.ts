@@ -38,7 +38,7 @@ export interface OutlineRow {
   readonly at: TimeMs;
   /**
    * Only where kind and time do not tell whether the row is a step of a demonstration: when it was chosen, or null if it
-   * is none, such as a crash. A load has it if a script has sent its requests. Then each of them is a step.
+   * is not a step, such as a crash. A load has it if a script has sent its requests. Then each of them is a step.
    */
   readonly chosenAt?: TimeMs | null;
   /** The id of the event with which its step began, if that has a row of its own, as the kill of a restart has. */
