@@ -1,6 +1,6 @@
 /** The moment that views show: that of the time cursor, or of the selected step where the kind of node follows it. */
 import type { TimeMs } from "../../shared/ids.ts";
-import { stepOf } from "../../shared/pictures/story/steps.ts";
+import { stepOf } from "../../shared/trace/steps.ts";
 import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { kindIn } from "./kind-views.ts";

@@ -1,7 +1,7 @@
 /** The whole session in one strip: its requests, its faults and failures, and the part that the timeline shows. */
 import { useMemo } from "react";
 import type { TimeMs } from "../../shared/ids.ts";
-import { isForeign } from "../../shared/pictures/story/steps.ts";
+import { isForeign } from "../../shared/trace/steps.ts";
 import { bands, faultEndOf } from "../../shared/trace/faults/bands.ts";
 import { clusterIn } from "../../shared/trace/cluster.ts";
 import { countBetween, type Density } from "../../shared/trace/state/density.ts";

@@ -2,6 +2,7 @@
 import type { Key, NodeId, TimeMs } from "../ids.ts";
 import type { Detail, RecordedEvent } from "../events/event.ts";
 import type { DetailOf } from "../events/typed.ts";
+import type { Decision } from "./decisions/decision.ts";
 import type { EventLog } from "./event-log.ts";
 import type { SessionModel } from "./state/state.ts";
 import { type Carrier, type KeyCopies, type KeyVersions, orderedVersionsAt } from "./keys/versions.ts";
@@ -73,6 +74,8 @@ export interface TraceReader {
   lossReason(lost: RecordedEvent): string;
   /** The messages with which a node refuses a request, each with the reason as a clause. */
   readonly refusals: ReadonlyMap<string, string>;
+  /** What a node decided in one step (./steps.ts), the weightiest first. Empty where the recording does not prove one. */
+  decisionsIn(eventLog: EventLog, step: readonly RecordedEvent[]): readonly Decision[];
   /** For a kind whose messages can be delivered by hand (./clients/awaited.ts). */
   readonly needOf?: (eventLog: EventLog, request: OpenRequest) => Need;
 
@@ -136,6 +139,7 @@ export const plainReader: TraceReader = {
   messageName: ({ name }) => name,
   lossReason: reasonOf,
   refusals: new Map(),
+  decisionsIn: () => [],
   roles: () => [],
   cuts: () => [],
   kept: () => null,

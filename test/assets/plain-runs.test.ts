@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { Diagram } from "../../shared/pictures/slides/diagram/diagram.ts";
 import type { Slide } from "../../shared/pictures/slides/types.ts";
-import { stepOf } from "../../shared/pictures/story/steps.ts";
+import { stepOf } from "../../shared/trace/steps.ts";
 import { lessonOf } from "../shared/pictures/slides/decks.ts";
 import { textOf } from "./scenarios.ts";
 

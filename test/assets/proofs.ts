@@ -2,7 +2,7 @@
 import type { RunRecord, RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import { Run } from "../../shared/pictures/slides/shot.ts";
-import { stepOf } from "../../shared/pictures/story/steps.ts";
+import { stepOf } from "../../shared/trace/steps.ts";
 import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
 import { EventLog, timeOrder } from "../../shared/trace/event-log.ts";
 import { isReply, requestOf } from "../../shared/trace/clients/requests.ts";

@@ -12,7 +12,7 @@ import { explainCheck } from "../../../shared/explain/causes/check.ts";
 import { finish } from "../../../shared/work.ts";
 import { models } from "../../../shared/checks/check-model.ts";
 import { badInput } from "../../../shared/contract/errors.ts";
-import { isForeign } from "../../../shared/pictures/story/steps.ts";
+import { isForeign } from "../../../shared/trace/steps.ts";
 import { Causality } from "../../../shared/trace/order/causality.ts";
 import { carriesDataIn } from "../../../shared/trace/order/data-messages.ts";
 import { labLane, type RecordedEvent } from "../../../shared/events/event.ts";

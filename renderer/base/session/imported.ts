@@ -2,7 +2,7 @@
 import { useMemo } from "react";
 import { create } from "zustand";
 import { guessedInCone } from "../../../shared/explain/causes/guesses.ts";
-import { isForeign } from "../../../shared/pictures/story/steps.ts";
+import { isForeign } from "../../../shared/trace/steps.ts";
 import { firstTrace } from "../../../shared/trace/imported/highlights.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
 import { hasTimes } from "../../../shared/trace/imported/times.ts";

@@ -1,5 +1,5 @@
 /** A step of a program in the inspector: the body of its message, what it logged, and what it sent. All of it is text. */
-import { stepOf } from "../../../shared/pictures/story/steps.ts";
+import { stepOf } from "../../../shared/trace/steps.ts";
 import { operationOf } from "../../../shared/trace/clients/clients.ts";
 import { labLane, type RecordedEvent } from "../../../shared/events/event.ts";
 import { readableBody, sentText } from "../../../shared/kinds/program/trace/words.ts";

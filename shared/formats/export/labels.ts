@@ -1,7 +1,7 @@
 import { readerOf } from "../../kinds/readers.ts";
 import { withConsistency } from "../../pictures/story/consistency.ts";
 import { emptyStartLabel } from "../../pictures/story/down-faults.ts";
-import { isForeign } from "../../pictures/story/steps.ts";
+import { isForeign } from "../../trace/steps.ts";
 import {
   beliefLabel,
   eventLabel,

@@ -1,7 +1,7 @@
 /** A shot: a run up to the moment that a slide shows. Figures see nothing later, so they cannot give it away. */
 import { labelled } from "../../scenario/match.ts";
 import type { Scenario } from "../../scenario/schema.ts";
-import { stepOf } from "../story/steps.ts";
+import { stepOf } from "../../trace/steps.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { EventLog, timeOrder } from "../../trace/event-log.ts";
 import { detailOf, fieldOf } from "../../events/typed.ts";

@@ -17,7 +17,7 @@ import { tracesOf } from "../../trace/imported/traces.ts";
 import { detailOf } from "../../events/typed.ts";
 import { handledEvents, recordedWaiting } from "./by-hand.ts";
 import { type Chosen, type Plot, type Scope, type Take, withOtherEnds } from "./chosen.ts";
-import { isForeign } from "./steps.ts";
+import { isForeign } from "../../trace/steps.ts";
 
 /** So many events of each kind are chosen on either side of the moment: a few screens. */
 const eventsMax = 400;

@@ -7,7 +7,7 @@ import type { EventLog } from "../../trace/event-log.ts";
 import { isReply, requestOf } from "../../trace/clients/requests.ts";
 import { eventsOfRequest } from "../../trace/search/subjects.ts";
 import { detailOf, fieldOf } from "../../events/typed.ts";
-import { stepOf } from "./steps.ts";
+import { stepOf } from "../../trace/steps.ts";
 import { messageStyleOf } from "../../kinds/messages.ts";
 
 const isHint = (event: RecordedEvent) =>

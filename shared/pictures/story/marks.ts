@@ -3,7 +3,7 @@ import type { RecordedEvent } from "../../events/event.ts";
 import { type EventLog, programOrder, timeOrder } from "../../trace/event-log.ts";
 import type { Chosen } from "./chosen.ts";
 import { withoutDetours } from "./detours.ts";
-import { stepOf } from "./steps.ts";
+import { stepOf } from "../../trace/steps.ts";
 
 /** A mark before it has a place and a clock. */
 export interface NodeStep {

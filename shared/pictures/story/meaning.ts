@@ -7,7 +7,7 @@ import type { Chosen } from "./chosen.ts";
 import { withConsistency } from "./consistency.ts";
 import { emptyStartLabel } from "./down-faults.ts";
 import type { NodeStep } from "./marks.ts";
-import { isForeign } from "./steps.ts";
+import { isForeign } from "../../trace/steps.ts";
 import type { MarkKind, Meaning } from "./types.ts";
 import type { Values } from "./values.ts";
 import {

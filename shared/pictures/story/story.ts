@@ -31,7 +31,7 @@ import { shortenerOf } from "./labels.ts";
 import { untilGap, valueBands } from "./lanes.ts";
 import { sendOf, stepsOf } from "./marks.ts";
 import { arrowOf, stubsOf } from "./messages.ts";
-import { isForeign } from "./steps.ts";
+import { isForeign } from "../../trace/steps.ts";
 import type { Reword } from "./style.ts";
 import type { Moment, TimedFault } from "./timed.ts";
 import { nodeTone } from "./tones.ts";

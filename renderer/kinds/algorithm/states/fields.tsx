@@ -1,6 +1,6 @@
 /** The state of a node, and what one step did, as parts of the inspector. */
 import type { NodeId } from "../../../../shared/ids.ts";
-import { stepOf } from "../../../../shared/pictures/story/steps.ts";
+import { stepOf } from "../../../../shared/trace/steps.ts";
 import { handlerOf } from "../../../../shared/kinds/algorithm/trace/sentences.ts";
 import {
   type Field,

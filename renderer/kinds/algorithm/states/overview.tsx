@@ -1,7 +1,7 @@
 /** The inspector of an algorithm while nothing is selected: what went wrong, or else what it is and how to begin. */
 import { explainReported } from "../../../../shared/explain/failure.ts";
 import { listed } from "../../../../shared/text/listed.ts";
-import { stepOf } from "../../../../shared/pictures/story/steps.ts";
+import { stepOf } from "../../../../shared/trace/steps.ts";
 import { assumptionsOf, linkWords } from "../../../../shared/kinds/algorithm/trace/assumptions.ts";
 import { effectSentence } from "../../../../shared/kinds/algorithm/trace/sentences.ts";
 import { algorithmIn, type Described } from "../../../../shared/kinds/algorithm/trace/session.ts";

@@ -1,5 +1,5 @@
 /** Says what the step of an algorithm's event did. At the story level, a mark stands for the whole step. */
-import { stepOf } from "../../../../shared/pictures/story/steps.ts";
+import { stepOf } from "../../../../shared/trace/steps.ts";
 import { effectSentence, handlerOf } from "../../../../shared/kinds/algorithm/trace/sentences.ts";
 import { labLane, type RecordedEvent } from "../../../../shared/events/event.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";

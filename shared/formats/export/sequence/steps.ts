@@ -1,6 +1,6 @@
 /** Makes a row of each mark of a story. */
 import type { Key, NodeId } from "../../../ids.ts";
-import { isForeign } from "../../../pictures/story/steps.ts";
+import { isForeign } from "../../../trace/steps.ts";
 import type { Arrow, Bar, Mark, Story } from "../../../pictures/story/types.ts";
 import { quorumLabel } from "../../../pictures/story/quorum.ts";
 import type { RecordedEvent } from "../../../events/event.ts";

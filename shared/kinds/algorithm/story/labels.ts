@@ -13,7 +13,7 @@ import type { RecordedEvent } from "../../../events/event.ts";
 import { blindSpot } from "../../../trace/gaps.ts";
 import { type EventLog, lowerBound } from "../../../trace/event-log.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
-import { stepOf } from "../../../pictures/story/steps.ts";
+import { stepOf } from "../../../trace/steps.ts";
 import type { ValueTone } from "../../../pictures/story/tones.ts";
 import type { Value } from "../../../pictures/story/types.ts";
 import type { Change, Values } from "../../../pictures/story/values.ts";

@@ -6,7 +6,7 @@
  */
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, lowerBound, timeOrder } from "../../../trace/event-log.ts";
-import { stepOf } from "../../../pictures/story/steps.ts";
+import { stepOf } from "../../../trace/steps.ts";
 import { isLocal } from "../../../events/typed.ts";
 
 interface Round {

@@ -4,7 +4,7 @@ import type { BrokenProperty, Plot, Search } from "../../../pictures/story/chose
 import { nameLabel, shortened, typeLabel } from "../../../pictures/story/labels.ts";
 import type { LessonWords } from "../../../pictures/story/message-style.ts";
 import { fieldText } from "../../../pictures/story/states.ts";
-import { stepOf } from "../../../pictures/story/steps.ts";
+import { stepOf } from "../../../trace/steps.ts";
 import { plainStyle, type StoryStyle } from "../../../pictures/story/style.ts";
 import type { MessageWords } from "../../../pictures/story/types.ts";
 import { bandsAt, stopsLink } from "../../../trace/faults/bands.ts";

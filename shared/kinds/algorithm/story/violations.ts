@@ -7,7 +7,7 @@ import { localText } from "../trace/words.ts";
 import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
-import { stepOf } from "../../../pictures/story/steps.ts";
+import { stepOf } from "../../../trace/steps.ts";
 import type { Breach, Mark } from "../../../pictures/story/types.ts";
 
 const lettersMax = 160;

@@ -15,7 +15,7 @@ import { isWarning } from "../../../trace/outside.ts";
 import { detailOf, isLocal } from "../../../events/typed.ts";
 import { wayOfRequest } from "../trace/way.ts";
 import { isReply, isRequest } from "../../../trace/clients/requests.ts";
-import { stepOf } from "../../../pictures/story/steps.ts";
+import { stepOf } from "../../../trace/steps.ts";
 import { operationText } from "../trace/words.ts";
 
 /** With more lanes, or more new messages for each request, nobody can follow all arrows. */

@@ -1,7 +1,7 @@
 /** How a lead begins and ends. A node becomes a candidate only after a pre-vote, so that is where the reason stands. */
 import { withOtherEnds } from "../../../pictures/story/chosen.ts";
 import { sendOf } from "../../../pictures/story/marks.ts";
-import { stepOf } from "../../../pictures/story/steps.ts";
+import { stepOf } from "../../../trace/steps.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, programOrder } from "../../../trace/event-log.ts";
 import { detailOf, fieldOf } from "../../../events/typed.ts";

@@ -1,5 +1,5 @@
 /** The answers that a Raft leader has counted, so that a diagram draws a majority whole and no more. */
-import { stepOf } from "../../../pictures/story/steps.ts";
+import { stepOf } from "../../../trace/steps.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { isReply } from "../../../trace/clients/requests.ts";

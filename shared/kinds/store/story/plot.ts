@@ -1,7 +1,7 @@
 /** Chooses what the story of the store tells besides its keys: what applications do, elections and suspicions. */
 import { memoise } from "../../../memoise.ts";
 import type { Plot, Search } from "../../../pictures/story/chosen.ts";
-import { isForeign, stepOf } from "../../../pictures/story/steps.ts";
+import { isForeign, stepOf } from "../../../trace/steps.ts";
 import { bands } from "../../../trace/faults/bands.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../events/event.ts";

@@ -6,7 +6,7 @@ import { bands } from "../../../trace/faults/bands.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { type EventLog, programOrder, timeOrder } from "../../../trace/event-log.ts";
 import type { NodeState, StateField } from "../../story/states.ts";
-import { stepOf } from "../../story/steps.ts";
+import { stepOf } from "../../../trace/steps.ts";
 import type { Script } from "./script.ts";
 
 export interface CardLine {

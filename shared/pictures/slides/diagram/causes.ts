@@ -19,7 +19,7 @@ import { detailOf, isLocal } from "../../../events/typed.ts";
 import type { Chosen } from "../../story/chosen.ts";
 import { idsOf } from "../../story/lanes.ts";
 import { sendOf } from "../../story/marks.ts";
-import { stepOf } from "../../story/steps.ts";
+import { stepOf } from "../../../trace/steps.ts";
 import { laneValuesOf, storyOf } from "../../story/story.ts";
 import type { Story } from "../../story/types.ts";
 

@@ -7,7 +7,7 @@ import { isLocal } from "../../../events/typed.ts";
 import { choose } from "../../story/choose.ts";
 import type { Chosen } from "../../story/chosen.ts";
 import type { NodeStep } from "../../story/marks.ts";
-import { stepOf } from "../../story/steps.ts";
+import { stepOf } from "../../../trace/steps.ts";
 import { storyOf } from "../../story/story.ts";
 import type { Meaning, Story } from "../../story/types.ts";
 import { carriesDataIn } from "../../../trace/order/data-messages.ts";

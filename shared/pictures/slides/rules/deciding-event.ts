@@ -1,6 +1,6 @@
 /** The rule that the class sees the deciding event happen before it reads why. That is the last one of the proof's `look`. */
 import { labLane } from "../../../events/event.ts";
-import { stepOf } from "../../story/steps.ts";
+import { stepOf } from "../../../trace/steps.ts";
 import type { Rule } from "./rule.ts";
 
 export const decidingEventHasStep: Rule = ({ scenario, run }, slides) => {

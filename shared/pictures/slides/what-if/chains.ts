@@ -4,7 +4,7 @@ import { styleOf } from "../../../kinds/stories.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import { sendOf } from "../../story/marks.ts";
-import { stepOf } from "../../story/steps.ts";
+import { stepOf } from "../../../trace/steps.ts";
 import { earlierAnswers } from "../diagram/causes.ts";
 import type { Result, SettledRun } from "./topic.ts";
 

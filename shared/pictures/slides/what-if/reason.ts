@@ -6,7 +6,7 @@ import { Causality } from "../../../trace/order/causality.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import { detailOf, isLocal } from "../../../events/typed.ts";
-import { stepOf } from "../../story/steps.ts";
+import { stepOf } from "../../../trace/steps.ts";
 import { messageName } from "../diagram/words.ts";
 import { eventsOfRow, withChains } from "./chains.ts";
 import type { Comparison, Row } from "./comparison.ts";

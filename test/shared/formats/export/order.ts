@@ -7,7 +7,7 @@
  */
 import { storyOfPart } from "../../../../shared/pictures/part/story.ts";
 import { describeInStory } from "../../../../shared/formats/export/labels.ts";
-import { isForeign, stepOf } from "../../../../shared/pictures/story/steps.ts";
+import { isForeign, stepOf } from "../../../../shared/trace/steps.ts";
 import type { RecordedEvent } from "../../../../shared/events/event.ts";
 import { programOrder } from "../../../../shared/trace/event-log.ts";
 import { isReply, isRequest } from "../../../../shared/trace/clients/requests.ts";

@@ -1,6 +1,6 @@
 /** The moments of one key in a run: writes, copies, replies, faults and starts, each in a column of the figure. */
 import type { Key, NodeId } from "../../../../ids.ts";
-import { stepOf } from "../../../../pictures/story/steps.ts";
+import { stepOf } from "../../../../trace/steps.ts";
 import { keyPast } from "../../trace/replicas/key-history.ts";
 import { labLane, type RecordedEvent } from "../../../../events/event.ts";
 import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";

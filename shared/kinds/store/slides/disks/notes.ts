@@ -1,6 +1,6 @@
 /** The words above and below the rows: one note for each column, from the run or from the lesson. */
 import type { DisksOptions } from "../../scenario/schema/figures.ts";
-import { stepOf } from "../../../../pictures/story/steps.ts";
+import { stepOf } from "../../../../trace/steps.ts";
 import { outcomeLabel, requestLabel } from "../../../../pictures/story/labels.ts";
 import { listed } from "../../../../text/listed.ts";
 import { labLane, type RecordedEvent } from "../../../../events/event.ts";

@@ -2,7 +2,7 @@
 import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
 import { Ring } from "../../ring/ring.ts";
 import { valueLabel } from "../../../../pictures/story/labels.ts";
-import { stepOf } from "../../../../pictures/story/steps.ts";
+import { stepOf } from "../../../../trace/steps.ts";
 import { dottedCopiesAt } from "../../trace/replicas/key-history.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import {

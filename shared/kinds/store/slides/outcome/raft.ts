@@ -16,7 +16,7 @@ import {
   topic,
   type Topic,
 } from "../../../../pictures/slides/what-if/topic.ts";
-import { stepOf } from "../../../../pictures/story/steps.ts";
+import { stepOf } from "../../../../trace/steps.ts";
 import { canonicalText } from "../../../../text/canonical.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { detailOf, isLocal } from "../../../../events/typed.ts";

@@ -6,7 +6,7 @@ import type { RecordedEvent } from "../../../../events/event.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
 import { holderOf } from "../../../../trace/keys/holdings.ts";
 import { carries, tellerOf } from "../../trace/beliefs.ts";
-import { stepOf } from "../../../../pictures/story/steps.ts";
+import { stepOf } from "../../../../trace/steps.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
 
 const probes = new Set(["PING", "PING_REQ", "ACK", "NACK"]);

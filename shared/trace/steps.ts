@@ -2,11 +2,11 @@
  * Finds the step of a node that an event belongs to. A node receives a message, stores a value and acknowledges it in
  * one step. The events of a step follow each other in their lane and have the same time.
  */
-import { readerOf } from "../../kinds/readers.ts";
-import { labLane, type RecordedEvent } from "../../events/event.ts";
-import { type EventLog, lowerBound, programOrder } from "../../trace/event-log.ts";
-import { isExtraEnd } from "../../trace/imported/imported.ts";
-import { stepEventOf } from "../../trace/imported/traces.ts";
+import { readerOf } from "../kinds/readers.ts";
+import { labLane, type RecordedEvent } from "../events/event.ts";
+import { type EventLog, lowerBound, programOrder } from "./event-log.ts";
+import { isExtraEnd } from "./imported/imported.ts";
+import { stepEventOf } from "./imported/traces.ts";
 
 /** A repair may store a thousand keys in one step. Its events beyond this number are not looked at. */
 const eventsMax = 2_000;
