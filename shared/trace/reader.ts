@@ -3,6 +3,7 @@ import type { Key, NodeId, TimeMs } from "../ids.ts";
 import type { Detail, RecordedEvent } from "../events/event.ts";
 import type { DetailOf } from "../events/typed.ts";
 import type { Decision } from "./decisions/decision.ts";
+import type { Carried, HeldVersion } from "./decisions/numbers.ts";
 import type { EventLog } from "./event-log.ts";
 import type { SessionModel } from "./state/state.ts";
 import { type Carrier, type KeyCopies, type KeyVersions, orderedVersionsAt } from "./keys/versions.ts";
@@ -76,6 +77,10 @@ export interface TraceReader {
   readonly refusals: ReadonlyMap<string, string>;
   /** What a node decided in one step (./steps.ts), the weightiest first. Empty where the recording does not prove one. */
   decisionsIn(eventLog: EventLog, step: readonly RecordedEvent[]): readonly Decision[];
+  /** What the receiver of a message will compare. Empty when there is nothing, or the recording does not tell it. */
+  carriedBy(eventLog: EventLog, send: RecordedEvent): readonly Carried[];
+  /** The numbers of a replica's version, written as in `carriedBy`. Null when the recording does not tell them. */
+  numbersOf(eventLog: EventLog, version: HeldVersion): string | null;
   /** For a kind whose messages can be delivered by hand (./clients/awaited.ts). */
   readonly needOf?: (eventLog: EventLog, request: OpenRequest) => Need;
 
@@ -140,6 +145,8 @@ export const plainReader: TraceReader = {
   lossReason: reasonOf,
   refusals: new Map(),
   decisionsIn: () => [],
+  carriedBy: () => [],
+  numbersOf: () => null,
   roles: () => [],
   cuts: () => [],
   kept: () => null,

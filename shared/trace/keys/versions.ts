@@ -38,6 +38,8 @@ export interface LoggedWrite {
   readonly value: string | null;
   /** The name of its version, once another node has applied it. */
   readonly dot?: string;
+  /** Its term and index, as ../decisions/numbers.ts shows them. */
+  readonly numbers?: string;
 }
 
 export const inItsLog = "in its log";

@@ -1,0 +1,27 @@
+/**
+ * The numbers that a node compares when a message arrives: a version vector, a tag, or a term and an index. Each kind of
+ * node reads them from recorded values. What is shown at a moment does not depend on later events.
+ */
+import type { Key, NodeId, TimeMs } from "../../ids.ts";
+import type { Content } from "../keys/versions.ts";
+
+/** One thing that a message carries, such as a version or a log entry. */
+export interface Carried {
+  /** "⟨2,0,0⟩", "term 3, index 5". Null when the recording does not tell them. */
+  readonly numbers: string | null;
+  /** Absent for numbers that belong to no value, such as those of a request for votes. */
+  readonly content?: Content;
+  /** The key of that content, where the message names none or another. */
+  readonly key?: string;
+  /** The name of its version, which gives it its colour. */
+  readonly dot?: string;
+}
+
+/** A version as a node holds it at a moment. Null means the end of the event log. */
+export interface HeldVersion {
+  readonly key: Key;
+  /** Its name in `KeyCopies`. */
+  readonly dot: string;
+  readonly node: NodeId;
+  readonly at: TimeMs | null;
+}
