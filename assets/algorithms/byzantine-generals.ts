@@ -1,12 +1,12 @@
 // The Byzantine generals with oral messages, OM(1) (Lamport, Shostak and Pease 1982). The first node gives an order.
 // Each lieutenant tells the others what it heard, and follows the majority. One traitor needs three loyal nodes.
 // This traitor lies, but is never silent. Against silence, a timer would count a missing message as "retreat".
-import { algorithm, type AlgorithmNode } from "lightcone";
+import { algorithm, type ExplainingNode } from "lightcone";
 
 type Order = "attack" | "retreat";
 type State = { heard: Record<string, Order>; plan: Order | null };
 type Messages = { ORDER: { order: Order }; HEARD: { order: Order } };
-type Node = AlgorithmNode<Messages, State, object, object>;
+type Node = ExplainingNode<Messages, State, object, object>;
 
 const opposite = (order: Order): Order => (order === "attack" ? "retreat" : "attack");
 const otherLieutenants = (n: Node) => n.peers.slice(1);
@@ -17,6 +17,8 @@ function count(n: Node, order: Order, from: string) {
   if (orders.length < n.peers.length) return;
   const attacks = orders.filter((each) => each === "attack").length;
   n.state.plan = attacks > orders.length / 2 ? "attack" : "retreat"; // A tie means retreat.
+  const tally = `it has heard ${attacks} for attack and ${orders.length - attacks} for retreat`;
+  n.explain(`${n.state.plan}s`, attacks === orders.length / 2 ? `${tally}, and a tie means retreat` : tally);
 }
 
 export default algorithm<Messages>()({
@@ -46,12 +48,16 @@ export default algorithm<Messages>()({
       order(n, order: Order) {
         if (n.state.plan !== null) return;
         n.state.plan = order;
+        n.explain("reverses every second order", "it is a traitor");
         for (const [index, peer] of n.peers.entries())
           n.send(peer, "ORDER", { order: index % 2 === 0 ? order : opposite(order) });
       },
     },
     on: {
-      ORDER: (n, { order }) => n.send(otherLieutenants(n), "HEARD", { order: opposite(order) }),
+      ORDER(n, { order }) {
+        n.explain(`reports ${opposite(order)}`, `it is a traitor, and has heard ${order}`);
+        n.send(otherLieutenants(n), "HEARD", { order: opposite(order) });
+      },
     },
   },
   always: {

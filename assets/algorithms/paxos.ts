@@ -1,6 +1,6 @@
 // Paxos for one value (Lamport 1998, "The Part-Time Parliament"). Every node is proposer, acceptor and learner.
 // Two majorities always meet in an acceptor, which remembers what it has promised and accepted.
-import { algorithm } from "lightcone";
+import { algorithm, type ExplainingNode } from "lightcone";
 
 type Vote = { ballot: number; value: string };
 type Messages = {
@@ -11,6 +11,13 @@ type Messages = {
   REJECT: { ballot: number; promised: number };
   CHOSEN: { value: string };
 };
+
+type Node = ExplainingNode<Messages, object, { promised: number }, object>;
+
+function reject({ disk: { promised }, send, explain }: Node, ballot: number, proposer: string) {
+  explain(`rejects ballot ${ballot}`, `it has promised ballot ${promised}`);
+  send(proposer, "REJECT", { ballot, promised });
+}
 
 export default algorithm<Messages>()({
   name: "Paxos",
@@ -35,11 +42,15 @@ export default algorithm<Messages>()({
     },
   },
   timers: {
-    prepare({ state: s, disk, id, all, options, send, after, random }) {
+    prepare({ state: s, disk, id, all, options, send, after, random, explain }) {
       if (disk.chosen !== null) return;
+      let reason = `its time for ballot ${disk.ballot} is up`;
+      if (s.phase === "waiting")
+        reason = s.seen > 0 ? `its ballot ${disk.ballot} was rejected` : `it wants to propose ${s.value}`;
       // The next of this node's own ballots: with three nodes, A has 1, 4, 7 and so on.
       disk.ballot = Math.max(disk.ballot, disk.promised, s.seen) + 1;
       while ((disk.ballot - 1) % all.length !== all.indexOf(id)) disk.ballot++;
+      explain(`starts ballot ${disk.ballot}`, reason);
       s.phase = "preparing";
       s.highest = 0;
       s.votes = [];
@@ -48,12 +59,13 @@ export default algorithm<Messages>()({
     },
   },
   on: {
-    PREPARE({ disk, send }, { ballot }, from) {
-      if (ballot < disk.promised) return send(from, "REJECT", { ballot, promised: disk.promised });
-      disk.promised = ballot;
-      send(from, "PROMISE", { ballot, accepted: disk.accepted });
+    PREPARE(n, { ballot }, from) {
+      if (ballot < n.disk.promised) return reject(n, ballot, from);
+      n.explain(`promises ballot ${ballot}`, "it remembers no higher promise");
+      n.disk.promised = ballot;
+      n.send(from, "PROMISE", { ballot, accepted: n.disk.accepted });
     },
-    PROMISE({ state: s, disk, all, send }, { ballot, accepted }, from) {
+    PROMISE({ state: s, disk, all, send, explain }, { ballot, accepted }, from) {
       if (s.phase !== "preparing" || ballot !== disk.ballot || s.votes.includes(from)) return;
       // A value that may have been chosen replaces the proposer's own.
       if (accepted !== null && accepted.ballot > s.highest) {
@@ -62,20 +74,24 @@ export default algorithm<Messages>()({
       }
       s.votes.push(from);
       if (s.votes.length <= all.length / 2) return;
+      const reported = s.highest > 0 ? `${s.value} from ballot ${s.highest}` : "no accepted value";
+      explain(`proposes ${s.value}`, `a majority has promised, and reports ${reported}`);
       s.phase = "accepting";
       s.votes = [];
       send(all, "ACCEPT", { ballot, value: s.value });
     },
-    ACCEPT({ disk, send }, { ballot, value }, from) {
-      if (ballot < disk.promised) return send(from, "REJECT", { ballot, promised: disk.promised });
-      disk.promised = ballot;
-      disk.accepted = { ballot, value };
-      send(from, "ACCEPTED", { ballot });
+    ACCEPT(n, { ballot, value }, from) {
+      if (ballot < n.disk.promised) return reject(n, ballot, from);
+      n.explain(`accepts ${value}`, `it remembers no promise above ballot ${ballot}`);
+      n.disk.promised = ballot;
+      n.disk.accepted = { ballot, value };
+      n.send(from, "ACCEPTED", { ballot });
     },
-    ACCEPTED({ state: s, disk, all, peers, send, output }, { ballot }, from) {
+    ACCEPTED({ state: s, disk, all, peers, send, output, explain }, { ballot }, from) {
       if (s.phase !== "accepting" || ballot !== disk.ballot || s.votes.includes(from)) return;
       s.votes.push(from);
       if (s.votes.length <= all.length / 2) return;
+      explain(`chooses ${s.value}`, `a majority has accepted ballot ${ballot}`);
       s.phase = "done";
       if (disk.chosen !== s.value) output(s.value);
       disk.chosen = s.value;
@@ -88,8 +104,10 @@ export default algorithm<Messages>()({
       // Without a pause, two proposers can outbid each other for ever.
       after(options.backOff ? options.timeout * (0.25 + random()) : 0, "prepare");
     },
-    CHOSEN({ disk, output }, { value }) {
-      if (disk.chosen !== value) output(value);
+    CHOSEN({ disk, output, explain }, { value }, from) {
+      if (disk.chosen === value) return;
+      explain(`learns ${value}`, `${from} has chosen it`);
+      output(value);
       disk.chosen = value;
     },
   },

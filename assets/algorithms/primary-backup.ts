@@ -21,9 +21,12 @@ export default algorithm<{ BEAT: {}; COPY: { value: string }; ACK: {} }>()({
   actions: {
     // An output is the acknowledgement for the client.
     write(n, value: string) {
-      if (!n.state.primary) return;
+      if (!n.state.primary) return n.explain(`ignores ${value}`, "it is not the primary");
       n.state.log.push(value);
-      if (n.state.alone) return n.output(value);
+      if (n.state.alone) {
+        n.explain(`acknowledges ${value}`, "it works alone, and waits for no copy");
+        return n.output(value);
+      }
       if (n.state.pending.length === 0) n.after(n.options.timeout, "silence");
       n.state.pending.push(value);
       n.send(n.peers, "COPY", { value });
@@ -34,13 +37,15 @@ export default algorithm<{ BEAT: {}; COPY: { value: string }; ACK: {} }>()({
       if (!n.state.primary) n.after(n.options.timeout, "silence");
     },
     COPY(n, { value }, from) {
-      if (n.state.primary) return;
+      if (n.state.primary) return n.explain(`ignores the copy of ${value}`, "it is a primary itself");
       n.state.log.push(value);
       n.send(from, "ACK", {});
     },
     ACK(n) {
       if (n.state.alone) return;
-      n.output(n.state.pending.shift()!);
+      const value = n.state.pending.shift()!;
+      n.explain(`acknowledges ${value}`, "the backup has confirmed a copy");
+      n.output(value);
       if (n.state.pending.length > 0) n.after(n.options.timeout, "silence");
       else n.cancel("silence");
     },
@@ -53,6 +58,8 @@ export default algorithm<{ BEAT: {}; COPY: { value: string }; ACK: {} }>()({
     },
     // The other node seems to have crashed, so this one goes on alone.
     silence(n) {
+      if (n.state.primary) n.explain("goes on alone", "its time is up, and it still waits for an ACK");
+      else n.explain("takes over", `it has had no heartbeat for ${n.options.timeout} ms`);
       n.state.primary = true;
       n.state.alone = true;
       for (const value of n.state.pending) n.output(value);

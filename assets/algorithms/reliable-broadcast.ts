@@ -23,7 +23,9 @@ export default algorithm<{ NEWS: { text: string } }>()({
   },
   on: {
     NEWS(n, { text }, from) {
-      if (n.state.delivered.includes(text)) return;
+      if (n.state.delivered.includes(text))
+        return n.explain(`ignores ${text}`, "it has delivered it already");
+      n.explain(`delivers ${text}`, `its first copy has come, from ${from}`);
       n.state.delivered.push(text);
       n.output(text);
       const others = n.peers.filter((peer) => peer !== from);

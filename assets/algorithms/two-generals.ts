@@ -18,6 +18,7 @@ export default algorithm<{ ATTACK: { number: number } }>()({
     propose(n) {
       if (n.state.plan !== "idle") return;
       n.state.plan = n.options.messages > 1 ? "waits" : "attacks";
+      n.explain(n.state.plan, n.state.plan === "waits" ? "it expects message 2" : "it expects no answer");
       n.send(n.peers, "ATTACK", { number: 1 });
     },
   },
@@ -27,6 +28,8 @@ export default algorithm<{ ATTACK: { number: number } }>()({
       n.state.heard = number;
       // A general attacks when it has got the last message that it can expect.
       n.state.plan = number + 2 <= n.options.messages ? "waits" : "attacks";
+      if (n.state.plan === "waits") n.explain("waits", `it expects message ${number + 2}`);
+      else n.explain("attacks", `message ${number} is the last that it can expect`);
       if (number < n.options.messages) n.send(from, "ATTACK", { number: number + 1 });
     },
   },

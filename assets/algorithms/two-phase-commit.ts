@@ -1,15 +1,16 @@
 // Two-phase commit (Gray 1978). The first node coordinates. A participant that has voted yes is prepared:
 // it may no longer decide alone, so it waits for as long as the coordinator is away.
-import { algorithm, type AlgorithmNode } from "lightcone";
+import { algorithm, type ExplainingNode } from "lightcone";
 
 type Outcome = "commit" | "abort";
 type Disk = { phase: "idle" | "collecting" | "prepared" | Outcome };
 type Messages = { PREPARE: {}; VOTE: { yes: boolean }; ASK: {}; DECISION: { outcome: Outcome } };
-type Node = AlgorithmNode<Messages, object, Disk, object>;
+type Node = ExplainingNode<Messages, object, Disk, object>;
 
-function decide({ id, all, peers, disk, send, output }: Node, outcome: Outcome) {
+function decide({ id, all, peers, disk, send, output, explain }: Node, outcome: Outcome, reason: string) {
   disk.phase = outcome; // On the coordinator, this is the point of no return.
   output(outcome);
+  explain(`${outcome}s`, reason);
   if (id === all[0]) send(peers, "DECISION", { outcome });
 }
 
@@ -24,7 +25,7 @@ export default algorithm<Messages>()({
   label: (n) => n.disk.phase,
   inputs: { begin: { nodes: ["Coordinator"], times: 1 }, refuse: { nodes: ["A", "B"], times: 1 } },
   start(n) {
-    if (n.disk.phase === "collecting") decide(n, "abort");
+    if (n.disk.phase === "collecting") decide(n, "abort", "it has restarted without a decision");
     if (n.disk.phase === "prepared") n.after(0, "ask");
   },
   actions: {
@@ -40,33 +41,42 @@ export default algorithm<Messages>()({
   },
   on: {
     PREPARE(n, _body, from) {
-      if (n.disk.phase === "idle" && !n.state.willing) decide(n, "abort");
-      if (n.disk.phase === "idle") n.disk.phase = "prepared";
+      if (n.disk.phase === "idle" && !n.state.willing) decide(n, "abort", "it is not willing to commit");
+      else if (n.disk.phase === "abort") n.explain("votes no", "it has already aborted");
+      else if (n.disk.phase === "idle") {
+        n.disk.phase = "prepared";
+        n.explain("votes yes", "it is willing to commit");
+      }
       n.send(from, "VOTE", { yes: n.disk.phase !== "abort" });
       n.after(1.5 * n.options.timeout, "ask");
     },
     VOTE(n, { yes }, from) {
       if (n.disk.phase !== "collecting" || n.state.voters.includes(from)) return;
       n.state.voters.push(from);
-      if (!yes) decide(n, "abort");
-      else if (n.state.voters.length === n.peers.length) decide(n, "commit");
+      if (!yes) decide(n, "abort", `${from} has voted no`);
+      else if (n.state.voters.length === n.peers.length) decide(n, "commit", "all have voted yes");
     },
     ASK(n, _body, from) {
       // A coordinator that knows of no transaction cannot have committed it: presumed abort.
-      if (n.disk.phase === "idle") decide(n, "abort");
+      if (n.disk.phase === "idle")
+        decide(n, "abort", `${from} asks about a transaction that it does not know`);
       else if (n.disk.phase === "commit" || n.disk.phase === "abort")
         n.send(from, "DECISION", { outcome: n.disk.phase });
     },
-    DECISION(n, { outcome }) {
-      if (n.disk.phase === "idle" || n.disk.phase === "prepared") decide(n, outcome);
+    DECISION(n, { outcome }, from) {
+      if (n.disk.phase === "idle" || n.disk.phase === "prepared")
+        decide(n, outcome, `${from} has decided to ${outcome}`);
     },
   },
   timers: {
     timeout(n) {
-      if (n.disk.phase === "collecting") decide(n, "abort");
+      if (n.disk.phase !== "collecting") return;
+      const missing = n.peers.filter((peer) => !n.state.voters.includes(peer));
+      decide(n, "abort", `its time is up, and it has no vote from ${missing.join(" or ")}`);
     },
     ask(n) {
       if (n.disk.phase !== "prepared") return;
+      n.explain("asks for the decision", "it is prepared, and may not decide alone");
       n.send(n.all[0]!, "ASK", {});
       n.after(1.5 * n.options.timeout, "ask");
     },

@@ -23,6 +23,7 @@ export {
   algorithm,
   type Algorithm,
   type AlgorithmNode,
+  type ExplainingNode,
   type ObservedNode,
 } from "../../shared/kinds/algorithm/define.ts";
 export { type WorkloadDefinition, type WorkloadDraw, workload } from "../../shared/workloads/define.ts";

@@ -19,11 +19,12 @@ export default algorithm<{ ASK: {}; GRANT: {}; RELEASE: {} }>()({
     },
   },
   inputs: { want: { nodes: ["A", "B"] } },
-  // One handler for each type of message.
+  // One handler for each type of message. `explain` is optional: it says what the node does, and why.
   on: {
-    ASK({ state, send }, _body, from) {
+    ASK({ state, send, explain }, _body, from) {
       state.queue.push(from);
       if (state.queue.length === 1) send(from, "GRANT", {});
+      else explain(`makes ${from} wait`, `${state.queue[0]} has the lock`);
     },
     GRANT({ state, after }) {
       state.mode = "inside";

@@ -30,6 +30,7 @@ import { mistakeIn } from "./mistake.ts";
 import { continued, lagOf, noSlowdown, type Slowdown } from "./pace.ts";
 import type { AlgorithmRequest, AlgorithmSettings } from "./settings.ts";
 import { firstSnapshot, type Snapshot } from "./snapshot.ts";
+import { decidedDetail } from "./trace/decisions.ts";
 import type { AlgorithmEvents } from "./trace/names.ts";
 import type { AlgorithmInfo, Fields, LoadedAlgorithm } from "./types.ts";
 
@@ -286,7 +287,7 @@ export class AlgorithmCore implements NodeCore<AlgorithmMessage, AlgorithmReques
   }
 
   #apply(stepped: Stepped, handler: string): void {
-    const { sends, outputs, timers, state, disk, stateJson, diskJson, label } = stepped;
+    const { sends, outputs, timers, explained, state, disk, stateJson, diskJson, label } = stepped;
     const last = this.#last;
     this.#last = stepped;
     for (const [timer, afterMs] of timers) {
@@ -302,6 +303,7 @@ export class AlgorithmCore implements NodeCore<AlgorithmMessage, AlgorithmReques
     const isDiskChanged = diskJson !== last?.diskJson;
     if (isDiskChanged && this.#info.hasDisk && this.#context.settings.disk !== false)
       this.#save("disk", disk);
+    for (const [action, reason] of explained) this.#trace("decided", decidedDetail(action, reason));
     for (const value of outputs) this.#trace("output", { value, text: textOf(value) });
     if (label !== (last?.label ?? "")) this.#trace("label", { text: label });
     if (isDiskChanged || stateJson !== last?.stateJson || outputs.length > 0 || handler === "traitor")

@@ -42,7 +42,7 @@ export interface ObservedNode<State, Disk> extends NodeState<State, Disk> {
   readonly outputs: readonly Json[];
 }
 
-/** The first argument of every handler. */
+/** The first argument of every handler. A helper function that calls `explain` takes an `ExplainingNode`. */
 export interface AlgorithmNode<Messages, State, Disk, Options> {
   readonly id: string;
   /** All nodes, in the same order on each. */
@@ -71,6 +71,22 @@ export interface AlgorithmNode<Messages, State, Disk, Options> {
   readonly random: () => number;
   /** The node's wall clock in milliseconds. It may be set wrong, and may drift. */
   readonly now: () => number;
+  /** Every handler gets it. It is optional here, so that a node that a test builds by itself needs none. */
+  readonly explain?: (action: string, reason: string) => void;
+}
+
+/** A node as Lightcone passes it to a handler. */
+export interface ExplainingNode<Messages, State, Disk, Options> extends AlgorithmNode<
+  Messages,
+  State,
+  Disk,
+  Options
+> {
+  /**
+   * Says what the node does in this step, and why. `explain("aborts", "B has voted no")` is shown as "A aborts: B has
+   * voted no." It changes no state and no search.
+   */
+  readonly explain: (action: string, reason: string) => void;
 }
 
 /** Declared as a method, so that a handler may narrow the type of its argument. */
@@ -108,10 +124,9 @@ export interface Algorithm<
   State = object,
   Disk = object,
   Options = Readonly<Record<string, Json>>,
+  Node = AlgorithmNode<Messages, NoInfer<State>, NoInfer<Disk>, NoInfer<Options>>,
 >
-  extends
-    Assumptions,
-    Handlers<Messages, AlgorithmNode<Messages, NoInfer<State>, NoInfer<Disk>, NoInfer<Options>>> {
+  extends Assumptions, Handlers<Messages, Node> {
   /** By default, the name of the file. */
   readonly name?: string;
   /** One sentence. */
@@ -128,10 +143,7 @@ export interface Algorithm<
   /** The text on the node's lane. */
   readonly label?: (node: NodeState<NoInfer<State>, NoInfer<Disk>>) => string;
   /** The handlers that a traitor uses instead. Where one is missing, it behaves like the others. */
-  readonly traitor?: Handlers<
-    Messages,
-    AlgorithmNode<Messages, NoInfer<State>, NoInfer<Disk>, NoInfer<Options>>
-  >;
+  readonly traitor?: Handlers<Messages, Node>;
   /** By the name of the action. */
   readonly inputs?: Readonly<Record<string, ActionInput>>;
   /** How long the actions and faults of a hunt's run last, in milliseconds; by default 1,000. */
@@ -151,8 +163,15 @@ export interface Algorithm<
 export function algorithm<Messages = Record<string, Readonly<Record<string, Json>>>>(
   ...nothing: []
 ): <State extends object = object, Disk extends object = object, Options extends object = object>(
-  definition: Algorithm<Messages, State, Disk, Options>,
+  definition: Algorithm<
+    Messages,
+    State,
+    Disk,
+    Options,
+    ExplainingNode<Messages, NoInfer<State>, NoInfer<Disk>, NoInfer<Options>>
+  >,
 ) => Algorithm<Messages, State, Disk, Options> {
   if (nothing.length > 0) throw new TypeError("An empty call is missing: write algorithm()({ … })");
-  return (definition) => definition;
+  // The result's handlers take any `AlgorithmNode`, because tests call them with nodes of their own.
+  return (definition) => definition as never;
 }

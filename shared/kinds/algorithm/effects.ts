@@ -17,6 +17,9 @@ const perSecondMax = 10_000;
 /** Thirty years. Longer delays have no exact time in microseconds, and no run lasts that long. */
 const delayMsMax = 1e12;
 
+/** Most calls of `explain` that are kept from one handler. */
+const explainedMax = 5;
+
 export interface Send {
   readonly to: string;
   readonly type: string;
@@ -28,9 +31,11 @@ export interface Collected {
   readonly outputs: Json[];
   /** Null cancels the timer. */
   readonly timers: [timer: string, afterMs: TimeMs | null][];
+  /** The arguments of `explain`. Only the trace gets them. */
+  readonly explained: [action: string, reason: string][];
 }
 
-type Facts = Omit<AnyNode, "send" | "after" | "cancel" | "output">;
+type Facts = Omit<AnyNode, "send" | "after" | "cancel" | "output" | "explain">;
 
 export class Effects {
   readonly node: AnyNode;
@@ -52,13 +57,14 @@ export class Effects {
       },
       cancel: (timer) => void this.#next().timers.push([known(timer, "timer", "timers", info.timers), null]),
       output: (value) => void this.#next().outputs.push(small(frozenJson(value, "the output"), "The output")),
+      explain: (action, reason) => this.#explain(action, reason),
     });
   }
 
   /** Runs a handler. Throws what it throws. */
   collect(now: TimeMs, handler: (node: AnyNode) => unknown): Collected {
     if (now - this.#secondBegan >= 1_000) [this.#secondBegan, this.#inSecond] = [now, 0];
-    this.#collected = { sends: [], outputs: [], timers: [] };
+    this.#collected = { sends: [], outputs: [], timers: [], explained: [] };
     try {
       const collected = this.#next();
       const result = handler(this.node);
@@ -83,6 +89,17 @@ export class Effects {
     }
   }
 
+  /** It does not count towards a flood, so that a reason never changes how a run ends. */
+  #explain(action: unknown, reason: unknown): void {
+    if (this.#collected === null) throw new Error("Only a running handler can call explain()");
+    if (!isText(action) || !isText(reason))
+      throw new TypeError(
+        'explain() needs two texts, what the node does and why, as in explain("aborts", "B has voted no")',
+      );
+    const { explained } = this.#collected;
+    if (explained.length < explainedMax) explained.push([action, reason]);
+  }
+
   /** Counts a step or an effect. */
   #next(): Collected {
     if (this.#collected === null) throw new Error("Only a running handler can send, output or set a timer");
@@ -93,6 +110,8 @@ export class Effects {
     );
   }
 }
+
+const isText = (value: unknown): value is string => typeof value === "string" && value.trim() !== "";
 
 function known(name: unknown, what: string, part: string, names: readonly string[]): string {
   if (typeof name === "string" && names.includes(name)) return name;

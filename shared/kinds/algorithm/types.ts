@@ -1,11 +1,11 @@
 /** An algorithm as the lab has it: with its code, or only as a description. */
 import type { Printed, Source } from "../../guard/types.ts";
 import type { Json } from "../../events/event.ts";
-import type { Algorithm, AlgorithmNode, Assumptions } from "./define.ts";
+import type { Algorithm, ExplainingNode, Assumptions } from "./define.ts";
 
 export type Fields = Readonly<Record<string, Json>>;
 /** The first argument of a handler, without the types of one algorithm. */
-export type AnyNode = AlgorithmNode<Record<string, Fields>, object, object, Fields>;
+export type AnyNode = ExplainingNode<Record<string, Fields>, object, object, Fields>;
 
 /** The text of an algorithm. `file` is the name of its file, with its ending and without a folder. */
 export type AlgorithmSource = Source;

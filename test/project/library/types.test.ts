@@ -9,7 +9,7 @@ import { entries } from "./entries.ts";
 /** A name may be added to these lists, but never removed. */
 const promised: Record<string, string> = {
   lightcone:
-    "ActionInput Algorithm AlgorithmNode CommandParams DriverLab Lab LabError ObservedNode Params Place Recorded SequentialModel Violation WorkloadDefinition WorkloadDraw algorithm connect operation workload",
+    "ActionInput Algorithm AlgorithmNode CommandParams DriverLab ExplainingNode Lab LabError ObservedNode Params Place Recorded SequentialModel Violation WorkloadDefinition WorkloadDraw algorithm connect operation workload",
 
   "lightcone/check":
     "Anomaly CheckOptions ConsistencyModel Evidence History HistoryEntry HistoryError ModelName Operation Value Verdict checkHistory historyOf parseHistory",

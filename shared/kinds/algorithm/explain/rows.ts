@@ -127,7 +127,7 @@ function describeEffect(eventLog: EventLog, event: RecordedEvent): string | null
   if (isLocal(event, "output")) return `outputs ${outputText(event)}`;
   if (isLocal(event, "error")) return detailOf(event, "error").text ?? localText(event);
   if (isLocal(event, "state")) return describeChanges(eventLog, event) || null;
-  return isLocal(event, "print", "crash") ? localText(event) : null;
+  return isLocal(event, "print", "decided", "crash") ? localText(event) : null;
 }
 
 /** "role follower → leader, disk.term 1 → 2". A label may hide the field that matters. */

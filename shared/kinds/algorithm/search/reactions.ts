@@ -120,7 +120,7 @@ export interface Reaction {
 }
 
 /** One call of a handler. */
-interface Call extends Collected {
+interface Call extends Omit<Collected, "explained"> {
   /** Null when it has thrown. */
   readonly left: Snapshot | null;
   readonly draws: number;
@@ -135,7 +135,7 @@ interface Outcome extends Omit<Reaction, "next"> {
   readonly hasReadClock: boolean;
 }
 
-const nothing: Collected = { sends: [], outputs: [], timers: [] };
+const nothing: Omit<Collected, "explained"> = { sends: [], outputs: [], timers: [] };
 
 export class Reactions {
   /** How often a handler has run. That takes most of a search's time. */

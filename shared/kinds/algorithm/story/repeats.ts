@@ -58,7 +58,7 @@ function roundsOf(eventLog: EventLog, events: readonly RecordedEvent[]): Readonl
     const round: Round | null = isLocal(cause, "timer")
       ? { timer: cause, period, sent: [], isIdle: true }
       : (roundOf.get((cause.message && eventLog.send(cause.message)?.id) || 0) ?? null);
-    const isIdle = step.every((each) => each === cause || each.type === "send");
+    const isIdle = step.every((each) => each === cause || each.type === "send" || isLocal(each, "decided"));
     if (round === null || !isIdle) period += 1;
     for (const { id } of step) roundOf.set(id, round);
     if (round === null) continue;

@@ -2,8 +2,8 @@
  * The local events of an algorithm's node, with their details. The events of a message have its body as their detail.
  *
  * One step has these events in this order: its cause ("start", "action", "timer", "traitor" or a receive), any
- * "print", any "output", "label" if that has changed, "state" if anything has changed, and the sends. A step that fails
- * has only its cause, any "print", and "error".
+ * "print", any "decided", any "output", "label" if that has changed, "state" if anything has changed, and the sends. A
+ * step that fails has only its cause, any "print", and "error".
  */
 import {
   json,
@@ -25,6 +25,8 @@ export const algorithmEvents = {
   traitor: {},
   /** One call of `console.log` in the handler. */
   print: { text, line: number },
+  /** One call of `explain` in the handler: what the node does, and why. */
+  decided: { action: text, reason: text },
   /** The node has output a value, such as its decision. */
   output: { value: json, text },
   /** The node's label has changed. */

@@ -28,6 +28,8 @@ export function algorithmSentence(event: RecordedEvent, eventLog: EventLog): str
       return `${node} is a traitor from now on.`;
     case "print":
       return `${node} printed${detail.line === undefined ? "" : ` in line ${detail.line}`}: ${cut(detail.text ?? "")}`;
+    case "decided":
+      return `${node} ${localText(event)}.`;
     case "output":
       return `${node} gave the output ${cut(valueText(detail.value))}.`;
     case "label":

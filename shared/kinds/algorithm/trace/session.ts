@@ -38,4 +38,4 @@ export const algorithmIn = (eventLog: EventLog): Described | null =>
 
 /** Whether the event follows the cause of its step. Every other event begins a step. */
 export const isEffect = (event: RecordedEvent): boolean =>
-  event.type === "send" || isLocal(event, "print", "output", "label", "state", "crash", "error");
+  event.type === "send" || isLocal(event, "print", "decided", "output", "label", "state", "crash", "error");

@@ -19,6 +19,8 @@ export function localText(event: RecordedEvent): string | null {
       return `now ${detail.text || "without a label"}`;
     case "print":
       return `prints ${detail.text ?? ""}`;
+    case "decided":
+      return `${detail.action ?? "decides"}: ${detail.reason ?? "?"}`;
     case "traitor":
       return "becomes a traitor";
     case "crash":

@@ -107,6 +107,7 @@ class Replay {
       after: (_ms: number, timer: string) => node.timers.add(timer),
       cancel: (timer: string) => node.timers.delete(timer),
       output: (value: Json) => node.outputs.push(structuredClone(value)),
+      explain: () => undefined,
       // These algorithms draw only the lengths of their timers.
       random: () => 0.5,
     };
