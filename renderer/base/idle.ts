@@ -21,6 +21,17 @@ export async function drawn(): Promise<void> {
   while (document.querySelector('[data-idle="false"]') !== null);
 }
 
+/**
+ * Points at events when all is drawn, because the timeline can go to a place only after it has laid them out. If the user
+ * has selected something else meanwhile, that stays.
+ */
+export async function pointWhenDrawn(point: () => void): Promise<void> {
+  const before = labStore.getState().selection;
+  await drawn();
+  const { selection } = labStore.getState();
+  if (selection === before || selection === null) point();
+}
+
 /** Resolves when the lab has answered and the page shows it. A page that stays blank never gets there. */
 export async function labShown(): Promise<void> {
   let hasAnswered: boolean;

@@ -1,6 +1,6 @@
 /** What the clicker and the buttons do in a deck. */
 import { toBase64 } from "../base/bytes.ts";
-import { drawn } from "../base/idle.ts";
+import { pointWhenDrawn } from "../base/idle.ts";
 import { showEvents } from "../base/show-event.ts";
 import { labStore } from "../base/store.ts";
 import { showBeside, showStep } from "../scenarios/steps.ts";
@@ -79,16 +79,16 @@ export async function explore(wanted?: number): Promise<void> {
   const id = wanted ?? selected ?? events[0];
   labStore.setState({ lecture: "off", enlarged: null, hidden: { ...lab.hidden, inspector: false } });
   lab.openPlace("lab");
-  if (step !== undefined && id === undefined) return drawn().then(() => showStep(step));
+  if (step !== undefined && id === undefined) return pointWhenDrawn(() => showStep(step));
   if (step !== undefined) showBeside(step.show);
   lab.setCursor(at);
   lab.mark(events);
   lab.select(id === undefined ? null : { kind: "event", id });
   labStore.setState({ unfolding: at !== null });
-  // The timeline can go to a place only after it has laid out the events.
-  await drawn();
-  showEvents(events);
-  labStore.setState({ unfolding: at !== null });
+  await pointWhenDrawn(() => {
+    showEvents(events);
+    labStore.setState({ unfolding: at !== null });
+  });
 }
 
 /** A reopened lesson is run from the text that its recording keeps. */

@@ -105,12 +105,20 @@ describe("scenarios in the window", () => {
     await explanation().getByText("All 4 expectations hold.").waitFor();
     await nextSlide(page);
     await button("Next lesson: Patience").waitFor();
+    // A view that is still drawing delays the slide's marks until the user has chosen others.
+    const drawing = await page.evaluateHandle(() => {
+      const view = document.body.appendChild(document.createElement("div"));
+      view.dataset["idle"] = "false";
+      return view;
+    });
     await button("Explore in the lab").click();
     await outcome().getByText("Follow the arrows").waitFor();
     await outcome().getByText("All 4 expectations hold.").click();
     const concurrent = expectations().filter({ hasText: "d ∥ e" });
     await concurrent.click();
     await selectedEvent("TELL").waitFor();
+    await drawing.evaluate((view) => view.remove());
+    await idle();
     await concurrent.getByText("event 1 of 2").waitFor();
     await concurrent.click();
     await selectedEvent("e internal, local").waitFor();

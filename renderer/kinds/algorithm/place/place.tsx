@@ -5,7 +5,7 @@ import { registerCommands } from "../../../base/commands.ts";
 import type { LabParts } from "../../../base/kind-views.ts";
 import { handEntries } from "../by-hand/commands.ts";
 import { useHidesCode } from "../by-hand/store.ts";
-import { drawn } from "../../../base/idle.ts";
+import { pointWhenDrawn } from "../../../base/idle.ts";
 import { labStore } from "../../../base/store.ts";
 import { Guard } from "../../../base/ui/guard.tsx";
 import { CodePane } from "./code-pane.tsx";
@@ -20,7 +20,7 @@ import { useAlgorithm } from "./store.ts";
 registerCommands([...algorithmCommands, ...handEntries]);
 
 function showAgain(): void {
-  if (enterRun() && useAlgorithm.getState().mode === "run") void drawn().then(pointAtOutcome);
+  if (enterRun() && useAlgorithm.getState().mode === "run") void pointWhenDrawn(pointAtOutcome);
 }
 
 export function AlgorithmPlace(parts: LabParts) {
