@@ -85,7 +85,7 @@ export class SimulatedCluster implements LabCluster {
     });
     world.time.rest(usOf(options.now));
     const waits = new Waits(world.time);
-    const supervisor = new SimulatedSupervisor(world);
+    const supervisor = new SimulatedSupervisor(world, settings.world.storage?.sync);
     const parts = { world, supervisor, recorder, waits };
     this.#options = options;
     this.#world = world;
@@ -122,6 +122,10 @@ export class SimulatedCluster implements LabCluster {
 
   get now(): TimeMs {
     return this.#world.time.now;
+  }
+
+  get world(): World {
+    return this.#world;
   }
 
   /** Resolves when the nodes have formed a cluster and follow the pace, so that no first write comes too early. */

@@ -17,6 +17,7 @@ import { clusterHandlers } from "../../lab/commands.ts";
 import { Continuation, continuingHandlers } from "../../lab/hand/continue/continuation.ts";
 import type { Attempt, ContinuingLab, Repetition } from "../../lab/hand/continue/types.ts";
 import { checkByHand, checkCommand } from "../../lab/needs.ts";
+import type { World } from "../world.ts";
 import { Streams } from "../streams.ts";
 import type { RecordedEvent } from "../../events/event.ts";
 import { type ClusterState, SimulatedCluster } from "./cluster.ts";
@@ -79,6 +80,11 @@ export class SimulatedLab {
   /** A node's process and disk, to look at. They must not be changed. */
   machineOf(node: string): Machine {
     return this.#running().supervisor.get(node).machine;
+  }
+
+  /** The world of the running cluster. It also carries out the faults of scenarios, for which there is no command. */
+  get world(): World {
+    return this.#running().world;
   }
 
   /** Null before the first cluster. */

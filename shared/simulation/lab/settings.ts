@@ -36,7 +36,9 @@ export function settingsOf(name: string, params: NewCluster, names?: string[]): 
   const refusal = kind.refusal?.(params) ?? null;
   if (refusal !== null) throw new LabError("refused", refusal);
   const settings = kindSettingsFor(params);
-  if (Object.keys(withoutAbsent({ ...storage, clockStore })).length > 0) throw noStorage();
+  // A simulated disk has no files, but it knows what was flushed.
+  const { sync, ...files } = storage;
+  if (Object.keys(withoutAbsent({ ...files, clockStore })).length > 0) throw noStorage();
   const labKind = labKindOf(settings);
   const wanted = names ?? nodesFor(params, settings);
   const nodes =
@@ -44,7 +46,7 @@ export function settingsOf(name: string, params: NewCluster, names?: string[]): 
       ? Array.from({ length: wanted }, (_, index) => nodeName(index + 1))
       : wanted.map(asNodeId);
   const named = settings.kind !== undefined && { kind: settings.kind, settings: settings.settings };
-  const world = { ...defaults, nodes, ...named };
+  const world = { ...defaults, nodes, ...named, ...(sync !== undefined && { storage: { sync } }) };
   return {
     name,
     kind,

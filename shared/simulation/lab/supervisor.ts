@@ -1,7 +1,7 @@
 /** Shows the machines of a simulated world as the nodes of a lab, and passes the lab's pace to them. */
 import type { NodeState } from "../../contract/contract.ts";
 import type { NodeStatus } from "../../contract/state.ts";
-import { type LiveDiskFault, storageDefaults } from "../../contract/storage.ts";
+import { type LiveDiskFault, storageDefaults, type StorageSettings } from "../../contract/storage.ts";
 import type { NodeId } from "../../ids.ts";
 import { withDiskFault } from "../../lab/disk-faults.ts";
 import { nodeIn } from "../../lab/node-checks.ts";
@@ -19,7 +19,10 @@ class SimulatedNode implements LabNode {
   error: string | null = null;
   diskFaults: readonly LiveDiskFault[] = [];
 
-  constructor(machine: Machine) {
+  readonly #storage: StorageSettings;
+
+  constructor(machine: Machine, storage: StorageSettings) {
+    this.#storage = storage;
     this.id = machine.node;
     this.machine = machine;
   }
@@ -35,7 +38,7 @@ class SimulatedNode implements LabNode {
 
   get state(): NodeState {
     const { id, pid, life, status, error } = this;
-    const stores = { clockStore: "sqlite", storage: storageDefaults, dataDir: "" } as const;
+    const stores = { clockStore: "sqlite", storage: this.#storage, dataDir: "" } as const;
     return { id, address: simulatedAddress(id), pid, life, status, error, ...stores };
   }
 
@@ -53,9 +56,11 @@ class SimulatedNode implements LabNode {
 
 export class SimulatedSupervisor implements LabSupervisor {
   readonly #world: World;
+  readonly #storage: StorageSettings;
   #nodes: ReadonlyMap<string, SimulatedNode> = new Map();
 
-  constructor(world: World) {
+  constructor(world: World, sync = storageDefaults.sync) {
+    this.#storage = { ...storageDefaults, sync };
     this.#world = world;
   }
 
@@ -84,7 +89,7 @@ export class SimulatedSupervisor implements LabSupervisor {
   nodesChanged(): void {
     const nodes = this.#world.machines
       .all()
-      .map((each) => this.#nodes.get(each.node) ?? new SimulatedNode(each));
+      .map((each) => this.#nodes.get(each.node) ?? new SimulatedNode(each, this.#storage));
     this.#nodes = new Map(nodes.map((node) => [node.id, node]));
   }
 
