@@ -9,6 +9,7 @@ import {
   inEither,
   type KindOutcome,
   localsOf,
+  nodeWords,
   type Runs,
   type SettledRun,
   type Topic,
@@ -54,7 +55,8 @@ function algorithmProperties({ left, right }: Runs): Topic[] {
     propertyTopic(
       {
         name: `the property “${name}” ${always.includes(name) ? "holds at every step" : "holds in the end"}`,
-        denial: `The property “${name}” is broken`,
+        denial: `the property “${name}” is broken`,
+        short: ["it holds", "it is broken"],
       },
       (run) => {
         const broken = brokenIn(run).find((each) => each.name === name);
@@ -80,7 +82,7 @@ function outputTopics(runs: Runs): Topic[] {
       about: { kind: "outputs", nodes },
       name: withVerb(nodes, "outputs"),
       cell: (texts) => inTurn(texts.map(runs.quoted)),
-      sentence: (texts) => `${withVerb(nodes, "outputs")} ${inTurn(texts.map(runs.quoted))}`,
+      ...nodeWords(runs, nodes, (texts: string[]) => `outputs ${inTurn(texts.map(runs.quoted))}`),
     }),
   );
 }
@@ -99,10 +101,9 @@ function labelTopics(runs: Runs): Topic[] {
     about: { kind: "label", nodes },
     name: `${listed(nodes)} in the end`,
     cell: (label) => (label === null ? "still changing" : runs.quoted(label)),
-    sentence: (label) =>
-      label === null
-        ? withVerb(nodes, "keeps changing")
-        : `${withVerb(nodes, "ends")} in the state ${runs.quoted(label)}`,
+    ...nodeWords(runs, nodes, (label: string | null) =>
+      label === null ? "keeps changing" : `ends in the state ${runs.quoted(label)}`,
+    ),
   }));
 }
 

@@ -10,8 +10,15 @@ import {
   type SettledRun,
   type Topic,
 } from "../../../pictures/slides/what-if/topic.ts";
-import { inTurn, listedOr, withVerb } from "../../../pictures/slides/what-if/words.ts";
-import { canonicalText } from "../../../text/canonical.ts";
+import {
+  clauseAbout,
+  inTurn,
+  listedOr,
+  sentenceAbout,
+  withPronoun,
+  withVerb,
+} from "../../../pictures/slides/what-if/words.ts";
+import { canonicalText, isSameJson } from "../../../text/canonical.ts";
 import { isRecord, texts } from "../../../events/detail.ts";
 import type { Detail, RecordedEvent } from "../../../events/event.ts";
 import { detailOf, fieldOf } from "../../../events/typed.ts";
@@ -52,20 +59,30 @@ const turnsAs =
 
 /** "A and B commit; C stays blocked". `verbOf` gives a regular verb. A node whose value is null is left out. */
 function ofAll<Value>(
+  { left: { record } }: Runs,
   name: string,
   valueAt: (run: SettledRun, node: NodeId) => Value | null,
   verbOf: (value: Value) => string,
 ): Topic {
-  const cell = (all: readonly { node: NodeId; value: Value }[]) =>
-    [...Map.groupBy(all, ({ value }) => canonicalText(value)).values()]
-      .map((alike) =>
-        withVerb(
-          alike.map(({ node }) => node),
-          verbOf(alike[0]!.value),
-        ),
-      )
-      .join("; ") || "No node is left";
-  return main({
+  type All = readonly { readonly node: NodeId; readonly value: Value }[];
+  const groupsOf = (all: All) =>
+    [...Map.groupBy(all, ({ value }) => canonicalText(value)).values()].map((alike) => ({
+      nodes: alike.map(({ node }) => node),
+      verb: verbOf(alike[0]!.value),
+    }));
+  const clauses = (all: All, worded = clauseAbout): string =>
+    groupsOf(all)
+      .map(({ nodes, verb }) => worded(nodes, record.nodes, verb))
+      .join("; ");
+  /** It names only the nodes that end otherwise. */
+  const instead = (all: All, now: All): string => {
+    const [before, after] = [groupsOf(all), groupsOf(now)];
+    if (before.length === 1 && after.length === 1 && isSameJson(before[0]!.nodes, after[0]!.nodes))
+      return withPronoun(before[0]!.nodes, before[0]!.verb);
+    const changed = all.filter((each) => !now.some((other) => isSameJson(each, other)));
+    return clauses(changed.length > 0 ? changed : all) || "no node is left";
+  };
+  return main<All>({
     name,
     read: (run) => ({
       value: run.record.nodes.flatMap((node) => {
@@ -74,8 +91,9 @@ function ofAll<Value>(
       }),
       events: [...localsOf(run, "output"), ...lastLabels(run)],
     }),
-    cell,
-    sentence: cell,
+    cell: (all) => clauses(all) || "no node is left",
+    sentence: (all) => clauses(all, sentenceAbout) || "No node is left",
+    instead,
   });
 }
 
@@ -127,8 +145,9 @@ const undecided: Readonly<Record<string, string>> = {
 };
 
 const results: Readonly<Record<string, (runs: Runs) => Topic>> = {
-  "two-phase-commit": () =>
+  "two-phase-commit": (runs) =>
     ofAll(
+      runs,
       "the transaction",
       (run, node) =>
         textsOf(run, node, "output")[0] ??
@@ -144,6 +163,10 @@ const results: Readonly<Record<string, (runs: Runs) => Topic>> = {
         choice === null
           ? "Nothing is chosen"
           : `${quoted(choice.value)} is chosen in ballot ${choice.ballot}`,
+      instead: (choice) =>
+        choice === null
+          ? "nothing is chosen"
+          : `${quoted(choice.value)} is chosen in ballot ${choice.ballot}`,
       quorumWords: "accepted by",
       label: ({ name }) => (name === "state" ? "accepts" : undefined),
     }),
@@ -153,6 +176,7 @@ const results: Readonly<Record<string, (runs: Runs) => Topic>> = {
       read: snapshotIn,
       cell: snapshotText,
       sentence: (snapshot) => `The snapshot is ${snapshotText(snapshot)}`,
+      instead: (snapshot) => `it is ${snapshotText(snapshot)}`,
     }),
   "ricart-agrawala": () =>
     main({
@@ -165,6 +189,7 @@ const results: Readonly<Record<string, (runs: Runs) => Topic>> = {
           : later.length === 0
             ? `Only ${first} enters`
             : inTurn([`${first} enters first`, ...later]),
+      instead: ([first = "nobody", ...later]) => inTurn([`${first} enters`, ...later]),
     }),
   "bully-election": () =>
     main({
@@ -172,19 +197,22 @@ const results: Readonly<Record<string, (runs: Runs) => Topic>> = {
       read: turnsAs("leader"),
       cell: (nodes) => inTurn(nodes, "nobody"),
       sentence: ([first = "Nobody", ...later]) => inTurn([`${first} becomes the leader`, ...later]),
+      instead: ([first = "nobody", ...later]) => inTurn([`${first} does`, ...later]),
     }),
-  "primary-backup": ({ quoted }) =>
+  "primary-backup": (runs) =>
     ofAll(
+      runs,
       "roles and logs",
       (run, node) =>
         run.up.includes(node) ? { role: labelOf(run, node), log: texts(stateOf(run, node)["log"]) } : null,
-      ({ role, log }) => `ends as ${role} with ${listedOr(log.map(quoted), "an empty log")}`,
+      ({ role, log }) => `ends as ${role} with ${listedOr(log.map(runs.quoted), "an empty log")}`,
     ),
-  "reliable-broadcast": ({ quoted }) =>
+  "reliable-broadcast": (runs) =>
     ofAll(
+      runs,
       "the nodes that survive",
       (run, node) => (run.up.includes(node) ? textsOf(run, node, "output") : null),
-      (delivered) => `delivers ${listedOr(delivered.map(quoted))}`,
+      (delivered) => `delivers ${listedOr(delivered.map(runs.quoted))}`,
     ),
   "two-generals": () =>
     main({
@@ -195,9 +223,11 @@ const results: Readonly<Record<string, (runs: Runs) => Topic>> = {
       }),
       cell: (nodes) => listedOr(nodes, "nobody"),
       sentence: (nodes) => ["Nobody attacks", `${nodes[0]} attacks alone`][nodes.length] ?? "Both attack",
+      instead: (nodes) => ["nobody attacks", `${nodes[0]} attacks alone`][nodes.length] ?? "both attack",
     }),
-  "byzantine-generals": () =>
+  "byzantine-generals": (runs) =>
     ofAll(
+      runs,
       "the loyal lieutenants",
       (run, node) =>
         node === run.record.nodes[0] || labelOf(run, node) === "lies" ? null : labelOf(run, node)!,

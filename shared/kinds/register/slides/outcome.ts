@@ -1,6 +1,6 @@
 /** The register's part of a what-if: the answers of its clients, and the copies in the end. */
-import { writtenBy } from "../../../pictures/slides/what-if/call-events.ts";
-import { copyTopics } from "../../../pictures/slides/what-if/copies.ts";
+import { oncePer } from "../../../memoise.ts";
+import { copyTopics, finalCopy } from "../../../pictures/slides/what-if/copies.ts";
 import { historyTopics } from "../../../pictures/slides/what-if/properties.ts";
 import { requestTopics } from "../../../pictures/slides/what-if/requests.ts";
 import {
@@ -8,23 +8,16 @@ import {
   type KindOutcome,
   localsOf,
   type Runs,
+  type SettledRun,
   type Topic,
 } from "../../../pictures/slides/what-if/topic.ts";
-import { fieldOf } from "../../../events/typed.ts";
+import { orderedVersionsAt } from "../../../trace/keys/versions.ts";
 
 const registerCopies = (runs: Runs): Topic[] =>
-  inEither(runs, (run) => localsOf(run, "stored").map(({ key }) => key!)).flatMap((key) =>
-    copyTopics(runs, key, (run, node) => {
-      const last = localsOf(run, "stored", node).findLast((event) => event.key === key);
-      // The version is first stored for the request that has written it.
-      const first =
-        last &&
-        localsOf(run, "stored").find(
-          (event) => event.key === key && fieldOf(event, "version") === fieldOf(last, "version"),
-        );
-      return { value: writtenBy(run, first?.request), events: [last] };
-    }),
-  );
+  inEither(runs, (run) => localsOf(run, "stored").map(({ key }) => key!)).flatMap((key) => {
+    const versionsIn = oncePer(({ eventLog }: SettledRun) => orderedVersionsAt(eventLog, key, null));
+    return copyTopics(runs, key, (run, node) => finalCopy(run, versionsIn(run), node));
+  });
 
 export const registerOutcome: KindOutcome = {
   settlesWithin: () => 3_000,

@@ -92,6 +92,7 @@ function downTopic(runs: Runs): Topic {
     cell: (nodes) => listedOr(nodes, "none"),
     sentence: (nodes) =>
       `In the end, ${nodes.length === 0 ? `no ${other}node is` : withVerb(nodes, "is", "are")} down`,
+    instead: (nodes) => `${nodes.length === 0 ? `no ${other}node is` : withVerb(nodes, "is", "are")} down`,
   });
 }
 

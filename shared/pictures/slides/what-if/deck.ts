@@ -18,10 +18,11 @@ import type { Deck, Slide, SlideLink, Table } from "../types.ts";
 import { describeWhatIf, hitBy } from "./aims.ts";
 import { compare, type Comparison, type Row, withControl } from "./comparison.ts";
 import { runDiagrams, toldEvents } from "./diagrams.ts";
+import { headlineOf } from "./headline.ts";
 import type { Drawing } from "./script.ts";
 import { ownFiguresOf } from "./own-figures.ts";
 import { playingControl, playingWhatIfs, whatIfFile, type WhatIfRuns } from "./runs.ts";
-import { assumptionLine, cellsOf, headlineOf, resultColumns, restLine, stagingLine } from "./table.ts";
+import { assumptionLine, cellsOf, resultColumns, restLine, stagingLine } from "./table.ts";
 
 export interface WhatIfDeck {
   readonly runs: WhatIfRuns;
@@ -127,8 +128,8 @@ class Views {
 
   /** `told` is the row of the headline. */
   #ofRow(told: Row, row = told): Deck {
-    const { rows, runs } = this.#comparison;
-    const caption = headlineOf(told, rows);
+    const { runs } = this.#comparison;
+    const caption = headlineOf(told, this.#comparison).headline;
     const table = this.#table(row);
     const events = eventsOfRow(runs.right, row.right);
     const [why] = events

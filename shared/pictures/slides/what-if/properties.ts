@@ -8,13 +8,15 @@ import { type Result, type Runs, type SettledRun, type Topic, topic } from "./to
 export interface Property {
   /** A clause that is true when it holds. */
   readonly name: string;
-  /** A sentence for when it does not, without its full stop. */
+  /** A clause that is true when it does not. */
   readonly denial: string;
+  /** Shorter forms of the two, for the lesson's result beside a headline. */
+  readonly short?: readonly [holds: string, isBroken: string];
 }
 
 /** A value of null is not decided. */
 export const propertyTopic = (
-  { name, denial }: Property,
+  { name, denial, short = [name, denial] }: Property,
   read: (run: SettledRun) => Result<boolean | null>,
 ): Topic =>
   topic({
@@ -23,7 +25,8 @@ export const propertyTopic = (
     read,
     cell: (holds) => (holds === null ? "cannot be judged" : holds ? "yes" : "no"),
     sentence: (holds) =>
-      holds === null ? `It is not decided whether ${name}` : holds ? capitalised(name) : denial,
+      holds === null ? `It is not decided whether ${name}` : capitalised(holds ? name : denial),
+    instead: (holds) => (holds === null ? "that is not decided" : short[holds ? 0 : 1]),
     answers: () => false,
     isBad: (holds) => holds === false,
   });
@@ -50,7 +53,7 @@ export const historyTopics = ({ left }: Runs): Topic[] =>
     const quality =
       model === "kv" || model === "register" ? "linearizable" : `valid under the model ${model}`;
     return judgedTopic(
-      { name: `this run is ${quality}`, denial: `This run is not ${quality}` },
+      { name: `this run is ${quality}`, denial: `this run is not ${quality}`, short: ["it is", "it is not"] },
       { check: { ...expectation.check, is: "valid" } },
     );
   });

@@ -12,7 +12,7 @@ import { isReply } from "../../../trace/clients/requests.ts";
 import { detailOf } from "../../../events/typed.ts";
 import { eventsOfCall } from "./call-events.ts";
 import { type Runs, type SettledRun, topic, type Topic } from "./topic.ts";
-import { inTurn, listedOr } from "./words.ts";
+import { inTurn, listedOr, timesText } from "./words.ts";
 
 /** What a client is told. */
 type Told =
@@ -133,6 +133,11 @@ function requestTopic(runs: Runs, first: CallRecord, name: string, quorumName: Q
         return `${capitalised(name)} ${predicateOf(runs, all[0]!)} each time`;
       if (all.length > 1) return `${capitalised(name)}: ${seriesCell(runs, all)}`;
       return `${capitalised(name)} ${all.length === 0 ? "is never made" : predicateOf(runs, all[0]!)}`;
+    },
+    instead(all) {
+      if (all.length === 0) return "it is never made";
+      if (all.some((told) => !isSameJson(told, all[0]))) return `the answers are ${seriesCell(runs, all)}`;
+      return `it ${predicateOf(runs, all[0]!)}${all.length > 1 ? ` ${timesText(all.length)}` : ""}`;
     },
     isBad: (all) => all.at(-1)?.kind === "error" || all.at(-1)?.kind === "open",
     quorumWords: isSingle ? "answered by" : `no. ${shown + 1} answered by`,

@@ -1,13 +1,10 @@
-/** The words of a comparison: its headline, and the cells of its table. */
+/** The words of a comparison: the cells of its table. */
 import { listed } from "../../../text/listed.ts";
-import { plural, withCommas } from "../../../text/phrases.ts";
+import { plural } from "../../../text/phrases.ts";
 import type { Side } from "../../../trace/compare/comparison.ts";
 import type { Cell, Table } from "../types.ts";
 import { differsInTime, differsInValue, type Row } from "./comparison.ts";
-import type { Result } from "./topic.ts";
-import { listedOr } from "./words.ts";
-
-const waitText = ({ waitedMs = 0 }: Result): string => `after ${withCommas(Math.round(waitedMs))}\u00a0ms`;
+import { waitText } from "./words.ts";
 
 function cellOf(row: Row, side: Side): string {
   const { topic, [side]: result } = row;
@@ -21,7 +18,7 @@ function cellOf(row: Row, side: Side): string {
       : [
           `${side === "right" && row.difference === "quorum" ? "but " : ""}${topic.quorumWords} ${topic.isBad?.(result.value) === true ? "only " : ""}${listed(quorum)}`,
         ]),
-    ...(differsInTime(row) && !differsInValue(row) ? [waitText(result)] : []),
+    ...(differsInTime(row) && !differsInValue(row) ? [waitText(result.waitedMs)] : []),
   ].join(", ");
 }
 
@@ -41,17 +38,6 @@ export function cellsOf(row: Row): Cell[] {
       ? { text: "the same", fill: "text-2" }
       : { text: cellOf(row, "right"), fill: fillOf("right", "accent"), isBold: true },
   ];
-}
-
-export function headlineOf(row: Row, all: readonly Row[]): string {
-  const { topic, right, difference } = row;
-  const sentence = topic.sentence(right.value);
-  if (differsInValue(row)) return `${sentence}.`;
-  if (difference === "time") return `${sentence} as before, but ${waitText(right)}.`;
-  if (difference === "quorum")
-    return `${sentence} as before, but ${topic.quorumWords} ${listedOr(right.quorum ?? [], "no node")}.`;
-  if (all[0]!.difference === "none") return `The same outcome. ${sentence}.`;
-  return row.isAsked ? `The same answer. ${sentence}.` : `${sentence}, as before.`;
 }
 
 /** Of the `others` that a slide has no row for, `differing` differ. */

@@ -11,6 +11,7 @@ import { canonicalText } from "../../../text/canonical.ts";
 import { type Both, sides } from "../../../trace/compare/comparison.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
+import { clauseAbout, sentenceAbout, withPronoun } from "./words.ts";
 
 export interface SettledRun {
   readonly scenario: Scenario;
@@ -42,11 +43,22 @@ export interface Result<Value = unknown> {
   readonly events?: readonly (RecordedEvent | undefined)[];
 }
 
+/** The tests have an independent reader for each kind, and do not compile without it. */
+export type TopicKind =
+  | ("request" | "property" | "down" | "copies")
+  | ("hint" | "read repair" | "handover" | "exchange" | "bootstrap")
+  | ("verdicts" | "belief" | "spread" | "hearing")
+  | ("leaders" | "commit")
+  | ("order" | "timestamps" | "snapshot" | "crossing" | "ids" | "shows" | "holds back" | "receives")
+  | ("result" | "outputs" | "label");
+
 /** What a topic is about, for programs. */
 interface About {
-  readonly kind: string;
+  readonly kind: TopicKind;
   readonly nodes?: readonly NodeId[];
   readonly key?: string;
+  /** The value of the write that it is about. */
+  readonly value?: string;
   readonly origin?: CallOrigin | undefined;
 }
 
@@ -58,7 +70,15 @@ export interface Topic<Value = unknown> {
   cell(value: Value): string;
   /** A sentence without its full stop. */
   sentence(value: Value): string;
-  /** The same for one of its events alone, where its sentence tells of several. */
+  /** The short clause behind "In the lesson, ". It follows the sentence about `now`, so it may say "it" or "they". */
+  instead(value: Value, now: Value): string;
+  /** For a topic that asks some nodes what other topics ask others. With it, their rows can share a headline. */
+  readonly ofNodes?: {
+    sentence(nodes: readonly NodeId[], value: Value): string;
+    /** What one node does: "outputs “commit”". */
+    predicate(value: Value): string;
+  };
+  /** A sentence for one of its events alone, where its own tells of several. */
   sentenceAt?(event: RecordedEvent): string;
   /** True for a failure, or a broken property. */
   isBad?(value: Value): boolean;
@@ -103,6 +123,24 @@ export const inEither = <Item>(
 /** Only these have a final state in both runs. */
 export const upInBoth = ({ left, right }: Runs): NodeId[] =>
   left.up.filter((node) => right.up.includes(node));
+
+/** The words of a topic that says what some nodes do. `opening` stands before them: "In the end". */
+export function nodeWords<Value>(
+  { left: { record } }: Runs,
+  nodes: readonly NodeId[],
+  predicate: (value: Value) => string,
+  opening?: string,
+): Pick<Topic<Value>, "sentence" | "instead" | "ofNodes"> {
+  const sentence = (some: readonly NodeId[], value: Value): string =>
+    opening === undefined
+      ? sentenceAbout(some, record.nodes, predicate(value))
+      : `${opening}, ${clauseAbout(some, record.nodes, predicate(value))}`;
+  return {
+    sentence: (value) => sentence(nodes, value),
+    instead: (value) => withPronoun(nodes, predicate(value)),
+    ofNodes: { sentence, predicate },
+  };
+}
 
 /** Asks each node. Those with the same two results share a topic. */
 export function byNode<Value>(

@@ -5,6 +5,7 @@ import {
   byNode,
   inEither,
   localsOf,
+  nodeWords,
   type Result,
   type Runs,
   type SettledRun,
@@ -43,7 +44,7 @@ const concurrencyTopics = ({ left: { scenario } }: Runs): Topic[] =>
     });
     if (names.length < expectation.concurrent.length) return [];
     return topic({
-      about: { kind: "order" },
+      about: { kind: "order", key: expectation.concurrent.join() },
       name: listed(names),
       isMain: true,
       read(run) {
@@ -62,6 +63,13 @@ const concurrencyTopics = ({ left: { scenario } }: Runs): Topic[] =>
               "never happens",
             )
           : `${listed(names)} are ${areConcurrent ? "" : "not "}concurrent`,
+      instead: ({ absent, areConcurrent }) =>
+        absent.length > 0
+          ? withVerb(
+              absent.map((index) => names[index]!),
+              "never happens",
+            )
+          : `${listed(names)} are ${areConcurrent ? "concurrent" : "ordered"}`,
     });
   });
 
@@ -87,6 +95,7 @@ function timestampTopics(runs: Runs): Topic[] {
         texts.length < 2
           ? `${texts.length === 0 ? "Nothing" : `Only ${cell(texts)}`} is sent`
           : `The timestamps give the order ${cell(texts)}`,
+      instead: (texts) => `the timestamps give the order ${cell(texts)}`,
     }),
   ];
 }
@@ -94,7 +103,7 @@ function timestampTopics(runs: Runs): Topic[] {
 /** The texts of a node's events, in order. A node that has none in either run has no topic. */
 function textTopics(
   runs: Runs,
-  verb: string,
+  verb: "shows" | "holds back" | "receives",
   eventsOf: (lane: readonly RecordedEvent[]) => RecordedEvent[],
 ): Topic[] {
   const read = ({ eventLog }: SettledRun, node: NodeId) => textsIn(eventsOf(eventLog.lane(node)));
@@ -104,7 +113,7 @@ function textTopics(
     about: { kind: verb, nodes },
     name: withVerb(nodes, verb),
     cell,
-    sentence: (texts) => `${withVerb(nodes, verb)} ${cell(texts)}`,
+    ...nodeWords(runs, nodes, (texts: string[]) => `${verb} ${cell(texts)}`),
   }));
 }
 
@@ -127,6 +136,7 @@ const idTopics = (runs: Runs): Topic[] =>
       },
       cell: (ids) => ids.join(", ") || "no id",
       sentence: (ids) => `${node} gives out ${ids.join(", ") || "no id"}`,
+      instead: (ids) => `it gives out ${ids.join(", ") || "no id"}`,
     }),
   );
 
@@ -151,6 +161,7 @@ function snapshotTopics(runs: Runs): Topic[] {
     cell: (nodes) => listedOr(nodes, "no node"),
     sentence: (nodes) =>
       `The snapshot has the state of ${nodes.length > 0 && nodes.length < runs.left.record.nodes.length ? "only " : ""}${listedOr(nodes, "no node")}`,
+    instead: (nodes) => `it has the state of ${listedOr(nodes, "no node")}`,
   });
   const crossings = inEither(runs, ({ eventLog }) => eventLog.all.filter(isTell).map(textOf)).map((text) =>
     topic({
@@ -170,6 +181,7 @@ function snapshotTopics(runs: Runs): Topic[] {
       },
       cell: crossingText,
       sentence: (ends) => `The message ${worded(runs, text)} is ${crossingText(ends)}`,
+      instead: (ends) => `it is ${crossingText(ends)}`,
     }),
   );
   return [savers, ...crossings];

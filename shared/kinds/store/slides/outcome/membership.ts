@@ -40,6 +40,7 @@ function beliefTopics(runs: Runs, node: NodeId, about: NodeId): Topic[] {
       count === 0
         ? `${node} never declares ${about} dead`
         : `${node} declares ${about} dead ${timesText(count)}`,
+    instead: (count) => (count === 0 ? "it never does" : `it does so ${timesText(count)}`),
     label,
   });
   const last = topic({
@@ -48,6 +49,7 @@ function beliefTopics(runs: Runs, node: NodeId, about: NodeId): Topic[] {
     read: (run) => ({ value: statusIn(turnsIn(run).at(-1)), events: turnsIn(run).slice(-1) }),
     cell: String,
     sentence: (status) => `In the end, ${node} sees ${about} as ${status}`,
+    instead: (status) => `it sees ${about} as ${status}`,
     label,
   });
   return upInBoth(runs).includes(node) ? [verdicts, last] : [verdicts];
@@ -58,7 +60,7 @@ function spreadTopics({ hits }: Runs, about: NodeId): Topic[] {
   const rumourIn = ({ scenario, eventLog, start }: SettledRun) =>
     rumourOf({ scenario, eventLog, whole: eventLog, start, look: [], labelled: () => undefined }, about);
   const all = topic({
-    about: { kind: "spread" },
+    about: { kind: "spread", key: about },
     name: `nodes that hear of ${about}`,
     caveat: "Peers are picked at random, so the rounds also vary by chance.",
     isMain: true,
@@ -72,13 +74,15 @@ function spreadTopics({ hits }: Runs, about: NodeId): Topic[] {
       heard === 0
         ? `No node hears of ${about}`
         : `${heard} of ${listeners} nodes hear of ${about}, in ${plural(rounds, "round")}`,
+    instead: ({ heard, rounds }) =>
+      heard === 0 ? "none does" : `${plural(heard, "node does", "nodes do")}, in ${plural(rounds, "round")}`,
   });
   const hit = new Set(hits.map((event) => (event.peer ?? fieldOf(event, "node")) as NodeId));
   const each = [...hit]
     .filter((node) => node !== about)
     .map((node) =>
       topic({
-        about: { kind: "hearing", nodes: [node] },
+        about: { kind: "hearing", key: about, nodes: [node] },
         name: `${node} hears of ${about}`,
         isMain: true,
         read(run) {
@@ -93,6 +97,7 @@ function spreadTopics({ hits }: Runs, about: NodeId): Topic[] {
         cell: (round) => (round === null ? "never" : `in round ${round}`),
         sentence: (round) =>
           round === null ? `${node} never hears of ${about}` : `${node} hears of ${about} in round ${round}`,
+        instead: (round) => (round === null ? "it never does" : `it does in round ${round}`),
         quorumWords: "from",
         label: () => `hears of ${about}`,
       }),
@@ -121,6 +126,7 @@ function bootstrapTopics(runs: Runs): Topic[] {
     cell: (down) => (down.length === 0 ? "not blocked" : `waits for ${listed(down)}`),
     sentence: (down) =>
       `The bootstrap of ${listed(nodes)} ${down.length === 0 ? "is not blocked" : `waits for ${listed(down)}`}`,
+    instead: (down) => (down.length === 0 ? "it is not blocked" : `it waits for ${listed(down)}`),
   }));
 }
 

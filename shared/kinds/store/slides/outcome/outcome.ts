@@ -6,14 +6,20 @@ import type { KindOutcome } from "../../../../pictures/slides/what-if/topic.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { isLocal } from "../../../../events/typed.ts";
 import { hasStoppedTimers } from "../../replication/strong-settings.ts";
+import { reportOf } from "../../trace/replicas/reports.ts";
 import { applicationTopics } from "./application.ts";
 import { membershipTopics } from "./membership.ts";
 import { storeProperties } from "./properties.ts";
 import { appliedTopics, commitTopics, leaderTopics, raftSettledAt } from "./raft.ts";
 import { isAskedFor, quorumName, replicaTopics } from "./replicas.ts";
 
-const isNews = (event: RecordedEvent): boolean =>
-  isLocal(event, "stored", "delivered", "handover", "hints-delivered", "snapshot-cut");
+/** A listing or a purge changes no value. */
+function isNews(event: RecordedEvent): boolean {
+  const reason = reportOf(event)?.reason;
+  return reason === undefined
+    ? isLocal(event, "delivered", "snapshot-cut")
+    : reason !== "listing" && reason !== "purge";
+}
 
 function settledAt(events: readonly RecordedEvent[], from: TimeMs): TimeMs {
   const compared = events.findLast(

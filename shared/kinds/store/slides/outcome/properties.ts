@@ -4,7 +4,6 @@ import { judgedTopic } from "../../../../pictures/slides/what-if/properties.ts";
 import type { Runs, Topic } from "../../../../pictures/slides/what-if/topic.ts";
 import type { Expectation } from "../../../../scenario/schema/expectations.ts";
 import { canonicalText } from "../../../../text/canonical.ts";
-import { capitalised } from "../../../../text/phrases.ts";
 
 type Judged = readonly [name: string, denial: string, holds: Expectation];
 
@@ -18,7 +17,7 @@ function propertyIn(expected: Expectation): Judged | null {
     const name = `${of === "fifo" ? "FIFO" : of} order`;
     return [
       `${name} is kept`,
-      `${capitalised(name)} is broken`,
+      `${name} is broken`,
       { "delivery-violations": withoutAbsent({ of, order, count: 0 }) },
     ];
   }
@@ -26,7 +25,7 @@ function propertyIn(expected: Expectation): Judged | null {
     const scope = "lost-writes" in expected ? expected["lost-writes"] : {};
     return [
       `all acknowledged writes${ofKey(scope)} survive`,
-      `An acknowledged write${ofKey(scope)} is lost`,
+      `an acknowledged write${ofKey(scope)} is lost`,
       { "lost-writes": none(scope) },
     ];
   }
@@ -34,17 +33,17 @@ function propertyIn(expected: Expectation): Judged | null {
     const scope = expected["stale-reads"];
     return [
       `reads${ofKey(scope)} see all acknowledged writes`,
-      `A read${ofKey(scope)} is stale`,
+      `a read${ofKey(scope)} is stale`,
       { "stale-reads": none(scope) },
     ];
   }
-  if ("unique-ids" in expected) return ["all ids differ", "An id is given out twice", { "unique-ids": true }];
+  if ("unique-ids" in expected) return ["all ids differ", "an id is given out twice", { "unique-ids": true }];
   if ("raft-invariants" in expected)
-    return ["Raft's invariants hold", "An invariant of Raft is broken", { "raft-invariants": "hold" }];
+    return ["Raft's invariants hold", "an invariant of Raft is broken", { "raft-invariants": "hold" }];
   if ("converged" in expected)
-    return ["the running replicas agree in the end", "The replicas differ in the end", expected];
+    return ["the running replicas agree in the end", "the replicas differ in the end", expected];
   return "consistent-cuts" in expected
-    ? ["the snapshot is consistent", "No consistent snapshot is taken", expected]
+    ? ["the snapshot is consistent", "no consistent snapshot is taken", expected]
     : null;
 }
 

@@ -152,6 +152,7 @@ export function leaderTopics(runs: Runs): Topic[] {
           " → ",
         ),
       sentence: (leaders) => leadersSentence(leaders, where),
+      instead: (leaders) => (leaders.isLedInEnd ? leadersSentence(leaders, "") : "there is none in the end"),
       sentenceAt: (event) =>
         `${event.node} ${roleIn(event).role === "leader" ? `becomes the leader${where} in term ${roleIn(event).term}` : "starts an election"}`,
       isBad: ({ isLedInEnd }) => !isLedInEnd,
@@ -213,12 +214,13 @@ export function commitTopics(runs: Runs): Topic[] {
     ({ key, value }) => {
       const entry = `${runs.short(key)} = ${runs.quoted(value)}`;
       return topic({
-        about: { kind: "commit", key },
+        about: { kind: "commit", key, value },
         name: `the entry ${entry}`,
         read: (run) => commitIn(run, key, value),
         cell: (leader) => (leader === null ? "not applied by any node" : `committed by ${leader}`),
         sentence: (leader) =>
           leader === null ? `No node applies the entry ${entry}` : `${leader} commits ${entry}`,
+        instead: (leader) => (leader === null ? "no node applies it" : `${leader} commits it`),
         quorumWords: "with the majority",
         caveat: sides.some((side) =>
           isOfEarlierTerm(runs[side], commitIn(runs[side], key, value).events?.[0]),

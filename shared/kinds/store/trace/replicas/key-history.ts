@@ -34,7 +34,7 @@ type Held = Stored & Holding;
 const nothing: Omit<Held, "event"> = { versions: none, dots: none, context: noContext };
 
 /** The hint of a node for one owner, from an event on. */
-interface Hinted extends Omit<KeptHint, "since" | "event"> {
+export interface Hinted extends Omit<KeptHint, "since" | "event"> {
   readonly event: RecordedEvent;
 }
 
@@ -42,6 +42,8 @@ class KeyHistory {
   readonly writes = new Map<string, Write>();
   readonly reported = new Map<string, Content>();
   readonly hints = new Map<string, KeptHint>();
+  /** Each change of a hint, oldest first. One without dots ends the hint. */
+  readonly hinted: Hinted[] = [];
   readonly losses = new Map<string, Loss>();
   /** Oldest first. */
   readonly held = new Map<NodeId, Held[]>();
@@ -52,7 +54,6 @@ class KeyHistory {
   readonly #replaced = new Set<string>();
   /** For each version: the context of a replica that holds it. */
   readonly #contexts = new Map<string, Context>();
-  readonly #hinted: Hinted[] = [];
   /** What nodes have listed while the write of one of its versions was not recorded. */
   readonly #found: Holding[] = [];
   readonly #source: { readonly eventLog: EventLog; readonly known: readonly RecordedEvent[] };
@@ -117,7 +118,7 @@ class KeyHistory {
   }
 
   #hintsAt(event: RecordedEvent): Hinted[] {
-    const earlier = this.#hinted.filter(
+    const earlier = this.hinted.filter(
       (each) => each.holder === event.node && timeOrder(each.event, event) <= 0,
     );
     return [...Map.groupBy(earlier, ({ target }) => target).values()].flatMap((all) =>
@@ -204,7 +205,7 @@ class KeyHistory {
       const id = `${holder}>${target}`;
       // A hint that a start has found keeps the event that stored it.
       if (this.hints.get(id)?.dots.join() === dots.join()) continue;
-      this.#hinted.push({ holder, target, dots, event });
+      this.hinted.push({ holder, target, dots, event });
       if (dots.length === 0) this.hints.delete(id);
       else this.hints.set(id, { holder, target, dots, since: event.at, event: event.id });
     }
