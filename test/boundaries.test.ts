@@ -98,6 +98,7 @@ const narrower: Record<string, readonly string[]> = {
     "shared/kinds/store/membership",
   ],
   "shared/kinds/store/strong": [
+    "shared/kinds/store/trace/raft-decided.ts",
     "shared/kinds/store/trace/raft-names.ts",
     "shared/node",
     "shared/events",

@@ -2,6 +2,7 @@
 import { labEvents, nodeEvents, sketchedEvents } from "../events/names.ts";
 import { algorithmEvents } from "./algorithm/trace/names.ts";
 import { programEvents } from "./program/trace/names.ts";
+import { registerEvents } from "./register/trace/names.ts";
 import { storeEvents, storeMessages } from "./store/trace/names.ts";
 import { raftEvents, raftMessages } from "./store/trace/raft-names.ts";
 import { systemEvents } from "./system/trace/names.ts";
@@ -14,6 +15,7 @@ export const eventTables = [
   storeMessages,
   raftEvents,
   raftMessages,
+  registerEvents,
   algorithmEvents,
   programEvents,
   systemEvents,

@@ -65,6 +65,8 @@ export interface Node<Types extends NodeTypes> {
   clearTimer(name: string): void;
   /** Adds a local event to the trace. */
   trace(name: string, about: About, detail: Detail): void;
+  /** Adds fields to the latest event of this step that has one of these names. `more` is called only if there is one. */
+  addDetail(names: readonly string[], more: () => Detail): void;
 }
 
 export interface NodeDefinition<Types extends NodeTypes> {
@@ -211,6 +213,10 @@ class DefinedNode<Types extends NodeTypes>
 
   trace(name: string, about: About, detail: Detail): void {
     this.#out.local(name, about, detail);
+  }
+
+  addDetail(names: readonly string[], more: () => Detail): void {
+    this.#out.addDetail(names, more);
   }
 
   #handle(input: NodeInput<Types["message"], Types["request"]>, now: TimeMs): void {

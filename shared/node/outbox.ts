@@ -125,6 +125,15 @@ export class Outbox<Body extends Tagged> {
     else this.#emit({ at, type: "local", op, name, clock, key, request, detail });
   }
 
+  /**
+   * Adds fields to the latest event of this step that has one of these names. `more` is called only if there is one. Unlike
+   * an event of its own, this leaves the node's clock as it is.
+   */
+  addDetail(names: readonly string[], more: () => Detail): void {
+    const event: Mutable<Emitted> | undefined = this.#events.findLast(({ name }) => names.includes(name));
+    if (event !== undefined) event.detail = { ...event.detail, ...more() };
+  }
+
   /** `describe` returns the detail of the "receive" event. It is called only if the event is seen. */
   received<Received extends Tagged>(
     { id, from, clock, body }: Envelope<Received>,

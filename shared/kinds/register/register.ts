@@ -17,6 +17,7 @@ import type { Detail } from "../../events/event.ts";
 import { tracedValue } from "../../events/traced-value.ts";
 import { defineNode, type Node } from "../../node/define-node.ts";
 import type { About, KeyRequest, KeyResult, Outcome } from "../../node/types.ts";
+import { type Decided, holdersOfDecided } from "./trace/names.ts";
 
 const settings = z.strictObject({
   writeBack: z
@@ -51,6 +52,8 @@ interface Operation {
   round: "read" | "write";
   /** The nodes that have answered in this round. A set, because messages can arrive twice. */
   answered: Set<NodeId>;
+  /** The newest version that each node has reported in the first round, for the trace. */
+  readonly reported: Map<NodeId, Version>;
   /** The newest version that was read, and then the version that is written. */
   version: Version;
 }
@@ -90,6 +93,7 @@ export const register = defineNode<Types>({
       value: request.value ?? null,
       round: "read",
       answered: new Set(),
+      reported: new Map([[node.id, version]]),
       version,
     };
     node.memory.set(id, operation);
@@ -105,11 +109,16 @@ export const register = defineNode<Types>({
       case "READ":
         return node.send(from, { kind: "READ_REPLY", about, version: ownVersion(node, about.key) });
       case "WRITE":
-        adopt(node, about, message.version);
+        if (!adopt(node, about, message.version))
+          note(node, "value-ignored", () => ({
+            had: traced(ownVersion(node, about.key)),
+            got: traced(message.version),
+          }));
         return node.send(from, { kind: "WRITE_ACK", about });
       case "READ_REPLY":
         if (operation?.round !== "read") return;
         if (isNewer(message.version, operation.version)) operation.version = message.version;
+        report(operation, from, message.version);
         return countAnswer(node, operation, from);
       case "WRITE_ACK":
         if (operation?.round === "write") countAnswer(node, operation, from);
@@ -118,12 +127,19 @@ export const register = defineNode<Types>({
 
   onTimer(node, name) {
     const operation = node.memory.get(asRequestId(name.replace(resend, "")))!;
-    if (name.startsWith(resend)) return sendRound(node, operation);
     const { about, round, answered } = operation;
+    if (name.startsWith(resend)) {
+      sendRound(node, operation);
+      return note(node, "round-repeated", () => ({
+        silent: node.peers.filter((peer) => !answered.has(peer)),
+        round,
+      }));
+    }
     const message = `Only ${answered.size} of ${node.peers.length + 1} nodes answered in time, which is not a majority.`;
     // A write that has reached its second round is on some nodes, and a later get may find it.
     const definite = round === "read" || about.op === "get";
     finish(node, about.request, { ok: false, error: { code: "timed_out", message, definite } });
+    note(node, "majority-missed", () => ({ answered: [...answered], round }));
   },
 });
 
@@ -144,6 +160,12 @@ function countAnswer(node: Node<Types>, operation: Operation, from: NodeId): voi
     ok: true,
     result: { values: version.value === null ? [] : [version.value] },
   });
+  if (round === "read") return note(node, "read-returned", () => readValues(operation));
+  note(node, "majority-reached", () => ({
+    answered: [...answered],
+
+    version: traced(version),
+  }));
 }
 
 function finish(node: Node<Types>, request: RequestId, outcome: Outcome<KeyResult>): void {
@@ -160,7 +182,9 @@ function beginWrite(node: Node<Types>, operation: Operation): void {
     // This node saves each of its own writes first. So it never uses a timestamp twice, even after a crash.
     const counter = Math.max(operation.version.counter, ownVersion(node, about.key).counter) + 1;
     operation.version = { counter, writer: node.id, value };
-  }
+    report(operation, node.id, ownVersion(node, about.key));
+    note(node, "tag-chosen", () => ({ answers: answersOf(operation), chosen: traced(operation.version) }));
+  } else note(node, "written-back", () => readValues(operation));
   operation.round = "write";
   operation.answered = new Set();
   adopt(node, about, operation.version);
@@ -168,12 +192,40 @@ function beginWrite(node: Node<Types>, operation: Operation): void {
   countAnswer(node, operation, node.id);
 }
 
-/** Saves the version, unless this node has the same or a newer one. */
-function adopt(node: Node<Types>, about: Required<About>, version: Version): void {
-  if (!isNewer(version, ownVersion(node, about.key))) return;
+/** Saves the version, unless this node has the same or a newer one. Returns whether it did. */
+function adopt(node: Node<Types>, about: Required<About>, version: Version): boolean {
+  const own = ownVersion(node, about.key);
+  if (!isNewer(version, own)) return false;
   node.save(about.key, version);
   node.trace("stored", { ...about, op: version.value === null ? "delete" : "put" }, detailOf(version));
+  note(node, "value-kept", () => ({ had: traced(own), got: traced(version) }));
+  return true;
 }
+
+function report({ reported }: Operation, from: NodeId, version: Version): void {
+  const earlier = reported.get(from);
+  if (earlier === undefined || isNewer(version, earlier)) reported.set(from, version);
+}
+
+/** Records a decision, after the event that shows it. */
+function note<Kind extends Decided["kind"]>(
+  node: Node<Types>,
+  kind: Kind,
+  values: () => Omit<Extract<Decided, { kind: Kind }>, "kind">,
+): void {
+  node.addDetail(holdersOfDecided[kind], () => ({ decided: { kind, ...values() } }));
+}
+
+const traced = (version: Version): Version =>
+  version.value === null ? version : { ...version, value: tracedValue(version.value) };
+
+const answersOf = ({ reported }: Operation) =>
+  Array.from(reported, ([node, version]) => ({ node, ...traced(version) }));
+
+const readValues = (operation: Operation) => ({
+  answers: answersOf(operation),
+  highest: traced(operation.version),
+});
 
 const ownVersion = (node: Node<Types>, key: Key): Version =>
   node.disk.get(key) ?? { counter: 0, writer: "", value: null };

@@ -59,6 +59,7 @@ const incidental = new Set([
   "definite",
   "scenario",
   "messageId",
+  "decided",
 ]);
 /** By event: what the nodes of a lab record, and those of a simulated scenario do not. */
 const onlyInLab = new Map([

@@ -2,6 +2,7 @@
 import { algorithmEvents } from "../../../shared/kinds/algorithm/trace/names.ts";
 import { eventTables } from "../../../shared/kinds/events.ts";
 import { programEvents } from "../../../shared/kinds/program/trace/names.ts";
+import { registerEvents } from "../../../shared/kinds/register/trace/names.ts";
 import { storeEvents, storeMessages } from "../../../shared/kinds/store/trace/names.ts";
 import { raftEvents, raftMessages } from "../../../shared/kinds/store/trace/raft-names.ts";
 import { systemEvents } from "../../../shared/kinds/system/trace/names.ts";
@@ -85,6 +86,8 @@ ${list("kinds/store/trace/raft-names.ts", { raftMessages })}
 ## The register
 
 \`READ\` asks a node for its version, and \`READ_REPLY\` answers. \`WRITE\` sends a version to be stored, and \`WRITE_ACK\` answers.
+
+${list("kinds/register/trace/names.ts", { registerEvents })}
 
 ## Algorithms
 

@@ -5,6 +5,8 @@ import { type Need, type OpenRequest, plainReader, type TraceReader } from "../.
 import { detailOf } from "../../../events/typed.ts";
 import { describeUnusual, withDurations } from "../../../trace/unusual-settings.ts";
 import { register } from "../register.ts";
+import { registerDecisionsIn } from "./decisions.ts";
+import { carriedByRegister, tagOfVersion } from "./tags.ts";
 
 function needOf(eventLog: EventLog, { began, events }: OpenRequest): Need {
   const isWriting = events.some(({ name }) => name === "WRITE");
@@ -33,6 +35,9 @@ function needOf(eventLog: EventLog, { began, events }: OpenRequest): Need {
 export const registerReader: TraceReader = {
   ...plainReader,
   needOf,
+  decisionsIn: (_eventLog, step) => registerDecisionsIn(step),
+  carriedBy: (_eventLog, send) => carriedByRegister(send),
+  numbersOf: (_eventLog, { dot }) => tagOfVersion(dot),
   unusualSettings: (setup) => ({
     ...plainReader.unusualSettings(setup),
     others: describeUnusual(

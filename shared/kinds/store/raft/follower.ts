@@ -6,6 +6,7 @@
  */
 import { AmnesiaError } from "./errors.ts";
 import type { RaftLog } from "./log.ts";
+import { spanOf } from "./spans.ts";
 import type { MessageOf, RaftEffects, RaftMessage } from "./types.ts";
 
 export type LeaderMessage<Command, Chunk> = MessageOf<
@@ -58,22 +59,59 @@ export class Follower<Command, Chunk> {
   /** `checked`: how far this message proves the logs equal. A log that ends in the leader's term is equal all along. */
   #commit({ term, commit }: { readonly term: number; readonly commit: number }, checked: number): void {
     const log = this.#log;
+    const before = log.commit;
     log.commitTo(Math.min(commit, log.lastTerm === term ? log.lastIndex : checked));
+    this.#noteCommit(before, commit);
+  }
+
+  /** `before` was this member's commit index, and `commit` is the leader's. */
+  #noteCommit(before: number, commit: number): void {
+    const [log, fx] = [this.#log, this.#fx];
+    if (log.commit === before) return;
+    fx.decided("commit-followed", () => ({
+      entries: spanOf(fx, before + 1, log.between(before, log.commit)),
+      commit,
+    }));
   }
 
   #append(message: MessageOf<"APPEND", Command>): Answer {
-    const log = this.#log;
+    const [log, fx] = [this.#log, this.#fx];
     const { term, previousIndex, previousTerm, entries } = message;
     if (previousIndex < log.base.index) return { kind: "APPEND_ACK", term, match: log.commit };
     if (log.termAt(previousIndex) !== previousTerm) {
       log.assertAgrees(previousIndex, previousTerm);
+      if (entries.length > 0)
+        fx.decided("entries-refused", () => ({
+          entries: spanOf(fx, previousIndex + 1, entries),
+          previousTerm,
+          ownTerm: log.termAt(previousIndex) ?? null,
+        }));
       const hintIndex = log.lastWithTermAtMost(previousTerm, previousIndex - 1);
       return { kind: "APPEND_REJECT", term, previousIndex, hintIndex, hintTerm: log.termAt(hintIndex) ?? 0 };
     }
-    log.merge(previousIndex, entries);
+    if (entries.length > 0) this.#merge(message);
     const match = previousIndex + entries.length;
     this.#commit(message, match);
     return { kind: "APPEND_ACK", term, match };
+  }
+
+  #merge({ previousIndex, entries }: MessageOf<"APPEND", Command>): void {
+    const [log, fx] = [this.#log, this.#fx];
+    const { known, replaced } = log.merge(previousIndex, entries);
+    const first = previousIndex + known + 1;
+    if (known === entries.length) {
+      fx.decided("entries-known", () => ({ entries: spanOf(fx, previousIndex + 1, entries) }));
+    } else if (replaced.length === 0) {
+      fx.decided("entries-accepted", () => ({
+        entries: spanOf(fx, first, entries.slice(known)),
+        previousTerm: log.termAt(first - 1)!,
+      }));
+    } else {
+      fx.decided("entries-overwritten", () => ({
+        entries: spanOf(fx, first, entries.slice(known)),
+        replaced: spanOf(fx, first, replaced),
+      }));
+    }
   }
 
   #snapshot({
@@ -85,9 +123,11 @@ export class Follower<Command, Chunk> {
     chunk,
   }: MessageOf<"SNAPSHOT", never, Chunk>): Answer | null {
     const log = this.#log;
+    const { commit } = log;
     log.assertAgrees(base.index, base.term);
     // The log already has all of the snapshot. Installing it would drop later entries that may be acknowledged.
     if (log.termAt(base.index) === base.term) log.commitTo(base.index);
+    this.#noteCommit(commit, base.index);
     if (base.index <= log.commit) return { kind: "APPEND_ACK", term, match: log.commit };
 
     if (term > this.#arriving.term || transfer > this.#arriving.transfer)
@@ -97,6 +137,7 @@ export class Follower<Command, Chunk> {
     if (number === arriving.next && this.#fx.saveChunk(number, chunk)) arriving.next += 1;
     if (arriving.next < total) return { kind: "SNAPSHOT_ACK", term, transfer, next: arriving.next };
     log.install(base);
+    this.#fx.decided("snapshot-installed", () => ({ index: base.index, commit }));
     this.#fx.rare.reached("a snapshot of a Raft group installed");
     return { kind: "APPEND_ACK", term, match: base.index };
   }

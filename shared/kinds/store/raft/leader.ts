@@ -12,10 +12,12 @@
  * Source: Ongaro 2014, "Consensus: Bridging Theory and Practice", §3.6.2, §3.10, §4.3, §6.2 and §6.4.
  */
 import type { TimeMs } from "../../../ids.ts";
+import type { Matches } from "./decisions.ts";
 import { InvariantError } from "./errors.ts";
 import type { RaftLog } from "./log.ts";
 import { Progress, type Source } from "./progress.ts";
-import { isQuorum, isVoter, membersOf, quorumValue } from "./quorum.ts";
+import { isQuorum, isVoter, membersOf, quorumValue, votersOf } from "./quorum.ts";
+import { spanOf } from "./spans.ts";
 import type { Timers } from "./timers.ts";
 import type {
   Configuration,
@@ -24,6 +26,7 @@ import type {
   MessageOf,
   RaftEffects,
   RaftSettings,
+  ReadConfirmed,
   Refusal,
 } from "./types.ts";
 
@@ -63,7 +66,7 @@ export class Leader<Command, Chunk> implements Source<Command, Chunk> {
   #quorumHeardAt: TimeMs;
   #transfers = 0;
   /** Reads in the order of arrival, each with the first round that can confirm it. */
-  readonly #reads: { readonly round: number; readonly confirmed: (index: number) => void }[] = [];
+  readonly #reads: { readonly round: number; readonly confirmed: ReadConfirmed }[] = [];
   #handover: { readonly to: MemberId; readonly until: TimeMs } | null = null;
   /** A TIMEOUT_NOW may arrive at any later time, so it ends the lease for the rest of the term. */
   #hasLease: boolean;
@@ -87,7 +90,11 @@ export class Leader<Command, Chunk> implements Source<Command, Chunk> {
 
   /** True when the quorum is lost, or when a committed configuration has taken this member's vote away. */
   get mustStepDown(): boolean {
-    return this.fx.now >= this.#quorumEndsAt || this.#isRemoved;
+    return this.fx.now >= this.#quorumEndsAt || this.isRemoved;
+  }
+
+  get isRemoved(): boolean {
+    return this.log.isConfigurationCommitted && !isVoter(this.log.configuration, this.#self);
   }
 
   /** True when the members may be changed: the last change is complete, and no other leader's change can return. */
@@ -104,6 +111,13 @@ export class Leader<Command, Chunk> implements Source<Command, Chunk> {
 
   get hasReads(): boolean {
     return this.#reads.length > 0;
+  }
+
+  get matches(): Matches {
+    return votersOf(this.log.configuration).map((member) => [
+      member,
+      member === this.#self ? this.log.lastIndex : this.followers.get(member)!.match,
+    ]);
   }
 
   get successor(): MemberId | undefined {
@@ -171,11 +185,11 @@ export class Leader<Command, Chunk> implements Source<Command, Chunk> {
     return null;
   }
 
-  read(confirmed: (index: number) => void): void {
+  read(confirmed: ReadConfirmed): void {
     if (this.#hasLease && this.#hasCommittedInTerm) {
       const renewedAt = this.#quorumOf(Infinity, ({ roundSentAt }) => roundSentAt);
       const isLeased = this.fx.now < renewedAt + leaseShare * this.#settings.electionTimeout;
-      if (isLeased) return confirmed(this.log.commit);
+      if (isLeased) return confirmed(this.log.commit, () => ({ term: this.term }));
     }
     this.#reads.push({ round: this.round + 1, confirmed });
     this.#confirmReads();
@@ -242,10 +256,6 @@ export class Leader<Command, Chunk> implements Source<Command, Chunk> {
     return this.log.termAt(this.log.commit) === this.term;
   }
 
-  get #isRemoved(): boolean {
-    return this.log.isConfigurationCommitted && !isVoter(this.log.configuration, this.#self);
-  }
-
   /** Sends heartbeats with the next tick, and gives a quorum the whole time to answer them. */
   restartTimers(): void {
     this.#timedFrom = this.#heartbeatAt = this.#quorumHeardAt = this.fx.now;
@@ -292,17 +302,33 @@ export class Leader<Command, Chunk> implements Source<Command, Chunk> {
   }
 
   #commit(): void {
-    const { log } = this;
+    const { log, fx } = this;
     const index = this.#quorumOf(log.lastIndex, ({ match }) => match);
     if (index <= log.commit) return;
     // An entry of an earlier term can still be replaced although a majority has it (figure 8 of the paper).
-    if (log.termAt(index) !== this.term) return this.fx.rare.reached("an older entry on a majority");
+    if (log.termAt(index) !== this.term) return this.#withhold(index);
+    const before = log.commit;
     log.commitTo(index);
+    fx.decided("committed", () => {
+      const entries = log.between(before, index);
+      const hasCommands = entries.some(({ command }) => command !== undefined);
+      return { entries: spanOf(fx, before + 1, entries), matches: this.matches, hasCommands };
+    });
     this.#confirmReads();
     if (log.isConfigurationCommitted && log.configuration.outgoing.length > 0) {
       this.#configure({ ...log.configuration, outgoing: [] });
-    } else if (this.#isRemoved && this.#settings.elections !== "manual" && this.successor !== undefined)
+    } else if (this.isRemoved && this.#settings.elections !== "manual" && this.successor !== undefined)
       this.#handOverIfReady(this.successor);
+  }
+
+  #withhold(index: number): void {
+    const { log, fx, term } = this;
+    fx.rare.reached("an older entry on a majority");
+    fx.decided("commit-withheld", () => ({
+      entries: spanOf(fx, index, log.between(index - 1, index)),
+      term,
+      matches: this.matches,
+    }));
   }
 
   /** One round for reads is under way at a time. All reads that arrive meanwhile share the next one. */
@@ -310,12 +336,21 @@ export class Leader<Command, Chunk> implements Source<Command, Chunk> {
     const reads = this.#reads;
     if (reads.length === 0 || !this.#hasCommittedInTerm) return;
     const answered = this.#quorumOf(Infinity, ({ round }) => round);
-    while (reads.length > 0 && reads[0]!.round <= answered) reads.shift()!.confirmed(this.log.commit);
+    while (reads.length > 0 && reads[0]!.round <= answered) {
+      const { round, confirmed } = reads.shift()!;
+      confirmed(this.log.commit, () => ({ term: this.term, answered: this.#answerersOf(round) }));
+    }
     if (reads.length === 0 || reads[0]!.round <= this.round) return;
     this.round += 1;
     const { configuration } = this.log;
     for (const [member, follower] of this.followers)
       if (isVoter(configuration, member)) follower.sendHeartbeat();
+  }
+
+  #answerersOf(round: number): MemberId[] {
+    return votersOf(this.log.configuration).filter(
+      (member) => member === this.#self || this.followers.get(member)!.round >= round,
+    );
   }
 
   #handOverIfReady(to: MemberId): void {

@@ -101,18 +101,26 @@ export class RaftLog<Command> {
     this.#fx.saveEntries(index, entries);
   }
 
-  /** Takes a leader's entries. The log is cut only at a conflict, because a late message must not shorten it. */
-  merge(previousIndex: number, entries: readonly Entry<Command>[]): void {
+  /**
+   * Takes a leader's entries. The log is cut only at a conflict, because a late message must not shorten it. Returns how
+   * many of them it had already, and its own entries that the others replace.
+   */
+  merge(
+    previousIndex: number,
+    entries: readonly Entry<Command>[],
+  ): { readonly known: number; readonly replaced: readonly Entry<Command>[] } {
     const known = entries.findIndex(({ term }, offset) => this.termAt(previousIndex + 1 + offset) !== term);
-    if (known === -1) return;
+    if (known === -1) return { known: entries.length, replaced: [] };
     const kept = previousIndex + known;
     this.assertAgrees(kept + 1, entries[known]!.term);
-    if (kept < this.lastIndex) {
+    const replaced = this.between(kept, this.lastIndex);
+    if (replaced.length > 0) {
       this.#entries.length = kept - this.#base.index;
       this.#totals.length = this.#entries.length + 1;
       this.#changes = this.#changes.filter((change) => change <= kept);
     }
     this.append(entries.slice(known));
+    return { known, replaced };
   }
 
   /** Throws when the leader has another entry at an index that is committed here. */

@@ -13,6 +13,7 @@
  */
 import type { TimeMs } from "../../../ids.ts";
 import type { RaftLog } from "./log.ts";
+import { spanOf } from "./spans.ts";
 import type { LogBase, MemberId, MessageOf, RaftEffects } from "./types.ts";
 
 /** A message holds at most this many bytes of entries, or a single larger entry. */
@@ -68,6 +69,8 @@ export class Progress<Command, Chunk> {
   #isCatchingUp = false;
   /** The highest commit index that was sent to it. */
   #sentCommit = 0;
+  /** Why the next message goes back in the log: the first entry that was refused, or none after a loss. */
+  #setback: { readonly refused?: number } | null = null;
 
   constructor(member: MemberId, source: Source<Command, Chunk>, next: number) {
     this.#member = member;
@@ -90,6 +93,7 @@ export class Progress<Command, Chunk> {
     while (this.#next <= log.lastIndex && this.#hasRoom) {
       if (this.#next <= log.base.index) this.#sendChunk();
       else this.#sendEntries();
+      this.#setback = null;
     }
   }
 
@@ -121,6 +125,7 @@ export class Progress<Command, Chunk> {
     const isLate = previousIndex <= this.match || (this.#isProbing && previousIndex !== this.#next - 1);
     if (isLate || this.#snapshot !== null) return this.#source.fx.rare.reached("a late rejection of entries");
     this.#probeAfter(Math.max(this.match, this.#source.log.lastWithTermAtMost(hintTerm, hintIndex)));
+    this.#setback = { refused: previousIndex + 1 };
   }
 
   heartbeatAnswered({ round, sentAt }: MessageOf<"HEARTBEAT_ACK">): void {
@@ -128,7 +133,9 @@ export class Progress<Command, Chunk> {
     this.round = round;
     this.roundSentAt = sentAt;
     const isOvertaken = (this.#inFlight[0]?.round ?? Infinity) < round;
-    if (isOvertaken) this.#probeAfter(this.#isProbing ? this.#next - 1 : this.match);
+    if (!isOvertaken) return;
+    this.#probeAfter(this.#isProbing ? this.#next - 1 : this.match);
+    this.#setback = {};
   }
 
   chunkAnswered({ transfer, next }: MessageOf<"SNAPSHOT_ACK">): void {
@@ -171,6 +178,12 @@ export class Progress<Command, Chunk> {
     const entries = log.between(previousIndex, lastIndex);
     const previousTerm = log.termAt(previousIndex)!;
     fx.send(this.#member, { kind: "APPEND", term, previousIndex, previousTerm, entries, commit: log.commit });
+    if (this.#setback !== null)
+      fx.decided("entries-resent", () => ({
+        to: this.#member,
+        entries: spanOf(fx, previousIndex + 1, entries),
+        ...this.#setback,
+      }));
     this.#sentCommit = Math.min(log.commit, lastIndex);
     this.#inFlight.push({ lastIndex, round, bytes: log.bytesBetween(previousIndex, lastIndex) });
     if (!this.#isProbing) this.#next = lastIndex + 1;

@@ -11,6 +11,11 @@ export const noMembers: Configuration = { voters: [], outgoing: [], learners: []
 export const isVoter = ({ voters, outgoing }: Configuration, member: MemberId): boolean =>
   voters.includes(member) || outgoing.includes(member);
 
+/** The voters of both sets. */
+export const votersOf = ({ voters, outgoing }: Configuration): MemberId[] => [
+  ...new Set([...voters, ...outgoing]),
+];
+
 export const membersOf = ({ voters, outgoing, learners }: Configuration): MemberId[] => [
   ...new Set([...voters, ...outgoing, ...learners]),
 ];

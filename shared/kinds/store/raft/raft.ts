@@ -16,11 +16,12 @@
  * "Consensus: Bridging Theory and Practice", §4.2, §6.2 and §9.6.
  */
 import type { TimeMs } from "../../../ids.ts";
+import type { CampaignCause, RetreatCause } from "./decisions.ts";
 import { InvariantError } from "./errors.ts";
 import { Follower } from "./follower.ts";
 import { Leader } from "./leader.ts";
 import { RaftLog } from "./log.ts";
-import { isQuorum, isVoter, membersOf } from "./quorum.ts";
+import { isQuorum, isVoter, votersOf } from "./quorum.ts";
 import { Timers } from "./timers.ts";
 import type {
   Configuration,
@@ -29,6 +30,7 @@ import type {
   RaftEffects,
   RaftMessage,
   RaftSettings,
+  ReadConfirmed,
   Refusal,
   Role,
   Stored,
@@ -96,7 +98,14 @@ export class Raft<Command, Chunk> {
   /** What this member knows as the leader; null in other roles. */
   get leading(): Pick<
     Leader<Command, Chunk>,
-    "followers" | "isSteady" | "isUpToDate" | "successor" | "successorAmong" | "isNew" | "hasReads"
+    | "followers"
+    | "isSteady"
+    | "isUpToDate"
+    | "successor"
+    | "successorAmong"
+    | "isNew"
+    | "hasReads"
+    | "matches"
   > | null {
     return this.#leading;
   }
@@ -128,7 +137,7 @@ export class Raft<Command, Chunk> {
     const leading = this.#stillLeading();
     if (leading !== null) leading.tick();
     else if (this.#fx.now < this.deadline) return;
-    else if (this.hasElectionTimer || this.#role === "pre-candidate") this.campaign();
+    else if (this.hasElectionTimer || this.#role === "pre-candidate") this.campaign("timeout");
     else this.#askAgain();
   }
 
@@ -142,14 +151,16 @@ export class Raft<Command, Chunk> {
   }
 
   /** Acts as if the election timer had run out. A leader ignores it, and so does a member that has granted a lease. */
-  campaign(): void {
+  campaign(cause: CampaignCause = "ordered"): void {
     if (this.#role === "leader" || (this.#settings.lease && this.#hearsLeader)) return;
     this.#timerStart = this.#fx.now;
     this.#leaderHeardAt = -Infinity;
-    if (!this.#mayCampaign) return this.#become("follower", this.#term, this.#vote, null);
-    if (!this.#settings.preVote) return this.#askForVotes(false);
+    if (!this.#mayCampaign) return this.#retreat("removed");
+    if (!this.#settings.preVote) return this.#askForVotes(cause);
     this.#preVoteRound += 1;
+    const was = this.#role;
     this.#become("pre-candidate", this.#term, this.#vote, null);
+    this.#noteCampaign(cause, was, this.#term + 1);
     const { lastIndex, lastTerm } = this.log;
     this.#ask({ kind: "PRE_VOTE", term: this.#term, round: this.#preVoteRound, lastIndex, lastTerm });
   }
@@ -163,7 +174,7 @@ export class Raft<Command, Chunk> {
    * Begins a linearizable read. It may be answered by any member that has applied the index that `confirmed` gets.
    * If the leadership ends first, `confirmed` is never called.
    */
-  read(confirmed: (index: number) => void): Refusal | null {
+  read(confirmed: ReadConfirmed): Refusal | null {
     return this.#asLeader((leading) => {
       leading.read(confirmed);
       return null;
@@ -195,9 +206,10 @@ export class Raft<Command, Chunk> {
   receive(from: MemberId, message: RaftMessage<Command, Chunk>): void {
     this.#stillLeading();
     if (message.kind === "PRE_VOTE") return this.#answerPreVote(from, message);
-    if (message.kind === "VOTE" && !message.transfer && this.#hearsLeader) return;
+    if (message.kind === "VOTE" && !message.transfer && this.#hearsLeader)
+      return this.#noteVote(from, message, this.#refusalForLeader);
     // This includes a rejected pre-vote. Otherwise a longer log and a higher term could block each other for ever.
-    if (message.term > this.#term) this.#become("follower", message.term, null, null);
+    if (message.term > this.#term) this.#retreat("later-term", from, { term: message.term, vote: null });
     const isStale = message.term < this.#term;
     switch (message.kind) {
       case "PRE_VOTE_REPLY":
@@ -209,12 +221,16 @@ export class Raft<Command, Chunk> {
         break;
       case "VOTE_REPLY":
         if (message.granted && this.#role === "candidate" && !isStale) this.#count(from);
+        else if (message.granted && isStale) this.#noteStale("stale-answer", from, message.term);
         break;
       case "APPEND":
       case "HEARTBEAT":
       case "COMMIT":
       case "SNAPSHOT": {
-        if (isStale) return this.#fx.send(from, { kind: "STALE_TERM", term: this.#term });
+        if (isStale) {
+          this.#fx.send(from, { kind: "STALE_TERM", term: this.#term });
+          return this.#noteStale("stale-leader", from, message.term);
+        }
         this.#follow(from);
         const answer = this.#follower.receive(message);
         if (answer !== null) this.#fx.send(from, answer);
@@ -222,13 +238,14 @@ export class Raft<Command, Chunk> {
       }
       case "TIMEOUT_NOW":
         if (isStale) break;
-        if (this.log.compareEnd(message) <= 0 && this.#mayCampaign) this.#askForVotes(true);
+        if (this.log.compareEnd(message) <= 0 && this.#mayCampaign) this.#askForVotes("handover");
         else this.#fx.send(from, { kind: "NOT_READY", term: this.#term });
         break;
       case "STALE_TERM":
         break;
       default:
         if (!isStale) this.#leading?.receive(from, message);
+        else if (message.kind === "APPEND_ACK") this.#noteStale("stale-answer", from, message.term);
         this.#stillLeading();
     }
   }
@@ -244,6 +261,10 @@ export class Raft<Command, Chunk> {
     return this.#role === "leader" || this.#fx.now < this.#leaderHeardAt + this.timers.patience;
   }
 
+  get #refusalForLeader(): VoteAnswer {
+    return { granted: false, refusal: this.#role === "leader" ? "leads" : "hears-leader" };
+  }
+
   #asLeader(act: (leading: Leader<Command, Chunk>) => Refusal | null): Refusal | null {
     const leading = this.#stillLeading();
     return leading === null ? { kind: "not-leader", leader: this.#leader } : act(leading);
@@ -251,8 +272,30 @@ export class Raft<Command, Chunk> {
 
   /** Checked before all work of a leader, because after a pause, other inputs may come before the overdue tick. */
   #stillLeading(): Leader<Command, Chunk> | null {
-    if (this.#leading?.mustStepDown === true) this.#become("follower", this.#term, this.#vote, null);
+    if (this.#leading?.mustStepDown === true)
+      this.#retreat(this.#leading.isRemoved ? "removed" : "no-quorum");
     return this.#leading;
+  }
+
+  /** Becomes or stays a follower, because of the member `other`. Without a change, it keeps term and vote, and has no leader. */
+  #retreat(
+    cause: RetreatCause,
+    other?: MemberId,
+    {
+      term = this.#term,
+      vote = this.#vote,
+      leader = null,
+    }: { term?: number; vote?: MemberId | null; leader?: MemberId | null } = {},
+  ): void {
+    const [was, before] = [this.#role, this.#term];
+    this.#become("follower", term, vote, leader);
+    if (was === "follower") return;
+    this.#fx.decided("retreat", () => ({
+      cause,
+      was,
+      term: before,
+      ...(other !== undefined && { other, otherTerm: term }),
+    }));
   }
 
   #become(role: Role, term: number, vote: MemberId | null, leader: MemberId | null): void {
@@ -285,12 +328,14 @@ export class Raft<Command, Chunk> {
         `${this.#leader} and ${leader} both lead term ${this.#term}.`,
       );
     this.#timerStart = this.#leaderHeardAt = this.#fx.now;
-    this.#become("follower", this.#term, this.#vote, leader);
+    this.#retreat("leader", leader, { leader });
   }
 
-  #askForVotes(transfer: boolean): void {
+  #askForVotes(cause: CampaignCause): void {
+    const [was, transfer] = [this.#role, cause === "handover"];
     this.#timerStart = this.#fx.now;
     this.#become("candidate", this.#term + 1, this.self, null);
+    this.#noteCampaign(cause, was, this.#term);
     const { lastIndex, lastTerm } = this.log;
     this.#ask({ kind: "VOTE", term: this.#term, transfer, lastIndex, lastTerm });
   }
@@ -302,11 +347,12 @@ export class Raft<Command, Chunk> {
     for (const voter of configuration.voters)
       if (!this.#granted.has(voter))
         this.#fx.send(voter, { kind: "VOTE", term: this.#term, transfer: false, lastIndex, lastTerm });
+    this.#fx.decided("votes-asked-again", () => ({ term: this.#term, granted: this.#grantingVoters }));
   }
 
   #ask(question: MessageOf<"PRE_VOTE" | "VOTE">): void {
-    const voters = membersOf({ ...this.log.configuration, learners: [] });
-    for (const voter of voters) if (voter !== this.self) this.#fx.send(voter, question);
+    for (const voter of votersOf(this.log.configuration))
+      if (voter !== this.self) this.#fx.send(voter, question);
     this.#granted = new Set();
     this.#count(this.self);
   }
@@ -314,9 +360,10 @@ export class Raft<Command, Chunk> {
   #count(voter: MemberId): void {
     this.#granted.add(voter);
     if (!isQuorum(this.log.configuration, (member) => this.#granted.has(member))) return;
-    if (this.#role === "pre-candidate") return this.#askForVotes(false);
+    if (this.#role === "pre-candidate") return this.#askForVotes("pre-vote");
     const { self, term, log, timers } = this;
     this.#become("leader", term, self, self);
+    this.#fx.decided("elected", () => ({ term, granted: this.#grantingVoters }));
     this.#leading = new Leader({ self, term, log, timers, fx: this.#fx, settings: this.#settings });
     this.#leading.begin();
   }
@@ -325,18 +372,20 @@ export class Raft<Command, Chunk> {
   #answerPreVote(from: MemberId, message: MessageOf<"PRE_VOTE">): void {
     const lead = this.log.compareEnd(message);
     const answer = this.#decideVote(from, message);
+    this.#noteVote(from, message, answer);
     // Of two members that ask at the same moment, one gives way. That prevents most split votes.
     if (answer.granted && this.#role === "pre-candidate" && (lead > 0 || from < this.self))
-      this.#become("follower", this.#term, this.#vote, null);
+      this.#retreat("rival", from);
     this.#fx.send(from, { kind: "PRE_VOTE_REPLY", term: this.#term, round: message.round, ...answer });
   }
 
   /** A learner answers too, because it may have been promoted by an entry that it does not have yet. */
   #answerVote(from: MemberId, message: MessageOf<"VOTE">): void {
     const answer = this.#decideVote(from, message);
+    this.#noteVote(from, message, answer);
     if (answer.granted) {
       this.#timerStart = this.#fx.now;
-      this.#become("follower", this.#term, from, this.#leader);
+      this.#retreat("rival", from, { vote: from, leader: this.#leader });
     }
     this.#fx.send(from, { kind: "VOTE_REPLY", term: this.#term, ...answer });
   }
@@ -344,11 +393,38 @@ export class Raft<Command, Chunk> {
   /** A pre-vote is about the next term, so the vote of this term does not stand in its way. */
   #decideVote(from: MemberId, message: MessageOf<"PRE_VOTE" | "VOTE">): VoteAnswer {
     if (message.term < this.#term) return { granted: false, refusal: "newer-term" };
-    if (message.kind === "PRE_VOTE" && this.#hearsLeader)
-      return { granted: false, refusal: this.#role === "leader" ? "leads" : "hears-leader" };
+    if (message.kind === "PRE_VOTE" && this.#hearsLeader) return this.#refusalForLeader;
     if (message.kind === "VOTE" && (this.#vote ?? from) !== from)
       return { granted: false, refusal: "has-voted" };
     if (this.log.compareEnd(message) < 0) return { granted: false, refusal: "newer-log" };
     return { granted: true };
+  }
+
+  get #grantingVoters(): MemberId[] {
+    return votersOf(this.log.configuration).filter((voter) => this.#granted.has(voter));
+  }
+
+  #noteVote(candidate: MemberId, asked: MessageOf<"PRE_VOTE" | "VOTE">, { refusal }: VoteAnswer): void {
+    this.#fx.decided("vote", () => ({
+      candidate,
+      isPreVote: asked.kind === "PRE_VOTE",
+      ...(refusal !== undefined && { refusal }),
+      vote: this.#vote,
+      own: { term: this.#term, lastIndex: this.log.lastIndex, lastTerm: this.log.lastTerm },
+      asking: { term: asked.term, lastIndex: asked.lastIndex, lastTerm: asked.lastTerm },
+    }));
+  }
+
+  #noteCampaign(cause: CampaignCause, was: Role, term: number): void {
+    this.#fx.decided("campaign", () => ({
+      cause,
+      was,
+      term,
+      granted: was === "follower" ? [] : this.#grantingVoters,
+    }));
+  }
+
+  #noteStale(kind: "stale-leader" | "stale-answer", from: MemberId, term: number): void {
+    this.#fx.decided(kind, () => ({ from, term, ownTerm: this.#term }));
   }
 }

@@ -1,11 +1,12 @@
 /** The interface of Raft: entries, messages, settings, and what a member needs from its owner. */
 import type { RarePaths } from "../../../buggify.ts";
 import type { TimeMs } from "../../../ids.ts";
+import type { RaftDecisions, roles, VoteRefusal } from "./decisions.ts";
 
 /** The name of one member with one disk. A member that lost a vote or an entry must never use its name again. */
 export type MemberId = string;
 
-export type Role = "follower" | "pre-candidate" | "candidate" | "leader";
+export type Role = (typeof roles)[number];
 
 /** The members of a group. A configuration is in force as soon as it is in the log, committed or not. */
 export interface Configuration {
@@ -63,10 +64,6 @@ interface LogEnd {
   readonly lastIndex: number;
   readonly lastTerm: number;
 }
-
-/** Why a member refuses a vote or a pre-vote. If several reasons apply, it gives the first of this list. */
-export const voteRefusals = ["newer-term", "leads", "hears-leader", "has-voted", "newer-log"] as const;
-export type VoteRefusal = (typeof voteRefusals)[number];
 
 export interface VoteAnswer {
   readonly granted: boolean;
@@ -157,7 +154,14 @@ export interface RaftEffects<Command, Chunk> {
   apply(index: number, entries: readonly Entry<Command>[]): void;
   /** Role, term, vote or leader have changed. */
   changed(): void;
+  /** The value that a command writes, for `decided`. */
+  valueWrittenBy(command: Command): string | undefined;
+  /** Follows the effect that it explains. `values` is called at once, and only if somebody will read them. */
+  decided<Kind extends keyof RaftDecisions>(kind: Kind, values: () => RaftDecisions[Kind]): void;
 }
+
+/** Gets the index of a read. `grounds` says what has confirmed it, and is valid only during the call. */
+export type ReadConfirmed = (index: number, grounds: () => RaftDecisions["read-confirmed"]) => void;
 
 /** Why a member did not take a request. It certainly had no effect. */
 export type Refusal =

@@ -22,7 +22,7 @@ import type {
 } from "../replication/types.ts";
 import { cutOf } from "../cluster-snapshots/cut.ts";
 import type { CutterEffects } from "../cluster-snapshots/cutter.ts";
-import { aboutConsensus, aboutStrongMessage } from "../strong/describe.ts";
+import { aboutConsensus, addDecided, aboutStrongMessage } from "../strong/describe.ts";
 import type { StrongStore } from "../strong/store.ts";
 import type { StrongEffects } from "../strong/types.ts";
 import { aboutMembership } from "./describe.ts";
@@ -212,5 +212,6 @@ export function strongEffects(
     },
     save: (mutations, isUnclaimed = false) => out.saveAll(mutations, !isUnclaimed),
     note: (name, detail) => out.local(name, aboutConsensus, detail),
+    decided: (kind, values) => addDecided(out, kind, values),
   } satisfies Partial<StrongEffects>);
 }

@@ -3,12 +3,14 @@ import type { RaftLog } from "../raft/log.ts";
 import type { Configuration, Entry } from "../raft/types.ts";
 import { asKey, type TimeMs } from "../../../ids.ts";
 import type { Detail } from "../../../events/event.ts";
-import type { RaftEventDetails, TracedEntry } from "../trace/raft-names.ts";
+import { type DecidedValues, holdersOfDecided } from "../trace/raft-decided.ts";
+import type { CarriedEntry, RaftEventDetails, TracedEntry } from "../trace/raft-names.ts";
 import { nodeOfMember } from "./charter.ts";
 import { type Command, keysOf, type Operation, type Proposal, type Versioned } from "./operations.ts";
 import type { Marked } from "./heartbeats.ts";
 import type { StrongMessage } from "./types.ts";
 import type { Mutation } from "../../../node/tables/types.ts";
+import type { Outbox } from "../../../node/outbox.ts";
 import type { About } from "../../../node/types.ts";
 import type { Raft } from "../raft/raft.ts";
 import type { Chunk } from "./machine.ts";
@@ -45,6 +47,17 @@ export function operationText(operation: Operation): string {
     case "voters":
       return `voters: ${operation.nodes?.join(", ") ?? "automatic"}`;
   }
+}
+
+export const valueWrittenBy = ({ write }: Command): string | undefined =>
+  write.kind === "put" ? short(write.value) : undefined;
+
+export function addDecided<Kind extends keyof DecidedValues>(
+  out: Pick<Outbox<never>, "addDetail">,
+  kind: Kind,
+  values: () => DecidedValues[Kind],
+): void {
+  out.addDetail(holdersOfDecided[kind], () => ({ decided: { kind, ...values() } }));
 }
 
 export const tracedMembers = ({ voters, outgoing, learners }: Configuration) => ({
@@ -150,6 +163,17 @@ export function aboutStrongMessage(message: Marked<StrongMessage>): About {
   return { op: "consensus", key: asKey(only.write.key), request: only.request };
 }
 
+/** So many entries of a message are described one by one. */
+const carriedMax = 4;
+
+function carriedEntry(entry: Entry<Command>): CarriedEntry {
+  const { term, command, configuration } = entry;
+  const write = command?.write;
+  if (write?.kind === "put") return { term, key: write.key, value: short(write.value) };
+  if (write?.kind === "delete") return { term, key: write.key };
+  return { term, text: configuration === undefined ? tracedEntry(entry).text : "members" };
+}
+
 /** The small fields of the message. Instead of entries and proposals, it has their count and their requests. */
 export function strongMessageDetail(message: Marked<StrongMessage>): Detail {
   if (message.kind === "RAFT_HELLO") return { member: message.member, charter: message.charter?.id ?? null };
@@ -158,7 +182,8 @@ export function strongMessageDetail(message: Marked<StrongMessage>): Detail {
     case "APPEND": {
       const { previousIndex, previousTerm, entries, commit } = message;
       const requests = entries.flatMap(({ command }) => command?.request ?? []);
-      return { group, term, previousIndex, previousTerm, entries: entries.length, commit, requests };
+      const carried = entries.slice(0, carriedMax).map(carriedEntry);
+      return { group, term, previousIndex, previousTerm, entries: entries.length, commit, requests, carried };
     }
     case "PROPOSE":
       return { group, term, requests: message.proposals.map(([, { request }]) => request) };

@@ -7,6 +7,7 @@ import type { StrongSettings } from "../replication/strong-settings.ts";
 import type { Module } from "../../../node/tables/module.ts";
 import type { Tables } from "../../../node/tables/tables.ts";
 import type { Mutation } from "../../../node/tables/types.ts";
+import type { DecidedValues } from "../trace/raft-decided.ts";
 import type { RaftEventDetails } from "../trace/raft-names.ts";
 import { nodeOfMember } from "./charter.ts";
 import {
@@ -17,6 +18,7 @@ import {
   tracedRole,
   tracedMembers,
   tracedUnapplied,
+  valueWrittenBy,
 } from "./describe.ts";
 import { GroupDisk } from "./group-disk.ts";
 import { LeaderRequests } from "./leader-requests.ts";
@@ -108,8 +110,14 @@ export class Group {
       const advice = leader === null ? "It knows no leader: try again soon." : `The leader is ${leader}.`;
       const message = `${fx.node} is not the leader of Raft group ${number}. ${advice}`;
       ticket.done({ ok: false, error: { code: "not_leader", message, definite: true, leader } });
+      fx.decided("request-failed", () => ({
+        cause: "not-leader" as const,
+        isRead: isRead(ticket.operation),
+        leader: raft.leader,
+      }));
     } else if (settings.reads === "local" && isRead(ticket.operation)) {
       ticket.done(this.machine.read(ticket.operation, raft.log.commit));
+      fx.decided("read-locally", () => ({ commit: raft.log.commit }));
     } else this.requests.add(ticket);
   }
 
@@ -180,6 +188,8 @@ export class Group {
       random: () => fx.random(),
       send: (to, message) => this.#send(to, message),
       sizeOf,
+      valueWrittenBy,
+      decided: (kind, values) => fx.decided(kind, values as () => DecidedValues[typeof kind]),
       saveVote: (term, vote) => disk.saveVote(term, vote),
       saveEntries: (index, entries) => this.#appended(index, entries),
       saveChunk: (number, chunk) => disk.saveChunk(number, chunk),

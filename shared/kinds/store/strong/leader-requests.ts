@@ -70,7 +70,7 @@ export class LeaderRequests {
   }
 
   receive(from: MemberId, question: ForwardedRequest): void {
-    const { raft, send } = this.#options;
+    const { raft, fx, send } = this.#options;
     const { term } = question;
     if (raft.role !== "leader" || term !== raft.term)
       return send(from, { kind: "NOT_LEADER", term, leader: raft.leader });
@@ -78,9 +78,10 @@ export class LeaderRequests {
       case "PROPOSE":
         return this.#take(from, question);
       case "READ_INDEX":
-        raft.read((index) => {
+        raft.read((index, grounds) => {
           raft.leading?.followers.get(from)?.sendCommit();
           send(from, { kind: "READ_INDEX_REPLY", term, life: question.life, number: question.number, index });
+          fx.decided("read-confirmed", grounds);
         });
         return;
       case "STEER": {

@@ -8,9 +8,11 @@
  * it can never be committed, so it is proposed again. That way a write survives a change of leader and is still carried
  * out once, even without a token. Within a term, the leader recognises repeated proposals by their numbers.
  */
+import { isQuorum } from "../raft/quorum.ts";
 import type { Raft } from "../raft/raft.ts";
-import type { MemberId } from "../raft/types.ts";
+import type { MemberId, ReadConfirmed } from "../raft/types.ts";
 import type { RequestId, TimeMs } from "../../../ids.ts";
+import type { DecidedValues } from "../trace/raft-decided.ts";
 import { nodeOfMember } from "./charter.ts";
 import type { LeaderRequests } from "./leader-requests.ts";
 import type { Chunk } from "./machine.ts";
@@ -47,7 +49,11 @@ interface Waiting<Asked extends Write | Read | AdminCommand = Write | Read | Adm
   retryAt: TimeMs;
   /** For a read: its read index, once that is known. */
   index: number;
+  /** For a write: whether a leader got it in a term that has ended without it. */
+  isPassedOver?: true;
 }
+
+type FailureCause = DecidedValues["request-failed"]["cause"];
 
 export class Requests {
   /** When `tick` is due. */
@@ -107,7 +113,8 @@ export class Requests {
     for (const list of this.#all) {
       for (const waiting of list.values()) {
         const { id, until } = waiting.ticket;
-        if (until <= fx.now) this.settle(id, this.#timedOut(waiting));
+        if (until <= fx.now)
+          this.settle(id, this.#timedOut(waiting), raft.leader === null ? "no-leader" : "timeout");
         else this.deadline = Math.min(this.deadline, until);
       }
     }
@@ -117,13 +124,16 @@ export class Requests {
     if (this.isIdle) this.deadline = Infinity;
   }
 
-  /** Answers the request, if its client waits at this node. */
-  settle(id: RequestId, outcome: Outcome): void {
+  /** Answers the request, if its client waits at this node. `cause` is that of a failure, for the trace. */
+  settle(id: RequestId, outcome: Outcome, cause?: FailureCause): void {
     for (const list of this.#all) {
       const waiting = list.get(id);
       if (waiting === undefined) continue;
       list.delete(id);
-      return waiting.ticket.done(outcome);
+      waiting.ticket.done(outcome);
+      const known = !outcome.ok && outcome.error.code === "compare_failed" ? "compare" : cause;
+      if (known !== undefined) this.#noteFailure(waiting.ticket, known);
+      return;
     }
   }
 
@@ -131,7 +141,11 @@ export class Requests {
   applied(term: number): void {
     if (term > this.#appliedTerm) {
       this.#appliedTerm = term;
-      for (const write of this.#writes.values()) if ((write.term ?? term) < term) write.term = null;
+      for (const write of this.#writes.values()) {
+        if ((write.term ?? term) >= term) continue;
+        write.term = null;
+        write.isPassedOver = true;
+      }
       this.wake();
     }
     if (this.#adminCommands.size > 0) this.wake();
@@ -141,32 +155,35 @@ export class Requests {
   /** A snapshot up to an entry of this term was installed. It does not say which proposals it contains. */
   skipped(term: number): void {
     for (const [id, write] of this.#writes) {
-      if ((write.term ?? Infinity) <= term) this.settle(id, this.#unknown("caught up by a snapshot"));
+      if ((write.term ?? Infinity) <= term)
+        this.settle(id, this.#unknown("caught up by a snapshot"), "snapshot");
     }
     this.applied(term);
   }
 
-  /** The reads up to `number` had begun when a leader confirmed this index. */
-  confirmed(number: number, index: number): void {
+  /** The reads up to `number` had begun when a leader confirmed this index. It has `grounds` if this node is that leader. */
+  confirmed(number: number, index: number, grounds?: Parameters<ReadConfirmed>[1]): void {
     for (const read of this.#reads.values()) {
       if (read.ticket.number <= number) read.index = Math.min(read.index, index);
     }
-    this.#answerReads();
+    this.#answerReads(grounds);
   }
 
   /** The member ends. Returns the requests that may be made again; the others are answered. */
   takeAll(): Ticket[] {
     for (const [id, { term }] of this.#writes)
-      if (term !== null) this.settle(id, this.#unknown("left the group"));
+      if (term !== null) this.settle(id, this.#unknown("left the group"), "left");
     const tickets = this.#all.flatMap((list) => Array.from(list.values(), ({ ticket }) => ticket));
     for (const list of this.#all) list.clear();
     return tickets;
   }
 
-  #answerReads(): void {
-    const { raft, read } = this.#options;
+  #answerReads(grounds?: Parameters<ReadConfirmed>[1]): void {
+    const { raft, fx, read } = this.#options;
     for (const [id, { ticket, index }] of this.#reads) {
-      if (index <= raft.log.commit) this.settle(id, read(ticket.operation));
+      if (index > raft.log.commit) continue;
+      this.settle(id, read(ticket.operation));
+      if (grounds !== undefined) fx.decided("read-confirmed", grounds);
     }
   }
 
@@ -190,8 +207,17 @@ export class Requests {
     const { term, leader } = raft;
     // A node that has not caught up may get a snapshot, and then could not tell what became of its proposals.
     if (raft.log.lastTerm !== term) return;
-    const due = this.#takeDue(this.#writes.values().filter(mayLeave));
+    const ready = [...this.#writes.values()].filter(mayLeave);
+    const isRepeat = ready.some((write) => write.term === term && write.retryAt <= fx.now);
+    const due = this.#takeDue(ready);
     if (due.length === 0) return;
+    const noteRepeat = (): void => {
+      if (isRepeat || due.some(({ isPassedOver }) => isPassedOver))
+        fx.decided("proposed-again", () => ({
+          leader: leader!,
+          cause: isRepeat ? ("unanswered" as const) : ("term-ended" as const),
+        }));
+    };
     const proposalOf = ({ ticket: { id, operation, token } }: Waiting<Write>): Proposal => ({
       request: id,
       write: operation,
@@ -201,12 +227,14 @@ export class Requests {
     if (leader === raft.self) {
       const taken = leaderRequests.propose(due.map(proposalOf));
       for (const write of due.slice(taken)) write.term = null;
+      if (taken === due.length) noteRepeat();
       return;
     }
     const floor = this.#writes.values().next().value!.ticket.number;
     const numbered = due.map((write) => [write.ticket.number, proposalOf(write)] as const);
     for (const proposals of inBatches(numbered, operationSizeMax))
       send(leader!, { kind: "PROPOSE", term, life: fx.life, floor, proposals });
+    noteRepeat();
   }
 
   #sendReads(): void {
@@ -214,7 +242,7 @@ export class Requests {
     const number = this.#takeDue(this.#reads.values().filter(({ index }) => index === Infinity)).at(-1)
       ?.ticket.number;
     if (number === undefined) return;
-    if (raft.role === "leader") raft.read((index) => this.confirmed(number, index));
+    if (raft.role === "leader") raft.read((index, grounds) => this.confirmed(number, index, grounds));
     else send(raft.leader!, { kind: "READ_INDEX", term: raft.term, life: fx.life, number });
   }
 
@@ -236,6 +264,23 @@ export class Requests {
   /** `why`: the leader's reason for refusing an admin command, or null when it did not. */
   refused(request: RequestId, why: string | null): void {
     if (why !== null) this.settle(request, failure("refused", why));
+  }
+
+  #noteFailure({ id, operation }: Ticket, cause: FailureCause): void {
+    const { raft, fx } = this.#options;
+    fx.decided("request-failed", () => {
+      const holders = cause === "timeout" ? this.#tooFewHolders(id) : null;
+      return { cause, isRead: isRead(operation), leader: raft.leader, ...(holders !== null && { holders }) };
+    });
+  }
+
+  /** The voters that have the entry of a write. Null unless this node leads, and they are less than a quorum. */
+  #tooFewHolders(id: RequestId): MemberId[] | null {
+    const { log, leading } = this.#options.raft;
+    const place = log.between(log.commit, log.lastIndex).findIndex(({ command }) => command?.request === id);
+    if (leading === null || place === -1) return null;
+    const holders = leading.matches.flatMap(([member, match]) => (match > log.commit + place ? member : []));
+    return isQuorum(log.configuration, (member) => holders.includes(member)) ? null : holders;
   }
 
   #unknown(what: string): Outcome {

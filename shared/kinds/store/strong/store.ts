@@ -7,6 +7,7 @@
  * When a majority of disks is lost for good, Raft cannot go on, and nothing here decides otherwise. An operator can
  * `recover` (./recovery), which makes the next charter.
  */
+import type { CampaignCause } from "../raft/decisions.ts";
 import { AmnesiaError, InvariantError } from "../raft/errors.ts";
 import { membersOf, noMembers } from "../raft/quorum.ts";
 import type { MemberId } from "../raft/types.ts";
@@ -34,7 +35,15 @@ import { Leaderless } from "./leaderless.ts";
 import { RestartCounter } from "./restart-counter.ts";
 import { groupKeyOf } from "./machine.ts";
 import { changeOfModules } from "./module-change.ts";
-import { failure, isAdminCommand, keysOf, operationSizeMax, type Outcome, sizeOf } from "./operations.ts";
+import {
+  failure,
+  isAdminCommand,
+  isRead,
+  keysOf,
+  operationSizeMax,
+  type Outcome,
+  sizeOf,
+} from "./operations.ts";
 import { isVoteMoving, nextConfiguration } from "./placement.ts";
 import { Recovery } from "./recovery.ts";
 import { deletionOf, isOfMember, raftRow } from "./rows.ts";
@@ -241,10 +250,10 @@ export class StrongStore {
   }
 
   /** Lets the election timer of a group run out now. */
-  campaign(number: number): Outcome {
+  campaign(number: number, cause: CampaignCause = "ordered"): Outcome {
     const group = this.groups[number];
     if (group === undefined) return this.#noSuchGroup(number);
-    this.#run(group, () => group.raft.campaign());
+    this.#run(group, () => group.raft.campaign(cause));
     return { ok: true, result: null, changed: 0, index: group.raft.log.commit };
   }
 
@@ -314,7 +323,13 @@ export class StrongStore {
     const { now } = this.#fx;
     while ((this.#early[0]?.until ?? Infinity) <= now) {
       const message = `${this.#notBootstrapped} The request had no effect.`;
-      this.#early.shift()!.done(failure("quorum_not_met", message));
+      const { done, operation } = this.#early.shift()!;
+      done(failure("quorum_not_met", message));
+      this.#fx.decided("request-failed", () => ({
+        cause: "not-founded" as const,
+        isRead: isRead(operation),
+        leader: null,
+      }));
     }
     if (now < this.#bootstrap.deadline) return;
     const groups = this.#bootstrap.tick(this.#self(), this.#roundTrip);
@@ -428,7 +443,7 @@ export class StrongStore {
     this.#open(charter, found, kept);
     // The first voters take turns, so that the leaders are spread over the nodes.
     for (const [group, { voters }] of charter.groups.entries())
-      if (voters[group % voters.length] === this.#member) this.campaign(group);
+      if (voters[group % voters.length] === this.#member) this.campaign(group, "founded");
     for (const ticket of waiting.sort((a, b) => a.number - b.number)) this.#route(ticket);
   }
 

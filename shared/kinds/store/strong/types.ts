@@ -5,6 +5,7 @@ import type { NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import type { Seeds } from "../replication/rebalance/seeds.ts";
 import type { Ring } from "../ring/ring.ts";
 import type { Mutation } from "../../../node/tables/types.ts";
+import type { DecidedValues } from "../trace/raft-decided.ts";
 import type { RaftEventDetails } from "../trace/raft-names.ts";
 import type { Charter } from "./charter.ts";
 import type { Copy } from "./copy.ts";
@@ -125,4 +126,6 @@ export interface StrongEffects {
   save(mutations: readonly Mutation[], isUnclaimed?: boolean): void;
   /** `detail` is called only when somebody will read the event. */
   note<Name extends keyof RaftEventDetails>(name: Name, detail: () => RaftEventDetails[Name]): void;
+  /** Adds a decision to the event that shows it, which must have been emitted. `values` is called like `detail`. */
+  decided<Kind extends keyof DecidedValues>(kind: Kind, values: () => DecidedValues[Kind]): void;
 }

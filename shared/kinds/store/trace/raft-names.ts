@@ -18,13 +18,18 @@ import {
   type Written,
   type WrittenDetails,
 } from "../../../events/schema.ts";
-import { voteRefusals } from "../raft/types.ts";
+import { roles, voteRefusals } from "../raft/decisions.ts";
+import { decided } from "./raft-decided.ts";
 
 const members = object({ voters: texts, outgoing: texts, learners: texts });
 
 /** `text` says in a few words what the entry does. `request` is that of the client, `members` a new configuration. */
 const entry = { term: number, text, request: optional(text), members: optional(members) };
 export type TracedEntry = Written<typeof entry>;
+
+/** A put has `key` and `value`, a delete only `key`, and any other entry a `text`. */
+const carriedEntry = { term: number, key: optional(text), value: optional(text), text: optional(text) };
+export type CarriedEntry = Written<typeof carriedEntry>;
 
 export const raftEvents = {
   /** The node founded the groups, or learned of them. `splits` are the first keys of the groups after group 0. */
@@ -46,6 +51,7 @@ export const raftEvents = {
     commit: number,
     members: members,
     unapplied: optional(list(object({ index: number, term: number, key: text, value: nullable(text) }))),
+    decided,
   },
   /**
    * Role, term, vote or leader changed. The election timer fires `due` ms after this event. Each APPEND, HEARTBEAT,
@@ -54,7 +60,7 @@ export const raftEvents = {
    */
   "raft-role": {
     group: number,
-    role: oneOf("follower", "pre-candidate", "candidate", "leader"),
+    role: oneOf(...roles),
     term: number,
     vote: nullable(text),
     leader: nullable(text),
@@ -62,6 +68,8 @@ export const raftEvents = {
     due: number,
     /** When a leader restates its role: how far each node has acknowledged its log. */
     matches: optional(list(pair(text, number))),
+    /** What the member decided: its `kind`, and the values that it decided by. Other events of Raft have it too. */
+    decided,
   },
   /** These entries replace everything from `index` on. `members` is the configuration in force, if that changed. */
   "raft-append": {
@@ -70,9 +78,10 @@ export const raftEvents = {
     entries: list(object(entry)),
     requests: texts,
     members: optional(members),
+    decided,
   },
   /** The entries up to `index` are committed, and were applied in the same step. `requests` are those among them. */
-  "raft-commit": { group: number, index: number, requests: texts },
+  "raft-commit": { group: number, index: number, requests: texts, decided },
   /** An entry changed strong keys. `values` has the beginning of each new value, or null for a deletion. */
   "raft-apply": {
     group: number,
@@ -102,7 +111,9 @@ export const raftEvents = {
     options: optional(record(json)),
   },
   /** The answer to a "raft-request" has left. `definite`: it has failed, and certainly had no effect. */
-  "raft-reply": { request: text, ok: boolean, error: optional(text), definite: optional(boolean) },
+  "raft-reply": { request: text, ok: boolean, error: optional(text), definite: optional(boolean), decided },
+  /** What Raft adds to the reply of a strong put, get or delete. */
+  reply: { decided },
 };
 export type RaftEventDetails = WrittenDetails<typeof raftEvents>;
 
@@ -116,13 +127,13 @@ export const raftMessages = {
   /** Introduces a node's member and charter. */
   RAFT_HELLO: { member: text, charter: nullable(text) },
   /** Asks whether the receiver would vote for the sender, without raising the term. */
-  PRE_VOTE: { ...logEnd, round: number },
+  PRE_VOTE: { ...logEnd, round: number, decided },
   /** Answers PRE_VOTE. `refusal` is the sender's reason: "newer-term", "leads", "hears-leader" or "newer-log". */
   PRE_VOTE_REPLY: { ...ofGroup, round: number, ...voteAnswer },
   /** A candidate asks for a vote: RequestVote in the paper. */
-  VOTE: { ...logEnd, transfer: boolean },
+  VOTE: { ...logEnd, transfer: boolean, decided },
   /** Grants or refuses the vote. `refusal` is the sender's reason: "newer-term", "has-voted" or "newer-log". */
-  VOTE_REPLY: { ...ofGroup, ...voteAnswer },
+  VOTE_REPLY: { ...ofGroup, ...voteAnswer, decided },
   /** The leader sends entries: AppendEntries in the paper. */
   APPEND: {
     ...ofGroup,
@@ -131,9 +142,12 @@ export const raftMessages = {
     entries: number,
     commit: number,
     requests: texts,
+    /** The first four entries, each with its `term`, and its `key` and `value` or a `text`. */
+    carried: optional(list(object(carriedEntry))),
+    decided,
   },
   /** The follower's log equals the leader's up to `match`. */
-  APPEND_ACK: { ...ofGroup, match: number },
+  APPEND_ACK: { ...ofGroup, match: number, decided },
   /** The follower lacks the entry before the new ones. */
   APPEND_REJECT: { ...ofGroup, previousIndex: number, hintIndex: number, hintTerm: number },
   /** The leader shows that it is alive, or confirms its lead for reads. */
@@ -151,13 +165,13 @@ export const raftMessages = {
   /** Refuses TIMEOUT_NOW. */
   NOT_READY: ofGroup,
   /** Tells a leader or a candidate that its term is over. */
-  STALE_TERM: ofGroup,
+  STALE_TERM: { ...ofGroup, decided },
   /** Passes clients' writes to the leader. */
-  PROPOSE: { ...ofGroup, requests: texts },
+  PROPOSE: { ...ofGroup, requests: texts, decided },
   /** Asks the leader which entry a read must wait for. */
   READ_INDEX: { ...ofGroup, life: number, number },
   /** Answers READ_INDEX. */
-  READ_INDEX_REPLY: { ...ofGroup, life: number, number, index: number },
+  READ_INDEX_REPLY: { ...ofGroup, life: number, number, index: number, decided },
   /** Passes an operator's command, such as a transfer, to the leader. */
   STEER: { ...ofGroup, order: text },
   /** The leader refuses that command. */

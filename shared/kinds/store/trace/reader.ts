@@ -9,6 +9,8 @@ import { dottedVersionsAt } from "./replicas/key-history.ts";
 import { ledgerOf } from "./replicas/ledger.ts";
 import { isStrongIn, ringOwners } from "./owners.ts";
 import { describeLedGroups, groupOfKey, groupsOf, isStaleLeaderIn } from "./raft/groups.ts";
+import { raftDecisionsIn } from "./raft/decisions/decisions.ts";
+import { carriedByRaft, strongNumbersOf } from "./raft/numbers.ts";
 import { entriesOfKey } from "./raft/logged.ts";
 import { strongCopies, knownStrongVersions } from "./raft/versions.ts";
 import { storeSentence } from "./sentences.ts";
@@ -41,6 +43,9 @@ export const storeReader: TraceReader = {
   sentence: storeSentence,
   label: raftLabel,
   refusals: new Map([["STALE", "the ring had changed"]]),
+  decisionsIn: (_eventLog, step) => raftDecisionsIn(step),
+  carriedBy: (_eventLog, send) => carriedByRaft(send),
+  numbersOf: strongNumbersOf,
   needOf,
   roles(eventLog, node) {
     const { hasGroups, spans } = roleSpans(eventLog, node);

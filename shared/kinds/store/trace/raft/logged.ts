@@ -9,7 +9,7 @@ import { listOf } from "../../../../trace/event-list.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
 import type { LoggedWrite } from "../../../../trace/keys/versions.ts";
 import { eventsOfKey, eventsOfRequest } from "../../../../trace/search/subjects.ts";
-import { type RaftMember, termAt } from "./state.ts";
+import { entryNumbers, type RaftMember, termAt } from "./state.ts";
 
 /** By index and term, which name one entry in all logs of a group. */
 export type KeyEntries = ReadonlyMap<string, LoggedWrite>;
@@ -56,8 +56,9 @@ export function entriesOfKey(eventLog: EventLog, key: Key, at: TimeMs | null): K
 export function loggedAt(member: RaftMember, entries: KeyEntries): LoggedWrite[] {
   const logged: LoggedWrite[] = [];
   for (let index = member.commit + 1; index <= member.last; index++) {
-    const write = entries.get(`${index} ${termAt(member, index)}`);
-    if (write !== undefined) logged.push(write);
+    const term = termAt(member, index) ?? 0;
+    const write = entries.get(`${index} ${term}`);
+    if (write !== undefined) logged.push({ ...write, numbers: entryNumbers(index, term) });
   }
   return logged;
 }

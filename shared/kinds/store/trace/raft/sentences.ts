@@ -2,13 +2,8 @@
 import { listed } from "../../../../text/listed.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { withRefusal } from "./refusals.ts";
-import { formatIndex, indexIn, nodeIn, numberIn, roleIn } from "./state.ts";
+import { describeEntries, indexIn, nodeIn, numberIn, roleIn } from "./state.ts";
 import { detailOf, type FieldName, fieldOf, typed } from "../../../../events/typed.ts";
-
-const describeEntry = (first: number, count: number): string =>
-  count === 1
-    ? `entry ${formatIndex(first)}`
-    : `entries ${formatIndex(first)} to ${formatIndex(first + count - 1)}`;
 
 /** Most clusters have only group 0, so it is not named. */
 const inGroup = (event: RecordedEvent, sentence: string | null): string | null =>
@@ -43,7 +38,7 @@ function localSentence(event: RecordedEvent): string | null {
     case "raft-append": {
       const { entries = [] } = detail;
       const first = entries[0]?.text ?? "nothing";
-      return `${node} appended ${describeEntry(index, entries.length)} to its log: ${first}${entries.length > 1 ? `, and ${entries.length - 1} more` : ""}.`;
+      return `${node} appended ${describeEntries(index, index + entries.length - 1)} to its log: ${first}${entries.length > 1 ? `, and ${entries.length - 1} more` : ""}.`;
     }
     case "raft-commit":
       return `${node} knows that the log is committed up to entry ${indexIn(event)}, and applies it.`;
@@ -107,7 +102,7 @@ function meaning(event: RecordedEvent): string | null {
     case "APPEND": {
       const previous = `entry ${indexIn(event, "previousIndex")} of term ${of("previousTerm")}`;
       if (of("entries") === 0) return `The leader of ${term} asks whether the follower has ${previous}.`;
-      return `The leader of ${term} sends ${describeEntry(of("previousIndex") + 1, of("entries"))}, to follow ${previous}.`;
+      return `The leader of ${term} sends ${describeEntries(of("previousIndex") + 1, of("previousIndex") + of("entries"))}, to follow ${previous}.`;
     }
     case "APPEND_ACK":
       return `The follower has the leader's log on its disk up to entry ${indexIn(event, "match")}.`;

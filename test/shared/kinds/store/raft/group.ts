@@ -153,6 +153,8 @@ export class Group {
           this.onFact?.({ node, kind: "apply", index: index + i, value: command });
         }
       },
+      valueWrittenBy: (command) => command,
+      decided: () => undefined,
       changed: () => {
         if (raft.role === "leader") this.onFact?.({ node, kind: "leader", term: raft.term });
       },

@@ -1,0 +1,117 @@
+/** What a member of a Raft group decided in a step. It is read from the field `decided` alone, which older events lack. */
+import type { RecordedEvent } from "../../../../../events/event.ts";
+import type { Decision } from "../../../../../trace/decisions/decision.ts";
+import { type Decided, decided as decidedField } from "../../raft-decided.ts";
+import { numberIn, roleIn } from "../state.ts";
+import {
+  askedAgainWording,
+  campaignWording,
+  electedWording,
+  retreatWording,
+  staleWording,
+  voteWording,
+} from "./elections.ts";
+import {
+  acceptedWording,
+  committedWording,
+  followedWording,
+  knownWording,
+  overwrittenWording,
+  refusedWording,
+  resentWording,
+  snapshotWording,
+  withheldWording,
+} from "./entries.ts";
+import { confirmedWording, failedWording, localReadWording, proposedAgainWording } from "./requests.ts";
+import type { Wording } from "./wording.ts";
+
+/** The weightiest comes first. */
+const kindsByWeight: readonly Decided["kind"][] = [
+  "request-failed",
+  "elected",
+  "entries-overwritten",
+  "commit-withheld",
+  "committed",
+  "read-confirmed",
+  "read-locally",
+  "vote",
+  "retreat",
+  "campaign",
+  "stale-leader",
+  "entries-refused",
+  "snapshot-installed",
+  "entries-accepted",
+  "entries-resent",
+  "proposed-again",
+  "votes-asked-again",
+  "commit-followed",
+  "entries-known",
+  "stale-answer",
+];
+
+function wordingOf(decided: Decided, event: RecordedEvent): Wording {
+  const { node } = event;
+  switch (decided.kind) {
+    case "vote":
+      return voteWording(decided, node);
+    case "campaign":
+      return campaignWording(decided, roleIn(event) === "pre-candidate");
+    case "votes-asked-again":
+      return askedAgainWording(decided);
+    case "elected":
+      return electedWording(decided);
+    case "retreat":
+      return retreatWording(decided, node);
+    case "stale-leader":
+    case "stale-answer":
+      return staleWording(decided, node);
+    case "entries-refused":
+      return refusedWording(decided);
+    case "entries-known":
+      return knownWording(decided);
+    case "entries-accepted":
+      return acceptedWording(decided);
+    case "entries-overwritten":
+      return overwrittenWording(decided);
+    case "snapshot-installed":
+      return snapshotWording(decided);
+    case "entries-resent":
+      return resentWording(decided);
+    case "committed":
+      return committedWording(decided);
+    case "commit-withheld":
+      return withheldWording(decided);
+    case "commit-followed":
+      return followedWording(decided);
+    case "read-confirmed":
+      return confirmedWording(decided);
+    case "read-locally":
+      return localReadWording;
+    case "proposed-again":
+      return proposedAgainWording(decided, node);
+    case "request-failed":
+      return failedWording(decided, node);
+  }
+}
+
+function decisionOf(decided: Decided, event: RecordedEvent): Decision {
+  const wording = wordingOf(decided, event);
+  // Most clusters have only group 0, so it is not named. A reply is about its key, whichever group has it.
+  const group = event.name === "reply" ? 0 : numberIn(event, "group");
+  const action = group === 0 ? wording.action : `${wording.action} in group ${group}`;
+  // The words about a vote or an entry do not always have its term.
+  const term = "entries" in decided ? decided.entries.term : "asking" in decided ? decided.asking.term : "";
+  const key = event.name === "reply" ? event.key : "";
+  return { ...wording, event, action, signature: [event.node, action, wording.reason, term, key].join("|") };
+}
+
+export function raftDecisionsIn(step: readonly RecordedEvent[]): Decision[] {
+  return step
+    .flatMap((event) => {
+      const recorded = event.detail?.["decided"];
+      const decided = recorded === undefined ? undefined : decidedField.read(recorded);
+      return decided === undefined ? [] : { decided, event };
+    })
+    .sort((a, b) => kindsByWeight.indexOf(a.decided.kind) - kindsByWeight.indexOf(b.decided.kind))
+    .map(({ decided, event }) => decisionOf(decided, event));
+}

@@ -1,0 +1,135 @@
+/** The sentences about entries: how they reach a log, and when they are committed. */
+import { comparedInOrder } from "../../../../../trace/decisions/compared.ts";
+import type { Compared } from "../../../../../trace/decisions/decision.ts";
+import { naturalOrder } from "../../../../../trace/event-log.ts";
+import type { Matches } from "../../../raft/decisions.ts";
+import type { Decided } from "../../raft-decided.ts";
+import { formatIndex, nodeOf } from "../state.ts";
+import { describeSpan, itOrThem, nodesHave, type Wording } from "./wording.ts";
+
+interface Held {
+  /** Null when the log has no such entry. */
+  readonly term: number | null;
+  readonly value?: string;
+}
+
+/** Logs are compared by the terms of their entries at one index. Where those differ, the leader's counts. */
+function comparedEntry(index: number, own: Held, leader: Held): Compared {
+  const row = (role: string, { term, value }: Held, isDecisive: boolean) => ({
+    role,
+    ...(value !== undefined && { value }),
+    cells: [{ text: String(term ?? "–"), isDecisive }],
+  });
+  return {
+    title: `entry ${formatIndex(index)} in each log`,
+    columns: [{ name: "term" }],
+    rows: [row("own", own, false), row("leader", leader, own.term !== leader.term)],
+  };
+}
+
+export function refusedWording({ entries, previousTerm, ownTerm }: Decided<"entries-refused">): Wording {
+  const previous = formatIndex(entries.first - 1);
+  return {
+    kind: "entries-refused",
+    action: `refuses ${describeSpan(entries)}`,
+    reason:
+      ownTerm === null
+        ? `its log lacks entry ${previous}`
+        : `its entry ${previous} is from term ${ownTerm}, and the leader's from term ${previousTerm}`,
+    compared: comparedEntry(entries.first - 1, { term: ownTerm }, { term: previousTerm }),
+  };
+}
+
+export const knownWording = ({ entries }: Decided<"entries-known">): Wording => ({
+  kind: "entries-known",
+  action: `only acknowledges ${describeSpan(entries)}`,
+  reason: `it has ${itOrThem(entries)} already`,
+});
+
+export function acceptedWording({ entries, previousTerm: term }: Decided<"entries-accepted">): Wording {
+  const [previous, action] = [entries.first - 1, `accepts ${describeSpan(entries)}`];
+  if (previous === 0) return { kind: "entries-accepted", action, reason: "the leader's log begins there" };
+  return {
+    kind: "entries-accepted",
+    action,
+    reason: `its log matches the leader's up to entry ${formatIndex(previous)}`,
+    compared: comparedEntry(previous, { term }, { term }),
+  };
+}
+
+export function overwrittenWording({ entries, replaced }: Decided<"entries-overwritten">): Wording {
+  const index = formatIndex(entries.first);
+  return {
+    kind: "entries-overwritten",
+    action: `overwrites ${describeSpan(replaced)}`,
+    reason: `its entry ${index} is from term ${replaced.term}, and the leader's from term ${entries.term}`,
+    compared: comparedEntry(entries.first, replaced, entries),
+  };
+}
+
+export const snapshotWording = ({ index }: Decided<"snapshot-installed">): Wording => ({
+  kind: "snapshot-installed",
+  action: "replaces its log with the leader's snapshot",
+  reason: `it lacks entry ${formatIndex(index)}, with which the snapshot ends`,
+});
+
+export function resentWording({ to, entries, refused }: Decided<"entries-resent">): Wording {
+  const follower = nodeOf(to);
+  if (refused !== undefined)
+    return {
+      kind: "entries-sent-from-earlier",
+      action: `goes back to entry ${formatIndex(entries.first)} for ${follower}`,
+      reason: `${follower} has refused entry ${formatIndex(refused)}`,
+    };
+  return {
+    kind: "entries-resent",
+    action: `sends ${describeSpan(entries)} to ${follower} again`,
+    reason: `${follower} has answered a later heartbeat, but has not acknowledged ${itOrThem(entries)}`,
+  };
+}
+
+const holdersOf = (matches: Matches, index: number): string[] =>
+  matches.flatMap(([member, match]) => (match >= index ? member : []));
+
+function comparedMatches(matches: Matches, index: number): Compared {
+  const inOrder = matches.toSorted(([a], [b]) => naturalOrder(nodeOf(a), nodeOf(b)));
+  return {
+    title: "acknowledged log, by node",
+    columns: inOrder.map(([member]) => ({ node: nodeOf(member) })),
+    rows: [
+      {
+        role: "up to",
+        cells: inOrder.map(([, match]) => ({ text: formatIndex(match), isDecisive: match >= index })),
+      },
+    ],
+  };
+}
+
+export const committedWording = ({ entries, matches, hasCommands }: Decided<"committed">): Wording => ({
+  kind: "committed",
+  action: `commits ${describeSpan(entries)}`,
+  reason: `${nodesHave(holdersOf(matches, entries.last))} ${itOrThem(entries)}, which is a majority`,
+  ...(hasCommands && { ends: "request" }),
+  compared: comparedMatches(matches, entries.last),
+});
+
+/** Figure 8 of the paper. */
+export const withheldWording = ({ entries, term }: Decided<"commit-withheld">): Wording => ({
+  kind: "commit-withheld",
+  action: `does not commit ${describeSpan(entries)}`,
+  reason: `a majority has it, but it is from term ${entries.term}, not from the current term ${term}`,
+  compared: comparedInOrder(
+    "terms",
+    ["term"],
+    [
+      { role: "entry", value: entries.value, cells: [entries.term] },
+      { role: "leader", cells: [term] },
+    ],
+  ),
+});
+
+export const followedWording = ({ entries }: Decided<"commit-followed">): Wording => ({
+  kind: "commit-followed",
+  action: `commits ${describeSpan(entries)}`,
+  reason: `the leader has committed ${itOrThem(entries)}`,
+});
