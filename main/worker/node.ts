@@ -136,7 +136,13 @@ function assemble(start: Start): StartedNode {
     isTraceKept || isTraceStreamed() || adapter.isSeen?.(name, op) === true;
   const context = { node, address, life, peers: adapter.peers, settings: adapter.settings, isSeen };
   const core = adapter.kind.create(
-    { ...context, seed: randomInt(2 ** 47), clockStore: options.clockStore, tracesOptions },
+    {
+      ...context,
+      seed: randomInt(2 ** 47),
+      clockStore: options.clockStore,
+      tracesOptions,
+      tracesDecisions: tracesOptions,
+    },
     store.found(storage.clock),
     nodeTime.now(),
   );

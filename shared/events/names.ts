@@ -161,6 +161,10 @@ export const nodeEvents = {
     siblings: optional(number),
     dots: optional(texts),
     ...copyChange,
+    /** In a lab: the dots of the versions that the node had before. */
+    had: optional(texts),
+    /** In a lab, at the node that has made the version: what its write had seen, as "node:counter". */
+    context: optional(texts),
     /** In a lab, under last-write-wins: the version's stamp. `at` is a wall clock in ms, and `tick` orders equal ones. */
     stamp: optional(object({ at: number, tick: number })),
     version: optional(text),

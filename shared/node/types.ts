@@ -184,6 +184,8 @@ export interface NodeContext<Settings = unknown> {
    * a scenario. When absent, never.
    */
   readonly tracesOptions?: () => boolean;
+  /** True while a lab or a scenario records: events then have the values behind the node's decisions. When absent, never. */
+  readonly tracesDecisions?: () => boolean;
   /** Name of the host's clock store, shown in the "start" event; "memory" when absent. */
   readonly clockStore?: string;
 }

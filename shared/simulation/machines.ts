@@ -305,6 +305,7 @@ export class Machines implements HostOwner {
       seed: streams.seedOf(`core ${node} ${life}`),
       rare,
       tracesOptions: () => this.#options.tracesOptions,
+      tracesDecisions: () => !this.#options.skipsMessages,
       skipsMessages: this.#options.skipsMessages,
     };
   }

@@ -77,8 +77,11 @@ export interface TraceReader {
   readonly refusals: ReadonlyMap<string, string>;
   /** What a node decided in one step (./steps.ts), the weightiest first. Empty where the recording does not prove one. */
   decisionsIn(eventLog: EventLog, step: readonly RecordedEvent[]): readonly Decision[];
-  /** What the receiver of a message will compare. Empty when there is nothing, or the recording does not tell it. */
-  carriedBy(eventLog: EventLog, send: RecordedEvent): readonly Carried[];
+  /**
+   * What the receiver of a message will compare. Empty when there is nothing, or the recording does not tell it. The numbers
+   * are written like those of the replicas at the moment `at`, by default that of the send.
+   */
+  carriedBy(eventLog: EventLog, send: RecordedEvent, at?: TimeMs | null): readonly Carried[];
   /** The numbers of a replica's version, written as in `carriedBy`. Null when the recording does not tell them. */
   numbersOf(eventLog: EventLog, version: HeldVersion): string | null;
   /** For a kind whose messages can be delivered by hand (./clients/awaited.ts). */

@@ -61,11 +61,19 @@ const incidental = new Set([
   "messageId",
   "decided",
 ]);
-/** By event: what the nodes of a lab record, and those of a simulated scenario do not. */
+/** By event: what only some runs record, such as those in a lab, or those of a later version. */
 const onlyInLab = new Map([
   ["request", ["client", "sessionContext"]],
-  ["reply", ["context", "versions", "session"]],
-  ["stored", ["stamp"]],
+  ["reply", ["context", "versions", "session", "quorum"]],
+  ["stored", ["stamp", "had", "context"]],
+  ["overtaken", ["had"]],
+  ["handover", ["heldBefore"]],
+  ["held", ["needs", "deliveredBefore"]],
+  ["delivered", ["needs", "deliveredBefore"]],
+  ["FORWARD_REPLY", ["error", "answered", "quorum", "versions"]],
+  ...["REPLICATE", "READ_REPLY", "HINTS", "HANDOVER", "REPAIR", "REPAIRED", "CATCH_UP"].map(
+    (name): [string, string[]] => [name, ["versions", "carries", "ignored"]],
+  ),
 ]);
 /** The counter of a dot counts gossip too, so only its writer is compared. */
 const ofDots = new Set(["dot", "dots", "by", "was", "context"]);

@@ -16,7 +16,7 @@
 import { emptyClock, merge, tick, type VectorClock } from "../../../clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import { Delivered } from "./delivered.ts";
-import { type Broadcasted, HoldBackQueue } from "./hold-back-queue.ts";
+import { type Broadcasted, HoldBackQueue, neededBy } from "./hold-back-queue.ts";
 import type { Act, ActAnswer, BroadcastEventName, BroadcastMessage, BroadcastState, Stamp } from "./types.ts";
 
 /** Most characters of a text. */
@@ -31,6 +31,8 @@ export interface BroadcastEffects {
   readonly wall: TimeMs;
   /** All members that have not left, including this node, by name. */
   readonly members: readonly NodeId[];
+  /** True while a lab records. */
+  readonly isInLab?: boolean;
   local(name: BroadcastEventName, detail: Readonly<Record<string, string | number | VectorClock>>): void;
   send(to: NodeId, message: BroadcastMessage): void;
   /** Makes the state durable before any message of this step leaves. */
@@ -137,7 +139,8 @@ export class Broadcast {
     this.#settle(fx);
     if (!this.#holdBack.has(message)) return;
     const { text, origin, number } = message;
-    fx.local("held", { text, origin, number, waitsFor: this.#holdBack.waitsFor(message) });
+    const waitsFor = this.#holdBack.waitsFor(message);
+    fx.local("held", { text, origin, number, waitsFor, ...this.#compared(fx, message) });
     fx.reached("broadcast held");
   }
 
@@ -165,12 +168,20 @@ export class Broadcast {
     this.#keep(fx);
   }
 
-  #deliver(fx: BroadcastEffects, { text, order, origin, number, stamp: sent }: Broadcasted): void {
+  #deliver(fx: BroadcastEffects, message: Broadcasted): void {
+    const { text, order, origin, number, stamp: sent } = message;
+    const compared = this.#compared(fx, message);
     this.#delivered.add(origin, number);
     const stamp = this.#clocks.event(fx.wall, sent);
     const sentWall = sent.wall;
     const sentVector = sent.vector;
-    fx.local("delivered", { text, origin, number, order, ...stamp, sentWall, sentVector });
+    fx.local("delivered", { text, origin, number, order, ...stamp, sentWall, sentVector, ...compared });
+  }
+
+  /** For a lab: the numbers that decide whether a FIFO or causal broadcast is delivered. */
+  #compared(fx: BroadcastEffects, message: Broadcasted): Record<string, VectorClock> {
+    if (fx.isInLab !== true || message.order === "unordered" || message.order === "total") return {};
+    return { needs: neededBy(message), deliveredBefore: this.#delivered.through };
   }
 
   #sendToOthers(fx: BroadcastEffects, message: BroadcastMessage): void {

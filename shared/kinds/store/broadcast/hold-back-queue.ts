@@ -6,6 +6,7 @@
  *   §5.1).
  * - total: for its position, and for the delivery of all earlier positions.
  */
+import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { Delivered } from "./delivered.ts";
 import type { BroadcastMessage } from "./types.ts";
 
@@ -16,6 +17,12 @@ type Name = Pick<Broadcasted, "origin" | "number">;
 const heldMax = 10_000;
 
 const nameOf = ({ origin, number }: Name) => `${origin} ${number}`;
+
+/** For each origin, the number up to which its broadcasts must be delivered before this FIFO or causal one. */
+export const neededBy = ({ order, origin, number, after }: Broadcasted): VectorClock => ({
+  ...(order === "causal" ? after : {}),
+  [origin]: number - 1,
+});
 
 export class HoldBackQueue {
   readonly #delivered: Delivered;
@@ -77,15 +84,14 @@ export class HoldBackQueue {
 
   /** Describes what the broadcast waits for; "" when it can be delivered. */
   waitsFor(message: Broadcasted): string {
-    const { order, origin, number, after } = message;
+    const { order } = message;
     if (order === "unordered") return "";
     if (order === "total") {
       const position = this.#positions.get(nameOf(message));
       if (position === undefined) return "its position in the total order";
       return position === this.position + 1 ? "" : range("position", this.position + 1, position - 1);
     }
-    const wanted = { ...(order === "causal" ? after : {}), [origin]: number - 1 };
-    return Object.entries(wanted)
+    return Object.entries(neededBy(message))
       .filter(([node, through]) => through > (this.#delivered.through[node] ?? 0))
       .map(([node, through]) => {
         const first = (this.#delivered.through[node] ?? 0) + 1;

@@ -12,6 +12,7 @@ import type { MessageId, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import type { Detail } from "../../../events/event.ts";
 import type { MembershipEffects } from "../membership/types.ts";
 import type { ReplicationEffects } from "../replication/effects.ts";
+import type { LabNotes } from "../replication/lab-notes.ts";
 import { hasData, isCounted } from "../replication/rebalance/records.ts";
 import type { ReplicationMessage } from "../replication/messages.ts";
 import type {
@@ -85,6 +86,10 @@ export class OutboxEffects implements ReplicationEffects {
     return this.#out.logIndex;
   }
 
+  get lab(): LabNotes | undefined {
+    return this.#out.lab;
+  }
+
   nextCounter(floor: number): number {
     const { stamps } = this.#out;
     stamps.raise(floor);
@@ -137,6 +142,10 @@ class Surroundings {
 
   get wall(): TimeMs {
     return this.#out.wall;
+  }
+
+  get isInLab(): boolean {
+    return this.#out.lab !== undefined;
   }
 
   get members(): readonly NodeId[] {

@@ -4,6 +4,7 @@ import type { RequestId, TimeMs } from "../../../ids.ts";
 import { Outbox, markedDefinite } from "../../../node/outbox.ts";
 import type { Mutation } from "../../../node/tables/types.ts";
 import type { About } from "../../../node/types.ts";
+import type { LabNotes } from "../replication/lab-notes.ts";
 import type { OperationOutcome } from "../replication/types.ts";
 import { replyDetail, sentDetail } from "./describe.ts";
 import { mutationOf } from "./durable.ts";
@@ -13,6 +14,8 @@ export class StoreOutbox extends Outbox<MessageBody> {
   /** Number of the newest log entry. */
   logIndex: number;
   readonly life: number;
+  /** Present in the steps that a lab records. */
+  lab: LabNotes | undefined;
 
   constructor(config: ReplicaConfig, { clock, logIndex }: Restored, now: TimeMs) {
     super(config, clock ?? emptyClock, now, sentDetail);

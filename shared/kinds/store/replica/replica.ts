@@ -23,6 +23,7 @@ import type { KeyRanges } from "../replication/anti-entropy/ranges.ts";
 import type { CleanupProgress } from "../replication/cleanup.ts";
 import type { ReplicationEffects } from "../replication/effects.ts";
 import type { HintProgress } from "../replication/hinted-handoff.ts";
+import { LabNotes } from "../replication/lab-notes.ts";
 import type { ReplicationMessage } from "../replication/messages.ts";
 import type { TopologyView } from "../replication/rebalance/progress.ts";
 import { isCounted } from "../replication/rebalance/records.ts";
@@ -64,7 +65,6 @@ import type {
   StoreCommand,
   StoreRequest,
 } from "./types.ts";
-import { withStamps } from "./traced-stamps.ts";
 
 const strangersMax = 1_000;
 /** The messages with which a node passes requests on, or reads the copies of others. */
@@ -148,6 +148,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
 
   step(input: Input, now: TimeMs): Output {
     this.#out.begin(now);
+    this.#out.lab = this.#config.tracesDecisions?.() === true ? (this.#out.lab ?? new LabNotes()) : undefined;
     this.#deadline = undefined;
     if (!this.#hasLeft) {
       if (this.#start) this.#begin(this.#start);
@@ -169,7 +170,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     }
     this.#readiness.update();
     const taken = this.#options.addedTo(this.#out.take());
-    const output = this.#config.tracesOptions?.() === true ? withStamps(taken, this.#parts.store) : taken;
+    const output = this.#out.lab?.addedTo(taken) ?? taken;
     const isSeveral = output.messages.length > 1;
     const isReversed = isSeveral && this.#rare.buggify("messages of a step in reverse order");
     return isReversed ? { ...output, messages: output.messages.toReversed() } : output;

@@ -49,6 +49,7 @@ export class Copies {
     if (this.#isStale(fx, from, message, op, about)) return;
     const known = store.get(key);
     const state = store.merge(key, known, message.state);
+    fx.lab?.merged(key, known, message.state, state);
     if (state === known) fx.rare.reached("a copy known already");
     else {
       if (state.versions.some(({ value }) => value === null)) fx.rare.reached("a tombstone merged");

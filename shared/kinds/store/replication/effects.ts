@@ -3,6 +3,7 @@ import type { RarePaths } from "../../../buggify.ts";
 import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { MessageId, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import type { About } from "../../../node/types.ts";
+import type { LabNotes } from "./lab-notes.ts";
 import type { ReplicationMessage } from "./messages.ts";
 import type { LogEntry, OperationLogItem, OperationOutcome, ReplicationRecord } from "./types.ts";
 
@@ -37,6 +38,8 @@ export interface ReplicationEffects {
   /** Answers a client of this node and emits "reply". `mayOvertake`: the answer relies on durable records only. */
   reply(request: RequestId, about: About, outcome: OperationOutcome, mayOvertake?: boolean): void;
   readonly rare: RarePaths;
+  /** Present only while a lab records. */
+  readonly lab?: LabNotes | undefined;
   /** Adds a line to this node's operation log. */
   logged(item: OperationLogItem): void;
 }

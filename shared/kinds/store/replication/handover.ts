@@ -229,6 +229,7 @@ export class Handover implements ReplicationPart {
     const { store, view, config } = this.#options;
     const gained = items.flatMap(([key, theirs]) => {
       const state = store.merge(key, store.get(key), theirs);
+      fx.lab?.merged(key, store.get(key), theirs, state);
       return state === store.get(key) ? [] : [[key, state] as const];
     });
     this.received += gained.length;

@@ -306,6 +306,7 @@ export class HintedHandoff implements ReplicationPart {
   #merge(fx: ReplicationEffects, key: Key, theirs: KeyState): void {
     const known = this.#store.get(key);
     const state = this.#store.merge(key, known, theirs);
+    fx.lab?.merged(key, known, theirs, state);
     if (state === known) return fx.rare.reached("a hint that was known already");
     const { owners: replicas, epoch: term } = this.#view.placement(key, this.#config.n);
     const origin = state.versions.at(-1)?.dot.node ?? this.#node;

@@ -262,12 +262,14 @@ export class KeyStore {
         fx.local("stored", withOp(about.key === undefined ? { ...about, key } : about, version.value), () => {
           const all = dotsOf();
           const detail = { dot: formatDot(version.dot), siblings: all.length, dots: all };
+          if (fx.lab) return { ...detail, ...why, ...fx.lab.stored(before, version, strategy) };
           return why ? { ...detail, ...why } : detail;
         });
       }
     }
     if (gained.length === 0 && state.versions.length < before.versions.length && from.op !== "handover") {
-      fx.local("overtaken", { ...about, op: "put", key }, { dots: dotsOf(), ...why });
+      const had = fx.lab && { had: before.versions.map(({ dot }) => formatDot(dot)) };
+      fx.local("overtaken", { ...about, op: "put", key }, { dots: dotsOf(), ...why, ...had });
     }
     if (gained.length > 0 && state.versions.length > 1 && keepsSiblings(strategy)) {
       fx.rare.reached("a conflict stored");
@@ -296,6 +298,7 @@ export class KeyStore {
       from,
       keys: items.map(([key]) => key),
       held: items.map(([key, state]) => heldRow(key, this.#isPurgedAtOnce(state) ? absentKey : state)),
+      ...(fx.lab && { heldBefore: items.map(([key]) => heldRow(key, this.get(key))) }),
     }));
     for (const [key, state] of items) {
       const origin = state.versions.at(-1)?.dot.node ?? from;

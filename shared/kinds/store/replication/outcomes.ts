@@ -103,6 +103,7 @@ export function answer(
   mayOvertake = false,
 ): void {
   pending.replied = true;
+  fx.lab?.answered(pending);
   const { replyTo, request, about } = pending;
   if (replyTo === null) fx.reply(request.id, about, outcome, mayOvertake);
   else relay(fx, replyTo, request, about, outcome);

@@ -50,6 +50,8 @@ export interface Pending extends OperationStart {
   placement: Placement;
   /** The number of answers that are needed: R or W. */
   readonly needed: number;
+  /** For blocking read repair: the number of owners that must hold the answer before it leaves. */
+  readonly holdersNeeded?: number;
   deadline: TimeMs;
   /** Owners that have answered. */
   successful: NodeId[];

@@ -39,7 +39,7 @@ import type { Placement } from "./types.ts";
 
 interface PendingRead extends EarlyRead {
   answers: Answer[];
-  /** For blocking read repair: the number of owners that must hold the answer before it leaves. Otherwise 0. */
+  /** 0 without blocking read repair. */
   readonly holdersNeeded: number;
   /** The answer that is being written back. */
   chosen: KeyState | null;

@@ -77,6 +77,7 @@ export function writeVersion(
   if (after !== undefined) version.after = after;
   const written = store.behaviour(key).write(known, version, context);
   if ("code" in written) return { error: refusal(written.code, written.message) };
+  fx.lab?.wrote(version, context);
   if (token === undefined) return { state: written, repeated: false };
   const added = store.strategyOf(key) === "counter" ? addedTo(written, version.dot) : undefined;
   const own: IdempotencyRecord = {

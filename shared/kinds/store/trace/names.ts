@@ -4,6 +4,8 @@ import {
   boolean,
   json,
   jsonObject,
+  list,
+  mark,
   nullable,
   number,
   object,
@@ -19,6 +21,23 @@ import {
 /** The clocks of the application. */
 const stamp = { vector: record(number), lamport: number, wall: number };
 const broadcast = { text, order: text, origin: text, number };
+const deliveryOrder = { needs: optional(record(number)), deliveredBefore: optional(record(number)) };
+const quorum = optional(
+  object({
+    needed: number,
+    silent: optional(texts),
+    unavailable: optional(texts),
+    standIns: optional(texts),
+    holdersNeeded: optional(number),
+    isRingChanging: mark,
+  }),
+);
+/** In a lab, on a receive: the keys whose versions the message has not changed, with the dots of both sides. */
+const ignored = optional(list(object({ key: text, had: texts, got: texts })));
+/** In a lab, the send of a batch of few keys has each of them, followed by the dots of its versions. */
+const batch = { carries: optional(list(texts)), ignored };
+/** In a lab, on a send: the dots of the versions in the message. */
+const versions = optional(texts);
 
 export const storeEvents = {
   /** op put, get, delete: what the store adds to the common fields. `if` is the condition of a strong request. */
@@ -43,6 +62,11 @@ export const storeEvents = {
     hash: optional(text),
     /** Nodes whose answers the coordinator had counted by then, itself included. */
     answered: optional(texts),
+    /**
+     * In a lab, at the coordinator. `needed` is R or W. `silent` replicas have not answered so far, and `unavailable`
+     * ones cannot. `standIns` are among `answered`. Blocking read repair waits for `holdersNeeded` copies.
+     */
+    quorum,
     /** In a lab, except for its load: the context that the client got, and the dots of the versions in the answer. */
     context: optional(texts),
     versions: optional(texts),
@@ -65,6 +89,8 @@ export const storeEvents = {
   overtaken: {
     /** The dots of the remaining versions. */
     dots: texts,
+    /** In a lab: the dots of the versions before. */
+    had: optional(texts),
     ...copyChange,
   },
   /** op put or delete: storing made two or more concurrent versions stand side by side. `dots` as "node:counter". */
@@ -137,8 +163,11 @@ export const storeEvents = {
   renamed: { dot: text, was: text },
   /** op internal: a client's call of a reducer was carried out or refused here. `changed` is the number of rows. */
   reducer: { module: text, reducer: text, ok: boolean, changed: optional(number), error: optional(text) },
-  /** op internal: this node has got keys from `from`. `held` has each of them, followed by the dots that it has now. */
-  handover: { from: text, keys: texts, held: holdings.held },
+  /**
+   * op internal: this node has got keys from `from`. `held` has each of them, followed by the dots that it has now. In a
+   * lab, `heldBefore` has the dots that it had before.
+   */
+  handover: { from: text, keys: texts, held: holdings.held, heldBefore: holdings.held },
   /**
    * The node set its data apart for the snapshot with this epoch. `from` sent the message that it handles next, or is
    * null when the epoch came from the node's Raft log. `keys` is the number of its eventual keys.
@@ -150,10 +179,13 @@ export const storeEvents = {
   minted: { id: text, ...stamp },
   /** The application has begun a broadcast. */
   broadcast: { ...broadcast, ...stamp },
-  /** A broadcast is received, but not delivered yet. */
-  held: { text, origin: text, number, waitsFor: text },
-  /** A broadcast is delivered to the application. */
-  delivered: { ...broadcast, ...stamp, sentWall: number, sentVector: record(number) },
+  /**
+   * A broadcast is received, but not delivered yet. In a lab, a FIFO or causal one says how many broadcasts of each origin
+   * it `needs`, and how many were `deliveredBefore`.
+   */
+  held: { text, origin: text, number, waitsFor: text, ...deliveryOrder },
+  /** A broadcast is delivered to the application. `needs` and `deliveredBefore` are as in "held". */
+  delivered: { ...broadcast, ...stamp, sentWall: number, sentVector: record(number), ...deliveryOrder },
 };
 export type StoreEventDetails = WrittenDetails<typeof storeEvents>;
 
@@ -166,7 +198,7 @@ const exchangeStep = { exchange: text, step: number, bytes: number };
 /** Each rumour is "node status incarnation", and so is each of the `members` of a join. */
 const gossip = { rumours: optional(texts) };
 
-/** The send and the receive of a message have the same detail. */
+/** The send and the receive of a message have the same detail, apart from what only a lab records. */
 export const storeMessages = {
   /**
    * Hashes of the asking side. Level 0: one hash over all shared ranges, named "". Level 1: the root of each range.
@@ -199,9 +231,9 @@ export const storeMessages = {
   /** For each key that differs: the digest in the question, and that of the answering side. */
   COMPARED_KEYS: { ...exchangeStep, range: text, differ: record(pair(text, text)), more: optional(number) },
   /** Carries the asking side's states of keys that differ. */
-  REPAIR: { ...exchangeStep, keys: texts },
+  REPAIR: { ...exchangeStep, keys: texts, ...batch },
   /** Answers REPAIR, with the states of which this side knew more. */
-  REPAIRED: { ...exchangeStep, keys: texts },
+  REPAIRED: { ...exchangeStep, keys: texts, ...batch },
   /** Refuses a comparison or a cleanup: the two nodes see different rings, or the owner's log is less durable. */
   DECLINE: { ...exchangeStep, reason: oneOf("ring", "durability") },
   /**
@@ -227,14 +259,17 @@ export const storeMessages = {
   JOIN_REPLY: { members: texts },
   /** Spreads the nodes' phases on the ring. */
   TOPOLOGY: { epoch: number, records: texts },
-  /** Copies a write to a replica, or to a stand-in for the owner `hintFor`. */
-  REPLICATE: { hintFor: optional(text) },
+  /**
+   * Copies a write to a replica, or to a stand-in for the owner `hintFor`. In a lab, its send has the dots of its
+   * `versions`. If it changes no version, its receive has `ignored`, with the dots that the node `had` and `got`.
+   */
+  REPLICATE: { hintFor: optional(text), versions, ignored },
   /** The replica has stored the write. */
   REPLICATE_ACK: { hintFor: optional(text) },
   /** Asks a replica for its versions of a key. */
   READ: { insteadOf: optional(text) },
   /** Answers READ. */
-  READ_REPLY: { insteadOf: optional(text) },
+  READ_REPLY: { insteadOf: optional(text), versions },
   /** Asks whether these tombstones may be forgotten. */
   REAP_ASK: { keys: texts },
   /** Answers REAP_ASK. */
@@ -248,7 +283,7 @@ export const storeMessages = {
   /** All members have agreed to forget those entries. */
   PRUNE: { keys: texts },
   /** Updates a node that could not agree to forget, because it holds other states of these keys. */
-  CATCH_UP: { keys: texts },
+  CATCH_UP: { keys: texts, ...batch },
   /** A direct message of the lessons' application. */
   TELL: { text, ...stamp },
   /** A broadcast of the application. Its receive has the order and the number; its send has the stamp. */
@@ -265,12 +300,12 @@ export const storeMessages = {
   ORDER: { origin: text, number, position: number },
   /** Passes a client's request to an owner of its key. */
   FORWARD: {},
-  /** Answers FORWARD. */
-  FORWARD_REPLY: {},
+  /** Answers FORWARD. In a lab, its send has fields of a "reply". */
+  FORWARD_REPLY: { error: optional(text), answered: optional(texts), quorum, versions },
   /** Refuses a request whose sender has missed a change of the ring. */
   STALE: {},
   /** Carries keys to a new owner. */
-  HANDOVER: {},
+  HANDOVER: batch,
   /** Answers HANDOVER. */
   HANDOVER_ACK: {},
   /** The sender has sent all its keys for a change of the ring. */
@@ -278,7 +313,7 @@ export const storeMessages = {
   /** Answers HANDOVER_DONE. */
   HANDOVER_DONE_ACK: {},
   /** Carries writes that a stand-in has kept. */
-  HINTS: {},
+  HINTS: batch,
   /** Answers HINTS. */
   HINTS_ACK: {},
   /** Asks a node about its part of a cluster snapshot. */

@@ -2,6 +2,8 @@
 import { glossary } from "./glossary.ts";
 import { plainReader, type TraceReader } from "../../../trace/reader.ts";
 import { cutsIn } from "./cuts.ts";
+import { eventualDecisions } from "./decisions/decisions.ts";
+import { numbersOfVersion, versionsCarried } from "./decisions/version-numbers.ts";
 import { roleSpans, startsWithLog } from "./raft/role-spans.ts";
 import { raftLabel } from "./raft/sentences.ts";
 import { importedMessage } from "../../../trace/imported/imported.ts";
@@ -43,9 +45,9 @@ export const storeReader: TraceReader = {
   sentence: storeSentence,
   label: raftLabel,
   refusals: new Map([["STALE", "the ring had changed"]]),
-  decisionsIn: (_eventLog, step) => raftDecisionsIn(step),
-  carriedBy: (_eventLog, send) => carriedByRaft(send),
-  numbersOf: strongNumbersOf,
+  decisionsIn: (eventLog, step) => [...raftDecisionsIn(step), ...eventualDecisions(eventLog, step)],
+  carriedBy: (eventLog, send, at) => [...carriedByRaft(send), ...versionsCarried(eventLog, send, at)],
+  numbersOf: (eventLog, version) => strongNumbersOf(eventLog, version) ?? numbersOfVersion(eventLog, version),
   needOf,
   roles(eventLog, node) {
     const { hasGroups, spans } = roleSpans(eventLog, node);

@@ -32,6 +32,7 @@ export function accept(
   for (const [key, theirs] of items) {
     const known = store.get(key);
     const state = store.merge(key, known, theirs);
+    fx.lab?.merged(key, known, theirs, state);
     if (state === known) continue;
     const origin = state.versions.at(-1)?.dot.node ?? from;
     const replicas = view.placement(key, config.n).owners;

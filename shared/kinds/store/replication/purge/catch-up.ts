@@ -26,6 +26,7 @@ export function mergeCatchUp(
   for (const [key, theirs] of items) {
     const known = store.get(key);
     const state = store.merge(key, known, theirs);
+    fx.lab?.merged(key, known, theirs, state);
     if (state === known || !store.all.has(key)) continue;
     fx.rare.reached("a former owner caught up");
     const replicas = view.placement(key, config.n).owners;

@@ -1,0 +1,165 @@
+/** What a coordinator decides about a request: its quorum is reached, or missed. */
+import type { RecordedEvent } from "../../../../events/event.ts";
+import { type DetailOf, detailOf, isLocal } from "../../../../events/typed.ts";
+import type { NodeId } from "../../../../ids.ts";
+import { listed } from "../../../../text/listed.ts";
+import { plural } from "../../../../text/phrases.ts";
+import type { Compared, Decision } from "../../../../trace/decisions/decision.ts";
+import { type EventLog, naturalOrder, timeOrder } from "../../../../trace/event-log.ts";
+import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
+import { isMerged } from "../../replication/strategies/behaviours.ts";
+import { keyWrites } from "../replicas/key-writes.ts";
+import { hasOrHave, quoted } from "./words.ts";
+
+/** The answers that a coordinator had when it answered. The lists are sorted by name. */
+interface Count {
+  readonly isRead: boolean;
+  readonly needed: number;
+  readonly answered: readonly string[];
+  readonly silent: readonly string[];
+  readonly unavailable: readonly string[];
+  readonly standIns: readonly string[];
+  readonly holdersNeeded: number;
+  readonly isRingChanging: boolean;
+}
+
+export function quorumDecisions(eventLog: EventLog, step: readonly RecordedEvent[]): Decision[] {
+  return step.flatMap((event) => {
+    if (!isLocal(event, "reply") && !(event.type === "send" && event.name === "FORWARD_REPLY")) return [];
+    const detail = detailOf(event, "reply", "FORWARD_REPLY");
+    const count = countOf(event, detail);
+    if (count === null) return forwardFailed(eventLog, event, step) ?? [];
+    const { error } = detail;
+    const reason = error === undefined ? whyReached(count) : whyMissed(count, error);
+    if (reason === null) return [];
+    const kind = error === undefined ? "quorum-reached" : "quorum-missed";
+    const action =
+      error === undefined ? `answers ${answerOf(eventLog, event)}` : `fails the ${nounOf(event)}`;
+    const signature = JSON.stringify([kind, event.node, askedFor(eventLog, event), action, reason]);
+    return { kind, event, action, reason, signature, ends: "request", compared: tableOf(count) };
+  });
+}
+
+const sorted = (nodes: readonly string[] = []): string[] => nodes.toSorted(naturalOrder);
+
+function countOf(
+  { op }: RecordedEvent,
+  { quorum, answered }: DetailOf<"reply" | "FORWARD_REPLY">,
+): Count | null {
+  if (quorum?.needed === undefined || answered === undefined) return null;
+  return {
+    isRead: op === "get",
+    needed: quorum.needed,
+    answered: sorted(answered),
+    silent: sorted(quorum.silent),
+    unavailable: sorted(quorum.unavailable),
+    standIns: sorted(quorum.standIns),
+    holdersNeeded: quorum.holdersNeeded ?? 0,
+    isRingChanging: quorum.isRingChanging === true,
+  };
+}
+
+const nounOf = ({ op }: RecordedEvent): string =>
+  op === "get" ? "read" : op === "delete" ? "delete" : "write";
+
+/** The request, for a signature. */
+function askedFor(eventLog: EventLog, { op, key, request }: RecordedEvent): unknown[] {
+  const asked = request && eventsOfRequest(eventLog, request).find((event) => isLocal(event, "request"));
+  const { value, digest } = detailOf(asked || undefined, "request");
+  return [op, key, value ?? digest];
+}
+
+/** "ok" for a write, and the values for a read. */
+function answerOf(eventLog: EventLog, event: RecordedEvent): string {
+  if (event.op !== "get") return "ok";
+  const { values: whole, digests } = detailOf(event, "reply");
+  const values = whole ?? digests ?? valuesForwarded(eventLog, event);
+  if (values === null) return "the read";
+  if (values.length === 0) return "that there is no value";
+  return values.length > 3 ? `with ${values.length} values` : listed(values.toSorted().map(quoted));
+}
+
+/** Null unless each version in the answer is known to be a value of its own, or a tombstone. */
+function valuesForwarded(eventLog: EventLog, send: RecordedEvent): string[] | null {
+  const { versions } = detailOf(send, "FORWARD_REPLY");
+  if (versions === undefined || send.key === undefined) return null;
+  const writes = keyWrites(eventLog, send.key);
+  const contents = versions.map((dot) => writes.contentOf(dot, send.at));
+  const values = contents.flatMap((content) => content?.value ?? []);
+  const isKnown = contents.every((content) => content?.op === "delete" || content?.value != null);
+  // Equal values may be those of one write that was carried out twice, which a reader sees once.
+  return isKnown && !isMerged(writes.strategy) && new Set(values).size === values.length ? values : null;
+}
+
+const ruleOf = ({ isRead, needed }: Count): string => `${isRead ? "R" : "W"} is ${needed}`;
+
+function whoAnswered({ isRead, answered, standIns }: Count): string {
+  const names = answered.map((node) => (standIns.includes(node) ? `the stand-in ${node}` : node));
+  return `${listed(names)} ${hasOrHave(answered)} ${isRead ? "answered" : "stored it"}`;
+}
+
+const holdersOf = ({ holdersNeeded }: Count): string =>
+  `blocking read repair needs the result on ${plural(holdersNeeded, "replica")}`;
+
+function whyReached(count: Count): string {
+  if (count.holdersNeeded === 0) return `${whoAnswered(count)}, and ${ruleOf(count)}`;
+  return `${whoAnswered(count)}, ${ruleOf(count)}, and enough replicas hold the result for blocking read repair`;
+}
+
+/** Null for an error that is not about the answers, such as a bad value. */
+function whyMissed(count: Count, error: string): string | null {
+  const { isRead, needed, answered, silent, unavailable, holdersNeeded, isRingChanging } = count;
+  if (error === "not_yet" && isRead) return "no answer has all writes that the client's session has seen";
+  if (error !== "timed_out" && error !== "quorum_not_met") return null;
+  const away = `${listed(unavailable)} ${unavailable.length === 1 ? "is" : "are"} not available`;
+  const late = `${listed(silent)} ${hasOrHave(silent)} not answered in time`;
+  if (error === "timed_out") {
+    if (answered.length < needed) {
+      const some = answered.length === 0 ? "no replica has answered" : `only ${whoAnswered(count)}`;
+      return silent.length === 0
+        ? `${ruleOf(count)}, but ${some} in time`
+        : `${ruleOf(count)}, ${some}, and ${late}`;
+    }
+    if (holdersNeeded > 0) return `${holdersOf(count)}, and too few have confirmed it in time`;
+    return isRingChanging && silent.length > 0 ? `the ring is changing, and ${late}` : null;
+  }
+  const possible = new Set([...answered, ...silent].filter((node) => !unavailable.includes(node))).size;
+  if (unavailable.length === 0)
+    return possible < needed ? `${ruleOf(count)}, but the key has only ${plural(possible, "replica")}` : null;
+  if (possible < needed) return `${ruleOf(count)}, but ${away}`;
+  if (possible < holdersNeeded) return `${holdersOf(count)}, but ${away}`;
+  return isRingChanging ? `the ring is changing, and ${away}` : null;
+}
+
+function tableOf(count: Count): Compared {
+  const { isRead, answered, silent, unavailable } = count;
+  const nodes = [...new Set([...answered, ...silent, ...unavailable])].sort(naturalOrder);
+  const cells = nodes.map((node) => {
+    const isDecisive = answered.includes(node);
+    return { text: isDecisive ? "yes" : "no", isDecisive };
+  });
+  return {
+    title: ruleOf(count),
+    columns: nodes.map((node) => ({ node: node as NodeId })),
+    rows: [{ role: isRead ? "answered" : "confirmed", cells }],
+  };
+}
+
+/** A node that has forwarded a request fails it without an answer of the coordinator. */
+function forwardFailed(
+  eventLog: EventLog,
+  reply: RecordedEvent,
+  step: readonly RecordedEvent[],
+): Decision | null {
+  const { node, request } = reply;
+  if (request === undefined || detailOf(reply, "reply").error !== "timed_out") return null;
+  if (step.some((event) => event.type === "receive" && event.request === request)) return null;
+  const last = eventsOfRequest(eventLog, request).findLast(
+    (event) => event.node === node && event.type !== "lost" && timeOrder(event, reply) < 0,
+  );
+  if (last?.type !== "send" || last.name !== "FORWARD") return null;
+  const action = `fails the ${nounOf(reply)}`;
+  const reason = `it has forwarded it to ${last.peer}, whose answer has not come in time`;
+  const signature = JSON.stringify(["forward-failed", node, askedFor(eventLog, reply), reason]);
+  return { kind: "forward-failed", event: reply, action, reason, signature, ends: "request" };
+}
