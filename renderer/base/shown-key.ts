@@ -43,6 +43,12 @@ export function shownKey(
   return { key, isStrong, owners, copies: known ?? copiesAt(eventLog, key, at, owners) };
 }
 
+/** For a version that the node holds at that moment: its version vector, tag, or term and index. */
+export const numbersAt =
+  (eventLog: EventLog, key: Key, node: NodeId, at: TimeMs | null) =>
+  (dot: string): string | null =>
+    readerOf(eventLog).numbersOf(eventLog, { key, dot, node, at });
+
 const recentMax = 8;
 
 /** The latest values of a key. A shortened value must not be mistaken for one of them, even if no node holds it now. */

@@ -13,15 +13,24 @@ export interface ValueChip {
   readonly keptFor?: readonly string[];
   /** Of a strong key: the node has the write in its log, and has not applied it. */
   readonly isLogged?: true;
+  /** Its version vector, tag, or term and index. */
+  readonly numbers?: string;
 }
+
+type NumbersOf = (dot: string) => string | null;
 
 /** If there are more concurrent versions than this, only their number is shown. */
 const listedMax = 3;
 
 const nothing: ValueChip = { kind: "nothing", text: "nothing", tone: "value-old" };
 
-/** Empty when the node neither owns nor holds the key. */
-export function chipsOf(node: NodeId, copies: KeyCopies, owners: readonly NodeId[]): readonly ValueChip[] {
+/** Empty when the node neither owns nor holds the key. Without `numbersOf`, the chips have no numbers. */
+export function chipsOf(
+  node: NodeId,
+  copies: KeyCopies,
+  owners: readonly NodeId[],
+  numbersOf?: NumbersOf,
+): readonly ValueChip[] {
   const { writes } = copies;
   const copy = copies.copies.find((each) => each.node === node);
   const isExpected = copy !== undefined || owners.includes(node);
@@ -29,19 +38,20 @@ export function chipsOf(node: NodeId, copies: KeyCopies, owners: readonly NodeId
   const own = copy?.versions.map(({ dot }) => dot) ?? [];
   const hints = copies.hints.filter(({ holder }) => holder === node);
   const chips = [
-    ...versionChips(copies, own, []),
+    ...versionChips(copies, own, [], numbersOf),
     ...versionChips(
       copies,
       hints.flatMap(({ dots }) => dots),
       hints,
+      numbersOf,
     ),
-    ...loggedChips(copies, copy?.logged ?? []),
+    ...loggedChips(copies, copy?.logged ?? [], numbersOf !== undefined),
   ];
   const isWritten = writes.size > 0 || copies.newest.length > 0 || copies.copies.some(({ logged }) => logged);
   return chips.length === 0 && owners.includes(node) && isWritten ? [nothing] : chips;
 }
 
-function loggedChips(copies: KeyCopies, logged: readonly LoggedWrite[]): ValueChip[] {
+function loggedChips(copies: KeyCopies, logged: readonly LoggedWrite[], hasNumbers: boolean): ValueChip[] {
   if (logged.length === 0) return [];
   const toneOf = valueTones(copies);
   const chips = logged.map((write): ValueChip => ({
@@ -49,6 +59,9 @@ function loggedChips(copies: KeyCopies, logged: readonly LoggedWrite[]): ValueCh
     text: loggedText(write, (value) => valueLabel(value, Infinity)),
     tone: toneOf(write.dot ?? ""),
     isLogged: true,
+    ...(hasNumbers &&
+      logged.length <= listedMax &&
+      write.numbers !== undefined && { numbers: write.numbers }),
   }));
   return chips.length > listedMax
     ? [{ ...chips.at(-1)!, kind: "count", text: `${chips.length} writes` }]
@@ -56,7 +69,12 @@ function loggedChips(copies: KeyCopies, logged: readonly LoggedWrite[]): ValueCh
 }
 
 /** `hints` is empty for a node's own versions. */
-function versionChips(copies: KeyCopies, held: readonly string[], hints: KeyCopies["hints"]): ValueChip[] {
+function versionChips(
+  copies: KeyCopies,
+  held: readonly string[],
+  hints: KeyCopies["hints"],
+  numbersOf?: NumbersOf,
+): ValueChip[] {
   const timeOf = (dot: string) => copies.writes.get(dot)?.at ?? 0;
   const dots = [...new Set(held)].sort((a, b) => timeOf(a) - timeOf(b));
   if (dots.length === 0) return [];
@@ -72,14 +90,11 @@ function versionChips(copies: KeyCopies, held: readonly string[], hints: KeyCopi
   return dots.map((dot): ValueChip => {
     const write = contentOf(copies, dot);
     if (write === undefined) return { ...nothing, text: "not known", ...kept([dot]) };
+    const numbers = numbersOf?.(dot) ?? null;
+    const look = { tone: toneOf(dot), ...kept([dot]), ...(numbers !== null && { numbers }) };
     return write.op === "delete"
-      ? { kind: "deleted", text: "deleted", tone: toneOf(dot), ...kept([dot]) }
-      : {
-          kind: "value",
-          text: valueLabel(write.value, Infinity),
-          tone: toneOf(dot),
-          ...kept([dot]),
-        };
+      ? { kind: "deleted", text: "deleted", ...look }
+      : { kind: "value", text: valueLabel(write.value, Infinity), ...look };
   });
 }
 

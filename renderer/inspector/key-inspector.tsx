@@ -1,5 +1,5 @@
 /** The inspector of a key: its values on its replicas, and why they differ. */
-import { useMemo } from "react";
+import { Fragment, useMemo } from "react";
 import { asKey } from "../../shared/ids.ts";
 import { eventsOfKey } from "../../shared/trace/search/subjects.ts";
 import { subjectOfEvent } from "../../shared/trace/clients/latest-request.ts";
@@ -30,7 +30,7 @@ export function KeyInspector({ name }: { readonly name: string }) {
   const state = useMemo(() => {
     const { eventLog, cursor } = labStore.getState();
     return isKnown
-      ? keyState(eventLog, shownKey(eventLog, model, cursor, { key: asKey(name), isStrong }))
+      ? keyState(eventLog, shownKey(eventLog, model, cursor, { key: asKey(name), isStrong }), cursor)
       : null;
   }, [model, name, isStrong, isKnown]);
   return (
@@ -75,15 +75,17 @@ function Holdings({ holdings }: Pick<KeyState, "holdings">) {
         {holdings.map(({ node, values, note }) => (
           <li key={node}>
             <NodeName node={node} />
-            {values.map(({ id, text, tone }) => (
-              <span
-                key={id}
-                className={parts["value"]}
-                title={text}
-                style={{ color: colourOf(tone).strong, background: colourOf(tone).soft }}
-              >
-                {text}
-              </span>
+            {values.map(({ id, text, tone, numbers }) => (
+              <Fragment key={id}>
+                <span
+                  className={parts["value"]}
+                  title={text}
+                  style={{ color: colourOf(tone).strong, background: colourOf(tone).soft }}
+                >
+                  {text}
+                </span>
+                {numbers !== null && <span className={styles["quiet"]}>{numbers}</span>}
+              </Fragment>
             ))}
             {(values.length === 0 || note !== null) && (
               <span className={styles["quiet"]}>{note ?? "nothing"}</span>

@@ -1,6 +1,6 @@
 /** What each node holds of a key, and one or two sentences on whether they agree. */
 import { whyApart } from "../../shared/explain/causes/apart.ts";
-import type { NodeId } from "../../shared/ids.ts";
+import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import { listed } from "../../shared/text/listed.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
@@ -12,11 +12,17 @@ import {
   type KeyCopies,
 } from "../../shared/trace/keys/versions.ts";
 import { abbreviateAll } from "../../shared/text/abbreviate.ts";
-import type { ShownKey } from "../base/shown-key.ts";
+import { numbersAt, type ShownKey } from "../base/shown-key.ts";
 
 interface Holding {
   readonly node: string;
-  readonly values: readonly { readonly id: string; readonly text: string; readonly tone: ValueTone }[];
+  readonly values: readonly {
+    readonly id: string;
+    readonly text: string;
+    readonly tone: ValueTone;
+    /** Its version vector, tag, or term and index. */
+    readonly numbers: string | null;
+  }[];
   readonly note: string | null;
 }
 
@@ -26,7 +32,12 @@ export interface KeyState {
   readonly isConflict: boolean;
 }
 
-export function keyState(eventLog: EventLog, { copies, owners, isStrong }: ShownKey): KeyState {
+/** `at` is the moment of the copies. */
+export function keyState(
+  eventLog: EventLog,
+  { key, copies, owners, isStrong }: ShownKey,
+  at: TimeMs | null = null,
+): KeyState {
   const toneOf = valueTones(copies);
   const holdings = copies.copies.map(({ node, versions, isUnknown, logged }) => ({
     node,
@@ -34,6 +45,7 @@ export function keyState(eventLog: EventLog, { copies, owners, isStrong }: Shown
       id: dot,
       text: contentText(contentOf(copies, dot)),
       tone: toneOf(dot),
+      numbers: numbersAt(eventLog, key, node, at)(dot),
     })),
     note:
       logged !== undefined

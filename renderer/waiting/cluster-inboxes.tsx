@@ -1,7 +1,5 @@
 /** The waiting messages of a demonstration, under what each node holds of the followed key. */
 import { Fragment, useLayoutEffect } from "react";
-import { valueLabel } from "../../shared/pictures/story/labels.ts";
-import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import { naturalOrder } from "../../shared/trace/event-log.ts";
 import { nodesLabel } from "../../shared/trace/faults/labels.ts";
 import { inItsLog } from "../../shared/trace/keys/versions.ts";
@@ -10,7 +8,7 @@ import { answeredAt } from "../base/answered.ts";
 import { registerCommands, runCommand } from "../base/commands.ts";
 import { type ShownNode, shownNodes } from "../base/nodes.ts";
 import type { OfferedMessage } from "../base/offers.ts";
-import type { ShownKey } from "../base/shown-key.ts";
+import { numbersAt, type ShownKey } from "../base/shown-key.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { type Size, useSize } from "../base/ui/use-size.ts";
@@ -19,6 +17,7 @@ import { useCopies, useShownKeys } from "../cluster/use-copies.ts";
 import { chipsOf } from "../cluster/value-chips.ts";
 import { waitingKeys } from "./commands.ts";
 import { Chip, ignoreSecondClick, Inbox, Inboxes, Quiet } from "./inboxes.tsx";
+import { messageChips } from "./message-chips.ts";
 import styles from "./panel.module.css";
 
 /** How many inboxes fit side by side, and how many full cards into each. The sizes are those of inboxes.module.css. */
@@ -35,16 +34,21 @@ function Holdings({ node, status, shown }: ShownNode & { readonly shown: ShownKe
   // A recording ends with the stop of all its nodes.
   const hasEnded = useLab(({ cursor, mode }) => cursor === null && mode.kind === "recorded");
   const isUp = status === "running" || (hasEnded && status === "stopped");
-  const chips = shown === undefined ? [] : chipsOf(node, shown.copies, shown.owners);
+  const [eventLog, cursor] = [useLab((state) => state.eventLog), useLab((state) => state.cursor)];
+  const chips =
+    shown === undefined
+      ? []
+      : chipsOf(node, shown.copies, shown.owners, numbersAt(eventLog, shown.key, node, cursor));
   const [now, then] = shown?.isStrong === true ? ["has applied", "had applied"] : ["holds", "held then"];
   return (
     <>
       {!isUp && <Chip tone="danger" text={status} />}
       {chips.some(({ isLogged }) => !isLogged) && isUp && <Quiet>{isPast ? then : now}</Quiet>}
-      {chips.map(({ text, tone, keptFor, isLogged }, index) => (
+      {chips.map(({ text, tone, keptFor, isLogged, numbers }, index) => (
         <Chip
           key={index}
           tone={tone}
+          numbers={numbers}
           text={keptFor ? `${text} for ${nodesLabel(keptFor)}` : isLogged ? `${text}, ${inItsLog}` : text}
         />
       ))}
@@ -52,23 +56,19 @@ function Holdings({ node, status, shown }: ShownNode & { readonly shown: ShownKe
   );
 }
 
-/** Only the values of the followed key have colours. */
-function toneOf(shown: ShownKey | undefined, key: string, value: string): ValueTone {
-  if (shown?.key !== key) return "value-old";
-  const [dot = ""] = [...shown.copies.writes].findLast(([, write]) => write.value === value) ?? [];
-  return valueTones(shown.copies)(dot);
-}
-
-function bodyOf({ key, values }: OfferedMessage, shown: ShownKey | undefined) {
-  if (key === undefined) return null;
-  if (values === undefined) return key !== shown?.key && <Quiet>about {key}</Quiet>;
-  if (values.length === 0) return <Chip tone="value-old" text={`${key}: no value`} />;
-  return values.map((value, index) => (
+function Body({
+  message,
+  shown,
+}: {
+  readonly message: OfferedMessage;
+  readonly shown: ShownKey | undefined;
+}) {
+  const [at, eventLog] = [useListMoment(), useLab((state) => state.eventLog)];
+  // The lab may list a message before the page has the events of its sender.
+  useLab((state) => state.eventLog.version);
+  return messageChips(eventLog, message, shown, at).map(({ text, tone, numbers }, index) => (
     <Fragment key={index}>
-      <Chip
-        tone={toneOf(shown, key, value)}
-        text={`${index === 0 ? `${valueLabel(key)} = ` : ""}${valueLabel(value, Infinity)}`}
-      />{" "}
+      {tone === null ? <Quiet>{text}</Quiet> : <Chip tone={tone} text={text} numbers={numbers} />}{" "}
     </Fragment>
   ));
 }
@@ -133,7 +133,7 @@ export function ClusterInboxes() {
               messages={messages}
               finished={finished}
               isCompact={messages.length + (obstacle ? 1 : 0) > cards || names.length > columns}
-              bodyOf={(message) => bodyOf(message, shown)}
+              bodyOf={(message) => <Body message={message} shown={shown} />}
             />
           );
         })}

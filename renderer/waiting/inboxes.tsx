@@ -21,11 +21,20 @@ import { OfferButton } from "./offer-button.tsx";
 /** A flood would make the page slow, and nobody chooses among so many. */
 const listedMax = 100;
 
-export function Chip({ tone, text }: { readonly tone: ValueTone; readonly text: string }) {
+interface ChipProps {
+  readonly tone: ValueTone;
+  readonly text: string;
+  /** They stay whole when the text is cut. */
+  readonly numbers?: string | undefined;
+}
+
+export function Chip({ tone, text, numbers }: ChipProps) {
   const { strong, soft } = colourOf(tone);
+  const title = numbers === undefined ? text : `${text} ${numbers}`;
   return (
-    <span className={styles["chip"]} title={text} style={{ color: strong, background: soft }}>
-      {text}
+    <span className={styles["chip"]} title={title} style={{ color: strong, background: soft }}>
+      <span className={styles["chipText"]}>{text}</span>
+      {numbers !== undefined && <span> {numbers}</span>}
     </span>
   );
 }

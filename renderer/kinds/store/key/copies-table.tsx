@@ -1,5 +1,5 @@
 import { CircleCheck, GitFork, TriangleAlert } from "lucide-react";
-import type { NodeId } from "../../../../shared/ids.ts";
+import { asKey, type NodeId } from "../../../../shared/ids.ts";
 import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import {
   type Content,
@@ -9,6 +9,7 @@ import {
   type KeyCopies,
 } from "../../../../shared/trace/keys/versions.ts";
 import { useFeature } from "../../../base/features.ts";
+import { numbersAt } from "../../../base/shown-key.ts";
 import { select, selectEvent, useLab } from "../../../base/store.ts";
 import { cx } from "../../../base/ui/cx.ts";
 import { agoText } from "../../../base/format.ts";
@@ -43,6 +44,7 @@ export function CopiesTable(props: {
 }
 
 function Row(props: {
+  readonly keyName: string;
   readonly model: SessionModel;
   readonly copy: Copy;
   readonly copies: KeyCopies;
@@ -72,7 +74,12 @@ function Row(props: {
           {versions.map(({ dot, at, event }) => (
             <li key={dot}>
               <VersionChip dot={dot} write={contentOf(copies, dot)} onClick={() => selectEvent(event)} />
-              <Stamp stored={copies.writes.get(dot)?.stored ?? event} />
+              <Numbers
+                keyName={props.keyName}
+                node={node}
+                dot={dot}
+                stored={copies.writes.get(dot)?.stored ?? event}
+              />
               <span className={styles["when"]}>
                 {copies.writes.has(dot) ? `${agoText(model.at - at)} ago` : "age not known"}
               </span>
@@ -87,9 +94,19 @@ function Row(props: {
   );
 }
 
-function Stamp({ stored }: { readonly stored: number }) {
-  const stamp = useLab(({ eventLog }) => stampStored(eventLog.event(stored)));
-  return stamp !== null && <span className={styles["when"]}>stamp {stamp}</span>;
+/** What replicas compare: the stamp of the event `stored`, or else a version vector. */
+function Numbers(props: {
+  readonly keyName: string;
+  readonly node: NodeId;
+  readonly dot: string;
+  readonly stored: number;
+}) {
+  const { keyName, node, dot, stored } = props;
+  const text = useLab(({ eventLog, cursor }) => {
+    const stamp = stampStored(eventLog.event(stored));
+    return stamp === null ? numbersAt(eventLog, asKey(keyName), node, cursor)(dot) : `stamp ${stamp}`;
+  });
+  return text !== null && <span className={styles["when"]}>{text}</span>;
 }
 
 function VersionChip(props: {
