@@ -17,7 +17,7 @@ import { useCopies, useShownKeys } from "../cluster/use-copies.ts";
 import { chipsOf } from "../cluster/value-chips.ts";
 import { waitingKeys } from "./commands.ts";
 import { Chip, ignoreSecondClick, Inbox, Inboxes, Quiet } from "./inboxes.tsx";
-import { messageChips } from "./message-chips.ts";
+import { type MessageChip, messageChips } from "./message-chips.ts";
 import styles from "./panel.module.css";
 
 /** How many inboxes fit side by side, and how many full cards into each. The sizes are those of inboxes.module.css. */
@@ -56,17 +56,8 @@ function Holdings({ node, status, shown }: ShownNode & { readonly shown: ShownKe
   );
 }
 
-function Body({
-  message,
-  shown,
-}: {
-  readonly message: OfferedMessage;
-  readonly shown: ShownKey | undefined;
-}) {
-  const [at, eventLog] = [useListMoment(), useLab((state) => state.eventLog)];
-  // The lab may list a message before the page has the events of its sender.
-  useLab((state) => state.eventLog.version);
-  return messageChips(eventLog, message, shown, at).map(({ text, tone, numbers }, index) => (
+function bodyOf(chips: readonly MessageChip[]) {
+  return chips.map(({ text, tone, numbers }, index) => (
     <Fragment key={index}>
       {tone === null ? <Quiet>{text}</Quiet> : <Chip tone={tone} text={text} numbers={numbers} />}{" "}
     </Fragment>
@@ -93,6 +84,8 @@ function Introduction({ isPast }: { readonly isPast: boolean }) {
 export function ClusterInboxes() {
   const waiting = useWaiting();
   const [at, eventLog] = [useListMoment(), useLab((state) => state.eventLog)];
+  // The lab may list a message before the page has the events of its sender.
+  useLab((state) => state.eventLog.version);
   // A message with a value still changes what its receiver holds or repairs, so it stays in sight.
   const isFinished = ({ request, values }: OfferedMessage) =>
     values === undefined && (answeredAt(eventLog, request) ?? Infinity) <= (at ?? eventLog.last);
@@ -133,7 +126,7 @@ export function ClusterInboxes() {
               messages={messages}
               finished={finished}
               isCompact={messages.length + (obstacle ? 1 : 0) > cards || names.length > columns}
-              bodyOf={(message) => <Body message={message} shown={shown} />}
+              bodyOf={(message) => bodyOf(messageChips(eventLog, message, shown, at))}
             />
           );
         })}
