@@ -61,6 +61,10 @@ export interface Request {
   readonly ended?: RecordedEvent;
   /** When its client sent it, and had the answer. */
   readonly waited?: TimeSpan;
+  /** What became of a write apart from its answer: "overwritten". It follows the outcome in its row. */
+  readonly sequel?: string | undefined;
+  /** Whether it may get a sequel long after its answer. */
+  readonly awaitsSequel?: true;
 }
 
 /** The first is the one to explain. */
@@ -95,6 +99,9 @@ function describeOutcome({ status, reply, givenUp }: Request, kind: RequestReade
   return status === "ok" ? "ok" : "no answer";
 }
 
+const withSequel = (outcome: string, { sequel }: Request): string =>
+  sequel === undefined ? outcome : `${outcome}, ${sequel}`;
+
 /** The client's times where they are recorded, and else the node's. */
 function timesOf({ waited, givenUp, ended, asked, reply, at, to }: Request): TimeSpan {
   if (waited !== undefined && givenUp === undefined) return waited;
@@ -124,8 +131,8 @@ function wordRow(
     // The run of a scenario has no event for a request that waits for a paused node.
     ...(at - sentAt > skewMs && { chosenAt: sentAt }),
     title: `${(asked.node === labLane ? sentTitle : kind.title)(asked, client)}, at ${nodeAsked(asked)}`,
-    ...(status !== "pending" && { outcome: describeOutcome(request, kind) }),
-    ...(status === "pending" && isByHand && { outcome: "waits" }),
+    ...(status !== "pending" && { outcome: withSequel(describeOutcome(request, kind), request) }),
+    ...(status === "pending" && isByHand && { outcome: withSequel("waits", request) }),
     status,
     subject: {
       key: key as Key | null,
@@ -179,6 +186,16 @@ export class Requests {
     return this.#recorded.get(request);
   }
 
+  setSequel(request: string, sequel: string | undefined): void {
+    const known = this.withId(request);
+    if (known !== undefined && known.sequel !== sequel) this.#put({ ...known, sequel }, known);
+  }
+
+  awaitSequel(request: string): void {
+    const known = this.withId(request);
+    if (known !== undefined) this.#recorded.set(request, { ...known, awaitsSequel: true });
+  }
+
   take(event: RecordedEvent): void {
     if (event.node === labLane) return this.#takeAct(event);
     // Requests that set a program up are internal.
@@ -199,10 +216,10 @@ export class Requests {
       const { size } = table.all;
       const limits = { ...followedMs, ...(size > followedMax && { answered: clientWaitMs }) };
       table.deleteIf(
-        ({ status, reply, to }) =>
+        ({ status, reply, to, awaitsSequel }) =>
           status !== "pending" &&
           this.#hand.ageMs(to, now) >
-            (size > crowdedMax ? timesDueMs : limits[reply ? "answered" : "unanswered"]),
+            (size > crowdedMax ? timesDueMs : limits[reply && !awaitsSequel ? "answered" : "unanswered"]),
       );
     }
   }

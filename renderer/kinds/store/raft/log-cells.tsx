@@ -79,10 +79,26 @@ function showEvent(id: number, at: number): void {
   select({ kind: "event", id });
 }
 
+const shortLabels = { applied: "committed", stored: "stored", unacknowledged: "no ack yet" };
+
+/** It takes one line beside other views. */
+export function ShortCellLegend() {
+  return (
+    <ul className={styles["legend"]} aria-label="Legend">
+      <li>Number: term</li>
+      {Object.entries(shortLabels).map(([state, text]) => (
+        <li key={state}>
+          <span className={styles["cell"]} data-state={state} /> {text}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
 export function CellLegend() {
   return (
     <ul className={styles["legend"]} aria-label="Legend">
-      <li>Number and colour show the term.</li>
+      <li>Each cell is an entry. Its number and colour show the term.</li>
       {Object.entries(cellLabels).map(([state, text]) => (
         <li key={state}>
           <span className={styles["cell"]} data-state={state} /> {text}

@@ -18,7 +18,7 @@ import { Menu } from "../../../base/ui/menu.tsx";
 import { ScrollPart } from "../../../base/ui/scroll-part.tsx";
 import { useSteadyModel, useAtCursor } from "../../../base/use-steady-model.ts";
 import { chooseKey, useSubject } from "../../../base/subject.ts";
-import { CellLegend } from "./log-cells.tsx";
+import { CellLegend, ShortCellLegend } from "./log-cells.tsx";
 import { MemberTable, type Shown } from "./member-table.tsx";
 import styles from "./raft.module.css";
 import { describeGroup, describeMarked } from "./describe.ts";
@@ -60,7 +60,7 @@ export function RaftPanel({ isLarge = false }: { readonly isLarge?: boolean }) {
           offersElections={isHeld || (isLive && model.raft.isManual === true)}
         />
       ))}
-      {isLarge && <CellLegend />}
+      {isLarge ? <CellLegend /> : <ShortCellLegend />}
     </ScrollPart>
   );
 }

@@ -57,6 +57,7 @@ function readWording(action: string, answers: readonly Answer[], highest: Versio
         ? `${nodesHave(answers.map(({ node }) => node))} nothing`
         : `its tag ${tagText(highest)} is the highest at ${answerers(answers)}`,
     compared: comparedAnswers(answers, (each) => each.counter === counter && each.writer === writer),
+    ends: "request",
   };
 }
 
@@ -81,12 +82,13 @@ function wordingOf(decided: Decided, { op }: RecordedEvent): Wording {
         action: `gives ${valueText(chosen)} the tag ${tagText(chosen)}`,
         reason: `the highest counter at ${answerers(answers)} is ${chosen.counter - 1}`,
         compared: comparedAnswers(answers, ({ counter }) => counter === chosen.counter - 1),
+        ends: "request",
       };
     }
     case "written-back":
       return readWording("writes back", decided.answers, decided.highest);
     case "read-returned":
-      return { ...readWording("returns", decided.answers, decided.highest), ends: "request" };
+      return readWording("returns", decided.answers, decided.highest);
     case "value-kept": {
       const { had, got } = decided;
       return {

@@ -64,8 +64,8 @@ export interface RaftDecisions {
   /** The follower has refused the entries from `refused` on. Without it, a later heartbeat was answered first. */
   "entries-resent": { to: string; entries: Span; refused?: number };
   committed: { entries: Span; matches: Matches; hasCommands: boolean };
-  /** A majority has the entry, but it is from an earlier term than the leader's. */
-  "commit-withheld": { entries: Span; term: number; matches: Matches };
+  /** An acknowledged entry is from an earlier term than the leader's, so no majority can commit it by itself. */
+  "commit-withheld": { entries: Span; term: number; isOnMajority: boolean };
   /** A follower commits, because the leader has committed up to `commit`. */
   "commit-followed": { entries: Span; commit: number };
   /** `answered` have answered a heartbeat that left after the read arrived. Without them, the lease has confirmed it. */

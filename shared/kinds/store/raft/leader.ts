@@ -232,6 +232,8 @@ export class Leader<Command, Chunk> implements Source<Command, Chunk> {
           throw new InvariantError("leader completeness", why);
         }
         follower.acknowledged(message.match);
+        if (message.match > this.log.commit && this.log.termAt(message.match) !== this.term)
+          this.#noteOlderEntry(message.match, false);
         this.#commit();
         break;
       case "APPEND_REJECT":
@@ -322,12 +324,17 @@ export class Leader<Command, Chunk> implements Source<Command, Chunk> {
   }
 
   #withhold(index: number): void {
+    this.fx.rare.reached("an older entry on a majority");
+    this.#noteOlderEntry(index, true);
+  }
+
+  /** Only an acknowledgement holds this decision, and of two in one step the later one stays. */
+  #noteOlderEntry(index: number, isOnMajority: boolean): void {
     const { log, fx, term } = this;
-    fx.rare.reached("an older entry on a majority");
     fx.decided("commit-withheld", () => ({
       entries: spanOf(fx, index, log.between(index - 1, index)),
       term,
-      matches: this.matches,
+      isOnMajority,
     }));
   }
 

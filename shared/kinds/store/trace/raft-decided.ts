@@ -51,7 +51,7 @@ const kinds = {
   "snapshot-installed": { index: number, commit: number },
   "entries-resent": { to: text, entries, refused: optional(number) },
   committed: { entries, matches, hasCommands: boolean },
-  "commit-withheld": { entries, term: number, matches },
+  "commit-withheld": { entries, term: number, isOnMajority: boolean },
   "commit-followed": { entries, commit: number },
   "read-confirmed": { term: number, answered: optional(texts) },
   /** With local reads, a node asks nobody. */

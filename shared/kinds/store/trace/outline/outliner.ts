@@ -46,7 +46,7 @@ export const storeOutliner: Outliner = {
     "discarded",
     "renamed",
     "move",
-    ...["request", "reply", "log", "append", "apply", "role", "recovery", "violation"].map(
+    ...["request", "reply", "log", "append", "commit", "apply", "role", "recovery", "violation"].map(
       (name) => `raft-${name}`,
     ),
   ]),

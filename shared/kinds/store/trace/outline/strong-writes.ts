@@ -7,7 +7,9 @@ import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";
 import { keyValues, RegisterReads } from "../../../../trace/outline/register-reads.ts";
 import { Sight } from "../../../../trace/outline/sight.ts";
 import { isStrongAsked } from "../../../../trace/keys/requests.ts";
-import { type DetailOf, detailOf, typed } from "../../../../events/typed.ts";
+import { requestOf } from "../../../../trace/clients/requests.ts";
+import { type DetailOf, detailOf, fieldOf, typed } from "../../../../events/typed.ts";
+import { OverwrittenWrites, type Place } from "./overwritten-writes.ts";
 
 interface Log {
   readonly node: string;
@@ -37,6 +39,14 @@ const holds = (log: Log, { group, charter, index, term }: Entry): boolean =>
   index <= log.last &&
   (index <= log.base || term === undefined || termAt(log, index) === term);
 
+/** An entry that a snapshot has replaced does not count. */
+const lists = (log: Log, { group, charter, index, term }: Place): boolean =>
+  log.group === group &&
+  log.charter === charter &&
+  index > log.base &&
+  index <= log.last &&
+  termAt(log, index) === term;
+
 function appended(log: Log, { index = 0, entries = [] }: DetailOf<"raft-append">): Log {
   const terms = log.terms.filter(([first]) => first < index);
   for (const [offset, { term = 0 }] of entries.entries())
@@ -48,6 +58,7 @@ export class StrongWrites implements Watcher {
   readonly #parts: Parts;
   readonly #reads: RegisterReads;
   readonly #sight: Sight;
+  readonly #overwritten: OverwrittenWrites;
   /** By node and group. */
   readonly #logs: Table<string, Log>;
   /** The latest one of each key, and by the id of its request each that a rival log has passed over. */
@@ -59,6 +70,7 @@ export class StrongWrites implements Watcher {
     const { journal } = (this.#parts = parts);
     this.#reads = new RegisterReads(parts, { ...keyValues, isFollowed: isStrongAsked });
     this.#sight = new Sight(journal);
+    this.#overwritten = new OverwrittenWrites(parts);
     this.#logs = journal.table();
     this.#entries = journal.table();
     this.#down = journal.table();
@@ -69,8 +81,13 @@ export class StrongWrites implements Watcher {
     if (event.type !== "local") return;
     this.#reads.take(event);
     if (this.#sight.take(event)) this.#entries.deleteIf(() => true);
+    if (fieldOf(event, "ok") === false) this.#overwritten.failed(requestOf(event));
     if (event.name === "reply") this.#answered(event);
     else if (event.op === "consensus" || event.op === "lab") this.#follow(event);
+  }
+
+  pass(): void {
+    this.#overwritten.forgetOld();
   }
 
   #follow(event: RecordedEvent): void {
@@ -83,13 +100,25 @@ export class StrongWrites implements Watcher {
       this.#judge(event);
     } else if (name === "raft-log") {
       const { group = 0, charter = "", base = 0, last = 0, terms = [], reason } = detail;
+      const before = this.#logs.get(`${node} ${group}`);
       this.#logs.set(`${node} ${group}`, { node, group, charter, base, last, terms });
+      // The snapshot holds only committed entries. Where the lab sees all commits, the others are gone.
+      if (reason === "snapshot" && before !== undefined && this.#sight.isWhole)
+        this.#overwritten.cut((place) => lists(before, place));
       if (reason !== "compacted") this.#judge(event);
     } else if (name === "raft-append") {
       const log = this.#logs.get(`${node} ${detail.group}`);
       if (log === undefined) return;
       this.#logs.set(`${node} ${log.group}`, appended(log, detail));
-      if ((detail.index ?? 0) <= log.last) this.#judge(event);
+      const { index = 0 } = detail;
+      if (index <= log.last) {
+        this.#overwritten.cut((place) => place.index >= index && lists(log, place));
+        this.#judge(event);
+      }
+      this.#overwritten.appended(log, detail);
+    } else if (name === "raft-commit") {
+      const log = this.#logs.get(`${node} ${detail.group}`);
+      if (log !== undefined) this.#overwritten.committed(log, detail);
     }
   }
 

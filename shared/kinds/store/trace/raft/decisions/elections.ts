@@ -76,12 +76,13 @@ function campaignReason({ cause, was, granted }: Decided<"campaign">): string {
 }
 
 export function campaignWording(decided: Decided<"campaign">, isPreVote: boolean): Wording {
-  const { cause, was, term } = decided;
+  const { was, term } = decided;
   return {
     kind: isPreVote ? "pre-vote-begun" : "election-begun",
     action: `starts ${isPreVote ? "a pre-vote" : "an election"} for term ${term}`,
     reason: campaignReason(decided),
-    ...(cause !== "pre-vote" && was !== "follower" && { ends: "election" }),
+    // The round before it is won, or has had no winner.
+    ...(was !== "follower" && { ends: "election" }),
   };
 }
 

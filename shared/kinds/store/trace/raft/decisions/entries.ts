@@ -69,8 +69,8 @@ export function overwrittenWording({ entries, replaced }: Decided<"entries-overw
 
 export const snapshotWording = ({ index }: Decided<"snapshot-installed">): Wording => ({
   kind: "snapshot-installed",
-  action: "replaces its log with the leader's snapshot",
-  reason: `it lacks entry ${formatIndex(index)}, with which the snapshot ends`,
+  action: "installs a snapshot",
+  reason: `the leader's snapshot reaches entry ${formatIndex(index)}, which its own log lacks`,
 });
 
 export function resentWording({ to, entries, refused }: Decided<"entries-resent">): Wording {
@@ -114,10 +114,12 @@ export const committedWording = ({ entries, matches, hasCommands }: Decided<"com
 });
 
 /** Figure 8 of the paper. */
-export const withheldWording = ({ entries, term }: Decided<"commit-withheld">): Wording => ({
+export const withheldWording = ({ entries, term, isOnMajority }: Decided<"commit-withheld">): Wording => ({
   kind: "commit-withheld",
   action: `does not commit ${describeSpan(entries)}`,
-  reason: `a majority has it, but it is from term ${entries.term}, not from the current term ${term}`,
+  reason: isOnMajority
+    ? `a majority has it, but it is from term ${entries.term}, not from the current term ${term}`
+    : `even a majority would not be enough, because it is from term ${entries.term}, not from the current term ${term}`,
   compared: comparedInOrder(
     "terms",
     ["term"],
