@@ -17,7 +17,13 @@ export type Json = string | number | boolean | null | readonly Json[] | { readon
 export declare function algorithm<Messages = Record<string, Readonly<Record<string, Json>>>>(
   ...nothing: []
 ): <State extends object = object, Disk extends object = object, Options extends object = object>(
-  definition: Algorithm<Messages, State, Disk, Options>,
+  definition: Algorithm<
+    Messages,
+    State,
+    Disk,
+    Options,
+    ExplainingNode<Messages, NoInfer<State>, NoInfer<Disk>, NoInfer<Options>>
+  >,
 ) => Algorithm<Messages, State, Disk, Options>;
 
 export interface Algorithm<
@@ -25,10 +31,9 @@ export interface Algorithm<
   State = object,
   Disk = object,
   Options = Readonly<Record<string, Json>>,
+  Node = AlgorithmNode<Messages, NoInfer<State>, NoInfer<Disk>, NoInfer<Options>>,
 >
-  extends
-    Assumptions,
-    Handlers<Messages, AlgorithmNode<Messages, NoInfer<State>, NoInfer<Disk>, NoInfer<Options>>> {
+  extends Assumptions, Handlers<Messages, Node> {
   /** By default, the name of the file. */
   readonly name?: string;
   /** One sentence. */
@@ -45,10 +50,7 @@ export interface Algorithm<
   /** The text on the node's lane. */
   readonly label?: (node: NodeState<NoInfer<State>, NoInfer<Disk>>) => string;
   /** The handlers that a traitor uses instead. Where one is missing, it behaves like the others. */
-  readonly traitor?: Handlers<
-    Messages,
-    AlgorithmNode<Messages, NoInfer<State>, NoInfer<Disk>, NoInfer<Options>>
-  >;
+  readonly traitor?: Handlers<Messages, Node>;
   /** By the name of the action. */
   readonly inputs?: Readonly<Record<string, ActionInput>>;
   /** How long the actions and faults of a hunt's run last, in milliseconds; by default 1,000. */
@@ -59,6 +61,39 @@ export interface Algorithm<
   readonly atEnd?: Properties<NoInfer<State>, NoInfer<Disk>>;
   /** Each must be true after some step of some run of a hunt. It shows that the hunt has reached the case. */
   readonly sometimes?: Properties<NoInfer<State>, NoInfer<Disk>>;
+}
+
+/** The first argument of every handler. A helper function that calls `explain` takes an `ExplainingNode`. */
+export interface AlgorithmNode<Messages, State, Disk, Options> {
+  readonly id: string;
+  /** All nodes, in the same order on each. */
+  readonly all: readonly string[];
+  /** All nodes but this one. */
+  readonly peers: readonly string[];
+  /** The nodes to which it can send, apart from itself. In a ring, the next one is first. */
+  readonly neighbours: readonly string[];
+  /** Plain JSON. A crash loses it. */
+  readonly state: State;
+  /** Plain JSON. It survives a crash, and is saved before the handler's messages leave. */
+  readonly disk: Disk;
+  readonly options: Readonly<Options>;
+  /** Sends a copy of `body` to one node or to several. A node may send to itself. */
+  readonly send: <Type extends keyof Messages & string>(
+    to: string | readonly string[],
+    type: Type,
+    body: Messages[Type],
+  ) => void;
+  /** Sets a timer, which fires once. Setting it again replaces it. */
+  readonly after: (ms: number, timer: string) => void;
+  readonly cancel: (timer: string) => void;
+  /** Tells the outside world a result, such as a decision or a delivery. No crash takes it back. */
+  readonly output: (value: Json) => void;
+  /** A number from 0 up to, but not including, 1. The seed of the run determines it. */
+  readonly random: () => number;
+  /** The node's wall clock in milliseconds. It may be set wrong, and may drift. */
+  readonly now: () => number;
+  /** Every handler gets it. It is optional here, so that a node that a test builds by itself needs none. */
+  readonly explain?: (action: string, reason: string) => void;
 }
 
 /** The faults that an algorithm is meant to survive. A hunt makes these and no others. */
@@ -96,37 +131,6 @@ export interface Handlers<Messages, Node> {
 /** Declared as a method, so that a handler may narrow the type of its argument. */
 export type Action<Node> = { act(node: Node, value: Json): void }["act"];
 
-/** The first argument of every handler. */
-export interface AlgorithmNode<Messages, State, Disk, Options> {
-  readonly id: string;
-  /** All nodes, in the same order on each. */
-  readonly all: readonly string[];
-  /** All nodes but this one. */
-  readonly peers: readonly string[];
-  /** The nodes to which it can send, apart from itself. In a ring, the next one is first. */
-  readonly neighbours: readonly string[];
-  /** Plain JSON. A crash loses it. */
-  readonly state: State;
-  /** Plain JSON. It survives a crash, and is saved before the handler's messages leave. */
-  readonly disk: Disk;
-  readonly options: Readonly<Options>;
-  /** Sends a copy of `body` to one node or to several. A node may send to itself. */
-  readonly send: <Type extends keyof Messages & string>(
-    to: string | readonly string[],
-    type: Type,
-    body: Messages[Type],
-  ) => void;
-  /** Sets a timer, which fires once. Setting it again replaces it. */
-  readonly after: (ms: number, timer: string) => void;
-  readonly cancel: (timer: string) => void;
-  /** Tells the outside world a result, such as a decision or a delivery. No crash takes it back. */
-  readonly output: (value: Json) => void;
-  /** A number from 0 up to, but not including, 1. The seed of the run determines it. */
-  readonly random: () => number;
-  /** The node's wall clock in milliseconds. It may be set wrong, and may drift. */
-  readonly now: () => number;
-}
-
 /** A node as `label` and the properties see it. They must not change it. */
 export interface NodeState<State, Disk> {
   readonly id: string;
@@ -146,6 +150,20 @@ export type Properties<State, Disk> = Readonly<
 export interface ObservedNode<State, Disk> extends NodeState<State, Disk> {
   /** Everything that the node has passed to `output`, also before its crashes. */
   readonly outputs: readonly Json[];
+}
+
+/** A node as Lightcone passes it to a handler. */
+export interface ExplainingNode<Messages, State, Disk, Options> extends AlgorithmNode<
+  Messages,
+  State,
+  Disk,
+  Options
+> {
+  /**
+   * Says what the node does in this step, and why. `explain("aborts", "B has voted no")` is shown as "A aborts: B has
+   * voted no." It changes no state and no search.
+   */
+  readonly explain: (action: string, reason: string) => void;
 }
 
 export interface WorkloadDefinition<All extends Operations = Operations, State = Untyped> extends Rules<

@@ -78,6 +78,11 @@ it("holds messages in a cut and delivers them in order, and lets a node send to 
 it("loses only the messages for a crashed node, which restarts with its disk and the same code", async () => {
   const earlier = await probes.arrived("B", 100);
   await probes.act("B", "save", 7);
+  await eventually(async () =>
+    expect(await probes.events("B", "decided")).toMatchObject([
+      { detail: { action: "saves 7", reason: "it was told to" } },
+    ]),
+  );
   await running.call("node.kill", { node: "B" });
   await probes.act("A", "tell", { to: "B", from: 200, count: 1 });
   await eventually(async () =>

@@ -20,7 +20,7 @@ export default algorithm<{ N: { n: number } }>()({
     tell({ send }, { to, from, count }) {
       for (let n = from; n < from + count; n++) send(to, "N", { n });
     },
-    save: ({ disk }, value) => void (disk.saved = value),
+    save: ({ disk, explain }, value) => void ((disk.saved = value), explain("saves " + value, "it was told to")),
     curse: ({ disk }) => void (disk.isCursed = true),
     toggle: ({ state }) => void (state.inside = !state.inside),
     wait({ after, output, now }) {
