@@ -2,14 +2,12 @@
 import type { ReactNode } from "react";
 import { clockNodes, ownCounter, showsOwnCounters } from "../../shared/pictures/story/numbering.ts";
 import type { Story } from "../../shared/pictures/story/types.ts";
-import { abbreviate } from "../../shared/text/abbreviate.ts";
-import { laneName } from "../../shared/trace/imported/sketched.ts";
-import { colourOf, useNodeColours } from "../base/colours.ts";
-import { shortName } from "../base/nodes.ts";
+import { colourOf } from "../base/colours.ts";
 import { useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
 import styles from "./clock-table.module.css";
+import { NodeHeading } from "./node-heading.tsx";
 import type { ShownEvent } from "./shown-event.ts";
 
 interface Props {
@@ -20,17 +18,9 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** The short name of a lane, unless another lane has the same. */
-function headingOf(name: string, all: readonly string[]): string {
-  const isShared = all.some((other) => other !== name && shortName(other) === shortName(name));
-  return isShared ? abbreviate(name, all, 6) : shortName(name);
-}
-
 /** An entry stands out where it is ahead of the other event's. */
 export function ClockTable({ events, story, children }: Props) {
-  const eventLog = useLab((state) => state.eventLog);
   const lanes = useLab((state) => state.eventLog.lanes);
-  const colourOfNode = useNodeColours();
   const scrolled = useScrollFocus<HTMLDivElement>();
   const marks = events.flatMap(({ mark }) => mark ?? []);
   const isOwn = story !== null && showsOwnCounters(story, marks);
@@ -52,19 +42,7 @@ export function ClockTable({ events, story, children }: Props) {
                 <Aloud>Event</Aloud>
               </th>
               {nodes.map((node) => (
-                <th
-                  key={node}
-                  scope="col"
-                  aria-label={laneName(eventLog, node)}
-                  title={laneName(eventLog, node)}
-                >
-                  <span style={{ background: colourOfNode(node).strong }}>
-                    {headingOf(
-                      laneName(eventLog, node),
-                      nodes.map((other) => laneName(eventLog, other)),
-                    )}
-                  </span>
-                </th>
+                <NodeHeading key={node} node={node} among={nodes} />
               ))}
             </tr>
           </thead>

@@ -7,6 +7,7 @@ import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
 import { conesWithGaps, gapOf } from "../../shared/trace/gaps.ts";
 import { guessedMessage, guessesOf, isWritten, writtenAt } from "../../shared/trace/imported/imported.ts";
 import { requestOf } from "../../shared/trace/clients/requests.ts";
+import { sentenceOf } from "../../shared/trace/words/sentences.ts";
 import { hasRecord, showRecord, showRecordLabel } from "../actions/show-record.ts";
 import { openKey } from "../base/chosen-key.ts";
 import { duration, plural, timeOfDay } from "../base/format.ts";
@@ -21,6 +22,7 @@ import { Fold } from "../base/ui/fold.tsx";
 import styles from "../base/ui/inspector.module.css";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { ClockTable } from "./clock-table.tsx";
+import { EventDecision } from "./decision.tsx";
 import { EventList } from "./event-list.tsx";
 import { EventPair } from "./event-pair.tsx";
 import { shownEvent } from "./shown-event.ts";
@@ -108,6 +110,8 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
   const { RequestFacts } = kindIn(eventLog);
   const restart = hidesClock ? null : restartOf(eventLog, shown.mark?.lead ?? event);
   const isOpaque = isWritten(event) || !readerOf(eventLog).seesInside;
+  const sentence =
+    (story === null ? undefined : markSentence?.(eventLog, event)) ?? sentenceOf(event, eventLog);
   const request = isOpaque ? undefined : requestOf(event);
   return (
     <article className={styles["inspector"]} aria-label="Selected event">
@@ -116,8 +120,9 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
         eventLog={eventLog}
         causality={causality}
         title={story === null ? undefined : shown.title}
-        sentence={story === null ? undefined : markSentence?.(eventLog, event)}
+        sentence={sentence}
       />
+      <EventDecision key={event.id} eventLog={eventLog} event={event} said={sentence} />
       {Facts && <Facts eventLog={eventLog} event={event} />}
       {RequestFacts && <RequestFacts eventLog={eventLog} event={event} />}
       {isWritten(event) && <ImportNotes event={event} />}

@@ -1,6 +1,7 @@
 /** The tall column beside the timeline. It has the outline, and below it the selection or whatever the user is in the middle of. */
 import { X } from "lucide-react";
 import type { ReactNode } from "react";
+import { showsDemonstration, useSteps } from "../base/demonstration.ts";
 import { useKind } from "../base/kind-views.ts";
 import { isImported } from "../base/session/imported.ts";
 import { useOutline } from "../base/session/use-outline.ts";
@@ -10,6 +11,7 @@ import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
 import { useLateSelection } from "../base/use-late-selection.ts";
 import { WhyPanel } from "../causes/why-panel.tsx";
 import { useData } from "../data/operations.ts";
+import { StepDecision } from "../inspector/decision.tsx";
 import { Inspector } from "../inspector/inspector.tsx";
 import { Cards } from "../lessons/cards.tsx";
 import { useProgress } from "../lessons/progress.ts";
@@ -42,6 +44,7 @@ function useParts() {
   const { Overview, LiveOverview } = useKind();
   const hasOverview = isImport || Overview !== undefined || (isLive && LiveOverview !== undefined);
 
+  const [isDemonstration, hasSteps] = [useLab(showsDemonstration), useSteps().length > 0];
   const isInCard = isLive && lesson !== null;
   // The outline would give away what a lesson has not shown yet.
   const isHeldBack = isInCard || isUnfolding || (hasSlides && !isOut);
@@ -51,16 +54,20 @@ function useParts() {
   const isUntouched = counts.failed === 0 && rows.every(({ kind }) => kind === "load");
   const isInRow = hasOutline && hasChosenRow;
   const isFree = !hasSelection && !isAsking && !isInRow;
+  // The inspector of a mark has that mark's decision.
+  const hasDecision = isDemonstration && hasSteps && hasOutline && !hasSelection && !isAsking;
   // The cards are about keys. A kind with an overview introduces itself.
   const hasCards = isLive && !hasOverview && (isInCard || (isFree && (isUntouched || isListed || isJoined)));
   // Somebody who comes from a slide asks about its events, and an overview says more than the run does.
   const isRunFirst = run !== null && !hasSlides && Overview === undefined;
   return {
     hasOutline,
+    hasDecision,
     isAsking,
     hasCards,
     hasSelection,
-    hasInspector: hasSelection || (isFree && !hasCards && !isRunFirst && (hasOverview || !hasOutline)),
+    hasInspector:
+      hasSelection || (isFree && !hasDecision && !hasCards && !isRunFirst && (hasOverview || !hasOutline)),
     run: isInRow || (hasSlides && !isOut) ? null : run,
     isRunFirst,
   };
@@ -75,7 +82,8 @@ function Details({ children }: { readonly children: ReactNode }) {
 }
 
 export function InspectorColumn() {
-  const { hasOutline, isAsking, hasCards, hasSelection, hasInspector, run, isRunFirst } = useParts();
+  const { hasOutline, hasDecision, isAsking, hasCards, hasSelection, hasInspector, run, isRunFirst } =
+    useParts();
   const session = useLab((state) => state.session);
   // With each request that the user sends, the outline drops its filter and shows its end.
   const sent = useData(({ operations }) => operations[0]?.number);
@@ -83,6 +91,7 @@ export function InspectorColumn() {
   return (
     <aside className={styles["column"]} aria-label="Inspector" data-part="inspector">
       {hasOutline && <OutlinePanel key={`${session} ${sent}`} isBrief={hasDetails} />}
+      {hasDecision && <StepDecision form={hasDetails ? "low panel" : "panel"} />}
       {hasDetails && (
         <Details>
           {isAsking && (

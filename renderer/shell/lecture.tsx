@@ -12,6 +12,7 @@ import { WaitingPanel } from "../waiting/panel.tsx";
 import { StepBar } from "../waiting/step-bar.tsx";
 import { useContents } from "./contents.ts";
 import { shownAlone, usualViews, viewWith } from "./views.ts";
+import { StepDecision } from "../inspector/decision.tsx";
 import { Cards } from "../lessons/cards.tsx";
 import { useProgress } from "../lessons/progress.ts";
 import { useShownStory } from "../timeline/story/shown-story.ts";
@@ -162,7 +163,10 @@ function LabLecture() {
         <div className={styles["map"]}>{panel === "map" ? pointed : <Side />}</div>
       )}
       <div className={styles["timeline"]}>
-        <Timeline />
+        <div className={styles["picture"]}>
+          <Timeline />
+        </div>
+        {hasWaiting && !hasInspector && <StepDecision form={side === undefined ? "strip" : "low strip"} />}
       </div>
       {pointed !== null && panel !== "map" && <div className={styles["beside"]}>{pointed}</div>}
       {hasInspector && !isInCard && (

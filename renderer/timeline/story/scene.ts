@@ -17,6 +17,7 @@ import {
 import type { Story } from "../../../shared/pictures/story/types.ts";
 import { lettersWide } from "../../../shared/text/abbreviate.ts";
 import { listed } from "../../../shared/text/listed.ts";
+import type { Decision } from "../../../shared/trace/decisions/decision.ts";
 import { naturalOrder } from "../../../shared/trace/event-log.ts";
 import { isRequest } from "../../../shared/trace/clients/requests.ts";
 import type { Size } from "../../base/ui/use-size.ts";
@@ -52,6 +53,8 @@ export interface Given {
   readonly isOrdered?: boolean;
   readonly guessedCones?: Focus["guessedCones"];
   readonly next?: Focus["next"];
+  /** That of the step by hand that is shown. */
+  readonly decision?: Decision | null;
   readonly isComplete: boolean;
   /** The time cursor, if the story goes on behind it. */
   readonly cursor: TimeMs | null;
@@ -167,14 +170,20 @@ function focusOf({
   isOrdered,
   guessedCones,
   next,
+  decision,
 }: Given): Focus {
   const selected = [...new Set(ids.flatMap((id) => story.markOf.get(id) ?? []))];
   const latest = selected.length === 1 ? selected[0] : story.marks.findLast(({ lead }) => isRequest(lead));
+  const deciding = story.markOf.get(decision?.event.id ?? 0);
   return {
     selected,
-    marked: new Set(
-      marked.size === 0 ? [] : story.marks.filter(({ events }) => events.some(({ id }) => marked.has(id))),
-    ),
+    marked: new Set([
+      ...(marked.size === 0
+        ? []
+        : story.marks.filter(({ events }) => events.some(({ id }) => marked.has(id)))),
+      ...(deciding === undefined ? [] : [deciding]),
+    ]),
+    decided: deciding && { mark: deciding, action: decision!.action },
     request: (selected.length === 1 ? null : request) ?? latest?.request ?? null,
     // A light cone would cover the picture of a broken property.
     hasCones:

@@ -13,6 +13,7 @@ import {
   useGuessedCones,
   useImportVersion,
 } from "../../base/session/imported.ts";
+import { useStepDecisions } from "../../base/step-decisions.ts";
 import { isGoingOn, labStore, useLab } from "../../base/store.ts";
 import { useSubject } from "../../base/subject.ts";
 import { useSize } from "../../base/ui/use-size.ts";
@@ -101,6 +102,7 @@ export function StoryDiagram(level: LevelProps) {
   const [isImport, guessedCones] = [useLab(isImported), useGuessedCones(selected)];
   const { next, choosing } = useByHand();
   const isByHand = choosing !== null;
+  const decision = useStepDecisions(({ shown }) => shown);
   // Among busy clients, the type would change with each request.
   const mayShrink = !useLab(({ eventLog }) => hasBusyClients(eventLog)) && !isLecture && !isByHand;
   const measure = useMemo(() => measureIn(tokens), [tokens]);
@@ -130,6 +132,7 @@ export function StoryDiagram(level: LevelProps) {
       hasCones,
       guessedCones,
       next: isByHand || story.stubs.some(({ waiting }) => waiting !== undefined) ? next : null,
+      decision,
       cursor,
       until,
       isOrdered,
@@ -155,6 +158,7 @@ export function StoryDiagram(level: LevelProps) {
     isImport,
     guessedCones,
     next,
+    decision,
     isByHand,
     mayShrink,
   ]);

@@ -9,7 +9,7 @@ import { type DemonstrationStep, stepsOf as chosenSteps } from "../../trace/demo
 import { timeOrder } from "../../trace/event-log.ts";
 import { outlineOf } from "../../trace/outline/outline.ts";
 import { stepText } from "../../trace/words/sentences.ts";
-import { captionOf, endOf, slideAt } from "./demonstration.ts";
+import { captionOf, endOf, slideAt, textOf } from "./demonstration.ts";
 import { clientsOf } from "./diagram/figure.ts";
 import type { Run } from "./shot.ts";
 import { stepsOf } from "./steps.ts";
@@ -45,7 +45,7 @@ export function asDemonstration(deck: Deck, run: Run, holds: boolean): Deck {
       const end = own.length > 0 ? endOf(run, own.at(-1)!) : (step.next ?? run.until(undefined).all.at(-1)!);
       if (timeOrder(moment, end) < 0) moment = end;
       const caption = own.length > 0 ? captionOf(own) : capitalised(stepText(step.event.detail));
-      return { ...slide, ...slideAt(run, moment, clients), caption };
+      return { ...slide, ...slideAt(run, moment, clients), caption, text: textOf(run.eventLog, own) };
     }
     if (kind !== "answer" || !holds) return slide;
     // One expectation may read as a fact about this picture, although it is about an earlier moment.

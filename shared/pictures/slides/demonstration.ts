@@ -3,6 +3,7 @@ import type { RecordedEvent } from "../../events/event.ts";
 import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
 import type { Key, RequestId } from "../../ids.ts";
 import { isRequest, requestOf } from "../../trace/clients/requests.ts";
+import { describeStepDecision } from "../../trace/decisions/choice.ts";
 import { beginningOf, type DemonstrationStep, stepsOf } from "../../trace/demonstration/steps.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { outlineOf } from "../../trace/outline/outline.ts";
@@ -29,6 +30,12 @@ export function endOf(moments: Moments, { row, until }: DemonstrationStep): Reco
 
 export const captionOf = (steps: readonly DemonstrationStep[]): string =>
   shortened(steps.map(({ number, row }) => `Step ${number}: ${row.title}`).join(". "), lettersMax);
+
+/** What a node decided in the last of these steps, and why. */
+export function textOf(eventLog: EventLog, steps: readonly DemonstrationStep[]): string | null {
+  const sentence = steps.length === 0 ? null : describeStepDecision(eventLog, steps.at(-1)!);
+  return sentence && shortened(sentence, lettersMax);
+}
 
 /** A client that asks again before it has its answer gets a further row. */
 function rowsOf(bars: readonly Bar[], names: ReadonlyMap<RequestId, string>): Map<RequestId, string> {
@@ -104,4 +111,5 @@ export const stepSlides = (moments: Moments): Slide[] =>
     ...slideAt(moments, endOf(moments, step)),
     kind: "step",
     caption: captionOf([step]),
+    text: textOf(moments.eventLog, [step]),
   }));

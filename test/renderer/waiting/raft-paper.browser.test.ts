@@ -158,6 +158,10 @@ it("shows a split vote with its votes", async () => {
   await campaign(2);
   await campaign(4);
   await choose("Deliver", "vote? 2>3", "vote? 4>5");
+  await real
+    .panel("decision")
+    .getByRole("heading", { name: /^node-5 .*node-4/ })
+    .waitFor();
   await expectAllInSight();
   await deliverAll();
   await expectLogs(expectedLogs.split, []);

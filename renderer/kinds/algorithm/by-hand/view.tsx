@@ -7,6 +7,7 @@ import { registerCommands } from "../../../base/commands.ts";
 import { useByHand } from "../../../base/offers.ts";
 import { labStore, useLab } from "../../../base/store.ts";
 import { EmptyState } from "../../../base/ui/empty-state.tsx";
+import { StepDecision } from "../../../inspector/decision.tsx";
 import { Timeline } from "../../../timeline/timeline.tsx";
 import { assumptionsOf } from "../place/assumption-list.ts";
 import { useAlgorithm } from "../place/store.ts";
@@ -77,6 +78,7 @@ export function HandView({ inspector }: { readonly inspector?: ReactNode }) {
   const isPending = useHand((state) => state.isPending);
   const isOld = useAlgorithm((state) => state.isOld);
   const hasInspector = useLab(({ hidden }) => !hidden.inspector) && inspector !== undefined;
+  const hasSelection = useLab(({ selection }) => selection !== null);
   const holdsAll = useHand((state) => state.holdsAll);
   useLayoutEffect(() => {
     // Only the story draws a message that has not arrived.
@@ -97,10 +99,18 @@ export function HandView({ inspector }: { readonly inspector?: ReactNode }) {
       <div className={styles["picture"]}>
         <Timeline />
       </div>
+      {inspector === undefined && (
+        <div className={styles["decision"]}>
+          <StepDecision form="low strip" />
+        </div>
+      )}
       <NodeCards run={run} />
       {inspector !== undefined && (
         <div className={styles["side"]}>
-          <StepList run={run} />
+          <div className={styles["past"]}>
+            <StepList run={run} />
+            {run.played.length > 0 && !(hasInspector && hasSelection) && <StepDecision form="low panel" />}
+          </div>
           {hasInspector && inspector}
         </div>
       )}

@@ -13,6 +13,8 @@ import { heightOf, paragraph, wrap } from "../../drawing/text.ts";
 import { type Measure, moved, type Shape } from "../../drawing/shapes.ts";
 import type { Mark, Story } from "../../story/types.ts";
 import { truncated } from "../../../text/phrases.ts";
+import type { RecordedEvent } from "../../../events/event.ts";
+import { describeStepDecision } from "../../../trace/decisions/choice.ts";
 import { stepsOf } from "../../../trace/demonstration/steps.ts";
 import { outlineOf } from "../../../trace/outline/outline.ts";
 import { elapsed } from "../../../text/time.ts";
@@ -144,10 +146,12 @@ function partStoryOf(source: DiagramSource, { stepsMax = Infinity }: DiagramWish
   }
 }
 
-const stepCaptions = (eventLog: EventLog): Caption[] =>
-  stepsOf(outlineOf(eventLog)).flatMap(({ row, number }): Caption[] => {
-    const event = eventLog.event(Math.min(...row.events));
-    return event === undefined ? [] : [[event, truncated(row.title, 240), number]];
+const stepCaptions = (eventLog: EventLog, isDrawn: (event: RecordedEvent) => boolean): Caption[] =>
+  stepsOf(outlineOf(eventLog)).flatMap((step): Caption[] => {
+    const event = eventLog.event(Math.min(...step.row.events));
+    if (event === undefined || !isDrawn(event)) return [];
+    const parts = [step.row.title, describeStepDecision(eventLog, step)].filter((part) => part !== null);
+    return [[event, parts.map((part) => truncated(part, 240)).join(". "), step.number]];
   });
 
 /** A step of a lesson that was under way when the part begins has no place in it. */
@@ -156,8 +160,11 @@ function captionsIn(source: DiagramSource, partStory: PartStory, { footnotesOf }
   const from = eventLog.first + (part?.from ?? 0);
   const until = partStory.cut === null ? eventLog.first + (part?.to ?? Infinity) : partStory.to;
   const written = [...captionsOf(origin, eventLog)];
-  const all: readonly Caption[] = written.length > 0 || source.tell ? written : stepCaptions(eventLog);
-  const captions = all.filter(([{ at }]) => from <= at && at <= until);
+  const isDrawn = ({ at }: RecordedEvent): boolean => from <= at && at <= until;
+  const captions: readonly Caption[] =
+    written.length > 0 || source.tell
+      ? written.filter(([event]) => isDrawn(event))
+      : stepCaptions(eventLog, isDrawn);
   const footnotes = (footnotesOf?.(partStory) ?? []).map(([{ events }, text]) => [events[0]!, text] as const);
   return [...captions, ...footnotes].sort(([a], [b]) => timeOrder(a, b));
 }

@@ -72,6 +72,14 @@ export function isSaidBeside({ story, focus, rows }: Sheet, mark: Mark): boolean
   return rows.hasBarsAtLanes === true && story.bars.some((bar) => bar.asked === mark && rows.barY.has(bar));
 }
 
+/** The label of an arrival says what the node did, and so does its decision (./draw-decision.ts). */
+const isToldByDecision = ({ focus }: Sheet, mark: Mark): boolean =>
+  focus.decided?.mark === mark &&
+  !focus.selected.includes(mark) &&
+  mark.events[0]!.type === "receive" &&
+  mark.kind !== "output" &&
+  mark.note === undefined;
+
 export function drawMarks(sheet: Sheet): void {
   const { focus, layers, em, thin } = sheet;
   const withBar = new Set(
@@ -107,6 +115,7 @@ export function drawMarks(sheet: Sheet): void {
       labelOnSlide(sheet, mark, centre, radius, { colour, hasBar: withBar.has(mark) });
       continue;
     }
+    if (isToldByDecision(sheet, mark)) continue;
     const lines = linesOf(sheet, mark, colour);
     if (lines.length === 0 || (sheet.story.look.barsNameRequests && withBar.has(mark) && !isSelected))
       continue;

@@ -6,6 +6,7 @@ import type { Story } from "../types.ts";
 import { ambiguityOf, coversOf } from "./ambiguity.ts";
 import { drawBars } from "./draw-bars.ts";
 import { drawBreaches } from "./draw-breaches.ts";
+import { drawDecision } from "./draw-decision.ts";
 import { drawFaults } from "./draw-faults.ts";
 import { drawGaps } from "./draw-gaps.ts";
 import { drawLabelBands } from "./draw-label-bands.ts";
@@ -77,6 +78,7 @@ function drawn(sheet: Sheet): Picture {
     drawNext,
     drawGaps,
     drawMarks,
+    drawDecision,
     drawLogs,
     drawMoments,
   ])

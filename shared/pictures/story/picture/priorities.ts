@@ -11,6 +11,7 @@ export const priorities = {
   clockSetback: 96,
   operation: 95,
   traitor: 95,
+  decision: 93,
   relation: 92,
   accentedMessage: 91,
   markedEvent: 90,

@@ -23,6 +23,8 @@ export interface Focus {
   readonly guessedCones?: readonly ("past" | "future")[] | undefined;
   /** In a run by hand: the step at which somebody points. */
   readonly next?: NextStep | null | undefined;
+  /** In a run by hand: the mark of the decision that is shown, and what its node did. */
+  readonly decided?: { readonly mark: Mark; readonly action: string } | undefined;
   readonly slide?: SlideFocus;
 }
 

@@ -18,6 +18,7 @@ import type { Story } from "../../../../shared/pictures/story/types.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { withVerdicts } from "../../../../shared/scenario/verdict-events.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
+import { decisionsAt } from "../../../../shared/trace/decisions/decisions.ts";
 import { stepsOf } from "../../../../shared/trace/demonstration/steps.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { waitsByHand } from "../../../../shared/trace/hand.ts";
@@ -120,6 +121,29 @@ describe.each(Array.from({ length: sweep(12, 1) }, (_, index) => index + 4))("de
     expect(pageEpisodesOf(choice.episodes)[0]!.title).toBe("The whole demonstration");
   });
 
+  it("tells on slide and page a decision that the receiver made in that step, and none for a drop", async () => {
+    const { steps, eventLog, choice } = await recording();
+    const texts = episodeDeck(choice)
+      .slides.slice(-steps.length)
+      .map(({ text }) => text);
+    const pages = pagesOf(choice, measure).filter(({ id }) => id === "summary");
+    const printed = pages.flatMap(({ draw }) =>
+      draw().shapes.flatMap((shape) => (shape.kind === "text" ? shape.text : [])),
+    );
+    expect(texts.filter((text) => text !== null)).not.toEqual([]);
+    for (const [index, { row }] of stepsOf(outlineOf(eventLog)).entries()) {
+      const text = texts[index] ?? null;
+      if (text !== null)
+        expect(printed.join(" ")).toContain(`(${index + 1}) ${row.title}. ${text.replace(/…$/, "")}`);
+      const { choice: verb, messageId } = detailOf(eventLog.event(row.events[0]!), "hand-choice");
+      if (verb === "drop" || verb === "duplicate") expect(text).toBeNull();
+      if (verb !== "deliver") continue;
+      const arrival = eventLog.receives(messageId as MessageId).find(({ at }) => at >= row.at);
+      const [decision] = arrival === undefined ? [] : decisionsAt(eventLog, arrival);
+      if (decision !== undefined) expect(text).toMatch(new RegExp(`^${decision.event.node} `));
+    }
+  });
+
   it("has the same steps when it is saved and played, and one slide for each step of the file", async () => {
     const { steps, events, eventLog } = await recording();
     const { text } = savedScenario(new HandEvents().add(events), { name: "Test" });
@@ -134,6 +158,8 @@ describe.each(Array.from({ length: sweep(12, 1) }, (_, index) => index + 4))("de
     expect(numbered.map(({ caption }) => caption)).toEqual(
       titlesIn(run).map((title, index) => `Step ${index + 1}: ${title}`),
     );
+    const live = episodeDeck((await recording()).choice).slides.slice(-steps.length);
+    expect(numbered.map((slide) => slide.text)).toEqual(live.map((slide) => slide.text));
     expect(numbered.map((slide) => lettersIn(storyOn(slide)).length)).toEqual(
       steps.map(({ waiting }) => waiting.length),
     );

@@ -52,8 +52,10 @@ afterEach(() => {
 it("breaks Paxos without a disk by clicks, goes back, and does not break it with the disk", async () => {
   expect(await properties()).toContain("“one value is chosen” is broken");
   expect(await drawnWords()).toEqual(expect.arrayContaining(["propose milk", "chose milk", "chose eggs"]));
+  await real.panel("decision").getByText("C chooses eggs").waitFor();
 
   await click(real.page, "Back");
+  await real.panel("decision").getByText("It remembers no promise above ballot 3.").waitFor();
   expect(await properties()).toContain("“one value is chosen” holds so far");
   expect(await drawnWords()).not.toContain("chose eggs");
   await real.button("Drop ACCEPTED B → C").hover();

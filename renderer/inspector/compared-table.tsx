@@ -1,0 +1,82 @@
+/** The numbers that a node has compared. A decisive one has a frame and bold type, beside its colour. */
+import type { Key } from "../../shared/ids.ts";
+import { valueLabel } from "../../shared/pictures/story/labels.ts";
+import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
+import type { Compared } from "../../shared/trace/decisions/decision.ts";
+import { colourOf } from "../base/colours.ts";
+import { Aloud } from "../base/ui/aloud.tsx";
+import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
+import { useSteadyModel } from "../base/use-steady-model.ts";
+import { useCopies, useShownKeys } from "../cluster/use-copies.ts";
+import styles from "./decision.module.css";
+import { NodeHeading } from "./node-heading.tsx";
+
+/** Only the values of the followed key have colours. A step of Raft names no key. */
+function useTones(key: Key | undefined): (value: string | undefined) => ValueTone {
+  const [shown] = useCopies(useSteadyModel(), useShownKeys());
+  return (value) => {
+    if (value === undefined || shown === undefined || (key ?? shown.key) !== shown.key) return "value-old";
+    const [dot = ""] = [...shown.copies.writes].findLast(([, write]) => write.value === value) ?? [];
+    return valueTones(shown.copies)(dot);
+  };
+}
+
+interface Props {
+  readonly compared: Compared;
+  readonly about: Key | undefined;
+}
+
+export function ComparedTable({ compared: { title, columns, rows }, about }: Props) {
+  const toneOf = useTones(about);
+  const nodes = columns.flatMap((column) => ("node" in column ? column.node : []));
+  return (
+    <div ref={useScrollFocus<HTMLDivElement>()} className={styles["compared"]}>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{title}</th>
+            {columns.map((column, index) =>
+              "node" in column ? (
+                <NodeHeading key={index} node={column.node} among={nodes} />
+              ) : (
+                <th key={index} scope="col">
+                  {column.name}
+                </th>
+              ),
+            )}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ role, value, cells }, index) => {
+            const { strong, soft } = colourOf(toneOf(value));
+            const look = { color: strong, background: soft };
+            return (
+              <tr key={index}>
+                <th scope="row">
+                  {role}{" "}
+                  {value !== undefined && (
+                    <span className={styles["value"]} style={look} title={value}>
+                      {valueLabel(value, Infinity)}
+                    </span>
+                  )}
+                </th>
+                {cells.map(({ text, isDecisive }, column) => (
+                  <td key={column}>
+                    {isDecisive ? (
+                      <b style={look}>
+                        {text}
+                        <Aloud>, decisive</Aloud>
+                      </b>
+                    ) : (
+                      text
+                    )}
+                  </td>
+                ))}
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+    </div>
+  );
+}
