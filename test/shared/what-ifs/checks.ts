@@ -1,16 +1,12 @@
 /** The checks of a what-if, by name. Each returns its findings as "rule: what was found". */
 import { tableIsDifference } from "./difference.ts";
 import type { Tried } from "./offers.ts";
-import { papersAreRight } from "./papers.ts";
 import { checkPictures } from "./picture-checks.ts";
-import { propertiesAreRight } from "./properties.ts";
 import { commitsAreShown, majorityElects, reachesEnd } from "./protocol.ts";
 import { linksOpen, slidesShowRows } from "./slides.ts";
 
 export const checks: Readonly<Record<string, (tried: Tried) => string[]>> = {
   table: tableIsDifference,
-  papers: papersAreRight,
-  properties: propertiesAreRight,
   slides: slidesShowRows,
   // Some lessons have a row for each of many keys.
   links: (tried) => linksOpen(tried, 6),

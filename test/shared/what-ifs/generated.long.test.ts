@@ -1,4 +1,9 @@
 /** What-ifs of many more generated lessons. */
 import { testGenerated } from "./generated.ts";
+import { requestLesson } from "./generated/requests.ts";
+import { stagedLesson } from "./generated/staged.ts";
 
-testGenerated(Array.from({ length: 175 }, (_, index) => 26 + index));
+const seedsFrom = (first: number): number[] => Array.from({ length: 175 }, (_, index) => first + index);
+
+testGenerated(requestLesson, seedsFrom(26));
+testGenerated(stagedLesson, seedsFrom(25));

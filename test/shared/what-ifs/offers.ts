@@ -19,6 +19,7 @@ import type { EventLog } from "../../../shared/trace/event-log.ts";
 import { finish } from "../../../shared/work.ts";
 import { demonstrations, textOf } from "../../assets/scenarios.ts";
 import { lessonOf, measure, runOf } from "../pictures/slides/decks.ts";
+import { watchingNodes } from "./node-steps.ts";
 
 export interface Offer {
   readonly file: string;
@@ -111,7 +112,8 @@ export function whatIfOn(text: string, ...whatIfs: readonly WhatIf[]): WhatIfDec
     seed: 1,
     holds: true,
   }));
-  return finish(whatIfDeck(source, runOf(text).eventLog, whatIfs));
+  const { eventLog } = runOf(text);
+  return watchingNodes(() => finish(whatIfDeck(source, eventLog, whatIfs)));
 }
 
 export const play = (offer: Offer): Tried => ({

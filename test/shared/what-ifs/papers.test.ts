@@ -59,6 +59,9 @@ it.each([
 it("a row that no check understands is found", () => {
   const tried = played(43, drop("ATTACK", "A", "B"));
   const row = rowsOf(tried, "property")[0]!;
-  const other = { ...row, topic: { ...row.topic, about: { kind: "property", key: "total order is kept" } } };
+  const other: Row = {
+    ...row,
+    topic: { ...row.topic, about: { kind: "property", key: "total order is kept" } },
+  };
   expect(found(tried, row, row, other)).toContain("unchecked property");
 });

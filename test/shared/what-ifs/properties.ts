@@ -162,7 +162,7 @@ function writesSurvive(record: RunRecord, key?: string): boolean | null {
   const writes = accessesIn(record, key).filter(({ op }) => op !== "get");
   const survives = (write: Access): boolean =>
     write.value === undefined ||
-    upIn(record).some((node) => copiesAt(record, node, false).get(write.key)?.includes(write.value!)) ||
+    upIn(record).some((node) => copiesAt(record, node).get(write.key)?.includes(write.value!)) ||
     writes.some((later) => later.invoked > write.invoked && hasSeen(later, write) && survives(later));
   if (!writes.some(isAnswered) || upIn(record).length === 0) return null;
   return writes.filter(isAnswered).every(survives);
@@ -222,7 +222,7 @@ function cutsAreConsistent({ events }: RunRecord): boolean {
 
 /** Every node counts as a replica of every key. One alone has none to agree with. */
 const replicasAgree: Property = (record) =>
-  upIn(record).length < 2 ? null : areAlike(upIn(record).map((node) => copiesAt(record, node, false)));
+  upIn(record).length < 2 ? null : areAlike(upIn(record).map((node) => copiesAt(record, node)));
 
 function idsDiffer({ calls }: RunRecord): boolean | null {
   const ids = calls.flatMap(({ answer }) => (answer?.ok === true ? (answer.minted ?? []) : []));

@@ -1,5 +1,7 @@
 /** The results of a run, read from its plain calls, events and final views. It shares no code with the product. */
 import type { CallRecord, RunRecord } from "../../../shared/scenario/run.types.ts";
+import type { Scenario } from "../../../shared/scenario/schema.ts";
+import type { WhatIfRuns } from "../../../shared/pictures/slides/what-if/runs.ts";
 import type { RecordedEvent } from "../../../shared/events/event.ts";
 
 export type Events = readonly RecordedEvent[];
@@ -15,13 +17,6 @@ export function runningIn(events: Events): string[] {
   return [...running].sort();
 }
 
-/** The values of a read, or else one word. */
-export function answerTo({ call: { request }, answer }: CallRecord): string | string[] {
-  if (answer === null) return "open";
-  if (!answer.ok) return answer.code;
-  return request.kind === "data" && request.op === "get" ? answer.values.toSorted() : "ok";
-}
-
 /** Null if the answer does not name its request. */
 export function quorumOf({ events }: RunRecord, { call, answer }: CallRecord): string[] | null {
   if (answer?.request === undefined) return null;
@@ -31,61 +26,51 @@ export function quorumOf({ events }: RunRecord, { call, answer }: CallRecord): s
   return ((field(reply, "answered") ?? []) as string[]).toSorted();
 }
 
-/** Events have only the beginning of a value. A write that has failed is known by its time. */
-function wholeValue({ calls, events, span }: RunRecord, id: unknown): string[] {
-  const { node, key, at } = events.find(({ name, request }) => name === "request" && request === id)!;
-  const { request } = (
-    calls.find(({ answer }) => answer?.request === id) ??
-    calls.findLast(
-      ({ call, answer, invokedAt }) =>
-        answer?.ok !== true &&
-        call.node === node &&
-        call.request.kind === "data" &&
-        call.request.op === "put" &&
-        call.request.key === key &&
-        span!.from + invokedAt < at + 0.001,
-    )!
-  ).call;
-  return request.kind === "data" ? [request.value!] : [];
-}
-
 interface View {
+  /** Of the store. */
   readonly keys?: [string, { versions: { value: string | null }[] }][];
+  /** Of the register. */
+  readonly rows?: Record<string, { value: string | null }>;
 }
 
-/** Whether an entry was applied before a log was reported, and is at most at that log's index of this name. */
-const isUpTo = (entry: RecordedEvent, log: RecordedEvent | undefined, name: string) =>
-  entry.id < (log?.id ?? 0) && Number(field(entry, "index")) <= Number(field(log, name));
-
-/** What a node holds in the end, by key. */
-export function copiesAt(record: RunRecord, node: string, withStrong: boolean): Map<string, string[]> {
-  const { keys = [] } = record.final.find((view) => view.node === node) as View;
-  const copies = new Map(
-    keys.map(([key, { versions }]) => [key, versions.flatMap(({ value }) => value ?? []).sort()]),
+/** What a node holds in the end, by key, without its strong keys. */
+export function copiesAt(record: RunRecord, node: string): Map<string, string[]> {
+  const { keys = [], rows = {} } = record.final.find((view) => view.node === node) as View;
+  const all = [...keys, ...Object.entries(rows).map(([key, row]) => [key, { versions: [row] }] as const)];
+  return new Map(
+    all.map(([key, { versions }]) => [key, versions.flatMap(({ value }) => value ?? []).sort()]),
   );
-  const logs = record.events.filter((event) => event.name === "raft-log" && event.node === node);
-  const start = logs.findLast((log) => field(log, "reason") === "start");
-  // A start applies what the disk knows to be committed. A snapshot brings the entries that other nodes have applied.
-  const hasApplied = (entry: RecordedEvent) =>
-    (entry.node === node && entry.id > (start?.id ?? 0)) ||
-    isUpTo(entry, start, "commit") ||
-    isUpTo(entry, logs.at(-1), "base");
-  const writers = new Map<string, unknown>();
-  for (const event of record.events) {
-    if (record.kind === "register" && event.name === "stored") {
-      const version = [event.key, field(event, "version")].join();
-      if (!writers.has(version)) writers.set(version, event.request);
-      if (event.node === node)
-        copies.set(event.key!, event.op === "delete" ? [] : wholeValue(record, writers.get(version)));
-    }
-    if (withStrong && event.name === "raft-apply" && hasApplied(event))
-      for (const [index, key] of (field(event, "keys") as string[]).entries()) {
-        const isDeleted = (field(event, "values") as unknown[])[index] === null;
-        copies.set(key, isDeleted ? [] : wholeValue(record, field(event, "request")));
-      }
-  }
-  return copies;
 }
+
+/** The steps before the first caption only set the scene. */
+export function startOf({ steps }: Scenario, { events }: RunRecord): RecordedEvent {
+  const first = Math.max(
+    0,
+    steps.findIndex(({ caption }) => caption !== undefined),
+  );
+  return events.find((event) => event.name === "step" && field(event, "number") === first + 1) ?? events[0]!;
+}
+
+/** The kills and sends of the changed run that its what-ifs have hit. A crash hits only a node that runs. */
+export function changesIn({ whatIfs, right }: Pick<WhatIfRuns, "whatIfs" | "right">): RecordedEvent[] {
+  const { all, first } = right.eventLog;
+  return whatIfs.flatMap((whatIf) => {
+    if (!("crash" in whatIf)) {
+      const { message, from, to, nth } = "drop" in whatIf ? whatIf.drop : whatIf.delay;
+      const sends = all.filter(({ type, name }) => type === "send" && name === message);
+      return sends.filter(({ node, peer }) => node === from && peer === to)[nth - 1] ?? [];
+    }
+    const { node, at } = whatIf.crash;
+    const isBefore = (event: RecordedEvent) => event.at < first + at - 0.0005;
+    if (!runningIn(all.filter(isBefore)).includes(node)) return [];
+    return (
+      all.find((event) => event.name === "kill" && field(event, "node") === node && !isBefore(event)) ?? []
+    );
+  });
+}
+
+export const crashedIn = (runs: Pick<WhatIfRuns, "whatIfs" | "right">): string[] =>
+  changesIn(runs).flatMap((change) => (change.name === "kill" ? (field(change, "node") as string) : []));
 
 export const textsAt = (events: Events, at: string, ...names: string[]): unknown[] =>
   events
@@ -94,17 +79,19 @@ export const textsAt = (events: Events, at: string, ...names: string[]): unknown
     .map((whole) => (typeof whole === "string" ? whole : JSON.stringify(whole)));
 
 /** "A 2" for each election that is won, in turn. */
-export const winsIn = (events: Events): string[] => [
+export const winsIn = (events: Events, group = 0): string[] => [
   ...new Set(
     events
       .filter((event) => event.name === "raft-role" && field(event, "role") === "leader")
-      .filter((event) => field(event, "group") === 0)
+      .filter((event) => field(event, "group") === group)
       .map((event) => [event.node, field(event, "term")].join(" ")),
   ),
 ];
 
-export const leads = (events: Events, node: string): boolean =>
+export const leads = (events: Events, node: string, group = 0): boolean =>
   field(
-    events.findLast((event) => event.node === node && event.name === "raft-role"),
+    events.findLast(
+      (event) => event.node === node && event.name === "raft-role" && field(event, "group") === group,
+    ),
     "role",
   ) === "leader";

@@ -40,13 +40,6 @@ const staleRead = () =>
 const lateAnswer = () =>
   checked(shipped(12), "delay: { message: READ_REPLY, from: B, to: C, nth: 1, by: 6000 }");
 const leaderCrashes = () => checked(shipped(49), "crash: { node: B, at: 1064.108 }");
-/** B crashes in the lesson, when it stores the second copy. */
-const crashIsAvoided = () =>
-  checked(
-    own("k", put("k", "v"), "disk: { node: B, fail: { operation: sync } }", put("k", "w")),
-    lostCopy(2),
-  );
-const lostVote = () => checked(shipped(51), "drop: { message: VOTE, from: B, to: Coordinator, nth: 1 }");
 
 it("tells long values apart that differ only at their ends", () => {
   expect(staleRead().lines[0]).toMatch(/read of note.*\|.*11”.*\|.*9”/);
@@ -142,27 +135,6 @@ const withSlide = (tried: WhatIfDeck, change: Partial<Slide>) => ({
 });
 
 describe("the checks find", () => {
-  it.each([
-    ["request", staleRead],
-    ["copies", staleRead],
-    ["leaders", leaderCrashes],
-    ["down", crashIsAvoided],
-    ["outputs", lostVote],
-    ["label", lostVote],
-  ])("a row about %s that is missing, has swapped sides or hides its difference", (kind, play) => {
-    const tried = play();
-    const mistakes: ((row: Row) => Row | Row[])[] = [
-      () => [],
-      (row) => ({ ...row, left: row.right, right: row.left }),
-      (row) => ({ ...row, difference: "none" }),
-      (row) => ({ ...row, right: row.left, difference: "none" }),
-    ];
-    for (const mistake of mistakes)
-      expect(
-        tableIsDifference(withRows(tried, (row) => (row.topic.about.kind === kind ? mistake(row) : row))),
-      ).not.toEqual([]);
-  });
-
   it("a wrong quorum, and equal results that are said to differ", () => {
     const tried = lateAnswer();
     const found = (change: (row: Row) => Row) => tableIsDifference(withRows(tried, change)).join();

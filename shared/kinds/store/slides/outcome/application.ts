@@ -117,13 +117,27 @@ function textTopics(
   }));
 }
 
-const heldIn = (lane: readonly RecordedEvent[]): RecordedEvent[] =>
-  lane
-    .filter(({ type, name }) => type === "receive" && name === "BROADCAST")
-    .filter(
-      (arrival) =>
-        !lane.some((event) => isLocal(event, "delivered", "broadcast") && textOf(event) === textOf(arrival)),
-    );
+/** A sender shows its own broadcast at once. In a total order, it waits for the delivery as all others do. */
+const shownIn = (lane: readonly RecordedEvent[]): RecordedEvent[] =>
+  lane.filter(
+    (event) =>
+      isLocal(event, "delivered") || (isLocal(event, "broadcast") && fieldOf(event, "order") !== "total"),
+  );
+
+/** Two broadcasts may have the same text. */
+const broadcastOf = (event: RecordedEvent): string =>
+  `${fieldOf(event, "origin")} ${fieldOf(event, "number")}`;
+
+/** The broadcasts that have arrived, each once, and are not delivered. A restart loses them. */
+function heldIn(lane: readonly RecordedEvent[]): RecordedEvent[] {
+  const shown = new Set(shownIn(lane).map(broadcastOf));
+  const arrivals = lane.filter(
+    ({ type, name, life }) => type === "receive" && name === "BROADCAST" && life === lane.at(-1)!.life,
+  );
+  return [...Map.groupBy(arrivals, broadcastOf)].flatMap(([broadcast, [first]]) =>
+    shown.has(broadcast) ? [] : first!,
+  );
+}
 
 const idTopics = (runs: Runs): Topic[] =>
   inEither(runs, (run) => localsOf(run, "minted").map(({ node }) => node)).map((node) =>
@@ -189,7 +203,7 @@ function snapshotTopics(runs: Runs): Topic[] {
 
 export const applicationTopics = (runs: Runs): Topic[] => [
   ...[concurrencyTopics, timestampTopics, snapshotTopics, idTopics].flatMap((topicsOf) => topicsOf(runs)),
-  ...textTopics(runs, "shows", (lane) => lane.filter((event) => isLocal(event, "broadcast", "delivered"))),
+  ...textTopics(runs, "shows", shownIn),
   ...textTopics(runs, "holds back", heldIn),
   ...textTopics(runs, "receives", (lane) => lane.filter(isTell)),
 ];

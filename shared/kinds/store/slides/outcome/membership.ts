@@ -23,7 +23,7 @@ const statusIn = (event: RecordedEvent | undefined) => detailOf(event, "member")
 function beliefTopics(runs: Runs, node: NodeId, about: NodeId): Topic[] {
   const turnsIn = (run: SettledRun) =>
     localsOf(run, "member", node)
-      .filter((event) => event.id > run.start.id && detailOf(event, "member").about === about)
+      .filter((event) => detailOf(event, "member").about === about)
       .filter((event, index, all) => statusIn(event) !== statusIn(all[index - 1]));
   const label = (event: RecordedEvent) => `“${about} is ${statusIn(event)}”`;
   const verdicts = topic({
@@ -31,7 +31,7 @@ function beliefTopics(runs: Runs, node: NodeId, about: NodeId): Topic[] {
     name: `${node} declares ${about} dead`,
     isMain: true,
     read(run) {
-      const events = turnsIn(run).filter((event) => statusIn(event) === "dead");
+      const events = turnsIn(run).filter((event) => event.id > run.start.id && statusIn(event) === "dead");
       return { value: events.length, events };
     },
     cell: timesText,

@@ -3,7 +3,7 @@ import { sides } from "../../../../trace/compare/comparison.ts";
 import { inTurn } from "../../../../pictures/slides/what-if/words.ts";
 import { isSameJson } from "../../../../text/canonical.ts";
 import { hasStoppedTimers } from "../../replication/strong-settings.ts";
-import type { NodeId, RequestId, TimeMs } from "../../../../ids.ts";
+import type { Key, NodeId, RequestId, TimeMs } from "../../../../ids.ts";
 import { oncePer } from "../../../../memoise.ts";
 import { eventsOfCall, writtenBy } from "../../../../pictures/slides/what-if/call-events.ts";
 import { copyTopics } from "../../../../pictures/slides/what-if/copies.ts";
@@ -23,6 +23,7 @@ import { detailOf, isLocal } from "../../../../events/typed.ts";
 import { isStrong } from "../../scenario/strong.ts";
 import { countedAnswers } from "../../story/counted-answers.ts";
 import { strongValues } from "../../story/raft.ts";
+import { knownStrongVersions } from "../../trace/raft/versions.ts";
 
 /** Longer than two heartbeats, which would carry any news. */
 const quietMs = 700;
@@ -238,19 +239,28 @@ export function commitTopics(runs: Runs): Topic[] {
   );
 }
 
+function appliedCopies(runs: Runs, key: Key): Topic[] {
+  const valuesIn = oncePer(({ eventLog }: SettledRun) => strongValues(eventLog, key, null, null));
+  const versionsIn = oncePer(({ eventLog }: SettledRun) => knownStrongVersions(eventLog, key, null));
+  const topics = copyTopics(runs, key, (run, node) => {
+    const { changes, written } = valuesIn(run);
+    const last = changes.get(node)?.at(-1);
+    const version = versionsIn(run).findLast(({ request }) => written.get(request) === last?.values[0]);
+    // Only the call of a put has the whole value. That of a transaction is known from its events.
+    const value = version?.value == null ? [] : [writtenBy(run, version.request)[0] ?? version.value];
+    return { value, events: [last?.event] };
+  });
+  const caveat = "A node holds what it has applied. Its log may have more, also committed entries.";
+  return topics.map((held) => ({ ...held, caveat }));
+}
+
+const strongKeysIn = (run: SettledRun): Key[] => [
+  ...strongPuts(run).map(({ key }) => key),
+  ...localsOf(run, "raft-apply").flatMap((event) => detailOf(event, "raft-apply").keys as readonly Key[]),
+];
+
 /** With stopped timers, followers lag only because the lesson has no heartbeats, which a changed run gets back. */
 export const appliedTopics = (runs: Runs): Topic[] =>
   hasStoppedTimers(runs.left.scenario.cluster.replication?.raft)
     ? []
-    : inEither(runs, (run) => strongPuts(run).map(({ key }) => key)).flatMap((key) => {
-        const valuesIn = oncePer(({ eventLog }: SettledRun) => strongValues(eventLog, key, null, null));
-        return copyTopics(runs, key, (run, node) => {
-          const { changes, written } = valuesIn(run);
-          const last = changes.get(node)?.at(-1);
-          const [request] = [...written].find(([, value]) => value === last?.values[0]) ?? [];
-          return { value: writtenBy(run, request), events: [last?.event] };
-        }).map((held) => ({
-          ...held,
-          caveat: "A node holds what it has applied. Its log may have more, also committed entries.",
-        }));
-      });
+    : inEither(runs, strongKeysIn).flatMap((key) => appliedCopies(runs, key));

@@ -46,6 +46,7 @@ function keysText(
   all: readonly (readonly string[])[],
   noun: string,
 ): string {
+  if (keys.length === 0) return `no ${noun}`;
   const other = all.find((each) => each.length === keys.length && !isSameJson(each, keys));
   const own = other && keys.find((key) => !other.includes(key));
   return own === undefined ? plural(keys.length, noun) : `${plural(keys.length, noun)}, with ${short(own)}`;
