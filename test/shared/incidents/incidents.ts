@@ -139,10 +139,17 @@ const diskIncidents: Incident[] = [
     ],
   },
   {
-    name: "a wiped owner is refilled",
-    key: "photo",
-    shows: ["repair"],
-    steps: ({ a, b, key }) => [put(a, key, "kept"), fault("wipe", ...wipe(b))],
+    name: "all owners are wiped, one of them also earlier and without harm",
+    key: "receipt",
+    shows: ["repair", "lost write"],
+    steps: ({ a, b, c, key }) => [
+      put(a, key, "signed", { w: 3 }),
+      fault("early wipe", ...wipe(a)),
+      revive,
+      fault("wipe a", ...wipe(a)),
+      fault("wipe b", ...wipe(b)),
+      fault("wipe c", ...wipe(c)),
+    ],
   },
   {
     name: "an owner gets its old disk back",
@@ -201,9 +208,22 @@ const networkIncidents: Incident[] = [
     ],
   },
   {
+    name: "a blind write makes siblings, while a partition makes no difference",
+    key: "wishes",
+    shows: ["conflict"],
+    steps: ({ a, b, key }) => [
+      put(a, key, "bread"),
+      fault("partition", isolate(a)),
+      put(b, key, "milk"),
+      put(a, key, "eggs", { w: 1, context: {} }),
+      heal,
+      compare(a, b),
+    ],
+  },
+  {
     name: "a fast clock wins against a later write",
     key: "last-write",
-    shows: ["conflict"],
+    shows: ["conflict", "lost write"],
     steps: ({ a, b, key }) => [
       fault("partition", isolate(a)),
       fault("fast clock", command("node.clock", { node: a, offset: 3_000 })),
@@ -340,6 +360,20 @@ const handIncidents: Incident[] = [
     ],
   },
   {
+    name: "a held copy makes siblings, as in the tutorial",
+    key: "shopping",
+    shows: ["conflict"],
+    steps: ({ a, b, c, key }) => [
+      put(a, key, "bread"),
+      byHand,
+      put(a, key, "milk"),
+      deliver(["copy", a, b], ["ack", b, a]),
+      choose("hold", ["copy", a, c]),
+      put(c, key, "eggs"),
+      deliverAll,
+    ],
+  },
+  {
     name: "a held copy makes a stale read, and then siblings",
     key: "list",
     shows: ["stale read", "conflict"],
@@ -377,3 +411,5 @@ export const incidents: readonly Incident[] = [
   ...memberIncidents,
   ...handIncidents,
 ];
+
+export const incidentOf = (key: string): Incident => incidents.find((incident) => incident.key === key)!;

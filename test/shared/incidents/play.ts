@@ -1,6 +1,6 @@
 /** Plays incidents in a simulated lab: one alone, or one after another. */
 import { setImmediate } from "node:timers/promises";
-import type { CommandParams, DataAnswer } from "../../../shared/contract/contract.ts";
+import type { DataAnswer } from "../../../shared/contract/contract.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
 import type { RecordedEvent } from "../../../shared/events/event.ts";
 import { asNodeId, type Key, type NodeId } from "../../../shared/ids.ts";
@@ -18,7 +18,10 @@ const waitMsMax = 120_000;
 const founders = 5;
 
 export interface PlayedStep {
+  /** Counts from 0 through all incidents. */
+  readonly number: number;
   readonly fault: string | undefined;
+  readonly isLeftOut: boolean;
   /** The events of the step have ids above `after`, up to `last`. */
   readonly after: number;
   readonly last: number;
@@ -47,9 +50,14 @@ export interface Played {
   readonly incidents: readonly PlayedIncident[];
 }
 
+export interface Cause {
+  readonly incident: Incident;
+  readonly fault: string;
+}
+
 export interface PlayOptions {
   /** The faults and choices to leave out. */
-  readonly without?: readonly { readonly incident: Incident; readonly fault: string }[];
+  readonly without?: readonly Cause[];
   /** The cluster also has what these incidents need. So one alone can be played in the cluster of a pair. */
   readonly clusterOf?: readonly Incident[];
   readonly afterStep?: (lab: DrivenLab, incident: Incident, step: number) => void | Promise<void>;
@@ -67,8 +75,9 @@ export async function play(sequence: readonly Incident[], options: PlayOptions =
   if (needs.includes("raft"))
     await lab.call("data.put", { node: "node-1", key: "first", value: "1", consistency: "strong" });
   await lab.pass(restMs);
+  const truth = new Truth(lab);
   const incidents: PlayedIncident[] = [];
-  for (const incident of sequence) incidents.push(await new Player(lab, incident, options).play());
+  for (const incident of sequence) incidents.push(await new Player(lab, truth, incident, options).play());
   return { lab, events: [...lab.recorded()], incidents };
 }
 
@@ -106,11 +115,11 @@ class Player {
   readonly #contexts = new Map<string, DataAnswer["context"]>();
   #message: string | undefined;
 
-  constructor(lab: DrivenLab, incident: Incident, options: PlayOptions) {
+  constructor(lab: DrivenLab, truth: Truth, incident: Incident, options: PlayOptions) {
     this.#lab = lab;
     this.#incident = incident;
     this.#options = options;
-    this.#truth = new Truth(lab);
+    this.#truth = truth;
   }
 
   async play(): Promise<PlayedIncident> {
@@ -128,17 +137,19 @@ class Player {
 
   async #step(planned: Step): Promise<PlayedStep> {
     const { fault, acts, instead = [] } = planned;
-    const isLeftOut = this.#options.without?.some(
+    const isLeftOut = (this.#options.without ?? []).some(
       (each) => each.incident === this.#incident && each.fault === fault,
     );
     const after = this.#lab.recorded().length;
     this.#message = undefined;
     this.#truth.beginStep();
-    for (const act of isLeftOut === true ? instead : acts) await this.#act(act);
+    for (const act of isLeftOut ? instead : acts) await this.#act(act);
     if (planned === mending) await this.#rest();
     await this.#truth.endStep();
     return {
+      number: this.#truth.steps.length - 1,
       fault,
+      isLeftOut,
       after,
       last: this.#lab.recorded().length,
       message: this.#message,
@@ -152,7 +163,7 @@ class Player {
       case "request":
         return this.#request(act);
       case "command":
-        return this.#finish(this.#lab.send(act.name, act.params as never), act.mayFail);
+        return this.#finish(this.#lab.send(act.name, act.params), act.mayFail);
       case "action":
         return this.#finish(
           new Promise<void>((resolve, reject) =>
@@ -178,21 +189,20 @@ class Player {
     const owners = replicasIn(this.#lab)[0]!.replica.owners(key as Key);
     const asked: Asked = { step: this.#truth.steps.length - 1, params, owners };
     this.#truth.ask(asked);
-    const answered = this.#lab
-      .send(name, { ...params, ...(context && { context }) } as CommandParams<"data.put">)
-      .then(
-        (answer) => {
-          asked.answer = answer;
-          if (client !== "") this.#contexts.set(client, answer.context);
-        },
-        (error: unknown) => {
-          if (!(error instanceof LabError)) throw error;
-          asked.answer = null;
-        },
-      );
+    const answered = this.#answer(asked, this.#lab.send(name, { ...params, ...(context && { context }) }));
     if (this.#lab.state().byHand) return this.#act(command("hand.set", { on: true }));
     await this.#finish(answered);
     await this.#wait(afterAnswerMs);
+  }
+
+  async #answer(asked: Asked, sent: Promise<DataAnswer>): Promise<void> {
+    try {
+      asked.answer = await sent;
+      if (asked.params.client !== undefined) this.#contexts.set(asked.params.client, asked.answer.context);
+    } catch (error) {
+      if (!(error instanceof LabError)) throw error;
+      asked.answer = null;
+    }
   }
 
   async #choose({ choice, message: [words, from, to] }: Extract<Act, { kind: "choice" }>): Promise<void> {

@@ -1,7 +1,7 @@
 /**
  * The results of an incident, read from the clients' answers and from the nodes' own state. No event is read here.
  *
- * A fact is a text such as "node-2 suspects node-3". Two runs of an incident have the same fact if they have the same result.
+ * A fact is a text such as "node-3 is suspected". Two runs of an incident have the same fact if they have the same result.
  */
 import { liveVersions } from "../../../shared/clock/dotted.ts";
 import type { DataAnswer } from "../../../shared/contract/contract.ts";
@@ -20,7 +20,7 @@ export const facts = {
   lost: (key: string) => `the last write of ${key} is lost`,
   conflict: (key: string) => `${key} has siblings`,
   gained: (key: string, node: string) => `${node} gets ${key} later`,
-  suspects: (node: string, other: string) => `${node} suspects ${other}`,
+  suspected: (node: string) => `${node} is suspected`,
   deposed: (leader: string) => `an election follows the leader ${leader}`,
   crashed: (node: string) => `${node} crashes`,
   failedLeave: (node: string) => `${node} fails to leave`,
@@ -66,6 +66,9 @@ export class Truth {
   #open: Asked[] = [];
   /** The eventual writes that were answered in an earlier step, also those that failed. */
   readonly #writes: Asked[] = [];
+  /** Those whose copies may still wait to be delivered by hand. */
+  readonly #underWay: Asked[] = [];
+  readonly #incarnations = new WeakMap<object, number>();
   #before: readonly NodeTruth[] = [];
   #leader: Leader | undefined;
 
@@ -84,10 +87,14 @@ export class Truth {
 
   /** Notes the states that may last only for a moment. */
   glance(): void {
-    for (const { node, replica } of replicasIn(this.#lab))
+    for (const { node, replica } of replicasIn(this.#lab)) {
       for (const member of replica.members())
-        if (member.status === "suspect" || member.status === "dead")
-          this.#note(facts.suspects(node, member.node));
+        if (member.status === "suspect" || member.status === "dead") this.#note(facts.suspected(member.node));
+      // A suspicion may be refuted between two glances. The suspect has then raised its incarnation.
+      if (replica.incarnation > (this.#incarnations.get(replica) ?? Infinity))
+        this.#note(facts.suspected(node));
+      this.#incarnations.set(replica, replica.incarnation);
+    }
     for (const { node, status, leaveFailure } of this.#lab.lab.world.machines.all()) {
       if (leaveFailure !== null) this.#note(facts.failedLeave(node));
       else if (status === "failed") this.#note(facts.crashed(node));
@@ -102,8 +109,10 @@ export class Truth {
     const nodes = await truthsIn(this.#lab);
     this.glance();
     for (const write of this.#writes) this.#noteCopies(write, nodes);
-    for (const asked of this.#open) if (asked.answer !== undefined) this.#noteAnswer(asked, nodes);
+    for (const asked of this.#open) if (asked.answer !== undefined) this.#noteAnswer(asked);
     this.#open = this.#open.filter(({ answer }) => answer === undefined);
+    if (!this.#lab.state().byHand?.waiting.length)
+      for (const write of this.#underWay.splice(0)) this.#noteMisses(write, nodes);
     this.#before = nodes;
   }
 
@@ -130,8 +139,8 @@ export class Truth {
     }
   }
 
-  #noteAnswer(asked: Asked, nodes: readonly NodeTruth[]): void {
-    const { step, params, owners, answer } = asked;
+  #noteAnswer(asked: Asked): void {
+    const { step, params, answer } = asked;
     if (answer === null) this.#note(facts.failed(step));
     if (params.consistency === "strong") return;
     if (params.value === undefined) {
@@ -141,8 +150,12 @@ export class Truth {
       return;
     }
     this.#writes.push(asked);
+    this.#underWay.push(asked);
+  }
+
+  #noteMisses({ step, owners, params: { key, value } }: Asked, nodes: readonly NodeTruth[]): void {
     for (const truth of nodes)
-      if (owners.includes(truth.node) && !valuesAt(truth, params.key).includes(params.value))
+      if (owners.includes(truth.node) && !valuesAt(truth, key).includes(value!))
         this.#note(`${facts.missed(step)} ${truth.node}`);
   }
 
