@@ -94,7 +94,7 @@ export interface FaultEvent<Detail = object> {
    * is removed. Its chip reads "node-2: clock 5 s ahead". `how` returns "" when the part is sound again.
    */
   readonly chip?: { readonly part: string; how(detail: Detail): string };
-  /** True when keys move or vanish after it without an event for each. */
+  /** True when keys move or vanish for a while after it. A saved scenario then expects no state of those copies. */
   readonly movesKeys?: true;
   /** True when a run counts it as a fault although it has no band. It takes one moment, unless it begins a setting. */
   readonly isMomentary?: true;

@@ -145,7 +145,10 @@ function processClauses(eventLog: EventLog, faults: readonly Band[]): [string, n
     const state = how === "failed" ? "down" : how === "leave failed" ? "stopped" : how;
     return { node: fault.node, event: fault.event, state, crash: crashClause(eventLog, fault) };
   });
-  return [...Map.groupBy(states, ({ state, crash }) => crash ?? state)].map(([state, same]) => [
+  // Which of two disks fails first is chance, and should not change the words.
+  const crashes = states.filter(({ crash }) => crash !== null).sort((a, b) => naturalOrder(a.node, b.node));
+  const ordered = [...states.filter(({ crash }) => crash === null), ...crashes];
+  return [...Map.groupBy(ordered, ({ state, crash }) => crash ?? state)].map(([state, same]) => [
     same[0]!.crash ??
       were(
         same.map(({ node }) => node),
@@ -212,7 +215,12 @@ function actClause(event: RecordedEvent): string | null {
   const node = fieldOf(event, "node") ?? "a node";
   if (name === "stop") return `${node} was being stopped`;
   if (name === "wipe") return `the disk of ${node} had been wiped`;
+  if (name === "old-disk") return `the disk of ${node} had been replaced by an old copy`;
+  if (name === "damage") return `a file of ${node} had been damaged`;
+  if (name === "node-removed") return `${node} had been removed`;
   if (name !== "disk") return null;
+  if (detail["power-cut"] === true || detail.tear === true) return `${node} had lost power`;
+  if (detail.rot !== undefined) return `the disk of ${node} had been damaged`;
   return `the disk of ${node} was ${detail.slow ? `slow by ${duration(detail.slow)}` : detail.full ? "full" : "faulty"}`;
 }
 

@@ -6,11 +6,10 @@ import type { RecordedEvent } from "../../events/event.ts";
 import { describeGaps, gapsBetween } from "../../trace/gaps.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { isWritten } from "../../trace/imported/imported.ts";
-import { copiesAt } from "../../trace/keys/copies.ts";
-import { modelAt } from "../../trace/state/model.ts";
 import { blindnessOf, coneCaveat, isObservation } from "../../trace/outside.ts";
 import { laneName } from "../../trace/imported/sketched.ts";
 import { whyApart } from "./apart.ts";
+import { describeVersions } from "./pair-versions.ts";
 import { guessesAmong, surestWay } from "./guesses.ts";
 import { readerOf } from "../../kinds/readers.ts";
 
@@ -48,7 +47,13 @@ export function describePair(
     };
   if (!readerOf(eventLog).seesInside)
     return describeServers(eventLog, shown === "after" ? [b, a] : [a, b], shown);
-  if (shown !== "concurrent") return describeOrder(eventLog, causality, shown === "before" ? [a, b] : [b, a]);
+  const areWrites = isWrite(a.event) && isWrite(b.event);
+  const versions = (areOrdered: boolean) =>
+    areWrites ? describeVersions(eventLog, [a.event, b.event], areOrdered, at) : "";
+  if (shown !== "concurrent") {
+    const order = describeOrder(eventLog, causality, shown === "before" ? [a, b] : [b, a]);
+    return { ...order, sentence: order.sentence + versions(true) };
+  }
   const gaps = gapsBetween(eventLog, a.event, b.event);
   if (gaps.length > 0)
     return {
@@ -62,18 +67,16 @@ export function describePair(
       sentence: "No request leads from one to the other, but the log has no messages.",
       caveat: null,
     };
-  const areWrites = isWrite(a.event) && isWrite(b.event);
-  const outcome = areWrites ? outcomeOf(eventLog, a.event, b.event, at) : "";
   if (causality.relation(a.event.id, b.event.id) !== "concurrent")
     return {
       title: "Ordered by messages that are left out",
-      sentence: `Other messages, such as ${isWritten(a.event) ? "those of other traces" : "gossip"}, lead from one to the other.${outcome}`,
+      sentence: `Other messages, such as ${isWritten(a.event) ? "those of other traces" : "gossip"}, lead from one to the other.${versions(true)}`,
       caveat: "These clocks do not count the messages that are left out.",
     };
   const reason = whyApart(eventLog, a.event, b.event) ?? "No arrows lead from one to the other";
   return {
     title: areWrites ? "Two concurrent writes" : "Two concurrent events",
-    sentence: `${reason}, so neither knew of the other.${outcome}`,
+    sentence: `${reason}, so neither knew of the other.${versions(false)}`,
     caveat: null,
   };
 }
@@ -126,25 +129,4 @@ function describeOrder(
       ? `${from} did both: first “${first.name}”, then “${last.name}”.`
       : `Messages lead from “${first.name}” at ${from} to “${last.name}” at ${to}, so the second could know of the first.`;
   return { title: "One happened before the other", sentence, caveat: null };
-}
-
-/** What becomes of two writes, as far as the session shows it. */
-function outcomeOf(eventLog: EventLog, a: RecordedEvent, b: RecordedEvent, at: TimeMs | null): string {
-  const { key } = a;
-  if (key === undefined || key !== b.key) return "";
-  const { writes, newest, copies, losses } = copiesAt(eventLog, key, at);
-  const dots = [...writes.values()]
-    .filter(({ request }) => request === a.id || request === b.id)
-    .map(({ dot }) => dot);
-  if (losses.some(({ dot, by }) => dots.includes(dot) && dots.includes(by)))
-    return " Last write wins kept only one of them.";
-  if (dots.length !== 2 || !dots.every((dot) => newest.includes(dot))) return "";
-  const { replication, partition } = modelAt(eventLog, at);
-  // Other strategies choose one of the versions, or merge them.
-  if (Object.keys(replication?.conflicts ?? {}).some((prefix) => key.startsWith(prefix))) return "";
-  if (copies.some(({ versions }) => dots.every((dot) => versions.some((version) => version.dot === dot))))
-    return ` Now ${key} holds both values.`;
-  return partition === null
-    ? ` When the copies meet, ${key} will hold both values.`
-    : ` After healing, ${key} will hold both values.`;
 }

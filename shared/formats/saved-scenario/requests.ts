@@ -1,11 +1,11 @@
 /** Finds the puts, gets and deletes among the events, each with its answer and with what the replicas held then. */
-import { faultEvent } from "../../faults/table.ts";
 import { withoutAbsent } from "../../fields.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import { text } from "../../events/detail.ts";
 import { type DetailOf, detailOf, fieldOf, isLab, typed } from "../../events/typed.ts";
-import { labLane, type RecordedEvent } from "../../events/event.ts";
+import type { RecordedEvent } from "../../events/event.ts";
 import { isSeen, parseDot } from "../../clock/dotted.ts";
+import { movesKeys, Replicas } from "./replicas.ts";
 
 export interface Request {
   readonly op: "put" | "get" | "delete";
@@ -26,7 +26,7 @@ export interface Request {
 
 export interface Requests {
   readonly all: readonly Request[];
-  /** By key and node: the versions at the end. It knows only of writes since the ring or a disk was last changed. */
+  /** By key and node: the versions at the end, as far as a replay must end with the same (./replicas.ts). */
   readonly held: ReadonlyMap<string, ReadonlyMap<NodeId, readonly string[]>>;
   /** Whether the ring or a disk was changed after the first request. */
   readonly hasMoved: boolean;
@@ -40,17 +40,12 @@ const lagMs = 1_000;
 
 export function requestsOf(events: readonly RecordedEvent[]): Requests {
   const byId = new Map<string | undefined, Request>();
-  const known = new Map<string, Map<NodeId, readonly string[]>>();
-  const held = new Map<string, Map<NodeId, readonly string[]>>();
+  const replicas = new Replicas(events);
   let hasMoved = false;
   for (const event of events) {
     const { node, op, key, at } = event;
     const { name, detail } = typed(event);
-    if (node === labLane && faultEvent(event.name)?.movesKeys === true) {
-      held.clear();
-      hasMoved = byId.size > 0;
-    }
-    for (const dropped of detailOf(event, "cleaned-up").keys ?? []) held.get(dropped)?.delete(node);
+    if (movesKeys(event)) hasMoved = byId.size > 0;
     if (isLab(event, "kill") || detailOf(event, "exited").expected === false)
       for (const open of byId.values())
         if (open.node === fieldOf(event, "node") && open.reply === null) fail(open, "unreachable", at);
@@ -58,13 +53,11 @@ export function requestsOf(events: readonly RecordedEvent[]): Requests {
     const request = byId.get(event.request);
     if (name === "request" && event.request !== undefined) {
       byId.set(event.request, { op, node, key, at, detail, copies: [], ...unanswered });
-    } else if (name === "stored" || name === "overtaken") {
-      for (const table of [known, held])
-        table.set(key, (table.get(key) ?? new Map<NodeId, readonly string[]>()).set(node, detail.dots ?? []));
-      if (name === "stored" && request?.op !== "get") request?.copies.push(event);
+    } else if (name === "stored") {
+      if (request?.op !== "get") request?.copies.push(event);
     } else if (name === "reply" && request?.node === node) {
       const dotsAt = (nodes: readonly string[]) =>
-        nodes.map((each) => known.get(key)?.get(each as NodeId) ?? []);
+        nodes.map((each) => replicas.dotsAt(key, each as NodeId, event));
       const own = request.copies.flatMap((copy) => detailOf(copy, "stored").dot ?? []).slice(0, 1);
       request.reply = detail;
       request.answeredAt = at;
@@ -77,6 +70,8 @@ export function requestsOf(events: readonly RecordedEvent[]): Requests {
       const request = byId.get(id);
       if (request !== undefined && sentAt !== undefined && request.at - sentAt > skewMs) request.at = sentAt;
     }
+  const keys = new Set(byId.values().map(({ key }) => key));
+  const held = new Map(keys.values().map((key) => [key, replicas.atEnd(key)]));
   return { all: withEnded(asClientsSaw([...byId.values()], events), events), held, hasMoved };
 }
 

@@ -8,8 +8,9 @@
 import type { TimeMs } from "../../ids.ts";
 import { none } from "../../lists.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
-import { holderOf, isEmptying, listsAllKeys } from "../keys/holdings.ts";
-import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
+import { endsProcess, harmsDisk, holderOf, type Listing, listingOf } from "../keys/holdings.ts";
+import { timeOrder } from "../event-log.ts";
+import { fieldOf } from "../../events/typed.ts";
 import { Flights } from "./flights.ts";
 import type { Table } from "./journal.ts";
 import type { Parts, Watcher } from "./kind.ts";
@@ -24,6 +25,8 @@ export interface Write {
   /** Its own version, and then those that stand for it. */
   readonly versions: readonly string[];
   readonly acknowledged: RecordedEvent | undefined;
+  /** The latest fault that has cost it a copy. A node's start may show that only after another node's later fault. */
+  readonly harm?: RecordedEvent;
   /** The event that destroyed its last copy. */
   readonly gone: RecordedEvent | undefined;
   /** It has lost against a concurrent write at some node. */
@@ -31,7 +34,10 @@ export interface Write {
   readonly isListed: boolean;
 }
 
-/** A node may hold a key in several places: in its own data, which is "", and as a hint for each other node. */
+/** The place of the keys that a node has in quarantine, which are not lost yet. No node has this name. */
+const aside = " aside";
+
+/** A node may hold a key in several places: in its own data, which is "", as a hint for each other node, and aside. */
 interface Copy {
   readonly node: string;
   readonly place: string;
@@ -77,6 +83,26 @@ export function replacing(
   return { ...state, writes };
 }
 
+/** `named`: what the listing names of this key. Copies of which it says nothing count as before. */
+function afterListing(before: KeyState, listing: Listing, named: Listing["copies"]): KeyState {
+  const { node, otherKeys, otherHints, quarantine } = listing;
+  const isGone = ({ place }: Copy) =>
+    place === aside ? quarantine !== undefined : (place === "" ? otherKeys : otherHints) === "none";
+  let state: KeyState = {
+    ...before,
+    copies: before.copies.filter((copy) => copy.node !== node || !isGone(copy)),
+  };
+  if (quarantine === "set aside" || quarantine === "taken back") {
+    const both = [...versionsIn(before, node), ...versionsIn(before, node, aside)];
+    state = holding(state, node, both, quarantine === "set aside" ? aside : "");
+  }
+  for (const { dots = none, target } of named) state = holding(state, node, dots, target);
+  return state;
+}
+
+const later = (event: RecordedEvent, other = event): RecordedEvent =>
+  timeOrder(other, event) > 0 ? other : event;
+
 export class Copies implements Watcher {
   readonly #parts: Parts;
   readonly #sight: Sight;
@@ -112,29 +138,14 @@ export class Copies implements Watcher {
     return this.#births.get(key)?.findLast(([each]) => each === version)?.[1];
   }
 
-  /** What is to blame for the copies that a node's listing lacks. */
-  harmBefore(listing: RecordedEvent): RecordedEvent {
-    return this.#harms.get(listing.node) ?? listing;
-  }
-
   take(event: RecordedEvent): void {
     if (this.#flights.take(event)) this.#judgeDoubted();
     if (event.name === "reply") return this.#answered(event);
     if (event.type !== "local" || event.key !== undefined) return;
     if (this.#sight.take(event)) this.#forgetWrites(event);
-    const node = holderOf(event);
-    if (
-      isLab(event, "exited")
-        ? fieldOf(event, "expected") === false
-        : isLab(event, "kill", "stop", "damage", "old-disk")
-    )
-      this.#harms.set(node, event);
-    else if (event.node === labLane && isEmptying(event))
-      this.changeAll(event, (state) => ({
-        ...state,
-        copies: state.copies.filter((copy) => copy.node !== node),
-      }));
-    else if (listsAllKeys(event) || (event.name === "start" && isEmptying(event))) this.#recovered(event);
+    if (harmsDisk(event) || endsProcess(event)) this.#harms.set(holderOf(event), event);
+    const listing = listingOf(event);
+    if (listing !== null) this.#listed(event, listing);
   }
 
   pass(now: TimeMs): void {
@@ -183,12 +194,8 @@ export class Copies implements Watcher {
     this.#keys.set(key, { copies: state.copies, writes, load: state.load });
   }
 
-  changeAll(cause: RecordedEvent, changed: (state: KeyState, key: string) => KeyState): void {
-    for (const [key, state] of this.#keys.all) this.set(key, changed(state, key), cause);
-  }
-
   #judged(key: string, { copies }: KeyState, write: Write, cause: RecordedEvent): Write {
-    const { asked, acknowledged, isListed, gone = cause } = write;
+    const { asked, acknowledged, isListed, gone = later(cause, write.harm) } = write;
     if (copies.some(({ versions }) => isAmong(write, versions))) {
       if (isListed) this.#parts.findings.withdrawLoss(asked);
       return write.gone === undefined ? write : { ...write, gone: undefined, isListed: false };
@@ -219,24 +226,30 @@ export class Copies implements Watcher {
     this.set(key, { ...state, writes }, reply);
   }
 
-  #recovered(event: RecordedEvent): void {
-    const held = new Map(
-      (detailOf(event, "recovered", "present").held ?? []).map(([key = "", ...versions]) => [key, versions]),
-    );
-    const cause = this.harmBefore(event);
-    const keys =
-      fieldOf(event, "more") === undefined ? new Set([...this.all.keys(), ...held.keys()]) : held.keys();
-    for (const key of keys) this.set(key, holding(this.of(key), event.node, held.get(key) ?? none), cause);
+  #listed(event: RecordedEvent, listing: Listing): void {
+    const isOfStart = event.node !== labLane && listing.quarantine === undefined;
+    const cause = (isOfStart ? this.#harms.get(listing.node) : undefined) ?? event;
+    const named = Map.groupBy(listing.copies, ({ key }): string => key);
+    for (const key of new Set([...this.all.keys(), ...named.keys()])) {
+      const before = this.of(key);
+      const after = afterListing(before, listing, named.get(key) ?? none);
+      const isAt = (write: Write, { copies }: KeyState) =>
+        copies.some(({ node, versions }) => node === listing.node && isAmong(write, versions));
+      const writes = before.writes.map((write) =>
+        isAt(write, before) && !isAt(write, after) ? { ...write, harm: later(cause, write.harm) } : write,
+      );
+      this.set(key, { ...after, writes }, cause);
+    }
   }
 
   /** A gap is recorded when it ends, so a loss may have been listed during it. */
   #forgetWrites(event: RecordedEvent): void {
     const from = fieldOf(event, "from");
-    this.changeAll(event, (state) => {
+    for (const [key, state] of this.all) {
       for (const { asked, isListed, gone } of state.writes)
         if (isListed && typeof from === "number" && gone!.at >= from)
           this.#parts.findings.withdrawLoss(asked);
-      return { ...state, writes: none };
-    });
+      this.set(key, { ...state, writes: none }, event);
+    }
   }
 }

@@ -1,5 +1,6 @@
 /** The outliner of a kind that has only the common events. Its versions have one order, and a node holds one at a time. */
 import { detailOf, fieldOf } from "../../events/typed.ts";
+import { listingEvents } from "../keys/holdings.ts";
 import { versionOrder } from "../keys/versions.ts";
 import { Copies, holding, replacing } from "./copies.ts";
 import type { Outliner, Watcher } from "./kind.ts";
@@ -30,7 +31,7 @@ export const plainOutliner: Outliner = {
   hasOutsideClients: true,
   outcome: keyOutcome,
   isOfLoad: (asked) => fieldOf(asked, "load") === true,
-  names: new Set(["start", "recovered", "present"]),
+  names: new Set(listingEvents),
   watchers(parts) {
     const copies = new Copies(parts, (end) => end.type !== "send" || fieldOf(end, "version") !== undefined);
     return [copies, versionWatcher(copies), new RegisterReads(parts, keyValues)];

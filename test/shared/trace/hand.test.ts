@@ -132,12 +132,12 @@ describe("an eventual request", () => {
     ["before", "The second write did not have “eggs” in its context"],
     ["after", "The message from node-1 to node-3 was held back by hand"],
   ])("names the cause of a conflict whose client read %s the other write", async (when, cause) => {
-    const { act, why } = await byHand();
+    const { lab, act, why } = await byHand();
     const second = { node: "node-3", key, client: "client 2" };
-    if (when === "before") await act("data.get", { ...second, r: 1 });
-    await act("data.put", { ...eggs, w: 1 });
-    if (when === "after") await act("data.get", { ...second, r: 1 });
-    await act("data.put", { ...second, value: "milk", context: {} });
+    if (when === "after") await act("data.put", { ...eggs, w: 1 });
+    const { context } = await lab.call("data.get", { ...second, r: 1 });
+    if (when === "before") await act("data.put", { ...eggs, w: 1 });
+    await act("data.put", { ...second, value: "milk", context });
     await act("hand.deliverAll", {});
     expect(why("conflict")).toContain(cause);
   });

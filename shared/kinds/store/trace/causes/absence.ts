@@ -138,6 +138,8 @@ export function unreadinessOf(
     );
   const { kind } = detailOf(move, "move");
   if (move === undefined || kind === undefined || isOver(move)) return [];
+  // A move ends with its process. If the next one goes on with it, it says so.
+  if (eventLog.lane(node).some((each) => each.life > move.life && each.at <= from.at)) return [];
   const moving = inquiry.tell(move, is(move, { has: { about: node, kind } }));
   return [
     ...(kind === "leave" ? [] : lastOutageOf(inquiry, node, move)),

@@ -11,6 +11,10 @@ import { obstacleOn, obstacleSentences } from "../../../../explain/causes/undeli
 import type { Claim } from "../../../../explain/claims/claim.ts";
 import { claiming, remark, type Sentence } from "../../../../explain/claims/sentence.ts";
 import { storing, writeClaims } from "../../../../explain/causes/writes.ts";
+import { contextSourceOf } from "../../../../explain/causes/contexts.ts";
+import type { Key } from "../../../../ids.ts";
+import { firstStored } from "../../../../trace/keys/write-stamps.ts";
+import { keyStoryOf } from "./key-story.ts";
 import { detailOf } from "../../../../events/typed.ts";
 
 /** `outcome`: what follows, unless both versions stay. */
@@ -23,26 +27,31 @@ export function describeConflict(
   const [first, second] = proof.sides.toSorted(
     (a, b) => a.write.at - b.write.at || a.write.stored - b.write.stored,
   ) as [Side, Side];
-  // A fault is not to blame if the first value arrived all the same, and the second client did not read it.
-  const hadArrived = eventsOfKey(eventLog, proof.key).some(
-    (each) =>
-      each.node === second.write.node &&
-      each.at <= second.write.at &&
-      detailOf(each, "stored").dot === first.write.dot,
-  );
   const [a, b] = [first, second].map(({ write }) => eventLog.event(write.stored)!);
-  // Where one value is discarded, the arrival would have changed the second stamp.
-  const isUpToClient = outcome === undefined && hasOlderContext(inquiry, proof.key, second, first.write);
-  const fault = hadArrived || isUpToClient ? null : faultBetween(eventLog, a!, b!);
+  // Where one value is discarded, the arrival would have changed the second stamp, whatever the context was.
+  const readings = outcome === undefined ? readingsOf(inquiry, proof.key, second.write, first.write) : [b!];
+  const [blamed] = readings.flatMap((reading) => {
+    // A fault is not to blame if the first value arrived all the same.
+    const hadArrived = eventsOfKey(eventLog, proof.key).some(
+      (each) =>
+        each.node === reading.node &&
+        each.at <= reading.at &&
+        detailOf(each, "stored").dot === first.write.dot,
+    );
+    const found = hadArrived ? null : faultBetween(eventLog, a!, reading);
+    return found === null ? [] : { fault: found, reading };
+  });
+  const fault = blamed?.fault ?? null;
   const unseen = unseenClaims(proof.key, second, first.write);
   const cause =
-    fault === null
+    blamed === undefined
       ? describeUnseen(proof.key, second, first.write)
-      : claiming(
-          `${fault.words}, so neither write knew of the other.`,
-          ...fault.claims,
-          lacking(proof.key, second.write, first.write),
-        );
+      : claiming(`${blamed.fault.words}, so neither write knew of the other.`, ...blamed.fault.claims, {
+          kind: "none",
+          of: storing(first.write, proof.key, blamed.reading.node),
+          after: a!.id,
+          before: blamed.reading.id,
+        });
   const bothStay = claiming(
     `Neither ${describeVersion(first.write)} nor ${describeVersion(second.write)} replaces the other. So both stay, until a write that knows of both replaces them.`,
     ...unseen,
@@ -64,22 +73,17 @@ export function describeConflict(
   };
 }
 
-/** Whether a named client sent a context, and had got no answer since the other write. No delivery changes that. */
-function hasOlderContext(
-  { eventLog }: Inquiry,
-  key: ConflictProof["key"],
-  { write, blindness }: Side,
-  other: Write,
-): boolean {
-  const { client } = detailOf(eventLog.event(write.request ?? 0), "request");
-  if (client === undefined || blindness.kind !== "unread") return false;
-  const events = eventsOfKey(eventLog, key);
-  const own = new Set(
-    events.filter((each) => detailOf(each, "request").client === client).map(({ request }) => request),
-  );
-  return !events.some(
-    ({ name, request, at }) => name === "reply" && own.has(request) && other.at <= at && at < write.at,
-  );
+/** The events at which nodes told a write what it replaces. Empty if its context is older than the other write. */
+function readingsOf(inquiry: Inquiry, key: Key, write: Write, other: Write): RecordedEvent[] {
+  const { eventLog } = inquiry;
+  const source = contextSourceOf(eventLog, write, other);
+  if (source.kind === "older") return [];
+  if (source.kind === "coordinator") return [eventLog.event(write.stored)!];
+  const read = keyStoryOf(inquiry, key).readOf(source.reply);
+  const readings = read?.answers.map(({ event }) => event) ?? [
+    firstStored(eventLog, source.reply) ?? source.reply,
+  ];
+  return readings.filter(({ at }) => at >= other.at);
 }
 
 /** Null unless the disk of the last write's node was wiped between the writes. */

@@ -82,11 +82,13 @@ function describeVacancy(
   const isHandedOver = heard.name === "TIMEOUT_NOW";
   const others = old === node ? eventLog.lanes : [old];
   const campaign = past.findLast((each) => detailOf(each, "raft-role").role === "pre-candidate") ?? elected;
+  const lastContact = (peers: readonly string[]) =>
+    lastHeartbeat(inquiry, old === node ? "HEARTBEAT_ACK" : "HEARTBEAT", peers, heard, campaign) ?? heard;
   const faults = isHandedOver
     ? unreadinessOf(inquiry, old, heard, heard)
     : [
-        ...stallOf(inquiry, node, heard, elected),
-        ...others.flatMap((other) => separationOf(inquiry, node, other, heard, elected)),
+        ...stallOf(inquiry, node, lastContact(others), elected),
+        ...others.flatMap((other) => separationOf(inquiry, node, other, lastContact([other]), elected)),
       ];
   // Heartbeats queue behind the waiting messages of their link.
   if (faults.length === 0 && !isHandedOver)
@@ -109,4 +111,25 @@ function describeVacancy(
     ],
     sentences: [inquiry.tell(heard), ...faults],
   };
+}
+
+/**
+ * The send of the last heartbeat, or answer to one, that a node got between two of its events. Most heartbeats name no
+ * group, so they are not among its events in that group. A fault that was over before it is not to blame.
+ */
+function lastHeartbeat(
+  inquiry: Inquiry,
+  name: string,
+  peers: readonly string[],
+  from: RecordedEvent,
+  to: RecordedEvent,
+): RecordedEvent | undefined {
+  const arrival = inquiry.eventLog
+    .lane(to.node)
+    .slice(...inquiry.eventLog.span(to.node, from.at, to.at))
+    .findLast(
+      (each) =>
+        each.type === "receive" && each.name === name && each.at < to.at && peers.includes(each.peer!),
+    );
+  return inquiry.sendOf(arrival) ?? arrival;
 }

@@ -12,8 +12,7 @@ import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
 import { eventsOfKey, eventsOfRequest, holdingsOf } from "../../../../trace/search/subjects.ts";
 import { OutlineFold } from "../../../../trace/outline/fold.ts";
 import { isReply } from "../../../../trace/clients/requests.ts";
-import { copiesIn, reportOf } from "../replicas/reports.ts";
-import { detailOf, fieldOf } from "../../../../events/typed.ts";
+import { detailOf } from "../../../../events/typed.ts";
 
 export interface Acknowledged {
   readonly write: Write;
@@ -94,18 +93,6 @@ class KeyStory {
     fold.take([...new Set([...eventLog.lab, ...holdingsOf(eventLog), ...this.events])]);
     const rows = fold.read().outline.rows.filter(({ kind }) => kind === "stale read");
     return new Map(rows.flatMap((row) => row.rows ?? row).map(({ events }) => [events[0]!, events[2]!]));
-  }
-
-  /** The event that took a version from the node that had stored it, if one did before `end`. */
-  lossOf(dot: string, stored: RecordedEvent, end: RecordedEvent): RecordedEvent | undefined {
-    const target = fieldOf(stored, "target");
-    return holdingsOf(this.#eventLog).find((event) => {
-      const report = reportOf(event);
-      if (report?.node !== stored.node || timeOrder(event, stored) < 0 || timeOrder(end, event) <= 0)
-        return false;
-      const isWhole = (target === undefined ? report.otherKeys : report.otherHints) === "none";
-      return isWhole && !copiesIn(report, stored.key!).some(({ dots }) => dots?.includes(dot));
-    });
   }
 }
 

@@ -1,17 +1,18 @@
 /** Explains the loss of an acknowledged write: why it had so few copies, and what destroyed them. */
 import { listed } from "../../../../text/listed.ts";
-import { actsOn } from "../../../../explain/causes/acts.ts";
 import { nodeList } from "../../../../explain/causes/cause.ts";
 import { type Draft, inOrder, type Inquiry, is } from "../../../../explain/explanation.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
-import { holderOf } from "../../../../trace/keys/holdings.ts";
+import { endsProcess, holderOf } from "../../../../trace/keys/holdings.ts";
 import { isReply } from "../../../../trace/clients/requests.ts";
-import { eventsOfKey, eventsOfRequest } from "../../../../trace/search/subjects.ts";
+import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
 import { detailOf, isLab } from "../../../../events/typed.ts";
 import { flowOf } from "../flow.ts";
-import { copiesIn, reportOf } from "../replicas/reports.ts";
+import { explainConflict } from "./explain-conflict.ts";
+import { keyStoryOf } from "./key-story.ts";
+import { harmsBehind, tenuresOf } from "./lost-copy.ts";
 import { describeMisses, nounOf, storesOf } from "./write.ts";
 
 /** `end`: the event that destroyed the last copy. */
@@ -24,14 +25,17 @@ export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: Re
   if (!flow || reply === undefined || dot === undefined)
     return {
       question,
-      answer: [describeEnd(inquiry, [], end)],
+      answer: [describeEnd(inquiry, [end])],
       sentences: [inquiry.tell(began), inquiry.tell(end)],
     };
-  const copies = eventsOfKey(eventLog, flow.key).filter((each) => {
-    const report = timeOrder(each, end) < 0 ? reportOf(each) : null;
-    return report !== null && copiesIn(report, flow.key).some(({ dots }) => dots?.includes(dot));
-  });
-  const firsts = [...Map.groupBy(copies, ({ node }) => node).values()].map(([first]) => first!);
+  const discarded = eventLog.event(keyStoryOf(inquiry, flow.key).past.losses.get(dot)?.event ?? -1);
+  if (discarded !== undefined && timeOrder(discarded, end) <= 0) {
+    const { answer, sentences } = explainConflict(inquiry, flow.key, discarded);
+    return { question, answer, sentences: inquiry.inTime([...sentences, inquiry.tell(reply)]) };
+  }
+  const tenures = tenuresOf(eventLog, flow.key, dot).filter(({ gained }) => timeOrder(gained, end) < 0);
+  const byNode = [...Map.groupBy(tenures, ({ node }) => node).values()];
+  const firsts = byNode.map(([first]) => first!.gained);
   // Old recordings do not name the versions of a handover, but the node of the end had a copy in any case.
   const holders = [...new Set([...firsts.map(({ node }) => node), holderOf(end)])];
   const others = flow.owners.filter((owner) => !holders.includes(owner));
@@ -51,38 +55,47 @@ export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: Re
       before: end.id,
     },
   );
-  const acts = firsts.flatMap(({ node, at }) =>
-    actsOn(eventLog, node, end).filter(
-      (act) => act.at >= at && isLab(act, "wipe", "node-removed", "old-disk", "damage"),
-    ),
-  );
+  // A fault after which the node got the write again has done no harm.
+  const acts = byNode.flatMap((own) => harmsBehind(eventLog, own.at(-1)!)).sort(timeOrder);
+  if (!acts.some((act) => holderOf(act) === holderOf(end))) acts.push(end);
   return {
     question,
-    answer: [stored, ...misses.answer, claiming(describeEnd(inquiry, acts, end), inOrder(began, end))],
+    answer: [stored, ...misses.answer, claiming(describeEnd(inquiry, acts), inOrder(began, end))],
     sentences: inquiry.inTime([
-      ...[began, ...firsts, reply, ...acts, end].map((each) => inquiry.tell(each)),
+      ...[began, ...firsts, reply, ...acts].map((each) => inquiry.tell(each)),
       ...misses.sentences,
     ]),
   };
 }
 
-/** `acts`: what the lab had done to the disks of the holders before the end. */
-function describeEnd(inquiry: Inquiry, acts: readonly RecordedEvent[], end: RecordedEvent): Sentence {
-  const all = [...acts, end];
-  const claims = all.map((each) => is(each, { name: each.name }));
-  const nodes = [...new Set(all.map(holderOf))];
-  if (all.every((each) => isLab(each, "wipe")))
-    return claiming(
-      nodes.length === 1
-        ? `Then the disk of ${nodeList(nodes)} was wiped.`
-        : `Then the disks of ${nodeList(nodes)} were wiped.`,
-      ...claims,
-    );
-  const told = all.map((each) => {
+function isPowerCut(act: RecordedEvent): boolean {
+  const { "power-cut": isCut, tear } = detailOf(act, "disk");
+  return isCut === true || tear === true;
+}
+
+/** `acts`: what destroyed the copies. */
+function describeEnd(inquiry: Inquiry, acts: readonly RecordedEvent[]): Sentence {
+  const nodesOf = (isKind: (act: RecordedEvent) => boolean) => [
+    ...new Set(acts.filter(isKind).map(holderOf)),
+  ];
+  const wiped = nodesOf((act) => isLab(act, "wipe"));
+  const dark = nodesOf(isPowerCut);
+  const others = acts.filter(
+    (act) => !isLab(act, "wipe") && !isPowerCut(act) && !(endsProcess(act) && dark.includes(holderOf(act))),
+  );
+  const clauses = others.map((each) => {
     const node = holderOf(each);
     if (isLab(each, "kill", "exited")) return `${node} went down and came back without it`;
     if (each.name === "recovered" || each.name === "start") return `${node} restarted without it`;
     return inquiry.tell(each).words.replace(/^The /, "the ").replace(/\.$/, "");
   });
-  return claiming(`Then ${listed(told)}.`, ...claims);
+  if (dark.length > 0)
+    clauses.push(
+      `${nodeList(dark)} lost ${dark.length === 1 ? "its power before it" : "their power before they"} had flushed it`,
+    );
+  if (wiped.length > 0)
+    clauses.push(
+      `the ${wiped.length === 1 ? "disk" : "disks"} of ${nodeList(wiped)} ${wiped.length === 1 ? "was" : "were"} wiped`,
+    );
+  return claiming(`Then ${listed(clauses)}.`, ...acts.map((each) => is(each, { name: each.name })));
 }

@@ -138,7 +138,8 @@ function* blockersOf(
   yield direct(began);
   // An election, or catching up, outlasts the fault that made it necessary.
   const before = began.at - passedMs(eventLog, began.at, reply.at);
-  const calm = past.findLast(({ name, at }) => name === "HEARTBEAT_ACK" && at < before);
+  // Most heartbeats name no group, so they are not in `past`.
+  const calm = eventLog.lane(node).findLast(({ name, at }) => name === "HEARTBEAT_ACK" && at < before);
   const earlier = calm ?? eventLog.lane(node)[eventLog.span(node, before, began.at)[0]] ?? began;
   if (earlier.life !== began.life || earlier.name === "start") yield lastOutageOf(inquiry, node, began);
   yield direct(earlier);

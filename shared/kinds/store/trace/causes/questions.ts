@@ -1,16 +1,14 @@
 /** The questions about the store's own events: conflicts, stale reads, failed requests and suspicions. */
 import type { Key } from "../../../../ids.ts";
-import { type Draft, type Inquiry, is } from "../../../../explain/explanation.ts";
+import type { Draft, Inquiry } from "../../../../explain/explanation.ts";
 import type { Question } from "../../../../explain/causes/question.ts";
-import { describeVersion } from "../../../../trace/keys/describe-version.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
 import { isRestated } from "../../../../trace/state/present.ts";
 import { beginsStrong, isReply, isRequest, requestOf } from "../../../../trace/clients/requests.ts";
 import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
-import { pairsOf, proofOf } from "../conflict.ts";
 import { flowOf } from "../flow.ts";
-import { describeAmnesia, describeConflict } from "./describe-conflict.ts";
+import { dotsOf, explainConflict } from "./explain-conflict.ts";
 import { explainElection } from "./election.ts";
 import { keyStoryOf } from "./key-story.ts";
 import { explainCopy, explainRead } from "./origin.ts";
@@ -25,9 +23,7 @@ import {
 import { explainSuspicion, isSuspicion, rumourFor } from "./suspicion.ts";
 import { explainWrite } from "./write.ts";
 import { interruptionOf } from "../../../../explain/causes/unanswered.ts";
-import { claiming, remark } from "../../../../explain/claims/sentence.ts";
-import { detailOf, fieldOf, typed } from "../../../../events/typed.ts";
-import { stampsCompared } from "../../../../trace/keys/write-stamps.ts";
+import { detailOf, fieldOf } from "../../../../events/typed.ts";
 
 /** Names what an event finds, so that what several nodes report is listed once. Null when it finds nothing new. */
 export function findingOf(inquiry: Inquiry, event: RecordedEvent): string | null {
@@ -135,51 +131,4 @@ function strongQuestions(inquiry: Inquiry, asked: RecordedEvent): Question<Draft
     { kind: "stale read", event, explain: () => explainStrongStaleRead(inquiry, began, event, missed) },
     origin,
   ];
-}
-
-function dotsOf(event: RecordedEvent): string[] {
-  const { name, detail } = typed(event);
-  return name === "discarded" ? [detail.dot ?? "", detail.by ?? ""] : [...(fieldOf(event, "dots") ?? [])];
-}
-
-function explainConflict(inquiry: Inquiry, key: Key, event: RecordedEvent): Draft {
-  const { eventLog, causality } = inquiry;
-  const dots = dotsOf(event);
-  const isDiscarded = event.name === "discarded";
-  const { writes } = keyStoryOf(inquiry, key).past;
-  const [loser = "a write", winner = "the other write"] = dots.map((dot) => {
-    const write = writes.get(dot);
-    return write && describeVersion(write);
-  });
-  const question = isDiscarded ? `Why did ${key} lose ${loser}?` : `Why is there a conflict in ${key}?`;
-  for (const pair of pairsOf(dots)) {
-    const proof = proofOf(eventLog, causality, key, pair);
-    if (proof === null) continue;
-    const discarding = claiming(
-      `Last write wins keeps the one with the higher timestamp, ${winner}${isDiscarded ? stampsCompared(eventLog, event) : ""}, whichever was really written last.`,
-      is(event, { name: "discarded", has: { dot: pair[0], by: pair[1] } }),
-    );
-    const { answer, sentences } = describeConflict(inquiry, proof, isDiscarded ? discarding : undefined);
-    return { question, answer, sentences: [...sentences, inquiry.tell(event)] };
-  }
-  const requests = dots.flatMap((dot) => eventLog.event(writes.get(dot)?.request ?? 0) ?? []);
-  const amnesia = describeAmnesia(
-    inquiry,
-    dots.flatMap((dot) => writes.get(dot) ?? []),
-  );
-  if (amnesia !== null)
-    return {
-      question,
-      answer: [amnesia.sentence],
-      sentences: inquiry.inTime([...requests, amnesia.wipe, event].map((each) => inquiry.tell(each))),
-    };
-  const answer =
-    requests.length < dots.length
-      ? "One of the writes is not among these events."
-      : "A write replaces only the versions in its context. These events do not say what the contexts were.";
-  return {
-    question,
-    answer: [remark(answer)],
-    sentences: [...requests, event].map((each) => inquiry.tell(each)),
-  };
 }

@@ -8,9 +8,12 @@ import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts"
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { detailOf, isLab } from "../../../../events/typed.ts";
 import type { OutlineRow } from "../../../../trace/outline/types.ts";
+import { namesFault } from "../../../../explain/causes/undelivered.ts";
+import { timeOrder } from "../../../../trace/event-log.ts";
 import { unreadinessOf } from "./absence.ts";
 import { flowOf } from "../flow.ts";
 import { keyStoryOf } from "./key-story.ts";
+import { harmsBehind, tenuresOf } from "./lost-copy.ts";
 import { describeMisses } from "./write.ts";
 
 /** So many repairs of a row are followed back to their writes. */
@@ -54,19 +57,45 @@ function explainEnd(inquiry: Inquiry, events: readonly RecordedEvent[]): Draft {
 
 /** Keys are handed over to a node that joins or is refilled, or because another one leaves. */
 function moveBehind(inquiry: Inquiry, handover: RecordedEvent): Sentence[] {
+  const { eventLog } = inquiry;
   const own = unreadinessOf(inquiry, handover.node, handover, handover);
+  if (own.length > 0) {
+    const added = actsOn(eventLog, handover.node, handover).findLast((act) => isLab(act, "node-added"));
+    return added === undefined || namesFault(inquiry, own)
+      ? own
+      : [inquiry.tell(added, inOrder(added, handover)), ...own];
+  }
+  // The keys may come from any owner. Of several nodes that leave at once, it is known only for the sender.
+  const moves = eventLog.all.filter((each) => each.name === "move" && each.at <= handover.at).sort(timeOrder);
+  const departures = [...Map.groupBy(moves, (move) => detailOf(move, "move").about ?? "")]
+    .filter(([, all]) => isLeaving(all.at(-1)!))
+    .map(([node]) => ({ node, sentences: orderToLeave(inquiry, node as NodeId, handover) }))
+    .filter(({ sentences }) => sentences.length > 0);
   const { from } = detailOf(handover, "handover");
-  return own.length > 0 || from === undefined
-    ? own
-    : unreadinessOf(inquiry, from as NodeId, handover, handover);
+  if (departures.length === 1) return departures[0]!.sentences;
+  return from === undefined ? [] : unreadinessOf(inquiry, from as NodeId, handover, handover);
+}
+
+function isLeaving(move: RecordedEvent): boolean {
+  const { kind, phase } = detailOf(move, "move");
+  return kind === "leave" && phase !== "done" && phase !== "given up";
+}
+
+/** A node leaves by itself when it is told to stop. For one that was removed, the others carry out the leave. */
+function orderToLeave(inquiry: Inquiry, node: NodeId, handover: RecordedEvent): Sentence[] {
+  const act = actsOn(inquiry.eventLog, node, handover).findLast((each) =>
+    isLab(each, "node-removed", "node-added"),
+  );
+  return act?.name === "node-removed"
+    ? [inquiry.tell(act, inOrder(act, handover))]
+    : unreadinessOf(inquiry, node, handover, handover);
 }
 
 /** Why a node did not have a version before it stored it at this event. */
 function lackOf(inquiry: Inquiry, key: Key, gain: RecordedEvent): Sentence[] {
   const { eventLog } = inquiry;
-  const began = eventLog.event(
-    keyStoryOf(inquiry, key).past.writes.get(detailOf(gain, "stored").dot ?? "")?.request ?? -1,
-  );
+  const { dot = "" } = detailOf(gain, "stored");
+  const began = eventLog.event(keyStoryOf(inquiry, key).past.writes.get(dot)?.request ?? -1);
   const flow = began?.request && flowOf(eventLog, began.request);
   if (!flow) return [];
   const { options, replicas = [] } = detailOf(flow.began, "request");
@@ -74,11 +103,12 @@ function lackOf(inquiry: Inquiry, key: Key, gain: RecordedEvent): Sentence[] {
     const words = `The client asked for N ${replicas.length}, so the write was not sent to ${gain.node}.`;
     return [say(claiming(words, is(flow.began, { has: { replicas } })), flow.began)];
   }
-  const wipe = actsOn(eventLog, gain.node, gain).findLast(
-    (act) => isLab(act, "wipe") && act.at > flow.began.at,
+  const earlier = tenuresOf(eventLog, key, dot).findLast(
+    ({ node, lost }) => node === gain.node && lost !== undefined && timeOrder(lost, gain) < 0,
   );
-  const reasons = wipe
-    ? [inquiry.tell(wipe, inOrder(flow.began, wipe, gain))]
-    : describeMisses(inquiry, flow, [gain.node], gain).sentences;
+  const reasons =
+    earlier === undefined
+      ? describeMisses(inquiry, flow, [gain.node], gain).sentences
+      : harmsBehind(eventLog, earlier).map((harm) => inquiry.tell(harm, inOrder(harm, gain)));
   return [inquiry.tell(flow.began), ...reasons];
 }

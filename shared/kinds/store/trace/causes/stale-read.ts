@@ -13,8 +13,10 @@ import { avoidanceOf } from "./absence.ts";
 import { explainUndelivered, namesFault } from "../../../../explain/causes/undelivered.ts";
 import { outlineOf } from "../../../../trace/outline/outline.ts";
 import { explainLostWrite } from "./lost-write.ts";
+import { harmsBehind, tenuresOf } from "./lost-copy.ts";
+import { listingOf } from "../../../../trace/keys/holdings.ts";
 import { flowOf } from "../flow.ts";
-import { type Acknowledged, type Answer, keyStoryOf, type Read } from "./key-story.ts";
+import type { Acknowledged, Answer, Read } from "./key-story.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
@@ -145,7 +147,11 @@ function absenceAt(inquiry: Inquiry, read: Read, { node, event }: Answer, missed
     (each) => each.node === node && timeOrder(each, event) < 0 && ["stored", "hint-kept"].includes(each.name),
   );
   if (had !== undefined) {
-    const loss = keyStoryOf(inquiry, reply.key!).lossOf(write.dot, had, event);
+    const tenure = tenuresOf(eventLog, reply.key!, write.dot).findLast(
+      (each) => each.node === node && each.lost !== undefined && timeOrder(each.lost, event) < 0,
+    );
+    const harms = tenure === undefined ? [] : harmsBehind(eventLog, tenure);
+    const listing = tenure?.lost !== undefined && listingOf(tenure.lost) !== null ? [tenure.lost] : [];
     return [
       say(
         claiming(
@@ -155,7 +161,7 @@ function absenceAt(inquiry: Inquiry, read: Read, { node, event }: Answer, missed
         ),
         had,
       ),
-      ...(loss === undefined ? [] : [inquiry.tell(loss, inOrder(had, loss, event))]),
+      ...[...new Set([...harms, ...listing])].map((loss) => inquiry.tell(loss, inOrder(loss, event))),
     ];
   }
   const copy = events.findLast(

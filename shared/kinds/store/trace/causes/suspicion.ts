@@ -7,11 +7,14 @@ import { duration } from "../../../../text/time.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { distinct, type Draft, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import {
+  namesFault,
   type Obstacle,
   obstacleOn,
   obstacleSentences,
   silenceOf,
+  stallOf,
 } from "../../../../explain/causes/undelivered.ts";
+import { claimedCause } from "../../../../explain/causes/cause.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
 import { isRestated } from "../../../../trace/state/present.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
@@ -127,14 +130,22 @@ function failedProbe(inquiry: Inquiry, suspicion: RecordedEvent): Omit<Draft, "q
     ...span,
   }));
   const helped = helpers.length === 0 ? "" : ` through ${listed(helpers, "or")} either`;
+  // A node that waits for its disk answers nothing.
+  const isUnexplained = obstacle === undefined && !namesFault(inquiry, probe?.silence ?? []);
+  const slowness = isUnexplained ? stallOf(inquiry, about, time.from, suspicion) : [];
   const truth =
     blindSpot(eventLog, about, time.from.at, suspicion.at) === null
       ? truthOf(about, obstacle, { kind: "running", node: about, at: time.from.id, until: suspicion.id })
       : remark(`The lab does not know whether ${about} was running.`);
   return {
-    answer: [claiming(`${node} got no answer from ${about}.`, ...silent), truth],
+    answer: [
+      claiming(`${node} got no answer from ${about}.`, ...silent),
+      truth,
+      ...claimedCause(eventLog, slowness, suspicion),
+    ],
     sentences: [
       ...obstacleSentences(inquiry, obstacle),
+      ...slowness,
       ...(probe?.silence ?? []),
       say(
         claiming(`${node} could not reach ${about}${helped}, and suspected it.`, ...silent, ...asked),
@@ -169,13 +180,20 @@ function unansweredPing(
   suspicion: RecordedEvent,
 ): { ping: RecordedEvent; silence: Sentence[]; helpers: string[] } | undefined {
   const helpers = new Set<string>();
+  const probed = new Set<string>();
   for (const event of inquiry.before(suspicion)) {
     const { type, name, peer, at } = event;
-    if (peer === undefined || at === suspicion.at) continue;
+    if (at === suspicion.at) continue;
+    // A ping belongs to an earlier probe if the belief has changed since, or if another node was probed twice.
+    if (name === "member" && aboutOf(event) === aboutOf(suspicion)) return undefined;
+    if (peer === undefined) continue;
+    const isProbe = type === "send" && name === "PING" && inquiry.triggerOf(event)?.name !== "PING_REQ";
+    if (isProbe && probed.has(peer)) return undefined;
+    if (isProbe) probed.add(peer);
     if (type === "send" && name === "PING_REQ" && peer !== aboutOf(suspicion)) helpers.add(peer);
     if (peer !== aboutOf(suspicion)) continue;
     if (type === "receive" && name === "ACK") return undefined;
-    if (type !== "send" || name !== "PING" || inquiry.triggerOf(event)?.name === "PING_REQ") continue;
+    if (!isProbe) continue;
     const silence = silenceOf(inquiry, event, suspicion, { name: ["ACK"] });
     return { ping: event, silence, helpers: [...helpers].sort() };
   }

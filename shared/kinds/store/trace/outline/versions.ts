@@ -25,8 +25,6 @@ import { isSeen, partsOf, seenOf } from "../replicas/contexts.ts";
 import { inferStored } from "../replicas/old-recordings.ts";
 import { type CopyReport, type Report, reportOf } from "../replicas/reports.ts";
 
-/** The place of the keys that a node has set aside. No node has this name. */
-const aside = " aside";
 const handoverMsMax = 60_000;
 /** With more keys than this, a handover counts as what its sender holds when it arrives. */
 const handoverKeysMax = 500;
@@ -55,12 +53,9 @@ export class Versions implements Watcher {
     if (event.name === "HANDOVER") return this.#carry(event);
     if (event.type !== "local" || event.name === "request" || event.name === "reply") return;
     const [{ name, key }, copies, report] = [event, this.#copies, reportOf(event)];
-    if (name === "recovered" && report !== null) this.#takeListedHints(event, report);
     if (name === "wipe" || name === "old-disk" || fieldOf(event, "clock") === "lost")
       this.#forgetful.set(holderOf(event), true);
-    // Data in quarantine is not lost yet.
-    else if (name === "old-data") copies.changeAll(event, (state) => afterOldData(state, event));
-    // `Copies` takes the listed keys of all kinds of node.
+    // `Copies` takes the listings of all kinds of node.
     else if (report !== null && report.reason !== "listing")
       for (const copy of report.copies)
         copies.set(copy.key, this.#after(copies.of(copy.key), event, report, copy), event);
@@ -70,23 +65,6 @@ export class Versions implements Watcher {
 
   pass(now: TimeMs): void {
     this.#handovers.deleteIf(({ at }) => now - at > handoverMsMax);
-  }
-
-  #takeListedHints(event: RecordedEvent, report: Report): void {
-    const [{ node, otherHints }, copies] = [report, this.#copies];
-    const isOutdated = (copy: KeyState["copies"][number]) =>
-      otherHints === "none" && copy.node === node && copy.place !== "" && copy.place !== aside;
-    const listed = Map.groupBy(
-      report.copies.filter(({ target }) => target !== undefined),
-      ({ key }): string => key,
-    );
-    const earlier = copies.all.keys().filter((key) => copies.of(key).copies.some(isOutdated));
-    for (const key of new Set([...earlier, ...listed.keys()])) {
-      let state = copies.of(key);
-      state = { ...state, copies: state.copies.filter((copy) => !isOutdated(copy)) };
-      for (const { dots = none, target } of listed.get(key) ?? []) state = holding(state, node, dots, target);
-      copies.set(key, state, copies.harmBefore(event));
-    }
   }
 
   #after(
@@ -164,11 +142,4 @@ function afterRewrite(state: KeyState, event: RecordedEvent): KeyState {
 function discarded(write: Write, { dot, by }: DetailOf<"discarded">): Write {
   if (write.versions[0] !== dot) return write;
   return { ...write, isDiscarded: true, versions: write.versions.filter((version) => version !== by) };
-}
-
-function afterOldData(state: KeyState, event: RecordedEvent): KeyState {
-  const [{ node }, became] = [event, fieldOf(event, "became")];
-  const both = [...versionsIn(state, node), ...versionsIn(state, node, aside)];
-  if (became === "set aside") return holding(holding(state, node, none), node, both, aside);
-  return holding(became === "dropped" ? state : holding(state, node, both), node, none, aside);
 }

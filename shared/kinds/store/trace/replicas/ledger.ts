@@ -257,7 +257,8 @@ export class Ledger {
   #fileReport(event: RecordedEvent, report: Report): void {
     if (report.reason === "conflict") return;
     if (report.otherKeys !== undefined) return this.#list(event, report);
-    if (event.name === "old-data" && fieldOf(event, "held") === undefined)
+    if (report.quarantine === "dropped") return;
+    if (report.quarantine === "taken back" && fieldOf(event, "held") === undefined)
       return this.#takenBack(event, report);
     const received = this.#received.get(report.node);
     const reason = report.reason === "merge" ? inferReason(event, received) : report.reason;
@@ -318,7 +319,7 @@ export class Ledger {
   /** In old recordings, a node does not list the keys that it had set aside and takes back. */
   #takenBack(event: RecordedEvent, report: Report): void {
     const { node, at } = event;
-    const aside = this.#listings.get(node)?.findLast((listing) => listing.event.name === "old-data");
+    const aside = this.#listings.get(node)?.findLast((listing) => listing.report.quarantine === "set aside");
     const copies = (aside === undefined ? [] : [...this.#entries.keys()]).flatMap((key) => {
       const held = this.heldAt(key, node, at) || this.heldAt(key, node, justBefore(aside!.event.at));
       return held ? { key, dots: dotsOf(held) } : [];

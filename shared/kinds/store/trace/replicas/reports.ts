@@ -1,6 +1,7 @@
 /**
- * Reports: what one event says about the data of a node. This is the only place that knows which events change a
- * replica. The ledger, a key's history, the conflicts and the outline all read reports, so they cannot disagree.
+ * Reports: what one event says about the eventual keys of a node. This file knows the store's events that change single
+ * copies, and ../../../../trace/keys/holdings.ts those that change all data of any kind of node. The ledger, a key's
+ * history, the conflicts and the outline read only these two. Saved scenarios and Why read a key's history.
  *
  * A report gives the versions that the node has after the event, and not a difference. So a reader needs only the newest
  * report about a copy.
@@ -8,20 +9,18 @@
 import type { Key, NodeId } from "../../../../ids.ts";
 import { none } from "../../../../lists.ts";
 import { oncePer } from "../../../../memoise.ts";
-import { labLane, type RecordedEvent } from "../../../../events/event.ts";
-import { holderOf, isEmptying } from "../../../../trace/keys/holdings.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
+import {
+  copyOfRow,
+  type CopyReport,
+  type Listing,
+  listingEvents,
+  listingOf,
+} from "../../../../trace/keys/holdings.ts";
 import type { StoreReason } from "../../../../events/names.ts";
 import { type DetailOf, detailOf, typed } from "../../../../events/typed.ts";
 
-export interface CopyReport {
-  readonly key: Key;
-  /** The owner for which the node keeps it as a hint. Absent for the node's own copy. */
-  readonly target?: NodeId;
-  /** Empty when the node has none. Undefined where an old recording does not name them (./old-recordings.ts). */
-  readonly dots: readonly string[] | undefined;
-  /** Whether several versions are siblings, and not parts of one value. Absent when the event does not say. */
-  readonly areSiblings?: boolean;
-}
+export type { CopyReport };
 
 /**
  * - "merge": a client's write, or anything in a recording that gives no reasons.
@@ -38,13 +37,9 @@ export type Reason =
   | "hint"
   | "listing";
 
-export interface Report {
-  readonly node: NodeId;
+/** Only a listing says something about the keys that it does not name. */
+export interface Report extends Listing {
   readonly reason: Reason;
-  readonly copies: readonly CopyReport[];
-  /** The keys that it does not name. "unlisted": as far as they were known, they are as before. */
-  readonly otherKeys?: "none" | "unlisted" | "unknown";
-  readonly otherHints?: "none";
 }
 
 /** Null for an event that tells nothing about eventual keys. */
@@ -59,7 +54,7 @@ const ofOneKey: ReadonlySet<string> = new Set(["stored", "overtaken", "conflict"
 const ofManyKeys: ReadonlySet<string> = new Set(
   [
     ["handover", "reaped", "cleaned-up", "hints-delivered", "hints-passed", "hints-dropped"],
-    ["start", "recovered", "present", "old-data", "wipe", "node-removed", "old-disk"],
+    listingEvents,
   ].flat(),
 );
 
@@ -103,28 +98,13 @@ function hintReport(
 const allWith = (keys: readonly string[] | undefined, dots: CopyReport["dots"]): CopyReport[] =>
   keys?.map((key) => ({ key: key as Key, dots })) ?? [];
 
-const copyOfRow = ([key = "", ...dots]: readonly string[]): CopyReport => ({ key: key as Key, dots });
-
 /** These name up to thousands of keys and are asked about each, so they are read once. */
 const longReport = oncePer((event: RecordedEvent): Report | null => {
-  const node = holderOf(event);
-  const listing = { node, reason: "listing", copies: none } as const;
-  if (isEmptying(event))
-    return { ...listing, otherKeys: "none", ...(event.node === labLane && { otherHints: "none" }) };
+  const listing = listingOf(event);
+  if (listing !== null) return { ...listing, reason: "listing" };
+  const { node } = event;
   const { name, detail } = typed(event);
   switch (name) {
-    case "old-disk":
-      return { ...listing, otherKeys: "unknown" };
-    case "recovered":
-    case "present":
-      return detail.held === undefined ? null : { ...listing, ...wholeListing(event) };
-    case "old-data":
-      if (detail.became !== "taken back") return null;
-      return {
-        ...listing,
-        copies: listedIn(detail),
-        ...(detail.more !== undefined && { otherKeys: "unknown" }),
-      };
     case "handover":
       return {
         node,
@@ -142,25 +122,6 @@ const longReport = oncePer((event: RecordedEvent): Report | null => {
       return null;
   }
 });
-
-function listedIn({ held = [], conflicts }: Pick<DetailOf<"recovered">, "held" | "conflicts">): CopyReport[] {
-  const inConflict = new Set(conflicts);
-  return held.map((row) => ({ ...copyOfRow(row), areSiblings: inConflict.has(row[0]!) }));
-}
-
-function wholeListing(event: RecordedEvent): Omit<Report, "node" | "reason"> {
-  const detail = detailOf(event, "recovered", "present");
-  const { heldHints, moreHints } = detailOf(event, "recovered");
-  const hints = heldHints?.map(([target, ...row]) => ({ ...copyOfRow(row), target: target as NodeId })) ?? [];
-  // After "present", the node restates each hint in an event of its own.
-  const hasAllHints = event.name === "present" || (heldHints !== undefined && moreHints === undefined);
-  return {
-    copies: [...listedIn(detail), ...hints],
-    // A crash or a damaged disk may have changed any copy without an event.
-    otherKeys: detail.more === undefined ? "none" : "unknown",
-    ...(hasAllHints && { otherHints: "none" }),
-  };
-}
 
 const byKey = oncePer(({ copies }: Report) => Map.groupBy(copies, ({ key }) => key));
 

@@ -42,6 +42,11 @@ const arrives: Act = (trace) => [
   trace.receive("B", "copy", of("one")),
   trace.local("B", "stored", { ...of("one"), detail: { dot: "A:436" } }),
 ];
+const readsNothing: Act = (trace) => {
+  const read = { ...of("read"), op: "get" } as const;
+  trace.local("B", "request", read);
+  trace.local("B", "reply", { ...read, detail: { ok: true, context: [] } });
+};
 
 it("begins with the cut, also when the second client had read nothing", () => {
   const cause = "The network was cut between them, so neither write knew of the other.";
@@ -51,7 +56,7 @@ it("begins with the cut, also when the second client had read nothing", () => {
     ...chain,
     "A client wrote “eggs” at B, which did not have “milk” yet.",
   ]);
-  expect(explained({ before: cut, context: [] })).toEqual([
+  expect(explained({ before: cut, between: readsNothing, context: [] })).toEqual([
     cause,
     ...chain,
     "A client wrote “eggs” at B, as a blind write that replaces nothing.",
@@ -67,6 +72,7 @@ it.each<[string, Story]>([
     "The link from A to B was blocked",
     { before: (trace) => trace.lab("link", { from: "A", to: "B", settings: { blocked: true } }) },
   ],
+  ["The second write did not have “milk” in its context", { before: cut, context: [] }],
   ["The message from A to B was lost", { between: (trace) => trace.lost("copy", "loss") }],
   ["B took “eggs” before it had “milk”, which arrived 1 ms later", { after: arrives }],
   ["The second write did not have “milk” in its context", { between: arrives, context: ["A:1"] }],

@@ -1,0 +1,80 @@
+/** Explains the event that reports siblings, or a version that last-write-wins has discarded. */
+import { actsOn } from "../../../../explain/causes/acts.ts";
+import { claiming, remark, type Sentence } from "../../../../explain/claims/sentence.ts";
+import { type Draft, inOrder, type Inquiry, is } from "../../../../explain/explanation.ts";
+import type { RecordedEvent } from "../../../../events/event.ts";
+import { detailOf, fieldOf, isLab, typed } from "../../../../events/typed.ts";
+import type { Key } from "../../../../ids.ts";
+import { duration } from "../../../../text/time.ts";
+import { describeVersion } from "../../../../trace/keys/describe-version.ts";
+import type { Write } from "../../../../trace/keys/versions.ts";
+import { stampsCompared } from "../../../../trace/keys/write-stamps.ts";
+import { pairsOf, proofOf } from "../conflict.ts";
+import { describeAmnesia, describeConflict } from "./describe-conflict.ts";
+import { keyStoryOf } from "./key-story.ts";
+
+export function dotsOf(event: RecordedEvent): string[] {
+  const { name, detail } = typed(event);
+  return name === "discarded" ? [detail.dot ?? "", detail.by ?? ""] : [...(fieldOf(event, "dots") ?? [])];
+}
+
+export function explainConflict(inquiry: Inquiry, key: Key, event: RecordedEvent): Draft {
+  const { eventLog, causality } = inquiry;
+  const dots = dotsOf(event);
+  const isDiscarded = event.name === "discarded";
+  const { writes } = keyStoryOf(inquiry, key).past;
+  const [loser = "a write", winner = "the other write"] = dots.map((dot) => {
+    const write = writes.get(dot);
+    return write && describeVersion(write);
+  });
+  const question = isDiscarded ? `Why did ${key} lose ${loser}?` : `Why is there a conflict in ${key}?`;
+  for (const pair of pairsOf(dots)) {
+    const proof = proofOf(eventLog, causality, key, pair);
+    if (proof === null) continue;
+    const discarding = claiming(
+      `Last write wins keeps the one with the higher timestamp, ${winner}${isDiscarded ? stampsCompared(eventLog, event) : ""}, whichever was really written last.`,
+      is(event, { name: "discarded", has: { dot: pair[0], by: pair[1] } }),
+    );
+    const { answer, sentences } = describeConflict(inquiry, proof, isDiscarded ? discarding : undefined);
+    const clocks = isDiscarded ? wrongClocks(inquiry, writes.get(pair[0])!, writes.get(pair[1])!) : [];
+    return {
+      question,
+      answer: [...answer, ...clocks.map(({ cause }) => cause)],
+      sentences: [...inquiry.inTime([...clocks.map(({ step }) => step), ...sentences]), inquiry.tell(event)],
+    };
+  }
+  const requests = dots.flatMap((dot) => eventLog.event(writes.get(dot)?.request ?? 0) ?? []);
+  const amnesia = describeAmnesia(
+    inquiry,
+    dots.flatMap((dot) => writes.get(dot) ?? []),
+  );
+  if (amnesia !== null)
+    return {
+      question,
+      answer: [amnesia.sentence],
+      sentences: inquiry.inTime([...requests, amnesia.wipe, event].map((each) => inquiry.tell(each))),
+    };
+  const answer =
+    requests.length < dots.length
+      ? "One of the writes is not among these events."
+      : "A write replaces only the versions in its context. These events do not say what the contexts were.";
+  return {
+    question,
+    answer: [remark(answer)],
+    sentences: [...requests, event].map((each) => inquiry.tell(each)),
+  };
+}
+
+/** The wall clocks that let the earlier write win: its own was ahead, or that of the later write was behind. */
+function wrongClocks(inquiry: Inquiry, loser: Write, winner: Write): { cause: Sentence; step: Sentence }[] {
+  if (loser.at <= winner.at) return [];
+  return [winner, loser].flatMap((write) => {
+    const stored = inquiry.eventLog.event(write.stored)!;
+    const act = actsOn(inquiry.eventLog, write.node, stored).findLast((each) => isLab(each, "clock"));
+    const { offset = 0 } = detailOf(act, "clock");
+    if (act === undefined || (write === winner ? offset <= 0 : offset >= 0)) return [];
+    const claims = [is(act, { name: "clock", has: { node: write.node, offset } }), inOrder(act, stored)];
+    const words = `The clock of ${write.node} was ${duration(Math.abs(offset))} ${offset > 0 ? "ahead" : "behind"}.`;
+    return { cause: claiming(words, ...claims), step: inquiry.tell(act, ...claims) };
+  });
+}
