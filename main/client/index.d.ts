@@ -17,7 +17,7 @@ export type Json = string | number | boolean | null | readonly Json[] | { readon
 export declare function algorithm<Messages = Record<string, Readonly<Record<string, Json>>>>(
   ...nothing: []
 ): <State extends object = object, Disk extends object = object, Options extends object = object>(
-  definition: Algorithm<
+  definition: Definition<
     Messages,
     State,
     Disk,
@@ -26,13 +26,8 @@ export declare function algorithm<Messages = Record<string, Readonly<Record<stri
   >,
 ) => Algorithm<Messages, State, Disk, Options>;
 
-export interface Algorithm<
-  Messages = Record<string, Readonly<Record<string, Json>>>,
-  State = object,
-  Disk = object,
-  Options = Readonly<Record<string, Json>>,
-  Node = AlgorithmNode<Messages, NoInfer<State>, NoInfer<Disk>, NoInfer<Options>>,
->
+/** The fields of an algorithm. `Node` is the first argument of its handlers. */
+export interface Definition<Messages, State, Disk, Options, Node>
   extends Assumptions, Handlers<Messages, Node> {
   /** By default, the name of the file. */
   readonly name?: string;
@@ -61,39 +56,6 @@ export interface Algorithm<
   readonly atEnd?: Properties<NoInfer<State>, NoInfer<Disk>>;
   /** Each must be true after some step of some run of a hunt. It shows that the hunt has reached the case. */
   readonly sometimes?: Properties<NoInfer<State>, NoInfer<Disk>>;
-}
-
-/** The first argument of every handler. A helper function that calls `explain` takes an `ExplainingNode`. */
-export interface AlgorithmNode<Messages, State, Disk, Options> {
-  readonly id: string;
-  /** All nodes, in the same order on each. */
-  readonly all: readonly string[];
-  /** All nodes but this one. */
-  readonly peers: readonly string[];
-  /** The nodes to which it can send, apart from itself. In a ring, the next one is first. */
-  readonly neighbours: readonly string[];
-  /** Plain JSON. A crash loses it. */
-  readonly state: State;
-  /** Plain JSON. It survives a crash, and is saved before the handler's messages leave. */
-  readonly disk: Disk;
-  readonly options: Readonly<Options>;
-  /** Sends a copy of `body` to one node or to several. A node may send to itself. */
-  readonly send: <Type extends keyof Messages & string>(
-    to: string | readonly string[],
-    type: Type,
-    body: Messages[Type],
-  ) => void;
-  /** Sets a timer, which fires once. Setting it again replaces it. */
-  readonly after: (ms: number, timer: string) => void;
-  readonly cancel: (timer: string) => void;
-  /** Tells the outside world a result, such as a decision or a delivery. No crash takes it back. */
-  readonly output: (value: Json) => void;
-  /** A number from 0 up to, but not including, 1. The seed of the run determines it. */
-  readonly random: () => number;
-  /** The node's wall clock in milliseconds. It may be set wrong, and may drift. */
-  readonly now: () => number;
-  /** Every handler gets it. It is optional here, so that a node that a test builds by itself needs none. */
-  readonly explain?: (action: string, reason: string) => void;
 }
 
 /** The faults that an algorithm is meant to survive. A hunt makes these and no others. */
@@ -165,6 +127,52 @@ export interface ExplainingNode<Messages, State, Disk, Options> extends Algorith
    */
   readonly explain: (action: string, reason: string) => void;
 }
+
+/** The first argument of every handler. A helper function that calls `explain` takes an `ExplainingNode`. */
+export interface AlgorithmNode<Messages, State, Disk, Options> {
+  readonly id: string;
+  /** All nodes, in the same order on each. */
+  readonly all: readonly string[];
+  /** All nodes but this one. */
+  readonly peers: readonly string[];
+  /** The nodes to which it can send, apart from itself. In a ring, the next one is first. */
+  readonly neighbours: readonly string[];
+  /** Plain JSON. A crash loses it. */
+  readonly state: State;
+  /** Plain JSON. It survives a crash, and is saved before the handler's messages leave. */
+  readonly disk: Disk;
+  readonly options: Readonly<Options>;
+  /** Sends a copy of `body` to one node or to several. A node may send to itself. */
+  readonly send: <Type extends keyof Messages & string>(
+    to: string | readonly string[],
+    type: Type,
+    body: Messages[Type],
+  ) => void;
+  /** Sets a timer, which fires once. Setting it again replaces it. */
+  readonly after: (ms: number, timer: string) => void;
+  readonly cancel: (timer: string) => void;
+  /** Tells the outside world a result, such as a decision or a delivery. No crash takes it back. */
+  readonly output: (value: Json) => void;
+  /** A number from 0 up to, but not including, 1. The seed of the run determines it. */
+  readonly random: () => number;
+  /** The node's wall clock in milliseconds. It may be set wrong, and may drift. */
+  readonly now: () => number;
+  /** Every handler gets it. It is optional here, so that a node that a test builds by itself needs none. */
+  readonly explain?: (action: string, reason: string) => void;
+}
+
+export interface Algorithm<
+  Messages = Record<string, Readonly<Record<string, Json>>>,
+  State = object,
+  Disk = object,
+  Options = Readonly<Record<string, Json>>,
+> extends Definition<
+  Messages,
+  State,
+  Disk,
+  Options,
+  AlgorithmNode<Messages, NoInfer<State>, NoInfer<Disk>, NoInfer<Options>>
+> {}
 
 export interface WorkloadDefinition<All extends Operations = Operations, State = Untyped> extends Rules<
   State,

@@ -1,25 +1,15 @@
 /** The numbers that a node has compared. A decisive one has a frame and bold type, beside its colour. */
 import type { Key } from "../../shared/ids.ts";
 import { valueLabel } from "../../shared/pictures/story/labels.ts";
-import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import type { Compared } from "../../shared/trace/decisions/decision.ts";
 import { colourOf } from "../base/colours.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { useCopies, useShownKeys } from "../cluster/use-copies.ts";
+import { toneOf } from "../waiting/message-chips.ts";
 import styles from "./decision.module.css";
 import { NodeHeading } from "./node-heading.tsx";
-
-/** Only the values of the followed key have colours. A step of Raft names no key. */
-function useTones(key: Key | undefined): (value: string | undefined) => ValueTone {
-  const [shown] = useCopies(useSteadyModel(), useShownKeys());
-  return (value) => {
-    if (value === undefined || shown === undefined || (key ?? shown.key) !== shown.key) return "value-old";
-    const [dot = ""] = [...shown.copies.writes].findLast(([, write]) => write.value === value) ?? [];
-    return valueTones(shown.copies)(dot);
-  };
-}
 
 interface Props {
   readonly compared: Compared;
@@ -27,7 +17,9 @@ interface Props {
 }
 
 export function ComparedTable({ compared: { title, columns, rows }, about }: Props) {
-  const toneOf = useTones(about);
+  const [shown] = useCopies(useSteadyModel(), useShownKeys());
+  // A step of Raft names no key.
+  const key = about ?? shown?.key;
   const nodes = columns.flatMap((column) => ("node" in column ? column.node : []));
   return (
     <div ref={useScrollFocus<HTMLDivElement>()} className={styles["compared"]}>
@@ -48,7 +40,10 @@ export function ComparedTable({ compared: { title, columns, rows }, about }: Pro
         </thead>
         <tbody>
           {rows.map(({ role, value, cells }, index) => {
-            const { strong, soft } = colourOf(toneOf(value));
+            const isOfKey = key !== undefined && value !== undefined;
+            const { strong, soft } = colourOf(
+              isOfKey ? toneOf(shown, { key, content: { op: "put", value } }) : "value-old",
+            );
             const look = { color: strong, background: soft };
             return (
               <tr key={index}>

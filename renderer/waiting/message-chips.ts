@@ -18,7 +18,10 @@ export interface MessageChip {
 type Message = Pick<OfferedMessage, "messageId" | "key" | "values">;
 
 /** Only the values of the followed key have colours. A version without a name has that of the latest equal value. */
-function toneOf(shown: ShownKey | undefined, { key, dot, content }: Carried): ValueTone {
+export function toneOf(
+  shown: ShownKey | undefined,
+  { key, dot, content }: Omit<Carried, "numbers">,
+): ValueTone {
   if (shown === undefined || shown.key !== key) return "value-old";
   const equal = [...shown.copies.writes.values()].findLast(({ value }) => value === content?.value);
   return valueTones(shown.copies)(dot ?? equal?.dot ?? "");

@@ -119,14 +119,8 @@ type Properties<State, Disk> = Readonly<
   Record<string, (all: readonly ObservedNode<State, Disk>[]) => boolean>
 >;
 
-export interface Algorithm<
-  Messages = Record<string, Readonly<Record<string, Json>>>,
-  State = object,
-  Disk = object,
-  Options = Readonly<Record<string, Json>>,
-  Node = AlgorithmNode<Messages, NoInfer<State>, NoInfer<Disk>, NoInfer<Options>>,
->
-  extends Assumptions, Handlers<Messages, Node> {
+/** The fields of an algorithm. `Node` is the first argument of its handlers. */
+interface Definition<Messages, State, Disk, Options, Node> extends Assumptions, Handlers<Messages, Node> {
   /** By default, the name of the file. */
   readonly name?: string;
   /** One sentence. */
@@ -156,6 +150,19 @@ export interface Algorithm<
   readonly sometimes?: Properties<NoInfer<State>, NoInfer<Disk>>;
 }
 
+export interface Algorithm<
+  Messages = Record<string, Readonly<Record<string, Json>>>,
+  State = object,
+  Disk = object,
+  Options = Readonly<Record<string, Json>>,
+> extends Definition<
+  Messages,
+  State,
+  Disk,
+  Options,
+  AlgorithmNode<Messages, NoInfer<State>, NoInfer<Disk>, NoInfer<Options>>
+> {}
+
 /**
  * Defines an algorithm: `export default algorithm<Messages>()({ … })`. `Messages` has the body of each type of message.
  * The empty call lets TypeScript infer the other types.
@@ -163,7 +170,7 @@ export interface Algorithm<
 export function algorithm<Messages = Record<string, Readonly<Record<string, Json>>>>(
   ...nothing: []
 ): <State extends object = object, Disk extends object = object, Options extends object = object>(
-  definition: Algorithm<
+  definition: Definition<
     Messages,
     State,
     Disk,

@@ -40,6 +40,10 @@ const lettersIn = ({ stubs }: Story): string[] =>
 const lettersOf = ({ waiting }: Lecture["steps"][number]): string[] =>
   waiting.map(({ label, from, to }) => `${label} ${from} ${to}`).sort();
 
+/** Where messages go by themselves, chance decides who answers first. */
+const textsOfDeliveries = (slides: readonly Slide[]): (string | null)[] =>
+  slides.filter(({ caption }) => /^Step \d+: deliver (?!all)/.test(caption)).map(({ text }) => text);
+
 /** As release 0.8.0 records it. */
 const withoutWaiting = (events: readonly RecordedEvent[]): EventLog =>
   EventLog.of(
@@ -159,7 +163,7 @@ describe.each(Array.from({ length: sweep(12, 1) }, (_, index) => index + 4))("de
       titlesIn(run).map((title, index) => `Step ${index + 1}: ${title}`),
     );
     const live = episodeDeck((await recording()).choice).slides.slice(-steps.length);
-    expect(numbered.map((slide) => slide.text)).toEqual(live.map((slide) => slide.text));
+    expect(textsOfDeliveries(numbered)).toEqual(textsOfDeliveries(live));
     expect(numbered.map((slide) => lettersIn(storyOn(slide)).length)).toEqual(
       steps.map(({ waiting }) => waiting.length),
     );
