@@ -87,10 +87,10 @@ async function expectLogs(logs: readonly string[], applied: readonly string[]): 
   expect([logsIn(events), appliedIn(events)]).toEqual([logs, applied]);
 }
 
-/** All logs, roles and waiting messages are in sight, and none is cut. */
+/** All logs, their legend, roles and waiting messages are in sight, and none is cut. */
 async function expectAllInSight(): Promise<void> {
   const hidden = await real.page
-    .locator("main tbody tr > *, main [data-message], main section > header")
+    .locator("main tbody tr > *, main [data-message], main section > header, main ul[aria-label=Legend]")
     .evaluateAll((all) =>
       all.flatMap((element) => {
         const { left, right, top, bottom, width } = element.getBoundingClientRect();
@@ -162,6 +162,7 @@ it("shows a split vote with its votes", async () => {
     .panel("decision")
     .getByRole("heading", { name: /^node-5 .*node-4/ })
     .waitFor();
+  await page.getByRole("region", { name: "node-3" }).getByText("log up to #2 of term 1").waitFor();
   await expectAllInSight();
   await deliverAll();
   await expectLogs(expectedLogs.split, []);

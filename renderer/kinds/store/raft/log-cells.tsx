@@ -79,7 +79,12 @@ function showEvent(id: number, at: number): void {
   select({ kind: "event", id });
 }
 
-const shortLabels = { applied: "committed", stored: "stored", unacknowledged: "no ack yet" };
+const shortLabels = {
+  applied: "committed",
+  stored: "stored",
+  unacknowledged: "no ack",
+  compacted: "compacted",
+};
 
 /** It takes one line beside other views. */
 export function ShortCellLegend() {

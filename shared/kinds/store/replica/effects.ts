@@ -221,6 +221,8 @@ export function strongEffects(
     },
     save: (mutations, isUnclaimed = false) => out.saveAll(mutations, !isUnclaimed),
     note: (name, detail) => out.local(name, aboutConsensus, detail),
-    decided: (kind, values) => addDecided(out, kind, values),
+    decided: (kind, values) => {
+      if (out.lab !== undefined) addDecided(out, kind, values);
+    },
   } satisfies Partial<StrongEffects>);
 }

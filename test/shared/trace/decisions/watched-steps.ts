@@ -8,7 +8,7 @@ import { decisionsAt } from "../../../../shared/trace/decisions/decisions.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 
 /** One call of `step`, with the state that the test has read from the core. */
-export interface CoreStep<State> {
+interface CoreStep<State> {
   readonly node: string;
   readonly life: number;
   readonly input: NodeInput;

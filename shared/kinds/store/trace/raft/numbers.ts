@@ -7,7 +7,7 @@ import type { EventLog } from "../../../../trace/event-log.ts";
 import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
 import { describeEntries, entryNumbers, formatIndex } from "./state.ts";
 
-/** The entries come between the message's own numbers and the count of those that are not listed. */
+/** The leader's term is named only if the last listed entry is from an earlier one. */
 function carriedByAppend(send: RecordedEvent): Carried[] {
   const { term, previousIndex, previousTerm, entries = 0, carried = [] } = detailOf(send, "APPEND");
   if (term === undefined || previousIndex === undefined || previousTerm === undefined) return [];
@@ -19,13 +19,12 @@ function carriedByAppend(send: RecordedEvent): Carried[] {
   // Older recordings list no entries. Their cards keep the value that the lab has read from the message.
   if (listed.length === 0) return [];
   const [first, last] = [previousIndex + listed.length + 1, previousIndex + entries];
-  return [
-    {
-      numbers: `term ${term}${previousIndex === 0 ? "" : `, after ${entryNumbers(previousIndex, previousTerm)}`}`,
-    },
-    ...listed,
-    ...(first <= last ? [{ numbers: `and ${describeEntries(first, last)}` }] : []),
+  const further = [
+    first <= last && `and ${describeEntries(first, last)}`,
+    previousIndex > 0 && `after ${entryNumbers(previousIndex, previousTerm)}`,
+    term !== carried.at(-1)!.term && `sent in term ${term}`,
   ];
+  return [...listed, ...further.flatMap((numbers) => (numbers === false ? [] : { numbers }))];
 }
 
 /** What a message has beside its term; null for one in which nothing is compared. */
@@ -37,17 +36,17 @@ function besideTerm(send: RecordedEvent): string | null {
     case "TIMEOUT_NOW": {
       const { lastIndex, lastTerm } = detail;
       if (lastIndex === undefined || lastTerm === undefined) return null;
-      return lastIndex === 0 ? ", empty log" : `, log ends at ${entryNumbers(lastIndex, lastTerm)}`;
+      return lastIndex === 0 ? "empty log" : `log up to ${entryNumbers(lastIndex, lastTerm)}`;
     }
     case "APPEND_ACK":
-      return detail.match === undefined ? null : `, up to #${formatIndex(detail.match)}`;
+      return detail.match === undefined ? null : `up to #${formatIndex(detail.match)}`;
     case "APPEND_REJECT":
-      return detail.previousIndex === undefined ? null : `, at #${formatIndex(detail.previousIndex)}`;
+      return detail.previousIndex === undefined ? null : `at #${formatIndex(detail.previousIndex)}`;
     case "COMMIT":
-      return detail.commit === undefined ? null : `, up to #${formatIndex(detail.commit)}`;
+      return detail.commit === undefined ? null : `up to #${formatIndex(detail.commit)}`;
     case "SNAPSHOT":
     case "READ_INDEX_REPLY":
-      return detail.index === undefined ? null : `, up to #${formatIndex(detail.index)}`;
+      return detail.index === undefined ? null : `up to #${formatIndex(detail.index)}`;
     case "PRE_VOTE_REPLY":
     case "VOTE_REPLY":
     case "STALE_TERM":
@@ -60,7 +59,8 @@ function besideTerm(send: RecordedEvent): string | null {
 export function carriedByRaft(send: RecordedEvent): Carried[] {
   if (send.name === "APPEND") return carriedByAppend(send);
   const [term, rest] = [send.detail?.["term"], besideTerm(send)];
-  return typeof term !== "number" || rest === null ? [] : [{ numbers: `term ${term}${rest}` }];
+  if (typeof term !== "number" || rest === null) return [];
+  return (rest === "" ? [`term ${term}`] : [`term ${term},`, rest]).map((numbers) => ({ numbers }));
 }
 
 /** A strong version is named by the event that applied it first (./versions.ts). The same node has appended its entry. */

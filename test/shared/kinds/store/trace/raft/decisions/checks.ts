@@ -291,7 +291,12 @@ function followsFromChips({ step, before, after, got, sent }: Turn): boolean | n
   const receive = events.find(({ type }) => type === "receive");
   if (got === undefined || receive === undefined) return null;
   const chips = readerOf(eventLog).carriedBy(eventLog, eventLog.send(receive.message!)!);
-  const [term = NaN, index = 0, termThere = 0] = numbersIn(chips[0]?.numbers ?? "");
+  const shown = (start: RegExp) =>
+    numbersIn(chips.find(({ numbers }) => start.test(numbers!))?.numbers ?? "");
+  const entries = chips.filter(({ numbers }) => /^(?!after).*#\d+ of term/.test(numbers!));
+  const [lastListed, listedTerm] = numbersIn(/#.*/.exec(entries.at(-1)?.numbers ?? "")?.[0] ?? "");
+  const [term = listedTerm ?? NaN] = shown(/^(sent in )?term/);
+  const [index = 0, termThere = 0] = shown(/^after|up to/);
   const answer = sent.find(({ kind }) => /VOTE_REPLY|APPEND_|STALE_TERM/.test(kind));
   if (got.kind === "APPEND_ACK") {
     const [was, is] = [before, after].map(({ followers }) => followers.get(got.from)?.match);
@@ -308,12 +313,12 @@ function followsFromChips({ step, before, after, got, sent }: Turn): boolean | n
   if (got.kind !== "APPEND" || index < before.base) return null;
   if (term < before.term) return answer.kind === "STALE_TERM";
   if (termAt(before, index) !== termThere) return answer.kind === "APPEND_REJECT";
-  const areKept = chips.slice(1, 5).every(({ numbers, content }) => {
+  const areKept = entries.every(({ numbers, content }) => {
     const [own, ownTerm] = numbersIn(/#.*/.exec(numbers!)![0]);
     const entry = after.log.get(own!);
     return own! <= after.base || (entry?.term === ownTerm && entry?.value === (content?.value ?? undefined));
   });
-  const lastShown = numbersIn(/#\d+|\d+$/.exec(chips.at(-1)!.numbers!)![0])[0];
+  const lastShown = shown(/^and/).at(-1) ?? lastListed;
   return areKept && answer.kind === "APPEND_ACK" && answer.match === lastShown;
 }
 
