@@ -55,7 +55,7 @@ function readWording(action: string, answers: readonly Answer[], highest: Versio
     reason:
       counter === 0
         ? `${nodesHave(answers.map(({ node }) => node))} nothing`
-        : `its tag ${tagText(highest)} is the highest at ${answerers(answers)}`,
+        : `the tag ${tagText(highest)} is the highest at ${answerers(answers)}`,
     compared: comparedAnswers(answers, (each) => each.counter === counter && each.writer === writer),
     ends: "request",
   };
@@ -63,14 +63,14 @@ function readWording(action: string, answers: readonly Answer[], highest: Versio
 
 function keptReason(had: Version, got: Version): string {
   if (had.counter === 0) return "it had nothing";
-  return `its tag ${tagText(got)} is higher than the tag ${tagText(had)} of ${valueText(had)}`;
+  return `the tag ${tagText(got)} is higher than its own tag ${tagText(had)}`;
 }
 
 function ignoredReason(had: Version, got: Version): string {
   if (got.counter === 0) return had.counter === 0 ? "there is nothing to store" : `it has ${valueText(had)}`;
   if (had.counter === got.counter && had.writer === got.writer)
     return `it has the tag ${tagText(got)} already`;
-  return `its tag ${tagText(got)} is lower than the tag ${tagText(had)} of ${valueText(had)}`;
+  return `the tag ${tagText(got)} is lower than its own tag ${tagText(had)}`;
 }
 
 function wordingOf(decided: Decided, { op }: RecordedEvent): Wording {
