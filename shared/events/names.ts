@@ -115,8 +115,11 @@ export const nodeEvents = {
   },
   /** The last lab that had joined the node has gone. */
   "trace-ended": {},
-  /** Last event of a graceful life. The sentences say that the leave has failed, and that Raft needs the node's vote. */
-  stop: { failure: optional(text), voteWarning: optional(text) },
+  /**
+   * Last event of a graceful life. The sentences say that the leave has failed, and that Raft needs the node's vote.
+   * After a failure, `waitingFor` lists the nodes that still had to take keys or to answer.
+   */
+  stop: { failure: optional(text), waitingFor: optional(texts), voteWarning: optional(text) },
   /** op membership: this node's belief about `about` changed. `previous` is null at the first sight of it. */
   member: {
     about: text,
@@ -237,7 +240,7 @@ export const labEvents = {
     virtualNodes: optional(number),
     /** Settings of replication that differ from the usual ones. */
     replication: optional(jsonObject),
-    /** Present in labs since version 0.2.0, whose requests have `load` and `options`. */
+    /** Present in labs since version 0.2.0, whose requests have `load` and `options`, and in runs that record them too. */
     clockStore: optional(text),
     /** Present when the lab's nodes are simulated. */
     simulated: mark,
@@ -257,8 +260,8 @@ export const labEvents = {
     /** On the first node of a run: its scenario's `load` or number of planned `requests`, and the unusual `settings` that "cluster" lacks. */
     scenario: optional(jsonObject),
   },
-  /** The lab has removed a node. */
-  "node-removed": { node: text },
+  /** The lab has removed a node. `endedProcess`: the same command has stopped or killed it first. */
+  "node-removed": { node: text, endedProcess: optional(boolean) },
   /** A node's process has started. */
   "node-started": { node: text, pid: number, life: number, clockStore: text },
   /**
@@ -291,8 +294,16 @@ export const labEvents = {
   resume: { node: text, pid: optional(number), expected: optional(boolean) },
   /** The lab ends a node gracefully. */
   stop: { node: text, pid: number },
-  /** The lab starts a node again. `storage` has its settings of storage from now on, if they change. */
-  restart: { node: text, clock: oneOf("keep", "lose"), storage: optional(jsonObject) },
+  /**
+   * The lab starts a node again. `endedProcess`: the same command has killed it first. `storage` has its settings of
+   * storage from now on, if they change.
+   */
+  restart: {
+    node: text,
+    clock: oneOf("keep", "lose"),
+    endedProcess: optional(boolean),
+    storage: optional(jsonObject),
+  },
   /** Settings that apply from the next start of the node on. Without `node`, they apply to all nodes. */
   settings: {
     node: optional(text),

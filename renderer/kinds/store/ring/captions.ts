@@ -5,9 +5,11 @@ import { nodesInOrder, nodesLabel } from "../../../../shared/trace/faults/labels
 import { ownersOn } from "../../../../shared/kinds/store/ring/arcs.ts";
 import {
   describeChange,
+  describeSetback,
   partiesOf,
   progressBars,
   progressLines,
+  setbackLines,
 } from "../../../../shared/kinds/store/trace/ring/words.ts";
 import { abbreviate } from "../../../../shared/text/abbreviate.ts";
 import { previewOf } from "./preview.ts";
@@ -33,10 +35,13 @@ export function middleOf({ ring, topic, active, shares }: RingSubject, isCountab
       ];
     case "strong":
       return [...keyLines(topic.key, [], "is strong:"), loud("Raft keeps it")];
-    case "change":
-      return topic.progress === undefined
-        ? movedLines(topic, isCountable)
-        : progressLines(topic.progress).map((text, index) => (index === 0 ? loud(text) : plain(text)));
+    case "change": {
+      const lines = topic.progress === undefined ? setbackLines(topic.change) : progressLines(topic.progress);
+      return (
+        lines?.map((text, index) => (index === 0 ? loud(text) : plain(text))) ??
+        movedLines(topic, isCountable)
+      );
+    }
     case "nodes":
       return active === null
         ? [loud(plural(ring.nodes.length, "node")), plain(`${plural(ring.virtualNodes, "place")} each`)]
@@ -147,7 +152,10 @@ export function headlineOf(subject: RingSubject): readonly [string, string] {
   const { topic, ring, down } = subject;
   switch (topic.kind) {
     case "change":
-      return [`${changeSentence(topic)}.`, sharesOfChange(topic)];
+      return [
+        `${changeSentence(topic)}.`,
+        topic.change.cause ?? describeSetback(topic.change)?.[1] ?? sharesOfChange(topic),
+      ];
     case "strong":
       return [
         `${topic.key} is a strong key, so it has no owners on the ring.`,

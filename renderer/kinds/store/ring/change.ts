@@ -9,12 +9,15 @@ import { isHalted } from "../../../base/nodes.ts";
 export interface RingChange extends MemberChange {
   /** True when nothing has happened, and somebody only asks what would. */
   readonly isPreview: boolean;
+  /** Why a leave has failed. */
+  readonly cause?: string | undefined;
 }
 
 /** The moves that a node is carrying out. */
 export const openMoves = ({ moves, nodes }: SessionModel): ModelMove[] =>
-  [...moves.values()].filter(({ phase, node }) => {
+  [...moves.values()].filter(({ phase, node, isOfEarlierLife }) => {
     const status = nodes.get(node)?.status ?? "removed";
+    if (isOfEarlierLife) return false;
     return phase !== "done" && phase !== "given up" && (status === "starting" || !isHalted(status));
   });
 
@@ -25,8 +28,11 @@ export function changeAt(
   recentMs: number,
 ): RecordedChange | undefined {
   const moves = openMoves(model);
-  const isUnderWay = ({ kind, node, endedAt }: RecordedChange) =>
-    endedAt === null && moves.some((move) => move.about === node && move.kind === kind);
+  const isUnderWay = ({ kind, node, switchedAt, endedAt, setback }: RecordedChange) => {
+    // An old recording does not tell when the others have given up a join that had not switched.
+    if (setback === "waits") return kind === "leave" || switchedAt !== null;
+    return endedAt === null && moves.some((move) => move.about === node && move.kind === kind);
+  };
   return changes
     .filter((change) => change.lastAt > model.at - recentMs || isUnderWay(change))
     .sort((a, b) => a.lastAt - b.lastAt)

@@ -10,6 +10,8 @@ import {
   type WalkStep,
   turnOf,
 } from "../../../../shared/kinds/store/ring/arcs.ts";
+import { isAborted } from "../../../../shared/kinds/store/ring/change.ts";
+import { roleIn } from "../../../../shared/kinds/store/trace/ring/words.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
 import { short } from "../../../../shared/pictures/drawing/path.ts";
 import { type Band, bandsOfChange } from "../../../../shared/kinds/store/ring/change.ts";
@@ -135,10 +137,12 @@ export function changeNotes(
 ): Note[] {
   const isJoin = change.kind === "join";
   const [was, now] = progress?.hasSwitched === false ? ["still", "soon"] : ["was", "now"];
+  // The arcs of an aborted change do not move.
+  const notedMax = isAborted(change) ? 0 : notedMovesMax;
   const own = along.discs.find(({ node }) => node === change.node)!;
-  const longest = moves.toSorted((a, b) => b.to - b.from - (a.to - a.from)).slice(0, notedMovesMax);
+  const longest = moves.toSorted((a, b) => b.to - b.from - (a.to - a.from)).slice(0, notedMax);
   return [
-    { text: isJoin ? "new" : "leaves", tone: isJoin ? { node: change.node } : "down", beside: own },
+    { text: roleIn(change), tone: isJoin ? { node: change.node } : "down", beside: own },
     ...longest.map(({ node, receiver, from, to }) => ({
       text: isJoin ? `${was} ${owning(node)}` : `${now} ${owning(receiver)}`,
       tone: { node: receiver },

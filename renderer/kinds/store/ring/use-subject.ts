@@ -1,10 +1,13 @@
 /** Works out what the ring shows from the subject, the cursor and the lesson. */
 import { useMemo, useState } from "react";
+import type { RecordedEvent } from "../../../../shared/events/event.ts";
+import { explainFailedLeave } from "../../../../shared/kinds/store/trace/causes/failed-leave.ts";
 import type { Key } from "../../../../shared/ids.ts";
 import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import type { SessionModel } from "../../../../shared/trace/state/model.ts";
 import { useSubject } from "../../../base/subject.ts";
 import { useLab } from "../../../base/store.ts";
+import { inquiryOf } from "../../../causes/asking.ts";
 import { useCopies } from "../../../cluster/use-copies.ts";
 import type { RingChange } from "./change.ts";
 import { type Replication, ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
@@ -63,21 +66,31 @@ function useChangeTopic(
   const eventLog = useLab((state) => state.eventLog);
   const latest = useChange(model, asked === null ? recentMs.small : recentMs.large);
   const recorded = asked?.preview ? undefined : latest;
-  const { kind, node } = asked?.preview ?? recorded ?? {};
+  const { kind, node, setback } = asked?.preview ?? recorded ?? {};
+  const cause = useCause(recorded?.failure);
   const isPreview = recorded === undefined;
   const ring = Ring.of(
     recorded ? othersOf(eventLog, model, recorded) : ringNodes(model),
     asked?.places ?? virtualNodes,
   );
   const topic = useMemo(
-    () => kind && node && changeTopic({ kind, node, isPreview }, ring, positions, n),
-    [kind, node, isPreview, ring, positions, n],
+    () => kind && node && changeTopic({ kind, node, setback, cause, isPreview }, ring, positions, n),
+    [kind, node, setback, cause, isPreview, ring, positions, n],
   );
   return useMemo(() => {
     if (!topic || !recorded || topic.before.virtualNodes !== virtualNodes) return topic ?? undefined;
     const progress = progressOf(eventLog, model, recorded, topic);
     return progress.moving.length + progress.staying.length === 0 ? topic : { ...topic, progress };
   }, [eventLog, model, recorded, topic, virtualNodes]);
+}
+
+/** The answer of the failed leave's row. `stop` is the last event of the node that could not leave. */
+function useCause(stop: RecordedEvent | undefined): string | undefined {
+  return useMemo(() => {
+    const inquiry = inquiryOf();
+    const draft = stop && explainFailedLeave(inquiry, stop);
+    return draft ? inquiry.checked(draft).answer : undefined;
+  }, [stop]);
 }
 
 /** The same list as long as the keys are the same. */

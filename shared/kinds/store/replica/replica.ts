@@ -574,7 +574,10 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     if (gossip && !isCounted(records.get(node)!)) membership.leave(this.#out.now, this.#membershipEffects);
     const { voteWarning } = leave.end;
     const { failure } = this;
-    this.#out.local("stop", internal, { ...(failure && { failure }), ...(voteWarning && { voteWarning }) });
+    this.#out.local("stop", internal, {
+      ...(failure && { failure, waitingFor: leave.progress.waitingFor }),
+      ...(voteWarning && { voteWarning }),
+    });
   }
 
   /** Remembers the address of an unknown sender, because an answer may be sent later than in this step. */

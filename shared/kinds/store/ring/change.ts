@@ -6,7 +6,20 @@ import type { Ring } from "./ring.ts";
 export interface MemberChange {
   readonly kind: "join" | "leave";
   readonly node: NodeId;
+  /** Absent while the change goes on, and when it is complete. */
+  readonly setback?: Setback | undefined;
 }
+
+/**
+ * - `waits`: the node is down or paused, and nobody else can go on with its change.
+ * - `failed`: the node has ended its leave without success.
+ * - `given up`: the node keeps the place that it had. A restart ends a leave, and the others end the join of a dead node.
+ */
+type Setback = "waits" | "failed" | "given up";
+
+/** Whether the change has ended without success. */
+export const isAborted = ({ setback }: MemberChange): boolean =>
+  setback === "failed" || setback === "given up";
 
 export interface ChangedRing {
   readonly change: MemberChange;

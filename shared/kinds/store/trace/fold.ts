@@ -12,7 +12,7 @@ import type { ModelMove, Replication } from "./owners.ts";
 import { foldRaft, noRaft, numberIn, type RaftState } from "./raft/state.ts";
 import { conflictsOf, foldSiblings, type ModelConflict, type SiblingsState } from "./replicas/conflicts.ts";
 import { changesRole } from "./raft/role-spans.ts";
-import { type DetailOf, detailOf } from "../../../events/typed.ts";
+import { type DetailOf, detailOf, isLab, isLocal } from "../../../events/typed.ts";
 
 interface StoreState extends SiblingsState {
   /** Null unless the session has a cluster of the store. */
@@ -69,6 +69,8 @@ function foldStore(state: StoreState & Pick<CommonState, "cluster">, event: Reco
   if (startsCluster(event)) state.replication = replicationOf(detailOf(event, "cluster"));
   else if (isPresent(event)) foldRing(state, event, detailOf(event, "present"));
   else if (name === "move" && op === "internal") foldMove(state, event);
+  else if (isLocal(event, "start")) outdateMoves(state, event.node);
+  else if (isLab(event, "restart")) outdateMoves(state, detailOf(event, "restart").node);
   else if (name === "discarded" && key !== undefined) {
     const { dot = "" } = detailOf(event, name);
     if (!state.losses.has(`${key}\n${dot}`)) state.losses.set(`${key}\n${dot}`, lossOf(event, dot));
@@ -115,6 +117,11 @@ function foldRing({ moves }: StoreState, { node, at, id }: RecordedEvent, detail
     for (const about of (detail[field] ?? []) as readonly NodeId[])
       moves.set(`${about} ${node}`, { ...over, about, phase });
   }
+}
+
+function outdateMoves({ moves }: StoreState, node: string | undefined): void {
+  for (const [names, move] of moves)
+    if (move.node === node) moves.set(names, { ...move, isOfEarlierLife: true });
 }
 
 function foldMove(state: StoreState, event: RecordedEvent): void {

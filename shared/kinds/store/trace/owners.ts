@@ -30,6 +30,8 @@ export interface ModelMove {
   /** Keys that have arrived so far. */
   readonly keys: number;
   readonly waitingFor: readonly string[];
+  /** The node has been started again since this report. If it goes on with the move, it reports that anew. */
+  readonly isOfEarlierLife?: true;
   readonly at: TimeMs;
   readonly event: number;
 }

@@ -38,13 +38,14 @@
  * it. They have no veto and give joins up without a vote, so the guarantee begins when the last of them is upgraded.
  */
 import type { NodeId } from "../../../../ids.ts";
+import { internal } from "../../../../node/outbox.ts";
 import type { ReplicationEffects } from "../effects.ts";
 import { isReachable } from "../reach.ts";
 import type { RebalanceOptions } from "./options.ts";
 import type { BlockedJoin } from "./progress.ts";
 import { isAbandoning, isCounted, isEvicted, recordIn, type TopologyRecord } from "./records.ts";
 import type { TopologyBroadcast } from "./topology-broadcast.ts";
-import type { Transition } from "./transitions.ts";
+import type { Reason, Transition } from "./transitions.ts";
 
 interface AbandonedJoinsOptions extends RebalanceOptions {
   readonly broadcast: TopologyBroadcast;
@@ -76,17 +77,17 @@ export class AbandonedJoins {
 
   propose(fx: ReplicationEffects, joiner: NodeId): void {
     const { config, transition } = this.#options;
-    if (config.r + config.w <= config.n) transition(fx, "left", "evicted", { node: joiner });
+    if (config.r + config.w <= config.n) this.#giveUp(fx, joiner, "evicted");
     else transition(fx, "exiting", "join abandoned", { node: joiner });
   }
 
   /** Asks for the missing votes, and ends the joins for which all are there. */
   tick(fx: ReplicationEffects): void {
-    const { records, node, broadcast, transition, isFirst } = this.#options;
+    const { records, node, broadcast, isFirst } = this.#options;
     for (const record of records.unfinished) {
       if (!isAbandoning(record) || record.node === node || (record.by !== node && !isFirst())) continue;
       const missing = this.#otherVoters.filter((voter) => !broadcast.agrees(voter));
-      if (missing.length === 0) transition(fx, "left", "owners agreed", { node: record.node });
+      if (missing.length === 0) this.#giveUp(fx, record.node, "owners agreed");
       for (const voter of missing) if (!broadcast.knows(voter, records.epoch)) broadcast.ask(voter);
     }
   }
@@ -122,6 +123,14 @@ export class AbandonedJoins {
     const uncounted = asked.map((node) => records.get(node)).filter((each) => !each || !isCounted(each));
     if (uncounted.length > 0) return uncounted.some((each) => each !== undefined && each.by !== each.node);
     return owners.some((owner) => !asked.includes(owner) && records.get(owner)!.phase !== "leaving");
+  }
+
+  /** The joiner cannot report this end of its move, so this node does. */
+  #giveUp(fx: ReplicationEffects, joiner: NodeId, reason: Reason): void {
+    const { records, transition } = this.#options;
+    transition(fx, "left", reason, { node: joiner });
+    const move = { about: joiner, kind: "join", phase: "given up", epoch: records.epoch } as const;
+    fx.local("move", internal, { ...move, isOnRing: false });
   }
 
   get #otherVoters(): NodeId[] {

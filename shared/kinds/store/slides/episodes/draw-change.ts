@@ -6,7 +6,7 @@ import { naturalOrder } from "../../../../trace/event-log.ts";
 import { coarse, turnOf } from "../../ring/arcs.ts";
 import { bandsOfChange, type ChangedRing } from "../../ring/change.ts";
 import { type KeyStage, type Progress, stageOf } from "../../trace/ring/progress.ts";
-import { progressBars, progressLines, stageLabels } from "../../trace/ring/words.ts";
+import { progressBars, progressLines, roleIn, stageLabels } from "../../trace/ring/words.ts";
 import { dotsOfProgress } from "../../layout/ring.ts";
 import { barPitch, drawBar } from "../ring/draw-bars.ts";
 import { type Dot, drawDisc, drawDot, RingPainter } from "../ring/draw-ring.ts";
@@ -49,7 +49,7 @@ export function drawChange(
     dot: move === null ? stayingDot : dots[move.stage](toneOf(move.receiver)),
   }));
   painter.drawKeys(keys, keys.length > 80 ? 0.65 : 1);
-  const note = { text: kind === "join" ? "new" : "leaves", font: fonts.strong, fill: tone };
+  const note = { text: roleIn(changed.change), font: fonts.strong, fill: tone };
   painter.drawTokens((each) => (each === node ? { fill: tone, note } : { fill: toneOf(each) }));
   painter.writeInside(progressLines(progress), tone);
 

@@ -8,7 +8,7 @@ import type { Key, NodeId } from "../../../../ids.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
 import type { SessionModel } from "../../../../trace/state/model.ts";
 import { justBefore } from "../../../../trace/search/subject.ts";
-import type { ChangedRing } from "../../ring/change.ts";
+import { type ChangedRing, isAborted, type MemberChange } from "../../ring/change.ts";
 import { Ring } from "../../ring/ring.ts";
 import { ledgerOf, type StoredDots } from "../replicas/ledger.ts";
 import { ringNodes } from "../owners.ts";
@@ -33,6 +33,7 @@ interface MovingKey {
 }
 
 export interface Progress {
+  readonly change: MemberChange;
   readonly moving: readonly MovingKey[];
   /** The positions of the keys that get no new owner. */
   readonly staying: readonly number[];
@@ -46,11 +47,14 @@ const isStored = (held: StoredDots) => (held === null ? null : held !== "");
 export function progressOf(
   eventLog: EventLog,
   model: SessionModel,
-  { kind, beganAt, switchedAt, endedAt }: RecordedChange,
+  change: RecordedChange,
   { before, after, n }: ChangedRing,
 ): Progress {
   const ledger = ledgerOf(eventLog);
-  const until = switchedAt === null ? model.at : justBefore(switchedAt);
+  const { kind, beganAt, switchedAt, endedAt } = change;
+  // An aborted change stays as it was at its end.
+  const at = isAborted(change) ? endedAt! : model.at;
+  const until = switchedAt === null ? at : justBefore(switchedAt);
   const present = Ring.of(ringNodes(model), before.virtualNodes);
 
   const arrivalOf = (key: Key, node: NodeId, owners: readonly NodeId[]): Task => {
@@ -59,14 +63,14 @@ export function progressOf(
       return { node, isDone: true, wasThere: true };
     // A key has arrived for good, also if it is deleted or moves on after the change.
     if (endedAt !== null && ledger.heldAt(key, node, justBefore(endedAt))) return { node, isDone: true };
-    const held = ledger.heldAt(key, node, model.at);
+    const held = ledger.heldAt(key, node, at);
     // A node that has owned the key before may still have an outdated copy.
     const isLeftOver =
       Boolean(held) && held === earlier && owners.every((owner) => ledger.heldAt(key, owner, until) !== held);
     return { node, isDone: !isLeftOver && isStored(held) };
   };
   const cleanupOf = (key: Key, node: NodeId | undefined): Task | null => {
-    if (kind === "leave" || node === undefined) return null;
+    if (kind === "leave" || isAborted(change) || node === undefined) return null;
     if (switchedAt !== null && present.owners(key, n).includes(node)) return null;
     const held = ledger.heldAt(key, node, model.at);
     if (held === "" && ledger.heldAt(key, node, until) === "") return null;
@@ -87,7 +91,7 @@ export function progressOf(
       moving.push({ key, position, arrival: arrivalOf(key, receiver, old), cleanup: cleanupOf(key, former) });
   }
   const isComplete = isAll && !eventLog.isPart && before.nodes.every((node) => ledger.isListed(node, until));
-  return { moving, staying, hasSwitched: switchedAt !== null, isComplete };
+  return { moving, staying, hasSwitched: switchedAt !== null, isComplete, change };
 }
 
 /** "copied": it has arrived, and its former owner still has a copy. */

@@ -1,7 +1,7 @@
 /** A join or leave in words, for the window and for exports. */
 import { counted, withCommas } from "../../../../text/phrases.ts";
 import { nodesLabel } from "../../../../trace/faults/labels.ts";
-import type { ChangedRing } from "../../ring/change.ts";
+import { type ChangedRing, isAborted, type MemberChange } from "../../ring/change.ts";
 import { type KeyStage, type Progress, tallyOf } from "./progress.ts";
 
 export function partiesOf({ moves }: ChangedRing) {
@@ -9,6 +9,29 @@ export function partiesOf({ moves }: ChangedRing) {
     givers: [...new Set(moves.map(({ node }) => node))],
     receivers: [...new Set(moves.map(({ receiver }) => receiver))],
   };
+}
+
+/** What has become of a change that does not go on, and what follows from that. Null for any other change. */
+export function describeSetback({
+  kind,
+  node,
+  setback,
+}: MemberChange): [fact: string, consequence: string] | null {
+  switch (setback) {
+    case "waits":
+      return [`The ${kind} waits for ${node}`, `It cannot end until ${node} runs again or is removed.`];
+    case "failed":
+      return [`The leave of ${node} has failed`, "Start it again, and repeat the leave."];
+    case "given up":
+      return [
+        `The ${kind} of ${node} was given up`,
+        kind === "join"
+          ? "The other nodes have kept their arcs."
+          : "It was started again, and has kept its arcs.",
+      ];
+    default:
+      return null;
+  }
 }
 
 /** "E joins, and takes keys from C only" */
@@ -19,6 +42,8 @@ export function describeChange(changed: ChangedRing, isPreview = false): string 
     after,
     n,
   } = changed;
+  const setback = describeSetback(changed.change);
+  if (setback !== null) return setback[0];
   const others = partiesOf(changed)[kind === "join" ? "givers" : "receivers"];
   const isAll = others.length > 1 && others.length === Math.min(before.nodes.length, after.nodes.length);
   const whom = isAll ? "all others" : `${nodesLabel(others)} only`;
@@ -30,8 +55,22 @@ export function describeChange(changed: ChangedRing, isPreview = false): string 
     : `${node} leaves, and its ${what} go to ${whom}`;
 }
 
+/** The word beside the node that joins or leaves. */
+export function roleIn(change: MemberChange): string {
+  if (change.kind === "join") return isAborted(change) ? "not joined" : "new";
+  return isAborted(change) ? "not left" : "leaves";
+}
+
+/** For the middle of the ring. Null for a change that goes on or is complete. */
+export function setbackLines({ kind, node, setback }: MemberChange): [string, string] | null {
+  const states = { waits: `waits for ${node}`, failed: "has failed", "given up": "was given up" };
+  return setback === undefined ? null : [`The ${kind}`, states[setback]];
+}
+
 /** Short lines for the middle of the ring: "5 of 7 keys", "have arrived", "5 old copies left". */
 export function progressLines(progress: Progress): [count: string, ...rest: string[]] {
+  const setback = setbackLines(progress.change);
+  if (setback !== null) return setback;
   const [arrival, cleanup] = [tallyOf(progress, "arrival"), tallyOf(progress, "cleanup")];
   const noun = progress.isComplete ? "key" : "counted key";
   if (arrival.all === 0) return [`No ${noun}`, "has to move"];
@@ -60,10 +99,11 @@ export function progressBars(progress: Progress): ProgressBar[] {
     const text = unknown === all ? "not known" : `${withCommas(done)} of ${withCommas(all)}${rest}`;
     return all === 0 ? [] : [{ name, text, share: done / all }];
   };
-  const { hasSwitched } = progress;
+  const { hasSwitched, change } = progress;
+  const unswitched = isAborted(change) ? "no" : "not yet";
   return [
     ...barOf("Keys that have arrived", "arrival"),
-    { name: "Arcs have their new owner", text: hasSwitched ? "yes" : "not yet", share: Number(hasSwitched) },
+    { name: "Arcs have their new owner", text: hasSwitched ? "yes" : unswitched, share: Number(hasSwitched) },
     ...barOf("Old copies cleaned up", "cleanup"),
   ];
 }
@@ -79,9 +119,18 @@ export const stageLabels: Readonly<Record<KeyStage, string>> = {
 export function progressNotes(progress: Progress): string[] {
   const there = progress.moving.length - tallyOf(progress, "arrival").all;
   const { all, done } = tallyOf(progress, "cleanup");
+  const { node, setback } = progress.change;
+  const hasArrivals = tallyOf(progress, "arrival").done > 0;
   return [
+    setback === "failed" &&
+      !progress.hasSwitched &&
+      hasArrivals &&
+      `A key counts as arrived when any owner has sent it. The leave also needs the copies of ${node}, which may be newer.`,
     there > 0 && `The new owners still had ${counted(there, "other key")} from an earlier time.`,
-    progress.hasSwitched && done < all && "A cleanup drops a copy only when all its owners answer.",
+    progress.hasSwitched &&
+      setback === undefined &&
+      done < all &&
+      "A cleanup drops a copy only when all its owners answer.",
     !progress.isComplete && "The nodes may store more keys than are counted here.",
   ].filter((note) => note !== false);
 }
