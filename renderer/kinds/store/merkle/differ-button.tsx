@@ -19,15 +19,16 @@ export function DifferButton(props: {
   const { shown, focus, onAct } = props;
   const eventLog = useLab((state) => state.eventLog);
   const [busy, setBusy] = useState<string | null>(null);
-  const { pair, differing } = focus.diff;
+  const { pair } = focus.diff;
+  const differing = focus.differingNow;
   const refusals = {
     differ: useRefusal("merkle.differ", pair[0]),
     compare: useRefusal("merkle.compare", pair[0]),
   };
   const kept = keptApartIn(eventLog);
-  const differs = differing.length > 0 && focus.exchange === null && focus.repair === null;
+  const differs = differing.length > 0;
   // The caption says what to do then.
-  if (differs && obstacleOf(shown.model, pair) !== null) return null;
+  if (differs && !shown.isComparing && obstacleOf(shown.model, pair) !== null) return null;
   const isKeptElsewhere = kept !== null && !(differs && pair.includes(kept.node));
   const found = differing.find(({ key }) => key === focus.key) ?? differing[0];
   const repaired = (isKeptElsewhere ? kept : found)?.key ?? null;

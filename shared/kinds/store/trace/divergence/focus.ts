@@ -3,7 +3,8 @@
  *
  * With a key, they are two of its owners, and only what concerns that key counts. Without one, all keys count, and none
  * is named. In this order: a comparison that finds something, a difference, a difference that was just repaired, and
- * else two equal replicas. Among equals, the pair that was shown before stays, so that the picture is steady.
+ * else two equal replicas. A result stays for a while, but not beyond the next write, repair, restart or change of
+ * the ring. Among equals, the pair that was shown before stays, so that the picture is steady.
  */
 import type { Key, TimeMs } from "../../../../ids.ts";
 import { texts } from "../../../../events/detail.ts";
@@ -25,7 +26,7 @@ import {
 import { fieldOf } from "../../../../events/typed.ts";
 import { refillOf } from "../owners.ts";
 import { changesUntil } from "../ring/changes.ts";
-import { type Repair, repairWith } from "./repair.ts";
+import { lastReset, type Repair, repairWith } from "./repair.ts";
 import { passedMs } from "../../../../trace/hand.ts";
 
 export interface Wishes {
@@ -43,6 +44,8 @@ export interface Focus {
   readonly placement: Placement;
   /** At the cursor. For a comparison or a repair: before it. */
   readonly diff: PairDiff;
+  /** The keys in which the two differ at the cursor, also while a comparison or a repair is shown. */
+  readonly differingNow: readonly LeafPosition[];
   /** The end of the way through the tree: the wished key, or else any that differs. */
   readonly lead: LeafPosition | null;
   /** The wished key, unless a person has chosen a pair or a comparison that has nothing to do with it. */
@@ -75,7 +78,9 @@ export function focusAt(
   // A picture that stands still cannot flicker, so it shows a write under way as the lanes do.
   const chooser = new Chooser(eventLog, model, surveyAt(eventLog, placement, at, at !== null), wishes);
   if (wishes.exchange !== null) return chooser.compared(wishes.exchange);
-  return chooser.comparison() ?? chooser.difference() ?? chooser.mend() ?? chooser.agreement();
+  const comparison = chooser.comparison();
+  if (comparison !== null && !chooser.isOutdated(comparison)) return comparison;
+  return chooser.difference() ?? chooser.mend() ?? chooser.agreement();
 }
 
 /** The hint or read repair that changed a key of both nodes while they were comparing; null when there was none. */
@@ -131,7 +136,7 @@ class Chooser {
 
   comparison(): Focus | null {
     const worth = this.#recent.filter((each) => this.#isWorthShowing(each) && this.#tellsOfKey(each));
-    const since = worth.length === 0 ? 0 : this.#newestDifference();
+    const since = worth.length === 0 ? 0 : Math.max(this.#newestDifference(), this.#newestUpheaval());
     const exchange = best(
       worth.filter(({ ended }) => ended === null || ended.event.at >= since),
       (each) => each.ended === null && each.reason === "command",
@@ -139,6 +144,37 @@ class Chooser {
       (each) => this.#wasShown(pairIn(each)),
     );
     return exchange === undefined ? null : this.compared(exchange);
+  }
+
+  /** Whether a repair by other means has begun and ended since this comparison. */
+  isOutdated({ exchange }: Focus): boolean {
+    const endedAt = exchange?.ended?.event.at;
+    if (endedAt === undefined) return false;
+    const later = ledgerOf(this.#eventLog).mendsBetween(endedAt, this.#model.at);
+    const repair = later.some(({ by }) => by !== "comparison") ? this.mend()?.repair : null;
+    return repair != null && repair.at > endedAt && !repair.by.includes("comparison");
+  }
+
+  /** When a node last lost its disk or started, the ring last changed, or a person last wrote. Earlier results are over. */
+  #newestUpheaval(): TimeMs {
+    const switches = changesUntil(this.#eventLog, this.#model).flatMap(({ switchedAt }) => switchedAt ?? []);
+    const resetAt = lastReset(this.#eventLog, this.#survey.placement.nodes, this.#model.at);
+    return Math.max(resetAt, this.#newestWrite(), ...switches);
+  }
+
+  /** With a key, its own versions tell whether a result is current. Under load, no result would ever be seen. */
+  #newestWrite(): TimeMs {
+    const [ledger, { at }] = [ledgerOf(this.#eventLog), this.#model];
+    let newest = Number.NEGATIVE_INFINITY;
+    if (this.#place !== null || isUnderLoad(this.#model)) return newest;
+    for (const key of ledger.keys) {
+      if (!ledger.changesAfter(key, Math.max(newest, at - stayMs))) continue;
+      for (const node of this.#survey.placement.of(key).range.owners) {
+        const change = ledger.changeAt(key, node, at);
+        if (change?.by === "write") newest = Math.max(newest, change.event.at);
+      }
+    }
+    return newest;
   }
 
   /** Nodes compare all the time, and under load their roots often differ by a write that is under way. */
@@ -223,10 +259,8 @@ class Chooser {
     // A new owner did not differ from the others: it was not a replica yet.
     const isRepair = ({ by, event }: Change) =>
       by !== "handover" || refillOf(this.#model, event.node) !== null;
-    // The trees of an earlier ring had other keys.
-    const switches = changesUntil(this.#eventLog, this.#model).flatMap(({ switchedAt }) => switchedAt ?? []);
     const changes = ledger
-      .mendsBetween(Math.max(at - stayMs, ...switches), at)
+      .mendsBetween(Math.max(at - stayMs, this.#newestUpheaval()), at)
       .filter((change) => this.#counts(change.key) && isRepair(change));
     const mends = changes
       .slice(-mendsMax)
@@ -274,7 +308,18 @@ class Chooser {
     const lead = wanted ?? this.#place ?? diff.differing[0] ?? diff.keys[0]?.place ?? null;
     const key = lead?.key === this.#wishes.key ? lead.key : null;
     const others = [...new Set(differences.flatMap(({ keys }) => keys))].filter((each) => each !== key);
-    return { placement, diff, lead, key, others, at: this.#model.at, exchange: null, repair: null };
+    const differingNow = this.#survey.diffOf(diff.pair).differing;
+    return {
+      placement,
+      diff,
+      differingNow,
+      lead,
+      key,
+      others,
+      at: this.#model.at,
+      exchange: null,
+      repair: null,
+    };
   }
 
   #repairWith(pair: Pair, mend: Change): Repair | null {
