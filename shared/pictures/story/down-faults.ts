@@ -8,6 +8,7 @@ import { type EventLog, lowerBound, timeOrder } from "../../trace/event-log.ts";
 import { togetherMs } from "../../trace/faults/network.ts";
 import { detailOf, fieldOf, isLab, isLocal } from "../../events/typed.ts";
 import { actsDuring, momentsOf, type TimedFault } from "./timed.ts";
+import type { DrawnFault } from "./types.ts";
 
 type Down = Extract<Band, { kind: "down" }>;
 
@@ -22,6 +23,9 @@ const actLabels: Readonly<Record<string, string>> = {
   damage: "file damaged",
   "node-removed": "removed",
 };
+
+const labelled = (text: string): Pick<DrawnFault, "text" | "isRemoval"> =>
+  text === actLabels["node-removed"] ? { text, isRemoval: true } : { text };
 
 const stopsIn = memoise((eventLog: EventLog) => listOf(eventLog, (event) => isLab(event, "stop")));
 
@@ -41,11 +45,11 @@ export function downFaults(eventLog: EventLog, band: Down, until: TimeMs): Timed
   const acts = actsWhile(eventLog, band, until).filter(({ name }) => actLabels[name] !== text);
   return [
     {
-      fault: { kind: "down", event, text, node, ...(isFatal && { cause: last.id }) },
+      fault: { kind: "down", event, node, ...labelled(text), ...(isFatal && { cause: last.id }) },
       ...momentsOf(eventLog, band, until),
     },
     ...acts.map((act): TimedFault => ({
-      fault: { kind: "act", event: act.id, text: actLabels[act.name]!, node },
+      fault: { kind: "act", event: act.id, node, ...labelled(actLabels[act.name]!) },
       begin: act,
       end: act,
     })),

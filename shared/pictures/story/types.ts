@@ -188,6 +188,8 @@ export type DrawnFault = Interval & {
   readonly usualText?: string;
   /** The id of the node's own event that tells of the fault, such as its crash between two sends. */
   readonly cause?: number;
+  /** The node is taken out of the cluster at `from`. */
+  readonly isRemoval?: true;
 } & (
     | {
         readonly kind: "partition";

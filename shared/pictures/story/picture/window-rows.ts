@@ -1,6 +1,7 @@
 /**
  * The rows of a story in the window. Each lane gets the height of its bands, and a line of text fits between any two.
- * Where that is more than the window has, idle nodes lose their lanes, and then the picture grows and scrolls.
+ * Where that is more than the window has, idle nodes lose their lanes, and then the picture grows and scrolls. A
+ * node that was removed before the part that is in sight has no lane.
  */
 import type { NodeId } from "../../../ids.ts";
 import type { Bar, Story } from "../types.ts";
@@ -24,7 +25,8 @@ const sumOf = (gaps: readonly number[]): number => gaps.reduce((sum, gap) => sum
 
 export function rowsOf(sheet: BlankSheet): Rows {
   const { story, em } = sheet;
-  const { lanes, height } = sheet.frame;
+  const { height } = sheet.frame;
+  const lanes = memberLanes(sheet);
   const pitchBeside = (height - barsBeside.margins * em) / Math.max(1, lanes.length - 1);
   if (story.look.clientsAtNodes && pitchBeside >= barsBeside.least * em)
     return rowsWithBars(story, lanes, height, em, Math.min(barsBeside.most * em, pitchBeside));
@@ -34,7 +36,7 @@ export function rowsOf(sheet: BlankSheet): Rows {
   const yOf = (row: number) => (0.3 + row * heights.barStep + heights.bar / 2) * em;
   const barY = new Map([...bars].map(([bar, { row }]) => [bar, yOf(row)]));
   const idle =
-    sumOf(leastOf(sheet, lanes).gaps) > height - top && lanes.length > keptMax ? idleLanes(sheet) : [];
+    sumOf(leastOf(sheet, lanes).gaps) > height - top && lanes.length > keptMax ? idleLanes(sheet, lanes) : [];
   const stack = stacked(
     sheet,
     lanes.filter((lane) => !idle.includes(lane)),
@@ -53,13 +55,33 @@ export function rowsOf(sheet: BlankSheet): Rows {
   };
 }
 
+/** A node of the same name may be added later, and a message to the removed node may still be in sight. */
+function memberLanes(sheet: BlankSheet): readonly Lane[] {
+  const { story, plot, frame } = sheet;
+  const sighted = { from: sheet.placeAt(plot.left), to: sheet.placeAt(plot.right) };
+  const removed = story.faults.flatMap((fault) =>
+    fault.isRemoval && fault.from < sighted.from && "node" in fault ? fault.node : [],
+  );
+  if (removed.length === 0) return frame.lanes;
+  const faults = story.faults.filter(({ kind, from }) => kind !== "down" || from >= sighted.from);
+  const busy = busyNodes({ ...story, faults }, sighted);
+  const hasReturned = (node: NodeId) => {
+    const last = story.faults.findLast(
+      (fault) => fault.kind === "down" && fault.node === node && fault.from < sighted.from,
+    );
+    return (last?.to ?? Infinity) <= sighted.to;
+  };
+  const gone = removed.filter((node) => !busy.has(node) && !hasReturned(node));
+  return frame.lanes.filter(({ nodes }) => !nodes.every((node) => gone.includes(node)));
+}
+
 const cutsOf = (sheet: BlankSheet) =>
   sheet.story.faults
     .filter((fault) => fault.kind === "partition")
     .filter((cut) => sheet.spanOf(cut) !== null);
 
 /** Each side of a cut keeps a lane, so that the cut can be drawn. In a story without a key, a cut concerns all. */
-function idleLanes(sheet: BlankSheet): Lane[] {
+function idleLanes(sheet: BlankSheet, lanes: readonly Lane[]): Lane[] {
   const busy = busyNodes(sheet.story, {
     from: sheet.placeAt(sheet.plot.left),
     to: sheet.placeAt(sheet.plot.right),
@@ -68,7 +90,7 @@ function idleLanes(sheet: BlankSheet): Lane[] {
   if (busy.size === 0 || (sheet.story.key === null && cutsOf(sheet).length > 0)) return [];
   for (const side of cutsOf(sheet).flatMap(({ groups }) => groups))
     if (!side.some((node) => busy.has(node))) busy.add(side[0]!);
-  return sheet.frame.lanes.filter(({ nodes }) => !nodes.some((node) => busy.has(node)));
+  return lanes.filter(({ nodes }) => !nodes.some((node) => busy.has(node)));
 }
 
 /** Half the height of each lane, and the least distances from the top to the first lane, and so on to the bottom. */
