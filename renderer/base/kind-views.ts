@@ -78,6 +78,8 @@ interface Parts<Own extends string> {
     readonly key: string | undefined;
     readonly version?: string;
   };
+  /** For a source that records of several purposes have: better words, by the message that their node was handling. */
+  readonly recordSources?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** What becomes of concurrent versions of a key. */
   readonly strategyOf?: (eventLog: EventLog, key: string) => string;
   /** More about a request, in its row of the outline and in the inspector. */

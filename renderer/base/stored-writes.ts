@@ -56,6 +56,27 @@ export function stepRangeOf(eventLog: EventLog, event: RecordedEvent) {
   return { at, from, to, version };
 }
 
+/** What `node.findRecord` needs to find the newest record of a node at a moment. */
+export function momentOn(eventLog: EventLog, node: string, at: number): { at: number; counter: number } {
+  const lane = eventLog.lane(asNodeId(node));
+  let index = lowerBound(lane, (event) => event.at <= at) - 1;
+  while (lane[index]?.clock === null) index -= 1;
+  return { at, counter: lane[index]?.clock?.[node] ?? 0 };
+}
+
+/** Why a record was written, if the events of its step tell that better than the record does. */
+export function sourceInStep(eventLog: EventLog, node: string, record: RecordView): string | undefined {
+  const sources = record.meaning?.kind === "data" && kindIn(eventLog).recordSources?.[record.meaning.source];
+  if (!sources) return undefined;
+  const event = eventOfRecord(eventLog, node, record);
+  const message = event && triggerOf(eventLog, event);
+  return message && sources[message.name];
+}
+
+/** The message that the node was handling. Several steps may share a time. */
+const triggerOf = (eventLog: EventLog, event: RecordedEvent): RecordedEvent | undefined =>
+  stepOf(eventLog, event).findLast(({ type, seq }) => type === "receive" && seq <= event.seq);
+
 /** An event of the step that wrote a record. Undefined when the page does not hold that step. */
 export function eventOfRecord(
   eventLog: EventLog,

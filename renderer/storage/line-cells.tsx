@@ -3,6 +3,8 @@ import { ChevronRight } from "lucide-react";
 import type { StoredValue } from "../../shared/contract/log-contents.ts";
 import type { NodeStorage, RecordView } from "../../shared/contract/storage.ts";
 import { bytesText, plural } from "../base/format.ts";
+import { useLab } from "../base/store.ts";
+import { sourceInStep } from "../base/stored-writes.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { describeState } from "./describe.ts";
 import { isTable } from "./geometry.ts";
@@ -25,8 +27,9 @@ export function RecordCells(props: {
 }) {
   const { view, record, before, followed } = props;
   const change = record.meaning?.kind === "data" ? record.meaning : null;
+  const known = useLab(({ eventLog }) => sourceInStep(eventLog, view.node, record));
   const [what, source] =
-    change === null ? bookkeepingTexts(record) : [changeText(change), sourceText(change, before)];
+    change === null ? bookkeepingTexts(record) : [changeText(change), known ?? sourceText(change, before)];
   return (
     <>
       <span className={styles["number"]}>{placeText(view, record)}</span>{" "}

@@ -24,7 +24,11 @@ export function sourceText({ source, values }: DataChange, before: readonly Stor
   );
   const effect =
     gone.length === 0 ? "" : `${values.length === 0 ? "was" : "replaces"} ${listed(gone.map(valueText))}`;
-  return [source, effect].filter(Boolean).join("; ");
+  const isUnchanged =
+    values.length > 0 &&
+    values.length === before.length &&
+    values.every(({ version }) => version !== undefined && before.some((old) => old.version === version));
+  return [source, isUnchanged ? "no new version" : effect].filter(Boolean).join("; ");
 }
 
 const topicOf = ({ meaning }: RecordView) =>

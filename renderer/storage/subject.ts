@@ -1,11 +1,11 @@
 /** The subject of all views, in the terms of a log: its row, and the record that stands for it. */
 import type { CommandParams } from "../../shared/contract/contract.ts";
 import { type RowName, strongScope } from "../../shared/contract/log-contents.ts";
-import type { RecordedEvent } from "../../shared/events/event.ts";
+import { labLane, type RecordedEvent } from "../../shared/events/event.ts";
 import type { Subject } from "../../shared/trace/search/subject.ts";
 import { eventsOfKey } from "../../shared/trace/search/subjects.ts";
 import { type LabStore, selectedEvent } from "../base/store.ts";
-import { stepRangeOf, storedKeyOf, storesOfEvent, storesOfRequest } from "../base/stored-writes.ts";
+import { momentOn, stepRangeOf, storedKeyOf, storesOfEvent, storesOfRequest } from "../base/stored-writes.ts";
 import { subjectOf } from "../base/subject.ts";
 
 export const rowOfSubject = ({ key, isStrong }: Subject): RowName | null =>
@@ -19,22 +19,44 @@ function storesOfWrite(state: LabStore): RecordedEvent[] {
     : storesOfEvent(state.eventLog, event);
 }
 
-/** The same. For a subject that writes nothing, those of its key's latest write. */
-export function storesOfSubject(state: LabStore): RecordedEvent[] {
+/** The selected event, if it is a step of a node that concerns no single key, such as a cleanup or a handover. */
+function keylessEvent(state: LabStore): RecordedEvent | undefined {
+  const event = selectedEvent(state);
+  if (event === undefined || event.node === labLane || event.key !== undefined) return undefined;
+  return storesOfWrite(state).length === 0 ? event : undefined;
+}
+
+/** The nodes that the selection or the subject points to, the best first. */
+export function pointedNodes(state: LabStore): readonly string[] {
+  if (state.selection?.kind === "node") return [state.selection.node];
+  const storing = keylessEvent(state) === undefined ? storesOfSubject(state).map(({ node }) => node) : [];
+  const event = selectedEvent(state);
+  return event === undefined ? storing : [storing[0] ?? event.node];
+}
+
+/** The events that store the selected or chosen write. For a subject that writes nothing, those of its key's latest write. */
+function storesOfSubject(state: LabStore): RecordedEvent[] {
   const [{ eventLog }, { key }, own] = [state, subjectOf(state), storesOfWrite(state)];
   if (own.length > 0 || key === null) return own;
   const latest = eventsOfKey(eventLog, key).findLast((event) => storedKeyOf(eventLog, event) !== undefined);
   return latest === undefined ? [] : storesOfEvent(eventLog, latest);
 }
 
-/** Null while the user has chosen no key. "elsewhere": only other nodes have stored the chosen write. */
+/**
+ * The record of the chosen write, or else the newest one at the time cursor. Null while the user has chosen no key at the
+ * present. "elsewhere": only other nodes have stored the chosen write.
+ */
 export function wantedRecord(
   state: LabStore,
   node: string,
 ): CommandParams<"node.findRecord"> | "elsewhere" | null {
-  const { eventLog, subject, selection } = state;
-  if (subject === null && selection?.kind !== "event") return null;
-  const stores = storesOfWrite(state);
+  const { eventLog, subject, selection, cursor } = state;
+  const isSelected = selection?.kind === "event";
+  const all = subject !== null || isSelected ? storesOfWrite(state) : [];
+  const stores = isSelected || all.some(({ at }) => at <= (cursor ?? Infinity)) ? all : [];
+  const moment = stores.length > 0 ? null : (keylessEvent(state)?.at ?? cursor);
+  if (moment !== null) return { node, key: "", until: momentOn(eventLog, node, moment) };
+  if (subject === null && !isSelected) return null;
   const own = stores.find((event) => event.node === node);
   if (own !== undefined) return { node, key: storedKeyOf(eventLog, own)!, step: stepRangeOf(eventLog, own) };
   const row = rowOfSubject(subjectOf(state));

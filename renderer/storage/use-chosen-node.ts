@@ -1,14 +1,6 @@
 import { useState } from "react";
-import { labStore, type LabStore, select, selectedEvent, useLab } from "../base/store.ts";
-import { storesOfSubject } from "./subject.ts";
-
-/** The nodes that the selection or the subject points to, the best first. */
-function pointedNodes(state: LabStore): readonly string[] {
-  if (state.selection?.kind === "node") return [state.selection.node];
-  const storing = storesOfSubject(state).map(({ node }) => node);
-  const event = selectedEvent(state);
-  return event === undefined ? storing : [storing[0] ?? event.node];
-}
+import { labStore, select, useLab } from "../base/store.ts";
+import { pointedNodes } from "./subject.ts";
 
 /**
  * The node whose storage is shown. It changes when the user chooses something that another node has stored, but not

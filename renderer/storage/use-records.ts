@@ -1,5 +1,7 @@
-/** The visible page of a node's log, and the record that the user or the subject has chosen. */
+/** The visible page of a node's log, and the record that the user, the subject or the time cursor has chosen. */
 import { useCallback, useEffect, useState } from "react";
+import type { CommandParams } from "../../shared/contract/contract.ts";
+import type { TimeMs } from "../../shared/ids.ts";
 import type { NodeStorage, RecordView } from "../../shared/contract/storage.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { labStore, useLab } from "../base/store.ts";
@@ -29,6 +31,24 @@ const recordsOf =
       ...(after && { after: { offset: after.offset, ordinal: after.ordinal } }),
     });
 
+function describeAbsence({ key, step, until }: CommandParams<"node.findRecord">): string {
+  if (until !== undefined) return "This log has no data from before that moment.";
+  return `No record of ${step === undefined ? key : "the chosen write"} was found in this log.`;
+}
+
+/** A search reads the index of the whole log, so it waits until the cursor has rested this long. */
+const restMs = 200;
+
+function useRestingCursor(): TimeMs | null {
+  const cursor = useLab((state) => state.cursor);
+  const [resting, setResting] = useState(cursor);
+  useEffect(() => {
+    const timer = setTimeout(() => setResting(cursor), restMs);
+    return () => clearTimeout(timer);
+  }, [cursor]);
+  return resting;
+}
+
 /** Another node needs a new instance. */
 export function useRecords(view: NodeStorage, isReadable: boolean): Records {
   const { node } = view;
@@ -37,13 +57,14 @@ export function useRecords(view: NodeStorage, isReadable: boolean): Records {
   const [choice, setChoice] = useState<{ readonly id?: string; readonly absence?: string }>({});
   const [selection, subject] = [useLab((state) => state.selection), useLab((state) => state.subject)];
   const event = selection?.kind === "event" ? selection : null;
+  const cursor = useRestingCursor();
   useEffect(() => {
     if (isReadable) void pager.look(view);
   }, [pager, view, isReadable]);
 
   useEffect(() => {
     const wanted = isReadable
-      ? wantedRecord({ ...labStore.getState(), selection: event, subject }, node)
+      ? wantedRecord({ ...labStore.getState(), selection: event, subject, cursor }, node)
       : null;
     if (wanted === null) return undefined;
     let isWanted = true;
@@ -54,10 +75,7 @@ export function useRecords(view: NodeStorage, isReadable: boolean): Records {
         () => callLab("node.findRecord", wanted),
         () => isWanted,
       );
-      if (found?.place == null)
-        return {
-          absence: `No record of ${wanted.step === undefined ? wanted.key : "the chosen write"} was found in this log.`,
-        };
+      if (found?.place == null) return { absence: describeAbsence(wanted) };
       await pager.around(found.place);
       return { id: idOf(found.place) };
     };
@@ -67,8 +85,10 @@ export function useRecords(view: NodeStorage, isReadable: boolean): Records {
     return () => {
       isWanted = false;
       setChoice({});
+      if (wanted !== "elsewhere" && wanted.until !== undefined && labStore.getState().cursor === null)
+        void pager.toEnd();
     };
-  }, [node, pager, event, subject, isReadable]);
+  }, [node, pager, event, subject, cursor, isReadable]);
 
   // A request that the user sends brings all views back to the present.
   useEffect(

@@ -264,6 +264,8 @@ export const commandSchemas = {
         version: z.string().optional(),
       })
       .optional(),
+    /** Finds the newest record of any key at a past moment instead: by its time, and the node's own clock entry then. */
+    until: z.object({ at: z.number(), counter: z.number().int() }).optional(),
   }),
   /** Causes a fault of a running node's disk. "heal" ends all faults. A power cut cannot be undone. */
   "disk.fault": z.object({ node: nodeIdSchema, fault: liveDiskFaultSchema }),

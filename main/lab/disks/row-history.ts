@@ -62,6 +62,13 @@ function prepare(database: Database.Database) {
       `SELECT file, offset, ordinal FROM changes WHERE key = ? AND scope = ? AND position >= ? AND file IS NOT NULL
        ORDER BY position DESC, ordinal DESC LIMIT 1`,
     ),
+    // A record is written a little after its step. Its clock entry alone is not enough, because a clock can be lost.
+    until: database.prepare<unknown[], Place>(
+      `SELECT file, offset, ordinal FROM changes
+       WHERE position >= :first AND file IS NOT NULL
+         AND (at < :at - 1 OR (counter <= :counter AND at < :at + ${stepMsMax}))
+       ORDER BY position DESC, ordinal DESC LIMIT 1`,
+    ),
     ofStep: database.prepare<unknown[], Place>(
       `SELECT file, offset, ordinal FROM changes
        WHERE key = :key AND scope IN (SELECT scope FROM names WHERE key = :key) AND position BETWEEN :first AND :last
@@ -157,7 +164,9 @@ export class RowHistory {
     };
   }
 
-  find({ key, scope = "", step }: CommandParams<"node.findRecord">): FoundRecord {
+  find({ key, scope = "", step, until }: CommandParams<"node.findRecord">): FoundRecord {
+    if (until !== undefined)
+      return { kind: "found", place: this.#sql.until.get({ ...until, first: this.first }) ?? null };
     const place =
       step === undefined ? this.#sql.newest.get(key, scope, this.first) : this.#placeOfStep(key, step);
     return { kind: "found", place: place ?? null };

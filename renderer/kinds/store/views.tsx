@@ -10,6 +10,7 @@ import { MerklePair, MerklePanel } from "./merkle/merkle-panel.tsx";
 import { useStoreForms } from "./new-cluster/store-form.tsx";
 import { raftCommands, raftCommandsOf, raftMenu, raftMenus } from "./raft/actions.ts";
 import { RaftPanel } from "./raft/raft-panel.tsx";
+import { recordSources } from "./record-sources.ts";
 import { storeWayOf } from "./request-way.ts";
 import { RingView } from "./ring/ring-view.tsx";
 import { snapshotCommands } from "./snapshots/snapshots.ts";
@@ -105,6 +106,7 @@ export const storeViews: KindViews<Fact> = {
     const { keys, index, version = index } = detailOf(event, "raft-apply");
     return { key: keys?.[0], ...(version !== undefined && { version: String(version) }) };
   },
+  recordSources,
   strategyOf,
   RequestFacts: WriteFacts,
   requestWay: storeWayOf,

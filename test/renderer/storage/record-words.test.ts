@@ -31,6 +31,7 @@ it.each<[string, Mutation]>([
       state: { ...state, versions: [{ ...state.versions[0]!, value: null }] },
     }),
   ],
+  ["cart = bread: anti-entropy; no new version", logged({ op: "anti-entropy", state: bread.state })],
   ["cart cleaned up: its owners have it; was bread", logged({ op: "cleanup" })],
   ["cart purged: no tombstone is kept; was bread", mutationOf({ kind: "dropped", key })],
   [

@@ -66,6 +66,18 @@ describe.each(["sqlite", "file"] as const)("a log in %s", (log) => {
     return { dataDir, store, truth, write, open };
   }
 
+  it("finds the newest record at a moment, by the node's clock entry or by its time", async () => {
+    const { write, open } = begin();
+    for (const { key } of rows) write(key);
+    const reader = open();
+    const find = async (more: object) =>
+      (await ask(reader, (history) => history.find({ node, key: "", ...more }))).place;
+    expect(await find({ until: { at: 0, counter: 0 } })).toBeNull();
+    expect(await find({ until: { at: 0, counter: 2 } })).toEqual(await find({ key: "b" }));
+    // The node has lost its clock since.
+    expect(await find({ until: { at: 60_000, counter: 0 } })).toEqual(await find({ key: "c" }));
+  });
+
   it("gives the tables after each record while it grows, and is read only once", async () => {
     const { truth, write, open } = begin();
     const reader = open();
