@@ -85,7 +85,8 @@ export class NodeFaults implements LabFaults {
     const isOnlyStart = isAsItWas && (pid === null || status === "starting");
     return this.#supervisor.inTurn(id, async (node) => {
       if (isOnlyStart && node.status === "running") return;
-      if (node.pid !== null) await this.kill(id);
+      const endedProcess = node.pid !== null;
+      if (endedProcess) await this.kill(id);
       const before = { ...storageDefaults, ...node.storage, clocks: node.clockStore };
       node.clockStore = stores.clockStore ?? node.clockStore;
       node.storage = { ...node.storage, ...stores.storage };
@@ -93,6 +94,7 @@ export class NodeFaults implements LabFaults {
       this.#recorder.lab("restart", {
         node: id,
         clock,
+        endedProcess,
         ...(!isDeepStrictEqual(before, storage) && { storage }),
       });
       if (clock === "lose") starterOf(this.#cluster.backend).erase(node, "clock");
@@ -116,9 +118,10 @@ export class NodeFaults implements LabFaults {
   remove(id: string): Promise<void> {
     return this.#supervisor.inTurn(id, async (node) => {
       checkRemove(node, this.#supervisor.all());
+      const endedProcess = node.pid !== null;
       if (node.status === "running") await this.#stop(node).catch(notRemoved);
       if (node.pid !== null) await this.kill(id);
-      this.#recorder.lab("node-removed", { node: id });
+      this.#recorder.lab("node-removed", { node: id, endedProcess });
       this.#supervisor.forget(id);
       // Nodes that did not leave by themselves cannot announce that they will not return.
       this.#supervisor.sendToAll({ kind: "evict", node: id });

@@ -32,6 +32,9 @@ export interface PaceTimers extends Readonly<Record<Pace, Retime>> {
   continued?(before: Retime | null, next: Retime, now: number): Retime;
 }
 
+/** How long a coordinator of the store waits for its quorum at real speed. It is the default of a node's process. */
+export const labRequestTimeoutMs = 2_000;
+
 const firstMs = 260;
 /** Added for each lane between two nodes, for this many lanes at most. */
 const laneMs = 70;

@@ -15,6 +15,7 @@ import type { RecordedEvent, TraceEvent } from "../events/event.ts";
 import { clientOf, dialectOf, watchOf } from "../kinds/dialects.ts";
 import { planOf, seedsOf } from "./plan.ts";
 import type { CallRecord, EndingRecord, NodeView, RunInput, RunOutput, RunRecord } from "./run.types.ts";
+import { isTracedLikeSession } from "./saved.ts";
 import { Acts } from "./run/acts.ts";
 import { ClusterWatch } from "./run/cluster.ts";
 import type { KindWatch } from "./run/kind-watch.ts";
@@ -71,7 +72,12 @@ export class ScenarioRun {
     const emit = (output: RunOutput) => {
       if (this.#phase !== "observing" && this.#phase !== "over") this.#outputs.push(output);
     };
-    this.#acts = new Acts({ timers, cluster: this.#cluster, emit });
+    this.#acts = new Acts({
+      timers,
+      cluster: this.#cluster,
+      namesClients: isTracedLikeSession(scenario),
+      emit,
+    });
     const parts = { timers, acts: this.#acts, cluster: this.#cluster };
     this.#steps = new Steps({
       ...parts,

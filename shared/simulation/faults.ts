@@ -108,9 +108,10 @@ export class Faults {
   #restart({ node, clock }: Value<"restart">, done: Done): void {
     const { machines } = this.#world;
     const machine = this.#machine(node);
-    if (hasProcess(machine)) machines.kill(machine);
+    const endedProcess = hasProcess(machine);
+    if (endedProcess) machines.kill(machine);
     if (!machines.has(node)) return done(`${node} was being removed, and is gone.`);
-    this.#world.lab("restart", { node, clock });
+    this.#world.lab("restart", { node, clock, endedProcess });
     if (clock === "lose") machine.disk.loseClock();
     machines.start(machine, done);
   }
@@ -135,8 +136,9 @@ export class Faults {
     if (machines.all().length === 1) {
       return done(`${node} is the last node: it cannot be removed.`);
     }
+    const endedProcess = hasProcess(machine) || machine.isBeingRemoved;
     const forget = () => {
-      this.#world.lab("node-removed", { node });
+      this.#world.lab("node-removed", { node, endedProcess });
       machines.forget(node);
       this.#world.network.forgetNode(node);
       this.#nodesChanged();

@@ -27,6 +27,8 @@ export interface Machine {
   pid: number;
   /** Why the leave of its last process failed; null when it did not. */
   leaveFailure: string | null;
+  /** A lab has stopped it, and removes it with the same command. */
+  isBeingRemoved: boolean;
   /** Called once when the process serves, or with the reason why it does not. */
   started: ((error?: string) => void) | null;
   /** Called once when the process has ended. */
@@ -120,6 +122,7 @@ export class Machines implements HostOwner {
       process: null,
       pid: 0,
       leaveFailure: null,
+      isBeingRemoved: false,
       started: null,
       ended: null,
     };

@@ -15,6 +15,7 @@ import type { RecordedEvent } from "../events/event.ts";
 import type { Emitted } from "../node/types.ts";
 import { portableHasher, TraceHash } from "./canonical.ts";
 import { recorded } from "./recorded.ts";
+import { holdsMessages, isTracedLikeSession } from "../scenario/saved.ts";
 import { Streams } from "./streams.ts";
 import type { SimulationOptions, SimulationResult } from "./types.ts";
 import { World } from "./world.ts";
@@ -81,7 +82,8 @@ export class Simulation {
       network: scenario.network,
       scenario: recordedConditions(scenario),
       byHand: scenario.byHand,
-      mayHold: scenario.steps.some((step) => step.do.some(({ name }) => name === "hold")),
+      mayHold: holdsMessages(scenario),
+      tracesOptions: isTracedLikeSession(scenario),
       exact: scenario.exact,
       whatIf: scenario.whatIf,
       unstaged: scenario.unstaged,

@@ -56,6 +56,8 @@ export interface WorldOptions {
   readonly byHand?: Scenario["byHand"];
   /** True when the scenario has the action `hold`. */
   readonly mayHold?: boolean;
+  /** True when the nodes record how clients asked, although there is no lab. */
+  readonly tracesOptions?: boolean;
   readonly exact?: Scenario["exact"];
   readonly whatIf?: Scenario["whatIf"];
   readonly unstaged?: Scenario["unstaged"];
@@ -118,7 +120,7 @@ export class World implements WorldParts {
       repliesEarly: options.repliesEarly ?? false,
       // The hand reads the events of replies.
       skipsMessages: options.skipsMessages === true && hand === undefined,
-      tracesOptions: options.lab !== undefined || options.mayHold === true,
+      tracesOptions: options.lab !== undefined || options.tracesOptions === true,
       owner: {
         lab: (name, detail) => this.lab(name, detail),
         emitted: (host, events) => {
@@ -203,6 +205,8 @@ export class World implements WorldParts {
       name,
       ...this.#adapter.describe(cluster),
       ...(Object.keys(storage).length > 0 && { storage }),
+      // Readers know by this field that the store's requests have their options.
+      ...(this.#options.tracesOptions === true && cluster.kind === undefined && { clockStore: "sqlite" }),
       ...(this.#options.lab && { clockStore: "sqlite", simulated: true }),
     });
     for (const node of nodes) {

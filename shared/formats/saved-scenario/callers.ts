@@ -76,7 +76,3 @@ function keeperAmong(callers: readonly Caller[], at: TimeMs): Caller | undefined
   const answers = callers.flatMap((caller) => caller.sessionTimes.map((time) => ({ caller, time })));
   return answers.sort((a, b) => a.time - b.time).findLast(({ time }) => time <= at)?.caller;
 }
-
-/** The name that a scenario's client had in its session. Undefined for one that was made up when it was saved. */
-export const recordedName = (client: string | undefined): string | undefined =>
-  client === undefined || /^client-\d+$/.test(client) ? undefined : client.replace(/ \(\d+\)$/, "");

@@ -5,12 +5,10 @@ import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Action } from "../../scenario/schema.ts";
 import { type DetailOf, fieldOf, typed } from "../../events/typed.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
+import { hasEndedProcess } from "../../trace/faults/same-command.ts";
 import type { TimedStep, Warn } from "./types.ts";
 
 type DiskChange = Omit<Extract<Action, { readonly name: "disk" }>["value"], "node">;
-
-/** A restart or a removal ends the process first, and goes on within this time after its end. */
-const sameCommandMs = 150;
 
 interface Machine {
   /** The faults of the disk. They end with the process in the lab, but not in a scenario. */
@@ -77,7 +75,7 @@ class NodeReader {
         break;
       case "restart": {
         const clock = detail.clock === "lose" ? "lose" : "keep";
-        const begunAt = machine.ending.every(isKill) ? this.#takeEnding(machine, at) : at;
+        const begunAt = machine.ending.every(isKill) ? this.#takeEnding(machine, event) : at;
         this.#step(begunAt, ...healed(node, machine.disk), { name, value: { node, clock } });
         this.#add(node);
         if (detail.storage !== undefined)
@@ -85,7 +83,7 @@ class NodeReader {
         break;
       }
       case "node-removed":
-        this.#step(this.#takeEnding(machine, at), { name: "remove", value: node }).endedAt = at;
+        this.#step(this.#takeEnding(machine, event), { name: "remove", value: node }).endedAt = at;
         this.#machines.delete(node);
         break;
       case "disk":
@@ -121,11 +119,11 @@ class NodeReader {
     return step;
   }
 
-  /** Takes back the steps that belong to the command that is recorded `at`, and returns when that command began. */
-  #takeEnding({ ending, exitedAt }: Machine, at: TimeMs): TimeMs {
-    if (exitedAt === null || at - exitedAt > sameCommandMs) return at;
+  /** Takes back the steps that belong to the command of a restart or a removal, and returns when that command began. */
+  #takeEnding({ ending, exitedAt }: Machine, act: RecordedEvent): TimeMs {
+    if (exitedAt === null || !hasEndedProcess(act, exitedAt)) return act.at;
     for (const step of ending) this.steps.delete(step);
-    return ending[0]?.at ?? at;
+    return ending[0]?.at ?? act.at;
   }
 
   /** An end that the lab did not ask for came from another terminal, or from a fault of the disk. */

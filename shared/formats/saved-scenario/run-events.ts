@@ -1,14 +1,14 @@
 /**
- * Completes the recording of a run, so that it reads like a session of the lab. A run's nodes do not learn the names of
- * its clients, and the simulated ones of 0.8.0 recorded no options. The scenario has both.
+ * Completes the recording of a run, so that it reads like a session of the lab. Older recordings lack the names of the
+ * clients, and the simulated ones of 0.8.0 have no options. The scenario has both.
  */
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { tracedValue } from "../../events/traced-value.ts";
 import { detailOf } from "../../events/typed.ts";
 import { withoutAbsent } from "../../fields.ts";
 import { clientPattern } from "../../node/key-problems.ts";
+import { recordedName } from "../../scenario/saved.ts";
 import type { Action, DataAction, Scenario } from "../../scenario/schema.ts";
-import { recordedName } from "./callers.ts";
 
 /** They describe the run, and do nothing that the nodes' events do not tell. */
 const ofRun: ReadonlySet<string> = new Set(["step", "compare", "workload-failed"]);

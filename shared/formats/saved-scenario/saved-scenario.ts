@@ -114,7 +114,10 @@ export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
   const { timed, saving, cluster } = parts;
   if (timed.every(({ actions }) => ["note", "hold", "release"].includes(actions[0]!.name)))
     throw nothingToSave(notes, saving.request ?? "write a key");
-  const { scenario, unmet, broken, differences } = checked(parts, warn);
+  const { scenario, unmet, broken, differences } = checked(
+    { ...parts, cluster: { ...cluster, ...saving.cluster } },
+    warn,
+  );
   const distinct = [...new Set(notes)];
   const early = broken === null ? [] : [`The replay in the simulator ends early. ${broken}`];
   const isOnCommand =

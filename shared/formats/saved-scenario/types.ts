@@ -31,6 +31,8 @@ export interface KindSaving {
   readonly refusal?: string;
   /** The kind as the scenario's file names it. */
   readonly kind?: string;
+  /** The settings in which the lab's nodes differ from those of a scenario, and which the session does not record. */
+  readonly cluster?: Partial<Scenario["cluster"]>;
   /** What a client can do by hand, as advice. By default "write a key". */
   readonly request?: string;
   /** The sentence that says why the scenario is not tried in the simulator. */

@@ -26,6 +26,7 @@ const isOfLab = (action: Action): action is FaultAction => action.name in labAct
 export interface ActsOptions {
   readonly cluster: ClusterWatch;
   readonly timers: Timers;
+  readonly namesClients: boolean;
   emit(output: RunOutput): void;
 }
 
@@ -53,6 +54,10 @@ export class Acts implements Performer {
 
   get running(): NodeId[] {
     return this.#options.cluster.in("running");
+  }
+
+  get namesClients(): boolean {
+    return this.#options.namesClients;
   }
 
   /** The requests that `act` makes are recorded with this origin. */

@@ -46,6 +46,8 @@ export interface Performer {
   readonly calls: Calls;
   readonly timers: Timers;
   readonly running: readonly NodeId[];
+  /** Whether a request tells its node the name that the scenario gives its client. */
+  readonly namesClients: boolean;
   /**
    * Calls `done` once: without an argument when the action was answered or carried out, otherwise with one sentence. A
    * refused request counts as answered.

@@ -76,7 +76,10 @@ export class SimulatedFaults implements LabFaults {
     return this.#inTurn(id, async () => {
       const node = supervisor.get(id);
       check(node);
-      if (node.status === "running") await this.#stop(id).catch(notRemoved);
+      if (node.status === "running") {
+        await this.#stop(id).catch(notRemoved);
+        node.machine.isBeingRemoved = true;
+      }
       await this.#checked("remove", id, check);
     });
   }

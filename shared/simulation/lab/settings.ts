@@ -1,5 +1,6 @@
 /** The settings of a new simulated cluster: its world, and its backend. */
 import { LabError } from "../../contract/errors.ts";
+import { labRequestTimeoutMs } from "../../lab/pacer.ts";
 import { withoutAbsent } from "../../fields.ts";
 import { asNodeId } from "../../ids.ts";
 import { kindSettingsFor, labKindOf, nodesFor } from "../../kinds/labs.ts";
@@ -25,7 +26,7 @@ const defaults = {
   preset: "lab",
   virtualNodes: 150,
   gossip: true,
-  requestTimeout: 2_000,
+  requestTimeout: labRequestTimeoutMs,
   clocks: "durable",
 } as const;
 

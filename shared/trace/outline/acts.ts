@@ -34,6 +34,8 @@ const shortened = (sentence: string): string => capitalised(sentence.replace(/^T
 export const downAct = (node: string, how: string): Act =>
   fault(`${node} ${how}`, { begins: `down ${node}`, ends: [`pause ${node}`] });
 
+export const powerCutAct = (node: string): Act => downAct(node, "lost its power");
+
 const crashAct = (node: string): Act => ({ ...downAct(node, "crashed"), isChosen: false });
 
 export const comparisonTitle = (node: string, peer = "another node"): string =>
@@ -118,7 +120,7 @@ function networkAct(event: RecordedEvent): Act | null {
 }
 
 function diskAct(node: string, detail: DetailOf<"disk">): Act {
-  if (detail["power-cut"] === true) return downAct(node, "lost its power");
+  if (detail["power-cut"] === true) return powerCutAct(node);
   const faults = describeDiskFaults(detail).join("; ").replace("the disk is full", "full");
   if (faults !== "") return fault(`Disk of ${node}: ${faults}`, { begins: `disk ${node}` });
   if (detail.only !== undefined) return fault(`One fault of the disk of ${node} ended`, { ends: [] });

@@ -10,9 +10,10 @@ import type { TimeMs } from "../../ids.ts";
 import { duration } from "../../text/time.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { isRequest } from "../clients/requests.ts";
+import { hasEndedProcess } from "../faults/same-command.ts";
 import { justBefore } from "../search/subject.ts";
 import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
-import { type Act, actOf, linksTitle } from "./acts.ts";
+import { type Act, actOf, linksTitle, powerCutAct } from "./acts.ts";
 import type { Cell, Journal, Table } from "./journal.ts";
 import type { Loads } from "./loads.ts";
 import { reaching, rowOf, type Rows } from "./rows.ts";
@@ -24,8 +25,6 @@ const actMs = { simulated: 0, real: 100 };
 /** A fault that was shorter, such as the kill of a restart, does not say how long it lasted. */
 const briefMs = 100;
 const aftermathMs = 5_000;
-/** A restart or a removal ends the process first, and goes on within this time after its end. */
-const sameCommandMs = 150;
 
 interface Listed {
   readonly id: string;
@@ -43,6 +42,10 @@ function isLinkOf({ events }: Listed, link: RecordedEvent, { begins }: Act): boo
 
 const isKillOf = (powerCut: RecordedEvent, event: RecordedEvent): boolean =>
   fieldOf(powerCut, "power-cut") === true && detailOf(event, "kill").node === fieldOf(powerCut, "node");
+
+/** A scenario has no power cut. It makes a disk lose what was not flushed, and kills its node. */
+const isTornBy = (disk: RecordedEvent, event: RecordedEvent): boolean =>
+  detailOf(disk, "disk").tear === true && detailOf(event, "kill").node === fieldOf(disk, "node");
 
 const isOtherChoice = (event: RecordedEvent): boolean =>
   isRequest(event) || isLab(event, "step", "hand-choice", "hand-all", "hand-pass");
@@ -207,9 +210,9 @@ export class Faults {
     this.#rows.change(id, (row) => reaching(row, from));
   }
 
-  #followsExit({ at }: RecordedEvent, node: string): boolean {
+  #followsExit(act: RecordedEvent, node: string): boolean {
     const exit = this.#exit.value;
-    return exit !== null && fieldOf(exit, "node") === node && at - exit.at <= sameCommandMs;
+    return exit !== null && fieldOf(exit, "node") === node && hasEndedProcess(act, exit.at);
   }
 
   /** If the act has killed its node first, the two rows are one step. Returns the id of its row. */
@@ -270,12 +273,15 @@ export class Faults {
     const replaces =
       isAtOnce && isLab(event, "partition") && isLab(last, "heal") && fieldOf(last, "id") !== null;
     const follows = isLab(event, "link") ? isAtOnce && isLinkOf(latest, event, act) : isKillOf(last, event);
-    if (!replaces && !follows) return null;
+    const isPowerCut = isAtOnce && isTornBy(last, event);
+    if (!replaces && !follows && !isPowerCut) return null;
+    if (isPowerCut) this.#lasting.delete(latest.id);
     const events = replaces ? [event, ...latest.events] : [...latest.events, event];
     const links = isLab(first, "link") ? linksTitle(events) : null;
+    const title = isPowerCut ? powerCutAct(fieldOf(event, "node")!).title : links;
     this.#rows.change(latest.id, (row) => ({
       ...reaching(row, event.at),
-      title: replaces ? act.title : (links ?? row.title),
+      title: replaces ? act.title : (title ?? row.title),
       events: events.map(({ id }) => id),
     }));
     return { id: latest.id, events, last: event };

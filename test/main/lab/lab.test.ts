@@ -147,7 +147,11 @@ describe("a cluster of three real nodes", () => {
       expect((await startOf("node-3")).detail).toMatchObject({ clock: "restored", clockStore });
       await lab.call("node.restart", { node: "node-3", clock: "lose" });
       expect((await startOf("node-3")).detail).toMatchObject({ clock: "lost", clockStore });
-      expect((await lab.acts("restart")).at(-1)!.detail).toEqual({ node: "node-3", clock: "lose" });
+      expect((await lab.acts("restart")).at(-1)!.detail).toEqual({
+        node: "node-3",
+        clock: "lose",
+        endedProcess: true,
+      });
       expect((await lab.node("node-3")).clockStore).toBe(clockStore);
       await lab.untilAlive(three);
     },
@@ -331,7 +335,7 @@ describe("a cluster of three real nodes", () => {
     expect(await lab.call("undo", {})).toMatchObject({ undone: `Remove ${node}` });
     expect((await lab.state()).nodes.map(({ id }) => id)).toEqual(three);
     await lab.untilAlive(three);
-    expect((await lab.acts("node-removed")).at(-1)!.detail).toEqual({ node });
+    expect((await lab.acts("node-removed")).at(-1)!.detail).toEqual({ node, endedProcess: true });
     await expect(lab.call("node.kill", { node })).rejects.toMatchObject({ code: "unknown_node" });
   });
 

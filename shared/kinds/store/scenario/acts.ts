@@ -14,6 +14,7 @@ import type { Act } from "../broadcast/types.ts";
 import type { CallAnswer, DataRequest } from "../../../scenario/run.types.ts";
 import type { Made, Wanted } from "../../../scenario/run/calls.ts";
 import { hitLeader, type LeaderFaultName } from "../../../scenario/run/leader-faults.ts";
+import { recordedName } from "../../../scenario/saved.ts";
 import type { Action, DataAction, Scenario } from "../../../scenario/schema.ts";
 import type { RaftGroups } from "./raft-groups.ts";
 import type { ClientSession, Steering, StoreOptions } from "./requests.ts";
@@ -86,6 +87,8 @@ export class StoreActs implements KindActs {
     if (found.expected !== undefined) request.expected = found.expected;
     if (found.context !== undefined) request.context = found.context;
     request.quorum = (n ?? r ?? w) ? withoutAbsent({ n, r, w }) : {};
+    const name = this.#acts.namesClients ? recordedName(value.client) : undefined;
+    if (name !== undefined) request.client = name;
     if (sloppy !== undefined) request.sloppy = sloppy;
     if (consistency !== undefined) request.consistency = consistency;
     if (token !== undefined) request.token = token;

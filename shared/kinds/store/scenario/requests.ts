@@ -10,6 +10,8 @@ import type { TransactionBody } from "./schema/actions.ts";
 export type ClientSession = Session | string;
 
 export interface StoreOptions {
+  /** The name that the node records. */
+  readonly client?: string;
   readonly context?: VectorClock;
   readonly quorum?: Partial<Quorum>;
   readonly sloppy?: boolean;

@@ -3,6 +3,7 @@ import type { LiveDiskFault } from "../../../contract/storage.ts";
 import { repeatingOf } from "../../../kinds/repeats.ts";
 import type { Action } from "../../../scenario/schema.ts";
 import { isHandAction } from "../../../scenario/schema/by-hand.ts";
+import { sameCommandMs } from "../../../trace/faults/same-command.ts";
 import type { LabCluster } from "../../cluster.ts";
 import type { Network, NetworkAction } from "../../network/network.ts";
 import { nodeHandlers } from "../../node-commands.ts";
@@ -10,22 +11,14 @@ import { playByHand } from "../steps.ts";
 
 type Performer = (cluster: LabCluster) => Promise<unknown>;
 
-/** The outline and a saved scenario take two acts for one command if they follow each other faster than this. */
-export const apartMs = 160;
+/**
+ * The outline and a saved scenario take two changes of the network for one command if they follow each other faster than
+ * this. In an old recording, they do the same with a kill and a restart.
+ */
+export const apartMs = sameCommandMs + 10;
 
 export const isOfNetwork = (action: Action): action is NetworkAction =>
   ["partition", "isolate", "heal", "cut", "link", "rule", "end-rule"].includes(action.name);
-
-const isEnding = ({ name }: Action): boolean => name === "kill" || name === "stop";
-
-/** Whether a command of the lab might go on after it. */
-export const mayGoOn = (action: Action): boolean => isOfNetwork(action) || isEnding(action);
-
-/** Whether one command of the lab might have done both. */
-export const looksLikeOne = (first: Action, second: Action): boolean =>
-  isOfNetwork(first)
-    ? isOfNetwork(second)
-    : isEnding(first) && (second.name === "restart" || second.name === "remove");
 
 export const onNetwork =
   (change: (network: Network) => void): Performer =>

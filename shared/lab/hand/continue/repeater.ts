@@ -16,7 +16,7 @@ import type { LabCluster } from "../../cluster.ts";
 import { sendRequest } from "../../requests.ts";
 import type { Hand } from "../hand.ts";
 import { answerFacts, differences, labelsFor, nodeFacts, waitingFacts } from "./facts.ts";
-import { apartMs, looksLikeOne, mayGoOn, onNetwork, performerOf } from "./performers.ts";
+import { apartMs, isOfNetwork, onNetwork, performerOf } from "./performers.ts";
 import type { Act, Attempt, Fact, RepeatedCall, Repetition } from "./types.ts";
 
 /** Steps are told apart by their times, and a node's events have whole milliseconds. */
@@ -75,7 +75,7 @@ export class Repeater {
       if (!this.#hand.isOn)
         await this.#catchUp(act, act.after - (before?.after ?? this.#repetition.recorded.first));
       if (this.#isEnded) return;
-      if (before !== undefined && before.step !== act.step && looksLikeOne(before.action, act.action))
+      if (before !== undefined && before.step !== act.step && [before.action, act.action].every(isOfNetwork))
         await this.#cluster.run(this.#hand.sleep(apartMs));
       before = act;
       onStep(act.step);
@@ -88,7 +88,8 @@ export class Repeater {
       await this.#cluster.run(this.#hand.sleep(gapMs));
     }
     await this.#cluster.tempo.skipRepairs(false);
-    if (before !== undefined && mayGoOn(before.action)) await this.#cluster.run(this.#hand.sleep(apartMs));
+    if (before !== undefined && isOfNetwork(before.action))
+      await this.#cluster.run(this.#hand.sleep(apartMs));
   }
 
   /** Rejects with LabError when the cluster differs. Otherwise its waiting messages get the labels of the recording. */

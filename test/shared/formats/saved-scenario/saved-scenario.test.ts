@@ -104,6 +104,18 @@ describe("processes and disks", () => {
     ]);
   });
 
+  it("a kill and a restart are one step if the recording says so, however fast they follow each other", () => {
+    const { steps } = save([
+      lab(1_000, "kill", { node: "A" }),
+      lab(1_010, "exited", { node: "A", expected: true }),
+      lab(1_011, "restart", { node: "A", clock: "keep", endedProcess: false }),
+      lab(2_000, "kill", { node: "B" }),
+      lab(2_010, "exited", { node: "B", expected: true }),
+      lab(2_900, "restart", { node: "B", clock: "keep", endedProcess: true }),
+    ]);
+    expect(steps.join().match(/(kill|restart): \w/g)).toEqual(["kill: A", "restart: A", "restart: B"]);
+  });
+
   it("a fault of a disk ends with its process, as in the lab", () => {
     const { steps } = save([
       lab(1_000, "disk", { node: "A", slow: 20 }),
@@ -196,6 +208,10 @@ describe("pauses", () => {
     expect(scenario.cluster.replication).toEqual({ antiEntropyInterval: 0 });
   });
 
+  it("its coordinators wait as long as those of the lab", () => {
+    expect(save([lab(1_000, "kill", { node: "B" })]).scenario.cluster.requestTimeout).toBe(2_000);
+  });
+
   it("a request that was under way at the next step runs in the background", () => {
     const { scenario, notes } = save([
       lab(1_000, "partition", {
@@ -203,7 +219,7 @@ describe("pauses", () => {
         groups: [["A"], ["B", "C"]],
         cut: ["A>B", "A>C", "B>A", "C>A"],
       }),
-      ...get(2_000, "A", { ok: false, error: "timed_out" }, {}, 1_000),
+      ...get(2_000, "A", { ok: false, error: "quorum_not_met" }, {}, 1_000),
       lab(2_500, "kill", { node: "B" }),
     ]);
     expect(scenario.steps.slice(2)).toMatchObject([{ at: 2_000, background: true }, { at: 2_500 }]);

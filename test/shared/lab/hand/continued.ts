@@ -183,7 +183,7 @@ class Script {
 
   async #fault(lab: Examined, act: Promise<unknown>): Promise<void> {
     await act;
-    // A script's kill and restart would count as one step.
+    // Two changes of the network in a row would count as one step.
     await lab.wait(apartMs);
     await lab.call("hand.set", { on: true });
   }

@@ -1,0 +1,20 @@
+/** What a run does for a scenario that was saved from a session, so that its events read like those of that session. */
+import { clientPattern } from "../node/key-problems.ts";
+import type { Scenario } from "./schema.ts";
+
+export const holdsMessages = ({ steps }: Scenario): boolean =>
+  steps.some((step) => step.do.some(({ name }) => name === "hold"));
+
+/**
+ * Whether the nodes record who asked and how, as those of a lab do. That costs time in a hunt. So they do it only in a
+ * scenario that is meant to give one result: it has no rare paths, like every saved one, or it holds messages back.
+ */
+export const isTracedLikeSession = (scenario: Scenario): boolean =>
+  scenario.rarePaths === false || holdsMessages(scenario);
+
+/** The name that a scenario's client had in its session. Undefined for one that was made up when it was saved. */
+export function recordedName(client: string | undefined): string | undefined {
+  if (client === undefined || /^(client-|session-\d+$)/.test(client)) return undefined;
+  const name = client.replace(/ \(\d+\)$/, "");
+  return clientPattern.test(name) ? name : undefined;
+}
