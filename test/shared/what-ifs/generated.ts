@@ -28,7 +28,7 @@ function whatIfIn(draw: Draw, eventLog: EventLog, until: number): WhatIf | null 
 type MakeLesson = (draw: Draw, seed: number) => string;
 
 /** A lesson with one what-if, and then with up to two more on top of it. */
-export function generatedWhatIfs(makeLesson: MakeLesson, seed: number): { text: string; all: WhatIfDeck[] } {
+function generatedWhatIfs(makeLesson: MakeLesson, seed: number): { text: string; all: WhatIfDeck[] } {
   const draw = drawFrom(seed);
   const text = makeLesson(draw, seed);
   const { eventLog: recorded, verdict } = runOf(text);

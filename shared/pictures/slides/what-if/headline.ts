@@ -4,7 +4,7 @@ import { isSameJson } from "../../../text/canonical.ts";
 import { type Comparison, differsInValue, type Row } from "./comparison.ts";
 import { listedOr, waitText, withVerb } from "./words.ts";
 
-export interface Headline {
+interface Headline {
   /** "All three abort." */
   readonly headline: string;
   /** "In the lesson, they commit." Null when the row does not differ. */

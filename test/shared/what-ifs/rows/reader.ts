@@ -19,7 +19,7 @@ export interface Subject {
   readonly value?: string | undefined;
 }
 
-export interface Truth {
+interface Truth {
   readonly value: unknown;
   readonly quorum?: readonly string[] | undefined;
 }

@@ -28,7 +28,7 @@ export const copies = checkedBy({
 });
 
 /** The hints of a key for one owner, each from the step that stores it to the one that drops it. */
-export function hintsFor({ record }: Run, target: string, key: string) {
+function hintsFor({ record }: Run, target: string, key: string) {
   const all: { holder: string; state: Hint["state"]; isHandedOff: boolean }[] = [];
   const kept = new Map<string, (typeof all)[number]>();
   for (const step of stepsIn(record)) {

@@ -7,7 +7,7 @@ import type { Hinted, KeyPast } from "./key-history.ts";
 import { ledgerOf } from "./ledger.ts";
 
 /** A hint, from its first write until its holder drops it. Later writes of the key are merged into it. */
-export interface HintLife {
+interface HintLife {
   readonly holder: NodeId;
   readonly target: NodeId;
   /** Its versions in the end. */
