@@ -37,6 +37,8 @@ export interface Incident {
   readonly key: string;
   /** What its cluster must have. The cluster of a pair has what either of the two needs. */
   readonly needs?: "raft" | "flush off";
+  /** Three of five nodes lose their data, which no Raft group survives. So it is not paired with one that needs Raft. */
+  readonly endsRaft?: true;
   /** The results that it is there to bring about. */
   readonly shows: readonly ResultKind[];
   /** Faults of which each is enough for a result of this kind. The result is gone only without all of them. */
@@ -112,6 +114,7 @@ const diskIncidents: Incident[] = [
     name: "all owners lose their power after a harmless restart",
     key: "order",
     needs: "flush off",
+    endsRaft: true,
     shows: ["lost write", "stale read"],
     steps: ({ a, b, c, key }) => [
       fault("restart", command("node.restart", { node: c })),
@@ -141,6 +144,7 @@ const diskIncidents: Incident[] = [
   {
     name: "all owners are wiped, one of them also earlier and without harm",
     key: "receipt",
+    endsRaft: true,
     shows: ["repair", "lost write"],
     steps: ({ a, b, c, key }) => [
       put(a, key, "signed", { w: 3 }),

@@ -6,9 +6,8 @@ import { wordsOf } from "./words.ts";
 
 export type Pair = readonly [earlier: Incident, later: Incident];
 
-/** Raft relies on flushes. Without them, a power cut of most voters ends the group, and it never comes to rest. */
 const isPlayable = (pair: Pair): boolean =>
-  !(pair.some(({ needs }) => needs === "raft") && pair.some(({ needs }) => needs === "flush off"));
+  !(pair.some(({ needs }) => needs === "raft") && pair.some(({ endsRaft }) => endsRaft));
 
 /** All pairs, in rounds. Each round has every incident once as the earlier and once as the later one. */
 export const pairs: readonly Pair[] = incidents
