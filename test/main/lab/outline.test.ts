@@ -1,6 +1,9 @@
 /** The outline of a session of real processes, whose events arrive lane by lane. */
 import { expect, it, onTestFinished } from "vitest";
+import { explainRow } from "../../../shared/explain/causes/rows.ts";
+import { Inquiry } from "../../../shared/explain/explanation.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
+import { Causality } from "../../../shared/trace/order/causality.ts";
 import { outlineOf } from "../../../shared/trace/outline/outline.ts";
 import { type OutlineUpdate, updated } from "../../../shared/trace/outline/revisions.ts";
 import { emptyOutline } from "../../../shared/trace/outline/types.ts";
@@ -44,5 +47,31 @@ it("tells what the user did and saw, and the lab's index tells the same", async 
     ]);
     const { update } = await lab.call("events.outline", { session: session.id });
     expect(updated(emptyOutline, update as OutlineUpdate)).toEqual(made);
+  });
+});
+
+it("blames a write that was not flushed on the power cuts, and not on an earlier restart", async () => {
+  const lab = await RunningLab.start();
+  onTestFinished(() => lab.close());
+  const nodes = ["node-1", "node-2", "node-3"];
+  await lab.call("cluster.new", { nodes: 3, load: 0, storage: { sync: "off" } });
+  await lab.call("node.restart", { node: "node-3" });
+  await lab.untilAlive(nodes);
+  await lab.call("data.put", { node: "node-1", key: "order", value: "paid", w: 3 });
+  // A node may answer before the lab has its events, and a power cut would lose those too.
+  await eventually(async () => {
+    const names = (await lab.recorded()).filter(({ key }) => key === "order").map(({ name }) => name);
+    expect(names.filter((name) => name === "stored" || name === "reply")).toHaveLength(4);
+  });
+  for (const node of nodes) await lab.call("disk.fault", { node, fault: { kind: "power-cut" } });
+  await Promise.all(nodes.map((node) => lab.call("node.restart", { node })));
+  await eventually(async () => {
+    const eventLog = EventLog.of(await lab.recorded());
+    const { rows } = outlineOf(eventLog);
+    const place = rows.findIndex(({ kind }) => kind === "loss");
+    expect(place).toBeGreaterThan(rows.findLastIndex(({ title }) => title.endsWith("lost its power")));
+    expect(explainRow(new Inquiry(eventLog, new Causality(eventLog)), rows[place]!)?.answer).toBe(
+      "order = paid was stored on node-1, node-2 and node-3. Then node-1, node-2 and node-3 lost their power before they had flushed it.",
+    );
   });
 });

@@ -17,7 +17,7 @@ import { firstStored } from "../../../../trace/keys/write-stamps.ts";
 import { keyStoryOf } from "./key-story.ts";
 import { detailOf } from "../../../../events/typed.ts";
 
-/** `outcome`: what follows, unless both versions stay. */
+/** `outcome`: what follows if the first side of the proof is discarded. Without it, both versions stay. */
 export function describeConflict(
   inquiry: Inquiry,
   proof: ConflictProof,
@@ -28,8 +28,9 @@ export function describeConflict(
     (a, b) => a.write.at - b.write.at || a.write.stored - b.write.stored,
   ) as [Side, Side];
   const [a, b] = [first, second].map(({ write }) => eventLog.event(write.stored)!);
-  // Where one value is discarded, the arrival would have changed the second stamp, whatever the context was.
-  const readings = outcome === undefined ? readingsOf(inquiry, proof.key, second.write, first.write) : [b!];
+  // Where the second write is discarded, the arrival would have raised its stamp, whatever its context was.
+  const isSecondDiscarded = outcome !== undefined && second === proof.sides[0];
+  const readings = isSecondDiscarded ? [b!] : readingsOf(inquiry, proof.key, second.write, first.write);
   const [blamed] = readings.flatMap((reading) => {
     // A fault is not to blame if the first value arrived all the same.
     const hadArrived = eventsOfKey(eventLog, proof.key).some(

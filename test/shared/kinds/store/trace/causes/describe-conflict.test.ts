@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { describeConflict } from "../../../../../../shared/kinds/store/trace/causes/describe-conflict.ts";
+import { remark } from "../../../../../../shared/explain/claims/sentence.ts";
 import { Inquiry } from "../../../../../../shared/explain/explanation.ts";
 import { asKey, type RequestId } from "../../../../../../shared/ids.ts";
 import { proofOf } from "../../../../../../shared/kinds/store/trace/conflict.ts";
@@ -15,10 +16,12 @@ interface Story {
   readonly after?: Act;
   /** What the second client had read. */
   readonly context?: string[];
+  /** The value that last-write-wins has dropped. */
+  readonly discarded?: "milk" | "eggs";
 }
 
 /** A client writes milk at A, whose copy leaves for B. Another writes eggs at B. */
-function explained({ before, between, after, context }: Story): string[] {
+function explained({ before, between, after, context, discarded }: Story): string[] {
   const trace = new TraceBuilder();
   before?.(trace);
   trace.local("A", "request", { ...of("one"), detail: { value: "milk" } });
@@ -29,9 +32,14 @@ function explained({ before, between, after, context }: Story): string[] {
   trace.local("B", "stored", { ...of("two"), detail: { dot: "B:9", dots: ["B:9"] } });
   after?.(trace);
   const { eventLog, causality } = recorded(trace.events);
-  const proof = proofOf(eventLog, causality, key, ["B:9", "A:436"])!;
+  const proof = proofOf(
+    eventLog,
+    causality,
+    key,
+    discarded === "milk" ? ["A:436", "B:9"] : ["B:9", "A:436"],
+  )!;
   const inquiry = new Inquiry(eventLog, causality);
-  const draft = describeConflict(inquiry, proof);
+  const draft = describeConflict(inquiry, proof, discarded && remark("It is discarded."));
   const { sentences } = inquiry.checked({ ...draft, question: "" });
   expect(inquiry.refuted).toEqual([]);
   return [draft.answer[0]!.words, ...sentences.map(({ words }) => words)];
@@ -73,6 +81,8 @@ it.each<[string, Story]>([
     { before: (trace) => trace.lab("link", { from: "A", to: "B", settings: { blocked: true } }) },
   ],
   ["The second write did not have “milk” in its context", { before: cut, context: [] }],
+  ["The second write did not have “milk” in its context", { before: cut, context: [], discarded: "milk" }],
+  ["The network was cut between them", { before: cut, context: [], discarded: "eggs" }],
   ["The message from A to B was lost", { between: (trace) => trace.lost("copy", "loss") }],
   ["B took “eggs” before it had “milk”, which arrived 1 ms later", { after: arrives }],
   ["The second write did not have “milk” in its context", { between: arrives, context: ["A:1"] }],
