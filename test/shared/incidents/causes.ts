@@ -50,16 +50,12 @@ function blamedBy({ acts, messages }: Account, { incidents }: Played): Cause[][]
 }
 
 /** The runs of some incidents in which faults are left out. Each is played once. */
-export class Reruns {
+class Reruns {
   readonly #sequence: readonly Incident[];
   readonly #runs = new Map<string, PlayedIncident>();
 
   constructor(sequence: readonly Incident[]) {
     this.#sequence = sequence;
-  }
-
-  get count(): number {
-    return this.#runs.size;
   }
 
   async isGone({ facts, place }: Result, without: readonly Cause[]): Promise<boolean> {
