@@ -67,7 +67,7 @@ why:
     until: merged at B
 changes:
   - instead: "Siblings: concurrent values are both kept"
-    what: "Last write wins: bread has the higher timestamp"
+    what: "Last write wins: bread counts as the last write"
     set: { cluster.replication.conflicts: { cart: last-write-wins } }
     answer: The milk is discarded, and no client is told.
     before: { look: [read] }

@@ -170,6 +170,8 @@ export const nodeEvents = {
     context: optional(texts),
     /** In a lab, under last-write-wins: the version's stamp. `at` is a wall clock in ms, and `tick` orders equal ones. */
     stamp: optional(object({ at: number, tick: number })),
+    /** The same beside `context`, also in a simulated scenario. */
+    writeStamp: optional(object({ at: number, tick: number })),
     version: optional(text),
     value: optional(text),
   },

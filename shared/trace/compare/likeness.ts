@@ -65,12 +65,12 @@ const incidental = new Set([
 const onlyInLab = new Map([
   ["request", ["client", "sessionContext"]],
   ["reply", ["context", "versions", "session", "quorum"]],
-  ["stored", ["stamp", "had", "context"]],
+  ["stored", ["stamp", "writeStamp", "had", "context"]],
   ["overtaken", ["had"]],
   ["handover", ["heldBefore"]],
   ["held", ["needs", "deliveredBefore"]],
   ["delivered", ["needs", "deliveredBefore"]],
-  ["FORWARD_REPLY", ["error", "answered", "quorum", "versions"]],
+  ["FORWARD_REPLY", ["error", "answered", "values", "quorum", "versions"]],
   ...["REPLICATE", "READ_REPLY", "HINTS", "HANDOVER", "REPAIR", "REPAIRED", "CATCH_UP"].map(
     (name): [string, string[]] => [name, ["versions", "carries", "ignored"]],
   ),

@@ -3,12 +3,17 @@ import { expect, it, onTestFinished } from "vitest";
 import { runScenario } from "../../../main/scenario/real-run.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { workerEntry } from "../../entries.ts";
+import { showSiblings } from "../../shared/kinds/store/trace/decisions/shown.ts";
 import { demonstrations } from "../../shared/lab/hand/demonstrations.ts";
 import { handContract } from "../../shared/lab/hand/hand-contract.ts";
 import { Instructor } from "../../shared/lab/hand/instructor.ts";
 import { realLab } from "./hand-lab.ts";
 
 handContract(() => realLab());
+
+it("records the same version vectors and decisions as the simulator", async () => {
+  await showSiblings(new Instructor(await realLab()));
+});
 
 it("saves a scenario that repeats the order on real processes", async () => {
   const by = new Instructor(await realLab());

@@ -11,8 +11,7 @@ import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { MessageId, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import type { Detail } from "../../../events/event.ts";
 import type { MembershipEffects } from "../membership/types.ts";
-import type { ReplicationEffects } from "../replication/effects.ts";
-import type { LabNotes } from "../replication/lab-notes.ts";
+import type { LabNotes, ReplicationEffects } from "../replication/effects.ts";
 import { hasData, isCounted } from "../replication/rebalance/records.ts";
 import type { ReplicationMessage } from "../replication/messages.ts";
 import type {

@@ -4,10 +4,10 @@ import type { RequestId, TimeMs } from "../../../ids.ts";
 import { Outbox, markedDefinite } from "../../../node/outbox.ts";
 import type { Mutation } from "../../../node/tables/types.ts";
 import type { About } from "../../../node/types.ts";
-import type { LabNotes } from "../replication/lab-notes.ts";
 import type { OperationOutcome } from "../replication/types.ts";
 import { replyDetail, sentDetail } from "./describe.ts";
 import { mutationOf } from "./durable.ts";
+import type { StepNotes } from "./step-notes.ts";
 import type { DurableRecord, MessageBody, ReplicaConfig, Restored } from "./types.ts";
 
 export class StoreOutbox extends Outbox<MessageBody> {
@@ -15,7 +15,7 @@ export class StoreOutbox extends Outbox<MessageBody> {
   logIndex: number;
   readonly life: number;
   /** Present in the steps that a lab records. */
-  lab: LabNotes | undefined;
+  lab: StepNotes | undefined;
 
   constructor(config: ReplicaConfig, { clock, logIndex }: Restored, now: TimeMs) {
     super(config, clock ?? emptyClock, now, sentDetail);

@@ -23,7 +23,6 @@ import type { KeyRanges } from "../replication/anti-entropy/ranges.ts";
 import type { CleanupProgress } from "../replication/cleanup.ts";
 import type { ReplicationEffects } from "../replication/effects.ts";
 import type { HintProgress } from "../replication/hinted-handoff.ts";
-import { LabNotes } from "../replication/lab-notes.ts";
 import type { ReplicationMessage } from "../replication/messages.ts";
 import type { TopologyView } from "../replication/rebalance/progress.ts";
 import { isCounted } from "../replication/rebalance/records.ts";
@@ -54,6 +53,7 @@ import { Leave } from "./leave.ts";
 import { StoreOutbox } from "./outbox.ts";
 import { Parts } from "./parts.ts";
 import { type Obstacle, Readiness } from "./readiness.ts";
+import { StepNotes } from "./step-notes.ts";
 import { StrongRequests } from "./strong-requests.ts";
 import type {
   DataRequest,
@@ -148,7 +148,10 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
 
   step(input: Input, now: TimeMs): Output {
     this.#out.begin(now);
-    this.#out.lab = this.#config.tracesDecisions?.() === true ? (this.#out.lab ?? new LabNotes()) : undefined;
+    this.#out.lab =
+      this.#config.tracesDecisions?.() === true
+        ? (this.#out.lab ?? new StepNotes(this.#config.tracesOptions ?? (() => false)))
+        : undefined;
     this.#deadline = undefined;
     if (!this.#hasLeft) {
       if (this.#start) this.#begin(this.#start);

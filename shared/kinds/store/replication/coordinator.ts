@@ -26,7 +26,13 @@ import type { Message, ReplicationMessage } from "./messages.ts";
 import { relay } from "./outcomes.ts";
 import type { ReplicationPart } from "./part.ts";
 import { respondents, type OperationStart } from "./pending.ts";
-import { checkRequest, refusal, describePendingOwners, describeUncheckedRetry } from "./quorum.ts";
+import {
+  checkRequest,
+  quorumNote,
+  refusal,
+  describePendingOwners,
+  describeUncheckedRetry,
+} from "./quorum.ts";
 import { ReadPath } from "./read-path.ts";
 import { RecentRequests } from "./recent-requests.ts";
 import { isTracedWhole, tracedValue } from "../../../events/traced-value.ts";
@@ -312,6 +318,7 @@ export class Coordinator implements ReplicationPart {
       const error = isJudged
         ? refusal("not_yet", contextOutOfReach, asked.owners, failed)
         : refusal("quorum_not_met", describeUncheckedRetry(found), asked.owners, failed);
+      if (!isJudged) later.lab?.answered(id, quorumNote(found));
       this.#answer(later, start, { ok: false, error: { ...error, successful } });
     };
     const r = needsReadQuorum(start) ? quorum.r : 0;

@@ -1,16 +1,33 @@
 /** What a part of the data path can do in a step: persist, send, trace and answer. */
 import type { RarePaths } from "../../../buggify.ts";
+import type { KeyState, Version } from "../../../clock/dotted.ts";
 import type { VectorClock } from "../../../clock/vector-clock.ts";
-import type { MessageId, NodeId, RequestId, TimeMs } from "../../../ids.ts";
+import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import type { About } from "../../../node/types.ts";
-import type { LabNotes } from "./lab-notes.ts";
 import type { ReplicationMessage } from "./messages.ts";
+import type { ConflictStrategy } from "./settings.ts";
 import type { LogEntry, OperationLogItem, OperationOutcome, ReplicationRecord } from "./types.ts";
 
 /** The detail of an event: names and shapes as in shared/kinds/store/trace/names. */
 type EventDetail = Readonly<
   Record<string, string | number | boolean | readonly (string | readonly string[])[]>
 >;
+
+export type NotedFields = Readonly<
+  Record<string, number | boolean | readonly string[] | Readonly<Record<string, number>>>
+>;
+
+/** What a lab learns of the node's decisions. */
+export interface LabNotes {
+  /** This node has made a version of a client's write, which replaces everything in `context`. */
+  wrote(version: Version, context: VectorClock): void;
+  /** Returns the further fields of the event "stored" for a version that the node has gained. */
+  stored(before: KeyState, version: Version, strategy: ConflictStrategy): NotedFields;
+  /** The node has merged the state `got` of a message into its own. It is noted if that changes no version. */
+  merged(key: Key, had: KeyState, got: KeyState, result: KeyState): void;
+  /** The coordinator answers this request now. */
+  answered(request: RequestId, quorum: NotedFields): void;
+}
 
 /**
  * The functions of the replica that replication uses. The replica stamps and traces events, and passes the rest on to

@@ -14,7 +14,7 @@ import type { About } from "../../../node/types.ts";
 import type { CoordinatorOptions } from "./coordinator-options.ts";
 import type { ReplicationEffects } from "./effects.ts";
 import { respondents, type Pending } from "./pending.ts";
-import { describeQuorumFailure, refusal } from "./quorum.ts";
+import { describeQuorumFailure, quorumNote, refusal } from "./quorum.ts";
 import { isCut, sessionAfter } from "./session.ts";
 import { isMerged } from "./strategies/behaviours.ts";
 import type { ClientRequest, OperationErrorCode, OperationOutcome, OperationResult } from "./types.ts";
@@ -103,7 +103,7 @@ export function answer(
   mayOvertake = false,
 ): void {
   pending.replied = true;
-  fx.lab?.answered(pending);
+  fx.lab?.answered(pending.request.id, quorumNote(pending));
   const { replyTo, request, about } = pending;
   if (replyTo === null) fx.reply(request.id, about, outcome, mayOvertake);
   else relay(fx, replyTo, request, about, outcome);

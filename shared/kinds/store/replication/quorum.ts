@@ -2,6 +2,7 @@
 import { listed } from "../../../text/listed.ts";
 import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { NodeId } from "../../../ids.ts";
+import type { NotedFields } from "./effects.ts";
 import { respondents, type OperationStart, type Pending } from "./pending.ts";
 import { contextSeen } from "./session.ts";
 import type { ClientRequest, OperationError, OperationErrorCode, Quorum } from "./types.ts";
@@ -106,4 +107,24 @@ export function describePendingOwners(
   const what = op === "get" ? `${quorum.r} replies (r)` : `${quorum.w} durable copies (w)`;
   const are = coming.length === 1 ? "is" : "are";
   return `A ${op} needs ${what}, but ${listed(coming)} ${are} still entering the ring or being refilled after ${waited} ms: try again in a moment, or ask for a smaller quorum.`;
+}
+
+/** For a lab: the field `quorum` of the answer to this operation (../trace/names.ts). */
+export function quorumNote(pending: Pending): NotedFields {
+  const { request, placement, needed, holdersNeeded = 0, successful, failed, nonOwnerAcks } = pending;
+  const counted = respondents(pending);
+  const asked = request.op === "get" ? placement.owners : [...placement.owners, ...placement.pending];
+  const silent = asked.filter(
+    (node) => !successful.includes(node) && !failed.includes(node) && !nonOwnerAcks.includes(node),
+  );
+  const standIns = counted.filter((node) => !successful.includes(node));
+  return {
+    needed,
+    ...(silent.length > 0 && { silent }),
+    ...(failed.length > 0 && { unavailable: [...failed] }),
+    ...(standIns.length > 0 && { standIns }),
+    ...(pending.resumeWrite !== undefined && { isBeforeWrite: true }),
+    ...(holdersNeeded > 0 && { holdersNeeded }),
+    ...(placement.pending.length + (placement.others?.length ?? 0) > 0 && { isRingChanging: true }),
+  };
 }

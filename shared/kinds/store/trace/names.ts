@@ -30,6 +30,7 @@ const quorum = optional(
     standIns: optional(texts),
     holdersNeeded: optional(number),
     isRingChanging: mark,
+    isBeforeWrite: mark,
   }),
 );
 /** In a lab, on a receive: the keys whose versions the message has not changed, with the dots of both sides. */
@@ -65,6 +66,7 @@ export const storeEvents = {
     /**
      * In a lab, at the coordinator. `needed` is R or W. `silent` replicas have not answered so far, and `unavailable`
      * ones cannot. `standIns` are among `answered`. Blocking read repair waits for `holdersNeeded` copies.
+     * `isBeforeWrite`: the quorum is that of the read with which a write with a token begins.
      */
     quorum,
     /** In a lab, except for its load: the context that the client got, and the dots of the versions in the answer. */
@@ -301,7 +303,7 @@ export const storeMessages = {
   /** Passes a client's request to an owner of its key. */
   FORWARD: {},
   /** Answers FORWARD. In a lab, its send has fields of a "reply". */
-  FORWARD_REPLY: { error: optional(text), answered: optional(texts), quorum, versions },
+  FORWARD_REPLY: { error: optional(text), answered: optional(texts), values: optional(texts), quorum, versions },
   /** Refuses a request whose sender has missed a change of the ring. */
   STALE: {},
   /** Carries keys to a new owner. */

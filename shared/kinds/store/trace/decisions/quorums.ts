@@ -7,13 +7,13 @@ import { plural } from "../../../../text/phrases.ts";
 import type { Compared, Decision } from "../../../../trace/decisions/decision.ts";
 import { type EventLog, naturalOrder, timeOrder } from "../../../../trace/event-log.ts";
 import { eventsOfRequest } from "../../../../trace/search/subjects.ts";
-import { isMerged } from "../../replication/strategies/behaviours.ts";
-import { keyWrites } from "../replicas/key-writes.ts";
 import { hasOrHave, quoted } from "./words.ts";
 
 /** The answers that a coordinator had when it answered. The lists are sorted by name. */
 interface Count {
   readonly isRead: boolean;
+  /** The answers are those of the read with which a write with a token begins. */
+  readonly isBeforeWrite: boolean;
   readonly needed: number;
   readonly answered: readonly string[];
   readonly silent: readonly string[];
@@ -34,7 +34,7 @@ export function quorumDecisions(eventLog: EventLog, step: readonly RecordedEvent
     if (reason === null) return [];
     const kind = error === undefined ? "quorum-reached" : "quorum-missed";
     const action =
-      error === undefined ? `answers ${answerOf(eventLog, event)}` : `fails the ${nounOf(event)}`;
+      error === undefined ? `answers ${answerOf(event)}` : `fails the ${nounOf(event)}`;
     const signature = JSON.stringify([kind, event.node, askedFor(eventLog, event), action, reason]);
     return { kind, event, action, reason, signature, ends: "request", compared: tableOf(count) };
   });
@@ -48,7 +48,8 @@ function countOf(
 ): Count | null {
   if (quorum?.needed === undefined || answered === undefined) return null;
   return {
-    isRead: op === "get",
+    isRead: op === "get" || quorum.isBeforeWrite === true,
+    isBeforeWrite: quorum.isBeforeWrite === true,
     needed: quorum.needed,
     answered: sorted(answered),
     silent: sorted(quorum.silent),
@@ -70,25 +71,12 @@ function askedFor(eventLog: EventLog, { op, key, request }: RecordedEvent): unkn
 }
 
 /** "ok" for a write, and the values for a read. */
-function answerOf(eventLog: EventLog, event: RecordedEvent): string {
+function answerOf(event: RecordedEvent): string {
   if (event.op !== "get") return "ok";
-  const { values: whole, digests } = detailOf(event, "reply");
-  const values = whole ?? digests ?? valuesForwarded(eventLog, event);
-  if (values === null) return "the read";
+  const values = detailOf(event, "reply", "FORWARD_REPLY").values ?? detailOf(event, "reply").digests;
+  if (values === undefined) return "the read";
   if (values.length === 0) return "that there is no value";
   return values.length > 3 ? `with ${values.length} values` : listed(values.toSorted().map(quoted));
-}
-
-/** Null unless each version in the answer is known to be a value of its own, or a tombstone. */
-function valuesForwarded(eventLog: EventLog, send: RecordedEvent): string[] | null {
-  const { versions } = detailOf(send, "FORWARD_REPLY");
-  if (versions === undefined || send.key === undefined) return null;
-  const writes = keyWrites(eventLog, send.key);
-  const contents = versions.map((dot) => writes.contentOf(dot, send.at));
-  const values = contents.flatMap((content) => content?.value ?? []);
-  const isKnown = contents.every((content) => content?.op === "delete" || content?.value != null);
-  // Equal values may be those of one write that was carried out twice, which a reader sees once.
-  return isKnown && !isMerged(writes.strategy) && new Set(values).size === values.length ? values : null;
 }
 
 const ruleOf = ({ isRead, needed }: Count): string => `${isRead ? "R" : "W"} is ${needed}`;
@@ -111,6 +99,10 @@ function whyMissed(count: Count, error: string): string | null {
   const { isRead, needed, answered, silent, unavailable, holdersNeeded, isRingChanging } = count;
   if (error === "not_yet" && isRead) return "no answer has all writes that the client's session has seen";
   if (error !== "timed_out" && error !== "quorum_not_met") return null;
+  if (count.isBeforeWrite) {
+    const some = answered.length === 0 ? "no replica has answered" : `only ${whoAnswered(count)}`;
+    return `a write with a token reads first, ${ruleOf(count)}, and ${some}`;
+  }
   const away = `${listed(unavailable)} ${unavailable.length === 1 ? "is" : "are"} not available`;
   const late = `${listed(silent)} ${hasOrHave(silent)} not answered in time`;
   if (error === "timed_out") {

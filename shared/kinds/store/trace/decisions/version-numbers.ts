@@ -15,7 +15,7 @@ import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
 import { firstOfLab } from "../../../../trace/cluster.ts";
 import type { Carried, HeldVersion } from "../../../../trace/decisions/numbers.ts";
 import { type EventLog, naturalOrder } from "../../../../trace/event-log.ts";
-import { stampStored } from "../../../../trace/keys/write-stamps.ts";
+import { stampText } from "../../../../trace/keys/write-stamps.ts";
 import { isMerged } from "../../replication/strategies/behaviours.ts";
 import { type Context, partsOf } from "../replicas/contexts.ts";
 import { keyWrites, type KeyWrites } from "../replicas/key-writes.ts";
@@ -84,10 +84,7 @@ function numbersText(numbers: VersionNumbers, nodes: readonly string[]): string 
 
 function shownNumbers(eventLog: EventLog, key: Key, dot: string, at: TimeMs): string | null {
   const writes = keyWrites(eventLog, key);
-  if (writes.strategy === "last-write-wins") {
-    const write = writes.get(dot);
-    return write === undefined || write.misleadsFrom <= at ? null : stampStored(write.event);
-  }
+  if (writes.strategy === "last-write-wins") return stampText(writes.stampOf(dot, at));
   const numbers = versionNumbers(writes, dot, at);
   return numbers && numbersText(numbers, nodesAt(eventLog, at));
 }

@@ -3,7 +3,7 @@ import type { NodeId, TimeMs } from "../../../../ids.ts";
 import type { Compared } from "../../../../trace/decisions/decision.ts";
 import { type EventLog, naturalOrder } from "../../../../trace/event-log.ts";
 import { contentText } from "../../../../trace/keys/versions.ts";
-import { stampStored } from "../../../../trace/keys/write-stamps.ts";
+import { stampText } from "../../../../trace/keys/write-stamps.ts";
 import type { KeyWrites } from "../replicas/key-writes.ts";
 import type { Merge } from "./merges.ts";
 import { dotText, nodesAt, positionsMax, vectorOf, versionNumbers } from "./version-numbers.ts";
@@ -27,10 +27,7 @@ export function tableOf(eventLog: EventLog, writes: KeyWrites, merge: Merge): Co
 }
 
 function stampTable(writes: KeyWrites, rows: readonly Row[], { has, event }: Merge): Compared | undefined {
-  const stamps = rows.map(({ dot }) => {
-    const write = writes.get(dot);
-    return write === undefined || write.misleadsFrom <= event.at ? null : stampStored(write.event);
-  });
+  const stamps = rows.map(({ dot }) => stampText(writes.stampOf(dot, event.at)));
   if (stamps.includes(null)) return undefined;
   const differ = new Set(stamps).size > 1;
   return {

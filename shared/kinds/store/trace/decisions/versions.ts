@@ -106,7 +106,10 @@ function replaced(merge: Case): Verdict {
   return {
     kind: has.length > 1 ? "version-replaced-beside" : "version-replaced",
     action: `replaces ${named(dropped)} with ${named(got)}`,
-    reason: kept.length > 0 ? `${reason}, but not ${named(kept)}, which stays` : reason,
+    reason:
+      kept.length > 0
+        ? `${reason}, but not ${named(kept)}, which ${kept.length === 1 ? "stays" : "stay"}`
+        : reason,
   };
 }
 
@@ -124,10 +127,7 @@ function whyReplaced(merge: Case, dropped: readonly string[]): string {
 function lastWriteWon(merge: Case, step: readonly RecordedEvent[]): Verdict {
   const { writes, key, had, got, named, source, isIgnored } = merge;
   const [winner, loser] = isIgnored ? [had, got] : [got, had];
-  const [first, second] = [winner, loser].map(([dot = ""]) => {
-    const { at, tick = 0 } = detailOf(writes.get(dot)?.event, "stored").stamp ?? {};
-    return at === undefined ? undefined : { at, tick };
-  });
+  const [first, second] = [winner, loser].map(([dot = ""]) => writes.stampOf(dot, merge.event.at));
   const order = first && second && compareTimes(first, second);
   const won = `${named(winner)}${isIgnored ? "" : source}`;
   const reason =

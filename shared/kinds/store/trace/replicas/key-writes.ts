@@ -6,6 +6,7 @@
  * these writes. So this module also finds the moment from which they cannot be counted any more.
  */
 import { nodeOf } from "../../../../clock/dotted.ts";
+import type { Stamp } from "../../../../clock/hybrid.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { detailOf, isLocal } from "../../../../events/typed.ts";
 import type { Key, TimeMs } from "../../../../ids.ts";
@@ -79,6 +80,14 @@ export class KeyWrites {
     const listed = listingsFor(this.#eventLog, this.key).filter((event) => event.at <= at);
     const found = listed.flatMap((event) => reportedValues(event, this.key)).find(([each]) => each === dot);
     return found && { op: found[1] === null ? "delete" : "put", value: found[1] };
+  }
+
+  /** Only a write under last-write-wins has one. */
+  stampOf(dot: string, moment: TimeMs): Stamp | undefined {
+    const write = this.#writes.get(dot);
+    if (write === undefined || write.misleadsFrom <= moment) return undefined;
+    const { at, tick = 0 } = detailOf(write.event, "stored").writeStamp ?? {};
+    return at === undefined ? undefined : { at, tick };
   }
 
   /** The writes that replicas drop for this one. */

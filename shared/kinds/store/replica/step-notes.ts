@@ -4,16 +4,24 @@
  * The notes are fields of events that the node emits anyway. An event of their own would tick the node's clock, and so
  * change its dots. Outside a lab, this class is not called.
  */
-import { formatDot, type KeyState, sameDot, type Version } from "../../../clock/dotted.ts";
+import {
+  deduplicatedVersions,
+  formatDot,
+  type KeyState,
+  sameDot,
+  type Version,
+} from "../../../clock/dotted.ts";
 import { stampOf } from "../../../clock/hybrid.ts";
 import { entriesText, type VectorClock } from "../../../clock/vector-clock.ts";
 import type { Detail } from "../../../events/event.ts";
+import { tracedValue } from "../../../events/traced-value.ts";
 import type { Key, RequestId } from "../../../ids.ts";
 import type { Emitted, NodeOutput, Tagged } from "../../../node/types.ts";
-import { heldRow } from "./listing.ts";
-import type { ReplicationMessage } from "./messages.ts";
-import { type Pending, respondents } from "./pending.ts";
-import type { ConflictStrategy } from "./settings.ts";
+import type { LabNotes, NotedFields } from "../replication/effects.ts";
+import { heldRow } from "../replication/listing.ts";
+import type { ReplicationMessage } from "../replication/messages.ts";
+import type { ConflictStrategy } from "../replication/settings.ts";
+import { valuesShown } from "../replication/shown.ts";
 
 /** A batch of more keys than this does not list its versions. */
 const carriedKeysMax = 4;
@@ -22,53 +30,42 @@ const ignoredKeysMax = 16;
 
 const dotsOf = ({ versions }: KeyState): string[] => versions.map(({ dot }) => formatDot(dot));
 
-export class LabNotes {
+export class StepNotes implements LabNotes {
+  readonly #tracesOptions: () => boolean;
   /** The write whose version is about to be stored. */
   #written: { readonly version: Version; readonly context: VectorClock } | null = null;
   readonly #ignored: Detail[] = [];
   readonly #quorums = new Map<RequestId | undefined, Detail>();
 
-  /** This node has made a version of a client's write, which replaces everything in `context`. */
+  /** While `tracesOptions` is true, each stored version has its stamp, which the timeline then prints. */
+  constructor(tracesOptions: () => boolean) {
+    this.#tracesOptions = tracesOptions;
+  }
+
   wrote(version: Version, context: VectorClock): void {
     this.#written = { version, context };
   }
 
-  /** The further fields of the event "stored" for a version that the node has gained. */
-  stored(before: KeyState, version: Version, strategy: ConflictStrategy): Detail {
+  stored(before: KeyState, version: Version, strategy: ConflictStrategy): NotedFields {
     const written = this.#written;
     const isOwnWrite = written !== null && sameDot(written.version.dot, version.dot);
+    const stamp = strategy === "last-write-wins" && { ...stampOf(version) };
     return {
       had: dotsOf(before),
       ...(isOwnWrite && { context: entriesText(written.context) }),
-      ...(strategy === "last-write-wins" && { stamp: { ...stampOf(version) } }),
+      ...(stamp && isOwnWrite && { writeStamp: stamp }),
+      ...(stamp && this.#tracesOptions() && { stamp }),
     };
   }
 
-  /** The node has merged the state `got` of a message into its own. It is noted if that changes no version. */
   merged(key: Key, had: KeyState, got: KeyState, result: KeyState): void {
     if (got.versions.length === 0 || this.#ignored.length >= ignoredKeysMax) return;
     if (had === result || dotsOf(had).join() === dotsOf(result).join())
       this.#ignored.push({ key, had: dotsOf(had), got: dotsOf(got) });
   }
 
-  /** The coordinator answers this operation now. */
-  answered(pending: Pending): void {
-    const { request, placement, needed, holdersNeeded = 0, successful, failed, nonOwnerAcks } = pending;
-    const counted = respondents(pending);
-    const asked = request.op === "get" ? placement.owners : [...placement.owners, ...placement.pending];
-    const silent = asked.filter(
-      (node) => !successful.includes(node) && !failed.includes(node) && !nonOwnerAcks.includes(node),
-    );
-    const standIns = counted.filter((node) => !successful.includes(node));
-    const quorum = {
-      needed,
-      ...(silent.length > 0 && { silent }),
-      ...(failed.length > 0 && { unavailable: [...failed] }),
-      ...(standIns.length > 0 && { standIns }),
-      ...(holdersNeeded > 0 && { holdersNeeded }),
-      ...(placement.pending.length + (placement.others?.length ?? 0) > 0 && { isRingChanging: true }),
-    };
-    this.#quorums.set(request.id, { quorum });
+  answered(request: RequestId, quorum: NotedFields): void {
+    this.#quorums.set(request, { quorum });
   }
 
   /** Adds the notes of a step to its events, and forgets them. */
@@ -106,7 +103,9 @@ function carriedIn(body: ReplicationMessage): Detail | null {
       const { outcome, op } = body;
       if (!outcome.ok) return { error: outcome.error.code, answered: outcome.error.successful };
       const { state, successful } = outcome.result;
-      return { answered: successful, ...(op === "get" && { versions: dotsOf(state) }) };
+      if (op !== "get") return { answered: successful };
+      const versions = deduplicatedVersions(state).map(({ dot }) => formatDot(dot));
+      return { answered: successful, versions, values: valuesShown(outcome.result).map(tracedValue) };
     }
     case "HINTS":
     case "HANDOVER":

@@ -1,0 +1,94 @@
+/** The words and numbers of the store's decisions, and what is shown where a recording does not tell them. */
+import { expect, it } from "vitest";
+import { numbersAt } from "../../../../../../renderer/base/shown-key.ts";
+import { detailOf } from "../../../../../../shared/events/typed.ts";
+import { asKey } from "../../../../../../shared/ids.ts";
+import { EventLog } from "../../../../../../shared/trace/event-log.ts";
+import { addEarlierEvents } from "../../../../../../shared/trace/search/subjects.ts";
+import { Instructor } from "../../../../lab/hand/instructor.ts";
+import { simulatedLab } from "../../../../lab/hand/simulated.ts";
+import { shownBy, shownIn, showSiblings } from "./shown.ts";
+
+async function begin(...cluster: Parameters<Instructor["begin"]>): Promise<Instructor> {
+  const by = new Instructor(simulatedLab(1, "real"));
+  await by.begin(...cluster);
+  return by;
+}
+
+it("shows a textbook's vectors, and why a node keeps both", () =>
+  showSiblings(new Instructor(simulatedLab(1, "real"))));
+
+it("tells two equal values of two clients at one node apart, by dot and context", async () => {
+  const by = await begin();
+  for (const client of ["ann", "bob"]) await by.put(1, "Tuesday", { client, context: {} });
+  const { replicas, cards, sentences } = await shownBy(by);
+  expect(replicas[0]).toBe("Tuesday ⟨1,0,0⟩ | Tuesday (node-1, 2) ⟨0,0,0⟩");
+  expect(cards.at(-1)).toMatch(/: Tuesday ⟨1,0,0⟩ \| Tuesday \(node-1, 2\) ⟨0,0,0⟩$/);
+  expect(sentences.at(-1)).toBe("node-1 keeps both: neither version has seen the other.");
+});
+
+it("shows a tombstone as deleted, and ignores the copy that it has overtaken", async () => {
+  const by = await begin();
+  await by.put(1, "milk");
+  void by.lab.send("data.delete", { node: "node-1", key: "cart" }).catch(() => undefined);
+  const { waiting } = await by.lab.call("hand.set", { on: true });
+  expect((await shownBy(by)).cards).toContain("node-2: deleted ⟨2,0,0⟩");
+  for (const { id } of waiting.filter(({ to }) => to === "node-2").toReversed())
+    await by.lab.call("hand.deliver", { id });
+  expect((await shownBy(by)).sentences.at(-1)).toBe(
+    "node-2 ignores “milk”: it holds the deletion, which has seen that version.",
+  );
+});
+
+it("says who has not answered, and who is not available", async () => {
+  const by = await begin({ replication: { hints: false } });
+  const write = await by.put(1, "milk", { w: 3 });
+  await by.deliver("copy 1>2", "ack 2>1");
+  while (write.outcome === "waits") await by.pass();
+  await by.lab.call("node.kill", { node: "node-3" });
+  await by.get(1, { r: 3 });
+  expect((await shownBy(by)).sentences.slice(-2)).toEqual([
+    "node-1 fails the write: W is 3, only node-1 and node-2 have stored it, and node-3 has not answered in time.",
+    "node-1 fails the read: R is 3, but node-3 is not available.",
+  ]);
+});
+
+it("counts nothing where the past of the key is not known", async () => {
+  const by = await begin();
+  for (const value of ["bread", "milk", "eggs"]) await by.finish(await by.put(1, value));
+  const events = await by.events();
+  const writes = events.filter((event) => detailOf(event, "stored").context !== undefined);
+  const [, milk, eggs] = writes.map((event) => detailOf(event, "stored").dot);
+  const uncounted = `eggs ${eggs} {${milk}}`;
+  expect(shownIn(EventLog.of(events)).replicas[0]).toBe("eggs ⟨3,0,0⟩");
+
+  const resumed = events.with(0, { ...events[0]!, detail: { ...events[0]!.detail, resumed: true } });
+  expect(shownIn(EventLog.of(resumed)).replicas[0]).toBe(uncounted);
+  const withoutFirst = events.filter(({ request }) => request !== writes[0]!.request);
+  expect(shownIn(EventLog.of(withoutFirst)).replicas[0]).toBe(uncounted);
+
+  const from = events.find(({ request }) => request === writes[2]!.request)!.id;
+  const part = new EventLog({ from, first: events[0]!.at, lanes: {}, lasting: [events[0]!] });
+  part.append(events.filter(({ id }) => id >= from));
+  const numbersInPart = () => numbersAt(part, asKey("cart"), writes[2]!.node, null)(eggs!);
+  expect(`eggs ${numbersInPart()}`).toBe(uncounted);
+  addEarlierEvents(
+    part,
+    asKey("cart"),
+    events.filter(({ id, key }) => id < from && key === "cart"),
+  );
+  expect(numbersInPart()).toBe("⟨3,0,0⟩");
+});
+
+it("counts nothing once a node writes under a new name", async () => {
+  const by = await begin();
+  await by.finish(await by.put(1, "milk"));
+  await by.lab.call("hand.set", { on: false });
+  for (const command of ["node.kill", "node.wipe", "node.restart"] as const)
+    await by.lab.call(command, { node: "node-1" });
+  await by.lab.until(async () => {
+    const { coordinator } = await by.lab.call("data.put", { node: "node-1", key: "cart", value: "eggs" });
+    expect(coordinator).toBe("node-1");
+  });
+  expect((await shownBy(by)).replicas[0]).toMatch(/^eggs node-1\._\w+:\d+ \{node-1:\d+.*\}$/);
+});
