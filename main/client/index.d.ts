@@ -1031,6 +1031,7 @@ export type CommandParams = {
     key: string;
     scope?: string | undefined;
     step?: { at: number; from: number; to: number; version?: string | undefined } | undefined;
+    until?: { at: number; counter: number } | undefined;
   };
   /** Ends a node at once, as SIGKILL does. Its data stays. */
   "node.kill": { node: string };
