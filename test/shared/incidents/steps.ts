@@ -1,6 +1,6 @@
 /** The steps of an incident. They are plain data, so that a test can leave one out, and can list the faults that they use. */
 import type { CommandName, CommandParams } from "../../../shared/contract/contract.ts";
-import type { ActionOf } from "../../../shared/faults/table.ts";
+import type { FaultAction } from "../../../shared/scenario/run.types.ts";
 import type { NodeId } from "../../../shared/ids.ts";
 
 /** The parts that the nodes play. They are given out when the incident begins, so any cluster can play it. */
@@ -30,7 +30,7 @@ export type Act =
   | { readonly kind: "request"; readonly name: "data.put" | "data.get"; readonly params: RequestParams }
   | { readonly kind: "command"; readonly name: CommandName; readonly params: object; readonly mayFail?: true }
   /** A fault of scenarios, for which the simulated lab has no command. */
-  | { readonly kind: "action"; readonly action: ActionOf }
+  | { readonly kind: "action"; readonly action: FaultAction }
   | { readonly kind: "keep disks"; readonly label: string }
   | {
       readonly kind: "choice";
@@ -63,7 +63,7 @@ export const failing = <Name extends CommandName>(name: Name, params: CommandPar
   mayFail: true,
 });
 
-export const action = (fault: ActionOf): Act => ({ kind: "action", action: fault });
+export const action = (fault: FaultAction): Act => ({ kind: "action", action: fault });
 
 export const step = (...acts: Act[]): Step => ({ acts });
 
