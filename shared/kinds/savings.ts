@@ -6,7 +6,7 @@ import { algorithmSaving } from "./algorithm/lab/saving.ts";
 import { programSaving } from "./program/lab/lab.ts";
 import { systemSaving } from "./system/lab/lab.ts";
 
-const storeSaving: KindSaving = { cluster: { requestTimeout: labRequestTimeoutMs } };
+const storeSaving: KindSaving = { cluster: { requestTimeout: labRequestTimeoutMs, traceClients: true } };
 
 /** `cluster`: the first event of the session. */
 export const savingOf = (cluster: DetailOf<"cluster">): KindSaving =>

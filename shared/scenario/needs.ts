@@ -29,7 +29,7 @@ function needing<const Names extends readonly string[]>(
 export const clusterNeeds: Needs<Exclude<keyof Scenario["cluster"], "system" | "workload">> = {
   ...needing([], ["kind", "settings", "nodes"]),
   ...needing(["membership"], ["preset", "gossip", "membership"]),
-  ...needing(["ring"], ["n", "r", "w", "virtualNodes", "requestTimeout", "replication"]),
+  ...needing(["ring"], ["n", "r", "w", "virtualNodes", "requestTimeout", "traceClients", "replication"]),
   modules: ["raft"],
   ...needing(["storage"], ["clocks", "storage"]),
 };

@@ -6,11 +6,11 @@ export const holdsMessages = ({ steps }: Scenario): boolean =>
   steps.some((step) => step.do.some(({ name }) => name === "hold"));
 
 /**
- * Whether the nodes record who asked and how, as those of a lab do. That costs time in a hunt. So they do it only in a
- * scenario that is meant to give one result: it has no rare paths, like every saved one, or it holds messages back.
+ * Whether the nodes record who asked and how, as those of a lab do. That costs time in a hunt, so a scenario asks for it.
+ * One that holds messages back needs it to say what its requests wait for.
  */
 export const isTracedLikeSession = (scenario: Scenario): boolean =>
-  scenario.rarePaths === false || holdsMessages(scenario);
+  scenario.cluster.traceClients === true || holdsMessages(scenario);
 
 /** The name that a scenario's client had in its session. Undefined for one that was made up when it was saved. */
 export function recordedName(client: string | undefined): string | undefined {

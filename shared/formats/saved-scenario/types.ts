@@ -31,7 +31,7 @@ export interface KindSaving {
   readonly refusal?: string;
   /** The kind as the scenario's file names it. */
   readonly kind?: string;
-  /** The settings in which the lab's nodes differ from those of a scenario, and which the session does not record. */
+  /** The settings in which the lab's nodes differ from those of a scenario. The session does not record them. */
   readonly cluster?: Partial<Scenario["cluster"]>;
   /** What a client can do by hand, as advice. By default "write a key". */
   readonly request?: string;

@@ -30,6 +30,10 @@ const cluster = {
   gossip: z.boolean().default(true).describe("Whether nodes look for each other."),
   membership: membershipSchema.optional().describe("Single values that replace those of the preset."),
   requestTimeout: duration.default(1_000).describe("How long a coordinator waits for its quorum."),
+  traceClients: z
+    .boolean()
+    .optional()
+    .describe("Whether the nodes record each request's client, options and context, as those of a lab do."),
   replication: settingsSchema.optional().describe("How keys are replicated, beyond n, r and w."),
   modules: z
     .array(z.string().regex(codeFileEnding, "must be a JavaScript or TypeScript file, such as ./stock.js"))

@@ -190,7 +190,10 @@ function seeRing({ eventLog, model, shown }: Moment) {
     owners: walked("owner"),
     standIns: walked("stand-in"),
     change:
-      topic.kind === "change" ? { node: topic.change.node, sentence: headlineOf(subjectIn(true))[1] } : null,
+      // The ring gives no shares for a change that has not come about.
+      topic.kind === "change" && topic.change.setback === undefined
+        ? { node: topic.change.node, sentence: headlineOf(subjectIn(true))[1] }
+        : null,
     drawings,
   };
 }
