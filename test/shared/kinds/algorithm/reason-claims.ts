@@ -98,8 +98,8 @@ const twoPhaseCommit: Claim[] = [
   ],
 ];
 
-const reportedVotes = (f: Facts) =>
-  got(f, "PROMISE", { ballot: f.after["ballot"] }).flatMap(
+const reportedVotes = (f: Facts): Values[] =>
+  got(f, "PROMISE", { ballot: f.after["ballot"] }).flatMap<Values>(
     ({ detail }) => (detail!["accepted"] as Values | null) ?? [],
   );
 

@@ -42,7 +42,7 @@ export function withNotes(plain: LoadedAlgorithm) {
     timers: allNoting(timers),
     actions: allNoting(actions),
   };
-  const definition: Algorithm = { ...plain.definition, ...handlers };
+  const definition = { ...plain.definition, ...handlers } as Algorithm;
   return {
     algorithm: { ...plain, definition },
     firedIn: (eventLog: EventLog): RecordedEvent[] =>
