@@ -20,7 +20,7 @@ import type { ConflictStrategy } from "../../replication/settings.ts";
 import { type Context, isSeen, merged, noContext, partsOf } from "./contexts.ts";
 import { strategyOf } from "./write-basis.ts";
 
-export interface RecordedWrite {
+interface RecordedWrite {
   readonly dot: string;
   /** The event in which its coordinator has stored it. */
   readonly event: RecordedEvent;

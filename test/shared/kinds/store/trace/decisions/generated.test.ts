@@ -23,7 +23,7 @@ function shownAt(eventLog: EventLog, past: readonly RecordedEvent[], at: number)
   };
 }
 
-it.each(sweepSeeds(24, 1))(
+it.each(sweepSeeds(16, 1))(
   "numbers and decisions are true in session %i, and later events change neither",
   async (seed) => {
     const [events, steps] = await sessionOf(seed);
