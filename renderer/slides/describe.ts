@@ -17,13 +17,11 @@ export function describePrediction({ choices, right }: Deck, chosen: number | nu
     : `You predicted “${choices[chosen]}”. The answer is “${choices[right]}”.`;
 }
 
-const describeTable = ({ columns, rows, notes = [] }: Table): string[] => [
-  ...rows.map(
+const describeTable = ({ columns, rows }: Table): string[] =>
+  rows.map(
     ({ cells }) =>
       `${cells.map(({ text }, column) => [column > 0 && columns[column]?.text, text].filter(Boolean).join(": ")).join("; ")}.`,
-  ),
-  ...notes.map(({ text }) => text),
-];
+  );
 
 /** The whole slide, for a screen reader. */
 export function describeSlide(deck: Deck, index: number, chosen: number | null): string {
@@ -39,9 +37,11 @@ export function describeSlide(deck: Deck, index: number, chosen: number | null):
     slide.kind === "answer" ? describePrediction(deck, chosen) : null,
     slide.kind === "what-if" ? deck.title : null,
     slide.caption,
+    slide.instead ?? null,
     slide.text,
     ...(slide.table === undefined ? [] : describeTable(slide.table)),
     ...below,
+    ...(slide.remarks ?? []).map(({ text }) => text),
   ]
     .filter((part) => part !== null)
     .join(" ");

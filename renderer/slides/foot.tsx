@@ -60,7 +60,9 @@ function ViewLink() {
 function WhatIfFoot({ slide, count }: { readonly slide: number; readonly count: number }) {
   return (
     <footer className={styles["foot"]}>
-      <p className={styles["hint"]}>Click a row to draw it, or the diagram to add another what-if.</p>
+      <p className={styles["hint"]}>
+        Click the diagram to add another what-if, or a row of the results to draw it.
+      </p>
       <Button icon={Download} onClick={() => runCommand("slide.what-if.save")}>
         <span className={styles["label"]}>Save as a scenario</span>
       </Button>

@@ -131,11 +131,10 @@ export function SlideView({ deck, slide, chosen, selected, onDrawn, nodes, onHan
           </svg>
           {drawn.links?.map((link, index) => (
             <button
-              key={link.isChosen === undefined ? link.text : index}
+              key={`${link.text} ${index}`}
               type="button"
               style={{ ...scaled(link.box, scale), borderRadius: 6 * scale }}
               aria-label={link.text}
-              aria-pressed={link.isChosen}
               onClick={() => openView(link.deck())}
             />
           ))}

@@ -194,11 +194,11 @@ function detourOf(
   if (steps.length === 0) return [];
   const names = steps.map((step) => {
     const send = inquiry.sendOf(step);
-    if (send === undefined) return `the timer “${detailOf(step, "timer").timer}” of ${step.node}`;
+    if (send === undefined) return `a timeout at ${step.node}`;
     const isLike = nameOf(send) === nameOf(hit) && send.node === hit.node;
     return `${isLike ? "another " : ""}${nameOf(send)} from ${send.node} to ${step.node}`;
   });
   const claims = steps.map((step) => leadsTo(inquiry, step, events));
-  const words = `Unlike in the lesson, ${listed(names)} ${steps.length === 1 ? "leads" : "lead"} to it.`;
+  const words = `Unlike in the lesson, it follows from ${listed(names)}.`;
   return [say(claiming(words, ...claims), ...steps)];
 }

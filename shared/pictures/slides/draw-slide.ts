@@ -3,7 +3,7 @@ import type { NodeId } from "../../ids.ts";
 import { type Box, clamp, type Font, type Measure, type Point, type Shape } from "../drawing/shapes.ts";
 import { drawFoot, drawTable, type PlacedLink } from "./draw-table.ts";
 import { drawPanels } from "./draw-panels.ts";
-import { type Canvas, type Deck, type Drawn, margin, sizeMin, type Slide } from "./types.ts";
+import { type Canvas, type Deck, type Drawn, margin, type Panel, sizeMin, type Slide } from "./types.ts";
 import { centredText, heightOf, paragraph, textAt, wrap, wrapHeadline } from "../drawing/text.ts";
 
 /** What the person has done. */
@@ -91,17 +91,32 @@ function drawLinked(deck: Deck, index: number, canvas: Canvas, doing: Doing): Dr
     top += heightOf(lines, font) + 8;
   };
   write(deck.title, { size: 24, weight: 650 }, "accent", width - 3 * margin - counter.width);
-  const size =
-    [34, 30].find((each) => measure(slide.caption, { size: each, weight: 700 }) <= width - 2 * margin) ?? 28;
-  write(slide.caption, { size, weight: 700 }, "text");
-  if (slide.text !== null) write(slide.text, { size: 22, weight: 450 }, "text-2");
+  const room = width - 2 * margin;
+  const size = [34, 30].find((each) => measure(slide.caption, { size: each, weight: 700 }) <= room) ?? 28;
+  const [font, textFont] = [
+    { size, weight: 700 },
+    { size: 24, weight: 450 },
+  ];
+  const { instead = null } = slide;
+  const behind = measure(slide.caption, font) + textFont.size;
+  const isBeside = instead !== null && behind + measure(instead, textFont) <= room;
+  // Both have the same baseline.
+  const middle = top + heightOf([""], font) / 2 + (size - textFont.size) * 0.35;
+  if (isBeside)
+    words.push(textAt([margin + behind, middle], { text: instead, font: textFont, fill: "text-2" }));
+  write(slide.caption, font, "text");
+  if (instead !== null && !isBeside) write(instead, textFont, "text-2");
+  if (slide.text !== null) write(slide.text, textFont, "text");
   const panels = slide.panels();
   const foot = drawFoot(slide, canvas);
-  const table =
-    slide.table &&
-    drawTable(slide.table, top, panels.length === 0 ? foot.edge : (top + foot.edge) / 2, canvas);
+  const table = slide.table && drawTable(slide.table, top, foot.edge, canvas);
   const body = { left: 0, top: table?.edge ?? top + 8, right: width, bottom: foot.edge };
-  const drawn = drawPanels(panels, body, canvas, doing.selected ?? null, doing.nodes);
+  const draw = (some: readonly Panel[]) =>
+    drawPanels(some, body, canvas, doing.selected ?? null, doing.nodes);
+  // Alone, a panel needs no heading.
+  const needed = panels.flatMap((panel) => (panel.isOptional === true ? [] : { ...panel, heading: null }));
+  const whole = draw(panels);
+  const drawn = whole.missing.length === 0 || needed.length === panels.length ? whole : draw(needed);
   const layers = [...drawn.layers, ...(table?.layers ?? []), ...foot.layers, words];
   return { ...drawn, layers, choices: [], links: [...(table?.links ?? []), ...foot.links], top };
 }

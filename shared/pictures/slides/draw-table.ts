@@ -1,11 +1,10 @@
-/** Draws the table of a slide, and the links at its foot. */
+/** Draws the table of a slide, and the remarks and links at its foot. */
 import type { Box, Font, Measure, Shape } from "../drawing/shapes.ts";
 import { heightOf, paragraph, textAt, wrap } from "../drawing/text.ts";
 import { type Canvas, type Cell, margin, sizeMin, type Slide, type SlideLink, type Table } from "./types.ts";
 
 export interface PlacedLink extends SlideLink {
   readonly box: Box;
-  readonly isChosen?: boolean | undefined;
 }
 
 interface Part {
@@ -37,7 +36,7 @@ function widthsOf(rows: readonly (readonly Cell[])[], room: number, measure: Mea
 
 /** Cells lose their last lines if the table would reach below `bottom`. */
 export function drawTable(
-  { columns, rows, notes = [] }: Table,
+  { columns, rows }: Table,
   top: number,
   bottom: number,
   { width, measure }: Canvas,
@@ -49,7 +48,7 @@ export function drawTable(
     right - left,
     measure,
   );
-  const all = [...head, ...rows, ...notes.map((note): Table["rows"][number] => ({ cells: [note] }))];
+  const all = [...head, ...rows];
   const wrapped = all.map(({ cells }) =>
     cells.map((cell, column) =>
       wrap(cell.text, fontOf(cell), cells.length === 1 ? right - left : widths[column]! - gap, measure),
@@ -66,7 +65,7 @@ export function drawTable(
     const { cells, isChosen, deck } = all[index]!;
     const box = { left: left - 10, right: right + 10, top: y, bottom: y + height };
     if (isChosen === true) ground.push({ kind: "box", box, radius: 6, fill: "accent-soft" });
-    if (deck !== undefined) links.push({ text: cells[0]!.text, deck, box, isChosen: isChosen === true });
+    if (deck !== undefined) links.push({ text: cells[0]!.text, deck, box });
     let x = left;
     for (const [column, whole] of wrapped[index]!.entries()) {
       const lines = whole.length <= most ? whole : [...whole.slice(0, most - 1), `${whole[most - 1]}…`];
@@ -88,8 +87,9 @@ export function drawTable(
   return { layers: [ground, texts], links, edge: y + padding };
 }
 
-/** The links stand at the right, and take further lines upwards. */
-export function drawFoot({ links = [], footnote }: Slide, { width, height, measure }: Canvas): Part {
+/** The links stand at the right, and take further lines upwards. The remarks stand above them. */
+export function drawFoot(slide: Slide, { width, height, measure }: Canvas): Part {
+  const { links = [], remarks = [], footnote } = slide;
   const font = { size: sizeMin, weight: 500 };
   const pitch = 30;
   let [x, bottom] = [width - margin, height - 8];
@@ -103,10 +103,16 @@ export function drawFoot({ links = [], footnote }: Slide, { width, height, measu
     .toReversed()
     .map((link) => ({ ...link, box: place(link.text) }))
     .toReversed();
-  const texts = placed.map(({ text, box }) =>
+  const texts: Shape[] = placed.map(({ text, box }) =>
     textAt([box.left, box.top + pitch / 2], { text, font, fill: "accent" }),
   );
   if (footnote !== undefined)
     texts.push(textAt([margin, place(footnote).top + pitch / 2], { text: footnote, font, fill: "text-3" }));
-  return { layers: [texts], links: placed, edge: bottom - pitch };
+  let edge = bottom - pitch;
+  for (const { text, fill } of remarks.toReversed()) {
+    const lines = wrap(text, font, width - 2 * margin, measure);
+    edge -= heightOf(lines, font) + padding;
+    texts.push(...paragraph(lines, margin, edge, font, fill));
+  }
+  return { layers: [texts], links: placed, edge };
 }

@@ -77,6 +77,8 @@ export interface Panel {
   readonly figure: Figure;
   /** True when it shows the run with one thing changed. The session does not have its events. */
   readonly isChanged: boolean;
+  /** True when a slide with links leaves it out if some words of its panels have no room. */
+  readonly isOptional?: boolean;
   /** In a lesson: what the figure shows, and the author's words in a diagram. */
   readonly origin?: { readonly shot: Shot; readonly say?: DiagramOptions["say"] };
 }
@@ -101,18 +103,20 @@ export interface Table {
     readonly isChosen?: boolean;
     readonly deck?: () => Deck;
   }[];
-  /** Lines below the rows. */
-  readonly notes?: readonly Cell[];
 }
 
 export interface Slide {
   readonly kind: "scene" | "question" | "step" | "answer" | "why" | "change" | "what-if";
   /** The headline. */
   readonly caption: string;
+  /** In a what-if, what the lesson had instead. It stands beside the headline. */
+  readonly instead?: string | null;
   /** A paragraph in smaller type. */
   readonly text: string | null;
-  /** It stands above the picture. */
+  /** It takes the place of the picture. */
   readonly table?: Table;
+  /** Lines below the picture or the table. */
+  readonly remarks?: readonly Cell[];
   /** These two stand at the foot. */
   readonly footnote?: string | undefined;
   readonly links?: readonly SlideLink[];

@@ -27,7 +27,7 @@ const skewMs = 20;
 export function unansweredOf(eventLog: EventLog, { keys, isStrong, events, from, to }: Chosen): Unanswered {
   const [signs, byRequest] = [[] as TimedFault[], new Map<RequestId, RecordedEvent>()];
   for (const act of actsDuring(eventLog, from, to)) {
-    const { node, op, key: name, value, consistency, error, ms = 0 } = detailOf(act, "request-failed");
+    const { node, op, key: name, value, consistency, error, ms } = detailOf(act, "request-failed");
     const key = keys.find((each) => each === name);
     if (key === undefined || isStrong === (consistency !== "strong")) continue;
     const pause = bands(eventLog).findLast(
@@ -38,14 +38,15 @@ export function unansweredOf(eventLog: EventLog, { keys, isStrong, events, from,
       error === "timed_out" ? (pause?.to ?? -Infinity) + togetherMs : -Infinity,
     );
     const alike = events
-      .filter((event) => isRequest(event) && event.at >= act.at - ms - skewMs && event.at <= latest)
+      .filter((event) => isRequest(event) && event.at >= act.at - (ms ?? 0) - skewMs && event.at <= latest)
       .filter((event) => event.node === node && event.key === key && event.op === op)
       .filter((event) => fieldOf(event, "value") === value && !byRequest.has(event.request!));
+    // A client that has not waited cannot have lost an answer that the node has recorded.
     const asked =
       alike.find(
         ({ request }) =>
           !eventsOfRequest(eventLog, request!).some((event) => isReply(event) && event.at < act.at),
-      ) ?? alike[0];
+      ) ?? (ms === undefined ? undefined : alike[0]);
     if (asked !== undefined) byRequest.set(asked.request!, act);
     if (asked !== undefined && error !== "timed_out") continue;
     const words = requestLabel(

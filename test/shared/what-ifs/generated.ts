@@ -8,7 +8,9 @@ import { carriesDataIn } from "../../../shared/trace/order/data-messages.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
 import { runOf } from "../pictures/slides/decks.ts";
 import { tableIsDifference } from "./difference.ts";
+import { diagramsTellResult } from "./extent.ts";
 import { whatIfOn } from "./offers.ts";
+import { reasonFollowsRule } from "./reasons.ts";
 import { linksOpen, slidesShowRows } from "./slides.ts";
 
 /** Hits something after the first step has begun. */
@@ -50,7 +52,13 @@ export function testGenerated(makeLesson: MakeLesson, seeds: readonly number[]):
     const { text, all } = generatedWhatIfs(makeLesson, seed);
     expect(all).not.toEqual([]);
     for (const tried of all) {
-      const checks = [tableIsDifference, slidesShowRows, ...(tried === all.at(-1) ? [linksOpen] : [])];
+      const checks = [
+        tableIsDifference,
+        slidesShowRows,
+        reasonFollowsRule,
+        diagramsTellResult,
+        ...(tried === all.at(-1) ? [linksOpen] : []),
+      ];
       expect(
         checks.flatMap((check) => check(tried)),
         `${text}\n${JSON.stringify(tried.runs.whatIfs)}`,

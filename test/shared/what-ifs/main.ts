@@ -1,5 +1,5 @@
 /**
- * Plays what-ifs of the shipped lessons, and prints their links, their headlines and what the checks find.
+ * Plays what-ifs of the shipped lessons, and prints their links, their headlines, their reasons and what the checks find.
  *
  *     node main/node.mjs test/shared/what-ifs/main.ts --lessons 48,49 --match crash:B --sample 5 --png out/what-ifs
  *
@@ -50,16 +50,15 @@ if (names.some((name) => !(name in checks)))
   throw new Error(`The checks are: ${Object.keys(checks).join(", ")}.`);
 const writePictures = values.png === undefined ? undefined : await pictureWriter(values.png);
 
+const kindsOfReason: string[] = [];
+
 async function findingsOf(offer: Offer): Promise<string[]> {
   const tried = play(offer);
   const paths = (await writePictures?.(tried)) ?? [];
-  const { caption, table } = tried.deck.slides[0]!;
-  const lines = [
-    offer.link,
-    caption,
-    table!.rows.map(({ cells }) => cells.map((cell) => cell.text).join(" | ")),
-    paths,
-  ].flat();
+  const { caption, instead, text: reason } = tried.deck.slides[0]!;
+  const kind = tried.reason?.kind ?? "none";
+  kindsOfReason.push(kind);
+  const lines = [offer.link, [caption, instead].join(" "), `${kind}: ${reason ?? ""}`, ...paths];
   if (values.quiet !== true) console.log(lines.join("\n  "));
   return names.flatMap((name) => checks[name]!(tried));
 }
@@ -78,6 +77,8 @@ for (const [rule, found] of Map.groupBy(findings, ({ finding }) => finding.split
   console.log(`${rule}: ${found.length} in ${byLink.size} what-ifs`);
   for (const [link, [example]] of [...byLink].slice(0, 8)) console.log(`  ${link} ${example!.finding}`);
 }
+for (const [kind, all] of Map.groupBy(kindsOfReason, (each) => each))
+  console.log(`reason "${kind}": ${all.length} what-ifs`);
 const failed = new Set(findings.map(({ link }) => link)).size;
 const seconds = Math.round(process.cpuUsage().user / 1e6);
 console.log(`${offers.length} what-ifs, ${failed} failed, ${seconds} s of processor time`);

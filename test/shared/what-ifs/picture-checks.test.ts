@@ -10,8 +10,6 @@ import { checkPictures } from "./picture-checks.ts";
 
 it.each([
   { lesson: 49, change: "crash:B:1064.108", words: "leader, term 3" },
-  { lesson: 22, change: "delay:REPLICATE:A:B:1:100", words: "crashed" },
-  { lesson: 23, change: "drop:REPLICATE_ACK:C:A:1", words: "power cut" },
   { lesson: 30, change: "delay:APPEND_ACK:D:B:2:6000", words: "A–C, A–D, all links of E" },
   { lesson: 29, change: "delay:VOTE_REPLY:S1:S5:1:1500", words: "late" },
   { lesson: 29, change: "delay:APPEND:S5:S4:2:6000", words: "late" },
@@ -25,6 +23,22 @@ it.each([
   expect(checkPictures(whatIf)).toEqual([]);
   expect(whatIf.deck.slides.flatMap((_, slide) => wordsOn(whatIf.deck, slide)).join()).toContain(words);
 });
+
+const behind = ({ deck }: Tried, link: string) =>
+  deck.slides[0]!.links!.find(({ text }) => text === link)!.deck();
+
+it.each([
+  { lesson: 22, change: "delay:REPLICATE:A:B:1:100", words: "crashed" },
+  { lesson: 23, change: "drop:REPLICATE_ACK:C:A:1", words: "power cut" },
+])(
+  "the whole run of lesson $lesson with $change shows $words, which follows the result",
+  ({ lesson, change, words }) => {
+    const whatIf = tried(lesson, change);
+    const deck = behind(whatIf, "The whole run");
+    expect([...checkPictures(whatIf), ...checkPictures({ ...whatIf, deck })]).toEqual([]);
+    expect(deck.slides.flatMap((_, slide) => wordsOn(deck, slide)).join()).toContain(words);
+  },
+);
 
 const changedIn = ({ deck }: Tried) => diagramsIn(deck, sizeFor(16, 9)).find(({ isChanged }) => isChanged)!;
 
@@ -62,5 +76,7 @@ it("finds a false order and an arrow through a dot", () => {
 });
 
 it("has Why name the dropped message beside the lesson's own fault", () => {
-  expect(tried(9, "drop:READ:C:B:1").deck.slides[0]!.text).toMatch(/A was killed.*from C to B was dropped/);
+  expect(behind(tried(9, "drop:READ:C:B:1"), "Why?").slides[0]!.text).toMatch(
+    /A was killed.*from C to B was dropped/,
+  );
 });

@@ -9,6 +9,7 @@ import { Truth } from "../improvised/story/truth.ts";
 import { diagramsIn, misplacedLabels, type SeenDiagram } from "../pictures/slides/label-owners.ts";
 import { checkGeometry } from "./geometry.ts";
 import type { Tried } from "./offers.ts";
+import { changesIn } from "./results.ts";
 
 /**
  * What the window owes and a slide does not. A lesson's rules and slow links set its stage, and only the messages that they hit are
@@ -41,11 +42,11 @@ function flawsOf({ figure, picture, canvas, isChanged }: SeenDiagram, runs: Trie
   ].filter((flaw) => !windowOnly.test(flaw));
 }
 
-export function checkPictures({ deck, runs, comparison }: Tried): string[] {
+export function checkPictures({ deck, runs }: Tried): string[] {
   const diagrams = diagramsIn(deck, sizeFor(16, 9));
   const changed = diagrams.find(({ isChanged }) => isChanged);
   if (changed === undefined)
-    return comparison.runs.hits.every(({ name }) => name === "kill") ? [] : ["change not drawn: no diagram"];
+    return changesIn(runs).every(({ name }) => name === "kill") ? [] : ["change not drawn: no diagram"];
   const flaws = diagrams.flatMap((seen) =>
     flawsOf(seen, runs).map((flaw) => `${flaw} (slide ${seen.slide})`),
   );

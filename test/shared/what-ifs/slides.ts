@@ -1,36 +1,42 @@
 /** Checks that the slides of a what-if show the rows of its comparison. */
 import type { Deck, Table } from "../../../shared/pictures/slides/types.ts";
 import type { WhatIfDeck } from "../../../shared/pictures/slides/what-if/deck.ts";
+import { headlineOf } from "../../../shared/pictures/slides/what-if/headline.ts";
 import { wordsOn } from "../pictures/slides/decks.ts";
 
-type Shown = Pick<WhatIfDeck, "comparison" | "deck" | "inquiry">;
+type Shown = Pick<WhatIfDeck, "comparison" | "deck" | "told" | "inquiry">;
 
 export const textsOf = ({ cells }: Table["rows"][number]): string[] => cells.map(({ text }) => text);
 
-const allRows = ({ slides }: Deck): Table["rows"] =>
+export const allRows = ({ slides }: Deck): Table["rows"] =>
   slides[0]!
     .links!.find(({ text }) => text === "All results")!
     .deck()
     .slides.flatMap(({ table }) => table!.rows);
 
-function* firstSlide({ comparison: { rows }, deck }: Shown): Generator<string> {
-  const { caption, table } = deck.slides[0]!;
-  const shown = table!.rows.map((row) => rows.find(({ topic }) => topic.name === textsOf(row)[0])!);
+function* firstSlide({ comparison, deck, told }: Shown): Generator<string> {
+  const { rows } = comparison;
+  const { caption, instead, table, remarks = [] } = deck.slides[0]!;
   const differing = rows.filter(({ difference }) => difference !== "none");
-  const first = shown[0]!;
-  if (!caption.includes(first.topic.sentence(first.right.value))) yield `headline of another row: ${caption}`;
+  const first = told[0]!;
+  if (caption !== headlineOf(first, comparison).headline) yield `headline of another row: ${caption}`;
   if (/same outcome/i.test(caption) !== (differing.length === 0))
     yield `wrong about the same outcome: ${caption}`;
   if (first.difference !== "value" && rows.some(({ difference }) => difference === "value"))
     yield `a lesser difference comes first: ${caption}`;
-  const more =
-    /(\d+) more results? differ/.exec(table!.notes?.map(({ text }) => text).join() ?? "")?.[1] ?? 0;
-  if (differing.filter((row) => !shown.includes(row) && row.difference !== "staging").length !== Number(more))
+  if (first.difference === "value" && !instead) yield `nothing about the lesson's result: ${caption}`;
+  if (table !== undefined) yield "a table on the first slide";
+  if (first.difference === "value") return;
+  const more = /(\d+) other results? differ/.exec(remarks.map(({ text }) => text).join())?.[1] ?? 0;
+  if (differing.filter((row) => !told.includes(row) && row.difference !== "staging").length !== Number(more))
     yield `rows not counted: ${more} more`;
 }
 
 function* cellFindings({ comparison: { rows }, deck }: Shown): Generator<string> {
   const all = allRows(deck).map(textsOf);
+  const { caption, instead, text: reason } = deck.slides[0]!;
+  // A decision has a value as it was written, also with two spaces.
+  const sentence = reason?.replaceAll(/(?<=\w) {2}(?=\w)/g, " ") ?? caption;
   for (const { topic, left, right, difference } of rows) {
     const own = all.filter(([name]) => name === topic.name);
     if (own.length !== 1) yield `not one row: ${topic.name}`;
@@ -39,7 +45,7 @@ function* cellFindings({ comparison: { rows }, deck }: Shown): Generator<string>
       difference === "value" ? topic.cell(left.value) === topic.cell(right.value) : before === now;
     if (difference !== "none" && isAlike) yield `cells look the same: ${topic.name}, ${now}`;
   }
-  for (const text of [deck.slides[0]!.caption, ...all.flat()])
+  for (const text of [caption, instead ?? caption, sentence, ...all.flat()])
     if (/undefined|NaN|Infinity|\[object|^$| [ .,]/.test(text)) yield `broken words: ${text}`;
 }
 

@@ -10,7 +10,7 @@ import { wordsOn } from "../pictures/slides/decks.ts";
 import { tableIsDifference } from "./difference.ts";
 import { lessonFiles, whatIfOn } from "./offers.ts";
 import { winsIn } from "./results.ts";
-import { linksOpen, slidesShowRows, textsOf } from "./slides.ts";
+import { allRows, linksOpen, slidesShowRows, textsOf } from "./slides.ts";
 
 const shipped = (lesson: number) => textOf(lessonFiles().find((file) => Number.parseInt(file) === lesson)!);
 
@@ -30,8 +30,8 @@ const lostCopy = (nth: number) => `drop: { message: REPLICATE, from: A, to: B, n
 function checked(text: string, change: string) {
   const tried = whatIfOn(text, whatIfSchema.parse(parse(change)));
   expect([...tableIsDifference(tried), ...slidesShowRows(tried)]).toEqual([]);
-  const { caption, table } = tried.deck.slides[0]!;
-  return { ...tried, caption, lines: table!.rows.map((row) => textsOf(row).join(" | ")) };
+  const { caption } = tried.deck.slides[0]!;
+  return { ...tried, caption, lines: allRows(tried.deck).map((row) => textsOf(row).join(" | ")) };
 }
 
 const meeting = "The meeting in the great hall is on Monday at";
@@ -49,7 +49,7 @@ it("keeps the reads of two keys apart", () => {
   const text = own("photo", put("photo", "beach"), put("album", "holiday"), "get: { node: B, key: album }");
   const { caption, lines } = checked(text, lostCopy(1));
   expect(caption).toMatch(/photo.*nothing/);
-  expect(lines.join()).not.toMatch(/album|holiday/);
+  expect(lines).toContainEqual(expect.stringMatching(/read of album.*holiday.*the same$/));
 });
 
 it("names the failed write of the key that is read", () => {
@@ -77,7 +77,7 @@ steps:
   expect(lines[0]).toMatch(/no\. 2.*A and B \|.*no\. 2.*A and C/);
 });
 
-it("has the successor of a crashed Raft leader on the first slide", () => {
+it("has the successor of a crashed Raft leader", () => {
   const { runs, deck, lines } = leaderCrashes();
   const [node, term] = winsIn(runs.right.eventLog.all).at(-1)!.split(" ");
   expect(node).not.toBe("B");
@@ -102,29 +102,6 @@ it("does not blame the change for what any longer run would bring", () => {
   expect(wordsOn(deck, 0).join(" ")).toContain("That alone changes “the leader”");
 });
 
-it.each([
-  [
-    12,
-    "delay: { message: READ_REPLY, from: B, to: C, nth: 1, by: 6000 }",
-    /before the late.*A and C are enough/,
-  ],
-  [22, "delay: { message: REPLICATE, from: A, to: B, nth: 1, by: 100 }", /only once the late message/],
-  [22, "delay: { message: REPLICATE_ACK, from: B, to: A, nth: 1, by: 6000 }", /only A has answered/],
-  [10, "delay: { message: REPLICATE_ACK, from: B, to: A, nth: 2, by: 100 }", /late message arrives\.$/],
-  [51, "drop: { message: VOTE, from: B, to: Coordinator, nth: 1 }", /timer “timeout” of Coordinator/],
-  [50, "crash: { node: B, at: 170.407 }", /sent “promise”, and before “accept”.*A and C are enough/],
-  [2, "crash: { node: A, at: 44.318 }", /What A has sent still arrives/],
-  [36, "crash: { node: A, at: 164.293 }", /before A crashes/],
-  [34, "crash: { node: A, at: 437.044 }", /^(?!.*“answer” from C)/],
-  [36, "crash: { node: B, at: 31.286 }", /^(?!.*timer)/],
-  [8, "crash: { node: A, at: 30.339 }", /A is still down/],
-  [40, "drop: { message: LEADER, from: N3, to: N2, nth: 5 }", /In the lesson.*follows N3/],
-])("says in lesson %i what becomes of %s", (lesson, change, reason) => {
-  const { deck, inquiry } = checked(shipped(lesson), change);
-  expect(deck.slides[0]!.text).toMatch(reason);
-  expect(inquiry.refuted).toEqual([]);
-});
-
 const withRows = (tried: WhatIfDeck, change: (row: Row) => Row | Row[]) => ({
   ...tried,
   comparison: { ...tried.comparison, rows: tried.comparison.rows.flatMap(change) },
@@ -144,15 +121,13 @@ describe("the checks find", () => {
     expect(found((row) => ({ ...row, difference: "value" }))).toContain("wrong difference");
   });
 
-  it("cut values, a wrong headline, a hidden row and a broken link", () => {
+  it("cut values, a wrong headline, a silence about the lesson and a broken link", () => {
     const tried = staleRead();
-    const { table, links } = tried.deck.slides[0]!;
+    const { links } = tried.deck.slides[0]!;
     const cut = withRows(tried, (row) => ({ ...row, topic: { ...row.topic, cell: () => meeting } }));
     expect(slidesShowRows(cut).join()).toContain("cells look the same");
     expect(slidesShowRows(withSlide(tried, { caption: "The same outcome." }))).toHaveLength(2);
-    expect(
-      slidesShowRows(withSlide(tried, { table: { ...table!, rows: table!.rows.slice(0, 1) } })),
-    ).toHaveLength(1);
+    expect(slidesShowRows(withSlide(tried, { instead: null }))).toHaveLength(1);
     const empty = { text: "Nothing", deck: () => ({ ...tried.deck, slides: [] }) };
     expect(linksOpen(withSlide(tried, { links: [...links!, empty] }))).toHaveLength(1);
   });

@@ -21,6 +21,9 @@ const ems = [28, 25, 22] as const;
 /** In multiples of the font size: the room before the first mark and behind the last one, and the largest unit of the axis. */
 const room = { before: 3, beforeWithCards: 2.4, behind: 3.2, unit: 6 };
 
+/** A compact diagram names all its messages. With more marks than these, only the smallest type has room for that. */
+const roomyMarksMax = 12;
+
 /** On the axis. */
 const looseEndRoom = 2;
 const openBarRoom = 5;
@@ -92,9 +95,10 @@ export class Diagram implements Figure {
     const rows = this.#lanes.length + this.#clients.length * 0.6;
     // Every band of an algorithm has words, so a dense diagram of one begins with smaller type.
     const length = this.story.look.bands === "labels" ? (this.#whole.columns.at(-1)?.x ?? 0) : 0;
+    const isCrowded = this.#script.isCompact === true && this.story.marks.length > roomyMarksMax;
     const [first, ...smaller] = ems
       // A change of size would move the cards between slides, and hide what has changed in them.
-      .filter((em) => em === ems.at(-1) || (this.cards.length === 0 && this.#script.isCompact !== true))
+      .filter((em) => em === ems.at(-1) || (this.cards.length === 0 && !isCrowded))
       .filter((em) => em === ems.at(-1) || (length * 1.3 + 10) * em <= canvas.width || length === 0)
       .filter((em) => em === ems.at(-1) || canvas.height / (rows + 0.8) >= em * 5.6);
     let best = this.#drawIn(canvas, selected, first!, sizeMin);

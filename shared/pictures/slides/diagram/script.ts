@@ -3,6 +3,7 @@ import type { Key, RequestId } from "../../../ids.ts";
 import type { DiagramOptions, Said, ShownField } from "../../../scenario/schema/pictures/diagram.ts";
 import type { Lane } from "../../story/picture/rows.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
+import type { Decision } from "../../../trace/decisions/decision.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import type { ValueTone } from "../../story/tones.ts";
 
@@ -33,6 +34,8 @@ export interface Script {
   readonly look?: readonly RecordedEvent[];
   /** Sends whose messages have the accent colour, while nothing else becomes faint. */
   readonly accented?: readonly RecordedEvent[];
+  /** Its step gets a ring, and its action as a label. */
+  readonly decision?: Pick<Decision, "event" | "action" | "ends"> | undefined;
   /** The events that a sentence names. Their messages are never faint. */
   readonly cited?: readonly RecordedEvent[];
   /** Whether the end of a message stands out with it, also when its words stand along the message. */

@@ -74,7 +74,7 @@ export function focusOf(
   ];
   return {
     selected: [],
-    marked: new Set(),
+    marked: new Set(marksOf([script.decision?.event])),
     request: null,
     hasCones: false,
     slide: {

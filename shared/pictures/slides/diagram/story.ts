@@ -20,7 +20,7 @@ import { writtenFor } from "./words.ts";
 
 export function tell(eventLog: EventLog, script: Script): Story {
   const story = storyOf(eventLog, chosenBy(eventLog, script), (meaning, step) =>
-    reworded(eventLog, meaning, step, script),
+    withDecision(reworded(eventLog, meaning, step, script), step, script),
   );
   return withMessageLabels(story, eventLog, script);
 }
@@ -123,6 +123,15 @@ function stepWords(
   const result = written.slice(1).every((each) => each === undefined) ? note : undefined;
   const [text = "", ...others] = new Set([...written, result].filter(Boolean));
   return { text, ...(others.length > 0 && { note: others.join(", ") }) };
+}
+
+/** The usual label becomes the second line, unless the action has its words or tells the same end of a request. */
+function withDecision(meaning: Meaning, { events }: NodeStep, { decision }: Script): Meaning {
+  if (decision === undefined || !events.includes(decision.event)) return meaning;
+  const { label, note: _, ...rest } = meaning;
+  const isSaid =
+    label === null || decision.ends !== undefined || decision.action.replaceAll(/[“”]/g, "").includes(label);
+  return { ...rest, label: decision.action, ...(!isSaid && { note: label }) };
 }
 
 /** The script's words replace those that the kind of node has for a slide. */

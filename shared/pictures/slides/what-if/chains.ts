@@ -44,12 +44,17 @@ const answersTo = (eventLog: EventLog, question: RecordedEvent): RecordedEvent[]
     .flatMap((arrival) => stepOf(eventLog, arrival))
     .filter(({ type, peer, op }) => type === "send" && peer === question.node && op === question.op);
 
+/** The like questions of one step. The message is one of them, or answers one. */
+export function questionsOf(eventLog: EventLog, send: RecordedEvent): RecordedEvent[] {
+  const cause = sendOf(eventLog, stepOf(eventLog, send)[0]!);
+  const isAnswer = cause?.node === send.peer && fanOf(eventLog, send).length === 1;
+  return fanOf(eventLog, isAnswer ? cause! : send);
+}
+
 /** The like questions of one step with their answers, and the first message that overtakes the changed one. */
 export function roundOf(eventLog: EventLog, hit: RecordedEvent): RecordedEvent[] {
   if (hit.type !== "send" || hit.op === "membership") return [];
-  const cause = sendOf(eventLog, stepOf(eventLog, hit)[0]!);
-  const isAnswer = cause?.node === hit.peer && fanOf(eventLog, hit).length === 1;
-  const questions = fanOf(eventLog, isAnswer ? cause! : hit).filter((send) => canHit(eventLog, send));
+  const questions = questionsOf(eventLog, hit).filter((send) => canHit(eventLog, send));
   const arrivalOf = ({ message }: RecordedEvent) => eventLog.receives(message!)[0]?.id ?? Infinity;
   const next = eventLog
     .lane(hit.node)

@@ -1,41 +1,45 @@
-/** The slides of a what-if: the table of what has changed with a diagram of one row, and the lesson's own figures. */
-import { eventsOfRow } from "./chains.ts";
-import { lanesMax, rowDiagrams } from "./diagrams.ts";
-import { reasonOf } from "./reason.ts";
-import { firstDrawn, mayBeChance, tableRowsOf } from "./table-rows.ts";
+/** The slides of a what-if: a result with its reason and its diagram, and behind links the table and both runs. */
 import type { Source } from "../../../contract/source.ts";
 import { questionsAbout } from "../../../explain/causes/questions.ts";
-import { eventsIn, type Explanation, Inquiry } from "../../../explain/explanation.ts";
+import { type Explanation, Inquiry } from "../../../explain/explanation.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { listed } from "../../../text/listed.ts";
 import { withCommas } from "../../../text/phrases.ts";
-import { Causality } from "../../../trace/order/causality.ts";
 import type { Side } from "../../../trace/compare/comparison.ts";
-import type { EventLog } from "../../../trace/event-log.ts";
+import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
+import { Causality } from "../../../trace/order/causality.ts";
 import { sentenceOf } from "../../../trace/words/sentences.ts";
 import type { Work } from "../../../work.ts";
-import type { Deck, Slide, SlideLink, Table } from "../types.ts";
+import type { Deck, SlideLink } from "../types.ts";
 import { describeWhatIf, hitBy } from "./aims.ts";
+import { eventsOfRow } from "./chains.ts";
 import { compare, type Comparison, type Row, withControl } from "./comparison.ts";
+import { decisionsOf, lackedBy } from "./decisions.ts";
 import { runDiagrams, toldEvents } from "./diagrams.ts";
 import { headlineOf } from "./headline.ts";
-import type { Drawing } from "./script.ts";
-import { ownFiguresOf } from "./own-figures.ts";
-import { playingControl, playingWhatIfs, whatIfFile, type WhatIfRuns } from "./runs.ts";
-import { assumptionLine, cellsOf, resultColumns, restLine, stagingLine } from "./table.ts";
+import { type Decisions, type Reason, reasonOf } from "./reason.ts";
+import { headlineRemarks, tableRemarks } from "./remarks.ts";
+import { type OwnSlide, resultSlides } from "./result-slides.ts";
+import { lessonAsLongAs, playingControl, playingWhatIfs, whatIfFile, type WhatIfRuns } from "./runs.ts";
+import { drawingOf } from "./script.ts";
+import { cellsOf, resultColumns } from "./table.ts";
+import { headlineRow, nearestRow } from "./told-rows.ts";
 
 export interface WhatIfDeck {
   readonly runs: WhatIfRuns;
   readonly comparison: Comparison;
   readonly deck: Deck;
+  /** The rows of the first slide's headline, and its reason. */
+  readonly told: readonly Row[];
+  readonly reason: Reason | null;
   /** Of the changed run. It has what Why has left out. */
   readonly inquiry: Inquiry;
   /** The text of a scenario with the changed run. */
   file(): string;
 }
 
-/** The rows above a diagram, and on a slide of results or of steps. */
-const rowsMax = { shown: 4, results: 9, steps: 14 };
+/** The rows on a slide of results or of steps. */
+const rowsMax = { results: 9, steps: 14 };
 
 const once = <Value>(make: () => Value): (() => Value) => {
   let made: Value | undefined;
@@ -53,29 +57,32 @@ class Views {
   readonly #comparison: Comparison;
   readonly inquiry: Inquiry;
   readonly #title: string;
-  readonly #rows: readonly Row[];
+  readonly #decisions: Decisions;
 
-  constructor(played: WhatIfRuns, comparison: Comparison) {
+  constructor(played: WhatIfRuns, comparison: Comparison, decisions: Decisions) {
     const { eventLog, scenario } = comparison.runs.right;
     this.#played = played;
     this.#comparison = comparison;
     this.inquiry = new Inquiry(eventLog, new Causality(eventLog));
     const met = played.whatIfs.filter((whatIf) => hitBy(eventLog, whatIf) !== undefined);
     this.#title = `What if ${listed(met.map((whatIf) => describeWhatIf(whatIf, scenario, eventLog)))}?`;
-    this.#rows = tableRowsOf(comparison);
+    this.#decisions = decisions;
   }
 
-  readonly main = once((): Deck => this.#ofRow(this.#rows[0]!, firstDrawn(this.#comparison, this.#rows)));
+  readonly main = once(() => {
+    const row = headlineRow(this.#comparison);
+    return this.#ofRow(row, nearestRow(this.#comparison, row));
+  });
 
   #deck(
-    slides: readonly (Partial<Slide> & Pick<Slide, "caption">)[],
-    first: readonly SlideLink[] = [{ text: "What changed", deck: this.main }],
+    slides: readonly OwnSlide[],
+    first: readonly SlideLink[] = [{ text: "What changed", deck: () => this.main().deck }],
   ): Deck {
     const links = [
       ...first,
-      { text: "All results", deck: () => this.#results() },
-      { text: "The whole run", deck: () => this.#run("right") },
       { text: "The lesson's run", deck: () => this.#run("left") },
+      { text: "The whole run", deck: () => this.#run("right") },
+      { text: "All results", deck: () => this.#results() },
       { text: "All steps", deck: () => this.#steps() },
     ];
     const usual = { kind: "what-if", text: null, events: [], at: null, panels: () => [], links } as const;
@@ -89,77 +96,20 @@ class Views {
     };
   }
 
-  #drawing(side: Side): Drawing {
-    return { run: this.#comparison.runs[side], whatIfs: side === "left" ? [] : this.#played.whatIfs };
-  }
-
-  #tableRows(rows: readonly Row[], chosen?: Row): Table["rows"] {
-    return rows.map((row) => ({
-      cells: cellsOf(row),
-      isChosen: row === chosen && rows.length > 1,
-      deck: () => this.#ofRow(row),
-    }));
-  }
-
-  #table(chosen: Row): Table {
-    const { rows, broken } = this.#comparison;
-    const first = this.#rows.slice(0, rowsMax.shown);
-    const shown = first.includes(chosen) ? first : [...first.slice(0, rowsMax.shown - 1), chosen];
-    const others = rows.filter((row) => !shown.includes(row) && row.difference !== "staging");
-    const more = others.filter(({ difference }) => difference !== "none").length;
-    const rest = [
-      ...new Set(shown.map(({ topic }) => topic.caveat ?? null)),
-      stagingLine(rows),
-      shown.some((row) => mayBeChance(this.#comparison, row))
-        ? "The first answers count; their order may vary by chance."
-        : null,
-      rows[0]!.difference === "none" ? null : restLine(more, others.length),
-    ];
-    const notes = [
-      { text: rest.filter((line) => line !== null).join(" "), fill: "text-3" },
-      { text: assumptionLine(broken) ?? "", fill: "danger" },
-    ];
-    return {
-      columns: resultColumns,
-      rows: this.#tableRows(shown, chosen),
-      notes: notes.filter(({ text }) => text !== ""),
-    };
-  }
-
-  /** `told` is the row of the headline. */
-  #ofRow(told: Row, row = told): Deck {
-    const { runs } = this.#comparison;
-    const caption = headlineOf(told, this.#comparison).headline;
-    const table = this.#table(row);
-    const events = eventsOfRow(runs.right, row.right);
-    const [why] = events
+  #ofRow(row: Row, nearest = row): Pick<WhatIfDeck, "deck" | "told" | "reason"> {
+    const comparison = this.#comparison;
+    const { headline, instead, rows } = headlineOf(row, comparison);
+    const why = eventsOfRow(comparison.runs.right, nearest.right)
       .toReversed()
       .flatMap((event) => questionsAbout(this.inquiry, event))
-      .filter(({ kind }) => kind !== "knowledge");
-    const explanation = why?.explain();
-    const links = explanation === undefined ? [] : [{ text: "Why?", deck: () => this.#why(explanation) }];
-    const reason = reasonOf(this.inquiry, this.#comparison, row, {
-      why: explanation,
-      isHeadline: row === told,
-    });
-    const text = reason.map(({ words }) => words).join(" ") || null;
-    const cited = eventsIn(reason).flatMap((id) => runs.right.eventLog.event(id) ?? []);
-    const stretches = rowDiagrams({ ...this.#drawing("right"), cited }, [
-      ...new Set([row, ...this.#rows.slice(0, rowsMax.shown)]),
-    ]);
-    const diagrams = stretches.map(({ figure, footnote }, index) => ({
-      caption: index === 0 ? caption : `Later: ${row.topic.sentence(row.right.value)}.`,
-      footnote,
-      panels: () => [{ heading: null, figure, isChanged: true }],
-    }));
-    const figures = ownFiguresOf(this.#played, events).map((panels) => ({ caption, panels: () => panels }));
-    // A figure shows a crash as well as a diagram does, and the class knows it. Only a diagram shows a message.
-    const isKnown =
-      runs.hits.every(({ name }) => name === "kill") && runs.right.scenario.picture?.diagram === undefined;
-    const [first, ...others] = isKnown
-      ? [...figures, ...(runs.right.record.nodes.length > lanesMax && figures.length > 0 ? [] : diagrams)]
-      : [...diagrams, ...figures];
-    return this.#deck([{ ...first!, text, table }, ...others], links);
+      .find(({ kind }) => kind !== "knowledge")
+      ?.explain();
+    const told = { rows, nearest, why };
+    const reason = reasonOf(this.inquiry, comparison, this.#decisions, told);
+    const [first, ...others] = resultSlides(this.#played, comparison, headline, told, reason);
+    const words = { instead, text: reason?.text ?? null, remarks: headlineRemarks(comparison, rows) };
+    const links = why === undefined ? [] : [{ text: "Why?", deck: () => this.#why(why) }];
+    return { deck: this.#deck([{ ...first!, ...words }, ...others], links), told: rows, reason };
   }
 
   #why({ question, answer, sentences }: Explanation): Deck {
@@ -174,16 +124,20 @@ class Views {
   }
 
   #results(): Deck {
-    const pages = inPages(this.#tableRows(this.#comparison.rows), rowsMax.results);
+    const tableRowOf = (row: Row) => ({ cells: cellsOf(row), deck: () => this.#ofRow(row).deck });
     return this.#deck(
-      pages.map((rows) => ({ caption: "All results", table: { columns: resultColumns, rows } })),
+      inPages(this.#comparison.rows, rowsMax.results).map((rows) => ({
+        caption: "All results",
+        table: { columns: resultColumns, rows: rows.map(tableRowOf) },
+        remarks: tableRemarks(this.#comparison, rows),
+      })),
     );
   }
 
   #run(side: Side): Deck {
     const isChanged = side === "right";
     return this.#deck(
-      runDiagrams(this.#drawing(side)).map((figure) => ({
+      runDiagrams(drawingOf(this.#played, this.#comparison, side)).map((figure) => ({
         caption: isChanged ? "The whole run, with the change" : "The lesson's run, without the change",
         panels: once(() => [{ heading: null, figure: figure(), isChanged }]),
       })),
@@ -192,7 +146,7 @@ class Views {
 
   #steps(): Deck {
     const { eventLog, start } = this.#comparison.runs.right;
-    const rows = toldEvents(this.#drawing("right")).map((event) => ({
+    const rows = toldEvents(drawingOf(this.#played, this.#comparison, "right")).map((event) => ({
       cells: [
         { text: `${withCommas(Math.round(event.at - start.at))} ms`, fill: "text-3" },
         { text: sentenceOf(event, eventLog), fill: "text" },
@@ -218,9 +172,14 @@ export function* whatIfDeck(
 ): Work<WhatIfDeck> {
   const runs = yield* playingWhatIfs(source, recorded, whatIfs);
   const plain = compare(runs);
-  const control = plain.rows[0]!.difference === "value" ? yield* playingControl(runs) : null;
+  const all = yield* decisionsOf(plain.runs.right.eventLog);
+  const later = all.filter(({ event }) => timeOrder(plain.runs.hits[0]!, event) < 0);
+  const lacked = later.length === 0 ? [] : lackedBy(yield* decisionsOf(lessonAsLongAs(runs)), later);
+  const differs = plain.rows[0]!.difference === "value" || lacked.length > 0;
+  const control = differs ? yield* playingControl(runs) : null;
   const comparison = control === null ? plain : withControl(plain, control);
+  const novel = control === null ? lacked : lackedBy(yield* decisionsOf(control.eventLog), lacked);
   yield 1;
-  const { main, inquiry } = new Views(runs, comparison);
-  return { runs, comparison, deck: main(), inquiry, file: () => whatIfFile(runs) };
+  const { main, inquiry } = new Views(runs, comparison, { all, novel });
+  return { runs, comparison, ...main(), inquiry, file: () => whatIfFile(runs) };
 }

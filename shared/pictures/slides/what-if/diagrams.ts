@@ -1,33 +1,28 @@
 /**
- * The diagrams of a what-if. A row is drawn as one of the lab's outline is: the story of its key, in the time from its first
- * cause to its last event. A story that is too long loses time, and never a step within its time: that would fake causes.
+ * The diagrams of a what-if. Each is a stretch of a run's story. A story that is too long loses time, and never a step
+ * within its time: that would fake causes.
  */
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
-import { eventsOfRow, roundOf, withChains } from "./chains.ts";
 import { faultWords } from "./fault-words.ts";
-import { changesIn, type Drawing, scriptFor } from "./script.ts";
+import { type Drawing, scriptFor } from "./script.ts";
 import type { Key } from "../../../ids.ts";
 import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import { eventsOfKey } from "../../../trace/search/subjects.ts";
 import { isLab } from "../../../events/typed.ts";
-import { withOtherEnds } from "../../story/chosen.ts";
 import { Diagram } from "../diagram/diagram.ts";
 import type { Script } from "../diagram/script.ts";
 import { chosenBy, tell } from "../diagram/story.ts";
 import { Moments } from "../shot.ts";
-import type { Row } from "./comparison.ts";
 import type { SettledRun } from "./topic.ts";
 
 /** More marks and lanes than these cannot be told apart on a slide. */
-const marksMax = 21;
+export const marksMax = 21;
 export const lanesMax = 5;
 /** The most marks beside cards with a log, which take half the width. */
 const marksBesideLog = 8;
-/** The messages in the chain that leads to a row. An election with a pre-vote has four. */
-const chainMax = 4;
 
 /** Of a large cluster, only the lanes with a step or a change are drawn. */
 function diagramFor({ scenario }: SettledRun, eventLog: EventLog, script: Script): Diagram {
@@ -64,7 +59,7 @@ function diagramFor({ scenario }: SettledRun, eventLog: EventLog, script: Script
 }
 
 /** The steps of a run's story, of which a slide draws a stretch. */
-class Steps {
+export class Steps {
   readonly firsts: readonly RecordedEvent[];
   readonly #run: SettledRun;
   readonly #script: Script;
@@ -91,8 +86,8 @@ class Steps {
     );
   }
 
-  /** Both indexes are drawn. */
-  stretch(first: number, last: number): Stretch {
+  /** Both indexes are drawn. `isFinal`: it ends with the result. */
+  stretch(first: number, last: number, isFinal = false): Stretch {
     const { eventLog, record } = this.#run;
     const [own, next] = [this.firsts[last], this.firsts[last + 1]];
     // What is recorded before the next step belongs to it: a loss, or the end of a killed process.
@@ -114,12 +109,12 @@ class Steps {
         part.lost(send.message!) === undefined,
     );
     const hidden = [...this.#script.hidden!, ...open];
-    // Cards would be taken for the final state.
+    // Before the result, cards would be taken for the final state.
     const figure = diagramFor(this.#run, part, {
       ...this.#script,
       from,
       hidden,
-      ...(next && { states: undefined }),
+      ...(next && !isFinal && { states: undefined }),
     });
     const left = [...(first > 0 ? ["earlier"] : []), ...(next ? ["later"] : [])];
     const absent = record.nodes.length - figure.nodes.length;
@@ -138,51 +133,6 @@ export interface Stretch {
   readonly figure: Diagram;
   /** Says what it leaves out. */
   readonly footnote: string;
-}
-
-/** The change and the first of these rows: in one diagram, or else the row in a second one. */
-export function rowDiagrams(drawing: Drawing, rows: readonly Row[]): Stretch[] {
-  const { run } = drawing;
-  const hits = [...changesIn(drawing).keys()].sort(timeOrder);
-  const script = {
-    ...scriptFor(drawing, rows),
-    from: [run.start, ...withChains(run, hits, 0)].sort(timeOrder)[0]!,
-  };
-  const steps = new Steps(run, script);
-  const end = steps.firsts.length - 1;
-  // Clocks count the drawn events, so a part of the run would have other numbers than the lesson.
-  if (end < marksMax || script.clocks !== undefined) return [steps.stretch(0, end)];
-  const indexesOf = (events: readonly RecordedEvent[]) => events.map((event) => steps.indexOf(event));
-  const hit = steps.indexOf(hits[0]!);
-  const round = roundOf(run.eventLog, hits[0]!)
-    .filter((send) => send !== hits[0])
-    .flatMap((send) => withOtherEnds(run.eventLog, send));
-  const change = [
-    Math.max(0, hit - Number(round.length === 0)),
-    hit,
-    ...indexesOf(round).filter((index) => Math.abs(index - hit) < marksMax / 2),
-  ];
-  const [own, ...others] = rows.map((row) =>
-    indexesOf(withChains(run, eventsOfRow(run, row.right), chainMax)),
-  );
-  const fits = (indexes: readonly number[]) => Math.max(...indexes) - Math.min(...indexes) < marksMax;
-  /** With as many of the wishes as have room. */
-  const around = (needed: readonly number[], ...wishes: (readonly number[])[]) => {
-    const all = wishes.reduce((sum, wish) => (fits([...sum, ...wish]) ? [...sum, ...wish] : sum), needed);
-    return steps.stretch(Math.min(...all), Math.max(...all));
-  };
-  const last = Math.max(hit, ...own!);
-  const sequel = [Math.min(end, hit + Math.floor(marksMax / 3))];
-  if (fits([...change, last]))
-    return [around([...change, last], own!, ...others, [end], last === hit ? sequel : [])];
-  return [
-    around(change, sequel),
-    around(
-      own!.filter((index) => fits([index, last])),
-      ...others,
-      [end],
-    ),
-  ];
 }
 
 /** The script of a whole run, with all keys that its steps use one by one. */

@@ -1,5 +1,6 @@
 /** Simulates a lesson with its what-ifs and without them. A window loads this file only when it needs them. */
 import type { Source } from "../../../contract/source.ts";
+import type { TimeMs } from "../../../ids.ts";
 import { codeFilesOf } from "../../../scenario/code-files.ts";
 import { parseScenario } from "../../../scenario/parse.ts";
 import { playedPart } from "../../../scenario/played-part.ts";
@@ -115,6 +116,9 @@ export function* playingWhatIfs(
   return { scenario, seed, whatIfs, left, right: { record, verdict, eventLog } };
 }
 
+const eventsUntil = ({ events }: Played["record"], end: TimeMs): EventLog =>
+  EventLog.of(events.slice(0, events.findLastIndex(({ at }) => at <= end) + 1));
+
 /**
  * The control of an experiment: the changed run with its longer wait and its running timers, but with every message on time.
  * Null if a node crashes, because no crash is harmless.
@@ -127,12 +131,12 @@ export function* playingControl({ scenario, seed, whatIfs, right }: WhatIfRuns):
     ...messages.map((message) => ({ delay: { ...message, by: 0 } })),
   ];
   const { record, verdict } = yield* playing({ ...scenario, whatIf }, seed);
-  const events = record.events.slice(
-    0,
-    record.events.findLastIndex(({ at }) => at <= right.eventLog.last) + 1,
-  );
-  return { record, verdict, eventLog: EventLog.of(events) };
+  return { record, verdict, eventLog: eventsUntil(record, right.eventLog.last) };
 }
+
+/** The lesson's run, which goes on until the changed run has settled too. */
+export const lessonAsLongAs = ({ left, right }: WhatIfRuns): EventLog =>
+  right.eventLog.last > left.eventLog.last ? eventsUntil(left.record, right.eventLog.last) : left.eventLog;
 
 /** The changed run as a file. It has no slides and no expectations, because those speak of the original run. */
 export function whatIfFile({ scenario, seed, whatIfs, right }: WhatIfRuns): string {

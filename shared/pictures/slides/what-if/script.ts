@@ -11,6 +11,8 @@ import { Run } from "../shot.ts";
 import type { DiagramOptions, Said } from "../../../scenario/schema/pictures/diagram.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { labLane, type RecordedEvent } from "../../../events/event.ts";
+import type { Side } from "../../../trace/compare/comparison.ts";
+import type { Decision } from "../../../trace/decisions/decision.ts";
 import { isReply } from "../../../trace/clients/requests.ts";
 import { detailOf } from "../../../events/typed.ts";
 import { messageName } from "../diagram/words.ts";
@@ -19,16 +21,26 @@ import { quotedName } from "../../story/labels.ts";
 import type { Script } from "../diagram/script.ts";
 import { chosenBy } from "../diagram/story.ts";
 import { canHit, hitBy } from "./aims.ts";
-import type { Row } from "./comparison.ts";
+import type { Comparison, Row } from "./comparison.ts";
+import type { WhatIfRuns } from "./runs.ts";
 import type { SettledRun } from "./topic.ts";
 
 /** What is drawn of one run. */
 export interface Drawing {
   readonly run: SettledRun;
+  readonly side: Side;
   readonly whatIfs: readonly WhatIf[];
+  /** The one that the words above the diagram give as the reason. */
+  readonly decision?: Decision | undefined;
   /** The events of which the words above the diagram speak. */
   readonly cited?: readonly RecordedEvent[];
 }
+
+export const drawingOf = ({ whatIfs }: WhatIfRuns, { runs }: Comparison, side: Side): Drawing => ({
+  run: runs[side],
+  side,
+  whatIfs: side === "left" ? [] : whatIfs,
+});
 
 /** A lesson slows its links down so that its messages come one by one. That is not a fault. */
 const setsPace = (act: RecordedEvent): boolean =>
@@ -71,8 +83,10 @@ function recordedNotes({ run }: Drawing, say: NonNullable<DiagramOptions["say"]>
 
 /** It has the lesson's look. It lacks the author's words for single events, which may not hold in another run. */
 export function scriptFor(drawing: Drawing, rows: readonly Row[]): Script {
-  const named = rows.flatMap((row) => eventsOfRow(drawing.run, row.right));
-  const { scenario, eventLog, start } = drawing.run;
+  const { run, side, decision } = drawing;
+  const { scenario, eventLog, start } = run;
+  const named = rows.flatMap((row) => eventsOfRow(run, row[side]));
+  const decided = withChains(run, decision === undefined ? [] : [decision.event], 2);
   const { keys, hide, also, colours, clocks, states, clients, say = {} } = scenario.picture?.diagram ?? {};
   const shot = { scenario, eventLog, whole: eventLog, start, look: [], labelled: () => undefined };
   const { whole: _, ...author } = scriptOf(
@@ -83,7 +97,8 @@ export function scriptFor(drawing: Drawing, rows: readonly Row[]): Script {
   const own = [...named, ...changes.keys()];
   const rounds = [...changes.keys()].flatMap((hit) => roundOf(eventLog, hit));
   const cited = [
-    ...withChains(drawing.run, named, 2),
+    ...withChains(run, named, 2),
+    ...decided,
     ...rounds,
     ...(drawing.cited ?? []).filter(({ node }) => node !== labLane),
   ];
@@ -91,10 +106,10 @@ export function scriptFor(drawing: Drawing, rows: readonly Row[]): Script {
   const ownKeys = own.flatMap(
     (event) => event.key ?? (detailOf(event, "request-failed").key as Key | undefined) ?? [],
   );
-  const labels = rows.flatMap(({ topic, right }) =>
-    eventsOfRow(drawing.run, right).flatMap((event): [number, Said][] => {
+  const labels = rows.flatMap(({ topic, [side]: result }) =>
+    eventsOfRow(run, result).flatMap((event): [number, Said][] => {
       const text = topic.label?.(event);
-      if (isReply(event) && topic.isBad?.(right.value) === true) return [[event.id, { tone: "bad" }]];
+      if (isReply(event) && topic.isBad?.(result.value) === true) return [[event.id, { tone: "bad" }]];
       return text === undefined ? [] : [[event.id, { text }]];
     }),
   );
@@ -128,7 +143,8 @@ export function scriptFor(drawing: Drawing, rows: readonly Row[]): Script {
     complete: eventLog,
     colouredFrom: start,
     cited,
-    look: rows.slice(0, 1).flatMap((row) => withChains(drawing.run, eventsOfRow(drawing.run, row.right), 2)),
+    look: [...rows.slice(0, 1).flatMap((row) => withChains(run, eventsOfRow(run, row[side]), 2)), ...decided],
+    decision,
     namesAll: true,
     isCompact: true,
   };

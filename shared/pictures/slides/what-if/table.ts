@@ -1,6 +1,5 @@
 /** The words of a comparison: the cells of its table. */
 import { listed } from "../../../text/listed.ts";
-import { plural } from "../../../text/phrases.ts";
 import type { Side } from "../../../trace/compare/comparison.ts";
 import type { Cell, Table } from "../types.ts";
 import { differsInTime, differsInValue, type Row } from "./comparison.ts";
@@ -38,20 +37,4 @@ export function cellsOf(row: Row): Cell[] {
       ? { text: "the same", fill: "text-2" }
       : { text: cellOf(row, "right"), fill: fillOf("right", "accent"), isBold: true },
   ];
-}
-
-/** Of the `others` that a slide has no row for, `differing` differ. */
-export function restLine(differing: number, others: number): string | null {
-  if (differing > 0) return `${plural(differing, "more result differs", "more results differ")}.`;
-  return others === 0 ? null : `${plural(others, "other result is", "other results are")} the same.`;
-}
-
-export const assumptionLine = (broken: readonly string[]): string | null =>
-  broken.length === 0 ? null : `This breaks an assumption of the protocol: ${broken.join(", and ")}.`;
-
-export function stagingLine(rows: readonly Row[]): string | null {
-  const names = rows.flatMap(({ topic, difference }) => (difference === "staging" ? `“${topic.name}”` : []));
-  if (names.length === 0) return null;
-  const subject = names.length > 2 ? `${names.length} results` : listed(names);
-  return `This run lasts longer than the lesson. That alone changes ${subject}.`;
 }

@@ -110,9 +110,11 @@ export function drawMarks(sheet: Sheet): void {
       target,
     });
     if (isSaidBeside(sheet, mark)) continue;
-    sheet.taken.push(around(centre, radius + 1));
+    // In a compact picture, labels come close enough to touch the points of a star.
+    const isPointed = mark.kind === "output" && sheet.frame.slide?.isCompact === true;
+    sheet.taken.push(around(centre, Math.max(radius, isPointed ? size * starReach : 0) + 1));
     if (focus.slide !== undefined) {
-      labelOnSlide(sheet, mark, centre, radius, { colour, hasBar: withBar.has(mark) });
+      labelOnSlide(sheet, mark, centre, radius, { colour, hasBar: withBar.has(mark) && !isMarked });
       continue;
     }
     if (isToldByDecision(sheet, mark)) continue;
@@ -230,8 +232,9 @@ function labelOnSlide(
   });
 }
 
+const starReach = 1.4;
 const star = Array.from({ length: 10 }, (_, index) =>
-  onCircle([0, 0], index % 2 === 0 ? 1.4 : 0.65, index / 10),
+  onCircle([0, 0], index % 2 === 0 ? starReach : 0.65, index / 10),
 );
 
 /** The sentence of a mistake needs several lines. */

@@ -17,13 +17,17 @@ export interface SeenDiagram {
 
 /** Each diagram of a deck, in the room that its slide gives it. */
 export function diagramsIn(deck: Deck, size: Pick<Canvas, "width" | "height">): SeenDiagram[] {
-  const seen: SeenDiagram[] = [];
+  let seen: SeenDiagram[] = [];
   const watched = (panel: Panel, slide: number): Panel => {
     const { figure, isChanged } = panel;
     const draw = (canvas: Canvas) => {
-      if (figure instanceof Diagram)
-        seen.push({ slide, isChanged, figure, canvas, picture: figure.draw(canvas, null) });
-      return { layers: [], missing: [] };
+      if (!(figure instanceof Diagram)) return { layers: [], missing: [] };
+      // A slide is drawn a second time when it leaves out an optional panel.
+      if (seen.some((each) => each.slide === slide && each.figure === figure))
+        seen = seen.filter((each) => each.slide !== slide);
+      const picture = figure.draw(canvas, null);
+      seen.push({ slide, isChanged, figure, canvas, picture });
+      return { layers: [], missing: picture.missing };
     };
     return { ...panel, figure: { isWide: figure.isWide, description: "", draw } };
   };

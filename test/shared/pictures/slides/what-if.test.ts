@@ -110,7 +110,7 @@ const vote = { message: "VOTE", from: B, to: coordinator, nth: 1 };
 const headlineOf = (text: string, ...whatIfs: WhatIf[]) => whatIfOn(text, ...whatIfs).deck.slides[0]!.caption;
 const notesOf = (text: string, ...whatIfs: WhatIf[]) =>
   whatIfOn(text, ...whatIfs)
-    .deck.slides[0]!.table!.notes!.map((note) => note.text)
+    .deck.slides[0]!.remarks!.map((note) => note.text)
     .join(" ");
 
 it("tells another outcome, draws what the author hides if it is new, and drops the words that may not hold", () => {
