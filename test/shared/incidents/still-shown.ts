@@ -192,7 +192,9 @@ function staleLanes({ lab, eventLog, end }: Moment, key: Key): string[] {
       const machine = lab.lab.world.machines.all().find((each) => each.node === node);
       const faults = story.faults.filter((fault) => "node" in fault && fault.node === node);
       if (machine === undefined)
-        return faults.some(({ from }) => from >= left) ? [] : `lanes: ${node} in the story of ${key}`;
+        return faults.some(({ text, from }) => text === "removed" && from >= left)
+          ? []
+          : `lanes: ${node} in the story of ${key}`;
       return faults
         .filter(
           ({ kind, event, to }) =>
