@@ -20,7 +20,7 @@ import { isMerged } from "../../replication/strategies/behaviours.ts";
 import { type Context, partsOf } from "../replicas/contexts.ts";
 import { keyWrites, type KeyWrites } from "../replicas/key-writes.ts";
 
-export interface VersionNumbers {
+interface VersionNumbers {
   /** False: the counters are those of the nodes, and not places among the writes of the key. */
   readonly isCounted: boolean;
   readonly writer: string;

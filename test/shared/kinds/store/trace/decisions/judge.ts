@@ -12,7 +12,7 @@ import { judgeQuorums } from "./judge-quorums.ts";
 import { type NodeStep, type RecordedStep, recordedSteps } from "./node-steps.ts";
 import { parseNumbers, parseRow, survivors } from "./textbook.ts";
 
-export interface Judged {
+interface Judged {
   readonly findings: string[];
   /** How often each kind of decision and each notation was met. */
   readonly counts: Map<string, number>;

@@ -3,7 +3,7 @@ import type { Compared } from "../../../../../../shared/trace/decisions/decision
 
 type Vector = Readonly<Record<string, number>>;
 
-export type Numbers =
+type Numbers =
   | { readonly kind: "vector"; readonly vector: Vector }
   | { readonly kind: "dotted"; readonly node: string; readonly counter: number; readonly vector: Vector }
   | { readonly kind: "stamp"; readonly time: number };
