@@ -234,6 +234,7 @@ const clusterSettings = partsOf(
     w: "2",
     virtualNodes: "8",
     requestTimeout: "5s",
+    traceClients: "true",
     replication: "{ hints: false }",
     modules: "[./stock.js]",
     clocks: "memory",
