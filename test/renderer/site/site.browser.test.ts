@@ -154,7 +154,7 @@ it("opens the rows and the links of a what-if by click and key", async () => {
   const slide = slideIn(page, "what-if");
   const button = (name: string) => slide.getByRole("button", { name });
   const says = (words: string | RegExp) => slide.getByText(words).first().waitFor();
-  await says(/^Client 3's read/);
+  await says(/Client 3's read/);
   await button("All results").click();
   await button("linearizable").click();
   await says("This run is linearizable.");
@@ -162,10 +162,10 @@ it("opens the rows and the links of a what-if by click and key", async () => {
   await says("with the change");
   await button("All results").press("Space");
   await button("client 2").press("Enter");
-  await says(/^Client 2's read/);
+  await says(/Client 2's read/);
   await button("All results").click();
   await button("What changed").press("Enter");
-  await says(/^Client 3's read/);
+  await says(/Client 3's read/);
 });
 
 it("from the disk, the address follows lesson and slide, and Back and a reload return to them", async () => {

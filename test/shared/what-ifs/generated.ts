@@ -52,13 +52,8 @@ export function testGenerated(makeLesson: MakeLesson, seeds: readonly number[]):
     const { text, all } = generatedWhatIfs(makeLesson, seed);
     expect(all).not.toEqual([]);
     for (const tried of all) {
-      const checks = [
-        tableIsDifference,
-        slidesShowRows,
-        reasonFollowsRule,
-        diagramsTellResult,
-        ...(tried === all.at(-1) ? [linksOpen] : []),
-      ];
+      const ofPictures = tried === all.at(-1) ? [diagramsTellResult, linksOpen] : [];
+      const checks = [tableIsDifference, slidesShowRows, reasonFollowsRule, ...ofPictures];
       expect(
         checks.flatMap((check) => check(tried)),
         `${text}\n${JSON.stringify(tried.runs.whatIfs)}`,

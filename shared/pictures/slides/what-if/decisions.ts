@@ -61,7 +61,7 @@ export function endOfRound(
       questions.some((question) => question.message === message),
     );
   // A repair has the id of the read that has found it necessary, but that read does not wait for it.
-  const isRepair = send.op === "get" && messageStyleOf(questions[0]!).role === "write";
+  const isRepair = send.op === "get" && ["write", "ack"].includes(messageStyleOf(send).role ?? "");
   const isOfRequest = ({ event }: Decision) =>
     send.request !== undefined && event.request === send.request && !isRepair;
   const ends = decisions.filter((decision) => decision.ends !== undefined);
