@@ -11,8 +11,8 @@ answer: >
   Only bread. Milk is discarded, and no client is told.
 about: >
   The same as "Concurrent writes" but for one setting: last write wins. Both runs are the same until the two
-  versions meet. Then one store keeps both for the reader to merge, and this one discards the one with the lower
-  timestamp. Under Recordings, the two runs can be compared side by side.
+  versions meet. Then one store keeps both for the reader to merge, and this one keeps only the one that counts as
+  the last. Under Recordings, the two runs can be compared side by side.
 cluster:
   nodes: [A, B]
   n: 2

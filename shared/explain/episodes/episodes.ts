@@ -5,7 +5,10 @@
 import type { Note } from "../../contract/annotations.ts";
 import { badInput } from "../../contract/errors.ts";
 import type { TimeMs } from "../../ids.ts";
-import { labLane } from "../../events/event.ts";
+import { labLane, type RecordedEvent } from "../../events/event.ts";
+import { isLab } from "../../events/typed.ts";
+import { faultEvent } from "../../faults/table.ts";
+import { harmsDisk } from "../../trace/keys/holdings.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { subjectOfEvent } from "../../trace/clients/latest-request.ts";
 import { outlineOf } from "../../trace/outline/outline.ts";
@@ -215,6 +218,22 @@ function inTurns(episodes: readonly Episode[], sortOf: (episode: Episode) => unk
   return episodes.toSorted((a, b) => turnOf(a) - turnOf(b));
 }
 
+/** Whether the event wipes, damages or replaces a disk, or makes it fail. */
+function isDiskFault(event: RecordedEvent | undefined): boolean {
+  if (event === undefined) return false;
+  const { begins } = faultEvent(event.name)?.outline?.(event.detail ?? {}, event.id) ?? {};
+  return isLab(event, "wipe") || harmsDisk(event) || (isLab(event, "disk") && begins !== undefined);
+}
+
+/** Without findings, the faults of disks get pages, and then healthy requests get those that are left. */
+function uneventfulOf(eventLog: EventLog, ofRows: readonly Episode[]): Episode[] {
+  const disks = ofRows.filter(
+    ({ kind, example }) => kind === "fault" && example.events.some((id) => isDiskFault(eventLog.event(id))),
+  );
+  const requests = ofRows.filter(({ kind }) => ["request", "load", "demonstration"].includes(kind));
+  return [...disks, ...(requests.length > 0 ? requests : ofRows).slice(0, pagesMax.requests)];
+}
+
 /** A note about another episode is on the page of that one. */
 function defaultsOf(
   eventLog: EventLog,
@@ -223,14 +242,16 @@ function defaultsOf(
   top: ReadonlySet<OutlineRow>,
 ): Episode[] {
   const findings = ofRows.filter(({ isFinding }) => isFinding);
-  const requests = ofRows.filter(({ kind }) => ["request", "load", "demonstration"].includes(kind));
-  const usual =
-    findings.length > 0 ? findings : (requests.length > 0 ? requests : ofRows).slice(0, pagesMax.requests);
   const members = ofRows.filter(({ kind }) => kind === "membership");
   const joinsAndLeaves = inTurns(members, ({ example }) => eventLog.event(example.events[0]!)?.name);
-  const main = [...new Set([...joinsAndLeaves, ...usual])];
-  return byImportance([...main, ...ofNotes.filter((note) => addsNote(note, main))], top).slice(
-    0,
-    pagesMax.episodes,
-  );
+  const main = [...new Set([...joinsAndLeaves, ...findings])];
+  const notes = ofNotes.filter((note) => addsNote(note, main));
+  const chosen = new Set(byImportance([...main, ...notes], top));
+  for (const episode of findings.length > 0 ? [] : uneventfulOf(eventLog, ofRows)) {
+    const replaced = notes.filter((note) => chosen.has(note) && !addsNote(note, [episode]));
+    if (chosen.size - replaced.length >= pagesMax.episodes) continue;
+    for (const note of replaced) chosen.delete(note);
+    chosen.add(episode);
+  }
+  return [...chosen].slice(0, pagesMax.episodes);
 }

@@ -111,3 +111,22 @@ it("the default export has a join and a leave beside the first requests, also af
     expect.arrayContaining([expect.stringContaining("write key-0"), "D added", "B removed"]),
   );
 });
+
+it("gives the default pages to changes of members and faults of disks, before healthy requests", () => {
+  const watched = Watched.of(["A", "B", "C", "D"]);
+  const node = asNodeId("C");
+  watched.fill(6);
+  for (const newcomer of ["E", "F", "G", "H", "I"].map(asNodeId)) {
+    watched.lab.act({ name: "add", value: newcomer });
+    watched.lab.run(3_000);
+  }
+  for (const name of ["kill", "wipe"] as const) watched.lab.act({ name, value: node });
+  watched.lab.run(10);
+  const { eventLog } = watched;
+  const episodes = episodesIn({ eventLog, causality: new Causality(eventLog) }, []);
+  expect(episodes.withIds(episodes.defaultIds).map(({ title }) => title)).toEqual([
+    expect.stringMatching(/^write /),
+    ...["E", "F", "G", "H", "I"].map((newcomer) => expect.stringContaining(`${newcomer} added`)),
+    expect.stringContaining("wiped"),
+  ]);
+});
