@@ -303,7 +303,13 @@ export const storeMessages = {
   /** Passes a client's request to an owner of its key. */
   FORWARD: {},
   /** Answers FORWARD. In a lab, its send has fields of a "reply". */
-  FORWARD_REPLY: { error: optional(text), answered: optional(texts), values: optional(texts), quorum, versions },
+  FORWARD_REPLY: {
+    error: optional(text),
+    answered: optional(texts),
+    values: optional(texts),
+    quorum,
+    versions,
+  },
   /** Refuses a request whose sender has missed a change of the ring. */
   STALE: {},
   /** Carries keys to a new owner. */

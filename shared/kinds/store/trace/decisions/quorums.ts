@@ -33,8 +33,7 @@ export function quorumDecisions(eventLog: EventLog, step: readonly RecordedEvent
     const reason = error === undefined ? whyReached(count) : whyMissed(count, error);
     if (reason === null) return [];
     const kind = error === undefined ? "quorum-reached" : "quorum-missed";
-    const action =
-      error === undefined ? `answers ${answerOf(event)}` : `fails the ${nounOf(event)}`;
+    const action = error === undefined ? `answers ${answerOf(event)}` : `fails the ${nounOf(event)}`;
     const signature = JSON.stringify([kind, event.node, askedFor(eventLog, event), action, reason]);
     return { kind, event, action, reason, signature, ends: "request", compared: tableOf(count) };
   });
