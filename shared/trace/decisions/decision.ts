@@ -28,7 +28,10 @@ export interface Decision {
   readonly event: RecordedEvent;
   /** Follows the node's name: "keeps both". */
   readonly action: string;
-  /** A clause without a full stop: "neither version has seen the other". */
+  /**
+   * A clause without a full stop: "neither version has seen the other". Of a missing answer it says that it has not
+   * come, and not that the other node has done nothing.
+   */
   readonly reason: string;
   /**
    * Equal in two runs where the same node decides the same about the same thing, for the same reason. It has no times,

@@ -55,7 +55,7 @@ function readWording(action: string, answers: readonly Answer[], highest: Versio
     reason:
       counter === 0
         ? `${nodesHave(answers.map(({ node }) => node))} nothing`
-        : `the tag ${tagText(highest)} is the highest at ${answerers(answers)}`,
+        : `the tag ${tagText(highest)} is the highest in the answers of ${answerers(answers)}`,
     compared: comparedAnswers(answers, (each) => each.counter === counter && each.writer === writer),
     ends: "request",
   };
@@ -80,7 +80,7 @@ function wordingOf(decided: Decided, { op }: RecordedEvent): Wording {
       const { answers, chosen } = decided;
       return {
         action: `gives ${valueText(chosen)} the tag ${tagText(chosen)}`,
-        reason: `the highest counter at ${answerers(answers)} is ${chosen.counter - 1}`,
+        reason: `the highest counter in the answers of ${answerers(answers)} is ${chosen.counter - 1}`,
         compared: comparedAnswers(answers, ({ counter }) => counter === chosen.counter - 1),
         ends: "request",
       };
@@ -108,14 +108,12 @@ function wordingOf(decided: Decided, { op }: RecordedEvent): Wording {
         reason: `${nodesHave(decided.answered)} acknowledged it, which is a majority`,
         ends: "request",
       };
-    case "majority-missed": {
-      const verb = decided.round === "read" ? "answered" : "acknowledged it";
+    case "majority-missed":
       return {
         action: `gives up the ${request}`,
-        reason: `only ${nodesHave(decided.answered)} ${verb} in time, which is not a majority`,
+        reason: `its time is up, and it counts only ${listedNodes(decided.answered)}, which is not a majority`,
         ends: "request",
       };
-    }
     case "round-repeated":
       return {
         action: decided.round === "read" ? "asks again" : "sends the value again",

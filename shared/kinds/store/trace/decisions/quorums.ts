@@ -80,10 +80,15 @@ function answerOf(event: RecordedEvent): string {
 
 const ruleOf = ({ isRead, needed }: Count): string => `${isRead ? "R" : "W"} is ${needed}`;
 
-function whoAnswered({ isRead, answered, standIns }: Count): string {
-  const names = answered.map((node) => (standIns.includes(node) ? `the stand-in ${node}` : node));
-  return `${listed(names)} ${hasOrHave(answered)} ${isRead ? "answered" : "stored it"}`;
-}
+const countedNodes = ({ answered, standIns }: Count): string =>
+  listed(answered.map((node) => (standIns.includes(node) ? `the stand-in ${node}` : node)));
+
+const whoAnswered = (count: Count): string =>
+  `${countedNodes(count)} ${hasOrHave(count.answered)} ${count.isRead ? "answered" : "stored it"}`;
+
+/** Other nodes may have stored a write too: an acknowledgement may be lost, and a hint may not count. */
+const tooFewCounted = (count: Count): string =>
+  count.answered.length === 0 ? "it counts no replica" : `it counts only ${countedNodes(count)}`;
 
 const holdersOf = ({ holdersNeeded }: Count): string =>
   `blocking read repair needs the result on ${plural(holdersNeeded, "replica")}`;
@@ -98,20 +103,15 @@ function whyMissed(count: Count, error: string): string | null {
   const { isRead, needed, answered, silent, unavailable, holdersNeeded, isRingChanging } = count;
   if (error === "not_yet" && isRead) return "no answer has all writes that the client's session has seen";
   if (error !== "timed_out" && error !== "quorum_not_met") return null;
-  if (count.isBeforeWrite) {
-    const some = answered.length === 0 ? "no replica has answered" : `only ${whoAnswered(count)}`;
-    return `a write with a token reads first, ${ruleOf(count)}, and ${some}`;
-  }
+  if (count.isBeforeWrite)
+    return `a write with a token reads first, ${ruleOf(count)}, and ${tooFewCounted(count)}`;
   const away = `${listed(unavailable)} ${unavailable.length === 1 ? "is" : "are"} not available`;
-  const late = `${listed(silent)} ${hasOrHave(silent)} not answered in time`;
+  const late = `no answer has come from ${listed(silent, "or")} in time`;
   if (error === "timed_out") {
     if (answered.length < needed) {
-      const some = answered.length === 0 ? "no replica has answered" : `only ${whoAnswered(count)}`;
-      return silent.length === 0
-        ? `${ruleOf(count)}, but ${some} in time`
-        : `${ruleOf(count)}, ${some}, and ${late}`;
+      return `${ruleOf(count)}, but ${tooFewCounted(count)}, and ${silent.length === 0 ? "its time is up" : late}`;
     }
-    if (holdersNeeded > 0) return `${holdersOf(count)}, and too few have confirmed it in time`;
+    if (holdersNeeded > 0) return `${holdersOf(count)}, and too few confirmations have come in time`;
     return isRingChanging && silent.length > 0 ? `the ring is changing, and ${late}` : null;
   }
   const possible = new Set([...answered, ...silent].filter((node) => !unavailable.includes(node))).size;

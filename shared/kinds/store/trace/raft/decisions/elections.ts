@@ -89,7 +89,7 @@ export function campaignWording(decided: Decided<"campaign">, isPreVote: boolean
 export const askedAgainWording = ({ granted }: Decided<"votes-asked-again">): Wording => ({
   kind: "votes-asked-again",
   action: "asks for votes again",
-  reason: `only ${nodesHave(granted)} voted for it so far`,
+  reason: `so far it has votes only from ${listedNodes(granted)}`,
 });
 
 export const electedWording = ({ term, granted }: Decided<"elected">): Wording => ({
@@ -108,7 +108,7 @@ function retreatReason({ cause, term, other, otherTerm }: Decided<"retreat">): s
     case "rival":
       return `it supports ${nodeIn(other)} instead`;
     case "no-quorum":
-      return "no majority has answered it in time";
+      return "it has not heard from a majority in time";
     case "removed":
       return "it is not a voter any more";
   }

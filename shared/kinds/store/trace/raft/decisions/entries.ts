@@ -84,7 +84,7 @@ export function resentWording({ to, entries, refused }: Decided<"entries-resent"
   return {
     kind: "entries-resent",
     action: `sends ${describeSpan(entries)} to ${follower} again`,
-    reason: `${follower} has answered a later heartbeat, but has not acknowledged ${itOrThem(entries)}`,
+    reason: `${follower} has answered a later heartbeat, but no acknowledgement has come`,
   };
 }
 

@@ -2,7 +2,7 @@
 import type { NodeId } from "../../../../../ids.ts";
 import type { Decided } from "../../raft-decided.ts";
 import { nodeIn, nodeOf } from "../state.ts";
-import { nodesHave, type Wording } from "./wording.ts";
+import { listedNodes, nodesHave, type Wording } from "./wording.ts";
 
 export const confirmedWording = ({ answered }: Decided<"read-confirmed">): Wording => ({
   kind: "read-confirmed",
@@ -49,8 +49,9 @@ function failureReason({ cause, isRead, leader, holders }: Decided<"request-fail
       return "it has left the Raft group";
     case "timeout":
       if (holders !== undefined)
-        return `the time is up, and only ${nodesHave(holders)} acknowledged its entry`;
-      if (nodeIn(leader) !== node) return `the leader ${nodeIn(leader)} has not confirmed it in time`;
+        return `the time is up, and it counts its entry only at ${listedNodes(holders)}`;
+      if (nodeIn(leader) !== node)
+        return `no confirmation has come from the leader ${nodeIn(leader)} in time`;
       return isRead ? "it could not confirm in time that it still leads" : "it could not commit it in time";
   }
 }

@@ -48,7 +48,7 @@ it("says who has not answered, and who is not available", async () => {
   await by.lab.call("node.kill", { node: "node-3" });
   await by.get(1, { r: 3 });
   expect((await shownBy(by)).sentences.slice(-2)).toEqual([
-    "node-1 fails the write: W is 3, only node-1 and node-2 have stored it, and node-3 has not answered in time.",
+    "node-1 fails the write: W is 3, but it counts only node-1 and node-2, and no answer has come from node-3 in time.",
     "node-1 fails the read: R is 3, but node-3 is not available.",
   ]);
 });

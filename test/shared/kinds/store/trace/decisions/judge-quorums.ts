@@ -54,7 +54,10 @@ function judgeAnswer(
   // The read before a write has the cluster's R.
   const needed = reason.includes("reads first") ? usualQuorum : asked;
   if (said !== undefined) expectEqual("quorum", Number(said), needed);
-  const [, yes] = /^(?:.*only )?(.*?) ha(?:s|ve) (?:stored it|answered)\b/.exec(reason) ?? [];
+  const [, yes] =
+    (outcome.ok ? /^(.*?) ha(?:s|ve) (?:stored it|answered)\b/ : /it counts only (.*?)(?:, and |$)/).exec(
+      reason,
+    ) ?? [];
   const counted = nodesIn(yes);
   expectEqual(
     "nodes that have not answered",
@@ -69,7 +72,7 @@ function judgeAnswer(
     if (named.length > 0 || action.endsWith("no value"))
       expectEqual("values", [...new Set(named)], [...new Set(values)].sort());
   } else if (yes !== undefined) expectEqual("too few answers", counted.length < needed, true);
-  const [, late] = /, and ((?:node-\d+(?:, | and )?)+) ha(?:s|ve) not /.exec(reason) ?? [];
+  const [, late] = /no answer has come from (.*) in time/.exec(reason) ?? [];
   expectEqual(
     "late nodes that are counted",
     nodesIn(late).filter((node) => counted.includes(node)),

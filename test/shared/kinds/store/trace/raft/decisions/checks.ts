@@ -120,7 +120,8 @@ function isCampaignTrue(
 function isFailureTrue({ reason }: Decision, { step, after }: Turn): boolean {
   if (step.output.replies.every(({ outcome }) => outcome.ok)) return false;
   if (reason.includes("knows no leader")) return after.leader === null;
-  if (reason.startsWith("the leader")) return after.role !== "leader" && after.leader === nodesIn(reason)[0];
+  if (reason.includes("from the leader"))
+    return after.role !== "leader" && after.leader === nodesIn(reason)[0];
   if (reason.includes("it could not")) return after.role === "leader";
   if (!reason.includes("only")) return true;
   const failed = step.output.replies.map(({ request }) => request as string);
