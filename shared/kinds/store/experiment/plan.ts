@@ -69,7 +69,9 @@ export function* planSession({ name, source, pages, note }: Session): Work<Plann
     );
   if (hand.kept.some((event) => detailOf(event, "hand-mode").on === true)) throw badInput(byHand);
   const { parts, notes } = sessionParts(hand, { name }, false);
-  const { cluster, events } = parts;
+  const { events, saving } = parts;
+  const { requestTimeout = parts.cluster.requestTimeout } = saving.cluster ?? {};
+  const cluster = { ...parts.cluster, requestTimeout };
   const timed = parts.timed.map((step) => ({ ...step, isLoad: isRequest(step.actions[0]!) }));
   const requests = timed.filter(({ isLoad }) => isLoad).length;
   if (requests === 0)
@@ -87,7 +89,10 @@ export function* planSession({ name, source, pages, note }: Session): Work<Plann
       "Faults hit the same nodes as in the session, but another node may be the Raft leader then.",
   ].filter((each) => typeof each === "string");
   const scenario = { name, rarePaths: false, cluster, label: {}, expect: [], ...timetable(timed, events) };
-  return yield* planScenario(scenario, usualSeed, [...general, ...notes]);
+  const planned = yield* planScenario(scenario, usualSeed, [...general, ...notes]);
+  // The lab's own time-out is not an unusual setting of a session.
+  const conditions = conditionsOf(planned.scenario, requestTimeout);
+  return { ...planned, plan: { ...planned.plan, conditions } };
 }
 
 /** `seed` draws the load and the storm. Throws LabError with the reason why it cannot be played. */
@@ -128,7 +133,7 @@ export function* planScenario(
   const more = all.length - notesMax;
   const leftOut = more > 1 ? [...all.slice(0, notesMax), `There are ${more} more such notes.`] : all;
   return {
-    plan: { name, requests, conditions: conditionsOf(bare), leftOut },
+    plan: { name, requests, conditions: conditionsOf(bare, clusterDefaults.requestTimeout), leftOut },
     scenario: { ...bare, steps: fixed.steps, planned: { ...planned, operations } },
   };
 }
@@ -152,7 +157,7 @@ const bareStep = ({ at, after, when, within, repeat, background, do: actions }: 
 });
 
 /** It leaves out the settings that the original's label has. */
-function conditionsOf({ cluster, network = {} }: Scenario): string[] {
+function conditionsOf({ cluster, network = {} }: Scenario, usualTimeoutMs: number): string[] {
   const { nodes, preset, virtualNodes, requestTimeout, storage = {} } = cluster;
   const { sloppy: _, ...replication } = cluster.replication ?? {};
   if (replication.consistency === "strong") delete replication.consistency;
@@ -161,9 +166,7 @@ function conditionsOf({ cluster, network = {} }: Scenario): string[] {
   return [
     `${counted(nodes.length, "node")}, N ${quorumOf(cluster).n}`,
     `links with ${describeLink(links as Detail)}`,
-    ...(requestTimeout === clusterDefaults.requestTimeout
-      ? []
-      : [`request timeout ${duration(requestTimeout)}`]),
+    ...(requestTimeout === usualTimeoutMs ? [] : [`request timeout ${duration(requestTimeout)}`]),
     ...describePlanned(setup as Detail, false, 0),
   ];
 }

@@ -160,6 +160,22 @@ describe("a session", () => {
     },
   );
 
+  it("keeps the time-out of its lab, which is unusual only for a scenario", async () => {
+    const lab = new DrivenLab();
+    await lab.call("cluster.new", { nodes: 3 });
+    await lab.call("link.set", {
+      from: "node-1",
+      to: "node-2",
+      settings: { latency: { kind: "constant", ms: 1_500 } },
+    });
+    await lab.call("data.put", { node: "node-1", key: "k", value: "v", w: 3 });
+    const { plan, scenario } = planOfLab(lab);
+    expect(scenario.cluster.requestTimeout).toBe(2_000);
+    expect(callsOf(scenario).map(({ outcome }) => outcome)).toEqual(["ok"]);
+    expect(plan.conditions.join()).not.toContain("timeout");
+    expect(planOf(light, "nodes: 3, requestTimeout: 2s").plan.conditions).toContain("request timeout 2 s");
+  });
+
   it("says that its slow motion is left out, and is refused after delivery by hand", async () => {
     const lab = new DrivenLab("slow");
     await lab.call("cluster.new", { nodes: 3 });
