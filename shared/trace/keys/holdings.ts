@@ -25,6 +25,8 @@ export interface Listing {
   /** The keys that it does not name. "unlisted": as far as they were known, they are as before. */
   readonly otherKeys?: "none" | "unlisted" | "unknown";
   readonly otherHints?: "none";
+  /** Its logs of Raft. The keys do not tell: a node that starts without any may still have its logs. */
+  readonly logs?: "none";
   /** What becomes of the keys in quarantine. The node does not serve those, but may take them back. */
   readonly quarantine?: "set aside" | "taken back" | "dropped";
 }
@@ -58,7 +60,7 @@ const readListing = oncePer((event: RecordedEvent): Listing | null => {
     case "wipe":
     case "node-removed":
       return isEmptying(event)
-        ? { ...empty, otherKeys: "none", otherHints: "none", quarantine: "dropped" }
+        ? { ...empty, otherKeys: "none", otherHints: "none", logs: "none", quarantine: "dropped" }
         : null;
     case "start":
       return isEmptying(event) ? { ...empty, otherKeys: "none" } : null;

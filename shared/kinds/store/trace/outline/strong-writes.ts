@@ -1,6 +1,6 @@
 /** The losses and stale reads of strong keys. The latest acknowledged write of a key is lost when no log has its entry. */
 import type { RecordedEvent } from "../../../../events/event.ts";
-import { holderOf } from "../../../../trace/keys/holdings.ts";
+import { holderOf, listingOf } from "../../../../trace/keys/holdings.ts";
 import { keysMax } from "../../../../trace/outline/copies.ts";
 import type { Cell, Table } from "../../../../trace/outline/journal.ts";
 import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";
@@ -95,7 +95,7 @@ export class StrongWrites implements Watcher {
     if (name === "raft-request") for (const key of detail.keys ?? []) this.#reads.giveUp(key);
     else if (name === "exited" || name === "node-started") this.#down.set(node, name === "exited");
     else if (name === "raft-recovery") this.#recovered(detail);
-    else if (name === "wipe" || name === "node-removed") {
+    else if (listingOf(event)?.logs === "none") {
       this.#logs.deleteIf((log) => log.node === node);
       this.#judge(event);
     } else if (name === "raft-log") {

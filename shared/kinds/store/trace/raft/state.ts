@@ -9,6 +9,7 @@ import { number } from "../../../../events/detail.ts";
 import type { RecordedEvent } from "../../../../events/event.ts";
 import { type DetailOf, detailOf, type FieldName, fieldOf, typed } from "../../../../events/typed.ts";
 import { isTurnOfTime } from "../../../../trace/hand.ts";
+import { holderOf, listingOf } from "../../../../trace/keys/holdings.ts";
 
 export type RaftRole = NonNullable<DetailOf<"raft-role">["role"]>;
 
@@ -90,8 +91,8 @@ export function foldRaft(state: RaftState, event: RecordedEvent): RaftState {
   const { node, name, op, type } = event;
   const { members, stoppedAt: now = event.at } = state;
   if (isTurnOfTime(event)) return afterTurn(state, event);
-  if (op === "lab" && (name === "wipe" || name === "node-removed"))
-    return { ...state, members: members.filter((member) => member.node !== fieldOf(event, "node")) };
+  if (op === "lab" && listingOf(event)?.logs === "none")
+    return { ...state, members: members.filter((member) => member.node !== holderOf(event)) };
   if (name === "raft-charter") return { ...state, splits: detailOf(event, name).splits ?? [] };
   const group = type === "send" || type === "lost" ? undefined : fieldOf(event, "group");
   if (group === undefined) return state;
