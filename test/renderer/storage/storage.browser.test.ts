@@ -41,6 +41,17 @@ describe("a node's storage in the window", () => {
       await running.call("data.put", { node: "node-1", key, value, w: 3 });
   }
 
+  /** Returns a moment at which this write is the newest in the log of node-2. */
+  async function writeOne(key: string): Promise<number> {
+    await running.call("data.put", { node: "node-1", key, value: "v", w: 3 });
+    return eventually(async () => {
+      const events = (await running.recorded()).filter(({ node }) => node === "node-2");
+      const stored = events.find((event) => event.name === "stored" && event.key === key);
+      expect(events.at(-1)!.at).toBeGreaterThan((stored?.at ?? Infinity) + 100);
+      return Math.ceil(stored!.at);
+    });
+  }
+
   async function breakRecord(key: string): Promise<void> {
     await record(key).first().click();
     await choose("Record");
@@ -95,6 +106,27 @@ describe("a node's storage in the window", () => {
     await storage().getByRole("button", { name: "lock (strong) = bob" }).first().waitFor();
     await outlineRow(page, "lock = bob").click();
     await chosen("lock (strong) = bob").waitFor();
+    expect(complaints).toEqual([]);
+  });
+
+  it("chooses the record at the time cursor, and none at the present", async () => {
+    const [first, second, third] = [
+      await writeOne("colour"),
+      await writeOne("fruit"),
+      await writeOne("river"),
+    ];
+    const slider = page.getByLabel("Moment shown");
+    await eventually(async () => expect(Number(await slider.getAttribute("max"))).toBeGreaterThan(third));
+    await slider.fill(String(second));
+    await showStorage("node-2");
+    const chosen = storage()
+      .getByRole("region", { name: "Records of the log" })
+      .getByRole("button", { pressed: true });
+    await chosen.and(record("fruit")).waitFor();
+    await slider.fill(String(first));
+    await chosen.and(record("colour")).waitFor();
+    await real.command("Jump to latest");
+    await chosen.waitFor({ state: "detached" });
     expect(complaints).toEqual([]);
   });
 
