@@ -2,7 +2,7 @@
  * Applies a scenario's disk faults to real processes, with the same meaning as in the simulator.
  *
  * A fault of the lab ends with the process. But a disk that a scenario makes full or slow stays so, even over restarts,
- * until the scenario changes it. And "tear" in a scenario means that the next kill becomes a power cut.
+ * until the scenario changes it, unless it says "untilDown". And "tear" means that the next kill becomes a power cut.
  */
 import type { LiveDiskFault } from "../../shared/contract/storage.ts";
 import { LabError } from "../../shared/contract/errors.ts";
@@ -41,13 +41,15 @@ export class RealDisks {
   /** Rejects with LabError when the change is not possible. */
   async change({ node: id, ...changes }: DiskChange): Promise<void> {
     const node = this.#cluster.supervisor.get(id);
-    const { slow, full, fail, tear, rot } = changes;
+    const { slow, full, untilDown = false, fail, tear, rot } = changes;
     if (fail !== undefined && node.status !== "running")
       throw new LabError(
         "wrong_state",
         `${id} is ${node.status}: its disk has no operation that could fail.`,
       );
     this.#cluster.recorder.lab("disk", { node: id, ...withoutAbsent(changes) });
+    if (slow !== undefined) node.untilDown.slow = untilDown;
+    if (full !== undefined) node.untilDown.full = untilDown;
     if (slow !== undefined || full !== undefined) await this.#setLasting(node, { slow, full });
     if (fail !== undefined) await node.breakDisk({ kind: "fail", ...fail });
     if (tear === true) this.#torn.add(id);

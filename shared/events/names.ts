@@ -320,6 +320,8 @@ export const labEvents = {
   disk: {
     node: text,
     ...diskFault,
+    /** In a scenario: `slow` and `full` end with the process. In the lab, they always do. */
+    untilDown: optional(boolean),
     heal: mark,
     /** For a heal: the single fault that it ended; absent when it ended all. */
     only: optional(object(diskFault)),

@@ -36,6 +36,10 @@ const diskSchema = z.strictObject({
     .describe(
       "Writes fail because the disk is full. The node stops, and can start again when there is room.",
     ),
+  untilDown: z
+    .boolean()
+    .optional()
+    .describe("The `slow` and `full` of this action end with the node's process, as they do in the lab."),
   fail: failureSchema
     .optional()
     .describe(
@@ -92,7 +96,7 @@ export const machineFaults = {
     family: "disk",
     commands: ["disk.fault", "disk.damage"],
     describe: describeDiskChange,
-    problems: nothingToDo,
+    problems: (change, path) => nothingToDo({ ...change, untilDown: undefined }, path),
     storms: {
       "slow-disk": onNode("Each flush of a node takes 5 to 100 ms.", (node, draw) => ({
         places: [`disk ${node}`],
@@ -143,14 +147,15 @@ function describeClock({ offset: ms = 0, drift = 0 }: DetailOf<"clock">): string
   return errors.filter(Boolean).join(", ");
 }
 
-function describeDiskChange({ node, slow, full, fail, tear, rot }: z.infer<typeof diskSchema>): string {
+function describeDiskChange(change: z.infer<typeof diskSchema>): string {
+  const { node, slow, full, untilDown, fail, tear, rot } = change;
   const changes: string[] = [];
   if (slow !== undefined) changes.push(slow === 0 ? "as fast as ever" : `${formatDuration(slow)} a flush`);
   if (full !== undefined) changes.push(full ? "full" : "no longer full");
   if (fail !== undefined) changes.push(describeFailure(fail));
   if (tear !== undefined) changes.push(tear ? "tears at the next crash" : "no longer tears");
   if (rot !== undefined) changes.push(`${rot} values rot`);
-  return `disk of ${node}: ${listed(changes)}`;
+  return `disk of ${node}: ${listed(changes)}${untilDown === true ? ", until the node goes down" : ""}`;
 }
 
 function describeFailure({ operation, nth, lasts }: z.infer<typeof failureSchema>): string {

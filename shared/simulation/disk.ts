@@ -71,6 +71,8 @@ export class SimulatedDisk {
   slowUs: number | null = null;
   /** True when commits fail because the disk is full. */
   isFull = false;
+  /** Which of those two faults end with the process. */
+  readonly untilDown = { slow: false, full: false };
   /** True when the next crash is a power cut. */
   willTear = false;
   /** False when commits do not wait for a flush. */
@@ -121,6 +123,12 @@ export class SimulatedDisk {
   /** Ends a failure that was given to `fail`. */
   endFailure(failure: DiskFailure): void {
     this.#failures.remove(failure);
+  }
+
+  /** Must be called when the node has gone down. */
+  endFaultsOfProcess(): void {
+    if (this.untilDown.slow) this.slowUs = null;
+    if (this.untilDown.full) this.isFull = false;
   }
 
   /** Must be called before a commit is written, and before it is flushed. Returns null, or the reason why it fails. */

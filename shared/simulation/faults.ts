@@ -168,11 +168,13 @@ export class Faults {
     machine.disk.load(image);
   }
 
-  #disk({ node, slow, full, fail, tear, rot }: Value<"disk">): void {
+  #disk({ node, slow, full, untilDown, fail, tear, rot }: Value<"disk">): void {
     const { disk } = this.#machine(node);
-    this.#world.lab("disk", { node, ...withoutAbsent({ slow, full, fail, tear, rot }) });
+    this.#world.lab("disk", { node, ...withoutAbsent({ slow, full, untilDown, fail, tear, rot }) });
     if (slow !== undefined) disk.slowUs = slow === 0 ? null : Math.round(slow * 1_000);
     if (full !== undefined) disk.isFull = full;
+    if (slow !== undefined) disk.untilDown.slow = untilDown === true;
+    if (full !== undefined) disk.untilDown.full = untilDown === true;
     if (fail !== undefined) disk.fail(fail);
     if (tear !== undefined) disk.willTear = tear;
     if (rot !== undefined && disk.rot(rot) < rot)

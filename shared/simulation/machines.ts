@@ -289,6 +289,7 @@ export class Machines implements HostOwner {
       if (outcome === "kept") for (const { events } of inFlight!.outputs) owner.emitted(process, events);
       owner.processEnded(process, diskProblem);
     }
+    disk.endFaultsOfProcess();
     owner.lab("exited", { node: machine.node, ...exit });
     started?.(error ?? `${machine.node} was ended while it was starting.`);
     ended?.(error);

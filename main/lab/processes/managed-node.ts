@@ -46,6 +46,8 @@ export class ManagedNode implements NodeSetup {
   storage: StorageSettings;
   /** Faults that apply from the start of each future process. */
   lastingFaults: readonly LiveDiskFault[] = [];
+  /** The kinds of those faults that end with the process after all. */
+  readonly untilDown: Partial<Record<LiveDiskFault["kind"], boolean>> = {};
   life: number | null = null;
   /** From its answer to the latest fence. Null unless its time stood then. */
   waits: NodeWaits | null = null;
@@ -276,6 +278,7 @@ export class ManagedNode implements NodeSetup {
 
   #lineClosed(): void {
     this.#diskFaults = [];
+    this.lastingFaults = this.lastingFaults.filter(({ kind }) => this.untilDown[kind] !== true);
     for (const resolve of this.#fenced.values()) resolve();
   }
 

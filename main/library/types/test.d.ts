@@ -116,6 +116,7 @@ type ActionValues = {
     node: string;
     slow?: string | number | undefined;
     full?: boolean | undefined;
+    untilDown?: boolean | undefined;
     fail?:
       | {
           operation: "rename" | "sync" | "write";

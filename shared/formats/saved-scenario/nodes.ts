@@ -11,7 +11,7 @@ import type { TimedStep, Warn } from "./types.ts";
 type DiskChange = Omit<Extract<Action, { readonly name: "disk" }>["value"], "node">;
 
 interface Machine {
-  /** The faults of the disk. They end with the process in the lab, but not in a scenario. */
+  /** The faults of the disk. They end with the process. */
   disk: DiskChange;
   /** The steps that ended the last process, and when it was gone. */
   ending: TimedStep[];
@@ -76,7 +76,7 @@ class NodeReader {
       case "restart": {
         const clock = detail.clock === "lose" ? "lose" : "keep";
         const begunAt = machine.ending.every(isKill) ? this.#takeEnding(machine, event) : at;
-        this.#step(begunAt, ...healed(node, machine.disk), { name, value: { node, clock } });
+        this.#step(begunAt, { name, value: { node, clock } });
         this.#add(node);
         if (detail.storage !== undefined)
           this.#warn(`${node} was restarted with other settings of storage. Here it keeps its settings.`, at);
@@ -157,7 +157,8 @@ class NodeReader {
         fail: detail.fail as DiskChange["fail"],
       });
       machine.disk = { ...machine.disk, ...change };
-      this.#step(at, { name: "disk", value: { node, ...change } });
+      const lasting = change.fail === undefined && { untilDown: true };
+      this.#step(at, { name: "disk", value: { node, ...change, ...lasting } });
     }
   }
 }

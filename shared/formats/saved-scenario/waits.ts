@@ -2,7 +2,8 @@
  * Reduces the pauses of a person to the waits that matter.
  *
  * A pause matters when the cluster used it: copies arrived, nodes noticed a fault, hints were delivered, a leader was
- * elected. The step after it waits for as long as that takes at real speed, however long the pause was.
+ * elected. The step after it waits for as long as that takes at real speed, however long the pause was. But it
+ * does not wait for a hint that was delivered only after it.
  */
 import type { TimeMs } from "../../ids.ts";
 import { watchOf } from "../../kinds/dialects.ts";
@@ -12,6 +13,7 @@ import { texts } from "../../events/detail.ts";
 import { detailOf, fieldOf, typed } from "../../events/typed.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { foldNetwork, isOfNetwork, type NetworkState } from "../../trace/faults/network.ts";
+import { type HintWait, hintWaits } from "./hint-waits.ts";
 import type { TimedStep } from "./types.ts";
 
 type Wait = Pick<Step, "after" | "when" | "within">;
@@ -83,12 +85,15 @@ class Pauses {
   readonly #watch: ClusterWatch;
   readonly #network: NetworkState = { partition: null, links: new Map() };
   readonly #noticeMs: number;
+  readonly #hints: readonly HintWait[];
   /** The keys whose copies may be under way in the scenario. */
   readonly #travelling = new Set<string>();
   #next = 0;
   #previous: TimedStep | null = null;
   /** What slow links and disks add to the way of a copy. */
   #slowMs = 0;
+  /** What was taken off earlier waits. The next long wait makes up for it, so that the hints have their time. */
+  #postponedMs = 0;
   #hasDoubted = false;
   /** The scenario has waited in a partition. Its nodes have noticed that, even if those in slow motion did not. */
   #isSplit = false;
@@ -97,6 +102,7 @@ class Pauses {
     const { cluster, isPatient, probeMs = copyMs / noticeProbes } = options;
     this.#events = events;
     this.#options = options;
+    this.#hints = isPatient ? [] : hintWaits(events, options.keys);
     this.#watch = new ClusterWatch(cluster.nodes, watchOf({ ...cluster, gossip: true }));
     this.#watch.kind.start([{ settled: true }]);
     this.#noticeMs = Math.round(noticeProbes * probeMs) * (isPatient ? 2 : 1);
@@ -119,7 +125,7 @@ class Pauses {
 
   last(): Omit<Paced, "steps"> {
     const { after = 0, when } = this.before({ at: this.#events.at(-1)!.at + 1, actions: [] });
-    const end = when === undefined ? after : Math.max(after, this.#noticeMs);
+    const end = (when === undefined ? after : Math.max(after, this.#noticeMs)) + this.#postponedMs;
     return { end, watch: this.#watch, endsSettled: this.#hasDoubted && this.#isSettled };
   }
 
@@ -136,12 +142,37 @@ class Pauses {
     const noticeMs = this.#noticeMs + roundUp(this.#slowMs, 500);
     const isPause = pauseMs >= pauseMsMin;
     if (hasNoticed && this.#isSettled && !this.#options.isPatient) {
-      const after = hasTakenTime ? { after: noticeMs } : this.#forCopies(previous, step);
+      const after = hasTakenTime
+        ? this.#forCluster(previous, step, noticeMs)
+        : this.#forCopies(previous, step);
       const within = 2 * noticeMs > usualWithinMs ? { within: 2 * noticeMs } : {};
       return { ...after, when: { settled: true }, ...within };
     }
-    if ((hasNoticed && (isPause || this.#isSettled)) || (hasTakenTime && isPause)) return { after: noticeMs };
+    if ((hasNoticed && (isPause || this.#isSettled)) || (hasTakenTime && isPause))
+      return this.#forCluster(previous, step, noticeMs);
     return this.#forCopies(previous, step);
+  }
+
+  /** While a hint is about to be delivered, the wait is not longer than the pause was. */
+  #forCluster(previous: TimedStep, step: TimedStep, noticeMs: number): Wait {
+    const fullMs = noticeMs + this.#postponedMs;
+    const pauseMs = step.at - Math.min(previous.request?.answeredAt ?? previous.at, step.at);
+    const shortMs = Math.max(roundUp(pauseMs, copyMs), this.#forCopies(previous, step).after ?? 0);
+    const after = this.#isHintDue(step.at) ? Math.min(shortMs, fullMs) : fullMs;
+    this.#postponedMs = Math.min(fullMs - after, noticeMs);
+    return { after };
+  }
+
+  /** Whether a hint waits at this moment, although nothing keeps it from its owner. */
+  #isHintDue(at: TimeMs): boolean {
+    const { partition, links } = this.#network;
+    const running = this.#watch.in("running");
+    return this.#hints.some(({ holder, target, keptAt, deliveredAt }) => {
+      const link = `${holder}>${target}`;
+      const isCut = partition?.cut.includes(link) === true || links.get(link)?.["blocked"] === true;
+      const areRunning = running.includes(holder) && running.includes(target);
+      return keptAt < at && at < deliveredAt && areRunning && !isCut;
+    });
   }
 
   #forCopies(previous: TimedStep, { request, actions }: TimedStep): Wait {

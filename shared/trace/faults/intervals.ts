@@ -144,6 +144,8 @@ class Fold {
   readonly #lives = new Map<NodeId, number>();
   /** In a scenario, a disk stays slow or full over a restart. In the lab, its faults end with the process. */
   #isScenario = false;
+  /** The ids of a scenario's acts on a disk that end with the process all the same. */
+  readonly #untilDown = new Set<number>();
   /** Since when the lab has not heard a node. That is a gap until the connection is back. Then an event "gap" tells. */
   readonly #unheard = new Map<NodeId, Of<"gap">>();
   /** The latest event "disconnected" of each node. */
@@ -253,7 +255,9 @@ class Fold {
     const ended =
       how === "removed"
         ? this.#open.get(node)!.filter(isSetting)
-        : this.#find("disk", node).filter(({ setting }) => !this.#isScenario || "fail" in setting);
+        : this.#find("disk", node).filter(
+            (disk) => !this.#isScenario || "fail" in disk.setting || this.#untilDown.has(disk.event),
+          );
     this.#end(event, ended);
   }
 
@@ -329,6 +333,7 @@ class Fold {
       const healed = only && before.filter(({ setting }) => isSameJson(setting, only)).slice(-1);
       return this.#end(event, healed ?? before);
     }
+    if (change.untilDown === true) this.#untilDown.add(event.id);
     for (const name of ["slow", "full", "fail"] as const) {
       const replaced = before.filter(({ setting }) => name in setting && name in change);
       if (this.#isScenario) this.#end(event, replaced);

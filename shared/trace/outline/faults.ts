@@ -13,7 +13,7 @@ import { isRequest } from "../clients/requests.ts";
 import { hasEndedProcess } from "../faults/same-command.ts";
 import { justBefore } from "../search/subject.ts";
 import { detailOf, fieldOf, isLab } from "../../events/typed.ts";
-import { type Act, actOf, linksTitle, powerCutAct } from "./acts.ts";
+import { type Act, actOf, inScenario, linksTitle, powerCutAct } from "./acts.ts";
 import type { Cell, Journal, Table } from "./journal.ts";
 import type { Loads } from "./loads.ts";
 import { reaching, rowOf, type Rows } from "./rows.ts";
@@ -79,7 +79,6 @@ export class Faults {
   readonly #lives: Table<string, number>;
   /** The latest end of a process, until anything else is chosen. */
   readonly #exit: Cell<RecordedEvent | null>;
-  /** In a scenario, the faults of a disk outlast the process. */
   readonly #isScenario: Cell<boolean>;
 
   /** `first` is the session's first event. */
@@ -138,7 +137,7 @@ export class Faults {
     if (isLab(event, "step")) this.#isScenario.value = true;
     if (isLab(event, "node-added") && this.#founders.delete(node)) return;
     if (isLab(event, "connected", "node-started")) return this.#started(event, node);
-    if (isLab(event, "exited") && !this.#isScenario.value)
+    if (isLab(event, "exited"))
       this.#end([`disk ${node}`], event.at, (row) => ({
         ...reaching(row, event.at),
         outcome: "until the node went down",
@@ -152,6 +151,7 @@ export class Faults {
     if (isLab(event, "partition")) this.#cut(event, act);
     else if (isLab(event, "node-removed")) this.#removed(event, act, node);
     else if (isLab(event, "restart")) this.#addAfterKill(event, act, node);
+    else if (isLab(event, "disk") && this.#isScenario.value) this.add(event, inScenario(act, event));
     else
       this.add(event, isLab(event, "link") && this.#lives.all.size === 0 ? { ...act, isChosen: false } : act);
   }

@@ -56,6 +56,14 @@ const brokenDisks = `
       do: { restart: B }
     - when: { settled: true }
       within: 60s
+      do:
+        - disk: { node: C, full: true, untilDown: true }
+        - put: { node: A, key: other, value: two, w: 2 }
+    - when: { event: { name: exited, detail: { node: C, expected: false } } }
+      within: 60s
+      do: { restart: C }
+    - when: { settled: true }
+      within: 60s
       do: { get: { node: A, key: k, r: 3, as: last } }
     # On a busy machine a node may be suspected for a moment during the read.
     - when: { settled: true }
@@ -66,7 +74,7 @@ const brokenDisks = `
     - operations: { as: without A, outcome: ok, count: 1 }
     - operations: { as: without B, outcome: ok, count: 1 }
     - operations: { as: last, outcome: ok, value: four, count: 1 }
-    - event: { name: exited, detail: { code: 1, expected: false }, count: 2 }
+    - event: { name: exited, detail: { code: 1, expected: false }, count: 3 }
     - no-lost-writes: true
     - settled: true
 `;

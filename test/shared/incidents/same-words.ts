@@ -17,16 +17,6 @@ import { play } from "./play.ts";
 /** By key: the incidents with a fault that only scenarios have. A lab cannot make it, so a saved scenario lacks it. */
 const unsavable: ReadonlySet<string> = new Set(["draft", "parcel"]);
 
-/** By key: the rows that differ because other things happen in the replay. The words are true of either run. */
-const otherCourses: Readonly<Record<string, RegExp>> = {
-  // The scenario waits longer after the heal, so the hints arrive before the comparison.
-  basket: /replayed: (Repair: basket|Hint delivered: basket|basket to)/,
-  // The scenario waits longer before the heal, so one hint arrives before it, and gets a row of its own.
-  signal: /replayed: Repair: signal/,
-  // In a scenario, the fault of a disk outlasts the process, and a step of its own ends it.
-  upload: /replayed: Disk of/,
-};
-
 interface Line {
   /** The row's title and outcome, and the answer of Why. */
   readonly words: string;
@@ -34,13 +24,20 @@ interface Line {
   readonly steps: string;
 }
 
+const whole = ({ words, steps }: Line) => `${words} | ${steps}`;
+
 const withoutTimes = (words: string): string =>
   words.replace(/\b\d[\d.,]* (µs|ms|s)\b/g, "a while").replace(/\d\d:\d\d:\d\d\.\d+/g, "a time");
 
-function linesOf(eventLog: EventLog, causality = new Causality(eventLog)): Line[] {
+/** `outline` is the stored one, if it is not to be made of the events. */
+export function linesOf(
+  eventLog: EventLog,
+  causality = new Causality(eventLog),
+  outline = outlineOf(eventLog),
+): Line[] {
   const inquiry = new Inquiry(eventLog, causality);
-  return outlineOf(eventLog)
-    .rows.flatMap((row) => [row, ...(row.rows ?? [])])
+  return outline.rows
+    .flatMap((row) => [row, ...(row.rows ?? [])])
     .map((row) => {
       const { answer, sentences = [] } = explainRow(inquiry, row) ?? {};
       // How long a fault has lasted is a time.
@@ -71,8 +68,10 @@ export interface Distortions {
   readonly scenario?: (text: string) => string;
 }
 
-export async function otherWords(incident: Incident, distort: Distortions = {}): Promise<string[]> {
-  // A window follows the events as they come, and asks after each step.
+/** Plays the incident. A window follows the events as they come, and asks after each step. */
+export async function playLive(
+  incident: Incident,
+): Promise<{ events: readonly RecordedEvent[]; live: Line[] }> {
   const eventLog = new EventLog();
   const causality = new Causality(eventLog);
   let live: Line[] = [];
@@ -82,13 +81,16 @@ export async function otherWords(incident: Incident, distort: Distortions = {}):
       live = linesOf(eventLog, causality);
     },
   });
+  return { events, live };
+}
 
+export async function otherWords(incident: Incident, distort: Distortions = {}): Promise<string[]> {
+  const { events, live } = await playLive(incident);
   const stored = fromColumns(
     JSON.parse(JSON.stringify(toColumns(events))) as ReturnType<typeof toColumns>,
     1,
   );
   const reopened = linesOf(EventLog.of(distort.recording?.(stored) ?? stored));
-  const whole = ({ words, steps }: Line) => `${words} | ${steps}`;
 
   const ofReopened = differences("reopened", live.map(whole), reopened.map(whole));
   if (unsavable.has(incident.key)) return ofReopened;
@@ -100,7 +102,7 @@ export async function otherWords(incident: Incident, distort: Distortions = {}):
 }
 
 /** A session does not record its random choices, such as whose election timer is the shortest. So a few seeds are tried. */
-function closestReplay({ key, needs }: Incident, scenario: Scenario, live: readonly Line[]): string[] {
+function closestReplay({ needs }: Incident, scenario: Scenario, live: readonly Line[]): string[] {
   const seeds = needs === "raft" ? 200 : 12;
   const timeless = ({ words }: Line) => withoutTimes(words);
   let closest: string[] | null = null;
@@ -110,7 +112,7 @@ function closestReplay({ key, needs }: Incident, scenario: Scenario, live: reado
       "replayed",
       live.map(timeless),
       linesOf(EventLog.of(record.events)).map(timeless),
-    ).filter((line) => otherCourses[key]?.test(line) !== true);
+    );
     if (found.length < (closest?.length ?? Infinity)) closest = found;
   }
   return closest!;

@@ -126,6 +126,16 @@ describe("a full disk", () => {
     expect(lab.act(restart("C"))).toBeUndefined();
     lab.until(() => lab.settled(["A", "B", "C"]));
   });
+
+  it("has space again when the node is down, if the action says so", () => {
+    const lab = cluster();
+    lab.act(disk("C", { full: true, untilDown: true }));
+    lab.until(() => lab.world.machines.get(node("C")).status === "failed");
+    expect(lab.act(restart("C"))).toBeUndefined();
+    lab.act(disk("C", { full: true }));
+    lab.until(() => lab.world.machines.get(node("C")).status === "failed");
+    expect(lab.act(restart("C"))).toMatch(/disk is full/);
+  });
 });
 
 /** C has what A and B have of "k", and then it rots. */

@@ -124,13 +124,11 @@ describe("processes and disks", () => {
       lab(5_000, "restart", { node: "A", clock: "keep" }),
     ]);
     expect(steps).toEqual([
-      "- do: { disk: { node: A, slow: 20ms } }",
+      "- do: { disk: { node: A, slow: 20ms, untilDown: true } }",
       "- do:",
       "    - disk: { node: A, tear: true }",
       "    - kill: A",
-      "- do:",
-      "    - disk: { node: A, slow: 0ms }",
-      "    - restart: A",
+      "- do: { restart: A }",
     ]);
   });
 
@@ -189,10 +187,28 @@ describe("pauses", () => {
       "  when: { settled: true }",
       "  do: { resume: C }",
       "- when: { settled: true }",
-      "  do: { disk: { node: A, slow: 1ms } }",
+      "  do: { disk: { node: A, slow: 1ms, untilDown: true } }",
       "- do: { disk: { node: A, slow: 0ms } }",
     ]);
     expect(scenario.expect).toContainEqual({ event: { name: "member", about: "C", status: "dead" } });
+  });
+
+  it("do not wait for a hint that came after the next step, unless its owner was out of reach", () => {
+    const waitsAfter = (...more: Line[]) => {
+      const { scenario } = save([
+        lab(1_000, "link", { from: "A", to: "C", settings: { blocked: true } }),
+        ...put(1_100, "v", { A: 0, B: 0 }),
+        [1_500, "B", "hint-kept", { target: "C" }, { key: "k" }],
+        ...more,
+        lab(2_100, "note", { text: "The hint still waits." }),
+        [5_000, "B", "hints-delivered", { target: "C", keys: ["k"] }],
+      ]);
+      return [scenario.steps.at(-1)!.after, scenario.end];
+    };
+    expect(waitsAfter()).toEqual([1_000, 5_000]);
+    expect(waitsAfter(lab(1_050, "link", { from: "B", to: "C", settings: { blocked: true } }))).toEqual([
+      3_000, 3_000,
+    ]);
   });
 
   it("a read that was faster than a copy stays stale", () => {
