@@ -58,7 +58,7 @@ export default algorithm<{ BEAT: {}; COPY: { value: string }; ACK: {} }>()({
     },
     // The other node seems to have crashed, so this one goes on alone.
     silence(n) {
-      if (n.state.primary) n.explain("goes on alone", "its time is up, and it still waits for an ACK");
+      if (n.state.primary) n.explain("goes on alone", "its time is up, and an ACK is missing");
       else n.explain("takes over", `it has had no heartbeat for ${n.options.timeout} ms`);
       n.state.primary = true;
       n.state.alone = true;

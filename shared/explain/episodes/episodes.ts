@@ -6,8 +6,8 @@ import type { Note } from "../../contract/annotations.ts";
 import { badInput } from "../../contract/errors.ts";
 import type { TimeMs } from "../../ids.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
-import { isLab } from "../../events/typed.ts";
-import { faultEvent } from "../../faults/table.ts";
+import { detailOf, isLab } from "../../events/typed.ts";
+import { describeDiskFaults } from "../../faults/describe-disk.ts";
 import { harmsDisk } from "../../trace/keys/holdings.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { subjectOfEvent } from "../../trace/clients/latest-request.ts";
@@ -221,8 +221,7 @@ function inTurns(episodes: readonly Episode[], sortOf: (episode: Episode) => unk
 /** Whether the event wipes, damages or replaces a disk, or makes it fail. */
 function isDiskFault(event: RecordedEvent | undefined): boolean {
   if (event === undefined) return false;
-  const { begins } = faultEvent(event.name)?.outline?.(event.detail ?? {}, event.id) ?? {};
-  return isLab(event, "wipe") || harmsDisk(event) || (isLab(event, "disk") && begins !== undefined);
+  return isLab(event, "wipe") || harmsDisk(event) || describeDiskFaults(detailOf(event, "disk")).length > 0;
 }
 
 /** Without findings, the faults of disks get pages, and then healthy requests get those that are left. */

@@ -132,3 +132,8 @@ describe("the checks find", () => {
     expect(linksOpen(withSlide(tried, { links: [...links!, empty] }))).toHaveLength(1);
   });
 });
+
+it("draws the label of each node that brings the result about, also where the lesson hides it", () => {
+  const { deck } = checked(shipped(36), "crash: { node: B, at: 31.286 }");
+  expect(wordsOn(deck, 0).filter((text) => text === "accepted eggs")).toHaveLength(2);
+});

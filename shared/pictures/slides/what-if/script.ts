@@ -14,7 +14,8 @@ import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import type { Side } from "../../../trace/compare/comparison.ts";
 import type { Decision } from "../../../trace/decisions/decision.ts";
 import { isReply } from "../../../trace/clients/requests.ts";
-import { detailOf } from "../../../events/typed.ts";
+import { stepOf } from "../../../trace/steps.ts";
+import { detailOf, isLocal } from "../../../events/typed.ts";
 import { messageName } from "../diagram/words.ts";
 import { withOtherEnds } from "../../story/chosen.ts";
 import { quotedName } from "../../story/labels.ts";
@@ -103,6 +104,10 @@ export function scriptFor(drawing: Drawing, rows: readonly Row[]): Script {
     ...(drawing.cited ?? []).filter(({ node }) => node !== labLane),
   ];
   const ends = [...own, ...cited].flatMap((event) => withOtherEnds(eventLog, event));
+  // Where the lesson hides a node's label, that node would seem to have no part in the result.
+  const resultLabels = named
+    .flatMap((event) => (event.node === labLane ? [] : stepOf(eventLog, event)))
+    .filter((event) => isLocal(event, "label"));
   const ownKeys = own.flatMap(
     (event) => event.key ?? (detailOf(event, "request-failed").key as Key | undefined) ?? [],
   );
@@ -127,7 +132,9 @@ export function scriptFor(drawing: Drawing, rows: readonly Row[]): Script {
     hidden: [
       ...[...author.hidden!, ...eventLog.all.filter(({ op }) => op === "membership")].filter(
         (event) =>
-          event.node !== labLane && !withOtherEnds(eventLog, event).some((end) => ends.includes(end)),
+          event.node !== labLane &&
+          !resultLabels.includes(event) &&
+          !withOtherEnds(eventLog, event).some((end) => ends.includes(end)),
       ),
       ...eventLog.lab.filter(
         (act) => setsPace(act) || (act.name === "request-failed" && !named.includes(act)),

@@ -258,7 +258,7 @@ const primaryBackup: Claim[] = [
     (f, value) => f.outputs.includes(value) && f.cause === "ACK",
   ],
   [
-    /^goes on alone: its time is up, and it still waits for an ACK$/,
+    /^goes on alone: its time is up, and an ACK is missing$/,
     (f) => f.after["alone"] === true && f.cause === "silence" && listIn(f.before, "pending").length > 0,
   ],
   [

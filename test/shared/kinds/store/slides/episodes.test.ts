@@ -116,9 +116,13 @@ it("gives the default pages to changes of members and faults of disks, before he
   const watched = Watched.of(["A", "B", "C", "D"]);
   const node = asNodeId("C");
   watched.fill(6);
-  for (const newcomer of ["E", "F", "G", "H", "I"].map(asNodeId)) {
+  for (const newcomer of ["E", "F", "G", "H"].map(asNodeId)) {
     watched.lab.act({ name: "add", value: newcomer });
     watched.lab.run(3_000);
+  }
+  for (const full of [true, false]) {
+    watched.lab.act({ name: "disk", value: { node, full } });
+    watched.lab.run(10);
   }
   for (const name of ["kill", "wipe"] as const) watched.lab.act({ name, value: node });
   watched.lab.run(10);
@@ -126,7 +130,8 @@ it("gives the default pages to changes of members and faults of disks, before he
   const episodes = episodesIn({ eventLog, causality: new Causality(eventLog) }, []);
   expect(episodes.withIds(episodes.defaultIds).map(({ title }) => title)).toEqual([
     expect.stringMatching(/^write /),
-    ...["E", "F", "G", "H", "I"].map((newcomer) => expect.stringContaining(`${newcomer} added`)),
+    ...["E", "F", "G", "H"].map((newcomer) => expect.stringContaining(`${newcomer} added`)),
+    expect.stringContaining("Disk of C: full"),
     expect.stringContaining("wiped"),
   ]);
 });
