@@ -97,9 +97,17 @@ const singleActs: Rule<Probed> = function* (drawn, { acts, locals }) {
   }
 };
 
-const faultShapes: Rule<Probed> = function* (drawn) {
+/** A node that was removed before the part that is in sight may lack its lane, and so the gap in that lane. */
+const faultShapes: Rule<Probed> = function* (drawn, { acts }) {
+  const isGone = (fault: DrawnFault): boolean =>
+    fault.kind === "down" &&
+    pixelOf(drawn, fault.from) < drawn.picture.plot.left &&
+    !drawn.picture.rows.some(({ nodes }) => nodes.includes(fault.node)) &&
+    acts.some(
+      (act) => act.name === "node-removed" && fields(act).node === fault.node && act.at <= spanOf(drawn).to,
+    );
   for (const fault of drawn.story.faults)
-    if (isInSight(drawn, fault) && shapesOf(drawn, fault.event).length === 0)
+    if (isInSight(drawn, fault) && shapesOf(drawn, fault.event).length === 0 && !isGone(fault))
       yield `fault without a shape: ${fault.text}`;
 };
 
