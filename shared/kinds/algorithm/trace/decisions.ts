@@ -1,7 +1,7 @@
 /** The decisions of an algorithm. They are in the words that its handlers have passed to `explain`. */
 import type { RecordedEvent } from "../../../events/event.ts";
 import { detailOf, isLocal } from "../../../events/typed.ts";
-import { truncated } from "../../../text/phrases.ts";
+import { ellipsise } from "../../../text/abbreviate.ts";
 import type { Decision } from "../../../trace/decisions/decision.ts";
 import type { AlgorithmEvents } from "./names.ts";
 
@@ -10,7 +10,7 @@ const reasonLettersMax = 200;
 
 /** One line without a final full stop, which the sentence adds. */
 const asClause = (text: string, lettersMax: number): string =>
-  truncated(
+  ellipsise(
     text
       .trim()
       .replaceAll(/\s+/g, " ")

@@ -14,6 +14,7 @@ import { labLane, type RecordedEvent } from "../../../events/event.ts";
 import type { Side } from "../../../trace/compare/comparison.ts";
 import type { Decision } from "../../../trace/decisions/decision.ts";
 import { isReply } from "../../../trace/clients/requests.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { stepOf } from "../../../trace/steps.ts";
 import { detailOf, isLocal } from "../../../events/typed.ts";
 import { messageName } from "../diagram/words.ts";
@@ -82,6 +83,17 @@ function recordedNotes({ run }: Drawing, say: NonNullable<DiagramOptions["say"]>
   });
 }
 
+/**
+ * The labels that the steps of a result set, and the later ones of those nodes. They are drawn even if the lesson hides
+ * them, or a node would seem to have no part in the result.
+ */
+function labelsFrom(eventLog: EventLog, results: readonly RecordedEvent[]): RecordedEvent[] {
+  const isLabel = (event: RecordedEvent) => isLocal(event, "label");
+  return results
+    .flatMap((event) => (event.node === labLane ? [] : stepOf(eventLog, event).filter(isLabel)))
+    .flatMap(({ node, id }) => eventLog.lane(node).filter((later) => later.id >= id && isLabel(later)));
+}
+
 /** It has the lesson's look. It lacks the author's words for single events, which may not hold in another run. */
 export function scriptFor(drawing: Drawing, rows: readonly Row[]): Script {
   const { run, side, decision } = drawing;
@@ -104,10 +116,7 @@ export function scriptFor(drawing: Drawing, rows: readonly Row[]): Script {
     ...(drawing.cited ?? []).filter(({ node }) => node !== labLane),
   ];
   const ends = [...own, ...cited].flatMap((event) => withOtherEnds(eventLog, event));
-  // Where the lesson hides a node's label, that node would seem to have no part in the result.
-  const resultLabels = named
-    .flatMap((event) => (event.node === labLane ? [] : stepOf(eventLog, event)))
-    .filter((event) => isLocal(event, "label"));
+  const resultLabels = labelsFrom(eventLog, named);
   const ownKeys = own.flatMap(
     (event) => event.key ?? (detailOf(event, "request-failed").key as Key | undefined) ?? [],
   );
