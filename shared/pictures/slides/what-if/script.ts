@@ -83,12 +83,13 @@ function recordedNotes({ run }: Drawing, say: NonNullable<DiagramOptions["say"]>
   });
 }
 
+const isLabel = (event: RecordedEvent): boolean => isLocal(event, "label");
+
 /**
  * The labels that the steps of a result set, and the later ones of those nodes. They are drawn even if the lesson hides
  * them, or a node would seem to have no part in the result.
  */
 function labelsFrom(eventLog: EventLog, results: readonly RecordedEvent[]): RecordedEvent[] {
-  const isLabel = (event: RecordedEvent) => isLocal(event, "label");
   return results
     .flatMap((event) => (event.node === labLane ? [] : stepOf(eventLog, event).filter(isLabel)))
     .flatMap(({ node, id }) => eventLog.lane(node).filter((later) => later.id >= id && isLabel(later)));
