@@ -71,10 +71,10 @@ describe("a call of explain", () => {
 
   it("is cut when it is long, and left out after the fifth, without counting as a flood", () => {
     const sentences = sentencesOf(({ explain }) => {
-      for (let count = 0; count < 20_000; count++) explain(`${count}`.repeat(61), "r".repeat(201));
+      for (let count = 0; count < 20_000; count++) explain(`${count}`.repeat(61), "🙂".repeat(201));
     });
     expect(sentences).toEqual(
-      [0, 1, 2, 3, 4].map((count) => `A ${`${count}`.repeat(60)}…: ${"r".repeat(200)}….`),
+      [0, 1, 2, 3, 4].map((count) => `A ${`${count}`.repeat(59)}…: ${"🙂".repeat(199)}….`),
     );
   });
 
