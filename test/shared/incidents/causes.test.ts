@@ -2,9 +2,11 @@ import { describe, expect, it } from "vitest";
 import { sweep, sweepOver } from "../../sweep.ts";
 import { type Account, accountsOf } from "./blame.ts";
 import { judgeCauses } from "./causes.ts";
-import { incidentOf, incidents } from "./incidents.ts";
+import { type Incident, incidentOf, incidents } from "./incidents.ts";
 import { judgePair, pairs } from "./pairs.ts";
 import { play, type Played } from "./play.ts";
+import { action, command, fault, put } from "./steps.ts";
+import { wordsOf } from "./words.ts";
 
 it.each(sweepOver(incidents).map((incident) => [incident.name, incident] as const))(
   "each blamed fault is a cause: %s",
@@ -12,6 +14,26 @@ it.each(sweepOver(incidents).map((incident) => [incident.name, incident] as cons
     expect((await judgeCauses(await play([incident]))).findings).toEqual([]);
   },
 );
+
+/** Chance chooses the value that rots, so this one is not played in pairs. */
+it("a refill is blamed on the damage, and not on the restart that finds it", async () => {
+  const incident: Incident = {
+    name: "a stored value rots",
+    key: "photo",
+    shows: [],
+    steps: ({ a, b, key }) => [
+      put(a, key, "sharp"),
+      fault("rot", action({ name: "disk", value: { node: b, rot: 1 } })),
+      fault("restart", command("node.restart", { node: b })),
+    ],
+  };
+  const handovers = async (...faults: string[]) => {
+    const played = await play([incident], { without: faults.map((name) => ({ incident, fault: name })) });
+    return wordsOf(played.events, played.incidents[0]!).filter((words) => words.includes("by handover"));
+  };
+  expect(await handovers()).toEqual([expect.stringMatching(/\| The disk of node-\d had been damaged\./)]);
+  expect(await handovers("rot")).toEqual([]);
+});
 
 /** In each of these, the earlier incident was once blamed for a result of the later one. */
 const leaks = [

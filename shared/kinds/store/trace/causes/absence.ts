@@ -13,6 +13,7 @@ import type { RecordedEvent } from "../../../../events/event.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
 import { detailOf, isLab, isLocal } from "../../../../events/typed.ts";
+import { actsSinceEarlierLife } from "./lost-copy.ts";
 import { explainSuspicion } from "./suspicion.ts";
 
 /** Why a node did not count on another one between two of its events of a request, as far as its beliefs tell. */
@@ -120,6 +121,23 @@ const moveStates = {
 const isOver = (move: RecordedEvent): boolean =>
   ["done", "given up"].includes(detailOf(move, "move").phase ?? "done");
 
+/** The ways in which a node can start on damaged files. */
+const recoveries = ["rebuild", "truncate", "salvage"];
+
+/** The acts that damaged a node's files before the process of this event, if that process has found damage. */
+function damageBehind(inquiry: Inquiry, event: RecordedEvent): Sentence[] {
+  const lane = inquiry.eventLog.lane(event.node);
+  const hasFoundDamage = lane.some(
+    (each) =>
+      each.life === event.life &&
+      detailOf(each, "start-decision").reasons?.some((reason) => recoveries.includes(reason)) === true,
+  );
+  if (!hasFoundDamage) return [];
+  return actsSinceEarlierLife(inquiry.eventLog, event)
+    .filter((act) => isLab(act, "damage") || detailOf(act, "disk").rot !== undefined)
+    .map((act) => inquiry.tell(act, inOrder(act, event)));
+}
+
 /** Why a node had no settled place on the ring at some time between two events. */
 export function unreadinessOf(
   inquiry: Inquiry,
@@ -141,8 +159,9 @@ export function unreadinessOf(
   // A move ends with its process. If the next one goes on with it, it says so.
   if (eventLog.lane(node).some((each) => each.life > move.life && each.at <= from.at)) return [];
   const moving = inquiry.tell(move, is(move, { has: { about: node, kind } }));
+  const damage = kind === "rebuild" ? damageBehind(inquiry, move) : [];
   return [
-    ...(kind === "leave" ? [] : lastOutageOf(inquiry, node, move)),
+    ...(kind === "leave" || damage.length > 0 ? damage : lastOutageOf(inquiry, node, move)),
     { ...moving, aftermath: { node, state: moveStates[kind] } },
   ];
 }

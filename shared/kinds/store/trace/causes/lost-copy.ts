@@ -48,10 +48,7 @@ export function harmsBehind(eventLog: EventLog, { node, lost }: Tenure): Recorde
   if (lost === undefined || listingOf(lost) === null) return [];
   if (lost.node === labLane) return [lost];
   if (listingOf(lost)?.quarantine !== undefined) return [];
-  const lastStart = eventLog.lane(node).findLast((each) => each.life < lost.life && isLocal(each, "start"));
-  const acts = actsOn(eventLog, node, lost).filter(
-    (act) => lastStart === undefined || timeOrder(lastStart, act) < 0,
-  );
+  const acts = actsSinceEarlierLife(eventLog, lost);
   // An old disk replaces the files, whatever had happened to them.
   const harms = acts
     .slice(
@@ -69,4 +66,13 @@ export function harmsBehind(eventLog: EventLog, { node, lost }: Tenure): Recorde
     (act) => detailOf(act, "disk").tear !== undefined || isLab(act, "exited"),
   );
   return tear !== undefined && detailOf(tear, "disk").tear === true ? [tear, end] : [end];
+}
+
+/** The acts of the lab on the node of an event, from the start of the process before its own up to the event. */
+export function actsSinceEarlierLife(eventLog: EventLog, event: RecordedEvent): RecordedEvent[] {
+  const { node, life } = event;
+  const lastStart = eventLog.lane(node).findLast((each) => each.life < life && isLocal(each, "start"));
+  return actsOn(eventLog, node, event).filter(
+    (act) => lastStart === undefined || timeOrder(lastStart, act) < 0,
+  );
 }
