@@ -7,7 +7,7 @@ import type { Subject } from "../../../../shared/trace/search/subject.ts";
 import { historyOf, pictureOfRow, picturesOf } from "../picture.ts";
 import type { Session } from "../session.ts";
 import { coveredTexts, strayedRoles, widenedBars } from "./geometry.ts";
-import { isInSight, lookAlikes, missingWords, unreadBands } from "./words.ts";
+import { isGone, isInSight, lookAlikes, missingWords, unreadBands } from "./words.ts";
 
 function* unannounced(scene: Scene, { request, span }: Subject): Generator<string> {
   const { story, picture, beyond } = scene;
@@ -20,7 +20,8 @@ function* unannounced(scene: Scene, { request, span }: Subject): Generator<strin
     yield "no sign: later";
   for (const node of story.nodes.filter((each) => !picture.rows.some(({ nodes }) => nodes.includes(each)))) {
     const tookPart = story.marks.some((mark) => mark.node === node && isInSight(scene, mark.x));
-    if (tookPart || story.nodes.length <= 5 || !picture.idle.includes(node)) yield `lane left out: ${node}`;
+    const isIdle = story.nodes.length > 5 && picture.idle.includes(node);
+    if (tookPart || !(isIdle || isGone(scene, node))) yield `lane left out: ${node}`;
   }
   for (const { text } of picture.folded) yield `label folded: "${text}"`;
 }

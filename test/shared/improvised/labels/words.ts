@@ -9,6 +9,14 @@ const textsOf = ({ picture }: Seen): Text[] => picture.layers.flat().filter((sha
 export const isInSight = ({ picture: { px, plot } }: Seen, x: number): boolean =>
   plot.left <= px(x) && px(x) <= plot.right;
 
+/** Whether a node has no lane because it was removed before the part that is in sight. */
+export const isGone = ({ story, picture: { px, plot, rows } }: Seen, node: string): boolean =>
+  !rows.some(({ nodes }) => nodes.some((each) => each === node)) &&
+  story.faults.some(
+    (fault) =>
+      "node" in fault && fault.node === node && fault.text === "removed" && px(fault.from) < plot.left,
+  );
+
 /** The piece of a lane that is in sight; null when there is none. */
 function pieceOf({ picture }: Seen, { from, to, node }: Interval & { readonly node?: string }): Box | null {
   const { px, plot, rows } = picture;
@@ -39,9 +47,11 @@ export function* missingWords(scene: Seen): Generator<string> {
     else if (mark.lead.name === "request" && lacks(":", mark.lead.id))
       yield `request without outcome: "${mark.label}"`;
   }
-  for (const fault of story.faults)
+  for (const fault of story.faults) {
+    if (fault.kind === "down" && !isInSight(scene, fault.from) && isGone(scene, fault.node)) continue;
     if (pieceOf(scene, fault) !== null && lacks(fault.text, fault.event))
       yield `fault without label: "${fault.text}"`;
+  }
   for (const { from, fate, events } of story.stubs)
     if (
       (fate === "cut" || fate === "lost") &&

@@ -27,6 +27,6 @@ it("of 200 saved sessions, none differs silently", { timeout: 1_800_000 }, async
     repeated.withoutOffset += Number(isSame && !saved.text.includes("seedOffset:"));
   }
   console.log(repeated);
-  // The aim is 190. This keeps what has been reached.
-  expect(repeated.answersAndStates).toBeGreaterThanOrEqual(186);
+  // This keeps what has been reached.
+  expect(repeated.answersAndStates).toBeGreaterThanOrEqual(193);
 });
