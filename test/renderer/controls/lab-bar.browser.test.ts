@@ -60,7 +60,7 @@ describe("the lab bar", () => {
       .waitFor();
     await expect
       .poll(() => inspector().getByRole("listitem").allTextContents())
-      .toEqual(["node-1milk", "node-2milk", "node-3eggs"]);
+      .toEqual(["node-1milk⟨3,0,0⟩", "node-2milk⟨3,0,0⟩", "node-3eggs⟨1,0,1⟩"]);
     await axe.look("key", '[data-part="inspector"]');
 
     await press("Heal");
