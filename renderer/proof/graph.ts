@@ -2,7 +2,7 @@
  * The graph beside a list of steps: its dots, arrows and transaction bars. Positions are counted in rows and lanes, and
  * the browser's grid turns them into pixels. So they stay right however the text wraps, also in print.
  */
-import type { Step } from "../../shared/explain/steps/types.ts";
+import { barsOf, type Placed, transactionNumbers } from "../../shared/explain/steps/transactions.ts";
 import { isShown, type Row } from "./rows.ts";
 
 export interface Segment {
@@ -26,11 +26,6 @@ export interface Graph {
   readonly transactions: ReadonlyMap<number, number>;
 }
 
-interface Placed {
-  readonly row: number;
-  readonly step: Step;
-}
-
 /** In lanes: the positions of transactions that are open on one lane at the same time. */
 const barOffsets = [0, 0.2, -0.2, 0.4, -0.4];
 /** In lanes: what is lost ends so far before its goal. */
@@ -47,56 +42,16 @@ export function graphOf(rows: readonly Row[], lanes: readonly string[], opened: 
   const onLanes = shown.filter(({ step }) => step.lane !== null && lanes.includes(step.lane));
   const dots = new Map(onLanes.map(({ row, step }) => [row, lanes.indexOf(step.lane!)]));
   const segments: Segment[] = [];
-  const transactions = new Map<number, number>();
-  let number = 0;
-  for (const { members, slot, isOverlapped } of barsOf(onLanes)) {
+  const bars = barsOf(onLanes);
+  for (const { members, slot } of bars) {
     const { row: fromRow, step } = members[0]!;
     const x = dots.get(fromRow)! + barOffsets[slot % barOffsets.length]!;
     const toRow = members.at(-1)!.row;
     segments.push({ kind: "transaction", fromRow, toRow, fromX: x, toX: x, lane: step.lane });
-    if (isOverlapped) number += 1;
-    for (const { row } of members) {
-      dots.set(row, x);
-      if (isOverlapped) transactions.set(row, number);
-    }
+    for (const { row } of members) dots.set(row, x);
   }
+  const transactions = transactionNumbers(bars);
   return { segments: [...segments, ...arrowsOf(shown, lanes, dots)], dots, transactions };
-}
-
-interface Bar {
-  readonly members: readonly Placed[];
-  readonly slot: number;
-  isOverlapped: boolean;
-}
-
-/** Each bar takes the first slot of its lane that is free. */
-function barsOf(placed: readonly Placed[]): Bar[] {
-  const groups = Map.groupBy(
-    placed.filter(({ step }) => step.transaction !== undefined),
-    ({ step }) => JSON.stringify([step.lane, step.transaction]),
-  );
-  const bars: Bar[] = [];
-  for (const members of groups.values().filter(({ length }) => length > 1)) {
-    const { row, step } = members[0]!;
-    const open = bars.filter(
-      (bar) => bar.members[0]!.step.lane === step.lane && bar.members.at(-1)!.row > row,
-    );
-    const taken = new Set(open.map((bar) => bar.slot));
-    let slot = 0;
-    while (taken.has(slot)) slot += 1;
-    for (const bar of open) bar.isOverlapped = true;
-    // A statement of another connection has its dot on the bar, and must not pass for a part of it.
-    const coversOthers = placed.some(
-      (other) =>
-        row < other.row &&
-        other.row < members.at(-1)!.row &&
-        other.step.lane === step.lane &&
-        other.step.kind === "statement" &&
-        other.step.transaction !== step.transaction,
-    );
-    bars.push({ members, slot, isOverlapped: open.length > 0 || coversOthers });
-  }
-  return bars;
 }
 
 function arrowsOf(shown: readonly Placed[], lanes: readonly string[], dots: Graph["dots"]): Segment[] {

@@ -1,0 +1,49 @@
+/** The transactions among the shown rows of a list of steps. The page and the terminal give them the same numbers. */
+import type { Step } from "./types.ts";
+
+export interface Placed {
+  readonly row: number;
+  readonly step: Step;
+}
+
+interface Bar {
+  readonly members: readonly Placed[];
+  readonly slot: number;
+  isOverlapped: boolean;
+}
+
+/** Each bar takes the first slot of its lane that is free. */
+export function barsOf(placed: readonly Placed[]): Bar[] {
+  const groups = Map.groupBy(
+    placed.filter(({ step }) => step.transaction !== undefined),
+    ({ step }) => JSON.stringify([step.lane, step.transaction]),
+  );
+  const bars: Bar[] = [];
+  for (const members of groups.values().filter(({ length }) => length > 1)) {
+    const { row, step } = members[0]!;
+    const open = bars.filter(
+      (bar) => bar.members[0]!.step.lane === step.lane && bar.members.at(-1)!.row > row,
+    );
+    const taken = new Set(open.map((bar) => bar.slot));
+    let slot = 0;
+    while (taken.has(slot)) slot += 1;
+    for (const bar of open) bar.isOverlapped = true;
+    // A statement of another connection has its dot on the bar, and must not pass for a part of it.
+    const coversOthers = placed.some(
+      (other) =>
+        row < other.row &&
+        other.row < members.at(-1)!.row &&
+        other.step.lane === step.lane &&
+        other.step.kind === "statement" &&
+        other.step.transaction !== step.transaction,
+    );
+    bars.push({ members, slot, isOverlapped: open.length > 0 || coversOthers });
+  }
+  return bars;
+}
+
+/** By row, a number for each transaction that shares its lane with other statements. */
+export function transactionNumbers(bars: readonly Bar[]): Map<number, number> {
+  const overlapped = bars.filter(({ isOverlapped }) => isOverlapped);
+  return new Map(overlapped.flatMap(({ members }, index) => members.map(({ row }) => [row, index + 1])));
+}
