@@ -63,7 +63,7 @@ const realSignsSchema = z.object({
 /** What minimising needs of a violated run on real processes, also after --resume. */
 export type RealSigns = Readonly<z.infer<typeof realSignsSchema>>;
 
-const failureSchema = z.object({
+export const failureSchema = z.object({
   seed: whole,
   verdict: z.enum(["violated", "unknown"]),
   /** Its index in the scenario's list; null when the run crashed or was broken off. */

@@ -12,9 +12,12 @@ import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import type { Seen } from "../../shared/scenario/smaller/operations.ts";
 import { scenarioToYaml } from "../../shared/scenario/write.ts";
+import { isSameJson } from "../../shared/text/canonical.ts";
+import type { ScenarioText } from "../scenario/kind-files.ts";
 import { workloadSourceOf } from "../scenario/locate-code.ts";
 import { type RealRunResult, runScenario } from "../scenario/real-run.ts";
 import { leaveRun, realRun } from "../scenario/run-folder.ts";
+import { copyRun, type FailedRun, failureNotesOf } from "./failed-run.ts";
 import { failureOf } from "./failure.ts";
 import { groupFailures } from "./groups.ts";
 import type { CommonOptions, HuntOptions, HuntProgress } from "./hunt.ts";
@@ -35,6 +38,8 @@ type Violation = FoundFailure & { readonly real: RealSigns };
 
 export interface RealHuntOptions extends CommonOptions, Pick<HuntOptions, "minimiseMax" | "minimiseBudget"> {
   readonly scenario: Scenario;
+  /** A run of the hunt's only seed. It counts as found, so the seed is not played again. */
+  readonly failed?: FailedRun | undefined;
   /** After so many milliseconds, `signal` ends the hunt. */
   readonly timeMs?: number | undefined;
   /** What the run of this seed, or of a smaller plan of it, does now. */
@@ -55,10 +60,22 @@ export async function realHunt(options: RealHuntOptions): Promise<HuntProgress> 
   const identity = { scenario: scenarioHash(text, source), name, version, from, to, shard };
   const ledger = new Ledger(folder, identity, resume, { file, text, source, array });
   try {
+    if (options.failed !== undefined) adopt(options.failed, ledger);
     return await new RealHunt(options, ledger).run();
   } finally {
     ledger.close();
   }
+}
+
+/** A hunt that is resumed has the run already. */
+function adopt({ folder, failure }: FailedRun, ledger: Ledger): void {
+  const { seed } = failure;
+  if (!ledger.failures.has(seed)) {
+    copyRun(folder, ledger.draftOf(seed));
+    ledger.keep(seed);
+    ledger.failure(failure);
+  }
+  if (ledger.batches.length === 0) ledger.done({ first: seed, last: seed, runs: 1, reached: {} });
 }
 
 class RealHunt {
@@ -79,6 +96,10 @@ class RealHunt {
     this.#ledger = ledger;
     this.#queue = new SeedQueue(options, ledger.batches);
     this.#done = ledger.batches.reduce((sum, { runs }) => sum + runs, 0);
+    const { failed } = options;
+    // Before a --resume, another run may have replaced the one in that folder.
+    if (failed !== undefined && isSameJson(ledger.failures.get(failed.failure.seed), failed.failure))
+      this.#loads.set(failed.failure.seed, failed.load && [...failed.load]);
   }
 
   async run(): Promise<HuntProgress> {
@@ -162,7 +183,7 @@ class RealHunt {
     if (failure !== null) {
       const alike = this.#failures.filter(({ verdict }) => verdict === failure.verdict);
       if (alike.length < (stopAtFirst ? 1 : keptMax)) {
-        this.#leave(this.#ledger.draftOf(seed), `${name}, seed ${seed}`, text, seed, result);
+        this.#leave(this.#ledger.draftOf(seed), `${name}, seed ${seed}`, { text, scenario }, seed, result);
         this.#ledger.keep(seed);
         this.#loads.set(seed, loadOf(scenario, result));
       }
@@ -176,9 +197,20 @@ class RealHunt {
     this.#assertJudged();
   }
 
-  #leave(folder: string, name: string, text: string, seed: number, result: RealRunResult): void {
+  #leave(
+    folder: string,
+    name: string,
+    { text, scenario }: ScenarioText,
+    seed: number,
+    result: RealRunResult,
+  ): void {
     const { file, version, rendererDir } = this.#options;
-    leaveRun(folder, realRun(name, text, { seed, version, ...result }), { file, rendererDir, hasCode: true });
+    const failure = failureNotesOf(scenario, seed, result, this.#options.failed?.file ?? file);
+    leaveRun(folder, realRun(name, text, { seed, version, failure, ...result }), {
+      file,
+      rendererDir,
+      hasCode: true,
+    });
   }
 
   /** `sharing` failures, this one included, get equal shares of the time that is left. */
@@ -231,7 +263,7 @@ class RealHunt {
       this.#leave(
         this.#ledger.draftOfSmaller(minimised),
         `${scenario.name}, seed ${seed}, smallest plan`,
-        text,
+        { text, scenario },
         seed,
         run,
       );

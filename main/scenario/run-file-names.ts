@@ -9,5 +9,6 @@ export const runFiles = {
   session: "session.lightcone",
   page: "violation.html",
   report: "report.html",
+  failure: "failure.json",
   figures: "figures.json",
 } as const;

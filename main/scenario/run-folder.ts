@@ -14,6 +14,7 @@
  *   nodes/<id>.log      the output of each node, if the nodes are real servers
  *   session.lightcone   every event of every lane, for the window and `lightcone events`
  *   figures.json        only from `maelstrom test`: operations, messages and stable latencies
+ *   failure.json        only for a violation of real servers or programs: what a hunt needs to shrink it
  *   report.html         the verdict, its proof and its evidence, as one page
  *   violation.html      when something is violated, or real servers have an invalid history: the viewer, at the proof
  *
@@ -74,6 +75,8 @@ export interface FinishedRun {
   readonly ms: number;
   readonly stderr?: ReadonlyMap<string, string>;
   readonly figures?: object;
+  /** The contents of failure.json. */
+  readonly failure?: object | undefined;
   readonly reached?: Readonly<Record<string, number>>;
   /** For a simulated run: whether rare paths were switched on by seed. */
   readonly rarePaths?: boolean;
@@ -108,7 +111,10 @@ export function simulatedRun(
 export function realRun(
   name: string,
   text: string,
-  result: Pick<FinishedRun, "seed" | "version" | "verdict" | "record" | "ms" | "stderr" | "figures">,
+  result: Pick<
+    FinishedRun,
+    "seed" | "version" | "verdict" | "record" | "ms" | "stderr" | "figures" | "failure"
+  >,
 ): FinishedRun {
   return { ...result, name, text, world: "real", traceSha256: null };
 }
@@ -267,6 +273,7 @@ function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): 
     page: pageName,
     report: reportName,
     figures,
+    failure,
     setHistory,
     ...single
   } = runFiles;
@@ -285,6 +292,10 @@ function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): 
   if (run.figures !== undefined) {
     writeFileSync(join(folder, figures), `${JSON.stringify(run.figures, null, 2)}\n`);
     left.push(figures);
+  }
+  if (run.failure !== undefined) {
+    writeFileSync(join(folder, failure), `${JSON.stringify(run.failure)}\n`);
+    left.push(failure);
   }
   for (const code of [options.source ?? [], copy ?? []].flat()) {
     writeFileSync(join(folder, code.file), code.text);

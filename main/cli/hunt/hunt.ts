@@ -2,7 +2,7 @@
  * `lightcone hunt`: simulates a scenario under thousands of seeds, on all cores, and minimises and keeps the failures.
  * A scenario of real servers or of programs is played on real processes instead (./real.ts).
  */
-import { existsSync, statSync } from "node:fs";
+import { existsSync, realpathSync, statSync } from "node:fs";
 import { basename, extname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Command, Option } from "commander";
@@ -11,12 +11,14 @@ import { isOnlyReal } from "../../../shared/scenario/only-real.ts";
 import { plural } from "../../../shared/text/phrases.ts";
 import { autoShard, earlierArray, type FoundShard } from "../../hunt/auto-shard.ts";
 import { usableCores } from "../../hunt/cores.ts";
+import type { FailedRun } from "../../hunt/failed-run.ts";
 import { type FailureGroup, groupFailures } from "../../hunt/groups.ts";
 import { type CommonOptions, hunt, type HuntProgress } from "../../hunt/hunt.ts";
 import { lockName, moveOldHunt, shardFolder } from "../../hunt/hunt-folder.ts";
 import { type FoundFailure, ledgerName } from "../../hunt/ledger-file.ts";
 import { parseSeeds, parseShard, type Shard } from "../../hunt/seeds.ts";
 import { assertPlayable } from "../../scenario/real-run.ts";
+import { runFiles } from "../../scenario/run-file-names.ts";
 import { exitCodes, reportLine } from "../run/report.ts";
 import { aboutSeeds } from "../../../shared/report/run.ts";
 import { onInterrupts } from "../../worker/interrupts.ts";
@@ -24,6 +26,7 @@ import { print, printJson, progressBar, StatusLine, tell } from "../../terminal/
 import { playingOf } from "../../kinds/playing.ts";
 import { allowCodeOption } from "../run/allow-code.ts";
 import { typedPath } from "../arguments.ts";
+import { assertApart, failedRunOf } from "./from-run.ts";
 import { mergedName, mergeHelp, runMerge } from "./merge.ts";
 import {
   aboutGroups,
@@ -86,6 +89,11 @@ interface HuntFlags extends ScenarioFlags {
   junit?: string;
 }
 
+/** What a hunt plays. With `failed`, it is the scenario in the folder of that run. */
+interface Hunted extends NamedScenario {
+  readonly failed?: FailedRun | undefined;
+}
+
 /** Whether the user has typed a flag. */
 type IsTyped = (flag: keyof HuntFlags) => boolean;
 
@@ -97,6 +105,8 @@ const huntHelp = `
 Exit code 0: every run held. 1: a run violated an expectation. 2: some runs could not be judged, a property under "sometimes" was never true, or the hunt was interrupted or could not start.
 
 Real servers and programs cannot be simulated, so their scenario is played on real processes, with fewer seeds and jobs, or with --time until that is up. A seed repeats its faults, not the run, so a failed run is kept as it is. The hunt then tries fewer operations, fewer faults and a shorter load, and says how often the smallest plan fails in new runs. That takes at most --budget runs, and stays within --time. --minimise 0 leaves it out.
+
+With the folder of a failed "run" or "maelstrom test", the hunt does not search. It shrinks that failure.
 
 --shard auto reads LIGHTCONE_SHARD (like 2/8), Slurm's SLURM_ARRAY_TASK_ID, or Kubernetes' JOB_COMPLETION_INDEX, for which you write auto/N. Each shard uses a folder of its own below --out.
 
@@ -126,7 +136,7 @@ const usualFolder = (name: string): string => `hunt-${name}`;
 export function huntCommand(version: string): Command {
   return new ScenarioCommand("hunt", offer)
     .usage("[options] <scenario>")
-    .argument("<scenario>", scenarioOrAlgorithm)
+    .argument("<scenario>", `${scenarioOrAlgorithm}; or the folder of a failed run`)
     .addOption(
       new Option(
         "--seeds <range>",
@@ -219,8 +229,13 @@ type Ended = "interrupted" | "its time is up" | null;
 const isBatch = ({ shard, resumeOrBegin }: HuntFlags) => "auto" in shard || resumeOrBegin === true;
 
 /** This process's shard, and its folder. */
-function placeOf(file: string, flags: HuntFlags): Partial<FoundShard> & { shard: Shard; folder: string } {
-  const out = flags.out ?? usualFolder(basename(file, extname(file)));
+function placeOf(
+  { file, failed }: Hunted,
+  flags: HuntFlags,
+): Partial<FoundShard> & { shard: Shard; folder: string } {
+  const out =
+    flags.out ?? usualFolder(failed ? basename(realpathSync(failed.folder)) : basename(file, extname(file)));
+  if (failed !== undefined) assertApart(failed, out);
   if (!("auto" in flags.shard)) return { shard: flags.shard, folder: out };
   const found = autoShard(process.env, flags.shard.auto, flags.force === true ? null : earlierArray(out));
   return { ...found, folder: shardFolder(out, found.shard) };
@@ -244,7 +259,9 @@ function runHunt(typed: string, command: Command, version: string): Promise<numb
   const isTyped: IsTyped = (flag) => command.getOptionValueSource(flag) === "cli";
   return withJunit(flags.junit, typed, async (report) => {
     assertKnownName(typed, offer);
-    const named = await scenarioFromArgument(typed, flags, "real");
+    const failed = failedRunOf(typed, version, isTyped) ?? undefined;
+    const file = failed ? join(typed, runFiles.scenario) : typed;
+    const named = { ...(await scenarioFromArgument(file, flags, "real")), failed };
     return huntNamed(
       named,
       isOnlyReal(named.scenario.cluster) ? realFlags(named, flags, isTyped) : flags,
@@ -255,22 +272,23 @@ function runHunt(typed: string, command: Command, version: string): Promise<numb
 }
 
 /** Throws LabError when the machine cannot play the scenario. */
-function realFlags({ scenario }: NamedScenario, flags: HuntFlags, isTyped: IsTyped): HuntFlags {
+function realFlags({ scenario, failed }: Hunted, flags: HuntFlags, isTyped: IsTyped): HuntFlags {
   assertPlayable(scenario);
   return {
     ...flags,
     ...(!isTyped("seeds") && flags.time === undefined && { seeds: realSeeds }),
+    ...(failed && { seeds: { from: failed.failure.seed, to: failed.failure.seed } }),
     ...(!isTyped("budget") && { budget: realBudget }),
   };
 }
 
 async function huntNamed(
-  named: NamedScenario,
+  named: Hunted,
   flags: HuntFlags,
   version: string,
   report: JunitReport,
 ): Promise<number> {
-  const { file, text, scenario } = named;
+  const { file, text, scenario, failed } = named;
   const isReal = isOnlyReal(scenario.cluster);
   if (scenario.expect.length === 0 && named.variant === undefined && !flags.json) {
     tell(`${file} expects nothing, so only a crash of the code can be found.`);
@@ -278,7 +296,7 @@ async function huntNamed(
   if (flags.force === true && flags.resume === true) {
     throw new Error("--force starts over and --resume goes on: use only one of them.");
   }
-  const { source, ...place } = placeOf(file, flags);
+  const { source, ...place } = placeOf(named, flags);
   const { shard, folder } = place;
   const jobs = isReal ? realJobs(flags.jobs) : Math.min(flags.jobs ?? Infinity, usableCores());
   if (source !== undefined && !flags.json)
@@ -301,7 +319,7 @@ async function huntNamed(
     stopAtFirst,
     rendererDir: builtRenderer,
   };
-  if (isReal && !flags.json) tell(planLine(options));
+  if (isReal && !flags.json) tell(planLine({ ...options, failed }));
   report.begin();
   const startedAt = performance.now();
   let progress: HuntProgress;
@@ -312,6 +330,7 @@ async function huntNamed(
             {
               ...options,
               scenario,
+              failed,
               timeMs: flags.time,
               minimiseMax: flags.minimise,
               minimiseBudget: flags.budget,
@@ -354,7 +373,8 @@ async function huntNamed(
   return isBatch(flags) ? batchCodes[progress.isFinished ? verdict : "unfinished"] : exitCodes[verdict];
 }
 
-function huntCommandOf(named: NamedScenario, { seeds, collect }: HuntFlags, { index, of }: Shard): string {
+function huntCommandOf(named: Hunted, { seeds, collect }: HuntFlags, { index, of }: Shard): string {
+  if (named.failed) return `lightcone hunt ${shellWord(named.failed.folder)}${flagsOfArgument(named)}`;
   const part = `--seeds ${seeds.from}..${seeds.to}${of > 1 ? ` --shard ${index}/${of}` : ""}`;
   return `lightcone hunt ${shellWord(named.file)} ${part}${collect ? " --collect" : ""}${flagsOfArgument(named)}`;
 }

@@ -75,8 +75,9 @@ export const planLine = ({
   from,
   to,
   jobs,
-}: Pick<RealHuntOptions, "name" | "from" | "to" | "jobs">): string =>
-  `${name}: seeds ${from} to ${to} on real processes, ${plural(jobs, "run")} at a time`;
+  failed,
+}: Pick<RealHuntOptions, "name" | "from" | "to" | "jobs" | "failed">): string =>
+  `${name}: ${failed ? `shrinking the failure in ${failed.folder}` : `seeds ${from} to ${to}`} on real processes, ${plural(jobs, "run")} at a time`;
 
 export interface KeptRun {
   readonly seed: number;

@@ -3,8 +3,7 @@ import { join } from "node:path";
 import { Command } from "commander";
 import { idleFaultWarnings } from "../../../shared/scenario/expectations/idle-faults.ts";
 import { aboutSeeds } from "../../../shared/report/run.ts";
-import { isOnlyReal } from "../../../shared/scenario/only-real.ts";
-import { shellWord } from "../../files/path.ts";
+import { failureNotesOf } from "../../hunt/failed-run.ts";
 import { playingOf } from "../../kinds/playing.ts";
 import { assertPlayable, type RealRunOptions, runScenario } from "../../scenario/real-run.ts";
 import { realRun } from "../../scenario/run-folder.ts";
@@ -14,13 +13,18 @@ import { type JunitReport, withJunit } from "./junit.ts";
 import type { NamedScenario } from "../kind-playing.ts";
 import { refusing } from "../refuse.ts";
 import { exitCodes, runLines, terminalColumns } from "./report.ts";
-import { flagsOfArgument, scenarioFromArgument } from "./scenario-argument.ts";
-import { againCommand, leftJson, runCommandFor, type RunFlags, withRunFolder } from "./scenario-run.ts";
+import { scenarioFromArgument } from "./scenario-argument.ts";
+import {
+  againCommand,
+  leftJson,
+  runCommandFor,
+  type RunFlags,
+  shrinkCommand,
+  withRunFolder,
+} from "./scenario-run.ts";
 import { programsDir } from "../places.ts";
 import { assertKnownName, type Offer } from "./shipped-names.ts";
 import { dialectOf } from "../../../shared/kinds/dialects.ts";
-
-const furtherSeeds = 9;
 
 const offer: Offer = {
   first: [
@@ -57,7 +61,7 @@ async function run(file: string, flags: RunFlags, version: string, report: Junit
   // Checked before the folder of an earlier run is replaced.
   assertPlayable(scenario);
   const kind = playingOf(scenario.cluster);
-  const { result, left } = await withRunFolder(named, flags, async () => {
+  const { result, left } = await withRunFolder(named, flags, async (folder) => {
     report.begin();
     const played = await playOnProcesses(typed, {
       seed,
@@ -67,9 +71,13 @@ async function run(file: string, flags: RunFlags, version: string, report: Junit
         if (!flags.json) tell(step === 0 ? words : `step ${step} of ${of}: ${words}`);
       },
     });
-    const { told, verdict } = played.run;
-    const shrink = verdict.verdict === "violated" ? shrinkCommand(typed, seed) : undefined;
-    return { ...played, run: { ...played.run, told: { ...told, again: { ...told.again, shrink } } } };
+    const { told } = played.run;
+    const failure = failureNotesOf(scenario, seed, played.result, named.file);
+    const shrink = failure && shrinkCommand(scenario, folder);
+    return {
+      ...played,
+      run: { ...played.run, failure, told: { ...told, again: { ...told.again, shrink } } },
+    };
   });
   const { verdict, record, ms, effects: faults } = result;
   report.add({ name: scenario.name, verdict, ms, seed, output: runLines(left) });
@@ -80,15 +88,6 @@ async function run(file: string, flags: RunFlags, version: string, report: Junit
       ...runLines(left, terminalColumns(), [], kind.aboutLines?.(named)),
     );
   return exitCodes[verdict.verdict];
-}
-
-/** The seed may not fail a second time, so the hunt gets the next ones too. Steps are never shrunk. */
-function shrinkCommand(named: NamedScenario, seed: number): string | undefined {
-  const { cluster, load, storm } = named.scenario;
-  const isRandom = storm !== undefined || (load !== undefined && load.for > 0 && load.replay === undefined);
-  if (!isOnlyReal(cluster) || !isRandom) return undefined;
-  const last = Math.min(seed + furtherSeeds, Number.MAX_SAFE_INTEGER);
-  return `lightcone hunt ${shellWord(named.file)} --seeds ${seed}..${last}${flagsOfArgument(named)}`;
 }
 
 /** Plays and judges the scenario. `run` is for its folder. */

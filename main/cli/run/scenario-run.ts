@@ -3,8 +3,10 @@ import { basename, extname } from "node:path";
 import type { Command } from "commander";
 import { keptChange, type Source } from "../../../shared/contract/source.ts";
 import { needsOwnAlgorithm, parseLesson } from "../../../shared/scenario/parse.ts";
+import type { Scenario } from "../../../shared/scenario/schema.ts";
 import { shellWord } from "../../files/path.ts";
-import { playingOf } from "../../kinds/playing.ts";
+import { codeFlag } from "../../hunt/describe-gap.ts";
+import { namesAlgorithm, playingOf } from "../../kinds/playing.ts";
 import { linkLatest } from "../../scenario/latest-link.ts";
 import { type FinishedRun, type LeftRun, openRunFolder, simulatedRun } from "../../scenario/run-folder.ts";
 import { play, type Played, type Run, type Watcher } from "../../scenario/simulated-run.ts";
@@ -19,6 +21,7 @@ import {
   scenarioOrAlgorithm,
   settingsOption,
 } from "./scenario-argument.ts";
+import { publishedBugPath } from "./scenario-path.ts";
 import { parseSeed } from "../typed-values.ts";
 import { type Offer, ScenarioCommand } from "./shipped-names.ts";
 
@@ -47,14 +50,14 @@ export const runCommandFor = (name: string, aboutSeed: string, offer: Offer): Co
 export async function withRunFolder<Result>(
   { file, text, source }: Pick<NamedScenario, "file" | "text" | "source">,
   { seed, out, force = false }: Pick<RunFlags, "seed" | "out" | "force">,
-  begin: () => Promise<{ result: Result; run: FinishedRun }>,
+  begin: (folder: string) => Promise<{ result: Result; run: FinishedRun }>,
   name = basename(file, extname(file)),
 ): Promise<{ result: Result; left: LeftRun }> {
   const folder = out ?? usualRunFolder(name, seed);
   const opened = openRunFolder(folder, { text, file, source, force, rendererDir: builtRenderer });
   try {
     if (opened.notice !== null) tell(opened.notice);
-    const { result, run } = await begin();
+    const { result, run } = await begin(folder);
     const left = opened.write(run);
     if (out === undefined) linkLatest(folder);
     return { result, left };
@@ -74,6 +77,17 @@ export const leftJson = ({ folder, page, reportFile, report }: LeftRun): object 
 
 export const againCommand = (command: string, named: NamedScenario, seed: number): string =>
   `lightcone ${command} ${shellWord(named.file)} --seed ${seed}${flagsOfArgument(named)}`;
+
+/** The command that shrinks the failure which a run has left in `folder`. Steps are never shrunk. */
+export function shrinkCommand(scenario: Scenario, folder: string): string | undefined {
+  const { load, storm } = scenario;
+  const isRandom = storm !== undefined || (load !== undefined && load.for > 0 && load.replay === undefined);
+  // The bare name of a folder could be that of a subcommand, or of a shipped algorithm.
+  const isTaken = folder === "merge" || namesAlgorithm(folder) || publishedBugPath(folder) !== null;
+  return isRandom
+    ? `lightcone hunt ${shellWord(isTaken ? `${folder}/` : folder)}${codeFlag(scenario)}`
+    : undefined;
+}
 
 /** Simulates a scenario with the code that it names. */
 export const simulateNamed = async (named: NamedScenario, run: Run, watcher: Watcher): Promise<Played> =>

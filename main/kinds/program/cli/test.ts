@@ -13,6 +13,7 @@ import type { Scenario } from "../../../../shared/scenario/schema.ts";
 import { listed } from "../../../../shared/text/listed.ts";
 import { plural } from "../../../../shared/text/phrases.ts";
 import { shellWord } from "../../../files/path.ts";
+import { failureNotesOf } from "../../../hunt/failed-run.ts";
 import { kindSettingsOf } from "../../hosts.ts";
 import { ProgramBackend } from "../lab/backend.ts";
 import { type RealRunResult, runScenario } from "../../../scenario/real-run.ts";
@@ -22,7 +23,7 @@ import { exitCodes, runLines, terminalColumns } from "../../../cli/run/report.ts
 import { print, printJson, tell } from "../../../terminal/print.ts";
 import { abortOnInterrupt } from "../../../worker/interrupts.ts";
 import { type JunitReport, withJunit } from "../../../cli/run/junit.ts";
-import { leftJson, withRunFolder } from "../../../cli/run/scenario-run.ts";
+import { leftJson, shrinkCommand, withRunFolder } from "../../../cli/run/scenario-run.ts";
 import { programPlaying } from "../playing.ts";
 import { figureLines } from "./figure-lines.ts";
 import type { TestCommand, TestFlags } from "./flags.ts";
@@ -130,20 +131,21 @@ async function runOnce(test: Test, seed: number): Promise<Outcome> {
   const { scenario, text, flags, version, report } = test;
   const { out, force, workload } = flags;
   const command = ["lightcone maelstrom test --seed", seed, ...test.words.map(shellWord)].join(" ");
-  const begin = async () => {
+  const begin = async (folder: string) => {
     report.begin();
     const { counts, ...played } = await play(test, seed);
     const { record, verdict } = played;
     const history = runHistory(record);
     const figures = { ...figuresOf(workload, history, counts), ...timingOf(history) };
     const { effects, sentences } = programPlaying.faultsOf(scenario, played);
+    const failure = failureNotesOf(scenario, seed, played);
     const told = {
       word: validity[verdict.verdict],
       figures: figureLines(figures),
       faults: sentences,
-      again: { command, caveat: aboutSeeds },
+      again: { command, caveat: aboutSeeds, shrink: failure && shrinkCommand(scenario, folder) },
     };
-    const run = realRun(scenario.name, text, { ...played, seed, version, figures });
+    const run = realRun(scenario.name, text, { ...played, seed, version, figures, failure });
     return { result: { verdict, figures, faults: effects }, run: { ...run, told } };
   };
   const named = { file: runFiles.scenario, text };

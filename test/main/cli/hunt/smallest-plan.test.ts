@@ -46,11 +46,11 @@ it("a failed run names the hunt that shrinks it to a few operations, which the m
   const load = { for: "100ms", rate: 100, minOperations: 30 };
   writeFileSync(join(cwd, "a.yaml"), JSON.stringify({ name: "a", cluster, load, calm: 0 }));
   const hunt = /^shrink: +lightcone (.*)/m.exec((await cli("run a.yaml --allow-code")).stdout)![1]!;
-  expect(hunt).toBe("hunt a.yaml --seeds 1..10 --allow-code");
+  expect(hunt).toBe("hunt run-a-1 --allow-code");
   expect((await cli(`${hunt} --jobs 1 --budget 2`)).stdout).toMatch(
     /with 8 operations .*\n.* in 1 of 1 new run/,
   );
-  const smallest = join("hunt-a", "seed-1-smallest", "scenario.yaml");
+  const smallest = join("hunt-run-a-1", "seed-1-smallest", "scenario.yaml");
   expect(parseScenario(read(smallest), "scenario.yaml").load!.replay).toHaveLength(8);
   writeFileSync(program, correct);
   expect((await cli(`run ${smallest} --allow-code`)).code).toBe(0);
