@@ -1,4 +1,5 @@
 /** Makes the report of a history that was checked against a model. */
+import { noFaultTested } from "../checks/evidence/faults.ts";
 import { evidenceRows } from "../checks/evidence/lines.ts";
 import type { CounterExample, FaultInterval, History, Verdict } from "../checks/types.ts";
 import type { Explanation } from "../explain/explanation.ts";
@@ -41,6 +42,13 @@ function explainHistory(file: Checked, example: CounterExample): Explanation {
   );
 }
 
+/** Where that is a gap in the evidence, a note already says so. */
+function isUntestedPass({ verdict, evidence }: Verdict): boolean {
+  const faults = evidence?.faults ?? [];
+  if (verdict !== "valid" || faults.length === 0 || evidence!.missing.length > 0) return false;
+  return faults.every(({ tested }) => tested === 0);
+}
+
 export function historyReport(file: Checked, again: Again): Report {
   const { name, verdict: checked, history } = file;
   const { checker, summary, counterExample, evidence, notes = [] } = checked;
@@ -59,7 +67,7 @@ export function historyReport(file: Checked, again: Again): Report {
     timing: timingOf(history),
     figures: [],
     faults: [],
-    warnings: [],
+    warnings: isUntestedPass(checked) ? [noFaultTested] : [],
     again,
   };
 }

@@ -18,8 +18,10 @@ export const systemPlaying: KindPlaying = {
     const client = systemClient(record);
     const holds = verdict.verdict === "holds";
     const history = holds ? historiesOf(record, client).flatMap(([, each]) => each) : [];
-    const spared = holds ? sparedWrites(record, history) : [];
-    const hasLoadedApplication = holds && client.servers === "instances" && Boolean(load?.for);
+    // These warnings ask for more operations, and a replay has few on purpose.
+    const mayAskForMore = holds && load?.replay === undefined;
+    const spared = mayAskForMore ? sparedWrites(record, history) : [];
+    const hasLoadedApplication = mayAskForMore && client.servers === "instances" && Boolean(load?.for);
     return {
       effects,
       sentences: effects.map(describeFaultEffect),

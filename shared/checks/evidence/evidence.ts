@@ -36,9 +36,7 @@ function phasesOf({ history, faults }: Observed): Tally[] {
 export function evidenceOf(model: string, history: History, circumstances: Circumstances = {}): Evidence {
   const { faults = [], others = [], leftOut = [] } = circumstances;
   const answers = errorsAsReads(history, model);
-  const tested = new Set(
-    [answers, ...others].flatMap((each) => testedFaults(each, faults, circumstances.seesNodes)),
-  );
+  const tested = new Set([answers, ...others].flatMap((each) => testedFaults(each, faults, circumstances)));
   const observed = { ...circumstances, history, answers, faults, tested };
   // A run reads each key at each node, which would hide a node that has answered little else.
   const load = history.filter((each) => !isOfFinalClient(each));

@@ -1,7 +1,11 @@
 /** Which faults have tested something, and when the last of them had healed. */
 import { isWrite, keysReadBy } from "./touches.ts";
 import type { FaultInterval, History } from "../types.ts";
+import type { Circumstances } from "./types.ts";
 import { lowerBound } from "../../trace/event-log.ts";
+
+/** The warning of a pass whose faults have all missed. */
+export const noFaultTested = "No fault tested anything, so a bug that needs one could not show.";
 
 /** The end of the last fault that has ended. A setting, or a fault of one moment, does not heal. */
 export const healedAt = (faults: readonly FaultInterval[]): number =>
@@ -14,12 +18,13 @@ export const healedAt = (faults: readonly FaultInterval[]): number =>
 /**
  * A fault has tested something if a write had begun by its end, so that there was something to lose, and if it met
  * an operation. A crash also tests what survives it, which any later read shows, or a look into the nodes.
- * Where the recording knows the impact of a fault, that decides.
+ * Where the recording knows the impact of a fault, that decides. In a replay, any later read is enough: a hunt has kept
+ * the fault for what it does to the operations after it.
  */
 export function testedFaults(
   history: History,
   faults: readonly FaultInterval[],
-  seesNodes = false,
+  { seesNodes = false, isReplay = false }: Circumstances,
 ): FaultInterval[] {
   if (faults.length === 0) return [];
   const writes = history.filter(isWrite);
@@ -29,8 +34,8 @@ export function testedFaults(
   const meets = meetingIn(history);
   return faults.filter((fault) => {
     if (fault.impact !== undefined) return fault.impact === "hit";
-    if (firstWrite > fault.to) return false;
-    const lasts = fault.kind === "crash" || fault.kind === "other";
+    if (firstWrite > fault.to && !isReplay) return false;
+    const lasts = isReplay || fault.kind === "crash" || fault.kind === "other";
     return meets(fault) || (lasts && (seesNodes || (lastRead?.invoked ?? -Infinity) > fault.from));
   });
 }

@@ -13,6 +13,7 @@ import { canonical, isList, type Value } from "../value.ts";
 import { healedAt } from "./faults.ts";
 import type { Circumstances } from "./types.ts";
 import { isRetry, unluckyMax } from "./final-reads.ts";
+import { isOwnRefusal, mayFailInReplay } from "./replay.ts";
 
 /** A history as the rule sees it. */
 export interface Observed extends Circumstances {
@@ -99,9 +100,7 @@ function failingKinds(history: History, answers: History): [string, History][] {
 export const onlyAtTheEnd = (kind: string, attempts: History): string =>
   `No ${kind} succeeded in ${plural(attempts.length, "attempt")} of the load, but only after it, so that kind of operation was hardly tested: let the load run longer, or find out why.${lastError(attempts)}`;
 
-const isOwnRefusal = ({ access, error }: Operation): boolean => access !== undefined && error === "refused";
-
-function kindsWithoutSuccess({ history, answers, faults }: Observed): string[] {
+function kindsWithoutSuccess({ history, answers, faults, isReplay }: Observed): string[] {
   const isShown = shownIn(answers);
   const isProved = (each: Operation) => each.outcome === "unknown" && each.input !== null && isShown(each);
   const never = failingKinds(history, answers).filter(([, all]) => !all.some(isProved));
@@ -114,16 +113,21 @@ function kindsWithoutSuccess({ history, answers, faults }: Observed): string[] {
     .filter(isOther)
     .filter(([, all]) => all.length >= unluckyMax && !all.some(isProved));
   const when = faults.length === 0 ? "although there was no fault" : "after all faults had healed";
+  const isGap = ([, all]: [string, History]) => !isReplay || !mayFailInReplay(all, history, faults);
   return [
-    ...never.map(
-      ([kind, all]) =>
-        `No ${kind} succeeded in ${plural(all.length, "attempt")}, so that kind of operation was not tested: find out why, or leave it out.${lastError(all)}`,
-    ),
+    ...never
+      .filter(isGap)
+      .map(
+        ([kind, all]) =>
+          `No ${kind} succeeded in ${plural(all.length, "attempt")}, so that kind of operation was not tested: find out why, or leave it out.${lastError(all)}`,
+      ),
     ...late.map(([kind, all]) => onlyAtTheEnd(kind, all)),
-    ...stopped.map(
-      ([kind, all]) =>
-        `No ${kind} succeeded at the end, in ${plural(all.length, "attempt")}, ${when}: find out why${all.every(isOwnRefusal) ? ", or return an answer where a refusal is right" : ""}.${lastError(all)}`,
-    ),
+    ...stopped
+      .filter(isGap)
+      .map(
+        ([kind, all]) =>
+          `No ${kind} succeeded at the end, in ${plural(all.length, "attempt")}, ${when}: find out why${all.every(isOwnRefusal) ? ", or return an answer where a refusal is right" : ""}.${lastError(all)}`,
+      ),
   ];
 }
 
@@ -212,7 +216,9 @@ function unreadKeys({ history, answers, faults }: Observed): string[] {
   ];
 }
 
-function untestedFaults({ faults, tested, missing = [] }: Observed): string[] {
+function untestedFaults({ faults, tested, missing = [], isReplay }: Observed): string[] {
+  // Its run gets a warning.
+  if (isReplay) return [];
   // The run has better advice for them.
   if (faults.every(({ name }) => missing.some((gap) => gap.includes(`"${name}"`)))) return [];
   if (tested.size > 0 || faults.some(({ impact }) => impact === "moot")) return [];

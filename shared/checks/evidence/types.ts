@@ -5,6 +5,8 @@ import type { FaultInterval, History } from "../types.ts";
 export interface Circumstances {
   /** Makes warnings of the gaps in the evidence, provided that an answer was compared and nothing is in `missing`. */
   readonly allowsGaps?: boolean | undefined;
+  /** True when the load has repeated a few operations of an earlier run. ./replay.ts says what that changes. */
+  readonly isReplay?: boolean | undefined;
   readonly faults?: readonly FaultInterval[] | undefined;
   /** The nodes that should be up at the end, if each was to read everything that was written. */
   readonly nodes?: readonly string[] | undefined;

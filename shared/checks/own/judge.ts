@@ -9,6 +9,7 @@ import { verdictsOf, withNotes } from "../describe.ts";
 import { evidenceOf } from "../evidence/evidence.ts";
 import type { Circumstances } from "../evidence/types.ts";
 import { isOfFinalClient } from "../evidence/final-reads.ts";
+import { takesWrites } from "../evidence/replay.ts";
 import { isReading } from "../functions.ts";
 import { checkLinearizable } from "../linearizability/check.ts";
 import { unknownFunction } from "../models/model.ts";
@@ -30,6 +31,7 @@ type Part = readonly [verdict: Verdict, ...missing: string[]];
 
 /** The only gap of a part that has compared answers. */
 const unchanged = "No operation has changed the state of the model, so there was nothing to lose.";
+const hasCompared = ([, gap = unchanged]: Part): boolean => gap === unchanged;
 
 /** Without `access`, all operations are known, and any but read and get may change something. */
 export const ownModel = (
@@ -52,23 +54,26 @@ export const ownModel = (
       "finalReads" in rules && !history.some(({ isFinal, outcome }) => isFinal && outcome === "ok");
     const advice = circumstances.nodes ? "let finalReads name one" : 'mark them with "final?": true';
     const parts = [
-      ...(isUnread ? [] : invariantParts(history, rules, limits)),
+      ...(isUnread ? [] : invariantParts(history, rules, limits, circumstances)),
       ...(rules.model ? [modelPart(history, rules.model, limits)] : []),
     ];
     const verdict = { ...together(parts, history), checker: name };
+    const gaps = verdict.verdict === "valid" && !isUnread ? gapsIn(history, rules, parts, circumstances) : [];
+    // A replay has only the operations of one failure, so one rule that has judged them is enough.
+    const onlyWarns = circumstances.isReplay === true && takesWrites(history) && parts.some(hasCompared);
     const missing = [
       ...(circumstances.missing ?? []),
       ...(isUnread && !history.some(({ isFinal }) => isFinal)
         ? [`No final read was made, so a loss would not show: ${advice}.`]
         : []),
-      ...(verdict.verdict === "valid" && !isUnread ? gapsIn(history, rules, parts) : []),
+      ...(onlyWarns ? [] : gaps),
     ];
     const evidence = evidenceOf(name, asReadsSee(whole), { ...circumstances, missing });
-    const isJudged =
-      !isUnread &&
-      history.some(({ outcome }) => outcome === "ok") &&
-      parts.every(([, gap = unchanged]) => gap === unchanged);
-    return weighed(verdict, evidence, circumstances.allowsGaps && isJudged && !circumstances.missing?.length);
+    const isJudged = !isUnread && history.some(({ outcome }) => outcome === "ok") && parts.every(hasCompared);
+    return withNotes(
+      weighed(verdict, evidence, circumstances.allowsGaps && isJudged && !circumstances.missing?.length),
+      onlyWarns ? gaps.map((gap) => `Warning: ${gap}`) : [],
+    );
   },
 });
 
@@ -78,7 +83,12 @@ const asReadsSee = (history: History): History =>
     ? history.map((each) => (each.access === "read" ? each : { ...each, key: null }))
     : history;
 
-function invariantParts(history: History, { check = {} }: Rules, limits: Limits): Part[] {
+function invariantParts(
+  history: History,
+  { check = {} }: Rules,
+  limits: Limits,
+  { isReplay }: Circumstances,
+): Part[] {
   const verdicts = verdictsOf("", history.length);
   const named = typeof check === "function" ? [[null, check] as const] : Object.entries(check);
   return named.map(([name, invariant]): Part => {
@@ -89,7 +99,8 @@ function invariantParts(history: History, { check = {} }: Rules, limits: Limits)
       return [{ ...verdict, counterExample: { ...verdict.counterExample!, check: name ?? "check" } }];
     }
     const holds = verdicts.valid(name === null ? "the check" : `"${name}"`);
-    const blind = `${labelOf(name)} has not looked at the outcome or the output of any operation, so it could not fail: compare the names in it with those of the operations`;
+    const advice = isReplay ? " in this replay" : ": compare the names in it with those of the operations";
+    const blind = `${labelOf(name)} has not looked at the outcome or the output of any operation, so it could not fail${advice}`;
     return found === "holds" ? [holds] : [holds, asSentence(blind)];
   });
 }
@@ -128,7 +139,12 @@ function together(parts: readonly Part[], { length }: History): Verdict {
   );
 }
 
-function gapsIn(history: History, { sometimes = {} }: Rules, parts: readonly Part[]): string[] {
+function gapsIn(
+  history: History,
+  { sometimes = {} }: Rules,
+  parts: readonly Part[],
+  { isReplay }: Circumstances,
+): string[] {
   const unreached = Object.entries(sometimes).filter(([name, happened]) => {
     const label = `sometimes "${name}"`;
     const result: unknown = calling(label, happened, () => happened(recordedOf(history)));
@@ -140,6 +156,10 @@ function gapsIn(history: History, { sometimes = {} }: Rules, parts: readonly Par
     ...(history.every(({ access }) => access === "read")
       ? ["The history has only reads, so there was nothing to lose."]
       : []),
-    ...unreached.map(([name]) => `"${name}" never happened: let the load run longer, or find out why.`),
+    ...unreached.map(([name]) =>
+      isReplay
+        ? `"${name}" never happened in this replay.`
+        : `"${name}" never happened: let the load run longer, or find out why.`,
+    ),
   ];
 }

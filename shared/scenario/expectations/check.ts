@@ -59,10 +59,11 @@ function circumstancesOf(
   // An operator's faults are requests, and not acts of the lab.
   const hasOperator = record.calls.some(({ call }) => call.request.kind === "steer");
   const isCalm = scenario.storm !== undefined && faults.length === 0 && !hasOperator && more.length === 0;
+  const isReplay = scenario.load?.replay !== undefined;
   const missing = [
     ...more,
     ...(dialect.gaps?.(history, subject).missing ?? []),
-    ...(scenario.cluster.system === undefined ? [] : misaimedFaults(subject.faults)),
+    ...(scenario.cluster.system === undefined ? [] : misaimedFaults(subject.faults, isReplay)),
     ...neverSent(subject, type),
     ...(isCalm ? ["No fault took place: give the storm more time."] : []),
     ...(record.ending?.unready ? [`${record.ending.unready} So the final reads prove nothing.`] : []),
@@ -70,7 +71,7 @@ function circumstancesOf(
   // Steps whose writes all failed have tested nothing, and unlike a stored history they can be run again.
   const writes = history.filter(isWrite);
   const allowsGaps = isPlainSteps(subject) && (writes.length === 0 || writes.some(hasSucceeded));
-  return { faults, nodes: record.ending?.nodes, others, leftOut, missing, allowsGaps };
+  return { faults, nodes: record.ending?.nodes, others, leftOut, missing, allowsGaps, isReplay };
 }
 
 /** True when the user wrote every request and every fault, so that Lightcone drives nothing. */
@@ -123,6 +124,14 @@ function notesOnEnding({ counterExample }: Verdict, { scenario, record }: Subjec
   return [`Background work had ${time} to finish. If it needs longer, give the scenario a longer "calm".`];
 }
 
+/** A replay may pass although some kind of operation never succeeded. */
+function notesOnReplay({ verdict, evidence }: Verdict, { scenario }: Subject): string[] {
+  if (verdict !== "valid" || scenario.load?.replay === undefined) return [];
+  return (evidence?.operations ?? [])
+    .filter(({ ok }) => ok === 0)
+    .map(({ name }) => `Warning: No ${name} succeeded in this replay.`);
+}
+
 /** An invalid history gets its proof, also where it was expected. */
 export function resultOfCheck(
   words: string,
@@ -137,7 +146,7 @@ export function resultOfCheck(
   const more =
     verdict.verdict === "invalid"
       ? notesOnEnding(verdict, subject)
-      : (subject.dialect.gaps?.(history, subject).notes ?? []);
+      : [...(subject.dialect.gaps?.(history, subject).notes ?? []), ...notesOnReplay(verdict, subject)];
   return withNotes({ ...judged, ...(evidence && { evidence }) }, [...notes, ...more]);
 }
 

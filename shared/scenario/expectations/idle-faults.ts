@@ -1,7 +1,10 @@
 /**
  * Idle faults: names the faults of steps that tested nothing. A storm draws many faults, and some may miss. A fault
- * that somebody wrote is what the run is about, so no other fault makes up for it.
+ * that somebody wrote is what the run is about, so no other fault makes up for it. A pass in which all have missed
+ * gets a warning too.
  */
+import { noFaultTested } from "../../checks/evidence/faults.ts";
+import { detailOf } from "../../events/typed.ts";
 import { type FaultCase, faultsIn, isOfPossibleWrite } from "../../trace/faults/cases.ts";
 import type { RunRecord, RunVerdict } from "../run.types.ts";
 
@@ -27,24 +30,45 @@ function describeIdle({ name, kind, links, isUnused, impact, lost }: FaultCase):
     : `${fault} tested nothing: let it last longer, with requests under way.`;
 }
 
-/** A sentence for each fault that rules out a pass. A cut that only came at a quiet moment does not. */
-export const misaimedFaults = (faults: readonly FaultCase[]): string[] =>
-  idleByHand(
-    faults,
-    ({ impact, kind, isUnused }) => impact === "idle" && (isUnused || kind === "answers"),
-  ).map(describeIdle);
-
 /**
- * The warnings of a run that holds, or that ended early, as that of a test with only its own assertions does. Without a
- * check, the recording alone tells what was idle.
+ * A sentence for each fault that rules out a pass. A cut that only came at a quiet moment does not. Nor does the loss
+ * of a share of the answers in a replay, whose few answers may all get through by chance.
  */
-export function idleFaultWarnings(record: RunRecord, { verdict, results, broken }: RunVerdict): string[] {
-  if (verdict !== "holds" && broken === null) return [];
+export function misaimedFaults(faults: readonly FaultCase[], isReplay = false): string[] {
+  const mustLose = ({ kind, event }: FaultCase) =>
+    kind === "answers" && !(isReplay && (detailOf(event, "lose-answers").share ?? 1) < 1);
+  return idleByHand(faults, (fault) => fault.impact === "idle" && (fault.isUnused || mustLose(fault))).map(
+    describeIdle,
+  );
+}
+
+/** Tells whether a fault has tested nothing. Without a check, the recording alone tells that. */
+function idlenessIn({ results }: RunVerdict): (fault: FaultCase) => boolean {
   const counted = Map.groupBy(
     results.flatMap(({ evidence }) => evidence?.faults ?? []),
     ({ name }) => name,
   );
-  const isIdle = ({ name, impact }: FaultCase) =>
+  return ({ name, impact }) =>
     counted.get(name)?.every(({ tested }) => tested === 0) ?? (impact === "idle" || impact === "moot");
-  return idleByHand(faultsIn(record), isIdle).map(describeIdle);
+}
+
+/** True for a run that holds, and has had faults of which none has tested anything. */
+export const isUntestedPass = (faults: readonly FaultCase[], verdict: RunVerdict): boolean =>
+  verdict.verdict === "holds" && faults.length > 0 && faults.every(idlenessIn(verdict));
+
+function describeUntested(faults: readonly FaultCase[]): string {
+  if (faults.some(({ lost }) => lost?.some(isOfPossibleWrite)))
+    return 'No fault tested anything, as far as the lab can tell: it lost no answer to a known write. Name the write with "after" in a "lose-answers" of your own.';
+  return faults.some(({ impact }) => impact === "moot")
+    ? "No fault tested anything, because the nodes never talk to each other."
+    : noFaultTested;
+}
+
+/** The warnings of a run that holds, or that ended early, as that of a test with only its own assertions does. */
+export function idleFaultWarnings(record: RunRecord, verdict: RunVerdict): string[] {
+  if (verdict.verdict !== "holds" && verdict.broken === null) return [];
+  const faults = faultsIn(record);
+  const named = idleByHand(faults, idlenessIn(verdict)).map(describeIdle);
+  const hasUnnamed = faults.some(({ action }) => action === undefined);
+  return hasUnnamed && isUntestedPass(faults, verdict) ? [describeUntested(faults), ...named] : named;
 }

@@ -188,12 +188,16 @@ function withHits(fault: Uncounted, record: RecordedRun, eventLog: EventLog, tra
   const isUnused = !isPartial && traffic.isUnused(fieldOf(event, "node") ?? event.node, links);
   // A pause also stops a node's timers, so it needs no traffic.
   const hasMissed = links.size > 0 && hits.messages === 0 && !hits.clientRequests && !isPartial;
+  // A node may miss something while it connects again, and any later operation can show that.
+  const isAnsweredLater = (call: RecordedRun["calls"][number]) =>
+    call.outcome === "ok" && call.invokedAt > from;
   let impact: FaultImpact | undefined;
   const possible = hits.lostAnswers === 0 ? named.lost!.filter(isOfPossibleWrite) : [];
   if (hasMissed && traffic.areIndependent) impact = "moot";
   else if (possible.length > 0) impact = hasMissedWrite(possible, record, traffic) ? "idle" : "moot";
   else if (hasMissed || isUnused || (hits.lostAnswers ?? hits.resetConnections) === 0) impact = "idle";
   else if (event.name === "rule" && hits.messages) impact = "hit";
+  else if (hits.resetConnections && record.calls.some(isAnsweredLater)) impact = "hit";
   else if (hits.lostAnswers || calls.some((call) => call.outcome === "unknown" && call.invokedAt < from))
     impact = "hit";
   const index = record.stepFaults?.findLastIndex(

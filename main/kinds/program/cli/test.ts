@@ -8,6 +8,7 @@ import { type Figures, figuresOf } from "../../../../shared/kinds/program/scenar
 import { nemesisFaults } from "../../../../shared/kinds/program/scenario/format.ts";
 import { aboutSeeds } from "../../../../shared/report/run.ts";
 import { timingOf } from "../../../../shared/report/timing.ts";
+import { idleFaultWarnings } from "../../../../shared/scenario/expectations/idle-faults.ts";
 import type { RunVerdict } from "../../../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../../../shared/scenario/schema.ts";
 import { listed } from "../../../../shared/text/listed.ts";
@@ -143,6 +144,7 @@ async function runOnce(test: Test, seed: number): Promise<Outcome> {
       word: validity[verdict.verdict],
       figures: figureLines(figures),
       faults: sentences,
+      warnings: idleFaultWarnings(record, verdict),
       again: { command, caveat: aboutSeeds, shrink: failure && shrinkCommand(scenario, folder) },
     };
     const run = realRun(scenario.name, text, { ...played, seed, version, figures, failure });

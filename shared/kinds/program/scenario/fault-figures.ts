@@ -64,7 +64,9 @@ export function untestedKind({ scenario, record, faults }: Subject): {
   if (missing !== undefined)
     return untested(`No ${nouns[missing]} took place: give the run more time, or fewer kinds of fault.`);
   const idle = effects.find(({ stopped }) => stopped === 0);
-  if (idle === undefined) return { untested: [], sentences: effects.map(describeEffect) };
+  // A replay cannot send more, so a mended program may have nothing under way at its cut.
+  if (idle === undefined || scenario.load?.replay !== undefined)
+    return { untested: [], sentences: effects.map(describeEffect) };
   if (countsIn(record.final)?.betweenNodes !== 0)
     return untested(
       `No ${nouns[idle.fault]} stopped a message, so the program was not tested against one: raise the rate or the time limit, or try another seed.`,

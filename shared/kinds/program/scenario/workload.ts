@@ -1,6 +1,8 @@
 /** The expectation `workload`: the check of the workload's model, and what Maelstrom demands of a program besides. */
 import { passesMaelstrom, stricterThanMaelstrom } from "../../../checks/check-model.ts";
 import { isRetry } from "../../../checks/evidence/final-reads.ts";
+import { mayFailInReplay } from "../../../checks/evidence/replay.ts";
+import { placedFaults } from "../../../checks/recorded/faults.ts";
 import type { History } from "../../../checks/types.ts";
 import { fatalIn } from "../../../trace/misbehaviour.ts";
 import { workloads } from "../../../workloads/all.ts";
@@ -39,7 +41,7 @@ export const judgeWorkload: Judge<"workload"> = (wanted, subject) => {
   const { untested, sentences } = untestedKind(subject);
   // Maelstrom makes no other final reads than those after a calm, and tries no write again.
   const usual = history.filter((each) => !isRetry(each) && (workload.isEventual || !each.isFinal));
-  const failing = failingKinds(usual);
+  const failing = failingKinds(usual).filter((attempts) => !isExcusedByReplay(attempts, history, subject));
   // A kind that succeeds only after the load is unknown: a busy machine does that to a correct program, and a deadlock to
   // a wrong one.
   const { late = [], never = [] } = Object.groupBy(failing, ([first]) =>
@@ -74,6 +76,18 @@ export const judgeWorkload: Judge<"workload"> = (wanted, subject) => {
     passesMaelstrom(model, usual, limits, { consistency });
   return withNotes(whole, [...warningsOf(record), ...(isStricter ? [stricterThanMaelstrom] : [])]);
 };
+
+/** A fault may hit all of the few attempts that a replay has of one kind. */
+function isExcusedByReplay(
+  attempts: History,
+  history: History,
+  { scenario, record, faults }: Subject,
+): boolean {
+  if (scenario.load?.replay === undefined) return false;
+  const withEnding = history.filter(({ f }) => f === attempts[0]!.f);
+  const hasRecovered = withEnding.some(({ outcome }) => outcome === "ok");
+  return mayFailInReplay(hasRecovered ? attempts : withEnding, history, placedFaults(record, faults));
+}
 
 function demandMissed(
   workload: Workload,

@@ -91,9 +91,9 @@ export function refusedWrites(history: History, faults: Faults): string[] {
 
 /**
  * A sentence for each kind of write that some nodes took at the end, and others did not. A standby may refuse, and so
- * may a former leader. But an application must end with as many instances that take writes as it had before the faults.
+ * may a former leader. With `mustAccept`, as many nodes must take writes at the end as did before the faults.
  */
-export function unrecoveredNodes(history: History, faults: Faults, isApplication: boolean): string[] {
+export function unrecoveredNodes(history: History, faults: Faults, mustAccept: boolean): string[] {
   // While a node stays down, the others may be unable to write.
   if (faults.some(({ kind, to }) => (kind === "kill" || kind === "down") && to === Infinity)) return [];
   const firstFaultNs = Math.min(...faults.map(({ from }) => from)) * nsPerMs;
@@ -102,8 +102,7 @@ export function unrecoveredNodes(history: History, faults: Faults, isApplication
     const retries = all.filter(isRetry);
     const before = nodesOf(all.filter((each) => isOk(each) && each.invokedNs < firstFaultNs));
     const after = nodesOf(retries.filter(isOk));
-    const mayRefuse = ({ node }: Operation) =>
-      !isApplication || !before.has(node) || after.size >= before.size;
+    const mayRefuse = ({ node }: Operation) => !mustAccept || !before.has(node) || after.size >= before.size;
     const refusing = nodesOf(retries.filter((each) => each.outcome === "fail" && mayRefuse(each)));
     const failed = retries.filter(({ node }) => !after.has(node) && !refusing.has(node));
     if (after.size === 0 || failed.length === 0) return [];

@@ -78,7 +78,9 @@ function expectationsOf({ load, expect }: Scenario): Expectation[] {
 function gapsIn(history: History, { scenario, record, faults, client }: Subject): Gaps {
   const unused = unusedParts(record.events, startOf(record), scenario.cluster.system?.info.parts ?? []);
   if (scenario.load === undefined) return unused;
-  const unrecovered = unrecoveredNodes(history, faults, client.servers === "instances");
+  // After the few operations of a replay, there may be nothing left that an instance could accept.
+  const mustAccept = client.servers === "instances" && scenario.load.replay === undefined;
+  const unrecovered = unrecoveredNodes(history, faults, mustAccept);
   return {
     missing: [...unused.missing, ...unrecovered, ...failingWrites(history, faults)],
     notes: [...unused.notes, ...refusedWrites(history, faults)],

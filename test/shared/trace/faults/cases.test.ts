@@ -58,6 +58,32 @@ it("calls a reset idle that ended no connection, but no cut whose traffic was le
   expect(impactsOf(run)).toEqual([undefined, "idle", undefined]);
 });
 
+it.each([
+  [1, "ok", "hit"],
+  [1, "unknown", undefined],
+  [0, "ok", "idle"],
+])("judges a reset of %i connections before an operation that is %s", (connections, outcome, impact) => {
+  const run = new SystemRun();
+  const { at } = run.lab("reset", { connections });
+  const call = { invoked: 1, returned: 2, invokedAt: at + 200, returnedAt: at + 210, outcome };
+  expect(impactsOf(run, { calls: [call], span: { from: 0, to: Infinity } })).toEqual([impact]);
+});
+
+it.each([
+  [0.5, true, 0],
+  [1, true, 1],
+  [0.5, false, 1],
+])(
+  "judges a step that should lose the share %d of the answers and lost none, in a replay: %s",
+  (share, isReplay, gaps) => {
+    const run = new SystemRun();
+    const { at } = run.lab("lose-answers", { id: 1, share });
+    expect(misaimedFaults(faultsOf(run, { stepFaults: [{ from: at, to: at }] }), isReplay)).toHaveLength(
+      gaps,
+    );
+  },
+);
+
 it("demands a hit of a step's fault, and not of a storm's beside it", () => {
   const run = new SystemRun();
   const { at } = run.lab("lose-answers", { id: 1, to: "A" });

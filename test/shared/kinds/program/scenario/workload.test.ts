@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { ProgramCounts } from "../../../../../shared/kinds/program/counts.ts";
 import type { ProgramRequest } from "../../../../../shared/kinds/program/types.ts";
 import { failed } from "../../../../../shared/scenario/client-answers.ts";
+import { idleFaultWarnings } from "../../../../../shared/scenario/expectations/idle-faults.ts";
 import { judge } from "../../../../../shared/scenario/expectations/judge.ts";
 import type { CallAnswer, ClientCall } from "../../../../../shared/scenario/run.types.ts";
 import type { Detail, RecordedEvent } from "../../../../../shared/events/event.ts";
@@ -18,8 +19,10 @@ interface Case {
 }
 
 const load = "load: { for: 1s, rate: 40 }\n";
+const replay = "load: { for: 1s, replay: [{ id: 1, at: 500ms, client: 1, f: generate }] }";
 const ownId = ({ id }: ClientCall): CallAnswer => ({ ok: true, values: [], result: id });
 const timeout = failed("timeout", "n1 did not answer generate within 5 s.", false);
+const firstLate = (call: ClientCall) => (call.id === 1 ? timeout : ownId(call));
 const onceLate = (call: ClientCall) => (call.id === 5 ? timeout : ownId(call));
 
 function judged({
@@ -43,8 +46,8 @@ function judged({
   const all = { betweenNodes: 100, lost: { blocked }, misbehaviours: [], ...counts };
   const views = [{ node: scenario.cluster.nodes[0]!, running: true, counts: all }];
   const record = played(scenario, { answer }).run.record(recorded as RecordedEvent[], views);
-  const { verdict, results } = judge(scenario, record, { states: 1e6, isTimeUp: () => false });
-  return { ...results.at(-1)!, verdict };
+  const whole = judge(scenario, record, { states: 1e6, isTimeUp: () => false });
+  return { ...whole.results.at(-1)!, verdict: whole.verdict, warnings: idleFaultWarnings(record, whole) };
 }
 
 const lab = (name: string, detail: Detail) => ({ node: "lab", type: "local", op: "lab", name, detail });
@@ -189,7 +192,24 @@ describe("faults", () => {
     ).toMatchObject({
       verdict: "holds",
       found: expect.stringContaining("The nodes sent no message to each other"),
+      warnings: ["No fault tested anything, because the nodes never talk to each other."],
     });
+  });
+
+  it("that met no message leave a pass with a warning, in a replay and by Maelstrom's rules", () => {
+    const sent = { node: "n0", peer: "n1", type: "send", op: "put", name: "X" };
+    const warnings = ["No fault tested anything, so a bug that needs one could not show."];
+    for (const rest of [replay, `${storm("partition")}\nexpect: [workload: { maelstromRules: true }]`]) {
+      expect(judged({ rest, events: [sent, partition] })).toMatchObject({ verdict: "holds", warnings });
+      expect(judged({ rest, events: [sent, partition, lost] }).warnings).toEqual([]);
+    }
+  });
+
+  it("may hit the only operation of a replay, if the program answers afterwards", () => {
+    const events = [{ ...partition, at: 0 }, lost];
+    expect(judged({ rest: replay, events, answer: firstLate }).verdict).toBe("holds");
+    expect(judged({ rest: replay, answer: firstLate }).verdict).toBe("unknown");
+    expect(judged({ rest: replay, events, answer: () => timeout }).verdict).toBe("violated");
   });
 
   it("count for each kind by itself", () => {
