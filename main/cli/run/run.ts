@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { Command } from "commander";
 import { idleFaultWarnings } from "../../../shared/scenario/expectations/idle-faults.ts";
+import { lateHealWarnings } from "../../../shared/scenario/expectations/late-heals.ts";
 import { aboutSeeds } from "../../../shared/report/run.ts";
 import { failureNotesOf } from "../../hunt/failed-run.ts";
 import { playingOf } from "../../kinds/playing.ts";
@@ -102,7 +103,11 @@ export async function playOnProcesses(
   const kind = playingOf(scenario.cluster);
   const { effects, sentences = [], warnings: ofKind = [] } = kind.faultsOf?.(scenario, result) ?? {};
   // The messages of an algorithm may wait at a cut without an event.
-  const warnings = [...(kind.hasActions ? [] : idleFaultWarnings(result.record, result.verdict)), ...ofKind];
+  const warnings = [
+    ...(kind.hasActions ? [] : idleFaultWarnings(result.record, result.verdict)),
+    ...lateHealWarnings(scenario, result.record, result.verdict),
+    ...ofKind,
+  ];
   const again = { command: againCommand("run", named, seed), caveat: aboutSeeds };
   const run = realRun(scenario.name, text, { seed, version, ...result });
   return { result: { ...result, effects }, run: { ...run, told: { again, faults: sentences, warnings } } };

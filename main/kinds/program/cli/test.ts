@@ -9,6 +9,7 @@ import { nemesisFaults } from "../../../../shared/kinds/program/scenario/format.
 import { aboutSeeds } from "../../../../shared/report/run.ts";
 import { timingOf } from "../../../../shared/report/timing.ts";
 import { idleFaultWarnings } from "../../../../shared/scenario/expectations/idle-faults.ts";
+import { lateHealWarnings } from "../../../../shared/scenario/expectations/late-heals.ts";
 import type { RunVerdict } from "../../../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../../../shared/scenario/schema.ts";
 import { listed } from "../../../../shared/text/listed.ts";
@@ -144,7 +145,7 @@ async function runOnce(test: Test, seed: number): Promise<Outcome> {
       word: validity[verdict.verdict],
       figures: figureLines(figures),
       faults: sentences,
-      warnings: idleFaultWarnings(record, verdict),
+      warnings: [...idleFaultWarnings(record, verdict), ...lateHealWarnings(scenario, record, verdict)],
       again: { command, caveat: aboutSeeds, shrink: failure && shrinkCommand(scenario, folder) },
     };
     const run = realRun(scenario.name, text, { ...played, seed, version, figures, failure });
