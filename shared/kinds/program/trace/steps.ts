@@ -20,6 +20,7 @@ import { reasonOf } from "../../../trace/words/words.ts";
 import { failureOf } from "../errors.ts";
 import { serviceNames } from "../settings.ts";
 import type { Body } from "../types.ts";
+import { deliveredAfterLoss } from "./after-loss.ts";
 import { bodyTextOf, isCut } from "./atoms.ts";
 import { carriersOf } from "./way.ts";
 
@@ -121,7 +122,7 @@ function callsOnBehalf({ events, operations }: Scope): Set<RecordedEvent> {
 /** How the bodies of one step relate to the topic. */
 type Relate = (
   sends: readonly RecordedEvent[],
-) => Pick<Candidate, "touches" | "likeness" | "notes" | "lacksTopic">;
+) => Pick<Candidate, "touches" | "likeness" | "notes" | "lacksTopic" | "isNotable">;
 
 /** A message without any key, such as a vote, concerns all keys. Those of one type are repeats of each other. */
 function relateToKeys(scope: Scope): Relate {
@@ -161,11 +162,27 @@ function relateToElements(eventLog: EventLog, { topic, events, operations }: Sco
     ),
   );
   const isReadable = carrying.size > 0 || events.some(hasList);
+  const certain = [...carrying].filter((send) =>
+    elements.some((each) => carriers.carries(send, each) === "yes"),
+  );
+  const afterLoss = deliveredAfterLoss(eventLog, events, certain, operations);
   return (sends) => {
     const { name } = sends[0]!;
-    if (sends.some((send) => carrying.has(send))) return { touches: true, likeness: name };
+    const isCarrying = sends.some((send) => carrying.has(send));
+    const notes = isCarrying ? [] : [`does not name ${describeTopic(topic)}`];
+    if (afterLoss.has(sends[0]!)) {
+      const reason = `the first ${name} over this link after the loss`;
+      const lacksTopic = isReadable && !isCarrying;
+      return {
+        touches: true,
+        isNotable: true,
+        likeness: reason,
+        lacksTopic,
+        notes: [[reason, ...notes].join("; ")],
+      };
+    }
+    if (isCarrying) return { touches: true, likeness: name };
     const touches = carrying.size === 0 || sends.some(hasList);
-    const notes = [`does not name ${describeTopic(topic)}`];
     return { touches, likeness: `${name} without`, lacksTopic: isReadable, notes };
   };
 }

@@ -140,7 +140,10 @@ it("tells how an element was lost", () =>
 
 /** What became of each message that is shown as carrying the element. */
 const fatesIn = (stage: Stage): string[] =>
-  stage.openSteps().flatMap(({ arrow }) => (arrow === undefined ? [] : arrow.lost ? "lost" : "arrived"));
+  stage
+    .openSteps()
+    .filter(({ arrow, notes = [] }) => arrow !== undefined && !notes.join().includes("does not name"))
+    .map(({ arrow }) => (arrow!.lost ? "lost" : "arrived"));
 
 it.each<[string, Wording]>([
   ["in a list", (value) => ({ x: [value] })],
@@ -173,4 +176,65 @@ it("does not take a counter beside the element for one, although it keeps pace w
   stage.heal();
   stage.readAll(all, some);
   expect(fatesIn(stage)).toEqual(["lost"]);
+});
+
+type Message = readonly [from: string, to: string, body: { readonly type: string } & Detail];
+
+/** n0 loses 17 on its way to n1 three times. After the heal, the nodes say what `talk` gives for each of 30 further values. */
+function stoppedRetries(talk: (value: number) => readonly Message[]): Stage {
+  const stage = line(3);
+  stage.partition(["n1"], ["n0", "n2"]);
+  broadcast(stage);
+  stage.pass("n0", "n2", gossip());
+  for (let retry = 0; retry < 3; retry++) stage.lose("n0", "n1", gossip());
+  stage.heal();
+  const later = upTo(48).slice(18);
+  for (const message of later) {
+    stage.call("n0", { kind: "broadcast", message });
+    for (const said of talk(message)) stage.pass(...said);
+    stage.pass("n2", "n1", { type: "ping" });
+    stage.call("n0", { kind: "read" }, upTo(message + 1));
+    stage.call("n2", { kind: "read" }, upTo(message + 1));
+    stage.call("n2", { kind: "read" }, upTo(message + 1));
+  }
+  stage.readAll(upTo(48), [...some, ...later], upTo(48));
+  return stage;
+}
+
+it.each<[string, (value: number) => Message[], string[]]>([
+  [
+    "an acknowledgement of the highest number",
+    (message) => [
+      ["n1", "n0", { type: "ping" }],
+      ["n0", "n1", { type: "gossip", message }],
+      ["n1", "n0", { type: "ack", upto: 1_000 + message }],
+    ],
+    ["sends PING to n0", "sends GOSSIP to n1 message 18", "sends ACK to n0 upto 1018"],
+  ],
+  [
+    "a reply to another message",
+    (message) => [
+      ["n0", "n1", { type: "gossip", message, msg_id: message }],
+      ["n1", "n0", { type: "gossip_ok", in_reply_to: message }],
+    ],
+    ["sends GOSSIP to n1 message 18"],
+  ],
+  [
+    "a digest that claims too much",
+    (message) => [["n1", "n0", { type: "digest", clock: { n0: 1_000 + message } }]],
+    ["sends DIGEST to n0 clock {n0: 1018}"],
+  ],
+])("shows what the two nodes said when the retries stopped: %s", (_, talk, rows) => {
+  const open = stoppedRetries(talk).openSteps();
+  const said = open.filter(({ arrow, fields }) => arrow !== undefined && fields !== "message 17");
+  expect(said.map(({ text, fields }) => [text, fields].join(" ").trim())).toEqual(rows);
+});
+
+it("adds nothing after a loss that a later message has made up for", () => {
+  const stage = stoppedRetries((message) => [
+    ["n2", "n1", { type: "gossip", message: message === 20 ? 17 : message }],
+    ["n1", "n0", { type: "ping" }],
+  ]);
+  const messages = stage.openSteps().filter(({ arrow }) => arrow !== undefined);
+  expect(new Set(messages.map(({ fields }) => fields))).toEqual(new Set(["message 17"]));
 });
