@@ -8,7 +8,8 @@
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { FaultKind, Plan, Scenario } from "../schema.ts";
 import type { Draw } from "../../draw.ts";
-import type { StormFault, KindStorm, StormMaker } from "./fault.ts";
+import { withEarlyHeal } from "./early-heal.ts";
+import { type StormFault, type KindStorm, type StormMaker, timed, type TimedFault } from "./fault.ts";
 import { isStormChoice, stormChoices } from "../../faults/table.ts";
 
 /** How long a restarted process is left alone. */
@@ -26,7 +27,7 @@ export function stormOf(scenario: Scenario, draw: Draw, ofKind?: StormMaker): Pl
   let { nodes } = scenario.cluster;
   /** For each crash so far, the time at which its node is back. */
   const backAt: TimeMs[] = [];
-  const planned: Plan["faults"] = [];
+  const planned: TimedFault[] = [];
   const takenUntil = new Map<string, TimeMs>();
   const repairs = new Repairs(draw);
   const own = ofKind?.(scenario, draw, repairMs);
@@ -43,15 +44,14 @@ export function stormOf(scenario: Scenario, draw: Draw, ofKind?: StormMaker): Pl
     const freeAt = isFinal ? Infinity : end + (fault.rest ?? restMs);
     if (fault.isCrash) backAt.push(freeAt);
     own?.note?.(fault, at, freeAt);
-    const begin = typeof fault.begin === "function" ? fault.begin(end - at) : fault.begin;
-    for (const action of begin) planned.push({ at, do: action });
-    for (const action of isFinal ? [] : fault.end) planned.push({ at: end, do: action });
+    planned.push(timed(fault, at, end, isFinal));
     for (const place of [...fault.places, ...(fault.spoils ?? [])])
       takenUntil.set(place, Math.max(takenUntil.get(place) ?? 0, freeAt));
     nodes = nodes.filter((node) => node !== fault.gone);
   }
+  const faults = own?.needsHeal === true ? withEarlyHeal(planned, scenario.load?.for ?? 0) : planned;
   // The sort is stable, so faults that begin or end at the same time keep their order.
-  return planned.sort((a, b) => a.at - b.at);
+  return faults.flatMap(({ actions }) => actions).sort((a, b) => a.at - b.at);
 }
 
 /** Keeps losses apart. If a storm lost all copies of a write, a correct core would be accused. */

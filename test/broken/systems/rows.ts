@@ -19,8 +19,8 @@ interface ProgramRun extends Pick<Case, "shows"> {
   readonly maelstrom?: Verdict;
   /** Plays a scenario on a line of three nodes, instead of the flags. */
   readonly script?: Script;
-  /** CI runs it, although it has no faults. The other cases without faults are judged on recordings. */
-  readonly isLive?: true;
+  /** Whether CI runs it, or judges a recording. By default it runs the cases with faults. */
+  readonly isLive?: boolean;
 }
 
 interface ServerRun extends Pick<Case, "shows"> {
@@ -73,7 +73,7 @@ export function program(
       }
       const bin = command.map((word) => `'${word}'`).join(" ");
       const words = ["-w", workload, "--bin", bin, ...withCount(`${flags} ${more ?? ""}`.trim().split(" "))];
-      const isRecorded = !isLive && !words.includes("--nemesis");
+      const isRecorded = !(isLive ?? words.includes("--nemesis"));
       const strict: Case = {
         title,
         kind: "program",

@@ -25,6 +25,9 @@ const kill = "--time-limit 3 --nemesis kill --nemesis-interval 1";
 const overlap = "--concurrency 4n --time-limit 3 --rate 150 --latency 10";
 const level = (name: string): string => `--consistency-models ${name}`;
 
+/** The first cut that the seed draws lasts to the end of the load, so only the lab's additional cut heals earlier. */
+const oneCut = { flags: "--node-count 3 --final-wait 2 --nemesis partition", isLive: false };
+
 const live = { isLive: true } as const;
 
 const isolated = (node: string, duration: string): object[] => [
@@ -146,6 +149,13 @@ const broadcast = [
     ["shared-ids", "invalid", lostAt("n2"), { shows: /to n2 .*\[message lost\]/, script: endCut }],
     ["any-ack", "invalid", lostAt("n2"), { shows: /to n2 .*\[message lost\]/, script: endCut }],
     ["batch-once", "invalid", lostAt("n[012]"), { shows: /BATCH .*\[message lost\]/, script: endCut }],
+    ["acks-in-order", "valid", undefined, oneCut],
+    [
+      "acks-highest",
+      "invalid",
+      lostAt("n[012]"),
+      { ...oneCut, shows: /\[message lost\].* healed .* sends ACK to n\d \(upto \d+\)/, maelstrom: "valid" },
+    ],
     ["one-hop", "invalid", lostAt("n[02]"), { flags: "--node-count 3 --topology line", isLive: true }],
     ["drops-zero", "invalid", /Message 0 was acknowledged and is lost/],
     ["node-keeps-latest", "invalid", /n1/],

@@ -44,6 +44,34 @@ function sendOnce(dest, body) {
   send(dest, body);
 }
 
+/**
+ * Numbers the messages of its clients, and sends them to each peer. When it has been idle for a while, it repeats those
+ * after the peer's acknowledgement. `isNext(number, last)` says whether a number that arrives becomes the acknowledged one.
+ */
+function numberMessages(isNext) {
+  const log = [];
+  const [received, acknowledged] = [new Map(), new Map()];
+  const tell = (peer, number) => send(peer, { type: "delta", number, message: log[number - 1] });
+  const retries = setInterval(() => {
+    for (const peer of node.peers)
+      for (let number = (acknowledged.get(peer) ?? 0) + 1; number <= log.length; number++) tell(peer, number);
+  }, 500);
+  relay((_, { message }) => {
+    log.push(message);
+    for (const peer of node.peers) tell(peer, log.length);
+    retries.refresh();
+  });
+  on("delta", ({ number, message }, { src }) => {
+    messages.add(message);
+    const last = received.get(src) ?? 0;
+    const body = { type: "ack", upto: isNext(number, last) ? number : last };
+    received.set(src, body.upto);
+    if (body.upto > last + 1) fired({ src: node.id, dest: src, body });
+    send(src, body);
+  });
+  on("ack", ({ upto }, { src }) => acknowledged.set(src, Math.max(acknowledged.get(src) ?? 0, upto)));
+}
+
 const read = (edit) => onReply("read", (answer) => ({ messages: edit(answer.messages) }));
 
 makeMistake({
@@ -54,6 +82,12 @@ makeMistake({
 
   /** The reply of one neighbour ends the retries for all. */
   "any-ack": () => retryBy((_, { message }) => message),
+
+  /** Acknowledges the highest number that it has seen, which the sender takes for all up to it. */
+  "acks-highest": () => numberMessages((number, last) => number > last),
+
+  /** The correct twin of acks-highest. */
+  "acks-in-order": () => numberMessages((number, last) => number === last + 1),
 
   /** Empties its batch without waiting for replies. */
   "batch-once"() {

@@ -5,6 +5,10 @@
  * Guarantee: each wanted kind of fault happens within the storm. If the storm is too short for that, the first waits
  * shrink in proportion. A fault that is still in force at the end is repaired with everything else (../../../scenario/run/planned.ts).
  *
+ * Guarantee: a cut heals while the load runs, because some bugs need a write after a heal. Others need a cut that lasts
+ * to the end, where no later write can repair them. So a plan without such a heal keeps all its faults, and gets one
+ * more cut before its first. Under Maelstrom's rules it does not.
+ *
  * Source: Kingsbury, Jepsen, `jepsen.nemesis.combined`, for the alternation and the shapes of partitions.
  *
  * Waits of the nemesis vary only by half of their mean. A wait near 0 would make a fault that meets no message. For the
@@ -23,15 +27,31 @@ interface NemesisActions {
   readonly end: readonly Action[];
 }
 
+type Span = readonly [from: TimeMs, to: TimeMs];
+
+interface ScheduledFault extends NemesisActions {
+  readonly span: Span;
+}
+
 /** A later fault is left out when the storm has less time left for it than this, and than half of `every`. */
 const worthMs = 1_000;
 
 /** The faults in the order of their times. */
-export function nemesisOf({ storm, cluster }: Scenario, draw: Draw): Plan["faults"] {
-  return [cutFaults, processFaults]
-    .map((group) => draw.shuffled(group.filter((kind) => storm!.faults.includes(kind))))
-    .filter((kinds) => kinds.length > 0)
-    .flatMap((kinds) => scheduleOf(kinds, storm!, cluster.nodes, draw))
+export function nemesisOf(scenario: Scenario, draw: Draw): Plan["faults"] {
+  const { storm, cluster } = scenario;
+  const wanted = (group: readonly NemesisFault[]) =>
+    draw.shuffled(group.filter((kind) => storm!.faults.includes(kind)));
+  const [cutKinds, processKinds] = [wanted(cutFaults), wanted(processFaults)];
+  const cuts = scheduleOf(cutKinds, storm!, cluster.nodes, draw);
+  const others = scheduleOf(processKinds, storm!, cluster.nodes, draw);
+  // The additional cut is drawn last, so that it changes no other fault.
+  const span = additionalSpan(cuts, scenario);
+  const additional = span === null ? [] : [{ span, ...faultOf(cutKinds[0]!, cluster.nodes, true, draw) }];
+  return [...additional, ...cuts, ...others]
+    .flatMap(({ span: [from, to], begin, end }) => [
+      ...begin.map((action) => ({ at: from, do: action })),
+      ...(to < storm!.for ? end : []).map((action) => ({ at: to, do: action })),
+    ])
     .sort((a, b) => a.at - b.at);
 }
 
@@ -40,19 +60,28 @@ function scheduleOf(
   storm: Storm,
   nodes: readonly NodeId[],
   draw: Draw,
-): Plan["faults"] {
-  return spansOf(kinds.length, storm, draw).flatMap(([from, to], round) => {
+): ScheduledFault[] {
+  if (kinds.length === 0) return [];
+  return spansOf(kinds.length, storm, draw).map((span, round) => {
     const isFirst = round < kinds.length;
-    const { begin, end } = faultOf(isFirst ? kinds[round]! : draw.one(kinds), nodes, isFirst, draw);
-    return [
-      ...begin.map((action) => ({ at: from, do: action })),
-      ...(to < storm.for ? end : []).map((action) => ({ at: to, do: action })),
-    ];
+    return { span, ...faultOf(isFirst ? kinds[round]! : draw.one(kinds), nodes, isFirst, draw) };
   });
 }
 
+/** The middle third of the load before the first cut. Null if a planned heal is followed by as much load as that. */
+function additionalSpan(cuts: readonly ScheduledFault[], { storm, load, expect }: Scenario): Span | null {
+  const isMaelstrom = expect.some((each) => "workload" in each && each.workload.maelstromRules === true);
+  if (cuts.length === 0 || load === undefined || isMaelstrom) return null;
+  const thirdMs = Math.floor(Math.min(cuts[0]!.span[0], load.for) / 3);
+  const hasHeal = cuts.some(({ span: [, to] }, index) => {
+    const wholeUntil = Math.min(cuts[index + 1]?.span[0] ?? Infinity, load.for);
+    return wholeUntil - Math.min(to, storm!.for) >= thirdMs;
+  });
+  return hasHeal || thirdMs === 0 ? null : [thirdMs, 2 * thirdMs];
+}
+
 /** When each fault begins and ends. There are at least `count`. */
-function spansOf(count: number, { for: length, every }: Storm, draw: Draw): [TimeMs, TimeMs][] {
+function spansOf(count: number, { for: length, every }: Storm, draw: Draw): Span[] {
   const wait = () => Math.max(1, draw.between(every / 2, every * 1.5));
   const firstWaits = Array.from({ length: 2 * count }, wait);
   const scale = Math.min(1, length / firstWaits.reduce((sum, ms) => sum + ms));
@@ -62,7 +91,7 @@ function spansOf(count: number, { for: length, every }: Storm, draw: Draw): [Tim
     at += first === undefined ? wait() : first * scale;
     return Math.round(at);
   };
-  const spans: [TimeMs, TimeMs][] = [];
+  const spans: Span[] = [];
   const latest = length - Math.min(worthMs, every / 2);
   for (let from = nextTime(); spans.length < count || from < latest; from = nextTime())
     spans.push([from, nextTime()]);

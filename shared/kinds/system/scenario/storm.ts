@@ -29,6 +29,7 @@ export function systemStorm({ cluster, storm }: Pick<Scenario, "cluster" | "stor
   const latest = Math.max(storm!.for - Math.min(leastMs, storm!.longest ?? leastMs), storm!.for / 2);
   return {
     leastMs,
+    needsHeal: true,
     faultOf: leaderFault,
     allows: (_, at) => at <= latest,
     ...(busy.length > 0 && { instances, link: () => draw.one(busy) }),

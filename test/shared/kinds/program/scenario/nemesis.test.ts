@@ -1,8 +1,11 @@
 /** The storms of programs, over many seeds. */
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
+import { cutFaults, processFaults } from "../../../../../shared/kinds/program/scenario/format.ts";
 import { planPartition } from "../../../../../shared/lab/network/partition.ts";
 import { planOf } from "../../../../../shared/scenario/plan.ts";
 import type { Plan } from "../../../../../shared/scenario/schema.ts";
+import { sweep } from "../../../../sweep.ts";
 import { scenarioOf } from "./scenarios.ts";
 
 function stormsOf(nodes: number, storm: string): Plan["faults"][] {
@@ -66,3 +69,57 @@ it.each([2, 3, 4, 5, 6, 7, 25])(
     }
   },
 );
+
+const maelstromRules = "expect: [workload: { maelstromRules: true }]";
+const isOfNetwork = ({ do: { name } }: Plan["faults"][number]) => /partition|isolate|link|heal/.test(name);
+
+/** The longest time for which the load runs between a heal and the next cut. The end of the storm heals too. */
+function loadAfterHeal({ faults, until }: Plan, loadMs: number): number {
+  const changes = faults.filter(isOfNetwork);
+  const afterHeals = changes.map(({ at, do: { name } }, index) =>
+    name === "heal" ? Math.min(changes[index + 1]?.at ?? loadMs, loadMs) - at : 0,
+  );
+  return Math.max(loadMs - until!, ...afterHeals);
+}
+
+it("a cut heals while the load runs, and the plan keeps each fault that it has under Maelstrom's rules", () => {
+  const lengths = fc.oneof(fc.integer({ min: 100, max: 1_000 }), fc.integer({ min: 1_000, max: 60_000 }));
+  const storms = fc.record({
+    for: lengths,
+    every: fc.integer({ min: 100, max: 20_000 }),
+    faults: fc
+      .tuple(fc.subarray([...cutFaults], { minLength: 1 }), fc.subarray([...processFaults]))
+      .map((groups) => groups.flat()),
+  });
+  fc.assert(
+    fc.property(storms, fc.option(lengths, { freq: 2 }), fc.nat(), (storm, otherMs, seed) => {
+      const loadMs = otherMs ?? storm.for;
+      const rest = `load: { for: ${loadMs} }\nstorm: ${JSON.stringify(storm)}\n`;
+      const plan = planOf(scenarioOf("broadcast", 5, rest), seed);
+      const plain = planOf(scenarioOf("broadcast", 5, rest + maelstromRules), seed);
+      const firstCutAt = plain.faults.find(isOfNetwork)!.at;
+      const enoughMs = Math.floor(Math.min(firstCutAt, loadMs) / 3);
+      expect(loadAfterHeal(plan, loadMs)).toBeGreaterThanOrEqual(Math.max(1, enoughMs));
+      const isAdded = (fault: Plan["faults"][number]) => isOfNetwork(fault) && fault.at < firstCutAt;
+      expect(plan.faults.filter((fault) => !isAdded(fault))).toEqual(plain.faults);
+      expect(plan.faults.filter(isAdded)).toHaveLength(loadAfterHeal(plain, loadMs) < enoughMs ? 2 : 0);
+    }),
+    { numRuns: sweep(1_000) },
+  );
+});
+
+it.each([
+  ["", "partition heal partition"],
+  [maelstromRules, "partition"],
+])("a short load with { %s } has %s", (rules, names) => {
+  const scenario = scenarioOf(
+    "broadcast",
+    3,
+    `load: { for: 10 }\nstorm: { for: 10, faults: [partition] }\n${rules}`,
+  );
+  expect(
+    planOf(scenario, 1)
+      .faults.map((fault) => fault.do.name)
+      .join(" "),
+  ).toBe(names);
+});
