@@ -10,7 +10,8 @@ import { viewerIn } from "./viewer.ts";
 const mark = '<meta name="generator" content="Lightcone report">\n';
 
 export function writeReportFile(path: string, page: ReportPage, rendererDir: string): void {
-  const lines = [...reportLines(page), "", ...againLines(page.again)].map(markupOf);
+  const { caveat } = page.again;
+  const lines = [...reportLines(page, againLines(page.again)), ...(caveat ? [caveat] : [])].map(markupOf);
   const text = `<noscript><pre style="white-space: pre-wrap">${lines.join("\n")}</pre></noscript>`;
   const parts = [
     headOf(`${page.word}: ${page.title}`, text + openingNote("report"), mark),

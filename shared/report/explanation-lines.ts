@@ -1,5 +1,6 @@
 /** The explanation of a failure as lines of text. Every command prints it with these functions. */
 import type { Explanation } from "../explain/explanation.ts";
+import { barsOf, transactionNumbers } from "../explain/steps/transactions.ts";
 import type { Fold, Step, StepList } from "../explain/steps/types.ts";
 import {
   describeFold,
@@ -10,22 +11,37 @@ import {
 } from "../explain/steps/words.ts";
 import { escapeLine } from "../text/escape.ts";
 import { wrapped } from "../text/layout.ts";
+import { counted } from "../text/phrases.ts";
 
-/** Number of steps printed from each end of a list that is too long for a terminal. */
-const endSteps = 150;
+/** A list with more rows than this would push the finding off the screen. */
+const briefRowsMax = 15;
 
 export const explanationLines = (explanation: Explanation, columns = Infinity): string[] => [
   ...wrapped(explanation.answer, columns, "", ""),
   ...proofLines(explanation, columns),
 ];
 
-/** What stands below the headline: the sentences, and the steps that are not folded. */
-export function proofLines(explanation: Explanation, columns = Infinity): string[] {
+export const hasLongList = ({ list }: Explanation): boolean =>
+  list !== undefined && foldedRows(list.steps).length > briefRowsMax;
+
+/** As `explanationLines`, but a long list is left to the page and to `lightcone why`. */
+export const briefLines = (explanation: Explanation, columns = Infinity): string[] => [
+  ...wrapped(explanation.answer, columns, "", ""),
+  ...proofLines(explanation, columns, 'The report and "lightcone why" list them.'),
+];
+
+/**
+ * What stands below the headline: the sentences, and the steps that are not folded. With `elsewhere`, that sentence takes
+ * the place of a long list.
+ */
+export function proofLines(explanation: Explanation, columns = Infinity, elsewhere?: string): string[] {
   const { list } = explanation;
-  return [
-    ...reasoningOf(explanation).flatMap((words) => wrapped(words, columns, "  ", "  ")),
-    ...(list === undefined || list.steps.length === 0 ? [] : ["", ...listLines(list, columns)]),
-  ];
+  const reasoning = reasoningOf(explanation).flatMap((words) => wrapped(words, columns, "  ", "  "));
+  if (list === undefined || list.steps.length === 0) return reasoning;
+  if (elsewhere === undefined || !hasLongList(explanation))
+    return [...reasoning, "", ...listLines(list, columns)];
+  const steps = counted(list.steps.filter(({ fold }) => fold === undefined).length, "step");
+  return [...reasoning, ...wrapped(`The proof has ${steps}. ${elsewhere}`, columns, "  ", "  ")];
 }
 
 /** In place of a long argument about orders, the words of its figure: the longest order, and why nothing can follow. */
@@ -46,7 +62,10 @@ function listLines(list: StepList, columns: number): string[] {
   const positionWidth = Math.max(0, ...steps.map((step) => position(step).length));
   const laneWidth = Math.max(0, ...steps.map((step) => laneText(step).length));
   const indent = " ".repeat(positionWidth + laneWidth + 6);
+  const transactions = transactionsOf(steps);
   const stepLines = (step: Step) => {
+    const number = transactions.get(step);
+    const words = stepText(step) + (number === undefined ? "" : ` [transaction ${number}]`);
     const mark = step.verdict === "wrong" ? "*" : " ";
     const head = `${mark} ${position(step).padStart(positionWidth)}  ${laneText(step).padEnd(laneWidth)}  `;
     const below = [
@@ -55,7 +74,7 @@ function listLines(list: StepList, columns: number): string[] {
       ...(step.state === undefined ? [] : [`state: ${step.state}`]),
     ];
     return [
-      ...wrapped(escapeLine(stepText(step)), columns, head, `${indent}    `),
+      ...wrapped(escapeLine(words), columns, head, `${indent}    `),
       ...below.flatMap((text) => wrapped(escapeLine(text), columns, `${indent}  `, `${indent}    `)),
     ];
   };
@@ -67,15 +86,19 @@ function listLines(list: StepList, columns: number): string[] {
   ];
 }
 
+/** The numbers that the page shows before a fold is opened. */
+function transactionsOf(steps: readonly Step[]): Map<Step, number> {
+  const numbers = transactionNumbers(barsOf(steps.map((step, row) => ({ row, step }))));
+  return new Map([...numbers].map(([row, number]) => [steps[row]!, number]));
+}
+
 /** An array is a folded stretch. */
 function foldedRows(steps: readonly Step[]): (Step | Step[])[] {
-  const middle = new Set(steps.filter(({ fold }) => fold === undefined).slice(endSteps, -endSteps));
   const rows: (Step | Step[])[] = [];
   for (const step of steps) {
     if (step.fold !== undefined && step.fold !== "stretch") continue;
-    const isFolded = step.fold === "stretch" || (middle.has(step) && step.verdict === undefined);
     const last = rows.at(-1);
-    if (!isFolded) rows.push(step);
+    if (step.fold === undefined) rows.push(step);
     else if (Array.isArray(last)) last.push(step);
     else rows.push([step]);
   }

@@ -11,6 +11,7 @@ import { sentenceOf } from "../trace/words/sentences.ts";
 import { later } from "./clock.ts";
 import { bandOf, courseOfEvents, courseOfHistory } from "./course.ts";
 import { byUrgency, type ExplainedRun, isFailure } from "./explained.ts";
+import { describeExpected } from "./expected.ts";
 import { requestsOfRun } from "./requests.ts";
 import { timingOf } from "./timing.ts";
 import type { Course, FaultTable, Finding, Report, ReportPage } from "./types.ts";
@@ -47,11 +48,10 @@ function findingsOf({ results, broken }: RunVerdict, { explanations }: Judged): 
   });
 }
 
-function reasonsOf({ verdict, results, broken, reachedEnd }: RunVerdict): string[] {
+function reasonsOf({ verdict, results, broken, reachedEnd }: RunVerdict, record: RunRecord): string[] {
   if (broken !== null) return reachedEnd ? [broken] : ["The run ended early.", broken];
-  return verdict === "holds" && results.some(showsFailure)
-    ? ["The run shows the failure that the scenario expects."]
-    : [];
+  const expected = verdict === "holds" ? byUrgency(results).find(showsFailure) : undefined;
+  return expected === undefined ? [] : [describeExpected(expected, record)];
 }
 
 interface Judged extends ExplainedRun {
@@ -69,7 +69,7 @@ export function runReport(title: string, verdict: RunVerdict, run: Judged, told:
     title,
     verdict: verdict.verdict,
     word: told.word ?? verdict.verdict,
-    reasons: reasonsOf(verdict),
+    reasons: reasonsOf(verdict, run.record),
     findings: findingsOf(verdict, run),
     evidence: [...new Map(tables.map((rows) => [rows.join(), rows])).values()],
     timing: timingOf(run.history),

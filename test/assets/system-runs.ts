@@ -31,7 +31,10 @@ export function lightcone(...words: string[]): Promise<{ code: number | null; sa
 export async function complaintsOf({ name, shows }: (typeof lessons)[number]): Promise<string[]> {
   const runs = await Promise.all([lightcone("run", name), lightcone("run", `${name}-cured`)]);
   const wanted = [shows, "the history is valid"];
-  return runs
-    .filter(({ code, said }, index) => code !== 0 || !said.includes(wanted[index]!))
-    .map(({ said }) => said);
+  const endings = [/\nverdict: holds\n {2}As expected, /, /\nverdict: holds\n/];
+  const isRight = ({ code, said }: (typeof runs)[number], index: number) =>
+    code === 0 &&
+    said.includes(wanted[index]!) &&
+    endings[index]!.test(said.split("\n").slice(-12).join("\n"));
+  return runs.filter((run, index) => !isRight(run, index)).map(({ said }) => said);
 }

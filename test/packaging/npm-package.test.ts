@@ -107,7 +107,7 @@ describe("the package of npm", () => {
   it("runs the published bug of the README by its name, in any folder", () => {
     const words = [...command, "simulate", "raft-figure-8", "--seed", "1"];
     const { stdout } = spawnSync(process.execPath, words, { cwd: temporaryDir(), encoding: "utf8" });
-    expect(stdout).toMatch(/verdict: [^]* on A, B, C/);
+    expect(stdout).toMatch(/ on A, B, C[^]*\nverdict: /);
   });
 
   it("runs what `new workload` suggests", async () => {

@@ -11,6 +11,7 @@ import { givenValue } from "../../../shared/checks/reading/edn.ts";
 import { lineOrders } from "../../../shared/checks/reading/line-order.ts";
 import { consistencyModels } from "../../../shared/checks/transactions/consistency.ts";
 import type { Verdict } from "../../../shared/checks/types.ts";
+import { answerOf, commandLine, endingLines } from "../../../shared/report/ending.ts";
 import { proofLines } from "../../../shared/report/explanation-lines.ts";
 import { type Checked, historyPage, historyReport } from "../../../shared/report/history.ts";
 import { evidenceLines, labelled } from "../../../shared/report/lines.ts";
@@ -119,12 +120,19 @@ async function check(
   const report = historyReport(checked, again);
   if (flags.json) printJson({ ...verdict, ...report.timing });
   else {
-    const [first, ...rest] = readable(verdict, report) as [string, ...string[]];
+    const [first, ...rest] = readable(verdict, report, page !== undefined) as [string, ...string[]];
     // The proof may have made the summary more exact.
     print(...(told === undefined ? [first] : first === told ? [] : [headlineOf(verdict, report)]), ...rest);
   }
   if (page !== undefined) await writePage(page, historyPage(checked, again, report));
-  if (!flags.json) print("", reportLine(page ?? "add --report report.html for a page with pictures"));
+  if (!flags.json) {
+    const answer = { ...answerOf(report), finding: headlineOf(verdict, report) };
+    const last = [
+      commandLine("again", again.command),
+      reportLine(page ?? "add --report report.html for a page with pictures"),
+    ];
+    print(...endingLines(answer, last, terminalColumns()));
+  }
   return exitCodes[report.verdict];
 }
 
@@ -196,17 +204,18 @@ A line of the history is an invocation or a return:
 const headlineOf = ({ summary }: Verdict, { findings }: Report): string =>
   findings[0]!.explanation?.answer ?? summary;
 
-function readable(checked: Verdict, report: Report): string[] {
-  const { verdict, checker, operations, notes } = checked;
+/** Without a page, nothing else would have a long list of steps. */
+function readable(checked: Verdict, report: Report, hasPage: boolean): string[] {
+  const { verdict, checker, operations } = checked;
+  const elsewhere = hasPage ? "The report lists them." : undefined;
   const { explanation } = report.findings[0]!;
   const lines = [
     `${verdict}: ${headlineOf(checked, report)}`,
-    ...(explanation === undefined ? [] : [...proofLines(explanation, terminalColumns()), ""]),
+    ...(explanation === undefined ? [] : [...proofLines(explanation, terminalColumns(), elsewhere), ""]),
     `Model ${checker}, ${plural(operations, "operation")}.`,
   ];
   if (report.evidence.length > 0) lines.push("", "Evidence:", ...evidenceLines(report, "  "));
   const timing = timingRows(report.timing).flatMap((row) => labelled(row));
   if (timing.length > 0) lines.push("", ...timing);
-  if (notes !== undefined) lines.push("", ...notes);
   return lines;
 }

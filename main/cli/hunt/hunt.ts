@@ -3,7 +3,7 @@
  * A scenario of real servers or of programs is played on real processes instead (./real.ts).
  */
 import { existsSync, realpathSync, statSync } from "node:fs";
-import { basename, extname, join } from "node:path";
+import { basename, extname, join, normalize } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Command, Option } from "commander";
 import { LabError } from "../../../shared/contract/errors.ts";
@@ -19,13 +19,15 @@ import { type FoundFailure, ledgerName } from "../../hunt/ledger-file.ts";
 import { parseSeeds, parseShard, type Shard } from "../../hunt/seeds.ts";
 import { assertPlayable } from "../../scenario/real-run.ts";
 import { runFiles } from "../../scenario/run-file-names.ts";
-import { exitCodes, reportLine } from "../run/report.ts";
+import { exitCodes } from "../run/report.ts";
+import { commandLine } from "../../../shared/report/ending.ts";
 import { aboutSeeds } from "../../../shared/report/run.ts";
 import { onInterrupts } from "../../worker/interrupts.ts";
 import { print, printJson, progressBar, StatusLine, tell } from "../../terminal/print.ts";
 import { playingOf } from "../../kinds/playing.ts";
 import { allowCodeOption } from "../run/allow-code.ts";
 import { typedPath } from "../arguments.ts";
+import { huntEnding } from "./ending.ts";
 import { assertApart, failedRunOf } from "./from-run.ts";
 import { mergedName, mergeHelp, runMerge } from "./merge.ts";
 import {
@@ -509,26 +511,42 @@ function outcomeLines(outcome: Outcome, flags: HuntFlags): string[] {
   lines.push(...(playingOf(named.scenario.cluster).aboutLines?.(named) ?? []));
   if (isReal) lines.push(aboutSeeds);
   const part = shard.of > 1 ? ` of shard ${shard.index}/${shard.of}` : "";
-  lines.push(
+  const reasons = [
     `${done} of ${total} seeds${part} run, ${failedText(failures, isGrouped ? groups : [])}. Kept in ${folder}.`,
-  );
+    ...stoppedTexts(outcome, flags),
+  ];
   if (ended !== null && !progress.isFinished)
-    lines.push(
+    reasons.push(
       `Ended because ${ended === "interrupted" ? "it was interrupted" : ended}: go on with the same command${resumeOrBegin === true ? "" : " and --resume"}.`,
     );
-  // The hunt's own page has the same proof, and leads to the runs of all groups.
-  const path = isGrouped ? page : (leading?.run.report ?? page);
-  if (path !== null) lines.push(reportLine(path));
-  return [...leadingLines(leading), `verdict: ${outcome.verdict}`, ...stoppedLines(outcome, flags), ...lines];
+  const ending = huntEnding({
+    ...outcome,
+    results: progress,
+    hunted: named,
+    reasons,
+    next: furtherLines(outcome, flags),
+    // The hunt's own page has the same proof, and leads to the runs of all groups.
+    page: isGrouped ? page : (leading?.run.report ?? page),
+  });
+  return [...leadingLines(leading), ...lines, ...ending];
+}
+
+/** After a whole hunt without a failure, the command that tries as many new seeds. */
+function furtherLines({ progress, shard, folder, named }: Outcome, flags: HuntFlags): string[] {
+  const seeds = { from: flags.seeds.to + 1, to: flags.seeds.to + progress.total };
+  const isClean = progress.isFinished && progress.failures.length === 0;
+  if (!isClean || shard.of > 1 || !Number.isSafeInteger(seeds.to)) return [];
+  const out = `${normalize(folder).replace(/[\\/]$/, "")}-from-${seeds.from}`;
+  return [commandLine("more", `${huntCommandOf(named, { ...flags, seeds }, shard)} --out ${shellWord(out)}`)];
 }
 
 /** What a hunt without a failure has shown, when its time or an interrupt has stopped it. */
-function stoppedLines({ progress: { done, total, failures }, ended }: Outcome, flags: HuntFlags): string[] {
+function stoppedTexts({ progress: { done, total, failures }, ended }: Outcome, flags: HuntFlags): string[] {
   if (ended === null || done === total || failures.length > 0) return [];
   const end = isBatch(flags) ? "its last seed" : "its last seed, or its --time after at least one seed";
   return [
-    `  No violation in ${plural(done, "seed")}; ${total - done} not tried.`,
-    `  A hunt can pass only at the end that it was given: ${end}.`,
+    `No violation in ${plural(done, "seed")}; ${total - done} not tried.`,
+    `A hunt can pass only at the end that it was given: ${end}.`,
   ];
 }
 

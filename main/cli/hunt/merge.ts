@@ -19,8 +19,8 @@ import {
   printedMax,
   verdictOf,
 } from "./outcome.ts";
+import { huntEnding } from "./ending.ts";
 import { keptRun, leadingFailure, leadingLines } from "./real.ts";
-import { reportLine } from "../run/report.ts";
 import { sawLines } from "./saw.ts";
 import type { JunitReport } from "../run/junit.ts";
 import { aboutSeeds } from "../../../shared/report/run.ts";
@@ -67,8 +67,17 @@ export function runMerge(
     ...failureLines(report),
     ...gapLines(report),
     ...sawLines(merged, merged.gaps.length > 0),
-    ...summaryLines(report, version),
-    ...(leading?.run.report === undefined ? [] : [reportLine(leading.run.report)]),
+    ...remarkLines(report, version),
+    ...huntEnding({
+      verdict: verdictOf(merged, merged.gaps.length > 0),
+      results: merged,
+      groups: merged.groups,
+      leading,
+      hunted: { file, scenario: scenarioOf(merged) },
+      reasons: summaryTexts(report),
+      next: [],
+      page: leading?.run.report ?? null,
+    }),
   ];
   junit.add({ name: merged.hunt.name, verdict: casesOf(merged, merged.gaps.length > 0), ms: 0, output });
   if (flags.json) printJson(asJson(report));
@@ -137,9 +146,8 @@ function gapLines({ merged, file }: Report): string[] {
   return [...lines, `On Slurm, submit the same script again with --array=${tasks.join(",")}.`];
 }
 
-function summaryLines({ merged, folder, sources }: Report, version: string): string[] {
-  const { hunt, origin, total, done, repeated, failures, groups, gaps } = merged;
-  const failed = failedText(failures, groups);
+function remarkLines({ merged }: Report, version: string): string[] {
+  const { hunt, origin, repeated, failures, groups, gaps } = merged;
   const hasCommands = gaps.length > 0 || groups.length > 0;
   const needsScenario = gaps.length > 0 || groups.some(({ minimised }) => minimised === null);
   return [
@@ -150,6 +158,13 @@ function summaryLines({ merged, folder, sources }: Report, version: string): str
       hunt.version !== version &&
       `Run these commands with Lightcone ${hunt.version}, which ran the hunt.`,
     repeated > 0 && `${plural(repeated, "run")} repeated a seed. Each seed counts once.`,
+  ].filter((line) => line !== false);
+}
+
+function summaryTexts({ merged, folder, sources }: Report): string[] {
+  const { total, done, failures, groups, gaps } = merged;
+  const failed = failedText(failures, groups);
+  return [
     `${done} of ${total} seeds run, ${failed}. Merged ${plural(sources.length, "ledger")} into ${folder}.`,
     gaps.length > 0 && "The hunt is not complete: fill the gaps, and merge again with their folders.",
   ].filter((line) => line !== false);

@@ -29,6 +29,18 @@ export function verdictOf({ failures, saw }: Results, isCut: boolean): Verdict {
   return failures.length > 0 || isCut || neverTrue(saw).length > 0 ? "unknown" : "holds";
 }
 
+export function describeHunt(verdict: Verdict, results: Results & Pick<HuntProgress, "total">): string {
+  const { done, total, failures } = results;
+  const runs = plural(done, "run");
+  const violated = failures.filter((failure) => failure.verdict === "violated").length;
+  if (verdict === "holds") return `${runs} met all expectations. Other seeds may still fail.`;
+  if (violated > 0) return `${violated} of ${runs} violated an expectation.`;
+  if (failures.length > 0) return `${failures.length} of ${runs} could not be judged.`;
+  return neverTrueFindings(results).length > 0
+    ? `${runs} met all expectations, but a property under "sometimes" was never true.`
+    : `The hunt ended after ${done} of ${total} seeds.`;
+}
+
 const junitFailuresMax = 1_000;
 
 /** For JUnit: a case for each failure, and one for all runs that held. */
@@ -91,42 +103,48 @@ export const aboutGroups = "A group's failures look alike. They need not have on
 export const failedText = (failures: readonly FoundFailure[], groups: readonly FailureGroup[]): string =>
   `${failures.length} failed${groups.length > 0 ? ` in ${plural(groups.length, "group")}` : ""}`;
 
-/** How small the run has become, and the command that shows the failure again. `file` is the whole scenario. */
-export function againLines(
-  { seed, strategy }: Pick<FoundFailure, "seed" | "strategy">,
+/** The scenario of a hunt. `file` has all of it. */
+export type Hunted = Pick<NamedScenario, "file" | "variant"> & { readonly scenario: Scenario | null };
+
+type Failure = Pick<FoundFailure, "seed" | "strategy">;
+
+/** The command that shows a failure again, in its smallest form. */
+export function commandOfFailure(
+  { seed, strategy }: Failure,
   small: MinimisedFailure | null,
-  {
-    file,
-    scenario,
-    variant,
-  }: Pick<NamedScenario, "file" | "variant"> & { readonly scenario: Scenario | null },
-): string[] {
+  { file, scenario, variant }: Hunted,
+): string {
   if (scenario !== null && isOnlyReal(scenario.cluster)) {
     const run = smallestRun(small);
     const path = run === null ? file : join(run.folder, "scenario.yaml");
-    return [
-      ...smallestTexts(small).map((line) => `  ${line}`),
-      `  again: lightcone run ${shellWord(path)} --seed ${seed}${codeFlag(scenario)}`,
-    ];
+    return `lightcone run ${shellWord(path)} --seed ${seed}${codeFlag(scenario)}`;
   }
   const hasActions = scenario !== null && playingOf(scenario.cluster).hasActions;
   const rarePaths =
     scenario !== null && huntsRarePaths(scenario) && !(hasActions && takesRarePaths(scenario));
-  const again = (path: string, flags = codeFlag(scenario)) =>
-    `  again: lightcone simulate ${shellWord(path)} --seed ${seed}${rarePaths ? " --rare-paths" : ""}${flags}`;
+  const simulate = (path: string, flags: string) =>
+    `lightcone simulate ${shellWord(path)} --seed ${seed}${rarePaths ? " --rare-paths" : ""}${flags}`;
+  if (small !== null) return simulate(join(small.folder, "scenario.yaml"), codeFlag(scenario));
   const flags = flagsOfArgument({ scenario, variant });
-  if (small === null && strategy !== undefined)
-    return [`  again: lightcone hunt ${shellWord(file)} --seeds ${seed} --out hunt-seed-${seed}${flags}`];
-  if (small === null) return [again(file, flags)];
+  if (strategy === undefined) return simulate(file, flags);
+  return `lightcone hunt ${shellWord(file)} --seeds ${seed} --out hunt-seed-${seed}${flags}`;
+}
+
+function sizeTexts(small: MinimisedFailure | null, { scenario }: Hunted): string[] {
+  if (scenario !== null && isOnlyReal(scenario.cluster)) return smallestTexts(small);
+  if (small === null) return [];
   const { before, after, steps, isMinimal } = small;
   const size = (part: keyof typeof before, one: string) => shrunkCount([before[part], after[part]], one);
   const sizes = steps
     ? shrunkCount(steps, "step")
-    : hasActions
+    : scenario !== null && playingOf(scenario.cluster).hasActions
       ? `${size("faults", "fault")}, ${size("operations", "action")}`
       : `${size("nodes", "node")}, ${size("faults", "fault")}, ${size("operations", "operation")}`;
-  return [
-    `  minimised: ${sizes}${isMinimal ? "" : " (the --budget was spent first)"}`,
-    again(join(small.folder, "scenario.yaml")),
-  ];
+  return [`minimised: ${sizes}${isMinimal ? "" : " (the --budget was spent first)"}`];
 }
+
+/** How small the run has become, and the command that shows the failure again. */
+export const againLines = (failure: Failure, small: MinimisedFailure | null, hunted: Hunted): string[] =>
+  [...sizeTexts(small, hunted), `again: ${commandOfFailure(failure, small, hunted)}`].map(
+    (line) => `  ${line}`,
+  );

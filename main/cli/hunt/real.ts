@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { Explanation } from "../../../shared/explain/explanation.ts";
-import { explanationLines } from "../../../shared/report/explanation-lines.ts";
+import { briefLines } from "../../../shared/report/explanation-lines.ts";
 import { plural } from "../../../shared/text/phrases.ts";
 import { usableCores } from "../../hunt/cores.ts";
 import type { FailureGroup } from "../../hunt/groups.ts";
@@ -117,4 +117,4 @@ export function leadingFailure(folder: string, groups: readonly FailureGroup[]):
 }
 
 export const leadingLines = (leading: LeadingFailure | undefined): string[] =>
-  leading === undefined ? [] : [...explanationLines(leading.explanation, terminalColumns()), ""];
+  leading === undefined ? [] : [...briefLines(leading.explanation, terminalColumns()), ""];

@@ -7,7 +7,7 @@ import type { HuntProgress } from "../../hunt/hunt.ts";
 import { runFiles } from "../../scenario/run-file-names.ts";
 import { isTaken, writeReportFile } from "../../transfer/report-file.ts";
 import { builtRenderer } from "../../transfer/viewer.ts";
-import { failedText, needsTexts, printedMax, seedsText } from "./outcome.ts";
+import { describeHunt, failedText, needsTexts, printedMax, seedsText } from "./outcome.ts";
 import { type KeptRun, keptRun, type LeadingFailure, smallestRun } from "./real.ts";
 import { smallestTexts } from "./smallest.ts";
 import { neverTrueFindings, sawRows } from "./saw.ts";
@@ -18,18 +18,6 @@ interface Hunted extends Pick<ReportPage, "title" | "again"> {
   readonly groups: readonly FailureGroup[];
   readonly folder: string;
   readonly leading: LeadingFailure | undefined;
-}
-
-function sentenceOf({ verdict, progress }: Hunted): string {
-  const { done, total, failures } = progress;
-  const runs = plural(done, "run");
-  const violated = failures.filter((failure) => failure.verdict === "violated").length;
-  if (verdict === "holds") return `${runs} met all expectations. Other seeds may still fail.`;
-  if (violated > 0) return `${violated} of ${runs} violated an expectation.`;
-  if (failures.length > 0) return `${failures.length} of ${runs} could not be judged.`;
-  return neverTrueFindings(progress).length > 0
-    ? `${runs} met all expectations, but a property under "sometimes" was never true.`
-    : `The hunt ended after ${done} of ${total} seeds.`;
 }
 
 const linkTo = (run: KeptRun | null) => run?.report && `${basename(run.folder)}/${runFiles.report}`;
@@ -94,7 +82,7 @@ export function writeHuntReport(hunted: Hunted): string | null {
     again,
     verdict,
     word: verdict,
-    reasons: [sentenceOf(hunted)],
+    reasons: [describeHunt(verdict, progress)],
     findings: [...findings, ...neverTrueFindings(progress)],
     evidence: [covered],
   };

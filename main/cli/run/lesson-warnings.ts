@@ -1,4 +1,4 @@
-/** Tells the author of a lesson where its slides break a rule. Warnings change neither the exit code nor the output. */
+/** Tells the author of a lesson where its slides break a rule. Warnings do not change the exit code. */
 import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { Source } from "../../../shared/contract/source.ts";

@@ -1,6 +1,10 @@
-/** The report of a run in a terminal, for `run`, `simulate` and `maelstrom test`: its lines, and below them its files. */
-import { againLines, readableColumns, reportLines } from "../../../shared/report/lines.ts";
-import type { VerdictName } from "../../../shared/report/types.ts";
+/** The report of a run in a terminal, for `run`, `simulate` and `maelstrom test`: its details, its files and its ending. */
+import type { Explanation } from "../../../shared/explain/explanation.ts";
+import { answerOf, commandLine, endingLines } from "../../../shared/report/ending.ts";
+import { hasLongList } from "../../../shared/report/explanation-lines.ts";
+import { againLines, detailLines, failureOf, readableColumns } from "../../../shared/report/lines.ts";
+import type { Row, VerdictName } from "../../../shared/report/types.ts";
+import { wrapped } from "../../../shared/text/layout.ts";
 import { shellWord } from "../../files/path.ts";
 import type { LeftRun } from "../../scenario/run-folder.ts";
 
@@ -10,29 +14,58 @@ export const exitCodes: Readonly<Record<VerdictName, number>> = { holds: 0, viol
 export const terminalColumns = ({ isTTY, columns } = process.stdout): number =>
   isTTY && columns > 40 ? Math.min(readableColumns, columns - 1) : Infinity;
 
-/** `more`: lines of the command's own. Scripts read them from the end, so only the page of a failure follows them. */
-export function runLines(
-  left: LeftRun,
-  columns = Infinity,
-  more: readonly string[] = [],
-  assumptions: readonly string[] = [],
-): string[] {
+/** What a command adds to the report. */
+export interface Additions {
+  /** Lines above the run's files, such as an algorithm's assumptions. */
+  readonly details?: readonly string[] | undefined;
+  readonly warnings?: readonly string[];
+  /** Scripts read these lines from the end, so only the page of a failure follows them. */
+  readonly closing?: readonly string[];
+}
+
+function linesOf(left: LeftRun, additions: Additions, columns: number, isBrief: boolean): string[] {
   const { report, events, ms, world, folder, reportFile, output } = left;
+  const { details = [], warnings = [], closing = [] } = additions;
+  const { caveat } = report.again;
   const time = `${(ms / 1_000).toFixed(1)} s${world === "simulated" ? " of virtual time" : ""}`;
   const page = reportFile === null ? [] : [reportLine(reportFile)];
-  const hasFailure = report.findings.some(({ explanation }) => explanation !== undefined);
+  const explanation = failureOf(report)?.explanation;
+  const answer = answerOf(report);
+  const added = warnings.map((text): Row => ["warning", text]);
+  const last = [
+    ...(isBrief ? whyLines(explanation, folder) : []),
+    ...againLines(report.again),
+    ...(explanation === undefined ? [...page, ...closing] : [...closing, ...page]),
+  ];
   return [
-    ...reportLines(report, columns),
+    ...detailLines(report, columns, isBrief),
     "",
-    ...assumptions,
+    ...details,
+    ...(caveat ? wrapped(caveat, columns, "", "  ") : []),
     `${events} events in ${time}, left in ${folder}`,
-    ...(output === null || report.verdict === "holds" ? [] : [`output:   ${output}`]),
+    ...(output === null || report.verdict === "holds" ? [] : [commandLine("output", output)]),
     timelineLine(folder),
-    ...againLines(report.again, columns),
-    ...(hasFailure ? [...more, ...page] : [...page, ...more]),
+    ...endingLines({ ...answer, warnings: [...added, ...answer.warnings] }, last, columns),
   ];
 }
 
-export const reportLine = (path: string): string => `report:   ${path}`;
+/** For JUnit's file and for a test's error. They keep all steps, because their reader may not have the folder. */
+export const runLines = (left: LeftRun, additions: Additions = {}): string[] =>
+  linesOf(left, additions, Infinity, false);
 
-export const timelineLine = (folder: string): string => `timeline: lightcone lab ${shellWord(folder)}`;
+export const terminalLines = (
+  left: LeftRun,
+  additions: Additions = {},
+  columns = terminalColumns(),
+): string[] => linesOf(left, additions, columns, true);
+
+/** The command that prints the steps, if they were too many for the terminal. */
+export const whyLines = (explanation: Explanation | undefined, folder: string): string[] =>
+  explanation !== undefined && hasLongList(explanation)
+    ? [commandLine("why", `lightcone why ${shellWord(folder)}`)]
+    : [];
+
+export const reportLine = (path: string): string => commandLine("report", path);
+
+export const timelineLine = (folder: string): string =>
+  commandLine("timeline", `lightcone lab ${shellWord(folder)}`);

@@ -13,7 +13,7 @@ import { abortOnInterrupt } from "../../worker/interrupts.ts";
 import { type JunitReport, withJunit } from "./junit.ts";
 import type { NamedScenario } from "../kind-playing.ts";
 import { refusing } from "../refuse.ts";
-import { exitCodes, runLines, terminalColumns } from "./report.ts";
+import { exitCodes, runLines, terminalLines } from "./report.ts";
 import { scenarioFromArgument } from "./scenario-argument.ts";
 import {
   againCommand,
@@ -86,7 +86,7 @@ async function run(file: string, flags: RunFlags, version: string, report: Junit
   else
     print(
       ...(kind.printedLines?.(named, { events: record.events, outside: [] }, left.folder) ?? []),
-      ...runLines(left, terminalColumns(), [], kind.aboutLines?.(named)),
+      ...terminalLines(left, { details: kind.aboutLines?.(named) }),
     );
   return exitCodes[verdict.verdict];
 }

@@ -10,6 +10,7 @@ import { takesRarePaths } from "../../../shared/scenario/rare-paths.ts";
 import type { ExpectationResult } from "../../../shared/scenario/run.types.ts";
 import { firstDifference } from "../../../shared/simulation/canonical.ts";
 import type { SimulationResult } from "../../../shared/simulation/types.ts";
+import { plural } from "../../../shared/text/phrases.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
 import { playingOf, writeScenario } from "../../kinds/playing.ts";
 import { readRunFolder } from "../../scenario/run-folder.ts";
@@ -19,7 +20,7 @@ import { abortOnInterrupt } from "../../worker/interrupts.ts";
 import { type JunitReport, withJunit } from "./junit.ts";
 import { lessonWarnings } from "./lesson-warnings.ts";
 import { refusing } from "../refuse.ts";
-import { exitCodes, runLines, terminalColumns } from "./report.ts";
+import { exitCodes, runLines, terminalLines } from "./report.ts";
 import { scenarioFromArgument } from "./scenario-argument.ts";
 import {
   againCommand,
@@ -104,33 +105,40 @@ async function runSimulation(
   ];
   const { verdict, traceSha256, events, virtualMs, reached } = result;
   const summary = { seed, version, verdict, traceSha256, events, virtualMs, reached };
-  const trace = [
+  const details = [
     ...sometimes.map(
       ({ name, wasTrue }) => `sometimes: "${name}" was ${wasTrue ? "" : "not "}true in this run`,
     ),
     ...differences,
-    `seed: ${seed}`,
-    `version: ${version}`,
-    `trace sha256: ${traceSha256}`,
   ];
+  const closing = [`seed: ${seed}`, `version: ${version}`, `trace sha256: ${traceSha256}`];
+  const ofTrace = differences.length > 0 ? ["The trace is not the expected one, so the exit code is 1."] : [];
   report.add({
     name: scenario.name,
     verdict: { ...verdict, results: [...verdict.results, ...differences.slice(0, 1).map(otherTrace)] },
     ms: performance.now() - startedAt,
     seed,
-    output: runLines(left, Infinity, trace),
+    output: runLines(left, { details, warnings: ofTrace, closing }),
   });
+  const source = sourceOfRun({ file, text, seed, changes }, verdict);
+  const ofSlides = await lessonWarnings(source, () => EventLog.of(result.record.events));
+  for (const warning of ofSlides) tell(warning);
   if (flags.json)
     printJson({ ...summary, ...leftJson(left), differences, ...(sometimes.length > 0 && { sometimes }) });
   else
     print(
       ...(kind.printedLines?.(named, { events: result.record.events, outside: printed }, left.folder) ?? []),
-      ...runLines(left, terminalColumns(), trace, kind.aboutLines?.(named)),
+      ...terminalLines(left, {
+        details: [...(kind.aboutLines?.(named) ?? []), ...details],
+        warnings: [...ofTrace, ...countOfSlideWarnings(ofSlides)],
+        closing,
+      }),
     );
-  const source = sourceOfRun({ file, text, seed, changes }, verdict);
-  for (const warning of await lessonWarnings(source, () => EventLog.of(result.record.events))) tell(warning);
   return differences.length > 0 ? exitCodes.violated : exitCodes[verdict.verdict];
 }
+
+const countOfSlideWarnings = ({ length }: readonly string[]): string[] =>
+  length === 0 ? [] : [`The slides have ${plural(length, "warning")}, at the top of this output.`];
 
 const otherTrace = (found: string): ExpectationResult => ({
   words: "the trace is the expected one",

@@ -18,7 +18,7 @@ export async function outcomeOf(named: NamedScenario, run: ToldRun, opening: Ope
   const { verdict, results } = run.verdict;
   const judged = { verdict, evidence: results.flatMap(({ evidence }) => evidence ?? []) };
   const withoutFolder = (...notes: string[]) => {
-    const text = [...reportLines(reportOfRun(run, run.told), Infinity), ...notes].join("\n");
+    const text = [...reportLines(reportOfRun(run, run.told)), ...notes].join("\n");
     return { ...judged, text, folder: null, page: null };
   };
   if (verdict === "holds" && opening.keep !== true) return withoutFolder();

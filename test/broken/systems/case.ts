@@ -4,10 +4,14 @@ import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
+import { readExplanation } from "../../../main/scenario/run-explanation.ts";
+import type { Explanation } from "../../../shared/explain/explanation.ts";
 import type { ShippedSystem } from "../../../shared/kinds/system/kind.ts";
+import { explanationLines } from "../../../shared/report/explanation-lines.ts";
 import type { RunVerdict } from "../../../shared/scenario/run.types.ts";
 import { proofIn } from "../../../shared/scenario/verdict-events.ts";
 import { cliEntry } from "../../entries.ts";
+import { missingAtEnd } from "../../shared/report/ten-lines.ts";
 import { firedFileIn } from "./fired.ts";
 
 export type Verdict = "valid" | "invalid" | "unknown";
@@ -33,6 +37,8 @@ export interface Case {
 export interface Outcome {
   readonly status: number | null;
   readonly output: string;
+  /** Of a failure. The output leaves a long list of steps to `lightcone why`, which prints this. */
+  readonly explanation: Explanation | undefined;
   /** Why the checker of claims refuted sentences of the explanation. */
   readonly refuted: readonly string[];
 }
@@ -81,7 +87,8 @@ async function run(input: Case["input"], cwd: string, seed: number): Promise<Out
     timeout: limitMs,
   });
   const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
-  return { status: child.exitCode, output: stderr + stdout, refuted: refutedIn(verdictIn(cwd)) };
+  const explanation = existsSync(join(cwd, "run/run.json")) ? readExplanation(join(cwd, "run")) : undefined;
+  return { status: child.exitCode, output: stderr + stdout, explanation, refuted: refutedIn(verdictIn(cwd)) };
 }
 
 function verdictIn(cwd: string): Partial<RunVerdict> {
@@ -108,7 +115,7 @@ function reasonsIn(output: string): string {
   return output
     .replaceAll(/^(?=\S.*\n(?: .*\n)*\nThese are )/gm, " ")
     .replaceAll(listOfSteps, (list) => list.replaceAll(/^[^*].*\n/gm, "").replaceAll(/^\* +\S+ s/gm, " *"))
-    .replaceAll(/^(operations|messages|evidence|proof|latency|errors|again:) .*\n( .*\n)*/gm, "")
+    .replaceAll(/^(operations|messages|evidence|proof|latency|errors|warning) .*\n( .*\n)*/gm, "")
     .split("\n")
     .filter((line) => /^(\s|note|holds|violated|unknown)/.test(line))
     .join(" ")
@@ -118,7 +125,7 @@ function reasonsIn(output: string): string {
 /** How an outcome differs from what its case wants, if it does. */
 export function complaintAbout(
   { verdict, says, shows, prints }: Case,
-  { status, output, refuted }: Outcome,
+  { status, output, explanation, refuted }: Outcome,
 ): string | undefined {
   const wanted = verdicts[verdict];
   if (status !== wanted.status || !wanted.line.test(output)) {
@@ -126,7 +133,10 @@ export function complaintAbout(
   }
   // The report leaves such a sentence out, but that is only the safety net.
   if (refuted.length > 0) return `The explanation made claims that fail: ${refuted.join("; ")}`;
-  if (shows?.test(rowsIn(output)) === false) return `The steps must match ${shows}.`;
+  const missing = missingAtEnd(output, explanation?.answer);
+  if (missing.length > 0) return `The last ten lines lack ${missing.join(", ")}.`;
+  const proof = explanation === undefined ? "" : `${explanationLines(explanation).join("\n")}\n\n`;
+  if (shows?.test(rowsIn(proof)) === false) return `The steps must match ${shows}.`;
   if (prints?.test(output.replaceAll(/\s+/g, " ")) === false) return `The output must match ${prints}.`;
-  return says?.test(reasonsIn(output)) === false ? `The reasons must match ${says}.` : undefined;
+  return says?.test(reasonsIn(proof + output)) === false ? `The reasons must match ${says}.` : undefined;
 }

@@ -12,7 +12,9 @@ it.each(recorded.map((wanted) => [wanted.title, wanted.verdict, wanted] as const
   (_title, _verdict, wanted) => {
     const outcome = judgeRecording(wanted);
     expect(complaintAbout(wanted, outcome), outcome.output).toBeUndefined();
-    if (wanted.verdict === "invalid") expect(outcome.output).toMatch(/^These are /m);
+    if (wanted.verdict !== "invalid") return;
+    expect(outcome.explanation?.list?.rule).toMatch(/^These are /);
+    expect(outcome.output).toMatch(/^(These are |why: +lightcone why run$)/m);
   },
 );
 

@@ -7,12 +7,12 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, brotliDecompressSync, constants } from "node:zlib";
-import { exitCodes } from "../../../main/cli/run/report.ts";
+import { exitCodes, terminalLines } from "../../../main/cli/run/report.ts";
 import { commandWithFlags, type TestFlags } from "../../../main/kinds/program/cli/flags.ts";
 import { scenarioOfFlags } from "../../../main/kinds/program/cli/scenario.ts";
 import { realRun, reportOfRun } from "../../../main/scenario/run-folder.ts";
 import { type Columns, fromColumns, toColumns } from "../../../shared/formats/html-page/columns.ts";
-import { reportLines } from "../../../shared/report/lines.ts";
+import { failureOf } from "../../../shared/report/lines.ts";
 import { judge } from "../../../shared/scenario/expectations/judge.ts";
 import type { RunRecord } from "../../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
@@ -61,7 +61,9 @@ export function judgeRecording(wanted: Case): Outcome {
   const [scenario, record] = [scenarioOf(wanted), readRecording(wanted)];
   const verdict = judge(scenario, record, { states: 1_000_000, isTimeUp: () => false });
   const run = realRun(scenario.name, "", { seed: 1, version: "test", verdict, record, ms: 0 });
-  const report = reportOfRun(run, { again: { command: "", caveat: "" } });
-  const output = `${reportLines(report).join("\n")}\n`;
-  return { status: exitCodes[verdict.verdict], output, refuted: refutedIn(verdict) };
+  const report = reportOfRun(run, { again: { command: "lightcone maelstrom test" } });
+  const files = { folder: "run", reportFile: "run/report.html", page: null, output: null };
+  const lines = terminalLines({ ...run, ...files, report, events: record.events.length }, {}, Infinity);
+  const [output, explanation] = [`${lines.join("\n")}\n`, failureOf(report)?.explanation];
+  return { status: exitCodes[verdict.verdict], output, explanation, refuted: refutedIn(verdict) };
 }

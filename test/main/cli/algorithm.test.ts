@@ -9,7 +9,9 @@ it("hunts the manual's example as written, and repeats the failure after the fil
   const hunted = lightcone(exampleBlock("sh").replace("lightcone ", ""));
   expect(hunted.status).toBe(1);
   expect(hunted.stdout.replaceAll("\\", "/")).toContain(exampleBlock("text"));
-  expect(hunted.stdout).toMatch(/\nverdict: [^]*with these assumptions:\n +links +lossy.*from --settings/);
+  expect(hunted.stdout).toMatch(
+    /with these assumptions:\n +links +lossy.*from --settings[^]*\nverdict: violated\n/,
+  );
   write("mutex.ts", "broken");
   const again = lightcone(/again: lightcone (.*)/.exec(hunted.stdout)![1]! + " --compare hunt-mutex/seed-1");
   expect(again.stdout).toContain("A: wanting; B: idle; C: idle.");

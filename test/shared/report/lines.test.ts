@@ -2,16 +2,20 @@
 import { expect, it } from "vitest";
 import { explainRun } from "../../../shared/report/explained.ts";
 import { explanationLines } from "../../../shared/report/explanation-lines.ts";
-import { reportLines } from "../../../shared/report/lines.ts";
 import { runReport } from "../../../shared/report/run.ts";
+import { terminalLines } from "../../../main/cli/run/report.ts";
 import { recordingOf } from "../../../main/scenario/recorded-lesson.ts";
 import { judge } from "../../../shared/scenario/expectations/judge.ts";
 import { parseLesson } from "../../../shared/scenario/parse.ts";
 import type { RunRecord } from "../../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
-import { pathOf, recordedLessons, textOf } from "../../assets/scenarios.ts";
+import { demonstrations, pathOf, recordedLessons, textOf } from "../../assets/scenarios.ts";
+import { sweepOver } from "../../sweep.ts";
+import { runOf } from "../pictures/slides/decks.ts";
+import { missingAtEnd } from "./ten-lines.ts";
 
-function printed(scenario: Scenario, record: RunRecord): string[] {
+/** What the terminal has, and what `why` has. */
+function printed(scenario: Scenario, record: RunRecord, columns = 100) {
   const verdict = judge(scenario, record, { states: 1e6, isTimeUp: () => false });
   const report = runReport(
     "a",
@@ -19,7 +23,11 @@ function printed(scenario: Scenario, record: RunRecord): string[] {
     { record, history: [], ...explainRun(record, verdict) },
     { again: { command: "lightcone run a.yaml" } },
   );
-  return reportLines(report, 100).filter((line) => line !== "");
+  const files = { folder: "a", reportFile: "a/report.html", page: null, output: null };
+  const lines = terminalLines({ ...files, report, world: "real", ms: 0, events: 0 }, {}, columns);
+  const explanation = report.findings[0]?.explanation;
+  const why = explanation === undefined ? [] : explanationLines(explanation, columns);
+  return { lines, text: lines.join("\n").trimStart(), why, finding: explanation?.answer };
 }
 
 const lessons = recordedLessons.map((file) => {
@@ -28,16 +36,60 @@ const lessons = recordedLessons.map((file) => {
   return { file, scenario, cure: twins[0]!, failure, cured };
 });
 
-it.each(lessons)("$file begins with what was found, in short lines", (lesson) => {
+it.each(lessons)("$file begins and ends with what was found, in short lines", (lesson) => {
   const { scenario, cure, failure, cured } = lesson;
-  const all = [printed(scenario, failure), printed(cure, cured), printed(cure, failure)];
-  const [expected, held, violated] = all.map((lines) => lines.join("\n"));
-  expect(expected).toMatch(
-    /^[A-Z\d][^]*\n\* [^]*\nverdict: holds\n.* the failure that .* expects\.\nholds +the history is invalid/,
-  );
-  expect(held).toMatch(/^verdict: holds\nholds +the history is valid \D*\n {10}\S/);
-  expect(violated).toMatch(/^[A-Z\d][^]*\n\* [^]*\nverdict: violated\nviolated +the history is valid/);
-  expect(all.flat().filter((line) => line.length > 100)).toEqual([]);
+  const all = [printed(scenario, failure), printed(cure, cured), printed(cure, failure)] as const;
+  const [expected, held, violated] = all;
+  expect(expected.text).toMatch(/^[A-Z\d][^]*\nverdict: holds\n {2}As expected, /);
+  expect(expected.text).not.toMatch(/history is invalid|There was/);
+  expect(held.text).toMatch(/^holds +the history is valid \D*\n {10}\S[^]*\nverdict: holds\n/);
+  expect(violated.text).toMatch(/^[A-Z\d][^]*\nviolated +the history is valid[^]*\nverdict: violated\n/);
+  for (const { why } of [expected, violated]) expect(why.join("\n")).toMatch(/\n\* /);
+  for (const { text, finding, lines, why } of all) {
+    expect(missingAtEnd(text, finding)).toEqual([]);
+    expect([...lines, ...why].filter((line) => line.length > 100)).toEqual([]);
+  }
+});
+
+it("the README's Redis loses a write, as expected", () => {
+  const { scenario, failure } = lessons.find(({ file }) => file.includes("redis"))!;
+  const { text } = printed(scenario, failure);
+  expect(text).toContain("\nholds     6 other expectations\n");
+  // The whole output is to fit into 40 lines. A real run adds its progress, its latencies and its fault.
+  expect(text.split("\n").length).toBeLessThanOrEqual(28);
+  expect(text.split("\n\n").at(-1))
+    .toBe(`Element "z" was acknowledged and is lost: the last read on A lacks it.
+verdict: holds
+  As expected, Redis with Sentinel lost a write.
+why:      lightcone why a
+again:    lightcone run a.yaml
+report:   a/report.html`);
+});
+
+const wrongScenario = `name: a
+cluster: { nodes: 1 }
+expect: [{ event: { name: unicorn } }, { event: { name: dragon } }]`;
+
+it.each(sweepOver(demonstrations))(
+  "%s ends with its answer, also when its expectations are wrong",
+  (file) => {
+    const { scenario, record } = runOf(textOf(file));
+    const unicorns = parseLesson(wrongScenario, "a.yaml").scenario.expect;
+    const wrong = printed({ ...scenario, expect: [...scenario.expect, ...unicorns] }, record);
+    for (const { text, finding } of [printed(scenario, record, 79), wrong])
+      expect(missingAtEnd(text, finding), text).toEqual([]);
+    expect(wrong.text).toMatch(/\nverdict: violated\n {2}2 of \d+ expectations are violated\.\n/);
+  },
+);
+
+it("numbers the transactions that overlap, and leaves out no step of a long list", () => {
+  const step = { kind: "statement", events: [], at: 1, lane: "A" } as const;
+  const others = Array.from({ length: 400 }, () => ({ ...step, text: "SELECT" }));
+  const open = ["a", "b", "a", "b"].map((transaction) => ({ ...step, text: transaction, transaction }));
+  const list = { rule: "All steps.", unit: "step", lanes: ["A"], steps: [...others, ...open] } as const;
+  const lines = explanationLines({ question: "Why?", answer: "It is lost.", sentences: [], list });
+  expect(lines.filter((line) => line.endsWith("SELECT"))).toHaveLength(400);
+  expect(lines.slice(-2)).toEqual(["  1  A  a [transaction 1]", "  1  A  b [transaction 2]"]);
 });
 
 it("prints whole steps, says what is folded, and keeps a user's text on its line", () => {
@@ -67,7 +119,7 @@ it("prints whole steps, says what is folded, and keeps a user's text on its line
 it("breaks the checker's own long explanation too", () => {
   const { cure, failure } = lessons[0]!;
   const invented = JSON.stringify(failure.calls).replaceAll('"result":"old"', '"result":"invented"');
-  const lines = printed(cure, { ...failure, calls: JSON.parse(invented) as RunRecord["calls"] });
-  expect(lines.slice(0, 3).join("\n")).toMatch(/^Not linearizable/);
+  const { lines } = printed(cure, { ...failure, calls: JSON.parse(invented) as RunRecord["calls"] });
+  expect(lines.slice(1, 4).join("\n")).toMatch(/^Not linearizable/);
   expect(lines.filter((line) => line.length > 100)).toEqual([]);
 });

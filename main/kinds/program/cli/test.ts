@@ -21,7 +21,7 @@ import { ProgramBackend } from "../lab/backend.ts";
 import { type RealRunResult, runScenario } from "../../../scenario/real-run.ts";
 import { runFiles } from "../../../scenario/run-file-names.ts";
 import { type LeftRun, realRun } from "../../../scenario/run-folder.ts";
-import { exitCodes, runLines, terminalColumns } from "../../../cli/run/report.ts";
+import { exitCodes, runLines, terminalLines } from "../../../cli/run/report.ts";
 import { print, printJson, tell } from "../../../terminal/print.ts";
 import { abortOnInterrupt } from "../../../worker/interrupts.ts";
 import { type JunitReport, withJunit } from "../../../cli/run/junit.ts";
@@ -110,7 +110,7 @@ async function untilFailure(test: Test): Promise<number> {
     runs.push({ seed, folder });
     const name = flags.testCount > 1 ? `${scenario.name}, run ${number}` : scenario.name;
     test.report.add({ name, verdict, ms, seed, output: runLines(left) });
-    if (!flags.json) print(...runLines(left, terminalColumns()));
+    if (!flags.json) print(...terminalLines(left));
     if (verdict.verdict === "holds" && number < flags.testCount) continue;
     const result = validity[verdict.verdict];
     if (flags.json)

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { inProcess } from "../../../command/in-process.ts";
 import { verdictOfFile } from "../file-verdict.ts";
+import { shellWord } from "../../../../main/files/path.ts";
 import { SessionFile } from "../../../../main/sessions/file.ts";
 import { asKey, asNodeId, asRequestId } from "../../../../shared/ids.ts";
 import type { Detail, TraceEvent } from "../../../../shared/events/event.ts";
@@ -91,6 +92,9 @@ Evidence:
 latency   write: median 0.001 ms, 99 % 0.001 ms, slowest 0.001 ms
           read: median 0.001 ms, 99 % 0.001 ms, slowest 0.001 ms
 
+Process 1 read 1 from x (line 7), which breaks monotonic reads.
+verdict: invalid
+again:    lightcone check ${shellWord(stale)} --model session
 report:   add --report report.html for a page with pictures
 `);
   });

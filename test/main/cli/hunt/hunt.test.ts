@@ -54,12 +54,12 @@ describe("lightcone hunt", () => {
     expect(status).toBe(1);
     expect(stdout).toMatch(
       new RegExp(
-        `^It is not true that no put stays unanswered[^]*\nverdict: violated\nseed ${wanted[0]}: violated: the expectation that no put stays unanswered\n`,
+        `^It is not true that no put stays unanswered[^]*\n\nseed ${wanted[0]}: violated: the expectation that no put stays unanswered\n`,
       ),
     );
     expect(stdout).toMatch(/\n {2}minimised: 3 → \d nodes, 0 → 0 faults, \d+ → \d operations\n/);
     expect(stdout).toMatch(
-      /\d+ of 10000 seeds run, \d+ failed\. Kept in found\.\nreport: +found.seed-\d+.report\.html\n$/,
+      /\nIt is not true that no put .*\nverdict: violated\n {2}\d+ of 10000 seeds run, \d+ failed\. Kept in found\.\n(\w+: +lightcone .*\n)+report: +found.seed-\d+.report\.html\n$/,
     );
     const [again] = [...stdout.matchAll(/again: lightcone (.*)/g)].map((match) => match[1]!.split(" "));
     expect(again).toEqual(expect.arrayContaining([join("found", `seed-${wanted[0]}`, "scenario.yaml")]));
@@ -112,12 +112,12 @@ describe("lightcone hunt", () => {
       const args = [sound, "--seeds", "1..9000000000000000", "--jobs", "1", "--out", "cut"];
       const cut = await until(hasBatches("cut", 2), "SIGINT", ...args);
       expect(cut.status).toBe(2);
-      expect(cut.stdout).toMatch(/^verdict: unknown\n {2}No violation in \d+ seeds; \d+ not tried\./);
+      expect(cut.stdout).toMatch(/^verdict: unknown\n.*\n {2}No violation in \d+ seeds; \d+ not tried\./m);
       expect(cut.stderr).toMatch(
         /^\[·{20}\] \d+\/9000000000000000 seeds, [\d.]+\/s, 0 failed, \d+ rare paths\n/,
       );
       expect(cut.stdout).toMatch(
-        /\d+ of 9000000000000000 seeds run, 0 failed\. Kept in cut\.\nEnded because it was interrupted: go on with the same command and --resume\.\nreport: .*\n$/,
+        /\d+ of 9000000000000000 seeds run, 0 failed\. Kept in cut\.\n.*\n.*\n {2}Ended because it was interrupted: go on with the same command and --resume\.\nreport: .*\n$/,
       );
       const { batches } = ledgerOf(join(dir, "cut"));
       const done = seedsDone(ledgerOf(join(dir, "cut"))).length;

@@ -89,7 +89,9 @@ describe("shards and their merge", () => {
   it("leave the name merge to a scenario, when no folder follows it", () => {
     cpSync(join(dir, "two.yaml"), join(dir, "merge"));
     const { status, stdout } = lightcone("hunt merge --seeds 2");
-    expect(stdout).toMatch(/1 of 1 seeds run, 0 failed\. Kept in hunt-merge\.\nreport: .*\n$/);
+    expect(stdout).toMatch(
+      /1 of 1 seeds run, 0 failed\. Kept in hunt-merge\.\nmore: +lightcone hunt merge --seeds 3\.\.3 --out hunt-merge-from-3\nreport: .*\n$/,
+    );
     expect(status).toBe(0);
   });
 });

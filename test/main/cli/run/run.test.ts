@@ -52,7 +52,9 @@ it("holds: 0, with each step on the way, each expectation at the end, and the ru
   const { status, stdout, stderr } = run(file, "--out", out, "--seed", "7");
   expect(status).toBe(0);
   expect(stderr).toMatch(/the cluster starts\nstep 1 of 2: put "v" under k at A\nstep 2 of 2: look\n$/);
-  expect(stdout).toMatch(/^\nverdict: holds\n\nholds .*\n[^]*^\d+ events in [\d.]+ s, left in .*held$/m);
+  expect(stdout).toMatch(
+    /^\nholds .*\n[^]*^\d+ events in [\d.]+ s, left in .*held\n[^]*\nThe expectation holds\.\nverdict: holds$/m,
+  );
   expect(JSON.parse(readFileSync(join(out, "run.json"), "utf8"))).toMatchObject({
     world: "real",
     seed: 7,

@@ -6,10 +6,11 @@ import { gunzipSync } from "node:zlib";
 import { afterAll, expect, it } from "vitest";
 import { readPageFile } from "../../../../main/transfer/page-file.ts";
 import { failuresIn } from "../../../../shared/explain/failure.ts";
-import { explanationLines } from "../../../../shared/report/explanation-lines.ts";
+import { briefLines, explanationLines } from "../../../../shared/report/explanation-lines.ts";
 import { type Finding, reportBlock, type ReportPage } from "../../../../shared/report/types.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { paste } from "../../../docs/paste.ts";
+import { missingAtEnd } from "../../../shared/report/ten-lines.ts";
 import { binOf } from "../../kinds/program/cli/student.ts";
 
 const cwd = mkdtempSync(join(tmpdir(), "lightcone-one-explanation-"));
@@ -44,7 +45,8 @@ it.each([
   expect(explanation.figure!.bars).not.toEqual([]);
   const text = explanationLines(explanation).join("\n");
   expect(text).toMatch(/\[message lost\][^]*\n\* /);
-  expect(terminal).toContain(`\n${text}\n\nverdict: `);
+  expect(terminal).toContain(`\n${briefLines(explanation).join("\n")}\n\nviolated `);
+  expect(missingAtEnd(terminal, explanation.answer)).toEqual([]);
   expect(terminal.split("\n").at(-2)).toBe(`report:   ${join(model, "report.html")}`);
 
   const { events } = readPageFile({ name: "violation.html", text: read(join(model, "violation.html")) });
@@ -52,17 +54,22 @@ it.each([
   expect(failuresIn(eventLog)[0]!.explanation).toEqual(explanation);
   expect(printed(`why ${model}`)).toContain(text);
 
-  expect(printed(`check ${model} --model ${model} --report check.html`)).toContain(text);
+  // Without a page, it lists the steps itself.
+  const checked = printed(`check ${model} --model ${model}`);
+  expect(checked).toContain(text);
+  for (const output of [checked, printed(`check ${model} --model ${model} --report check.html`)])
+    expect(missingAtEnd(output, explanation.answer)).toEqual([]);
   expect(failureOn("check.html").explanation).toEqual(explanation);
   expect(callTimes(pageAt("check.html"))).toEqual(callTimes(pageAt(join(model, "report.html"))));
 });
 
-it("a hunt begins with its proof, and ends with one page, which has it", () => {
+it("a hunt begins with its finding, and ends with one page, which has it", () => {
   const terminal = printed("hunt stale.yaml --seeds 1..1 --budget 20 --jobs 1 --out hunt");
   const page = join("hunt", "seed-1", "report.html");
   expect(terminal.match(/\S+\.html.*\n[^]*/)?.[0]).toBe(`${page}\n`);
   const explanation = failureOn(page).explanation!;
-  expect(terminal.split("\n\nverdict: violated\n")[0]).toBe(explanationLines(explanation).join("\n"));
+  expect(terminal.split("\n\nseed 1: ")[0]).toBe(briefLines(explanation).join("\n"));
+  expect(missingAtEnd(terminal, explanation.answer)).toEqual([]);
   expect(failureOn(join("hunt", "report.html")).explanation).toEqual(explanation);
 });
 
@@ -71,11 +78,14 @@ it.each([
   ["algorithm", `hunt paxos --settings '{"disk":false}' --jobs 1`],
 ])("%s: the command that repeats a minimised run prints the hunt's proof", (name, command) => {
   const hunted = printed(`${command} --out ${name}`);
-  const again = printed(/again: lightcone (.*)/.exec(hunted)![1]!);
-  const proof = hunted.split("\nverdict: ")[0]!;
+  const again = printed(`${/^again: +lightcone (.*)/m.exec(hunted)![1]!} --out ${name}-again`);
+  const head = hunted.split(/\nseed \d+: /)[0]!;
+  expect(head).not.toContain("assumptions");
+  expect(again.split("\nviolated ")[0]!.trim()).toBe(head.trim());
+  const folder = /^report: +(.*).report\.html$/m.exec(hunted)![1]!;
+  const proof = explanationLines(failureOn(join(folder, "report.html")).explanation!).join("\n");
   expect(proof).toContain("all steps of the minimised run");
-  expect(proof).not.toContain("assumptions");
-  expect(again.split("\nverdict: ")[0]!.trim()).toBe(proof.trim());
+  expect(printed(`why ${name}-again`)).toContain(proof);
 });
 
 it("why explains the failure that a lesson expects", () => {

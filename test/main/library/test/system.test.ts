@@ -39,8 +39,8 @@ describe("a system in a test", () => {
     expect(message).toContain(`report:   ${outcome.page!}`);
     expect(readFileSync(outcome.page!, "utf8")).toContain("blue");
     const again = ["run", join(outcome.folder!, "scenario.yaml"), "--allow-code"];
-    const { status, stdout } = inProcess(again, { cwd: out });
-    expect(status).toBe(1);
+    expect(inProcess([...again, "--out", "again"], { cwd: out }).status).toBe(1);
+    const { stdout } = inProcess(["why", "again"], { cwd: out });
     expect(message).toContain("Not linearizable: a read found");
     expect(proofOf(message)).toBe(proofOf(stdout));
   });

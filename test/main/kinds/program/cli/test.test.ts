@@ -18,7 +18,9 @@ it("a lost broadcast: the sentences, the figures, the page, the report, and no s
   const faults = "--time-limit 1 --rate 60 --nemesis partition";
   const { status, stdout } = test(`${flood} ${faults} --seed 5 --test-count 2 --junit report.xml`);
   expect(stdout).toMatch(/^run 1 of 2: broadcast with broadcast-flood.mjs: 3 nodes, .* seed 5\n/);
-  expect(stdout).toMatch(/^Message \d+ was acknowledged and is lost[^]*^verdict: invalid\n\nviolated /m);
+  expect(stdout).toMatch(
+    /^Message \d+ was acknowledged and is lost[^]*^violated [^]*is lost.*\nverdict: invalid$/m,
+  );
   expect(stdout).toMatch(/^values +\d+ stable, [1-9]\d* lost/m);
   expect(stdout).toMatch(/^report: +run-broadcast-5.report.html$/m);
   expect(stdout).toMatch(
