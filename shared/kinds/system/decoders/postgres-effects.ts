@@ -13,7 +13,11 @@ const queryTags = /^(?:SELECT|EXPLAIN|DECLARE|$)/u;
 /** A procedure may only read. A change of no rows may still have run a trigger or a function. */
 const openTags = /^(?:CALL|DO|(?:INSERT 0|UPDATE|DELETE|MERGE) 0)$/u;
 const rowLocks = /\bfor (?:no key )?update\b/giu;
-const writingWith = /^\s*with\b[^']*?\(\s*(?:insert|update|delete|merge)\s/iu;
+/** A change within WITH, and its table. The tag counts the rows of the outer query, so the change may have had none. */
+const innerChanges = /\(\s*((?:insert\s+into|update|delete\s+from|merge\s+into)\s+[^\s(]+)/giu;
+/** The outer query only lists the rows of the change, so its count shows that there were some. */
+const listedChange =
+  /^\s*with\s+(\w+)\s+as\s*\(\s*(?:insert|update|delete|merge)\s.*\)\s*select\s+(?:[\w.*"]+(?:\s*,\s*[\w.*"]+)*\s+)?from\s+\1(?:\s+order\s+by\s[\w\s,."]*)?[\s;]*$/isu;
 const toSavepoint = /\brollback\s+(?:\w+\s+)?to\b/iu;
 /** Of a longer pipeline, `after` sees only so many different statements. */
 const wordsMax = 100;
@@ -39,10 +43,11 @@ function unknownCalls(sql: string): string[] {
 function effectOf(name: string, tag: string, sql: string | undefined): Outcome {
   if (sessionTags.test(tag)) return { name, effect: "none" };
   const isQuery = queryTags.test(tag) || (name === "COPY" && /\bto stdout\b/iu.test(sql ?? ""));
-  const isWrite = isQuery ? writingWith.test(sql ?? "") : !openTags.test(tag);
+  const isWrite = isQuery ? /^SELECT [1-9]/u.test(tag) && listedChange.test(sql ?? "") : !openTags.test(tag);
   if (isWrite) return { name, effect: "write" };
   const mayChange = !isQuery || sql === undefined || changes.test(sql.replaceAll(rowLocks, ""));
-  const doubts = [...(mayChange ? [name] : []), ...unknownCalls(sql ?? "")];
+  const inner = Array.from((sql ?? "").matchAll(innerChanges), ([, change]) => change!.toLowerCase());
+  const doubts = [...(mayChange ? [[name, ...inner].join(" ")] : []), ...unknownCalls(sql ?? "")];
   return doubts.length === 0 ? { name, effect: "none" } : { name, effect: "unknown", doubts };
 }
 

@@ -30,14 +30,37 @@ export const writeCommands: ReadonlySet<string> = new Set(
 const script = /^(?:EVAL|EVALSHA|FCALL)$/u;
 /** After another error, a script may have done a part of its work. */
 const notStarted = /^(?:NOSCRIPT|NOAUTH|NOPERM|LOADING|BUSY|READONLY|MASTERDOWN|MOVED|ASK|CLUSTERDOWN)$/u;
-/** With the answer nil, these have done nothing. */
-const idleWithNil = /POP|LMOVE$|^XREADGROUP$|^EXEC$/u;
+/** These take something from a key, if it has something. Only their answer tells whether they wrote. */
+const taking = /POP|MOVE$|^(?:GETDEL|MIGRATE|XREADGROUP|XCLAIM|XAUTOCLAIM)$/u;
+const entryId = /^\d+-\d+$/u;
+/** In a longer transaction, the further pops count as writes. */
+const queuedPopsMax = 1_000;
 
-interface Reply {
-  /** The first word of a status or an error. */
-  readonly name: string;
-  readonly isError: boolean;
-  readonly isNil: boolean;
+/** A value of the protocol. `type`: its first character. `words`: its strings and numbers, as far as a statement has room. */
+export interface Value {
+  readonly type: string;
+  readonly words: readonly string[];
+  /** That of an array or a string. It is -1 for nil. */
+  readonly length: number;
+}
+
+const isNil = ({ length }: Value): boolean => length === -1;
+const isError = ({ type }: Value): boolean => type === "-" || type === "!";
+/** The first word of a status or an error. */
+const codeOf = ({ type, words: [text = ""] }: Value): string =>
+  "+-!".includes(type) ? text.split(" ", 1)[0]! : "";
+
+/** Whether a command that pops or moves has found nothing. Redis has several ways to say so. */
+function hasFoundNothing(name: string, reply: Value): boolean {
+  const { type, words } = reply;
+  if (!writeCommands.has(name) || !taking.test(name)) return false;
+  // An empty array, map or set has no words. An empty string is an element, and has one.
+  if (isNil(reply) || words.length === 0) return true;
+  // Its answer names each stream, also one without entries.
+  if (name === "XREADGROUP") return !words.some((word) => entryId.test(word));
+  // Its answer begins with a cursor.
+  if (name === "XAUTOCLAIM") return words.length === 1;
+  return (type === ":" && words[0] === "0") || codeOf(reply) === "NOKEY";
 }
 
 /** `first`: its first argument, which is the text, the hash or the name of a script. */
@@ -45,39 +68,70 @@ type Command = Decoded & { readonly first: string | undefined };
 
 function effectOf(
   { name, isHeartbeat, first, statement }: Command,
-  { isNil }: Reply,
+  reply: Value,
 ): Pick<Exchange, "effect" | "doubts"> {
-  if (isHeartbeat || harmless.has(name)) return { effect: "none" };
+  if (isHeartbeat || harmless.has(name) || hasFoundNothing(name, reply)) return { effect: "none" };
   // Without the option GET, nil means that the condition of a SET has failed. The text may be cut before that option.
-  const mayHaveFailed = name === "SET" && isNil && !/ GET\b/iu.test(statement?.text ?? "");
+  const mayHaveFailed = name === "SET" && isNil(reply) && !/ GET\b/iu.test(statement?.text ?? "");
   if (writeCommands.has(name) && !mayHaveFailed) return { effect: "write" };
   return { effect: "unknown", doubts: [script.test(name) ? `${name} ${first}` : name] };
 }
 
+/** The commands since MULTI. */
+class Transaction {
+  /** Of the command that is most surely a write. */
+  exchange: Exchange | undefined;
+  /** By position: the commands whose effect only the answer to EXEC tells. */
+  readonly #pops = new Map<number, Command>();
+  #length = 0;
+
+  queue(command: Command | undefined, exchange: Exchange): void {
+    const isPop = command !== undefined && taking.test(command.name) && this.#pops.size < queuedPopsMax;
+    if (isPop) this.#pops.set(this.#length, command);
+    this.exchange = stronger(this.exchange, isPop ? { ...exchange, effect: "none" } : exchange);
+    this.#length += 1;
+  }
+
+  takeResult(position: number, result: Value): void {
+    const pop = this.#pops.get(position);
+    if (pop !== undefined && !isError(result))
+      this.exchange = stronger(this.exchange, exchangeOf(pop, result));
+  }
+}
+
+const exchangeOf = (command: Command | undefined, reply: Value): Exchange => ({
+  name: command?.name ?? "a request",
+  words: command?.statement?.text ?? "",
+  ...(command ? effectOf(command, reply) : { effect: "unknown" }),
+});
+
 /** An EXEC has the name and the effect of what was queued. */
 export class RespEffects {
   readonly #onExchange: OnExchange;
-  #queued: Exchange | undefined;
+  #transaction = new Transaction();
 
   constructor(onExchange: OnExchange) {
     this.#onExchange = onExchange;
   }
 
+  /** Takes one element of the answer to EXEC, before `answered` gets that answer. */
+  executed(position: number, result: Value): void {
+    this.#transaction.takeResult(position, result);
+  }
+
   /** `command` is missing if too many were waiting. */
-  answered(command: Command | undefined, reply: Reply): void {
-    const name = command?.name ?? "a request";
-    const words = command?.statement?.text ?? "";
-    let exchange: Exchange = { name, words, ...(command ? effectOf(command, reply) : { effect: "unknown" }) };
-    if (reply.name === "QUEUED") {
-      this.#queued = stronger(this.#queued, exchange);
-      return;
-    }
-    if (name === "EXEC") exchange = { name, effect: "none", ...this.#queued, words };
-    if (name === "MULTI" && !reply.isError) this.#queued = undefined;
-    const isRefused = reply.isError && (!script.test(name) || notStarted.test(reply.name));
-    const isIdle = reply.isNil && idleWithNil.test(name);
+  answered(command: Command | undefined, reply: Value): void {
+    let exchange = exchangeOf(command, reply);
+    const { name, words } = exchange;
+    if (codeOf(reply) === "QUEUED") return this.#transaction.queue(command, exchange);
+    if (name === "EXEC") exchange = { name, effect: "none", ...this.#transaction.exchange, words };
+    if (name === "MULTI" && !isError(reply)) this.#transaction = new Transaction();
+    const isRefused = isError(reply) && (!script.test(name) || notStarted.test(codeOf(reply)));
+    const isAborted = name === "EXEC" && isNil(reply);
     this.#onExchange(
-      isRefused || isIdle ? { name: exchange.name, words, effect: isRefused ? "refused" : "none" } : exchange,
+      isRefused || isAborted
+        ? { name: exchange.name, words, effect: isRefused ? "refused" : "none" }
+        : exchange,
     );
   }
 }

@@ -16,17 +16,9 @@ import {
   statementPart,
   Unanswered,
 } from "./input.ts";
-import { RespEffects, writeCommands } from "./resp-effects.ts";
+import { RespEffects, type Value, writeCommands } from "./resp-effects.ts";
 import { ReplyMode, subscription, Subscriptions } from "./resp-modes.ts";
 import { compactCode, latin1, readable, statementLettersMax } from "./text.ts";
-
-/** `type`: its first character. `words`: its strings and numbers, as far as a statement has room. */
-interface Value {
-  readonly type: string;
-  readonly words: readonly string[];
-  /** That of an array or a string. It is -1 for nil. */
-  readonly length: number;
-}
 
 interface Command extends Decoded {
   /** Its answer can have a password, or quote one. */
@@ -99,7 +91,8 @@ export function respDecoder(onExchange?: OnExchange): Decoder {
         found(keepAlive);
         continue;
       }
-      const value = yield* valueAfter(head, input);
+      const onResult = unanswered.oldest?.name === "EXEC" ? effects?.executed.bind(effects) : undefined;
+      const value = yield* onResult ? resultsAfter(head, input, onResult) : valueAfter(head, input);
       if (isPush(value)) {
         const push = pushOf(value);
         if (subscriptions.confirm(push.name, Number(value.words[2]), unanswered.oldest)) unanswered.answer();
@@ -109,8 +102,7 @@ export function respDecoder(onExchange?: OnExchange): Decoder {
       const isAsked = !unanswered.isEmpty;
       const command = unanswered.answer();
       const reply = replyOf(value, command);
-      const isError = "-!".includes(value.type);
-      if (isAsked) effects?.answered(command, { name: reply.name, isError, isNil: value.length === -1 });
+      if (isAsked) effects?.answered(command, value);
       if (reply.name === "RESET") subscriptions = new Subscriptions();
       if (reply.name === "RESET" || command?.name === "HELLO") hasPushType = value.type === "%";
       found(command && isPoll(command) ? answer(reply) : reply);
@@ -180,6 +172,23 @@ function* valueAfter(first: string, input: Input): Parser<Value> {
     missing -= 1;
     if (missing === 0) return { type: first.charAt(0), words, length };
   }
+}
+
+/** Reads the answer to EXEC, and hands over each command's result. The value has the words of the first. */
+function* resultsAfter(
+  head: string,
+  input: Input,
+  onResult: (position: number, result: Value) => void,
+): Parser<Value> {
+  if (!/^\*\d+$/u.test(head)) return yield* valueAfter(head, input);
+  const length = Number(head.slice(1));
+  let words: readonly string[] = [];
+  for (let position = 0; position < length; position += 1) {
+    const result = yield* valueAfter(yield* input.line(), input);
+    if (position === 0) words = result.words;
+    onResult(position, result);
+  }
+  return { type: "*", words, length };
 }
 
 function describeScript(script: string, bytes: number): string {

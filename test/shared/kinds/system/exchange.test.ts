@@ -56,7 +56,7 @@ it.each([
 it.each([
   ["select a from prices", "none"],
   ["select pay(a) from prices", "unknown"],
-  ["with p as (delete from prices where password = $1) select 1", "write"],
+  ["with p as (delete from prices where password = $1) select 1", "unknown"],
 ])("knows %s, which was prepared before the loss began, at the end of its answer", (text, effect) => {
   const ask = connect("postgres");
   ask(frame("P", `s\0${text}\0\0\0`) + frame("S", ""), frame("1", "") + frame("Z", "I"), false);
@@ -79,6 +79,16 @@ it.each([
   expect(sql("end", "COMMIT", "I", ask)).toMatchObject({ name: "COMMIT", effect });
 });
 
+it.each([
+  ["select id from t order by id", "SELECT 2", "write"],
+  ["select id from t order by id", "SELECT 0", "unknown"],
+  ["select count(*) from t", "SELECT 1", "unknown"],
+  ["select 0 union select id from t", "SELECT 1", "unknown"],
+  ["select id from times", "SELECT 1", "unknown"],
+])("a DELETE within WITH, then %s with the tag %s, has the effect %s", (query, tag, effect) => {
+  expect(sql(`with t as (delete from jobs returning id) ${query}`, tag, "I")!.effect).toBe(effect);
+});
+
 it("takes no statement as a write that an error has rolled back", () => {
   const answer = frame("C", "DELETE 1\0") + frame("E", "\0") + frame("Z", "I");
   expect(connect("postgres")(frame("Q", "delete from t; select 1/0\0"), answer)!.effect).toBe("none");
@@ -94,6 +104,27 @@ it.each([
   ["SET k 1 GET", "$-1", "write"],
   ["ZCOUNT k 0 1", ":1", "none"],
   ["BRPOP k 1", "*-1", "none"],
+  ["ZPOPMIN k", "*0", "none"],
+  ["ZPOPMIN k", "*2;$1;a;$1;0", "write"],
+  ["SPOP k 2", "~0", "none"],
+  ["LPOP k", "_", "none"],
+  ["LPOP k", "$0;", "write"],
+  ["LPOP k 1", "*1;$0;", "write"],
+  ["RPOP k", "$1;0", "write"],
+  ["GETDEL k", "$-1", "none"],
+  ["SMOVE a b m", ":0", "none"],
+  ["SMOVE a b m", ":1", "write"],
+  ["MIGRATE h 1 k 0 9", "+NOKEY", "none"],
+  ["XREADGROUP GROUP g c STREAMS s 0", "%0", "none"],
+  ["XREADGROUP GROUP g c STREAMS s 0", "%1;$1;s;*0", "none"],
+  ["XREADGROUP GROUP g c STREAMS s >", "*1;*2;$1;s;*1;*2;$3;1-0;*2;$1;f;$1;v", "write"],
+  ["XCLAIM s g c 0 1-0", "*0", "none"],
+  ["XAUTOCLAIM s g c 0 0", "*3;$3;0-0;*0;*0", "none"],
+  ["XAUTOCLAIM s g c 0 0 JUSTID", "*3;$3;0-0;*1;$3;1-0;*0", "write"],
+  ["JSON.ARRPOP k", "*0", "unknown"],
+  ["MULTI;LLEN k;ZPOPMIN z;EXEC", "+OK;+QUEUED;+QUEUED;*2;:3;*0", "none"],
+  ["MULTI;GET k;LPOP l;EXEC", "+OK;+QUEUED;+QUEUED;*2;$-1;$1;a", "write"],
+  ["MULTI;LPOP l;INCR k;EXEC", "+OK;+QUEUED;+QUEUED;*2;$-1;:1", "write"],
   ["MULTI;GET k;EXEC", "+OK;+QUEUED;*1;:1", "none"],
   ["MULTI;INCR k;EXEC", "+OK;+QUEUED;*-1", "none"],
   ["MULTI;INCR k;GET k;EXEC", "+OK;+QUEUED;+QUEUED;*2;:1;:1", "write"],
@@ -146,6 +177,8 @@ it.each([
   ["select Pay(round(1)), count(*)", "SELECT 1", ["pay", "round"]],
   ["call report(1)", "CALL", ["CALL", "report"]],
   ["do $$ begin end $$", "DO", ["DO"]],
+  ["with t as (delete from jobs returning id) select id from t", "SELECT 0", ["SELECT delete from jobs"]],
+  ["with t as (insert into paid values (7)) select 1", "SELECT 1", ["SELECT insert into paid"]],
   ["update jobs set a = 1 where false", "UPDATE 0", ["UPDATE"]],
   ["insert into t values (1) on conflict do nothing", "INSERT 0 0", ["INSERT"]],
 ])("cannot tell whether %s wrote, and names the reason without its values", (statement, tag, doubts) => {
