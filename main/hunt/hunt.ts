@@ -64,6 +64,8 @@ export interface HuntProgress {
   readonly minimised: ReadonlyMap<number, MinimisedFailure>;
   /** Number of runs that reached each rare path. */
   readonly reached: Readonly<Record<string, number>>;
+  /** Number of runs on real processes that held although none of their faults tested anything. */
+  readonly untested?: number;
   /** What the runs of an algorithm have reached. Before the final state, it may lack the latest runs. */
   readonly saw: Saw | null;
   /** Describes the failure that is being minimised; null when there is none. */

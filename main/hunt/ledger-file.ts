@@ -87,10 +87,15 @@ const batchSchema = z.object({
   step: shardCount.optional(),
   runs: whole,
   reached: z.record(z.string(), whole),
+  /** Only on real processes: the runs that held although none of their faults tested anything. */
+  untested: whole.optional(),
   /** Only for an algorithm. */
   saw: coverageSchema.optional(),
 });
 export type FinishedBatch = Readonly<z.infer<typeof batchSchema>>;
+
+export const untestedIn = (batches: readonly FinishedBatch[]): number =>
+  batches.reduce((sum, { untested = 0 }) => sum + untested, 0);
 
 const smallestPlanSchema = z.object({
   /** Which of the seed's faults it has, and which milliseconds and operations of the load. */

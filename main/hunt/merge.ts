@@ -20,6 +20,7 @@ import {
   type LedgerContents,
   runFolderName,
   scenarioHash,
+  untestedIn,
 } from "./ledger-file.ts";
 import { type Saw, sawIn, uncounted } from "./saw.ts";
 import { type Shard, shardsMax } from "./seeds.ts";
@@ -51,6 +52,8 @@ export interface MergedHunt {
   readonly batches: FinishedBatch[];
   /** Number of runs that reached each rare path. A batch that repeats some of its seeds is left out. */
   readonly reached: Readonly<Record<string, number>>;
+  /** Number of runs on real processes that held although none of their faults tested anything. */
+  readonly untested: number;
   readonly saw: Saw | null;
   /** In the order of their seeds. */
   readonly failures: readonly FoundFailure[];
@@ -88,6 +91,7 @@ export function mergeLedgers(ledgers: readonly LedgerContents[]): MergedHunt {
     repeated: runsOf(ledgers.flatMap((ledger) => ledger.batches)) - done,
     batches,
     reached,
+    untested: untestedIn(batches),
     saw: sawIn(batches),
     failures,
     groups:

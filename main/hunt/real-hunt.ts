@@ -8,11 +8,13 @@
  * collects failures begins to minimise when its seeds are done or half of its time is over.
  */
 import { badInput } from "../../shared/contract/errors.ts";
+import { isUntestedPass } from "../../shared/scenario/expectations/idle-faults.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import type { Seen } from "../../shared/scenario/smaller/operations.ts";
 import { scenarioToYaml } from "../../shared/scenario/write.ts";
 import { isSameJson } from "../../shared/text/canonical.ts";
+import { faultsIn } from "../../shared/trace/faults/cases.ts";
 import type { ScenarioText } from "../scenario/kind-files.ts";
 import { workloadSourceOf } from "../scenario/locate-code.ts";
 import { type RealRunResult, runScenario } from "../scenario/real-run.ts";
@@ -21,7 +23,7 @@ import { copyRun, type FailedRun, failureNotesOf } from "./failed-run.ts";
 import { failureOf } from "./failure.ts";
 import { groupFailures } from "./groups.ts";
 import type { CommonOptions, HuntOptions, HuntProgress } from "./hunt.ts";
-import { type FoundFailure, type RealSigns, scenarioHash } from "./ledger-file.ts";
+import { type FoundFailure, type RealSigns, scenarioHash, untestedIn } from "./ledger-file.ts";
 import { Ledger } from "./ledger.ts";
 import {
   allEnded,
@@ -88,6 +90,7 @@ class RealHunt {
   /** The loads of the failed runs that this process has kept, by seed. */
   readonly #loads = new Map<number, Seen[] | undefined>();
   #done: number;
+  #untested: number;
   /** The verdicts of this process's runs. */
   readonly #verdicts: RunVerdict["verdict"][] = [];
 
@@ -96,6 +99,7 @@ class RealHunt {
     this.#ledger = ledger;
     this.#queue = new SeedQueue(options, ledger.batches);
     this.#done = ledger.batches.reduce((sum, { runs }) => sum + runs, 0);
+    this.#untested = untestedIn(ledger.batches);
     const { failed } = options;
     // Before a --resume, another run may have replaced the one in that folder.
     if (failed !== undefined && isSameJson(ledger.failures.get(failed.failure.seed), failed.failure))
@@ -190,7 +194,9 @@ class RealHunt {
       const real = signsOf(scenario, result);
       this.#ledger.failure({ ...failure, ...(real && { real }) });
     }
-    this.#ledger.done({ first: seed, last: seed, runs: 1, reached: {} });
+    const untested = Number(isUntestedPass(faultsIn(result.record), result.verdict));
+    this.#ledger.done({ first: seed, last: seed, runs: 1, reached: {}, ...(untested > 0 && { untested }) });
+    this.#untested += untested;
     this.#done += 1;
     this.#verdicts.push(result.verdict.verdict);
     this.#options.onRun(seed, result, this.#progress());
@@ -294,6 +300,7 @@ class RealHunt {
       virtualMs: 0,
       minimised: this.#ledger.minimised,
       reached: {},
+      untested: this.#untested,
       saw: null,
       minimising: null,
     };

@@ -5,7 +5,7 @@ import type { HuntProgress } from "../../hunt/hunt.ts";
 import { reportLine, terminalColumns, whyLines } from "../run/report.ts";
 import { commandOfFailure, describeHunt, failureText, type Hunted, type Verdict } from "./outcome.ts";
 import type { LeadingFailure } from "./real.ts";
-import type { Results } from "./saw.ts";
+import { type Results, untestedWarnings } from "./saw.ts";
 
 interface EndedHunt {
   readonly verdict: Verdict;
@@ -36,7 +36,11 @@ export function huntEnding(ended: EndedHunt): string[] {
     ...next,
     ...(page === null ? [] : [reportLine(page)]),
   ];
-  return endingLines({ finding, word: verdict, reasons, warnings: [] }, last, terminalColumns());
+  return endingLines(
+    { finding, word: verdict, reasons, warnings: untestedWarnings(results) },
+    last,
+    terminalColumns(),
+  );
 }
 
 /** For a failure whose run was not kept. */

@@ -10,11 +10,11 @@ import { builtRenderer } from "../../transfer/viewer.ts";
 import { describeHunt, failedText, needsTexts, printedMax, seedsText } from "./outcome.ts";
 import { type KeptRun, keptRun, type LeadingFailure, smallestRun } from "./real.ts";
 import { smallestTexts } from "./smallest.ts";
-import { neverTrueFindings, sawRows } from "./saw.ts";
+import { neverTrueFindings, sawRows, untestedWarnings } from "./saw.ts";
 
 interface Hunted extends Pick<ReportPage, "title" | "again"> {
   readonly verdict: VerdictName;
-  readonly progress: Pick<HuntProgress, "done" | "total" | "failures" | "reached" | "saw">;
+  readonly progress: Pick<HuntProgress, "done" | "total" | "failures" | "reached" | "saw" | "untested">;
   readonly groups: readonly FailureGroup[];
   readonly folder: string;
   readonly leading: LeadingFailure | undefined;
@@ -73,7 +73,7 @@ export function writeHuntReport(hunted: Hunted): string | null {
     timing: { latencies: [], errors: [] },
     figures: [],
     faults: [],
-    warnings: [],
+    warnings: untestedWarnings(progress),
     course: null,
   };
   const page = {

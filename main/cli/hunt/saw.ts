@@ -4,7 +4,7 @@ import { plural } from "../../../shared/text/phrases.ts";
 import type { HuntProgress } from "../../hunt/hunt.ts";
 import { neverTrue, type Saw } from "../../hunt/saw.ts";
 
-export type Results = Pick<HuntProgress, "done" | "failures" | "saw">;
+export type Results = Pick<HuntProgress, "done" | "failures" | "saw" | "untested">;
 
 /** A violation is the news of its hunt, and may have ended it early. */
 const sawIfClean = ({ failures, saw }: Results): Saw | null =>
@@ -65,6 +65,14 @@ export const neverTrueFindings = (
     found: `"${name}" was never true in ${plural(results.done, "seed")}, so the hunt has not tested that case.`,
     notes: [],
   }));
+
+/** A warning if runs have passed whose faults tested nothing. */
+export function untestedWarnings({ done, failures, untested = 0 }: Results): string[] {
+  if (untested === 0 || failures.some(({ verdict }) => verdict === "violated")) return [];
+  return [
+    `In ${untested} of ${plural(done, "run")}, no fault tested anything, so a bug that needs one could not show.`,
+  ];
+}
 
 export function sawLines(results: Results, isShard = false): string[] {
   const rows = sawRows(results);

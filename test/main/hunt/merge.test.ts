@@ -11,6 +11,7 @@ import {
 import { dirname, join } from "node:path";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { untestedWarnings } from "../../../main/cli/hunt/saw.ts";
 import { fillCommand, gapSeedsText } from "../../../main/hunt/describe-gap.ts";
 import { type HuntIdentity, type LedgerContents, scenarioHash } from "../../../main/hunt/ledger-file.ts";
 import { Ledger } from "../../../main/hunt/ledger.ts";
@@ -70,6 +71,15 @@ describe("merging ledgers", () => {
         expect(sorted(missing)).toEqual(every(3, 40).filter((seed) => !done.has(seed)));
       }),
     );
+  });
+
+  it("adds up the runs in which no fault tested anything, for a warning", () => {
+    const [first, second] = [3, 4].map((seed) => ({ first: seed, last: seed, runs: 1, reached: {} }));
+    const shard = { ...ledger({}), batches: [{ ...first!, untested: 1 }, second!] };
+    expect(untestedWarnings(mergeLedgers([shard, shard]))).toEqual([
+      "In 1 of 2 runs, no fault tested anything, so a bug that needs one could not show.",
+    ]);
+    expect(untestedWarnings(mergeLedgers([ledger({}, [[3, 4]])]))).toEqual([]);
   });
 
   it("does not hand on a scenario that was changed in the ledger", () => {
