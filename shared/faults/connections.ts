@@ -28,7 +28,14 @@ export const answerLossSchema = z.strictObject({
     .describe(
       "The share of these answers that is lost: 1 by default. 0 ends an earlier fault with the same `from` and `to`.",
     ),
-  times: z.number().int().min(1).optional().describe("It ends after so many lost answers."),
+  times: z
+    .number()
+    .int()
+    .min(1)
+    .optional()
+    .describe(
+      "It ends after so many lost answers to writes, or to the requests that `after` names. Without `after`, each possible write, such as a script, loses up to so many besides.",
+    ),
   as: z
     .enum(["reset", "timeout"])
     .optional()

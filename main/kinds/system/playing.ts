@@ -4,6 +4,7 @@ import {
   faultEffectsOf,
   sparedWrites,
 } from "../../../shared/kinds/system/scenario/fault-figures.ts";
+import { backgroundLosses, lossesBeyondTimes } from "../../../shared/kinds/system/scenario/stray-losses.ts";
 import { quietKills, serialWrites } from "../../../shared/kinds/system/scenario/weak-load.ts";
 import { historiesOf } from "../../../shared/scenario/workload/history.ts";
 import { systemClient } from "../../../shared/kinds/system/scenario/client.ts";
@@ -12,7 +13,8 @@ import type { KindPlaying } from "../../cli/kind-playing.ts";
 
 export const systemPlaying: KindPlaying = {
   faultsOf({ storm, load }, { record, verdict, endedAt, warnings }) {
-    const effects = faultEffectsOf(faultsIn(record), endedAt);
+    const faults = faultsIn(record);
+    const effects = faultEffectsOf(faults, endedAt);
     // A check says so itself.
     const isStormEmpty = storm !== undefined && effects.length === 0 && verdict.verdict === "holds";
     const client = systemClient(record);
@@ -27,6 +29,7 @@ export const systemPlaying: KindPlaying = {
       sentences: effects.map(describeFaultEffect),
       warnings: [
         ...(isStormEmpty ? ["No fault took place: give the storm more time."] : []),
+        ...(holds ? backgroundLosses(record, faults) : lossesBeyondTimes(faults)),
         ...spared,
         ...(hasLoadedApplication ? [...quietKills(record), ...serialWrites(history)] : []),
         ...warnings,
