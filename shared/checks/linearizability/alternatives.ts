@@ -50,6 +50,26 @@ export function findFalseRefusals(
     .filter((refusal) => decideWithout(refusal, kept, model, whole, budget) === "valid");
 }
 
+/**
+ * Whether another answer to a user's write would explain the `kept` operations. The write keeps its effect: that an
+ * acknowledged write is lost does not make its answer wrong.
+ */
+function fitsWithOtherAnswer(
+  write: Operation,
+  kept: History,
+  model: Model,
+  whole: Problem,
+  budget: Budget,
+): boolean {
+  const unanswered = (each: Operation): Operation =>
+    each.id === write.id ? { ...each, outcome: "unknown" } : each;
+  const lenient: Model = {
+    ...model,
+    compile: (operations, ...rest) => model.compile(operations.map(unanswered), ...rest),
+  };
+  return inTime(() => decideKept(lenient, whole, kept, budget, { states })) === "valid";
+}
+
 /** `shown` are the operations of the counter-example. */
 export function findAlternatives(
   model: Model,
@@ -67,9 +87,8 @@ export function findAlternatives(
       .filter(({ operation, action }) => !(isRead && action.isRead) || shownIds.has(operation.id))
       .map(({ operation }) => operation)
       .filter(({ returned }) => returned <= end);
+    if (doubted.access === "write") return !fitsWithOtherAnswer(doubted, kept, model, whole, budget);
     return decideWithout(doubted, kept, model, whole, budget) === "invalid";
   };
-  return judgedAmong(model, shown).filter(
-    (operation) => operation.id !== blamedId && operation.access !== "write" && !isCleared(operation),
-  );
+  return judgedAmong(model, shown).filter((operation) => operation.id !== blamedId && !isCleared(operation));
 }

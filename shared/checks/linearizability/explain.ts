@@ -12,7 +12,7 @@ import { listed } from "../../text/listed.ts";
 import { canonical } from "../value.ts";
 import type { DeadEnd } from "./call.ts";
 import type { Problem } from "./decide.ts";
-import { misfitOf } from "./hindrance.ts";
+import { misfitIn } from "./hindrance.ts";
 import { precedes } from "./setting.ts";
 
 export const describedMax = 8;
@@ -142,7 +142,9 @@ function stepByStep(
   const endSentence = ({ taken, state, stuck }: End) => {
     const when =
       taken.length === 0 ? "at the start" : `after ${taken.map((index) => names[index]!).join(", then ")},`;
-    const misfits = stuck.map((index) => `${names[index]!} ${misfitOf(seen[index]!)}`);
+    const misfits = stuck.map(
+      (index) => `${names[index]!} ${misfitIn(seen[index]!, compiled.actions[index], state)}`,
+    );
     return asSentence(
       `${isWhole ? "" : "of these operations alone, "}${when} ${object} ${compiled.show(state)}, but ${listed(misfits)}`,
     );
@@ -197,7 +199,7 @@ export function explainDeadEnd(
   const operations = [...last, stuck].map((index) => calls[index]!.operation);
   const names = namesOf(operations);
   const holds = state === lost ? "holds a value that no answer shows" : compiled.show(state);
-  const misfit = `${names.at(-1)!} ${misfitOf(operations.at(-1)!)}`;
+  const misfit = `${names.at(-1)!} ${misfitIn(operations.at(-1)!, calls[stuck]!.action, state)}`;
   if (last.length === 0)
     return [`At the start ${object} ${holds}, but ${misfit}.`, "No other order explains that answer."];
   return [

@@ -15,6 +15,12 @@ export function misfitOf({ f, input, output, access }: Operation): string {
   return output === null ? "found nothing" : `answered ${shortened(canonical(output))}`;
 }
 
+/** As {@link misfitOf}, with the answer that a user's model gives in this state. */
+export function misfitIn(operation: Operation, action: Action | null | undefined, state: string): string {
+  const right = action?.expected?.(state);
+  return misfitOf(operation) + (right === undefined ? "" : ` where the model expects ${shortened(right)}`);
+}
+
 /** Why the operation cannot take effect in this state. */
 export function hindranceOf(
   operation: Operation,

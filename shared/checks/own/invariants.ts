@@ -6,10 +6,10 @@
  * named there. Of many, one is left out only if the function says the same when that one's outcome is unknown.
  */
 import { asSentence, plural } from "../../text/phrases.ts";
-import { blamed } from "../describe.ts";
+import { blamed, withAlternatives } from "../describe.ts";
 import { operationsMax } from "../linearizability/order.ts";
 import { shrink } from "../shrink.ts";
-import type { History, Limits, Operation, Refutation } from "../types.ts";
+import type { Blame, History, Limits, Operation, Refutation } from "../types.ts";
 import { asJson, calling, isRecord, kindOfValue, Mistake } from "./mistake.ts";
 import type { Invariant, Recorded } from "./types.ts";
 
@@ -133,6 +133,16 @@ function plainest(all: readonly Found[], history: History): Found | undefined {
     .sort((a, b) => a.doubt - b.doubt)[0]?.found;
 }
 
+/** The last is at fault. But of reads that disagree at the same time, or at the end of the run, any may be wrong. */
+function blameAmong(operations: History, subject: string): Blame {
+  const last = operations.at(-1)!;
+  const isRival = (each: Operation) =>
+    each.access === "read" && each.outcome === "ok" && ((each.isFinal && last.isFinal) || meets(each, last));
+  if (operations.length === 1 || !operations.every(isRival)) return blamed(last, `violates ${subject}`);
+  const others = operations.length === 2 ? "the other read" : "the other reads";
+  return withAlternatives(blamed(last, `violates ${subject}, together with ${others}`), operations);
+}
+
 /** `name` is null for the only invariant. "blind": it has not looked at the end of any operation. */
 export function checkInvariant(
   history: History,
@@ -154,7 +164,7 @@ export function checkInvariant(
     summary: beginsWithName ? `${message}.` : asSentence(message),
     proof: operations.slice(-operationsMax),
     why: [`That violates ${subject}.${more}`],
-    blame: blamed(operations.at(-1)!, `violates ${subject}`),
+    blame: blameAmong(operations.slice(-operationsMax), subject),
     ...(operations.length > operationsMax && { isAbridged: true }),
   };
 }

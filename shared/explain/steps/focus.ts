@@ -29,7 +29,7 @@ export interface Focus {
 const unknownMax = 5;
 
 /** A transaction, a send and a poll have their keys in their steps. */
-function keysOf({ f, key, input, output }: Operation): string[] {
+export function keysOf({ f, key, input, output }: Operation): string[] {
   if (key !== null) return [key];
   const parts = [input, output];
   if (f === "assign") return isList(input) ? input.map(nameOf) : [];
@@ -133,13 +133,13 @@ function findPriorWrite(innocent: History, first: Operation): Operation | undefi
 /** Maximum number of the operations of an order that a row names. */
 const orderedMax = 4;
 
-/** What a user's model expects depends on the order, where operations overlap. So the reason names its order. */
-function reasonOf({ operations, order, blame }: CounterExample): string {
+/** What a user's model expects depends on the order, where operations overlap, and on the other suspects. So the reason names its order. */
+function reasonOf({ operations, order, blame }: CounterExample, hasRivals: boolean): string {
   const { reason } = blame!;
   if (order === undefined || order.steps.length === 0 || reason !== order.blocked[0]!.reason) return reason;
   const all = [...operations, ...(order.others ?? [])].sort((a, b) => a.invoked - b.invoked);
   const overlap = all.some((each, index) => index > 0 && all[index - 1]!.returned > each.invoked);
-  if (!overlap || all[0]!.access === undefined) return reason;
+  if (!(overlap || hasRivals) || all[0]!.access === undefined) return reason;
   const calls = order.steps.map(({ operation }) => {
     const each = all.find(({ id }) => id === operation)!;
     return `${asked(each)} by ${each.process}`;
@@ -162,9 +162,11 @@ export function focusOn(example: CounterExample, history: History): Focus {
     order && originals(named.filter(({ id }) => order.steps.some((step) => step.operation === id)));
   const [blamed] = originals(proof.filter(({ id }) => id === blame?.operation));
   const suspects = originals(proof.length === 1 && blame === undefined ? proof : suspectsOf(example));
-  // Of several suspects, none is known to have the wrong answer.
+  // Of several suspects, none is known to have the wrong answer. A user's rule still says what it expects of the last.
+  const hasRivals = suspects.length > 1;
+  const hasReason = !hasRivals || blamed?.access !== undefined;
   const wrong = new Map(
-    suspects.map((each) => [each.id, each === blamed && suspects.length === 1 ? reasonOf(example) : null]),
+    suspects.map((each) => [each.id, each === blamed && hasReason ? reasonOf(example, hasRivals) : null]),
   );
   const guilty = blamed ?? cited.at(-1);
   if (guilty === undefined) {

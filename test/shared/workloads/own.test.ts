@@ -3,6 +3,8 @@ import { describe, expect, it } from "vitest";
 import { checkHistory, type HistoryEntry, historyOf } from "../../../main/library/check.ts";
 import { operation } from "../../../main/kinds/definitions.ts";
 import type { Invariant, Rules, SequentialModel } from "../../../shared/checks/own/types.ts";
+import { suspectsOf } from "../../../shared/checks/suspects.ts";
+import type { Verdict } from "../../../shared/checks/types.ts";
 import type { Value } from "../../../shared/checks/value.ts";
 import { drawFrom } from "../../../shared/draw.ts";
 import { workload } from "../../../shared/workloads/define.ts";
@@ -73,6 +75,54 @@ describe("a model", () => {
     const { summary, counterExample } = judge({ model }, [good[0]!, ["list", null, [], final]]);
     expect(summary).toMatch(/^Not linearizable: .* explains .*“list: \[\]”/);
     expect(counterExample!.blame!.reason).toBe("answered [], but must answer [7] while the state is [7]");
+  });
+});
+
+/** The first claim gets the name. */
+const names: SequentialModel<Value> = {
+  init: () => null,
+  step: (owner, { f, input }) =>
+    f === "add" ? { state: owner ?? input, output: owner === null ? "yours" : "taken" } : { output: owner },
+};
+const suspectsIn = ({ counterExample }: Verdict) => suspectsOf(counterExample!).map(({ id }) => id);
+
+const naming =
+  (from: number): Invariant =>
+  (history) => [{ operations: history.slice(from), message: "No." }];
+
+describe("the suspects", () => {
+  it("are both writes if either could have had the answer that the model expects", () => {
+    const history = historyOf([
+      { process: 0, type: "invoke", f: "add", value: 7 },
+      { process: 1, type: "invoke", f: "add", value: 8 },
+      { process: 0, type: "ok", f: "add", value: 1 },
+      { process: 1, type: "ok", f: "add", value: 1 },
+    ]);
+    const verdict = checkHistory(history, { model: { operations, model } });
+    expect(suspectsIn(verdict)).toEqual([0, 1]);
+    expect(verdict.counterExample!.why[0]).toMatch(/ answered 1 where the model expects 2\.$/);
+  });
+
+  it("include a write whose wrong answer only a later read reveals", () => {
+    const lines: Line[] = [
+      ["add", "ann", undefined],
+      ["add", "bob", "taken"],
+      ["list", null, "bob", final],
+    ];
+    expect(suspectsIn(judge({ model: names }, lines))).toEqual([1, 2]);
+  });
+
+  it.each<[string, Line, number]>([
+    ["is lost", ["list", null, null, final], 1],
+    ["is overwritten", ["add", "bob", "yours"], 1],
+  ])("exclude a write with the only possible answer, which %s", (_, line, suspect) => {
+    expect(suspectsIn(judge({ model: names }, [["add", "ann", "yours"], line]))).toEqual([suspect]);
+  });
+
+  it("of a check are its last operation, or all final reads that disagree", () => {
+    const lines: Line[] = [good[0]!, ["list", null, [], final], ["list", null, [7], final]];
+    expect(suspectsIn(judge({ check: naming(0) }, lines))).toEqual([2]);
+    expect(suspectsIn(judge({ check: naming(1) }, lines))).toEqual([1, 2]);
   });
 });
 
