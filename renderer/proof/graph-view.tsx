@@ -14,14 +14,18 @@ export function GraphView(props: { readonly segments: readonly Segment[]; readon
         ))}
       </svg>
       {segments.map((segment) => (
-        <SegmentView key={`${segment.kind} ${segment.toRow}`} segment={segment} layout={layout} />
+        <SegmentView
+          key={`${segment.kind} ${segment.fromRow} ${segment.toRow}`}
+          segment={segment}
+          layout={layout}
+        />
       ))}
     </>
   );
 }
 
 function SegmentView({ segment, layout }: { readonly segment: Segment; readonly layout: Layout }) {
-  const { kind, fromRow, toRow, fromX, toX, viaX, lane, endsAtDot = false } = segment;
+  const { kind, fromRow, toRow, fromX, toX, viaX, lane, endsAtDot = false, runsOn = false } = segment;
   const marker = useId();
   const x = (position: number) => percentAt(layout, position);
   const head = { x2: x(toX), markerEnd: `url(#${marker})` };
@@ -37,6 +41,7 @@ function SegmentView({ segment, layout }: { readonly segment: Segment; readonly 
       <marker id={marker} orient="auto" markerUnits="userSpaceOnUse" overflow="visible">
         {/* The head stops short of the dot at the end of the line. */}
         {kind === "arrow" && <path d={`M${endsAtDot ? -7 : -1} 0l-7 -3v6z`} />}
+        {runsOn && <path d="M0 -5h12v-4l11 9l-11 9v-4h-12z" stroke="none" />}
         {(kind === "lost message" || kind === "lost answer") && <path d="M-4 -4l8 8M4 -4l-8 8" />}
       </marker>
       {viaX === undefined ? (

@@ -16,6 +16,8 @@ export interface Segment {
   /** It runs down here, between two lanes, because a straight line would touch a dot or lie on a lane. */
   readonly viaX?: number;
   readonly endsAtDot?: boolean;
+  /** It is the bar of a transaction that is never finished. */
+  readonly runsOn?: boolean;
 }
 
 export interface Graph {
@@ -42,12 +44,12 @@ export function graphOf(rows: readonly Row[], lanes: readonly string[], opened: 
   const onLanes = shown.filter(({ step }) => step.lane !== null && lanes.includes(step.lane));
   const dots = new Map(onLanes.map(({ row, step }) => [row, lanes.indexOf(step.lane!)]));
   const segments: Segment[] = [];
-  const bars = barsOf(onLanes);
-  for (const { members, slot } of bars) {
+  const bars = barsOf(lanes.length === 0 ? [] : shown);
+  for (const { members, lastRow: toRow, slot } of bars) {
     const { row: fromRow, step } = members[0]!;
     const x = dots.get(fromRow)! + barOffsets[slot % barOffsets.length]!;
-    const toRow = members.at(-1)!.row;
-    segments.push({ kind: "transaction", fromRow, toRow, fromX: x, toX: x, lane: step.lane });
+    const runsOn = step.openUntil !== undefined;
+    segments.push({ kind: "transaction", fromRow, toRow, fromX: x, toX: x, lane: step.lane, runsOn });
     for (const { row } of members) dots.set(row, x);
   }
   const transactions = transactionNumbers(bars);

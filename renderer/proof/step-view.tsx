@@ -59,6 +59,8 @@ export const StepView = memo(function StepView(props: StepProps) {
       className={styles["step"]}
       style={laneStyle(layout, step.lane)}
       data-kind={step.kind}
+      data-minor={step.isMinor}
+      data-unfinished={step.openUntil !== undefined || undefined}
       data-judged={step.verdict}
       data-fold={step.fold}
       aria-hidden={isHidden}

@@ -57,6 +57,8 @@ const stepSchema = object({
   details: list(pair(text, text)),
   arrow: object({ from: text, to: text, send: number, lost: oneOf("message", "answer") }),
   transaction: text,
+  openUntil: number,
+  isMinor: boolean,
   verdict: oneOf("wrong", "last right"),
   fold: oneOf("stretch", "unrelated", "undelivered"),
 } satisfies Record<keyof Step, unknown>);

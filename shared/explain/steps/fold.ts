@@ -2,7 +2,7 @@
  * Puts steps into the order of time, and folds them. Steps that do not touch the topic are folded, and so are repeats.
  * The others form parts, and a long part keeps only its two ends open.
  */
-import { type EventLog, lowerBound, naturalOrder, timeOrder } from "../../trace/event-log.ts";
+import { type EventLog, naturalOrder, timeOrder } from "../../trace/event-log.ts";
 import type { Candidate } from "./source.ts";
 import type { Fold, Step, StepList } from "./types.ts";
 
@@ -92,6 +92,36 @@ function findOpen(
   return new Set(steps.filter((_, position) => wider.has(position)));
 }
 
+/**
+ * The statements whose answers get rows of their own, because one of another connection arrived in between. A statement
+ * behind such a one in a pipeline waits for it, so that the answers of a connection keep their order. Folded statements
+ * never add a row to the open ones.
+ */
+function findLateAnswers(
+  statements: readonly Candidate[],
+  open: ReadonlySet<Candidate>,
+  momentOf: (event: number) => Moment,
+): Set<Candidate> {
+  const late = new Set<Candidate>();
+  const lastLateReply = new Map<string | undefined, number>();
+  const arrivesBefore = (step: Candidate | undefined, reply: number | undefined) =>
+    step !== undefined && reply !== undefined && timeOrder(momentOf(placeOf(step)), momentOf(reply)) < 0;
+  for (const [index, step] of statements.entries()) {
+    const { connection, reply } = step;
+    if (reply === undefined) continue;
+    let end = index + 1;
+    while (arrivesBefore(statements[end], reply)) end += 1;
+    const meanwhile = statements.slice(index + 1, end);
+    const isOvertaken = open.has(step)
+      ? meanwhile.some((other) => open.has(other) && other.connection !== connection)
+      : meanwhile.length > 0 && meanwhile.every((other) => other.connection !== connection);
+    if (!isOvertaken && !arrivesBefore(step, lastLateReply.get(connection))) continue;
+    late.add(step);
+    lastLateReply.set(connection, reply);
+  }
+  return late;
+}
+
 /** A statement and its answer as two rows. */
 function splitAnswer({ answer = "", ...step }: Candidate, reply: number): Candidate[] {
   const { from, to, lost } = step.arrow!;
@@ -135,18 +165,13 @@ export function foldSteps(
     "unrelated",
     all.filter((step) => !related.has(step)),
   );
-  const statements = all.filter((step) => step.kind === "statement" && kept.has(step));
-  const openStatements = statements.filter((step) => open.has(step));
-  // The answers of a pipeline may come in one piece, and must keep their order.
-  const lateReplies = new Set<number>();
-  const rowsOf = (step: Candidate): Candidate[] => {
-    if (step.reply === undefined) return [step];
-    const others = open.has(step) ? openStatements : statements;
-    const next = others[lowerBound(others, (other) => byTime(other, step) <= 0)];
-    const isLate = next !== undefined && timeOrder(momentOf(next), eventLog.event(step.reply)!) < 0;
-    if (isLate && open.has(step)) lateReplies.add(step.reply);
-    return isLate || lateReplies.has(step.reply) ? splitAnswer(step, step.reply) : [step];
-  };
+  const late = findLateAnswers(
+    all.filter((step) => step.kind === "statement" && kept.has(step)),
+    open,
+    (id) => eventLog.event(id)!,
+  );
+  const rowsOf = (step: Candidate) => (late.has(step) ? splitAnswer(step, step.reply!) : [step]);
+  const sinceStart = (at: number) => Math.round((at - eventLog.first) * 1_000) / 1_000;
   const rows = all
     .filter((step) => kept.has(step))
     .flatMap((step) => rowsOf(step).map((candidate) => ({ candidate, fold: kept.get(step) })))
@@ -164,10 +189,16 @@ export function foldSteps(
       lacksTopic: _lacksTopic,
       arrival: _arrival,
       reply: _reply,
+      connection: _connection,
+      openUntil,
       ...step
     } = candidate;
-    const at = Math.round((momentOf(candidate).at - eventLog.first) * 1_000) / 1_000;
-    return { ...step, at, ...(fold && { fold }) };
+    return {
+      ...step,
+      at: sinceStart(momentOf(candidate).at),
+      ...(openUntil !== undefined && { openUntil: sinceStart(openUntil) }),
+      ...(fold && { fold }),
+    };
   });
   const lanes = new Set(
     steps.flatMap(({ lane, arrow }) => [lane ?? [], arrow ? [arrow.from, arrow.to] : []].flat()),

@@ -1,6 +1,7 @@
 /**
  * Chooses the steps of a proof. A small run is shown whole. A long one shows the steps that name the violated key or
- * element, what each node did during the cited operations, and each node's last crash. Neither rule knows a kind of node.
+ * element, what each node did during the cited operations, each node's last crash and each link's last reset. Neither
+ * rule knows a kind of node.
  */
 import type { History } from "../../checks/types.ts";
 import { listed } from "../../text/listed.ts";
@@ -9,8 +10,9 @@ import { blindnessOf } from "../../trace/outside.ts";
 import { describeFocus, type Focus } from "./focus.ts";
 import { foldSteps, placeOf, touching } from "./fold.ts";
 import { operationSteps, traceOperations } from "./operations.ts";
+import { findDistant, findStepsFor, isOfOtherKeys, setAside } from "./other-keys.ts";
 import { type Candidate, isServing, type Scope, type StepSource, type TracedOperation } from "./source.ts";
-import { faultSteps, lastCrashes, logDelayMs, logSteps } from "./surroundings.ts";
+import { faultSteps, lastCrashes, lastResets, logDelayMs, logSteps } from "./surroundings.ts";
 import type { StepList } from "./types.ts";
 import { describeTopic, topicMatcher } from "./words.ts";
 
@@ -36,6 +38,8 @@ const eventsOf = (operations: readonly TracedOperation[]): Set<number> =>
 
 /** The limits of a small run. Final reads and folded rows do not count. */
 const smallMax = { operations: 16, rows: 160 };
+/** A longer list of a small run folds the operations on other keys that met none on the violated key. */
+const plainRowsMax = 40;
 
 const startOf = (operations: readonly TracedOperation[]): number =>
   operations.reduce((least, { request }) => Math.min(least, request.at), Infinity);
@@ -131,9 +135,44 @@ function listWhole(
 ): StepList | null {
   if (history.filter(({ isFinal }) => !isFinal).length > smallMax.operations) return null;
   const operations = traceOperations(eventLog, history);
-  const [start, to] = [startOf(operations), endOf(operations)];
-  const span = { topic: focus.topic, from: eventLog.first, to, operations };
-  const steps = gatherSteps(eventLog, span, source, operations).map((step) => {
+  const finalReads = otherFinalReads(operations, focus);
+  const whole = listWithout(eventLog, focus, operations, finalReads, source);
+  const distant = findDistant(operations, focus).filter((each) => !finalReads.includes(each));
+  const list =
+    countOpen(whole) > plainRowsMax && distant.length > 0
+      ? listWithout(eventLog, focus, operations, [...finalReads, ...distant], source)
+      : whole;
+  return countOpen(list) <= smallMax.rows ? list : null;
+}
+
+const countOpen = ({ steps }: StepList): number => steps.filter(({ fold }) => fold === undefined).length;
+
+const otherFinalReads = (operations: readonly TracedOperation[], focus: Focus): TracedOperation[] =>
+  operations.filter(({ operation }) => operation.isFinal && isOfOtherKeys(operation, focus));
+
+function describeWhole({ topic }: Focus, folded: readonly TracedOperation[]): string {
+  const rule = "These are all steps of this small run. Only start-up, repeats, and idle or long logs fold.";
+  if (folded.length === 0) return rule;
+  return folded.every(({ operation }) => operation.isFinal)
+    ? `${rule} So do the final reads of other keys.`
+    : `${rule} So do the operations on other keys that overlap none on ${describeTopic(topic)}.`;
+}
+
+/** All steps of a run, with those of some operations `folded`. */
+function listWithout(
+  eventLog: EventLog,
+  focus: Focus,
+  everyOperation: readonly TracedOperation[],
+  folded: readonly TracedOperation[],
+  source: StepSource | undefined,
+): StepList {
+  const operations = everyOperation.filter((each) => !folded.includes(each));
+  const [start, to] = [startOf(everyOperation), endOf(everyOperation)];
+  const span = { topic: focus.topic, from: eventLog.first, to, operations: everyOperation };
+  const gathered = gatherSteps(eventLog, span, source, operations);
+  const ofFolded = findStepsFor(eventLog, gathered, folded, operations);
+  const steps = gathered.map((step) => {
+    if (ofFolded.has(step)) return setAside(step);
     const at = timeOf(eventLog, step);
     if (step.isSetup) return step;
     if (at < start && eventLog.event(placeOf(step))!.name === "node-added")
@@ -144,21 +183,23 @@ function listWhole(
       return { ...step, touches: step.isNotable === true };
     return step.touches || step.kind === "log" ? step : shown(step);
   });
-  const rule = "These are all steps of this small run. Only start-up, repeats, and idle or long logs fold.";
-  const all = withCalls(eventLog, focus, operations, steps, touching(steps));
+  const all = [
+    ...withCalls(eventLog, focus, operations, steps, touching(steps)),
+    ...folded.flatMap((traced) => operationSteps(traced, focus, "other steps").map(setAside)),
+  ];
   const remarks = describeAbsence(focus, all) + caveatsOf(eventLog, start, to, all);
-  const list = foldSteps(eventLog, rule + remarks, all, {
+  return foldSteps(eventLog, describeWhole(focus, folded) + remarks, all, {
     landmarks: eventsOf(operations),
     partOf: () => null,
     quiet: findQuiet(eventLog, focus, all),
   });
-  return list.steps.filter(({ fold }) => fold === undefined).length <= smallMax.rows ? list : null;
 }
 
 function listLong(
   eventLog: EventLog,
   focus: Focus,
   cited: readonly TracedOperation[],
+  history: History,
   source: StepSource | undefined,
 ): StepList {
   const operations = traceOperations(eventLog, focus.operations);
@@ -175,10 +216,19 @@ function listLong(
   );
   const doubted = cited.filter(({ operation }) => operation !== focus.lastRight);
   const named = new Set(touching(gathered));
+  const finalReads = otherFinalReads(
+    traceOperations(
+      eventLog,
+      history.filter(({ isFinal }) => isFinal),
+    ),
+    focus,
+  );
+  const ofFinalReads = findStepsFor(eventLog, gathered, finalReads, doubted);
   const parts = new Map(
     gathered.map((step): [Candidate, string] => {
       const at = timeOf(eventLog, step);
       const isServed = isServing(doubted, step.lane, at);
+      if (ofFinalReads.has(step)) return [setAside(step), "meanwhile"];
       if (named.has(step)) return [step, isServed ? "named and served" : at < start ? "earlier" : "named"];
       if (step.isSetup) return [step, "meanwhile"];
       if (isServed) return [{ ...step, touches: true }, "served"];
@@ -189,8 +239,10 @@ function listLong(
   );
   const taken = new Set(gathered.map(placeOf));
   const crashes = lastCrashes(eventLog, from).filter((step) => !taken.has(placeOf(step)));
-  const rule = `${describeFocus(focus)}, what each node did during the cited operations, and each node's last crash.`;
-  const steps = withCalls(eventLog, focus, operations, [...crashes, ...parts.keys()]);
+  const resets = lastResets(eventLog, from);
+  const lastFaults = `${resets.length > 0 ? "each link's last reset, " : ""}and each node's last crash`;
+  const rule = `${describeFocus(focus)}, what each node did during the cited operations, ${lastFaults}.`;
+  const steps = withCalls(eventLog, focus, operations, [...crashes, ...resets, ...parts.keys()]);
   const remarks = describeAbsence(focus, steps) + caveatsOf(eventLog, from, to, steps);
   return foldSteps(eventLog, rule + remarks, steps, {
     landmarks: eventsOf(cited),
@@ -213,5 +265,5 @@ export function listSteps(
   );
   if (cited.length === 0)
     return { rule: "The recording has none of the steps.", unit: "ms", lanes: [], steps: [] };
-  return listWhole(eventLog, focus, history, source) ?? listLong(eventLog, focus, cited, source);
+  return listWhole(eventLog, focus, history, source) ?? listLong(eventLog, focus, cited, history, source);
 }

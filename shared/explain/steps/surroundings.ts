@@ -3,11 +3,14 @@ import { linksSentence } from "../../faults/describe-network.ts";
 import { faultSentence } from "../../faults/table.ts";
 import { isSameJson } from "../../text/canonical.ts";
 import { bands } from "../../trace/faults/bands.ts";
+import { togetherMs as oneActMs } from "../../trace/faults/network.ts";
+import { resetsLink } from "../../trace/faults/resets.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { sentenceOf } from "../../trace/words/sentences.ts";
 import { detailOf, fieldOf, isLocal } from "../../events/typed.ts";
 import { linesOf } from "../../trace/words/words.ts";
+import { endsDelayInHeal, isOfDelay } from "./delays.ts";
 import { type Candidate, isServing, type Scope, type TracedOperation } from "./source.ts";
 import { topicMatcher } from "./words.ts";
 import { counted } from "../../text/phrases.ts";
@@ -16,7 +19,7 @@ const isFault = (event: RecordedEvent): boolean =>
   event.node === labLane &&
   (faultSentence(event, false) !== null || detailOf(event, "exited").expected === false);
 
-/** Changes of links within this time belong to one fault, if they are equal. */
+/** Changes of links within this time belong to one fault, if they are equal. Delays are joined more readily. */
 const togetherMs = 20;
 
 function joinFaults(eventLog: EventLog, faults: readonly RecordedEvent[]): RecordedEvent[][] {
@@ -28,7 +31,7 @@ function joinFaults(eventLog: EventLog, faults: readonly RecordedEvent[]): Recor
     const isAlike =
       event.name === "link" &&
       before?.name === "link" &&
-      event.at - before.at <= togetherMs &&
+      event.at - before.at <= (isOfDelay(eventLog, event) ? oneActMs : togetherMs) &&
       isSameJson(detailOf(event, "link").settings ?? {}, detailOf(before, "link").settings ?? {});
     if (isAlike) groups.at(-1)!.push(event);
     // A run heals the network before its final reads, also when its scenario has just done so.
@@ -45,11 +48,15 @@ function coversAllLinks({ lanes }: EventLog, faults: readonly RecordedEvent[]): 
 
 const ofProcesses = new Set(["kill", "stop", "exited", "restart", "pause", "resume"]);
 
-/** A run heals the network before its final reads, also when it has only hit processes. */
-function isIdleHeal(eventLog: EventLog, { name, at }: RecordedEvent): boolean {
-  if (name !== "heal") return false;
+/** A run heals the network before its final reads, also when it has only hit processes, reset connections or delayed them. */
+function isIdleHeal(eventLog: EventLog, event: RecordedEvent): boolean {
+  const { name, at } = event;
+  if (name !== "heal") return endsDelayInHeal(eventLog, event);
   const earlier = eventLog.lab.filter((each) => each.at <= at && each.name !== "heal" && isFault(each));
-  return earlier.every((each) => each.name === "node-added" || ofProcesses.has(each.name));
+  return earlier.every(
+    (each) =>
+      ["node-added", "reset"].includes(each.name) || ofProcesses.has(each.name) || isOfDelay(eventLog, each),
+  );
 }
 
 /** The last crash of each node before a time, and its restart. */
@@ -66,6 +73,18 @@ export function lastCrashes(eventLog: EventLog, before: number): Candidate[] {
   );
 }
 
+/** The last reset of each link before a time. What it has ended may be missed much later, as a subscription is. */
+export function lastResets(eventLog: EventLog, before: number): Candidate[] {
+  const resets = eventLog.lab.filter(({ name, at }) => name === "reset" && at < before);
+  const nodes = eventLog.lanes.filter((lane) => lane !== labLane);
+  const last = nodes.flatMap((one) =>
+    nodes.flatMap((other) =>
+      one === other ? [] : (resets.findLast((reset) => resetsLink(reset, one, other)) ?? []),
+    ),
+  );
+  return [...new Set(last)].map((reset) => faultStep(eventLog, [reset]));
+}
+
 /** The faults that begin or end in the scope, and those in force at its beginning. */
 export function faultSteps(eventLog: EventLog, { from, to }: Pick<Scope, "from" | "to">): Candidate[] {
   const events = eventLog.lab.filter(
@@ -74,24 +93,32 @@ export function faultSteps(eventLog: EventLog, { from, to }: Pick<Scope, "from" 
   const inForce = bands(eventLog)
     .filter((band) => band.from < from && (band.to ?? Infinity) > from)
     .flatMap(({ event }) => eventLog.event(event) ?? []);
-  return joinFaults(eventLog, [...new Set([...inForce, ...events])].filter(isFault)).map((joined) => {
-    const [first, ...others] = joined.map((event) => sentenceOf(event, eventLog).replace(/\.$/, ""));
-    const isAll = coversAllLinks(eventLog, joined);
-    return {
-      kind: "fault",
-      events: joined.map(({ id }) => id),
-      lane: fieldOf(joined[0], "node") ?? null,
-      text: isAll
-        ? linksSentence("all links", detailOf(joined[0], "link").settings).replace(/\.$/, "")
-        : first!,
-      touches: true,
-      ...(others.length > 0 &&
-        !isAll && {
-          notes: [`and ${counted(others.length, "other link")} likewise`],
-          details: [["other links", others.join("\n")]],
-        }),
-    };
-  });
+  return joinFaults(eventLog, [...new Set([...inForce, ...events])].filter(isFault)).map((joined) =>
+    faultStep(eventLog, joined),
+  );
+}
+
+function faultStep(eventLog: EventLog, joined: readonly RecordedEvent[]): Candidate {
+  const [first, ...others] = joined.map((event) => sentenceOf(event, eventLog).replace(/\.$/, ""));
+  const isAll = coversAllLinks(eventLog, joined);
+  const isMinor = joined.every(
+    (event) => isOfDelay(eventLog, event) || detailOf(event, "reset").connections === 0,
+  );
+  return {
+    kind: "fault",
+    events: joined.map(({ id }) => id),
+    lane: fieldOf(joined[0], "node") ?? null,
+    text: isAll
+      ? linksSentence("all links", detailOf(joined[0], "link").settings).replace(/\.$/, "")
+      : first!,
+    touches: true,
+    ...(isMinor && { isMinor }),
+    ...(others.length > 0 &&
+      !isAll && {
+        notes: [`and ${counted(others.length, "other link")} likewise`],
+        details: [["other links", others.join("\n")]],
+      }),
+  };
 }
 
 /** A log is read from a pipe of its own, so a line may be recorded this much after the answer that followed it. */

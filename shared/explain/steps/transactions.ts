@@ -8,6 +8,8 @@ export interface Placed {
 
 interface Bar {
   readonly members: readonly Placed[];
+  /** The bar of an unfinished transaction runs on past its last member. */
+  readonly lastRow: number;
   readonly slot: number;
   isOverlapped: boolean;
 }
@@ -19,11 +21,13 @@ export function barsOf(placed: readonly Placed[]): Bar[] {
     ({ step }) => JSON.stringify([step.lane, step.transaction]),
   );
   const bars: Bar[] = [];
-  for (const members of groups.values().filter(({ length }) => length > 1)) {
+  for (const members of groups.values()) {
     const { row, step } = members[0]!;
-    const open = bars.filter(
-      (bar) => bar.members[0]!.step.lane === step.lane && bar.members.at(-1)!.row > row,
-    );
+    const { openUntil = -Infinity } = step;
+    const runsTo = placed.findLast((other) => other.step.at <= openUntil)?.row ?? row;
+    const lastRow = Math.max(members.at(-1)!.row, runsTo);
+    if (lastRow === row) continue;
+    const open = bars.filter((bar) => bar.members[0]!.step.lane === step.lane && bar.lastRow > row);
     const taken = new Set(open.map((bar) => bar.slot));
     let slot = 0;
     while (taken.has(slot)) slot += 1;
@@ -32,12 +36,12 @@ export function barsOf(placed: readonly Placed[]): Bar[] {
     const coversOthers = placed.some(
       (other) =>
         row < other.row &&
-        other.row < members.at(-1)!.row &&
+        other.row <= lastRow &&
         other.step.lane === step.lane &&
         other.step.kind === "statement" &&
         other.step.transaction !== step.transaction,
     );
-    bars.push({ members, slot, isOverlapped: open.length > 0 || coversOthers });
+    bars.push({ members, lastRow, slot, isOverlapped: open.length > 0 || coversOthers });
   }
   return bars;
 }

@@ -47,6 +47,10 @@ export interface Step {
   readonly arrow?: Arrow;
   /** The steps of one transaction have the same name here, and a bar joins them. */
   readonly transaction?: string;
+  /** Its transaction is never finished. The bar runs on to this position, which is counted like `at`. */
+  readonly openUntil?: number;
+  /** It is a fault that has lost nothing, such as a delay, and is not highlighted. */
+  readonly isMinor?: boolean;
   /** Only the checker says that a step is "wrong". Where it cannot tell which of two is, both are. */
   readonly verdict?: "wrong" | "last right";
   readonly fold?: Fold;

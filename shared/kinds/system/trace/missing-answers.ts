@@ -11,13 +11,17 @@ const limitsIn = lastingList(
   (event) => event.name === "limited" && detailOf(event, "limited").what !== "log",
 );
 
+/** Whether the decoder has given up on the connection. */
+export const isUndecoded = (eventLog: EventLog, connection: number | undefined): boolean =>
+  decodingEndsIn(eventLog).some((end) => detailOf(end, "send").undecoded === connection);
+
 /** `number` is that of the statement, which `send` has carried. */
 export function describeMissingAnswer(eventLog: EventLog, send: RecordedEvent, number: number): string {
   if (eventLog.lost(send.message!) !== undefined) return "no answer";
   const { connection, statements = [] } = detailOf(send, "send");
   if (
     statements.some((each) => each.number === number && each.unpaired === true) ||
-    decodingEndsIn(eventLog).some((end) => detailOf(end, "send").undecoded === connection)
+    isUndecoded(eventLog, connection)
   )
     return "answer not decoded";
   const lastLimits = new Map(limitsIn(eventLog).map((event) => [detailOf(event, "limited").what, event]));

@@ -14,11 +14,13 @@ export interface Statement {
   /** The name of its transaction, or its own outside of one. */
   readonly unit: string;
   readonly isInTransaction: boolean;
+  /** Its transaction is still open after it. */
+  readonly leavesOpen: boolean;
 }
 
 const opening = /^(?:BEGIN|START TRANSACTION|MULTI|WATCH)\b/iu;
 const closing =
-  /^(?:COMMIT|END|ABORT|ROLLBACK(?!.* TO )|PREPARE TRANSACTION|EXEC|DISCARD|UNWATCH)\b(?!.* AND CHAIN)/iu;
+  /^(?:COMMIT|END|ABORT|ROLLBACK(?!.* TO )|PREPARE TRANSACTION|EXEC|DISCARD|UNWATCH)\b(?!.* AND CHAIN)|^RESET$/iu;
 const quotedOrComment = /'[^']*'|"[^"]*"|\$\$.*?\$\$|\/\*.*?\*\//gu;
 
 /** Whether a transaction is open after a text, which may have several statements. */
@@ -55,6 +57,7 @@ export function readStatements(eventLog: EventLog): Statement[] {
         answers: [],
         unit,
         isInTransaction,
+        leavesOpen: isOpen,
       };
       all.push(statement);
       byNumber.set(`${connection} ${number}`, statement);

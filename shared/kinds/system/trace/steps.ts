@@ -14,6 +14,7 @@ import {
 } from "../../../explain/steps/source.ts";
 import { topicMatcher } from "../../../explain/steps/words.ts";
 import { messageOfLine } from "../../../text/log-line.ts";
+import { counted } from "../../../text/phrases.ts";
 import { duration } from "../../../text/time.ts";
 import { type EventLog, lowerBound } from "../../../trace/event-log.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
@@ -21,11 +22,13 @@ import { isLostAnswer } from "../../../trace/faults/hits.ts";
 import { isHeartbeat, isHeld } from "../../../trace/outside.ts";
 import { sentenceOf } from "../../../trace/words/sentences.ts";
 import { detailOf, isLocal } from "../../../events/typed.ts";
+import { findGreetings, type Greeting } from "./greetings.ts";
 import { describeMissingAnswer } from "./missing-answers.ts";
 import { isPreparation } from "./plain-names.ts";
 import { leadersAt, roleOf, roleSpans } from "./roles.ts";
 import { isNote } from "./session.ts";
 import { hasStatements, readStatements, type Statement } from "./statements.ts";
+import { findUnfinished, type Unfinished } from "./unfinished.ts";
 import { callerText, sentText } from "./words.ts";
 
 /** A row mentions a delay of this length. */
@@ -105,7 +108,9 @@ function statementSteps(eventLog: EventLog, { topic, from, to, operations }: Sco
   const all = readStatements(eventLog);
   const isInScope = ({ send, answers }: Statement) =>
     send.at <= to && (answers.at(-1)?.send ?? send).at >= from;
-  const units = new Set(all.filter(isInScope).map(({ unit }) => unit));
+  const greetings = findGreetings(all);
+  const earlier = lastSettings(greetings, from);
+  const units = new Set([...all.filter(isInScope), ...earlier].map(({ unit }) => unit));
   const names = topicMatcher(topic);
   const namesInWords = wordMatcher(topic);
   const groups = groupWithRetries(eventLog, all);
@@ -115,8 +120,11 @@ function statementSteps(eventLog: EventLog, { topic, from, to, operations }: Sco
   const statements = all.filter(({ unit }) => units.has(unit));
   const groupsOnTopic = new Set(statements.filter(isOnTopic).map(({ unit }) => groups.get(unit)));
   const writes = operations.filter(({ operation }) => isWrite(operation));
+  const unfinished = findUnfinished(eventLog, statements);
   const steps = statements.map((statement): Candidate => {
     const { send, text, answers, unit, isInTransaction } = statement;
+    const greeting = greetings.get(statement);
+    if (greeting !== undefined) return greetingStep(describeStatement(eventLog, statement), greeting);
     const touches = isOnTopic(statement);
     const isWarned =
       answers.some((answer) => warning.test(answer.text)) && isServing(writes, send.node, send.at);
@@ -131,7 +139,66 @@ function statementSteps(eventLog: EventLog, { topic, from, to, operations }: Sco
       isWrite: touches && writesInSql.test(text),
     };
   });
-  return joinQueued(steps);
+  return [
+    ...newConnections(steps.filter((_, index) => greetings.has(statements[index]!))),
+    ...joinQueued(markUnfinished(steps, unfinished)),
+  ];
+}
+
+/** Maximum number of the settings from before the scope that are listed. */
+const settingsMax = 10;
+
+/** What each node had last chosen in its greetings before a time, such as its database or a channel. */
+function lastSettings(greetings: ReadonlyMap<Statement, Greeting>, before: number): Statement[] {
+  const last = new Map<string, Statement>();
+  const settings = [...greetings.keys()].filter((each) => greetings.get(each) === "decisive");
+  for (const statement of settings.sort((a, b) => a.send.at - b.send.at)) {
+    const { send, text } = statement;
+    if (send.at < before) last.set([send.node, send.peer, text].join("\n"), statement);
+  }
+  return [...last.values()].sort((a, b) => a.send.at - b.send.at).slice(-settingsMax);
+}
+
+/** A harmless greeting folds, unless it or its answer was lost or late. A decisive one concerns all keys. */
+function greetingStep(step: Omit<Candidate, "touches">, greeting: Greeting): Candidate {
+  if (greeting === "decisive")
+    return { ...step, touches: true, isNotable: true, likeness: `${step.text} ${step.answer}` };
+  return { ...step, touches: false, isSetup: !step.arrow?.lost && step.effects === undefined };
+}
+
+/** One row stands for the folded greeting of each connection, so that a reconnection shows. */
+function newConnections(greetings: readonly Candidate[]): Candidate[] {
+  const folded = greetings.filter(({ isSetup, answer }) => isSetup && answer !== undefined);
+  return [...Map.groupBy(folded, ({ connection }) => connection).values()].map((all) => {
+    const { events, lane, arrow } = all[0]!;
+    return {
+      kind: "message",
+      events: events.slice(0, 1),
+      lane,
+      arrow: arrow!,
+      text: "opens a connection",
+      fields: `with a greeting of ${counted(all.length, "statement")}`,
+      details: [["greeting", all.map(({ text, answer }) => `${text} ⇒ ${answer}`).join("\n")]],
+      touches: false,
+    };
+  });
+}
+
+/** The first statement of an unfinished transaction says so, and never folds as a repeat. */
+function markUnfinished(
+  steps: readonly Candidate[],
+  unfinished: ReadonlyMap<string, Unfinished>,
+): Candidate[] {
+  const begun = new Set<Unfinished>();
+  return steps.map((step) => {
+    const found = unfinished.get(step.transaction ?? "");
+    if (found === undefined) return step;
+    const marked = { ...step, openUntil: found.until };
+    if (begun.has(found)) return marked;
+    begun.add(found);
+    const effects = [...(step.effects ?? []), found.words];
+    return { ...marked, effects, isNotable: true, likeness: step.transaction! };
+  });
 }
 
 /**
@@ -174,6 +241,7 @@ function describeStatement(eventLog: EventLog, statement: Statement): Omit<Candi
     events: reply === undefined ? [send.id] : [send.id, reply.id],
     ...(delivery && { arrival: delivery.id }),
     ...(reply && { reply: reply.id }),
+    connection: `${send.node} ${connection}`,
     lane: send.node,
     text,
     arrow: { ...arrowOf(eventLog, send), ...(isAnswerLost && { lost: "answer" }) },

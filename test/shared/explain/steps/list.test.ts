@@ -1,6 +1,7 @@
 /** The rule that chooses and folds the steps, on runs of programs that are played by hand. */
 import { expect, it } from "vitest";
 import { describeFold, describeValue, topicMatcher } from "../../../../shared/explain/steps/words.ts";
+import type { Detail } from "../../../../shared/events/event.ts";
 import { Stage } from "../../kinds/program/explain/stage.ts";
 
 const write = (value: number) => ({ kind: "write", key: 3, value });
@@ -189,6 +190,53 @@ it("shows what a node asked for a wrong answer, although that does not name the 
   const open = stage.openSteps();
   expect(open.map(({ fields }) => fields)).toContain("key b");
   expect(open.filter(({ kind }) => kind === "fault")).toEqual([]);
+});
+
+it("shows the last reset of each link, however long ago", () => {
+  const stage = longRun("lin-kv", 3);
+  stage.lab("reset", { from: "n0", to: "n1", connections: 1 });
+  stage.lab("reset", { from: "n2", to: "n0", connections: 2 });
+  stage.lab("reset", { from: "n1", to: "n0", connections: 3 });
+  stage.lab("reset", { connections: 0 });
+  stage.wait(1_000);
+  stage.call("n0", write(1));
+  stage.call("n0", write(2));
+  stage.call("n1", read, 1);
+  expect(stage.openSteps().filter(({ kind }) => kind === "fault")).toMatchObject([
+    { text: "The lab reset 2 connections on the link from n2 to n0" },
+    { text: "The lab reset 3 connections on the link from n1 to n0" },
+  ]);
+  expect(stage.transcript()).toContain("each link's last reset");
+});
+
+const latency = { kind: "constant", ms: 50 };
+
+function setLinks(stage: Stage, settings: Detail): void {
+  stage.lab("link", { from: "n0", to: "n1", settings });
+  stage.wait(40);
+  stage.lab("link", { from: "n1", to: "n0", settings });
+}
+
+it("gives a delay on all links that lasts to the end one quiet row", () => {
+  const stage = staleRead((run) => {
+    setLinks(run, { latency });
+    run.heal();
+    setLinks(run, {});
+  });
+  expect(stage.openSteps().filter(({ kind }) => kind === "fault")).toMatchObject([
+    { text: "The lab changed all links: delay 50 ms", isMinor: true },
+  ]);
+});
+
+it("highlights a fault of a link, and its end, unless it is only a delay", () => {
+  const stage = staleRead((run) => {
+    for (const settings of [{ latency }, {}, { latency, loss: 0.5 }, {}]) {
+      run.lab("link", { from: "n0", to: "n1", settings });
+      run.wait(1_000);
+    }
+  });
+  const faults = stage.openSteps().filter(({ kind }) => kind === "fault");
+  expect(faults.map(({ isMinor }) => isMinor === true)).toEqual([true, true, false, false]);
 });
 
 it("finds a key only as a whole word", () => {

@@ -1,34 +1,8 @@
 import { expect, it } from "vitest";
-import { foldSteps, touching } from "../../../../../shared/explain/steps/fold.ts";
-import type { Candidate, TracedOperation } from "../../../../../shared/explain/steps/source.ts";
-import { systemSteps } from "../../../../../shared/kinds/system/trace/steps.ts";
-import type { Detail, RecordedEvent } from "../../../../../shared/events/event.ts";
+import { foldSteps } from "../../../../../shared/explain/steps/fold.ts";
+import type { Candidate } from "../../../../../shared/explain/steps/source.ts";
 import { historyOf } from "../../../checks/linearizability/histories.ts";
-import { SystemRun } from "../../../pictures/story/system-run.ts";
-
-/** A is an application, B its database, and C a standby. */
-class DatabaseRun extends SystemRun {
-  ask(connection: number, text: string, answer = text, lost?: "message" | "answer"): RecordedEvent {
-    const number = this.events.length;
-    const send = this.#transfer("A", "B", lost === "message", { connection, statements: [{ number, text }] });
-    if (lost !== "message")
-      this.#transfer("B", "A", lost === "answer", { connection, answers: [{ number, text: answer }] });
-    return send;
-  }
-
-  #transfer(from: string, to: string, isLost: boolean, detail: Detail): RecordedEvent {
-    return Object.assign(isLost ? this.lose(from, to, "answer")[0]! : this.send(from, to, "QUERY"), {
-      detail,
-    });
-  }
-
-  stepsSince({ at: from }: RecordedEvent, key = "acct-4", operations: TracedOperation[] = []): Candidate[] {
-    const { eventLog } = this;
-    const events = eventLog.all.filter(({ at }) => at >= from);
-    const topic = { keys: [key], elements: [] };
-    return touching(systemSteps(eventLog, { topic, from, to: eventLog.last, events, operations }));
-  }
-}
+import { DatabaseRun } from "./database-run.ts";
 
 const numbered = (...texts: string[]) => texts.map((text, index) => ({ number: index + 1, text }));
 const textsOf = (steps: readonly Candidate[]) => steps.map(({ text }) => text);
