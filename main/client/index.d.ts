@@ -1650,6 +1650,8 @@ export interface HistoryOperation {
   /** The node that the client spoke to, and the request's events on the timeline, when known. */
   readonly node?: string;
   readonly events?: readonly EventRef[];
+  /** The server that answered, if a client located at `node` has dialled another. It is only shown to people. */
+  readonly servedBy?: string;
 }
 
 /**

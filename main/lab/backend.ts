@@ -160,7 +160,7 @@ export interface NodeBackend extends LabBackend {
   /** For real servers: true when the node serves now, otherwise a clause that says what is missing. */
   readinessOf?(node: string): Promise<true | string>;
   /** For real servers: the ports of the node, by their names. */
-  portsOf?(node: string): Readonly<Record<string, { readonly listen: number }>>;
+  portsOf?(node: string): Readonly<Record<string, { readonly listen: number; readonly advertise: number }>>;
   /** What the node has printed on stderr in a run, if the backend keeps that. It stays after `close`. */
   stderrOf?(node: string): string;
   /** Rejects with LabError. */

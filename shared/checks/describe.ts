@@ -57,21 +57,37 @@ const findings = new Map([
 /** The node that a client spoke to. Where a history names none, each process stands for one. */
 export const replicaOf = ({ node, process }: Operation): string => node ?? process;
 
-/** Follows a noun: the read "on node-1". */
-export const askedWhere = ({ node, process }: Operation): string =>
-  node === undefined ? `of process ${process}` : `on ${node}`;
+/** A process in a sentence. A scenario may name a client by its place, "at A", or call it "client 1". */
+export function processName(process: string): string {
+  if (process.startsWith("at ")) return `the client ${process}`;
+  return process.startsWith("client ") ? process : `process ${process}`;
+}
+
+/** Follows a noun: the read "on node-1". That is the node that answered. */
+export const askedWhere = ({ node, servedBy = node, process }: Operation): string =>
+  servedBy === undefined ? `of ${processName(process)}` : `on ${servedBy}`;
 
 /** The name of a key in a sentence. A number alone would be read as a value. */
 export const keyName = (key: string): string => (/^\d/.test(key) ? `key ${key}` : key);
 
 /** A clause with the process: "process 0 wrote 1 to x (line 3)". */
-export const did = (operation: Operation) => `process ${operation.process} ${describeOperation(operation)}`;
+export const did = (operation: Operation) =>
+  `${processName(operation.process)} ${describeOperation(operation)}`;
 
 /** The same clause without the process. */
 export function describeOperation(operation: Operation): string {
   const { line } = operation;
   return `${describeCall(operation)}${line === undefined ? "" : ` (line ${line})`}`;
 }
+
+const pastTenses = new Map([
+  ["add", "added"],
+  ["append", "appended"],
+  ["broadcast", "broadcast"],
+  ["enqueue", "enqueued"],
+  ["remove", "removed"],
+  ["transfer", "transferred"],
+]);
 
 function describeCall(operation: Operation): string {
   const { f, key, input, output, outcome, error } = asRecorded(operation);
@@ -86,7 +102,10 @@ function describeCall(operation: Operation): string {
     return `wrote ${inShort(input)}${key === null ? "" : ` to ${keyName(key)}`}`;
   if (f === "cas" && output === false) return `asked to ${asked(operation)} and found another value`;
   if (f === "delete") return `deleted ${key === null ? "it" : keyName(key)}`;
-  return `did ${asked(operation)}${output === null ? "" : ` and was answered ${inShort(output)}`}`;
+  // The name of a user's operation need not be a verb.
+  const past = operation.access === undefined ? pastTenses.get(f) : undefined;
+  const done = past === undefined ? `called ${asked(operation)}` : past + asked(operation).slice(f.length);
+  return `${done}${output === null ? "" : ` and was answered ${inShort(output)}`}`;
 }
 
 /** `reason` is a clause of which `guilty` is the subject. */
@@ -118,7 +137,7 @@ export function describeAlternatives(blame: Blame | undefined, operations: Histo
   const ids = new Set([blame.operation, ...blame.alternatives]);
   const names = operations
     .filter(({ id }) => ids.has(id))
-    .map((operation) => `to process ${operation.process} (${placeOf(operation)})`);
+    .map((operation) => `to ${processName(operation.process)} (${placeOf(operation)})`);
   return [`These operations do not show which answer is wrong: the one ${names.join(" or ")}.`];
 }
 

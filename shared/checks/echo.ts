@@ -1,6 +1,6 @@
 /** Checks that every answer repeats its request. */
 import { asSentence, plural } from "../text/phrases.ts";
-import { blamed, verdictsOf } from "./describe.ts";
+import { blamed, processName, verdictsOf } from "./describe.ts";
 import { inTime } from "./in-time.ts";
 import { placeOf } from "./models/model.ts";
 import type { History, Limits, Operation, Refutation, Verdict } from "./types.ts";
@@ -45,7 +45,7 @@ function changed(operation: Operation, count: number): Refutation {
         : `The echo of ${inShort(expected)} was ${inShort(echo)}.`,
     proof: [operation],
     why: [
-      asSentence(`process ${operation.process} sent ${inShort(expected)} (${placeOf(operation)})`),
+      asSentence(`${processName(operation.process)} sent ${inShort(expected)} (${placeOf(operation)})`),
       `The answer was ${inShort(echo === undefined ? operation.output : echo)}, which is not the same.`,
     ],
     anomaly: { kind: "unexpected", key: null, value: echo ?? null, expected, saw: operation.id, count },

@@ -1,6 +1,6 @@
 /** Checks that no two answers hand out the same id, whoever asked and whenever. */
-import { asSentence, plural } from "../text/phrases.ts";
-import { blamed, blamedBoth, did, verdictsOf } from "./describe.ts";
+import { asSentence, capitalised, plural } from "../text/phrases.ts";
+import { blamed, blamedBoth, did, processName, verdictsOf } from "./describe.ts";
 import { inTime } from "./in-time.ts";
 import { placeOf } from "./models/model.ts";
 import type { History, Limits, ModelOptions, Operation, Refutation, Verdict } from "./types.ts";
@@ -48,7 +48,9 @@ const doubled = (first: Operation, second: Operation): Refutation => ({
 const missing = (operation: Operation): Refutation => ({
   summary: "A request was answered with null, which is not an id.",
   proof: [operation],
-  why: [`Process ${operation.process} asked for an id (${placeOf(operation)}), and the answer has none.`],
+  why: [
+    `${capitalised(processName(operation.process))} asked for an id (${placeOf(operation)}), and the answer has none.`,
+  ],
   anomaly: { kind: "unexpected", key: null, value: null, saw: operation.id },
   blame: blamed(operation, "was answered without an id"),
 });

@@ -264,8 +264,8 @@ export const labEvents = {
   },
   /** The lab has removed a node. `endedProcess`: the same command has stopped or killed it first. */
   "node-removed": { node: text, endedProcess: optional(boolean) },
-  /** A node's process has started. */
-  "node-started": { node: text, pid: number, life: number, clockStore: text },
+  /** A node's process has started. `ports`: of a real server, those on 127.0.0.1 that lead to it. */
+  "node-started": { node: text, pid: number, life: number, clockStore: text, ports: optional(list(number)) },
   /**
    * In a joined cluster, in place of "node-started": the lab hears the node from now on, for the first time or again.
    * Another `life` than before means that the node has restarted. Its host's clock is `offsetMs` ahead of the lab's.

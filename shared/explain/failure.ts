@@ -12,6 +12,7 @@ import { sentenceOf } from "../trace/words/sentences.ts";
 import { detailOf } from "../events/typed.ts";
 import type { Explanation } from "./explanation.ts";
 import type { Failure } from "./failure.types.ts";
+import { withNodeNames } from "./steps/addresses.ts";
 import { focusOn } from "./steps/focus.ts";
 import { listSteps } from "./steps/list.ts";
 import type { Step, StepList } from "./steps/types.ts";
@@ -41,7 +42,7 @@ function failureReportedBy(event: RecordedEvent): Failure {
 }
 
 export const explainFailedRun = (eventLog: EventLog, failure: Failure): Explanation =>
-  explainWithList(failure, () => listFor(eventLog, failure));
+  explainWithList(failure, () => withNodeNames(listFor(eventLog, failure), eventLog));
 
 function listFor(eventLog: EventLog, failure: Failure): StepList {
   const { listFailure, steps } = explainerOf(eventLog);

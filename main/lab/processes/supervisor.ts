@@ -317,7 +317,10 @@ export class Supervisor implements NodeOwner {
     this.#sendLinksOf(node);
     // Nodes that were down when another node was evicted learn of it now.
     for (const gone of this.#removed) if (!this.#nodes.has(gone)) node.send({ kind: "evict", node: gone });
-    this.#options.recorder.lab("node-started", { node: id, pid, life, clockStore });
+    const { backend, recorder } = this.#options;
+    const own = Object.values(backend.portsOf?.(id) ?? {});
+    const ports = [...new Set(own.flatMap(({ listen, advertise }) => [listen, advertise]))];
+    recorder.lab("node-started", { node: id, pid, life, clockStore, ...(ports.length > 0 && { ports }) });
   }
 
   onMessage(node: ManagedNode, message: NodeToLab): void {

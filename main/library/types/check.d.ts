@@ -240,6 +240,8 @@ export interface Operation {
   /** The node that the client spoke to, and the request's events on the timeline, when known. */
   readonly node?: string;
   readonly events?: readonly EventRef[];
+  /** The server that answered, if a client located at `node` has dialled another. It is only shown to people. */
+  readonly servedBy?: string;
 }
 
 type Outcome = "ok" | "fail" | "unknown";

@@ -24,7 +24,15 @@ import { cutShort, shrink } from "../shrink.ts";
 import { StaleReads } from "./stale-reads.ts";
 import type { Blame, History, Limits, Operation, Refutation, Verdict } from "../types.ts";
 import { canonical, inShort, type Value } from "../value.ts";
-import { asked, blamed, describeOperation, did, type Verdicts, verdictsOf } from "../describe.ts";
+import {
+  asked,
+  blamed,
+  describeOperation,
+  did,
+  processName,
+  type Verdicts,
+  verdictsOf,
+} from "../describe.ts";
 
 type Kind = "CyclicCO" | "WriteCOInitRead" | "WriteCORead" | "replaced";
 
@@ -106,7 +114,7 @@ export function judgeCausal(
 }
 
 const placeOf = ({ line, process }: Operation) =>
-  line === undefined ? `process ${process}` : `line ${line}`;
+  line === undefined ? processName(process) : `line ${line}`;
 
 /** `stale` is null when `order` is a cycle. */
 function findPattern(
@@ -323,8 +331,8 @@ function explain(pattern: Pattern): string[] {
   return [
     ...why,
     kind === "WriteCORead"
-      ? `So process ${last.process} had ${newest} in its past, yet was given what came before.`
-      : `So process ${last.process} had ${newest} in its past, yet found ${found}.`,
+      ? `So ${processName(last.process)} had ${newest} in its past, yet was given what came before.`
+      : `So ${processName(last.process)} had ${newest} in its past, yet found ${found}.`,
   ];
 }
 
@@ -333,7 +341,7 @@ export function along(path: readonly Access[]): string[] {
   return path.slice(1).map((to, index) => {
     const from = path[index]!;
     return to.sources.includes(from)
-      ? asSentence(`${did(to.operation)}, which process ${from.operation.process} had written`)
+      ? asSentence(`${did(to.operation)}, which ${processName(from.operation.process)} had written`)
       : asSentence(`${did(from.operation)} before it ${describeOperation(to.operation)}`);
   });
 }

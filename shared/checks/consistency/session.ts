@@ -24,7 +24,7 @@ import { inTime, type Tick, untimed } from "../in-time.ts";
 import { StaleReads } from "./stale-reads.ts";
 import type { History, Limits, Verdict } from "../types.ts";
 import type { Value } from "../value.ts";
-import { asked, did, type Verdicts, verdictsOf } from "../describe.ts";
+import { asked, did, processName, type Verdicts, verdictsOf } from "../describe.ts";
 
 const checker = "session";
 
@@ -216,7 +216,7 @@ function explain({ guarantee, read, write, because }: Breach): string[] {
   return [
     ...new Set([...older, ...along(because)]),
     read.isAbsent
-      ? `By ${guarantee}, process ${process} must find "${asked(write.operation)}" or something newer, yet it found ${read.operation.output === null ? "nothing" : "what had been there at first"}.`
-      : `By ${guarantee}, process ${process} must read "${asked(write.operation)}" or something newer, yet it read what came before.`,
+      ? `By ${guarantee}, ${processName(process)} must find "${asked(write.operation)}" or something newer, yet it found ${read.operation.output === null ? "nothing" : "what had been there at first"}.`
+      : `By ${guarantee}, ${processName(process)} must read "${asked(write.operation)}" or something newer, yet it read what came before.`,
   ];
 }

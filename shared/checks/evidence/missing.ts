@@ -5,6 +5,7 @@
  * also needs a history that could have shown the fault. Each function here finds one kind of gap, and says what to
  * change.
  */
+import { processName } from "../describe.ts";
 import { listed } from "../../text/listed.ts";
 import { plural } from "../../text/phrases.ts";
 import { hasSucceeded, isWrite, keysReadBy, keysWrittenBy, kindOf } from "./touches.ts";
@@ -131,7 +132,7 @@ function kindsWithoutSuccess({ history, answers, faults, isReplay }: Observed): 
   ];
 }
 
-const readerOf = ({ node, process }: Operation): string => node ?? `process ${process}`;
+const readerOf = ({ node, process }: Operation): string => node ?? processName(process);
 const questionOf = (read: Operation): string =>
   canonical(read.access === undefined ? keysReadBy(read) : [read.f, read.key, read.input]);
 

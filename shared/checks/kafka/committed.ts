@@ -8,7 +8,7 @@
  */
 import { asSentence, plural } from "../../text/phrases.ts";
 import { lowerBound } from "../../trace/event-log.ts";
-import { replicaOf } from "../describe.ts";
+import { processName, replicaOf } from "../describe.ts";
 import { blamed } from "../describe.ts";
 import type { Tick } from "../in-time.ts";
 import type { History, Operation, Refutation } from "../types.ts";
@@ -132,7 +132,7 @@ class Listings {
     const found = this.#forgotten.values().find((each) => each !== null && each.size >= forgottenMin);
     if (!found) return null;
     const [listing, [key, commit]] = found.entries().next().value!;
-    const who = listing.node ?? `The node of process ${listing.process}`;
+    const who = listing.node ?? `The node of ${processName(listing.process)}`;
     return {
       summary: `${who} never lists a committed offset, although it acknowledged the commit of offset ${commit.offset} of key ${key}.`,
       proof: [commit.by, listing],

@@ -1,6 +1,6 @@
 /** The logs as the answers of sends and polls show them, and the anomalies of single messages. */
 import { asSentence } from "../../text/phrases.ts";
-import { blamed, blamedBoth } from "../describe.ts";
+import { blamed, blamedBoth, processName } from "../describe.ts";
 import type { Tick } from "../in-time.ts";
 import { placeOf } from "../models/model.ts";
 import type { Anomaly, AnomalyKind, History, Operation, Refutation } from "../types.ts";
@@ -37,7 +37,7 @@ interface Log {
 export type Logs = ReadonlyMap<string, Log>;
 
 export const named = (operation: Operation): string =>
-  `the ${operation.f} of process ${operation.process} (${placeOf(operation)})`;
+  `the ${operation.f} of ${processName(operation.process)} (${placeOf(operation)})`;
 
 export const located = ({ key, offset, message }: Placed & { readonly key: string }): string =>
   `${inShort(message)} at offset ${offset} of key ${key}`;

@@ -4,7 +4,7 @@
  */
 import { prepositionOf } from "../../trace/clients/operation-words.ts";
 import { asSentence, plural } from "../../text/phrases.ts";
-import { asked, keyName } from "../describe.ts";
+import { asked, keyName, processName } from "../describe.ts";
 import { type CompiledObject, lost, type Model, shortened, workOn } from "../models/model.ts";
 import { asRecorded } from "../answers/errors.ts";
 import type { Blame, Operation, Order } from "../types.ts";
@@ -30,10 +30,10 @@ const reads = ["read", "get", "dequeue"];
 /** "write of 2 to x by process 1". */
 export function nameOf(operation: Operation): string {
   const { f, key, process, input: request } = asRecorded(operation);
-  if (operation.access !== undefined) return `${asked(operation)} by process ${process}`;
+  if (operation.access !== undefined) return `${asked(operation)} by ${processName(process)}`;
   const input = request === null || reads.includes(f) ? "" : ` of ${shortened(canonical(request))}`;
   const link = f === "cas" ? "on" : input === "" ? "of" : prepositionOf(f);
-  return `${f}${input}${key === null ? "" : ` ${link} ${keyName(key)}`} by process ${process}`;
+  return `${f}${input}${key === null ? "" : ` ${link} ${keyName(key)}`} by ${processName(process)}`;
 }
 
 /** Names that distinguish the operations from each other. */

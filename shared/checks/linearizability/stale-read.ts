@@ -5,7 +5,7 @@
  * Most wrong systems give such an answer. Three operations show it, also where a search for an order would not end.
  */
 import { asSentence } from "../../text/phrases.ts";
-import { blamed, did } from "../describe.ts";
+import { blamed, did, processName } from "../describe.ts";
 import { asRecorded } from "../answers/errors.ts";
 import { type Pace, placeOf, shortened } from "../models/model.ts";
 import { foundBy, writtenBy } from "../models/register.ts";
@@ -125,7 +125,7 @@ function staleMismatch(saw: Operation, newer: Operation, object: string): Refuta
     proof: [newer, saw],
     why: [
       asSentence(did(newer)),
-      `After that, a cas by process ${process} expected ${named(value)} and found something else (${placeOf(saw)}).`,
+      `After that, a cas by ${processName(process)} expected ${named(value)} and found something else (${placeOf(saw)}).`,
       "No write of another value can have come in between.",
     ],
     anomaly: { kind: "stale", key, value, wrote: newer.id, saw: id },

@@ -42,6 +42,8 @@ export interface HistoryLine {
   readonly reason?: string;
   readonly version?: number;
   readonly node?: string;
+  /** It is only shown, like `reason`. */
+  readonly servedBy?: string;
   readonly events?: readonly EventRef[];
   /** On a line of the nemesis that names the kind of its fault. */
   readonly kind?: FaultInterval["kind"] | undefined;
@@ -125,6 +127,7 @@ export function historyLine(line: number, fields: Fields, notation: Notation): L
     index: placeIn("index", index, Number.isSafeInteger),
   };
   if (typeof fields["reason"] === "string") found.reason = fields["reason"];
+  if (typeof fields["served-by"] === "string") found.servedBy = fields["served-by"];
   if (name !== nemesis) return found;
   return {
     ...found,

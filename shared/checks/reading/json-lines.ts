@@ -149,6 +149,7 @@ function lineOf({ type, operation }: Written, index: number) {
     ...(type === "ok" && operation.version !== undefined && { version: operation.version }),
     ...(isInvoke && operation.isFinal && { "final?": true }),
     ...(isInvoke && node !== undefined && { node }),
+    ...(!isInvoke && operation.servedBy !== undefined && { "served-by": operation.servedBy }),
     ...(isInvoke && events !== undefined && { events }),
   };
 }

@@ -21,6 +21,7 @@ import type { Value } from "../value.ts";
 const usual = new Set([
   "exception",
   "reason",
+  "served-by",
   "faults",
   "op-index",
   "poll-ms",

@@ -203,6 +203,7 @@ export class Pairing {
     this.#keys.returned(operation, ending);
     this.#underWay.delete(process);
     operation.returnedNs = time;
+    if (ending.servedBy !== undefined) operation.servedBy = ending.servedBy;
     if (node !== undefined) operation.node = node;
     if (events !== undefined) operation.events = [...(operation.events ?? []), ...events];
     if (type !== "ok" && error !== undefined) operation.error = error;

@@ -202,6 +202,7 @@ function operationOf(
   const outcome = outcomeOf(reply);
   const token = dot !== null && repeated.has(dot) ? dot : (detailOf(request, "request").token ?? null);
   const values = valuesIn(reply) ?? [];
+  const { servedBy } = detailOf(reply, "reply");
   return {
     id,
     process,
@@ -218,6 +219,7 @@ function operationOf(
     ...(token !== null && { token }),
     ...strongFieldsOf(request, reply),
     node: request.node,
+    ...(servedBy !== undefined && { servedBy }),
     events: [refOf(request), ...(reply ? [refOf(reply)] : [])],
   };
 }

@@ -9,7 +9,7 @@
  */
 import { asSentence, plural } from "../../text/phrases.ts";
 import { unjudgedAnswers } from "../answers/acknowledgements.ts";
-import { askedWhere, blamed, blamedBoth, did, verdictsOf, withNotes } from "../describe.ts";
+import { askedWhere, blamed, blamedBoth, did, processName, verdictsOf, withNotes } from "../describe.ts";
 import { nameOf } from "../reading/edn.ts";
 import { isRead } from "../functions.ts";
 import { inTime } from "../in-time.ts";
@@ -130,7 +130,9 @@ function lossAmong(losses: readonly Miss[], noun: string): Refutation {
     proof: [change, witness, read].filter((operation) => operation !== null),
     why: [
       change === null ? `The set had ${value} at first.` : asSentence(did(change)),
-      ...(isOnlyRead ? [`A read of process ${witness.process} (${placeOf(witness)}) had ${value}.`] : []),
+      ...(isOnlyRead
+        ? [`A read of ${processName(witness.process)} (${placeOf(witness)}) had ${value}.`]
+        : []),
       asSentence(
         `${reading} (${placeOf(read)}) began after that, and ${isPresent ? "does not have" : "has"} ${value}`,
       ),
@@ -167,7 +169,7 @@ function unexplained({ read, value, failedAdd }: Unexpected): Refutation {
     summary: `A read ${askedWhere(read)} has ${shown}, ${failedAdd ? "although adding it failed" : "which nobody had added"}.`,
     proof: failedAdd ? [failedAdd, read] : [read],
     why: [
-      `A read of process ${read.process} (${placeOf(read)}) has ${shown}.`,
+      `A read of ${processName(read.process)} (${placeOf(read)}) has ${shown}.`,
       failedAdd ? asSentence(did(failedAdd)) : `Nobody had asked to add ${shown} when it returned.`,
     ],
     anomaly: {

@@ -2,8 +2,8 @@
  * Transactions as Jepsen writes them: an operation `txn` whose value is a list of steps, `[:append k v]`, `[:r k nil]`
  * or `[:w k v]`. The answer repeats the steps, with the values that were read.
  */
-import { plural } from "../../text/phrases.ts";
-import { blamed } from "../describe.ts";
+import { capitalised, plural } from "../../text/phrases.ts";
+import { blamed, processName } from "../describe.ts";
 import { nameOf } from "../reading/edn.ts";
 import { placeOf } from "../models/model.ts";
 import type { History, Operation, Refutation } from "../types.ts";
@@ -85,7 +85,7 @@ export function otherStepsIn(history: History, effort: Effort): Refutation | nul
       summary: `The transaction ${inShort(input)} was answered with other steps: ${inShort(output)}.`,
       proof: [operation],
       why: [
-        `Process ${process} asked for ${inShort(input)} (${placeOf(operation)}).`,
+        `${capitalised(processName(process))} asked for ${inShort(input)} (${placeOf(operation)}).`,
         difference,
         "An answer must have all steps in their order, with only the values of the reads filled in.",
       ],

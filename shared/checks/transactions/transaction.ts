@@ -1,4 +1,5 @@
 /** Transactions with their writes and reads. A value is written once to a key, so a read shows whose write it saw. */
+import { processName } from "../describe.ts";
 import { placeOf } from "../models/model.ts";
 import type { Dependency, History, Operation, Refutation } from "../types.ts";
 import { identityOf, type Value } from "../value.ts";
@@ -117,7 +118,7 @@ export interface Versions {
 }
 
 export const named = ({ operation }: Pick<Transaction, "operation">): string =>
-  `the transaction of process ${operation.process} (${placeOf(operation)})`;
+  `the transaction of ${processName(operation.process)} (${placeOf(operation)})`;
 
 export const operationsOf = (...transactions: readonly Transaction[]): Operation[] => [
   ...new Set(transactions.map(({ operation }) => operation)),

@@ -1,10 +1,11 @@
 /** The names of clients, operations and anomalies in a figure. */
+import { processName } from "../../checks/describe.ts";
 import { isLongFork } from "../../checks/transactions/cycles.ts";
 import type { Dependency, Operation } from "../../checks/types.ts";
 
-/** A number or a letter alone would be read as a value, and "at A" is no noun. */
+/** A number or a letter alone would be read as a value, and "at A" is not a noun. */
 export const clientName = (process: string): string =>
-  /^(\d+|.|at .+)$/.test(process) ? `process ${process}` : process;
+  /^(\d+|.|at .+)$/.test(process) ? processName(process) : process;
 
 export function subjectOf({ f, process, access, isFinal, node }: Operation): string {
   // The name of a user's operation, such as "book" or "charges", need not be a noun in the singular.

@@ -2,6 +2,7 @@
 import { refOf } from "../../checks/recorded/event-refs.ts";
 import type { Mutable } from "../../mutable.ts";
 import { isOfClient, type RecordedEvent } from "../../events/event.ts";
+import { detailOf } from "../../events/typed.ts";
 import type { History, Operation } from "../../checks/types.ts";
 import type { RunRecord } from "../run.types.ts";
 import { withFinalReads } from "../../checks/evidence/final-reads.ts";
@@ -47,6 +48,8 @@ export function historyOf({ calls, events }: Run, client: Pick<Client, "decode">
       [operation.error, operation.reason] = [answer.code, answer.message];
     const refs = own?.filter(({ node }) => isOnAnyLane || node === call.node).map(refOf);
     if (refs !== undefined && refs.length > 0) operation.events = refs;
+    const { servedBy } = detailOf(own?.at(-1), "reply");
+    if (servedBy !== undefined) operation.servedBy = servedBy;
     operations.push(rare === undefined ? operation : Object.assign(operation, rare));
   }
   return withFinalReads(operations);

@@ -41,6 +41,7 @@ export function roleOf({ node, type, op, name, peer, key, detail = {} }: Recorde
 /** Fields that differ by chance. `clockStore` is compared once, as a setting. */
 const incidental = new Set([
   "pid",
+  "ports",
   "life",
   "address",
   "ms",

@@ -1,5 +1,10 @@
 /** What `run` prints for the recorded runs of the shipped scenarios and their cures. */
 import { expect, it } from "vitest";
+import { checkModel } from "../../../shared/checks/check-model.ts";
+import { historyToJsonLines } from "../../../shared/checks/reading/json-lines.ts";
+import { HistoryReader } from "../../../shared/checks/reading/read-history.ts";
+import { clientOf } from "../../../shared/kinds/dialects.ts";
+import { historyOf } from "../../../shared/scenario/workload/history.ts";
 import { explainRun } from "../../../shared/report/explained.ts";
 import { explanationLines } from "../../../shared/report/explanation-lines.ts";
 import { runReport } from "../../../shared/report/run.ts";
@@ -54,11 +59,13 @@ it.each(lessons)("$file begins and ends with what was found, in short lines", (l
 it("the README's Redis loses a write, as expected", () => {
   const { scenario, failure } = lessons.find(({ file }) => file.includes("redis"))!;
   const { text } = printed(scenario, failure);
+  // The client at A has asked the new master.
+  expect(text).toContain('\n  The client at A added "z".\n  The last read on B ');
   expect(text).toContain("\nholds     6 other expectations\n");
   // The whole output is to fit into 40 lines. A real run adds its progress, its latencies and its fault.
   expect(text.split("\n").length).toBeLessThanOrEqual(28);
   expect(text.split("\n\n").at(-1))
-    .toBe(`Element "z" was acknowledged and is lost: the last read on A lacks it.
+    .toBe(`Element "z" was acknowledged and is lost: the last read on B lacks it.
 verdict: holds
   As expected, Redis with Sentinel lost a write.
 why:      lightcone why a
@@ -81,6 +88,14 @@ it.each(sweepOver(demonstrations))(
     expect(wrong.text).toMatch(/\nverdict: violated\n {2}2 of \d+ expectations are violated\.\n/);
   },
 );
+
+it("a history's file says which server has answered", () => {
+  const { failure } = lessons.find(({ file }) => file.includes("redis"))!;
+  const reader = new HistoryReader("history.jsonl");
+  reader.push(historyToJsonLines(historyOf(failure, clientOf(failure), "set")));
+  const { summary } = checkModel("set-full", reader.end(), { states: 1e6, isTimeUp: () => false });
+  expect(summary).toMatch(/the last read on B lacks it/);
+});
 
 it("numbers the transactions that overlap, and leaves out no step of a long list", () => {
   const step = { kind: "statement", events: [], at: 1, lane: "A" } as const;

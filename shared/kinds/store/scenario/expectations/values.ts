@@ -5,6 +5,8 @@
  * store and the expectation would make the same mistake. This one uses neither. So it can decide less: a write that
  * overlaps another write of its key, or is followed by one, may rightly be gone.
  */
+import { capitalised } from "../../../../text/phrases.ts";
+import { processName } from "../../../../checks/describe.ts";
 import type { Operation } from "../../../../checks/types.ts";
 import type { KeyState } from "../../../../clock/dotted.ts";
 import type { Key } from "../../../../ids.ts";
@@ -44,7 +46,7 @@ export const judgeLatestValues: Judge<"latest-values"> = (_, subject) => {
       strategies.of(key as Key) === "siblings" &&
       !values(states.reduce(merge)).includes(last.input as string);
     if (isKept && !isHidden) continue;
-    const found = `Process ${last.process} wrote ${JSON.stringify(last.input)} to ${key} and was acknowledged; nobody wrote the key after it, and ${isHidden ? "a read of all running nodes does not find" : "no running node has"} the value.`;
+    const found = `${capitalised(processName(last.process))} wrote ${JSON.stringify(last.input)} to ${key} and was acknowledged; nobody wrote the key after it, and ${isHidden ? "a read of all running nodes does not find" : "no running node has"} the value.`;
     return result(text, "violated", found);
   }
   if (looked === 0)
