@@ -133,6 +133,20 @@ export const generalSubcommands: Readonly<Record<Task, readonly Subcommand[]>> =
       load: async () => (await import("./hunt/hunt.ts")).huntCommand,
     },
     {
+      name: "keep",
+      summary: "Write a failure as a scenario to commit",
+      description: "Write the failure of a run or a hunt as a scenario to commit, which tests your code",
+      examples: [
+        {
+          about: "Find a failure of mine.ts",
+          line: `lightcone hunt mine.ts --settings '{"crashes":1,"restarts":false}' --jobs 1`,
+          exitCode: 1,
+        },
+        { about: "Keep it", line: "lightcone keep hunt-mine test/crash.yaml --algorithm mine.ts" },
+      ],
+      load: async () => (await import("./hunt/keep.ts")).keepCommand,
+    },
+    {
       name: "check",
       summary: "Check a history of operations",
       description: "Check a history of operations: exit code 0 valid, 1 invalid, 2 unknown or unusable",

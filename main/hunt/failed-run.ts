@@ -84,8 +84,8 @@ export function readFailedRun(folder: string, version: string): FailedRun {
   if (facts.version !== version) throw refusal(`Lightcone ${facts.version} made it`);
   if (facts.files?.[runFiles.failure] === undefined)
     throw refusal(`it has no ${runFiles.failure}, which the commands write for real servers and programs`);
-  const { own } = new RunFiles(folder, null);
-  const changed = [runFiles.scenario, runFiles.failure].find((name) => !own.includes(name));
+  const files = new RunFiles(folder, null);
+  const changed = [runFiles.scenario, runFiles.failure].find((name) => !files.has(name));
   if (changed !== undefined) throw refusal(`its ${changed} was changed or deleted`);
   return { ...notesSchema.parse(JSON.parse(readFileSync(join(folder, runFiles.failure), "utf8"))), folder };
 }

@@ -16,6 +16,7 @@ import { makeDirectory } from "../storage/make-directory.ts";
 import { setAsideDirectory } from "../storage/set-aside.ts";
 import { isReportFile } from "../transfer/report-file.ts";
 import { copiesOf, isRunFolderName, ledgerName, LedgerProblem, readLedger } from "./ledger-file.ts";
+import { fitPaths } from "./run-paths.ts";
 import type { Shard } from "./seeds.ts";
 
 export const lockName = "hunt.lock";
@@ -153,5 +154,6 @@ export function moveOldHunt(folder: string): string | null {
 export function setAside(folder: string, names: readonly string[]): string {
   const movedTo = join(folder, setAsideDirectory(new RealDisk(), folder, "before-hunt", Date.now()));
   for (const name of names) rename(join(folder, name), join(movedTo, name));
+  for (const name of failuresIn(movedTo)) fitPaths(join(movedTo, name));
   return movedTo;
 }

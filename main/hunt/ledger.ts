@@ -11,6 +11,7 @@ import { badInput } from "../../shared/contract/errors.ts";
 import { kindOfFolder } from "../files/mark.ts";
 import { holdsCopy } from "../scenario/run-files.ts";
 import { FolderWriter } from "./folder-writer.ts";
+import { failuresIn } from "./hunt-folder.ts";
 import {
   copiesOf,
   type FinishedBatch,
@@ -26,6 +27,7 @@ import {
   readLedger,
   runFolderName,
 } from "./ledger-file.ts";
+import { fitPaths } from "./run-paths.ts";
 
 /** True: the folder must hold this hunt. False: it must not hold one. */
 export type Resume = boolean | "or begin";
@@ -56,6 +58,8 @@ export class Ledger {
       this.#writer.takeOver();
       // A folder with other files may be the one that holds the user's original.
       if (origin?.source !== undefined && kindOfFolder(folder) === "hunt") this.#keepCopies(origin);
+      // The hunt may have been moved.
+      if (this.failures.size > 0) for (const name of failuresIn(folder)) fitPaths(join(folder, name));
       this.#file = this.#writer.replaceLedger(ledgerLines(contents));
     } catch (error) {
       this.#writer.close();
@@ -87,7 +91,12 @@ export class Ledger {
 
   /** Moves the run of a seed from its draft into the hunt's folder. */
   keep(seed: number): void {
-    this.#writer.place(runFolderName(seed));
+    this.#placeRun(runFolderName(seed));
+  }
+
+  #placeRun(name: string): void {
+    fitPaths(this.#writer.draftOf(name), join(this.#folder, name));
+    this.#writer.place(name);
   }
 
   /** Where a minimised run is written before `smaller` keeps it. */
@@ -98,7 +107,7 @@ export class Ledger {
   /** Records a minimised failure, and keeps its run if it has a new one. */
   smaller(draft: MinimisedFailure, hasNewRun = true): void {
     const name = minimisedFolderName(draft);
-    if (hasNewRun) this.#writer.place(name);
+    if (hasNewRun) this.#placeRun(name);
     const minimised = { ...draft, folder: join(this.#folder, name) };
     this.minimised.set(minimised.seed, minimised);
     this.#writer.append(this.#file, { kind: "minimised", minimised });

@@ -25,6 +25,7 @@ import {
   runFolderName,
 } from "./ledger-file.ts";
 import { type MergedHunt, mergeLedgers } from "./merge.ts";
+import { fitPaths } from "./run-paths.ts";
 
 /** Shards are looked for this far down: a download puts each into a folder of its own. */
 const depthMax = 2;
@@ -86,7 +87,7 @@ export function writeMerged(folder: string, ledgers: readonly LedgerContents[]):
   const writer = new FolderWriter(folder);
   try {
     writer.takeOver();
-    const names = draftFiles(writer, merged);
+    const names = draftFiles(writer, merged, folder);
     const movedTo = makeRoom(
       folder,
       ledgers,
@@ -141,9 +142,12 @@ function runsOf({ groups }: MergedHunt): Map<string, string> {
 }
 
 /** Returns the names of the drafts. */
-function draftFiles(writer: FolderWriter, merged: MergedHunt): string[] {
+function draftFiles(writer: FolderWriter, merged: MergedHunt, folder: string): string[] {
   const [runs, { origin }] = [runsOf(merged), merged];
-  for (const [name, folder] of runs) cpSync(folder, writer.draftOf(name), { recursive: true });
+  for (const [name, run] of runs) {
+    cpSync(run, writer.draftOf(name), { recursive: true });
+    fitPaths(writer.draftOf(name), join(folder, name));
+  }
   for (const { file, text } of copiesOf(origin)) writeFileSync(writer.draftOf(file), text);
   return [...runs.keys(), ...copiesOf(origin).map(({ file }) => file)];
 }

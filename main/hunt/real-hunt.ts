@@ -7,6 +7,7 @@
  * Seeds and minimising take turns, because servers that share the cores with more runs fail in other ways. A hunt that
  * collects failures begins to minimise when its seeds are done or half of its time is over.
  */
+import { basename, join } from "node:path";
 import { badInput } from "../../shared/contract/errors.ts";
 import { isUntestedPass } from "../../shared/scenario/expectations/idle-faults.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
@@ -44,6 +45,8 @@ export interface RealHuntOptions extends CommonOptions, Pick<HuntOptions, "minim
   readonly failed?: FailedRun | undefined;
   /** After so many milliseconds, `signal` ends the hunt. */
   readonly timeMs?: number | undefined;
+  /** For the report of a violated run: the command that writes it as a test. */
+  keepOf?(run: { seed: number; folder: string }): string | null;
   /** What the run of this seed, or of a smaller plan of it, does now. */
   onPhase(seed: number, words: string): void;
   onTrial(seed: number, trial: Trial, outcome: TrialOutcome, ms: number): void;
@@ -62,22 +65,10 @@ export async function realHunt(options: RealHuntOptions): Promise<HuntProgress> 
   const identity = { scenario: scenarioHash(text, source), name, version, from, to, shard };
   const ledger = new Ledger(folder, identity, resume, { file, text, source, array });
   try {
-    if (options.failed !== undefined) adopt(options.failed, ledger);
     return await new RealHunt(options, ledger).run();
   } finally {
     ledger.close();
   }
-}
-
-/** A hunt that is resumed has the run already. */
-function adopt({ folder, failure }: FailedRun, ledger: Ledger): void {
-  const { seed } = failure;
-  if (!ledger.failures.has(seed)) {
-    copyRun(folder, ledger.draftOf(seed));
-    ledger.keep(seed);
-    ledger.failure(failure);
-  }
-  if (ledger.batches.length === 0) ledger.done({ first: seed, last: seed, runs: 1, reached: {} });
 }
 
 class RealHunt {
@@ -100,10 +91,21 @@ class RealHunt {
     this.#queue = new SeedQueue(options, ledger.batches);
     this.#done = ledger.batches.reduce((sum, { runs }) => sum + runs, 0);
     this.#untested = untestedIn(ledger.batches);
-    const { failed } = options;
-    // Before a --resume, another run may have replaced the one in that folder.
-    if (failed !== undefined && isSameJson(ledger.failures.get(failed.failure.seed), failed.failure))
-      this.#loads.set(failed.failure.seed, failed.load && [...failed.load]);
+    if (options.failed !== undefined) this.#adopt(options.failed);
+  }
+
+  /** A hunt that is resumed has the failure already, and another run may have replaced it in its folder since. */
+  #adopt({ folder, failure, load }: FailedRun): void {
+    const { seed } = failure;
+    if (!this.#ledger.failures.has(seed)) {
+      copyRun(folder, this.#ledger.draftOf(seed));
+      this.#ledger.keep(seed);
+      this.#ledger.failure(failure);
+    }
+    if (isSameJson(this.#ledger.failures.get(seed), failure)) this.#loads.set(seed, load && [...load]);
+    if (this.#done > 0) return;
+    this.#ledger.done({ first: seed, last: seed, runs: 1, reached: {} });
+    this.#done = 1;
   }
 
   async run(): Promise<HuntProgress> {
@@ -212,10 +214,13 @@ class RealHunt {
   ): void {
     const { file, version, rendererDir } = this.#options;
     const failure = failureNotesOf(scenario, seed, result, this.#options.failed?.file ?? file);
+    const place = join(this.#options.folder, basename(folder));
+    const keep = (failure && this.#options.keepOf?.({ seed, folder: place })) ?? undefined;
     leaveRun(folder, realRun(name, text, { seed, version, failure, ...result }), {
       file,
       rendererDir,
       hasCode: true,
+      keep,
     });
   }
 
@@ -265,7 +270,7 @@ class RealHunt {
     };
     if (run !== null) {
       const about = `The smallest plan that was seen to fail like seed ${seed}. Real runs differ, so it may not fail every time.`;
-      const text = scenarioToYaml({ ...scenario, about });
+      const text = scenarioToYaml({ ...scenario, about, seed });
       this.#leave(
         this.#ledger.draftOfSmaller(minimised),
         `${scenario.name}, seed ${seed}, smallest plan`,

@@ -200,7 +200,7 @@ function minimiseFailure(job: MinimiseJob): void {
 function fewestSteps({ seed, budget }: MinimiseJob, before: Sizes) {
   const story = searcher?.story(seed, ended(scenario, seed).result, budget);
   if (!story) return null;
-  const source = minimisedToYaml(story.scenario);
+  const source = minimisedToYaml({ ...story.scenario, seed });
   const { result } = ended(parseScenario(source, file), seed);
   return result.verdict.verdict === "violated"
     ? { ...story, source, result, before, after: sizesOf(story.scenario) }
@@ -232,7 +232,7 @@ function smallest({ seed, expectation, budget }: MinimiseJob) {
   try {
     const eventsOf = (candidate: Scenario) => ended(candidate, seed).result.record.events;
     const small = minimise({ scenario: alone, seed, budget, fails, eventsOf, goOn });
-    const source = minimisedToYaml(small.scenario);
+    const source = minimisedToYaml({ ...small.scenario, seed });
     const { result } = ended(parseScenario(source, file), seed);
     return result.verdict.verdict === "violated" ? { ...small, source, result } : null;
   } catch (error) {

@@ -41,8 +41,14 @@ export async function startSystem(options: SystemOptions): Promise<System> {
 
 /** Plays a scenario's file, or a shipped scenario, as `lightcone run` does. Rejects with a VerdictError unless it holds. */
 export async function verifyScenario(file: string | URL, options: ScenarioOptions = {}): Promise<Outcome> {
-  const { signal, allowCode } = options;
-  const opening = { kind: "scenario", file: pathOf(file), allowCode, ...runFieldsOf(options) } as const;
+  const { signal, allowCode, simulate } = options;
+  const opening = {
+    kind: "scenario",
+    file: pathOf(file),
+    allowCode,
+    simulate,
+    ...runFieldsOf(options),
+  } as const;
   return heldOutcomeOf(await opened(await LabProcess.start(signal), opening));
 }
 

@@ -18,10 +18,11 @@ import type { Source } from "../../shared/guard/types.ts";
 import { isCodeFile } from "../../shared/text/code-file.ts";
 import { kindFilesOf } from "../kinds/scenario-files.ts";
 
-const relativeFiles = (scenario: Scenario) =>
-  [...codePathsOf(scenario), scenario.cluster.storage?.logDir ?? []]
-    .flat()
-    .filter((file) => !isAbsolute(file));
+/** The paths of a scenario, but for those that only its kind knows. */
+export const filesOf = (scenario: Scenario): string[] =>
+  [...codePathsOf(scenario), scenario.cluster.storage?.logDir ?? []].flat();
+
+const relativeFiles = (scenario: Scenario) => filesOf(scenario).filter((file) => !isAbsolute(file));
 
 /** `name` is the scenario's name in messages. One that `isRecorded` may lack its system file. Throws ScenarioError. */
 export function locateCode(
@@ -47,6 +48,8 @@ function locateFiles(read: ScenarioText, folder: string, name: string): Scenario
 export interface Playable extends ScenarioText {
   /** The user's algorithm, which the scenario names as a file beside itself. */
   readonly source?: Source | undefined;
+  /** The path from which it was read. */
+  readonly algorithmFile?: string | undefined;
 }
 
 /**
@@ -58,7 +61,7 @@ export function withAlgorithm(read: ScenarioText, name: string): Playable {
   const source = isCodeFile(kind) ? kindFilesOf({ kind }).readSource?.(kind) : undefined;
   if (source === undefined) return read;
   const text = namingCopy(read.text, kind, source);
-  return { text, source, scenario: parseScenario(text, name) };
+  return { text, source, algorithmFile: kind, scenario: parseScenario(text, name) };
 }
 
 /** The text of the user's workload, if a located scenario names one. Throws TextError. */
@@ -71,7 +74,7 @@ export function workloadSourceOf(scenario: Scenario): Source | undefined {
 export const namingCopy = (text: string, kind: string, { file }: Source): string =>
   withPaths(text, [kind], () => `./${file}`);
 
-function withPaths(text: string, files: readonly string[], pathOf: (file: string) => string): string {
+export function withPaths(text: string, files: readonly string[], pathOf: (file: string) => string): string {
   return placesOf(files, text).reduceRight(
     (rest, { file, from, to }) => rest.slice(0, from) + JSON.stringify(pathOf(file)) + rest.slice(to),
     text,

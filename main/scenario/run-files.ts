@@ -126,7 +126,7 @@ export class RunFiles {
 
   /** Files that a run has left, and that nobody has changed since. */
   get own(): string[] {
-    const companions = this.#isOwn(runFiles.session)
+    const companions = this.has(runFiles.session)
       ? sqliteCompanions.map((suffix) => runFiles.session + suffix)
       : [];
     const { nodes: _, ...single } = runFiles;
@@ -134,7 +134,7 @@ export class RunFiles {
       (name) => isCodeFile(name) && basename(name) === name,
     );
     return [...Object.values(single), ...code, ...this.#inNodes]
-      .filter((name) => this.#isOwn(name))
+      .filter((name) => this.has(name))
       .concat(companions);
   }
 
@@ -156,7 +156,8 @@ export class RunFiles {
     return readdirSync(join(this.folder, runFiles.nodes)).map((name) => `${runFiles.nodes}/${name}`);
   }
 
-  #isOwn(name: string): boolean {
+  /** Whether the run has left a file of this name, and nobody has changed it. */
+  has(name: string): boolean {
     const path = join(this.folder, name);
     const info = lstatSync(path, { throwIfNoEntry: false });
     if (info?.isFile() !== true) return false;
@@ -172,7 +173,7 @@ export class RunFiles {
 
   /** A run writes its verdict before it begins with the session, so a killed run has one. */
   #isOwnSession(path: string): boolean {
-    if (this.facts === null) return this.#isOwn(runFiles.verdict);
+    if (this.facts === null) return this.has(runFiles.verdict);
     const session = SessionFile.open(path, false);
     session.close();
     return session.meta.name === this.facts.name && session.meta.recordedBy === this.facts.version;

@@ -131,6 +131,8 @@ export interface RunFolderOptions {
   readonly source?: CodeSource | undefined;
   /** Whether the scenario names code, to which a user must agree. */
   readonly hasCode?: boolean;
+  /** For its report: the command that writes the run as a scenario to commit. */
+  readonly keep?: string | undefined;
   /** Accepts a folder that holds something other than a run. */
   readonly force?: boolean;
   /** The folder of the built window. With it, a run leaves its pages. */
@@ -226,13 +228,17 @@ function writeRunFolder(folder: string, run: FinishedRun, options: RunFolderOpti
   }
 }
 
-function toldInFolder({ world, seed, rarePaths }: FinishedRun, hasCode: boolean): CommandFacts {
+function toldInFolder(
+  { world, seed, rarePaths }: FinishedRun,
+  { hasCode, keep }: RunFolderOptions,
+): CommandFacts {
   const paths = rarePaths === undefined ? "" : ` --${rarePaths ? "" : "no-"}rare-paths`;
   const flags = `--seed ${seed}${paths}${hasCode ? " --allow-code" : ""}`;
   const command = `lightcone ${world === "real" ? "run" : "simulate"} ${runFiles.scenario} ${flags}`;
   return {
     again: {
       command,
+      keep,
       caveat: `Run it in the folder of this page.${world === "real" ? ` ${aboutSeeds}` : ""}`,
     },
   };
@@ -310,7 +316,7 @@ function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): 
     left.push(pageName);
   }
   const history = histories.flatMap(([, operations]) => operations);
-  const told = run.told ?? toldInFolder(run, options.hasCode ?? false);
+  const told = run.told ?? toldInFolder(run, options);
   const recorded = {
     record,
     history,

@@ -66,6 +66,12 @@ export function ReportView({ page }: { readonly page: ReportPage }) {
         <pre className={styles["command"]}>{again.command}</pre>
         {again.caveat !== undefined && <p>{again.caveat}</p>}
       </Section>
+      {again.keep !== undefined && (
+        <Section title="To keep it as a test">
+          <pre className={styles["command"]}>{again.keep}</pre>
+          <p>It writes a scenario to commit. Run it in the folder in which the hunt was started.</p>
+        </Section>
+      )}
     </article>
   );
 }

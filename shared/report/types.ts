@@ -52,6 +52,8 @@ export interface Again {
   readonly caveat?: string | undefined;
   /** The command that looks for a smaller run with the same failure. */
   readonly shrink?: string | undefined;
+  /** The command that writes a hunt's failure as a scenario to commit. */
+  readonly keep?: string | undefined;
 }
 
 export interface Report {

@@ -17,6 +17,7 @@ const purposes = {
   unstaged: "play",
   end: "play",
   rarePaths: "judge",
+  seed: "judge",
   search: "judge",
   label: "judge",
   expect: "judge",

@@ -179,6 +179,14 @@ export const scenarioSchema = z.strictObject({
     .describe(
       "Whether simulations and hunts take rare paths of the code, on which any request may time out. By default they do, except for single runs of lessons.",
     ),
+  seed: z
+    .number()
+    .int()
+    .min(0)
+    .optional()
+    .describe(
+      "The seed of `run`, `simulate` and `verifyScenario` when they are given none. A hunt writes it.",
+    ),
   seedOffset: z
     .number()
     .int()

@@ -47,6 +47,7 @@ function sourceOf(scenario: Scenario): ScenarioSource {
     right,
     answer,
     rarePaths,
+    seed: scenario.seed,
     seedOffset: scenario.seedOffset,
     cluster: clusterSource(cluster),
     network: network && linkSource(network),

@@ -5,10 +5,10 @@ import { followAll } from "./follow-all.ts";
 import { itRunsItsBlocks } from "./runs-its-blocks.ts";
 
 it.skipIf(isServerMissing("postgres"))(
-  "the first application sells a seat twice, charges twice, is mended, and passes its own test",
+  "the first application sells a seat twice, charges twice, is mended, and passes both failures as tests",
   { timeout: 400_000 },
   () => {
-    expect(followAll("first-application.md").statuses).toEqual([0, 1, 1, 0, 0, 0]);
+    expect(followAll("first-application.md").statuses).toEqual([0, 1, 1, 0, 0, 0, 0, 0]);
   },
 );
 

@@ -29,6 +29,7 @@ import { allowCodeOption } from "../run/allow-code.ts";
 import { typedPath } from "../arguments.ts";
 import { huntEnding } from "./ending.ts";
 import { assertApart, failedRunOf } from "./from-run.ts";
+import { keepCommandOf, keepLines } from "./keep-command.ts";
 import { mergedName, mergeHelp, runMerge } from "./merge.ts";
 import {
   aboutGroups,
@@ -44,6 +45,7 @@ import {
 } from "./outcome.ts";
 import {
   huntWithProgress,
+  type KeptRun,
   keptRun,
   type LeadingFailure,
   leadingFailure,
@@ -322,6 +324,8 @@ async function huntNamed(
     rendererDir: builtRenderer,
   };
   if (isReal && !flags.json) tell(planLine({ ...options, failed }));
+  const keepOf = (run: KeptRun | undefined) =>
+    keepCommandOf(run, { ...named, file: failed ? failed.file : file });
   report.begin();
   const startedAt = performance.now();
   let progress: HuntProgress;
@@ -333,6 +337,7 @@ async function huntNamed(
               ...options,
               scenario,
               failed,
+              keepOf,
               timeMs: flags.time,
               minimiseMax: flags.minimise,
               minimiseBudget: flags.budget,
@@ -351,8 +356,13 @@ async function huntNamed(
   const wasCut = isCut(progress, ended, flags);
   const verdict = verdictOf(progress, wasCut);
   const groups = groupFailures(progress.failures, [...progress.minimised.values()], scenario.cluster);
-  const again = { command: huntCommandOf(named, flags, shard), caveat: isReal ? aboutSeeds : undefined };
   const leading = leadingFailure(folder, groups);
+  const keep = keepOf(leading?.run);
+  const again = {
+    command: huntCommandOf(named, flags, shard),
+    caveat: isReal ? aboutSeeds : undefined,
+    keep: keep ?? undefined,
+  };
   const page = writeHuntReport({
     title: `Hunt: ${scenario.name}`,
     again,
@@ -362,7 +372,7 @@ async function huntNamed(
     groups,
     leading,
   });
-  const outcome = { progress, groups, verdict, ended, shard, folder, named, page, leading };
+  const outcome = { progress, groups, verdict, ended, shard, folder, named, page, leading, keep };
   const output = outcomeLines(outcome, flags);
   report.add({
     name: scenario.name,
@@ -442,6 +452,8 @@ interface Outcome {
   readonly leading: LeadingFailure | undefined;
   /** The path of its report. */
   readonly page: string | null;
+  /** The command that writes its leading failure as a test. */
+  readonly keep: string | null;
 }
 
 /** A plain hunt whose time is up has done what was asked; one that was interrupted has not. */
@@ -449,7 +461,7 @@ function isCut({ done, total, isFinished }: HuntProgress, ended: Ended, flags: H
   return isBatch(flags) ? !isFinished : done < total && (ended === "interrupted" || done === 0);
 }
 
-function asJson({ progress, groups, verdict, ended, shard, folder, named, page }: Outcome) {
+function asJson({ progress, groups, verdict, ended, shard, folder, named, page, keep }: Outcome) {
   const { total, done, failures, reached, saw, isFinished: finished } = progress;
   const minimised = [...progress.minimised.values()];
   const kept = isOnlyReal(named.scenario.cluster)
@@ -470,6 +482,7 @@ function asJson({ progress, groups, verdict, ended, shard, folder, named, page }
     saw,
     kept,
     report: page,
+    keep,
   };
 }
 
@@ -524,7 +537,7 @@ function outcomeLines(outcome: Outcome, flags: HuntFlags): string[] {
     results: progress,
     hunted: named,
     reasons,
-    next: furtherLines(outcome, flags),
+    next: [...keepLines(outcome.keep), ...furtherLines(outcome, flags)],
     // The hunt's own page has the same proof, and leads to the runs of all groups.
     page: isGrouped ? page : (leading?.run.report ?? page),
   });

@@ -20,6 +20,7 @@ import {
   verdictOf,
 } from "./outcome.ts";
 import { huntEnding } from "./ending.ts";
+import { keepCommandOf, keepLines } from "./keep-command.ts";
 import { keptRun, leadingFailure, leadingLines } from "./real.ts";
 import { sawLines } from "./saw.ts";
 import type { JunitReport } from "../run/junit.ts";
@@ -44,6 +45,7 @@ interface Report {
   readonly folder: string;
   /** The scenario's file, for commands. */
   readonly file: string;
+  readonly keep: string | null;
   readonly sources: readonly string[];
 }
 
@@ -60,8 +62,9 @@ export function runMerge(
   if (movedTo !== null)
     tell(`The merge that was in ${folder} has other results, and was moved to ${movedTo}.`);
   const file = merged.origin === undefined ? unknownScenario : join(folder, runFiles.scenario);
-  const report = { merged, folder, file, sources: ledgers.map((ledger) => ledger.folder) };
   const leading = leadingFailure(folder, merged.groups);
+  const keep = keepCommandOf(leading?.run, { scenario: scenarioOf(merged), file: merged.origin?.file });
+  const report = { merged, folder, file, keep, sources: ledgers.map((ledger) => ledger.folder) };
   const output = [
     ...leadingLines(leading),
     ...failureLines(report),
@@ -75,7 +78,7 @@ export function runMerge(
       leading,
       hunted: { file, scenario: scenarioOf(merged) },
       reasons: summaryTexts(report),
-      next: [],
+      next: keepLines(keep),
       page: leading?.run.report ?? null,
     }),
   ];
@@ -94,7 +97,7 @@ function usualFolder(folders: readonly string[], ledgers: readonly LedgerContent
   return head.kind === "merged" ? folder : join(folders[0]!, mergedName);
 }
 
-function asJson({ merged, folder, file, sources }: Report) {
+function asJson({ merged, folder, file, sources, keep }: Report) {
   const { hunt, origin, total, done, repeated, failures, groups, gaps, reached, saw } = merged;
   const { name, version, from, to } = hunt;
   const gapJson = (gap: Gap) => ({
@@ -122,6 +125,7 @@ function asJson({ merged, folder, file, sources }: Report) {
     gaps: gaps.map(gapJson),
     reached,
     saw,
+    keep,
   };
 }
 

@@ -20,6 +20,7 @@ import {
   leftJson,
   runCommandFor,
   type RunFlags,
+  seedOf,
   shrinkCommand,
   withRunFolder,
 } from "./scenario-run.ts";
@@ -47,22 +48,23 @@ export function runCommand(version: string): Command {
       "\nExit code 0: every expectation holds. 1: one is violated. 2: unknown, or the file cannot be used.",
     )
     .action(
-      refusing((file: string, flags: RunFlags) =>
-        withJunit(flags.junit, file, (report) => run(file, flags, version, report)),
+      refusing((file: string, flags: RunFlags, command: Command) =>
+        withJunit(flags.junit, file, (report) => run(file, command, version, report)),
       ),
     );
 }
 
-async function run(file: string, flags: RunFlags, version: string, report: JunitReport): Promise<number> {
+async function run(file: string, command: Command, version: string, report: JunitReport): Promise<number> {
+  const flags = command.opts<RunFlags>();
   assertKnownName(file, offer);
   const named = await scenarioFromArgument(file, flags, "real");
   const typed = { ...named, file };
   const { scenario } = named;
-  const { seed } = flags;
+  const seed = seedOf(command, scenario);
   // Checked before the folder of an earlier run is replaced.
   assertPlayable(scenario);
   const kind = playingOf(scenario.cluster);
-  const { result, left } = await withRunFolder(named, flags, async (folder) => {
+  const { result, left } = await withRunFolder(named, { ...flags, seed }, async (folder) => {
     report.begin();
     const played = await playOnProcesses(typed, {
       seed,

@@ -38,13 +38,19 @@ export const usualRunFolder = (name: string, seed: number | string): string => `
 export const runCommandFor = (name: string, aboutSeed: string, offer: Offer): Command =>
   new ScenarioCommand(name, offer)
     .argument("<file>", scenarioOrAlgorithm)
-    .option("--seed <number>", aboutSeed, parseSeed, 1)
+    .option("--seed <number>", `${aboutSeed}; without it, a scenario's "seed" comes first`, parseSeed, 1)
     .option("--out <folder>", `where the run is left (default: ${usualRunFolder("<scenario>", "<seed>")})`)
     .option("--force", "use the folder even if it holds something else, which is set aside")
     .addOption(settingsOption())
     .addOption(allowCodeOption())
     .option("--json", "print the outcome as one JSON object")
     .addOption(junitOption());
+
+/** A typed seed comes first, then the scenario's, and then the flag's default. */
+export function seedOf(command: Command, { seed }: Scenario): number {
+  const flag = command.opts<RunFlags>().seed;
+  return command.getOptionValueSource("seed") === "default" ? (seed ?? flag) : flag;
+}
 
 /** Takes the folder before `begin` is called, and writes the run into it. `name` is that of the usual folder. */
 export async function withRunFolder<Result>(

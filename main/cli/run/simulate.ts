@@ -27,6 +27,7 @@ import {
   leftJson,
   runCommandFor,
   type RunFlags,
+  seedOf,
   simulateWithChanges,
   withRunFolder,
 } from "./scenario-run.ts";
@@ -69,30 +70,31 @@ export function simulateCommand(version: string): Command {
       "\nExit code 0: every expectation holds. 1: one is violated, or the trace is not the expected one. 2: unknown.",
     )
     .action(
-      refusing((file: string, flags: SimulateFlags) =>
-        withJunit(flags.junit, file, (report) => runSimulation(file, flags, version, report)),
+      refusing((file: string, flags: SimulateFlags, command: Command) =>
+        withJunit(flags.junit, file, (report) => runSimulation(file, command, version, report)),
       ),
     );
 }
 
 async function runSimulation(
   file: string,
-  flags: SimulateFlags,
+  command: Command,
   version: string,
   report: JunitReport,
 ): Promise<number> {
+  const flags = command.opts<SimulateFlags>();
   assertKnownName(file, offer);
   const named = await scenarioFromArgument(file, flags);
   const { text, scenario } = named;
   if (flags.writeScenario !== undefined) return writeScenario(named, flags.writeScenario, flags.json);
-  const { seed } = flags;
+  const seed = seedOf(command, scenario);
   const earlier = flags.compare === undefined ? null : readRunFolder(flags.compare);
   const rarePaths = flags.rarePaths ?? takesRarePaths(scenario);
   const kind = playingOf(scenario.cluster);
   const startedAt = performance.now();
   const paths = rarePaths === takesRarePaths(scenario) ? "" : ` --${rarePaths ? "" : "no-"}rare-paths`;
   const told = { again: { command: againCommand("simulate", named, seed) + paths } };
-  const { result: played, left } = await withRunFolder(named, flags, async () => {
+  const { result: played, left } = await withRunFolder(named, { ...flags, seed }, async () => {
     report.begin();
     const run = { scenario, seed, version, buggify: rarePaths };
     const { played, finished } = await simulateWithChanges(named, run, watcher());

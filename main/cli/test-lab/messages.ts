@@ -35,7 +35,12 @@ export type Opening = {
   readonly out?: string | undefined;
   readonly keep?: boolean | undefined;
 } & (
-  | { readonly kind: "scenario"; readonly file: string; readonly allowCode?: boolean | undefined }
+  | {
+      readonly kind: "scenario";
+      readonly file: string;
+      readonly allowCode?: boolean | undefined;
+      readonly simulate?: boolean | undefined;
+    }
   /** `source` is a scenario as a file has it, without steps. Its load may lack `for`. */
   | { readonly kind: "system"; readonly source: Readonly<Record<string, unknown>> }
 );

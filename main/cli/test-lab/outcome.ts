@@ -41,7 +41,10 @@ async function leave(named: NamedScenario, run: ToldRun, { kind, out = "lightcon
   const folder = mkdtempSync(resolve(out, `${words.join("-").slice(0, 60)}-`));
   // The steps of a test are in no file but the folder's.
   const played = { ...named, text, ...(kind === "system" && { file: join(folder, runFiles.scenario) }) };
-  const again = { ...told.again, command: againCommand("run", played, seed) };
+  const again = {
+    ...told.again,
+    command: againCommand(run.world === "real" ? "run" : "simulate", played, seed),
+  };
   const ended = { result: null, run: { ...run, told: { ...told, again } } };
   return (await withRunFolder(played, { seed, out: folder }, () => Promise.resolve(ended))).left;
 }

@@ -7,12 +7,16 @@
 import { once } from "node:events";
 import packageJson from "../../../package.json" with { type: "json" };
 import { badInput, LabError } from "../../../shared/contract/errors.ts";
+import { takesRarePaths } from "../../../shared/scenario/rare-paths.ts";
+import { isMinimisedYaml } from "../../../shared/scenario/write.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
 import { loadSqlite } from "../../storage/sqlite-binary.ts";
 import { isProcess } from "../../web/running.ts";
 import { abortOnInterrupt } from "../../worker/interrupts.ts";
+import type { NamedScenario } from "../kind-playing.ts";
 import { playOnProcesses } from "../run/run.ts";
 import { scenarioFromArgument } from "../run/scenario-argument.ts";
+import { againCommand, simulateWithChanges } from "../run/scenario-run.ts";
 import { type Asked, cancellation, type FromLab, type Opening } from "./messages.ts";
 import { outcomeOf } from "./outcome.ts";
 import { Script } from "./script.ts";
@@ -55,8 +59,7 @@ export async function serveTest(runnerPid: string | undefined): Promise<void> {
 /** Returns the last message. Rejects when the run cannot begin, or is cancelled and not kept. */
 async function play(opening: Opening, signal: AbortSignal): Promise<FromLab> {
   loadSqlite();
-  const { seed = 1 } = opening;
-  if (!Number.isSafeInteger(seed) || seed < 0)
+  if (opening.seed !== undefined && !(Number.isSafeInteger(opening.seed) && opening.seed >= 0))
     throw badInput(`"seed" must be a whole number from 0, like 7.`);
   const script = opening.kind === "system" ? await Script.open(opening.source, send) : undefined;
   const named = opening.kind === "system" ? script!.named : await agreedScenario(opening);
@@ -66,7 +69,11 @@ async function play(opening: Opening, signal: AbortSignal): Promise<FromLab> {
   );
   signal.throwIfAborted();
   const { version } = packageJson;
-  const { run } = await playOnProcesses(named, { seed, version, signal, stepSource: script });
+  const seed = opening.seed ?? named.scenario.seed ?? 1;
+  const { run } =
+    opening.kind === "scenario" && opening.simulate === true
+      ? await simulated(named, seed, version, signal)
+      : await playOnProcesses(named, { seed, version, signal, stepSource: script });
   if (run.verdict.verdict === "holds" || signal.aborted)
     send({ kind: "warnings", warnings: run.told.warnings });
   // A test that ends before its verdict has probably failed an assertion of its own.
@@ -76,11 +83,24 @@ async function play(opening: Opening, signal: AbortSignal): Promise<FromLab> {
   return { kind: "failure", message: messageOf(signal.reason), page: outcome.page };
 }
 
-async function agreedScenario({ file, allowCode }: Opening & { kind: "scenario" }) {
-  const named = await scenarioFromArgument(file, { allowCode }, "real").catch((error: unknown) => {
+async function simulated(named: NamedScenario, seed: number, version: string, signal: AbortSignal) {
+  const { scenario } = named;
+  const run = { scenario, seed, version, buggify: takesRarePaths(scenario) };
+  const { finished } = await simulateWithChanges(named, run, { signal, onProgress: () => undefined });
+  const again = { command: againCommand("simulate", named, seed) };
+  return { run: { ...finished, told: { again, warnings: [] } } };
+}
+
+async function agreedScenario({ file, allowCode, simulate }: Opening & { kind: "scenario" }) {
+  const named = await scenarioFromArgument(
+    file,
+    { allowCode },
+    simulate === true ? "simulated" : "real",
+  ).catch((error: unknown) => {
     if (!(error instanceof LabError) || error.code !== "needs_agreement") throw error;
     throw new LabError(error.code, error.message.replace(/--allow-code\.$/, '"allowCode: true".'));
   });
-  if (named.scenario.expect.length > 0) return named;
+  // A minimised crash of the code needs no expectation.
+  if (named.scenario.expect.length > 0 || (simulate === true && isMinimisedYaml(named.text))) return named;
   throw badInput(`${file} expects nothing, so it cannot fail: give it "expect" or a "load".`);
 }

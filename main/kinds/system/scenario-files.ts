@@ -13,7 +13,13 @@ import { isSystemFile } from "../../../shared/text/code-file.ts";
 export const systemFiles: KindFiles = {
   locate(read, { name, isRecorded }) {
     const { kind = "" } = read.scenario.cluster;
-    return isRecorded && isSystemFile(kind) && !existsSync(kind) ? read : withSystem(read, name);
+    if (!isSystemFile(kind) || existsSync(kind)) return withSystem(read, name);
+    if (isRecorded) return read;
+    throw new ScenarioError(
+      name,
+      parseText(read.text, name).lineOf(["cluster", "kind"]),
+      `${kind} cannot be read: there is no such file. Correct "kind", whose path counts from the scenario's folder`,
+    );
   },
 };
 

@@ -155,7 +155,17 @@ const whatIfs = Object.entries(whatIfSchemas).map(
 );
 
 const { byHand, exact, search, assumes, steps, storm, network } = scenarioSchema.shape;
-const { name: title, about, calm, end, rarePaths, seedOffset, unstaged, planned } = scenarioSchema.shape;
+const {
+  name: title,
+  about,
+  calm,
+  end,
+  rarePaths,
+  seed,
+  seedOffset,
+  unstaged,
+  planned,
+} = scenarioSchema.shape;
 
 export const scenarioReference = `# Scenario reference
 
@@ -169,7 +179,7 @@ A field is an optional text unless its brackets say otherwise. A duration is wri
 
 A scenario has the sections [\`cluster\`](#cluster), [\`network\`](#network), [\`steps\`](#steps), [\`load\`](#load), [\`storm\`](#storm), [\`label\`](#labels) and [\`expect\`](#expectations). These fields stand beside them:
 
-${fieldList({ name: title, about, calm, end, rarePaths, seedOffset, planned })}
+${fieldList({ name: title, about, calm, end, rarePaths, seed, seedOffset, planned })}
 
 ## Labels
 

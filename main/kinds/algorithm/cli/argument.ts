@@ -30,7 +30,15 @@ export async function scenarioOfAlgorithm(
   const written = defaultScenario(file, info, variant);
   const text = source ? namingCopy(written, file, source) : written;
   try {
-    return { file, text, source, info, variant, scenario: parseScenario(text, "", info) };
+    return {
+      file,
+      text,
+      source,
+      algorithmFile: source && file,
+      info,
+      variant,
+      scenario: parseScenario(text, "", info),
+    };
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     // The user has not seen the scenario, so its line would mislead.

@@ -61,11 +61,22 @@ const notFound = (name: string, path: string, folder: string): string =>
 
 /** A plain word that happens to name a folder stays as it is, like the module in `python3 -m node`. */
 function resolveArgument(arg: string, folder: string): string {
-  const [, flag = "", value = ""] = /^(--[\w-]+=)?(.*)$/s.exec(arg)!;
+  const { flag, value } = partsOf(arg);
   if (value === "" || value.startsWith("-") || isAbsolute(value)) return arg;
   const path = pathOf(value, folder);
   const isPath = isFile(path) || ((hasFolder(value) || value.startsWith(".")) && exists(path));
   return isPath ? flag + path : arg;
+}
+
+/** The full path with which a word ends, if it exists. Only such a path is found again when it is written as a relative one. */
+export function fullPathIn(word: string): string | undefined {
+  const { value } = partsOf(word);
+  return isAbsolute(value) && exists(value) ? value : undefined;
+}
+
+function partsOf(word: string): { flag: string; value: string } {
+  const [, flag = "", value = ""] = /^(--[\w-]+=)?(.*)$/s.exec(word)!;
+  return { flag, value };
 }
 
 /** Splits at spaces outside of quotes. A backslash is an ordinary character, as in the paths of Windows. */

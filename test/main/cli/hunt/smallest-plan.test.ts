@@ -1,8 +1,9 @@
 /** A hunt on real servers finds the one fault that a failure needs. This server keeps its data only in memory. */
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { cpSync, rmSync, writeFileSync } from "node:fs";
+import { join, sep } from "node:path";
 import { expect, it } from "vitest";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
+import { inProcess } from "../../../command/in-process.ts";
 import { systemFolders } from "../system-folder.ts";
 
 const folderWith = systemFolders();
@@ -32,7 +33,7 @@ it("keeps the first run, and beside it the smallest plan with its rate", async (
   expect([code, pages, left()]).toEqual([1, [true, true], []]);
 }, 120_000);
 
-it("a failed run names the hunt that shrinks it to a few operations, which the mended program passes", async () => {
+it("a failed run names the hunt that shrinks it to a few operations, which are kept as a test of the program beside them", async () => {
   const { cli, cwd, read } = folderWith("");
   const program = join(cwd, "set.mjs");
   const correct = `import { elements } from "${new URL("../../../programs/g-set.mjs", import.meta.url).href}";`;
@@ -47,11 +48,27 @@ it("a failed run names the hunt that shrinks it to a few operations, which the m
   writeFileSync(join(cwd, "a.yaml"), JSON.stringify({ name: "a", cluster, load, calm: 0 }));
   const hunt = /^shrink: +lightcone (.*)/m.exec((await cli("run a.yaml --allow-code")).stdout)![1]!;
   expect(hunt).toBe("hunt run-a-1 --allow-code");
-  expect((await cli(`${hunt} --jobs 1 --budget 2`)).stdout).toMatch(
-    /with 8 operations .*\n.* in 1 of 1 new run/,
-  );
+  const { stdout, stderr } = await cli(`${hunt} --jobs 1 --budget 2`);
+  expect(stdout).toMatch(/with 8 operations .*\n.* in 1 of 1 new run/);
+  expect(stdout).toContain("1 of 1 seeds run, 1 failed.");
+  expect(stderr, "it has searched anew").not.toContain("run 1 of 1, seed 1");
+  expect(read("hunt-run-a-1/seed-1/verdict.json")).toBe(read("run-a-1/verdict.json"));
   const smallest = join("hunt-run-a-1", "seed-1-smallest", "scenario.yaml");
   expect(parseScenario(read(smallest), "scenario.yaml").load!.replay).toHaveLength(8);
+  expect(read(smallest)).toContain('"../../set.mjs"');
+
+  const quickly = (words: string) => inProcess(words.split(" "), { cwd });
+  expect(quickly("hunt run-a-1").stderr).toContain("add --allow-code");
+  expect(quickly(`${hunt} --seeds 1..2`).stderr).toContain("--seeds is for a search");
+  quickly("hunt merge hunt-run-a-1 --out all/merged");
+  expect(read("all/merged/seed-1-smallest/scenario.yaml")).toContain('"../../../set.mjs"');
+  expect(quickly(/^keep: +lightcone (.*)/m.exec(stdout)![1]!).status).toBe(0);
+
+  const copy = folderWith("");
+  for (const file of ["set.mjs", "a-seed-1.yaml"]) cpSync(join(cwd, file), join(copy.cwd, file));
   writeFileSync(program, correct);
-  expect((await cli(`run ${smallest} --allow-code`)).code).toBe(0);
+  expect((await copy.cli("run a-seed-1.yaml --allow-code")).code).toBe(1);
+  expect((await cli("run a-seed-1.yaml --allow-code")).code).toBe(0);
+  rmSync(program);
+  expect(quickly(hunt).stderr).toContain(`${sep}set.mjs`);
 }, 300_000);

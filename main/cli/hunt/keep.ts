@@ -1,0 +1,119 @@
+/** `lightcone keep`: writes the scenario of a failed run into the user's project, as a test. */
+import { existsSync, mkdirSync, statSync, writeFileSync } from "node:fs";
+import { dirname, join, relative, resolve, sep } from "node:path";
+import { Command } from "commander";
+import { badInput } from "../../../shared/contract/errors.ts";
+import { codeFilesOf } from "../../../shared/scenario/code-files.ts";
+import { messageOf } from "../../../shared/text/phrases.ts";
+import { isWithin, shellWord } from "../../files/path.ts";
+import { codeFlag } from "../../hunt/describe-gap.ts";
+import { isHuntFolder } from "../../hunt/hunt-folder.ts";
+import { isResult, type KeptScenario, keptScenario } from "../../hunt/kept-scenario.ts";
+import { mergeLedgers } from "../../hunt/merge.ts";
+import { findLedgers } from "../../hunt/merged-folder.ts";
+import { print, printJson } from "../../terminal/print.ts";
+import { refusing } from "../refuse.ts";
+
+interface KeepFlags {
+  readonly algorithm?: string;
+  readonly json?: boolean;
+}
+
+const keepHelp = `
+The new file has the run's seed, and names your application by paths that count from its own folder. So write it where it is to stay. It never replaces a file, and nothing is run.
+
+Exit code 0: the file is written. 2: it is not.`;
+
+export function keepCommand(version: string): Command {
+  return new Command("keep")
+    .argument("<folder>", "the folder of a failed run, or of a hunt with one failure")
+    .argument("<file>", "the new scenario (YAML)")
+    .option("--algorithm <file>", "for a run of your algorithm: the file that you edit")
+    .option("--json", "print the outcome as one JSON object")
+    .addHelpText("after", keepHelp)
+    .action(refusing((folder: string, file: string, flags: KeepFlags) => keep(folder, file, flags, version)));
+}
+
+function keep(typed: string, file: string, flags: KeepFlags, version: string): void {
+  if (statSync(typed, { throwIfNoEntry: false })?.isDirectory() !== true)
+    throw badInput(`${typed} is not a folder: name that of a failed run or of a hunt.`);
+  if (!/\.ya?ml$/i.test(file))
+    throw badInput(`${file} is not the name of a scenario: let it end in ".yaml".`);
+  if (isResult(file))
+    throw badInput(`Lightcone may replace the folder of ${file}: name a place among your own files.`);
+  const folder = isHuntFolder(typed) ? onlyFailureIn(typed) : typed;
+  const kept = keptScenario(folder, file, flags.algorithm);
+  writeNew(file, kept.text);
+  const [run, test, warnings] = [
+    runCommandOf(kept, file),
+    testLineOf(kept, file),
+    warningsOf(kept, file, version),
+  ];
+  if (flags.json) return printJson({ file, folder, run, test, warnings });
+  print(
+    `Wrote ${file}, from ${folder}. Commit it.`,
+    ...kept.paths.map((path) => `uses:     ${relative(".", path)}`),
+    ...warnings.map((text) => `warning:  ${text}`),
+    `run:      ${run}`,
+    `test:     ${test}`,
+  );
+}
+
+/** The folder of its smallest run, or else of its first. */
+function onlyFailureIn(hunt: string): string {
+  const folders = mergeLedgers(findLedgers([hunt]))
+    .groups.filter(({ example }) => example.verdict === "violated")
+    .flatMap(({ minimised, kept }) => minimised?.folder ?? kept ?? []);
+  if (folders.length === 1) return folders[0]!;
+  throw badInput(
+    folders.length === 0
+      ? `The hunt in ${hunt} has no violated run to keep.`
+      : `The hunt in ${hunt} has several failures: name one of ${folders.join(", ")}.`,
+  );
+}
+
+function writeNew(file: string, text: string): void {
+  try {
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, text, { flag: "wx" });
+  } catch (error) {
+    throw badInput(
+      existsSync(file)
+        ? `${file} exists already: name another file, or delete that one.`
+        : `${file} cannot be written (${messageOf(error)}): name another file.`,
+    );
+  }
+}
+
+const runCommandOf = ({ run, scenario }: KeptScenario, file: string): string =>
+  `lightcone ${run.world === "real" ? "run" : "simulate"} ${shellWord(file)}${codeFlag(scenario)}`;
+
+/** For a test that imports from `lightcone/test`, and is run in this folder. */
+function testLineOf({ run, scenario }: KeptScenario, file: string): string {
+  const options = [
+    ...(run.world === "real" ? [] : ["simulate: true"]),
+    ...(codeFilesOf(scenario).length > 0 ? ["allowCode: true"] : []),
+  ];
+  const path = JSON.stringify(relative(".", file).split(sep).join("/"));
+  return `await verifyScenario(${path}${options.length > 0 ? `, { ${options.join(", ")} }` : ""});`;
+}
+
+function warningsOf({ run, scenario, paths }: KeptScenario, file: string, version: string): string[] {
+  const project = projectOf(dirname(resolve(file)));
+  return [
+    ...paths
+      .filter((path) => !isWithin(project, path))
+      .map((path) => `${path} is outside ${project}, so a copy of that folder does not test its own.`),
+    run.version !== version &&
+      `Lightcone ${run.version} made the run, so see whether this version fails too.`,
+    Boolean(scenario.byHand) &&
+      'Its steps name single messages. If the mended code sends others, the verdict is "unknown": then hunt again.',
+  ].filter((text) => text !== false);
+}
+
+/** The checkout of git that has the folder. Without one, the working directory, if the folder is within it. */
+function projectOf(folder: string): string {
+  for (let above = folder; above !== dirname(above); above = dirname(above))
+    if (existsSync(join(above, ".git"))) return above;
+  return isWithin(process.cwd(), folder) ? process.cwd() : folder;
+}

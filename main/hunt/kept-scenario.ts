@@ -1,0 +1,103 @@
+/** The scenario of a failed run as a file to commit: it has its seed, and finds the user's code from its own place. */
+import { existsSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import { z } from "zod";
+import { badInput } from "../../shared/contract/errors.ts";
+import { codePathsOf } from "../../shared/scenario/code-files.ts";
+import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
+import type { Scenario } from "../../shared/scenario/schema.ts";
+import { isMinimisedYaml, minimisedToYaml, scenarioToYaml } from "../../shared/scenario/write.ts";
+import { isAlgorithmFile } from "../../shared/text/code-file.ts";
+import { readJsonFile } from "../files/json.ts";
+import { kindOfFolder } from "../files/mark.ts";
+import { readScenario } from "../scenario/read-scenario.ts";
+import { fullPathsOf, withRelativePaths } from "../scenario/relative-paths.ts";
+import { runFiles } from "../scenario/run-file-names.ts";
+import type { RunFacts } from "../scenario/run-files.ts";
+import { violatedRunIn } from "./failed-run.ts";
+
+export interface KeptScenario {
+  readonly text: string;
+  readonly scenario: Scenario;
+  readonly run: RunFacts;
+  /** The full paths of all that it names. */
+  readonly paths: readonly string[];
+}
+
+const nameMax = 100;
+
+const verdictSchema = z.object({
+  results: z.array(
+    z.object({
+      verdict: z.string(),
+      words: z.string(),
+      refuted: z.object({ counterExample: z.object({ check: z.string().optional() }).nullish() }).optional(),
+    }),
+  ),
+});
+
+/** Whether the file lies in the folder of a run or a hunt, which later runs replace. */
+export const isResult = (file: string): boolean => kindOfFolder(dirname(resolve(file))) !== null;
+
+/**
+ * The scenario of the run in `folder`, for the place `file`. `algorithm` is the user's file, of which the run has only a
+ * copy. Throws LabError, TextError or ScenarioError.
+ */
+export function keptScenario(folder: string, file: string, algorithm: string | undefined): KeptScenario {
+  const run = violatedRunIn(folder, "keep");
+  const played = join(folder, runFiles.scenario);
+  const read = readScenario(played);
+  const { rarePaths = takesRarePaths(read.scenario), seed } = run;
+  const scenario: Scenario = {
+    ...read.scenario,
+    ...titleOf(read.scenario, run, folder),
+    seed,
+    ...(rarePaths !== takesRarePaths(read.scenario) && { rarePaths }),
+    cluster: withAlgorithm(read.scenario.cluster, algorithm, folder),
+  };
+  const missing = codePathsOf(scenario).find((path) => !existsSync(path));
+  if (missing !== undefined)
+    throw badInput(`${played} names ${missing}, which does not exist: correct the path.`);
+  const located = {
+    scenario,
+    text: (isMinimisedYaml(read.text) ? minimisedToYaml : scenarioToYaml)(scenario),
+  };
+  return { text: withRelativePaths(located, dirname(file)), scenario, run, paths: fullPathsOf(located) };
+}
+
+/** What was found is left out, because it may have paths and ports of this machine. */
+function titleOf(
+  { name }: Scenario,
+  { seed, world }: RunFacts,
+  folder: string,
+): { name: string; about: string } {
+  const { results = [] } = readJsonFile(join(folder, runFiles.verdict), verdictSchema) ?? {};
+  const result = results.find(({ verdict }) => verdict === "violated");
+  const check = result?.refuted?.counterExample?.check;
+  const violated =
+    check === undefined ? result && `the expectation that ${result.words}` : `the check "${check}"`;
+  const command = world === "real" ? "run" : "simulate";
+  return {
+    name: `${name}: ${check ?? `the failure of seed ${seed}`}`.slice(0, nameMax).toWellFormed(),
+    about: `A failure that is kept as a test${violated ? `: it violated ${violated}` : ""}. Play it with "lightcone ${command}".`,
+  };
+}
+
+/** With the run's copy of an algorithm, the scenario would fail whatever the user mends. */
+function withAlgorithm(
+  cluster: Scenario["cluster"],
+  algorithm: string | undefined,
+  folder: string,
+): Scenario["cluster"] {
+  if (!isAlgorithmFile(cluster.kind)) {
+    if (algorithm === undefined) return cluster;
+    throw badInput(`The run in ${folder} has no algorithm of yours: leave out --algorithm.`);
+  }
+  if (algorithm === undefined || isResult(algorithm))
+    throw badInput(
+      `${folder} has only a copy of your algorithm: name the file that you edit with --algorithm.`,
+    );
+  if (!isAlgorithmFile(algorithm) || !existsSync(algorithm))
+    throw badInput(`There is no algorithm ${algorithm}: give --algorithm the path of your .ts or .js file.`);
+  return { ...cluster, kind: resolve(algorithm) };
+}
