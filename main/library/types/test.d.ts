@@ -65,7 +65,7 @@ interface ErrorCount {
 export interface RunOptions {
   /** Ends the run and its processes. Give it that of the test, so that a time-out does so at once. */
   readonly signal?: AbortSignal | undefined;
-  /** The seed of the load and the storm. By default, 1. */
+  /** The seed of the load and the storm. By default, the scenario's `seed`, or else 1. */
   readonly seed?: number | undefined;
   /** The folder in which a failed run leaves a new folder of its own. By default, "lightcone-runs". */
   readonly out?: string | URL | undefined;
@@ -76,6 +76,8 @@ export interface RunOptions {
 export interface ScenarioOptions extends RunOptions {
   /** Runs the code and the programs that the scenario names. */
   readonly allowCode?: boolean | undefined;
+  /** Plays it on virtual time, as `lightcone simulate` does. A failure from a simulated hunt needs this. */
+  readonly simulate?: boolean | undefined;
 }
 
 /** A running system. If a step cannot be carried out, the run ends, and its method rejects with a VerdictError. */
