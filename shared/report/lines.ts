@@ -40,9 +40,10 @@ export const reportLines = (report: Report, last: readonly string[] = []): strin
   ...endingLines(answerOf(report), last),
 ];
 
-export const againLines = ({ command, shrink }: Again): string[] => [
+export const againLines = ({ command, shrink, keep }: Again): string[] => [
   commandLine("again", command),
   ...(shrink === undefined ? [] : [commandLine("shrink", shrink)]),
+  ...(keep === undefined ? [] : [commandLine("keep", keep)]),
 ];
 
 /** Beside a failure, the expectations that held are only counted. The page lists them. */

@@ -21,7 +21,7 @@ it.each([
   ["a module", { cluster: { nodes: 1, modules: ["./src/a b.js"] } }, ["src/a b.js"]],
   [
     "a clock store and a log",
-    { cluster: { nodes: 1, storage: { clocks: "./src/a b.js", logDir: "logs" } } },
+    { cluster: { nodes: 1, storage: { clocks: "./src/a b.js", log: "file", logDir: "logs" } } },
     ["src/a b.js", "logs"],
   ],
   [
