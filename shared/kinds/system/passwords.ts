@@ -34,16 +34,22 @@ const openLead = new RegExp(
   String.raw`(?:${words})\w{0,20}["']? ?[=:] ?[|>]?$|DETAIL: +Failing row contains `,
   "iu",
 );
+/** The values of a statement, as Drizzle, SQLAlchemy, TypeORM and PostgreSQL list them. They may have no quotes. */
+const parameters = /(\b(?:params|parameters|bindings|binds|args|arguments)["']? ?[=:] *)(?![[({]?\s*$)\S.*/iu;
+/** A statement may go on at the margin for so many lines before its parameters. */
+const statementLinesMax = 10;
 const fromQuote = /(?:['"`]|\$[a-z_]{0,20}\$).*/iu;
 
 /**
  * For one stream of a log, which comes in whole lines. The rest of a line goes with its password, because each language
  * ends a value in its own way. An entry is a line with the indented lines after it. Once it has announced a password, its
  * further lines end at their first quote. If the value itself is still to come, the lines that are indented deeper go whole.
+ * The next list of parameters is hidden too, even at the margin.
  */
 export function passwordHider(): (lines: string) => string {
   let isAnnounced = false;
   let leadIndent = Infinity;
+  let linesLeftForParameters = 0;
   function hide(line: string): string {
     const indent = line.search(/\S/u);
     if (indent < 0) return line;
@@ -54,7 +60,11 @@ export function passwordHider(): (lines: string) => string {
     const wasAnnounced = isAnnounced && (indent > 0 || line.startsWith(")"));
     isAnnounced = wasAnnounced || mentionsPassword(line) || logIn.test(line);
     leadIndent = openLead.test(line) ? indent : Infinity;
-    return wasAnnounced ? shown.replace(fromQuote, hidden) : shown;
+    const rest = wasAnnounced ? shown.replace(fromQuote, hidden) : shown;
+    if (isAnnounced) linesLeftForParameters = statementLinesMax;
+    if (linesLeftForParameters === 0) return rest;
+    linesLeftForParameters = parameters.test(line) ? 0 : linesLeftForParameters - 1;
+    return rest.replace(parameters, `$1${hidden}`);
   }
   return (lines) => lines.split("\n").map(hide).join("\n");
 }

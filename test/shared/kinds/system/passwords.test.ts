@@ -26,6 +26,26 @@ it.each([
   ],
   ["  name: 'auth',\n  args: [\n    'hunter2'\n  ]", "  name: 'auth',\n  args: [\n    ***\n  ]"],
   ["  password:\n    hunter2\n  port: 1", "  password:\n    ***\n  port: 1"],
+  [
+    'Failed query: insert into "users" ("name", "password") values ($1, $2)\nparams: ann,hunter2\nparams: ann',
+    'Failed query: insert into "users" ("name", "password") values ($1, $2)\nparams: ***\nparams: ann',
+  ],
+  [
+    "insert into u (password)\nvalues ($1)\nparams: hunter2",
+    "insert into u (password)\nvalues ($1)\nparams: ***",
+  ],
+  [
+    "[SQL: INSERT INTO u (pwd) VALUES (?)]\n[parameters: ('hunter2',)]",
+    "[SQL: INSERT INTO u (pwd) VALUES (?)]\n[parameters: ***",
+  ],
+  [
+    'query: INSERT INTO u (pwd) VALUES ($1) -- PARAMETERS: ["hunter2"]',
+    "query: INSERT INTO u (pwd) VALUES ($1) -- PARAMETERS: ***",
+  ],
+  [
+    "LOG:  execute: INSERT INTO u (pwd) VALUES ($1)\nDETAIL:  Parameters: $1 = 'hunter2'",
+    "LOG:  execute: INSERT INTO u (pwd) VALUES ($1)\nDETAIL:  Parameters: ***",
+  ],
 ])("hides the password in %j", (line, shown) => {
   expect(hidePasswords(line)).toBe(shown);
   expect(line.split("\n").map(passwordHider()).join("\n")).toBe(shown);
@@ -36,6 +56,7 @@ it.each([
   "postgres://lab@127.0.0.1:5432/postgres",
   "3 checks passed: all",
   "Password: ",
+  "Failed query: insert into users (name) values ($1)\nparams: ann",
   "Error: no\n    at check (/app/password.js:1:2) {\n  code: 'E1'",
   // The manual warns of this one.
   'invalid input syntax for type integer: "hunter2"',
