@@ -6,12 +6,23 @@
  * would fail. So while the node runs, its shared memory is there already and one more reader changes nothing. Otherwise
  * a copy of the file and of its write-ahead log is read: after a kill, the last commits are only in that log.
  */
-import { constants, copyFileSync, existsSync, mkdtempSync, rmSync, statSync } from "node:fs";
+import {
+  closeSync,
+  constants,
+  copyFileSync,
+  existsSync,
+  mkdtempSync,
+  openSync,
+  readSync,
+  rmSync,
+  statSync,
+} from "node:fs";
 import { copyFile, open } from "node:fs/promises";
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { scratchDir } from "../files/scratch.ts";
 import { closing } from "../files/with-file.ts";
+import { CopyError, isShortage } from "./copy-error.ts";
 
 export interface QuietDatabase {
   readonly database: Database.Database;
@@ -21,7 +32,7 @@ export interface QuietDatabase {
 /** A copy made while somebody wrote is useless, and is made again. */
 const attemptsMax = 3;
 
-/** `inUse`: a process has the database open for writing. Throws what SQLite and the file system throw. */
+/** `inUse`: a process has the database open for writing. Throws CopyError, or what SQLite and the file system throw about the original. */
 export function openQuietly(path: string, inUse: boolean): QuietDatabase {
   if (inUse) {
     const database = openToRead(path);
@@ -64,23 +75,49 @@ type FileCopy = [from: string, to: string];
 
 /** The caller copies each file that is yielded. */
 function* openCopy(path: string): Generator<FileCopy, QuietDatabase> {
-  const dir = mkdtempSync(join(scratchDir(), "lightcone-read-"));
-  const drop = () => rmSync(dir, { recursive: true, force: true });
+  const folder = scratchDir();
+  let dir: string | undefined;
+  let database: Database.Database | undefined;
+  const close = () => {
+    database?.close();
+    if (dir !== undefined) rmSync(dir, { recursive: true, force: true });
+  };
   try {
+    dir = mkdtempSync(join(folder, "lightcone-read-"));
     const copy = join(dir, "node.db");
     yield* copyWhole(path, copy);
-    const database = openToRead(copy);
-    return {
-      database,
-      close: () => {
-        database.close();
-        drop();
-      },
-    };
+    database = openToRead(copy);
+    makeSharedMemory(database);
+    return { database, close };
   } catch (error) {
-    drop();
-    throw error;
+    close();
+    throw problemOfOriginal(path) ?? new CopyError(path, folder, error);
   }
+}
+
+/** SQLite makes that file beside the copy at the first query, which needs room too. Damage is left for the reader to find. */
+function makeSharedMemory(database: Database.Database): void {
+  try {
+    database.pragma("schema_version");
+  } catch (error) {
+    if (/^SQLITE_(IOERR|FULL|CANTOPEN|NOMEM)/.test((error as NodeJS.ErrnoException).code ?? "")) throw error;
+  }
+}
+
+/** The error of a copy does not say which of its two files has failed. Null when the original can be read. */
+function problemOfOriginal(path: string): unknown {
+  for (const file of [path, ...[`${path}-wal`].filter((log) => existsSync(log))]) {
+    let descriptor: number | undefined;
+    try {
+      descriptor = openSync(file, "r");
+      readSync(descriptor, Buffer.alloc(1));
+    } catch (error) {
+      return isShortage(error) ? null : error;
+    } finally {
+      if (descriptor !== undefined) closeSync(descriptor);
+    }
+  }
+  return null;
 }
 
 export function readQuietly<Result>(

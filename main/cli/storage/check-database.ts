@@ -5,6 +5,7 @@
 import { statSync } from "node:fs";
 import { asNodeId } from "../../../shared/ids.ts";
 import { plural } from "../../../shared/text/phrases.ts";
+import { CopyError } from "../../storage/copy-error.ts";
 import type { LogOwner } from "../../storage/log/transaction-log.ts";
 import { checkFormat } from "../../storage/node-database.ts";
 import { NodeMeta } from "../../storage/node-meta.ts";
@@ -50,7 +51,8 @@ export function checkDatabase(path: string, file: string, inUse: boolean): Check
     opened?.close();
     if (code.startsWith("SQLITE_CORRUPT") || code === "SQLITE_NOTADB")
       return failed(fileReport(about, "", [finding(`SQLite cannot read it: ${message}.`)]));
-    const why = error instanceof NodeStoreError ? message : `it cannot be read (${code || String(error)})`;
+    const isSentence = error instanceof NodeStoreError || error instanceof CopyError;
+    const why = isSentence ? message : `it cannot be read (${code || String(error)})`;
     return failed(unreadable(about, why));
   }
 }

@@ -10,6 +10,7 @@ import { hasLogTables } from "../../storage/log/sqlite-tables.ts";
 import type { LogOwner, LogScan } from "../../storage/log/transaction-log.ts";
 import { readKinds } from "../../storage/node-kinds.ts";
 import { NodeMeta } from "../../storage/node-meta.ts";
+import { CopyError } from "../../storage/copy-error.ts";
 import { openQuietly, readQuietly } from "../../storage/quiet-database.ts";
 import { ownerIn } from "./check-database.ts";
 import { isSegmentName, scanLogFiles } from "./log-files.ts";
@@ -64,7 +65,9 @@ function kindIn(path: string, target: Target): LogKind | null {
       isInUse(target),
       ({ database }) => readKinds(new NodeMeta(database))?.log ?? null,
     );
-  } catch {
+  } catch (error) {
+    // The segments may be left over from an earlier log.
+    if (error instanceof CopyError) throw new TargetError(error.message);
     return null;
   }
 }
@@ -95,6 +98,7 @@ function attempt<Result>(path: string, action: () => Result): Result {
   try {
     return action();
   } catch (error) {
+    if (error instanceof CopyError) throw new TargetError(error.message);
     const code = (error as { code?: string }).code;
     if (code === undefined) throw error;
     throw new TargetError(`${path} cannot be read (${code}); lightcone validate says more.`);

@@ -3,17 +3,19 @@
  * included. Nothing is changed, opened for writing or locked, so this can be done as often as necessary.
  *
  * Storage that cannot be read at all, such as a destroyed database, is shown as damage too: somebody may have broken it
- * on purpose, and wants to see that.
+ * on purpose, and wants to see that. A failure of the lab itself, such as that of its copy, is not damage, and is thrown.
  */
 import { existsSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import Database from "better-sqlite3";
+import { LabError } from "../../../shared/contract/errors.ts";
 import type { ClockStoreKind } from "../../../shared/contract/state.ts";
 import type { StorageSettings, StorageView } from "../../../shared/contract/storage.ts";
 import { asNodeId } from "../../../shared/ids.ts";
 import type { Position } from "../../../shared/node/tables/types.ts";
 import { clockFile, readClockFile } from "../../storage/clocks/clock-file.ts";
 import { decodeStoredClock, readStoredClock } from "../../storage/clocks/stored-clock.ts";
+import { CopyError, isShortage } from "../../storage/copy-error.ts";
 import { RealDisk } from "../../storage/disk/real-disk.ts";
 import { notedReach } from "../../storage/log-reach.ts";
 import { scanSteps, segmentPlaces } from "../../storage/log/file-scan.ts";
@@ -102,7 +104,15 @@ function* withDatabase<Result>(
   }
 }
 
-const cannotRead = (error: unknown) => `node.db cannot be read (${(error as Error).message}).`;
+const cannotRead = (error: unknown) => `node.db cannot be read (${damageIn(error)}).`;
+
+/** The error's message. Throws LabError when the failure is the lab's own. */
+function damageIn(error: unknown): string {
+  if (error instanceof CopyError) throw error;
+  const { message } = error as Error;
+  if (!isShortage(error)) return message;
+  throw new LabError("refused", `The lab cannot tell what the node's files hold (${message}): try again.`);
+}
 
 type PartOfLog = Omit<LogView, "replayFrom">;
 
@@ -136,7 +146,7 @@ function* logOf(
       newest === undefined || scan.end === null ? 0 : newest.bytes - scan.end.dataEnd,
     );
   } catch (error) {
-    return unreadable((error as Error).message);
+    return unreadable(damageIn(error));
   }
 }
 
@@ -217,7 +227,7 @@ function attempt(read: () => Found | null): Found | null {
   try {
     return read();
   } catch (error) {
-    return { problem: `cannot be read (${(error as Error).message})` };
+    return { problem: `cannot be read (${damageIn(error)})` };
   }
 }
 

@@ -8,6 +8,7 @@ import { join } from "node:path";
 import type { CommandParams, CommandResults } from "../../../shared/contract/contract.ts";
 import type { LogIndexing, RowReader } from "../../../shared/contract/log-contents.ts";
 import type { StorageView } from "../../../shared/contract/storage.ts";
+import { CopyError } from "../../storage/copy-error.ts";
 import { databasePath } from "../../storage/node-database.ts";
 import { copyQuietly, type QuietDatabase } from "../../storage/quiet-database.ts";
 import { inTurns, whileWanted } from "../../storage/steps.ts";
@@ -59,8 +60,13 @@ export class StorageReader {
     this.#copied = location.isRunning ? null : this.#makeCopy();
   }
 
-  /** A running node only adds to its log, so its reader stays when the files change. */
+  /** A reader whose copy has failed is replaced, because there may be room for one by now. */
   get isCurrent(): boolean {
+    return !(this.#copy instanceof CopyError) && this.#areFilesCurrent;
+  }
+
+  /** A running node only adds to its log, so its reader stays when the files change. */
+  get #areFilesCurrent(): boolean {
     return this.#log.isCurrent() && (this.#log.isRunning || markOf(this.#log.dataDir) === this.#mark);
   }
 
@@ -118,7 +124,7 @@ export class StorageReader {
 
   async #makeCopy(): Promise<void> {
     this.#copy = await copyQuietly(databasePath(this.#log.dataDir)).catch((error: unknown) => error as Error);
-    if (!this.isCurrent) this.close();
+    if (!this.#areFilesCurrent) this.close();
   }
 
   #beginCheck(mark: string): Check {

@@ -16,6 +16,7 @@ import { deltaBasesFolder } from "../../../storage/directory-contents.ts";
 import { isDirectoryInUse } from "../../../storage/directory-lock.ts";
 import { RealDisk } from "../../../storage/disk/real-disk.ts";
 import type { LogOwner } from "../../../storage/log/transaction-log.ts";
+import { CopyError } from "../../../storage/copy-error.ts";
 import { databasePath } from "../../../storage/node-database.ts";
 import { NodeMeta } from "../../../storage/node-meta.ts";
 import { openQuietly, type QuietDatabase } from "../../../storage/quiet-database.ts";
@@ -85,7 +86,7 @@ function historyOf(
       return read((opened ??= openQuietly(databasePath(dataDir), isDirectoryInUse(dataDir))));
     } catch (error) {
       // A log in files can be read without its database.
-      if ((error as NodeJS.ErrnoException).code === undefined) throw error;
+      if (error instanceof CopyError || (error as NodeJS.ErrnoException).code === undefined) throw error;
       return undefined;
     }
   };

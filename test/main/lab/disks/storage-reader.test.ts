@@ -1,8 +1,8 @@
 /** The data after each record, read from real files, against the tables of the store that wrote them. */
-import { writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { planRecordDamage } from "../../../../main/lab/disks/log-records.ts";
 import type { RowHistory } from "../../../../main/lab/disks/row-history.ts";
 import { StorageReader } from "../../../../main/lab/disks/storage-reader.ts";
@@ -65,6 +65,23 @@ describe.each(["sqlite", "file"] as const)("a log in %s", (log) => {
     };
     return { dataDir, store, truth, write, open };
   }
+
+  it("cannot tell what a stopped node holds while its copy fails, and can afterwards", async () => {
+    const { store, write, open } = begin();
+    write("a");
+    store.close();
+    const folder = join(temporaryDir(), "missing");
+    for (const name of ["TMPDIR", "TEMP"]) vi.stubEnv(name, folder);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const reader = open(false);
+    const refusal = { code: "refused", message: expect.stringMatching(/cannot tell .* \(ENOENT\)/) };
+    await expect(reader.view()).rejects.toMatchObject(refusal);
+    await expect(reader.view()).rejects.toThrow(`the temporary folder ${folder} `);
+    await expect(reader.ask(() => 1)).rejects.toMatchObject(refusal);
+    expect(reader.isCurrent).toBe(false);
+    mkdirSync(folder);
+    expect((await open(false).view())!.log).toMatchObject({ last: 1, damage: [] });
+  });
 
   it("finds the newest record at a moment, by the node's clock entry or by its time", async () => {
     const { write, open } = begin();
