@@ -27,7 +27,7 @@ function processZero(): number {
 const zero = processZero();
 const inherited = Number(process.env[variable] ?? Number.NaN);
 /** The wall clock's time at the zero of the machine's own clock. */
-const origin = Number.isFinite(inherited) ? inherited : performance.timeOrigin - zero;
+export const origin = Number.isFinite(inherited) ? inherited : performance.timeOrigin - zero;
 
 /** Milliseconds since the epoch, with fractions. Never runs backwards, and goes on while the process is paused. */
 export const now = (): number => origin + zero + performance.now();

@@ -3,7 +3,7 @@
  * begin another. The data of its nodes stays when it ends.
  *
  * This class connects the parts of a cluster. Once a second it polls for processes that were paused from outside,
- * records the effect of faults, and refreshes the counts.
+ * records the effect of faults, and refreshes the counts. It also records when the lab itself has stood still.
  */
 import { setTimeout as wait } from "node:timers/promises";
 import type { LabState, NodeState } from "../../shared/contract/contract.ts";
@@ -24,6 +24,7 @@ import { Tempo } from "../../shared/lab/tempo.ts";
 import { UndoStack } from "../../shared/lab/undo.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
+import { afterAwake, onStandstill } from "../standstill.ts";
 import { now } from "../time.ts";
 import type { DataDir } from "./data-dir.ts";
 import { DiskFaults } from "./disks/faults.ts";
@@ -96,6 +97,7 @@ export class Cluster implements LabCluster {
   /** Called when something changes while `start` waits for the cluster to be ready or closed. */
   #onProgress: (() => void) | null = null;
   #beat: NodeJS.Timeout | null = null;
+  #ignoreStandstills: (() => void) | undefined;
   #watch: LiveWatch | undefined;
   #isClosed = false;
 
@@ -205,7 +207,7 @@ export class Cluster implements LabCluster {
     const nodes = await (isRoster(wanted) ? supervisor.restoreNodes(wanted) : supervisor.addNodes(wanted));
     if (this.#isClosed) return;
     this.#introduce();
-    this.#beat = setInterval(() => this.#onBeat(), beatMs);
+    this.#beginWatching();
     const { algorithm } = this.backend.kind.state;
     this.#watch = this.#options.watchOf?.(this);
     // The first steps of an algorithm are worth watching, so they are in slow motion too.
@@ -219,7 +221,7 @@ export class Cluster implements LabCluster {
   async join(finder: NodeFinder): Promise<void> {
     for (const { id, address } of finder.members) this.supervisor.addFound(id, address);
     this.#introduce();
-    this.#beat = setInterval(() => this.#onBeat(), beatMs);
+    this.#beginWatching();
     await finder.follow(new Follower(this, this.#links, this.#rules, this.#options.onChange));
   }
 
@@ -321,14 +323,14 @@ export class Cluster implements LabCluster {
 
   async #untilReady(): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>();
-    const late = setTimeout(resolve, this.#options.readyMs ?? usualReadyMs);
+    const cancel = afterAwake(this.#options.readyMs ?? usualReadyMs, resolve);
     this.#onProgress = () => {
       if (this.#isClosed || this.isReady) resolve();
     };
     this.#onProgress();
     await promise;
     this.#onProgress = null;
-    clearTimeout(late);
+    cancel();
   }
 
   /** Ends every process that the lab has started, records its last events, and makes the session one file. */
@@ -337,6 +339,7 @@ export class Cluster implements LabCluster {
     this.#onProgress?.();
     if (this.#beat !== null) clearInterval(this.#beat);
     this.#beat = null;
+    this.#ignoreStandstills?.();
     this.tempo.close();
     this.hand?.cancel();
     if (this.hand?.isOn === true) this.recorder.lab("closing", {});
@@ -347,6 +350,11 @@ export class Cluster implements LabCluster {
     await this.readers.close();
     await this.recorder.close();
     this.#options.sessions.end(this.recorder.file);
+  }
+
+  #beginWatching(): void {
+    this.#beat = setInterval(() => this.#onBeat(), beatMs);
+    this.#ignoreStandstills = onStandstill((standstill) => this.recorder.lab("stood-still", standstill));
   }
 
   #onBeat(): void {

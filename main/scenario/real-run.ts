@@ -24,13 +24,16 @@ import type {
   RunVerdict,
 } from "../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
+import { blamingStandstills, onClockOfEvents } from "../../shared/scenario/standstills.ts";
 import { listed } from "../../shared/text/listed.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import type { RecordedEvent } from "../../shared/events/event.ts";
 import { warningsIn } from "../../shared/trace/misbehaviour.ts";
+import { standstillsIn } from "../../shared/trace/standstills.ts";
 import type { NodeBackend } from "../lab/backend.ts";
 import { backendFor, kindSettingsOf } from "../kinds/hosts.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
+import { awakeNow, stoodStillMs } from "../standstill.ts";
 import { now } from "../time.ts";
 import { type Audience, RealWorld, type ServerPorts } from "./real-world.ts";
 import type { AlgorithmInfo } from "../../shared/kinds/formats.ts";
@@ -140,13 +143,14 @@ async function play(options: RealRunOptions): Promise<RealRunResult> {
     const startedAt = performance.now();
     const world = new RealWorld({ ...options, backend, scratch, logDir, kindRun });
     const run = new ScenarioRun(scenario, seed, world.watch, options.stepSource !== undefined);
+    const slowdown = kindRun?.slowdown ?? 1;
     let broken: string | null;
     let endedAt: number;
     let final: readonly NodeView[] = [];
     try {
       broken = await startTelling(world, options);
       if (broken === null) {
-        await new Player(run, world, options, kindRun?.slowdown ?? 1).play(signal);
+        await new Player(run, world, options, slowdown).play(signal);
         // A run that was broken off could not observe its final state by itself.
         if (run.broken !== null) final = await world.observeLast();
       }
@@ -154,10 +158,13 @@ async function play(options: RealRunOptions): Promise<RealRunResult> {
       endedAt = now();
       await world.close();
     }
-    const record = run.record(real?.omitsShutdown ? until(world.events, endedAt) : world.events, final);
+    const events = real?.omitsShutdown ? until(world.events, endedAt) : world.events;
+    const record = onClockOfEvents(run.record(events, final), slowdown);
     const verdict = kindRun ? await kindRun.judge(record, endedAt) : verdictOf(scenario, record);
     const hasFailed = real?.isMistakeResult && verdict.results.length > scenario.expect.length;
     broken = hasFailed ? null : (fatalOf(scenario, record) ?? broken ?? run.broken);
+    if (broken !== null && signal?.aborted !== true)
+      broken = blamingStandstills(broken, standstillsIn(events));
     return {
       record,
       verdict:
@@ -231,7 +238,7 @@ class Player {
   readonly #options: RealRunOptions;
   /** A millisecond of the scenario takes so many real ones. */
   readonly #slowdown: number;
-  readonly #readyAt = performance.now();
+  readonly #readyAt = awakeNow();
   readonly #inputs: RunInput[] = [];
   readonly #over = Promise.withResolvers<void>();
   #isFeeding = false;
@@ -240,7 +247,7 @@ class Player {
 
   constructor(run: ScenarioRun, world: RealWorld, options: RealRunOptions, slowdown: number) {
     this.#slowdown = slowdown;
-    run.startedAt = now() - (performance.now() - this.#readyAt);
+    run.startedAt = this.#readyAt + stoodStillMs();
     this.#run = run;
     this.#world = world;
     this.#options = options;
@@ -267,8 +274,9 @@ class Player {
     }
   }
 
+  /** It leaves out the standstills of the lab. A timer that one has made early only brings a tick more. */
   get #now(): number {
-    return (performance.now() - this.#readyAt) / this.#slowdown;
+    return (awakeNow() - this.#readyAt) / this.#slowdown;
   }
 
   #feed(input: RunInput): void {

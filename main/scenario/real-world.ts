@@ -28,6 +28,7 @@ import type { KindRun } from "./kind-run.ts";
 import { type CallEnding, callNote } from "../../shared/scenario/call-notes.ts";
 import { NoAnswer } from "../../shared/lab/answers.ts";
 import { recordedConditions } from "../../shared/scenario/recorded-conditions.ts";
+import { afterAwake } from "../standstill.ts";
 
 /** Watches a run while it is being recorded. */
 export interface Audience {
@@ -108,13 +109,13 @@ export class RealWorld {
     const giveUp = () => resolve();
     this.#onBrokenEarly = giveUp;
     signal?.addEventListener("abort", giveUp);
-    const late = setTimeout(giveUp, readyMs);
+    const cancel = afterAwake(readyMs, giveUp);
     try {
       await Promise.race([this.#cluster.start(this.#scenario.cluster.nodes), givenUp]);
       this.#onWatchReady = resolve;
       if (!this.watch.isReady && this.#nodes().every(({ status }) => status === "running")) await givenUp;
     } finally {
-      clearTimeout(late);
+      cancel();
       this.#onWatchReady = null;
       signal?.removeEventListener("abort", giveUp);
     }

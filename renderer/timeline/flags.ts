@@ -8,6 +8,7 @@ import { faultFlag } from "../../shared/faults/table.ts";
 import { smallerSide } from "../../shared/trace/faults/network.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import { labNotes } from "../../shared/events/names.ts";
+import { duration } from "../../shared/text/time.ts";
 import type { Layout } from "./lanes/layout.ts";
 import type { Tracks } from "./lanes/tracks.ts";
 import type { View } from "./types.ts";
@@ -104,6 +105,8 @@ function flagText(event: RecordedEvent, bands: readonly Band[]): string {
       return `lab loses its connection to ${node}`;
     case "lease-ended":
       return `faults of ${node} end by themselves`;
+    case "stood-still":
+      return `lab stood still for ${duration(detail.ms ?? 0)}`;
     case "workload-failed":
       return "violation found";
     case "property-broken":

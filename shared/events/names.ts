@@ -288,6 +288,11 @@ export const labEvents = {
    * "link" and "heal" that follow say which.
    */
   "lease-ended": { node: text },
+  /**
+   * The lab itself stood still for `ms`, from the time `from` until `to`: its machine slept, or its process was frozen. The
+   * two times are equal where the clock of the events stood still too, as on Linux during a sleep.
+   */
+  "stood-still": { from: number, to: number, ms: number },
   /** The lab kills a node. Its acts are recorded before they are carried out. */
   kill: { node: text, pid: number },
   /** A node is frozen. `expected` is false when somebody else did that. A node of a joined cluster has no `pid`. */

@@ -19,6 +19,7 @@ import { conditionRemarks, conditionsOf, describeConditions } from "../trace/con
 import { impactTable } from "../trace/impact/table.ts";
 import { OutlineFold } from "../trace/outline/fold.ts";
 import { elapsed } from "../text/time.ts";
+import { standstillWarnings } from "../trace/standstills.ts";
 
 /** What a command knows of a run, and the run does not. */
 export type CommandFacts = Pick<Report, "again"> &
@@ -77,7 +78,9 @@ export function runReport(title: string, verdict: RunVerdict, run: Judged, told:
     conditionRemarks: conditionRemarks(conditions),
     figures: told.figures ?? [],
     faults: told.faults ?? [],
-    warnings: (told.warnings ?? []).filter((warning) => warning !== verdict.broken),
+    warnings: [...standstillWarnings(run.record.events), ...(told.warnings ?? [])].filter(
+      (warning) => verdict.broken?.startsWith(warning) !== true,
+    ),
     again: told.again,
   };
 }

@@ -20,6 +20,7 @@ import type { NamedScenario } from "../kind-playing.ts";
 import { withCodeLoaded } from "../run/scenario-argument.ts";
 import { duration } from "../../../shared/text/duration.ts";
 import type { Answer, Asked, FromLab, Ready, Request } from "./messages.ts";
+import { afterAwake, awakeNow } from "../../standstill.ts";
 
 /** Messages name this instead of a file. */
 const origin = "startSystem";
@@ -84,11 +85,11 @@ export class Script implements StepSource {
   }
 
   get #nowMs(): number {
-    return this.#run === undefined ? 0 : Math.round(performance.now() - this.#run.readyAt);
+    return this.#run === undefined ? 0 : Math.round(awakeNow() - this.#run.readyAt);
   }
 
   ready(scenario: Scenario, give: Give, ports: Ready["ports"]): void {
-    this.#run = { scenario, give, readyAt: performance.now() };
+    this.#run = { scenario, give, readyAt: awakeNow() };
     const { nodes } = scenario.cluster;
     this.#send({ kind: "reply", id: 0, result: { nodes, ports, actions: testActionNames } });
   }
@@ -156,7 +157,7 @@ export class Script implements StepSource {
   #wait(id: number, written: unknown): void {
     const { data: ms } = duration.safeParse(written);
     if (ms === undefined) throw badInput('wait() takes a duration like 250 or "5s".');
-    setTimeout(() => this.#send({ kind: "reply", id }), ms).unref();
+    afterAwake(ms, () => this.#send({ kind: "reply", id }), { ref: false });
   }
 
   #close(): void {

@@ -20,6 +20,7 @@ import { againCommand, simulateWithChanges } from "../run/scenario-run.ts";
 import { type Asked, cancellation, type FromLab, type Opening } from "./messages.ts";
 import { outcomeOf } from "./outcome.ts";
 import { Script } from "./script.ts";
+import { standstillWarnings } from "../../../shared/trace/standstills.ts";
 
 /** A run whose test has gone has this time to write its folder. Then the guard ends what is left of it. */
 const orphanMs = 30_000;
@@ -75,7 +76,7 @@ async function play(opening: Opening, signal: AbortSignal): Promise<FromLab> {
       ? await simulated(named, seed, version, signal)
       : await playOnProcesses(named, { seed, version, signal, stepSource: script });
   if (run.verdict.verdict === "holds" || signal.aborted)
-    send({ kind: "warnings", warnings: run.told.warnings });
+    send({ kind: "warnings", warnings: [...standstillWarnings(run.record.events), ...run.told.warnings] });
   // A test that ends before its verdict has probably failed an assertion of its own.
   if (script?.hasBegun !== true || opening.keep === false) signal.throwIfAborted();
   const outcome = await outcomeOf(named, script ? { ...run, text: script.text } : run, opening);

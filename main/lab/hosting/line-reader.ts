@@ -3,6 +3,7 @@
  * from one process keeps neither the others nor the lab waiting.
  */
 import type { Readable } from "node:stream";
+import { awakeNow } from "../../standstill.ts";
 
 const sliceBytes = 16_384;
 const headBytes = 1_024;
@@ -48,7 +49,7 @@ export class LineReader {
 
   /** Whether a line was begun, and nothing has followed for this long. */
   isStuckFor(ms: number): boolean {
-    return this.#bytes > 0 && performance.now() - this.#readAt > ms;
+    return this.#bytes > 0 && awakeNow() - this.#readAt > ms;
   }
 
   /** Passes on the unfinished line as if it had ended. */
@@ -57,7 +58,7 @@ export class LineReader {
   }
 
   #take(chunk: Buffer): void {
-    this.#readAt = performance.now();
+    this.#readAt = awakeNow();
     const from = this.#isSkipping ? chunk.indexOf(newline) + 1 : 0;
     if (this.#isSkipping && from === 0) return;
     this.#isSkipping = false;

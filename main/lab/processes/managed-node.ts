@@ -18,6 +18,7 @@ import { checkPause, checkResume, checkUp, pidOf, pidToStop } from "../../../sha
 import type { LabToNode, NodeToLab, NodeWaits } from "../../worker/control.ts";
 import type { NodeContact, NodeExit, NodeLine, NodeListener, NodeProcess, NodeSetup } from "../backend.ts";
 import { loopback } from "./ports.ts";
+import { afterAwake, awakeNow } from "../../standstill.ts";
 
 /** A starting node that is silent for this long has failed. */
 const startMs = 15_000;
@@ -198,8 +199,8 @@ export class ManagedNode implements NodeSetup {
 
   /** Waits for `done`; returns false after a silence of `ms`. Reading a large log, or a leave, may take long. */
   async #waitUnlessSilent(ms: number, done: Promise<void>): Promise<boolean> {
-    this.#lastMessageAt = performance.now();
-    for (let left = ms; left > 0; left = ms - (performance.now() - this.#lastMessageAt)) {
+    this.#lastMessageAt = awakeNow();
+    for (let left = ms; left > 0; left = ms - (awakeNow() - this.#lastMessageAt)) {
       if (await within(left, done)) return true;
     }
     return false;
@@ -296,7 +297,7 @@ export class ManagedNode implements NodeSetup {
 
   /** Takes a message of the node. */
   receive(message: NodeToLab): void {
-    this.#lastMessageAt = performance.now();
+    this.#lastMessageAt = awakeNow();
     this.#silence = 0;
     if (message.kind === "ready") {
       this.life = message.life;
@@ -339,11 +340,11 @@ export class ManagedNode implements NodeSetup {
 
 /** True when the promise settled in time. */
 async function within(ms: number, promise: Promise<unknown>): Promise<boolean> {
-  let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<boolean>((resolve) => (timer = setTimeout(() => resolve(false), ms)));
+  const { promise: late, resolve } = Promise.withResolvers<boolean>();
+  const cancel = afterAwake(ms, () => resolve(false));
   try {
     return await Promise.race([promise.then(() => true), late]);
   } finally {
-    clearTimeout(timer);
+    cancel();
   }
 }

@@ -57,7 +57,7 @@ const notesMax = 5;
 const knownActs: ReadonlySet<string> = new Set(
   `cluster load pace note node-added node-started node-removed exited restart
   disk disk-copy clock old-disk damage link partition heal rule end-rule call connected lease-ended property-broken
-  hand-mode hand-choice hand-all hand-pass hand-passed ${labNotes.join(" ")}`.split(/\s+/),
+  hand-mode hand-choice hand-all hand-pass hand-passed stood-still ${labNotes.join(" ")}`.split(/\s+/),
 );
 const ofTimes =
   "The steps keep their times, because outcomes depend on them. Another seed, or real processes, may give others.";

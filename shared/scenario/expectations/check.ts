@@ -20,6 +20,8 @@ import { asResult, type Judge, perSubject, result, type Subject, withNotes } fro
 import { hasSucceeded, isWrite } from "../../checks/evidence/touches.ts";
 import { inShort } from "../../checks/value.ts";
 import { mixTypes } from "../../workloads/mix.ts";
+import { mayLackCalm } from "./standstills.ts";
+import type { Check } from "../schema/expectations.ts";
 
 const faultsOf = perSubject(({ record, faults }) => placedFaults(record, faults));
 
@@ -180,6 +182,16 @@ export const judgeCheck: Judge<"check"> = (check, subject) => {
   const judged = resultOfCheck(words, verdict, history, subject, is);
   return unjudged === null ? judged : { ...judged, found: `${judged.found} ${unjudged}` };
 };
+
+/** A failure that the scenario expects may need its timing. An invalid history rests on time only where nodes may lag. */
+export function checkRestsOnTime(
+  { model, is }: Check,
+  subject: Subject,
+  violation: ExpectationResult,
+): boolean {
+  const workload = model === "workload" ? subject.scenario.cluster.workload : workloadOfModel(model);
+  return is === "invalid" || (workload?.isEventual === true && mayLackCalm(violation, subject));
+}
 
 /** Applies the rule of evidence to a judge that looks into the nodes. It needs no final reads, and all the rest. */
 export function withEvidence(judged: ExpectationResult, type: DataType, subject: Subject): ExpectationResult {

@@ -5,10 +5,11 @@ import type { Json } from "../../events/event.ts";
 import { timeOrder } from "../../trace/event-log.ts";
 import { isSameJson } from "../../text/canonical.ts";
 import { formatDuration } from "../../text/settings/phrases.ts";
-import type { CallRecord, ClientCall } from "../run.types.ts";
+import type { CallRecord, ClientCall, ExpectationResult } from "../run.types.ts";
 import { operationsFound, describeOperations } from "./describe-operations.ts";
 import { rangeOf, rangeOfShare, verdictOn } from "./ranges.ts";
-import { result, type Judge, type Judging } from "./subject.ts";
+import { isFailedByStandstill, standstillsDuring } from "./standstills.ts";
+import { result, type Judge, type Judging, type Subject } from "./subject.ts";
 
 const keyOf = ({ call: { request } }: CallRecord) => (request.kind === "data" ? request.key : undefined);
 
@@ -40,19 +41,41 @@ export const nameOfCall = (call: ClientCall, dialect: Judging): string =>
 const isOfEnding = ({ client, node }: ClientCall): boolean =>
   client === finalClientAt(node) || client === retryClientAt(node);
 
-export const judgeOperations: Judge<"operations"> = (value, { record, dialect }) => {
-  const { f, key, node, client, outcome, error, value: wanted, values: exactly, as, share } = value;
-  const functionOf = ({ call }: CallRecord): string =>
-    f === "call" ? nameOfRequest(call, dialect) : nameOfCall(call, dialect);
-  const asked = record.calls.filter(
+type Wanted = Parameters<Judge<"operations">>[0];
+
+const functionOf = ({ call }: CallRecord, { f }: Wanted, dialect: Judging): string =>
+  f === "call" ? nameOfRequest(call, dialect) : nameOfCall(call, dialect);
+
+/** The calls that the expectation is about, whatever their answers. */
+function askedBy(value: Wanted, { record, dialect }: Subject): CallRecord[] {
+  const { f, key, node, client, as, share } = value;
+  return record.calls.filter(
     (call) =>
-      (f === undefined || functionOf(call) === f) &&
+      (f === undefined || functionOf(call, value, dialect) === f) &&
       (key === undefined || (dialect.operationOf?.(call.call).key ?? keyOf(call)) === key) &&
       (node === undefined || call.call.node === node) &&
       (client === undefined || call.call.client === client) &&
       (as === undefined || call.as === as) &&
       (share === undefined || !isOfEnding(call.call)),
   );
+}
+
+export const judgeOperations: Judge<"operations"> = (value, subject) =>
+  judgeAsked(value, askedBy(value, subject), subject.dialect);
+
+/** A share is judged again without the failures of a standstill. Any other answer may follow from an earlier time-out. */
+export function operationsRestOnTime(value: Wanted, subject: Subject): boolean {
+  const asked = askedBy(value, subject);
+  if (value.share !== undefined) {
+    const undisturbed = asked.filter((call) => !isFailedByStandstill(call, subject));
+    return judgeAsked(value, undisturbed, subject.dialect).verdict !== "violated";
+  }
+  const [first] = standstillsDuring(subject);
+  return asked.some(({ returnedAt }) => (returnedAt ?? Infinity) >= first!.from);
+}
+
+function judgeAsked(value: Wanted, asked: readonly CallRecord[], dialect: Judging): ExpectationResult {
+  const { f, outcome, error, value: wanted, values: exactly, share } = value;
   const range = share === undefined ? rangeOf(value) : rangeOfShare(share, asked.length);
   let [sure, open] = [0, 0];
   for (const call of asked) {
@@ -66,12 +89,12 @@ export const judgeOperations: Judge<"operations"> = (value, { record, dialect })
     if (isOutcome && isValue) sure += 1;
     else if (isUnderWay && (isValue || values === null)) open += 1;
   }
-  const kinds = new Set(asked.map(functionOf));
+  const kinds = new Set(asked.map((call) => functionOf(call, value, dialect)));
   const kind = f ?? (kinds.size === 1 ? [...kinds][0]! : "operation");
   const found = operationsFound(value, asked, sure, open, kind);
   const verdict = share !== undefined && asked.length === 0 ? "unknown" : verdictOn(range, sure, open);
   return result(describeOperations(value, range, kind), verdict, found);
-};
+}
 
 export const isWrite = ({ call: { request } }: CallRecord): boolean =>
   request.kind === "data" && request.op !== "get";

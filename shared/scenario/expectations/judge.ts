@@ -12,10 +12,11 @@ import { dialectOf, dialects } from "../../kinds/dialects.ts";
 import { featureProblems } from "../parse/features.ts";
 import type { ExpectationResult, RunRecord, RunVerdict } from "../run.types.ts";
 import type { Expectation, ExpectationName, Scenario } from "../schema.ts";
-import { judgeNextWrite, judgeOperations } from "./clients.ts";
+import { judgeNextWrite, judgeOperations, operationsRestOnTime } from "./clients.ts";
 import { judgeBefore, judgeConcurrent, judgeEvent, judgeOrder, judgePast } from "./order.ts";
 import { type JudgeEntry, type Judges, result, Subject } from "./subject.ts";
-import { judgeCheck, withEvidence } from "./check.ts";
+import { checkRestsOnTime, judgeCheck, withEvidence } from "./check.ts";
+import { excused, isBreakdownOnWaking, withStandstills } from "./standstills.ts";
 import type { kindFormat, LoadedAlgorithm } from "../../kinds/formats.ts";
 
 const generalJudges: Judges<Exclude<ExpectationName, keyof typeof kindFormat.expectations>> = {
@@ -24,8 +25,14 @@ const generalJudges: Judges<Exclude<ExpectationName, keyof typeof kindFormat.exp
   before: { judge: judgeBefore, reads: "messages" },
   concurrent: { judge: judgeConcurrent, reads: "messages" },
   past: { judge: judgePast, reads: "messages" },
-  operations: { judge: judgeOperations, reads: "calls" },
-  check: { judge: judgeCheck, reads: "calls", seesEnding: true, isFinal: ({ is }) => is === "valid" },
+  operations: { judge: judgeOperations, reads: "calls", restsOnTime: operationsRestOnTime },
+  check: {
+    judge: judgeCheck,
+    reads: "calls",
+    seesEnding: true,
+    isFinal: ({ is }) => is === "valid",
+    restsOnTime: checkRestsOnTime,
+  },
   "next-write": { judge: judgeNextWrite, reads: "messages" },
 };
 const judges: Judges<ExpectationName> = Object.assign(
@@ -69,16 +76,25 @@ export function judge(
   const [lack] = featureProblems(scenario);
   const results = scenario.expect
     .map(entryOf)
-    .map(({ name, value, reads, seesEnding, weighs, judge: judgeOne }) => {
+    .map(({ name, value, reads, seesEnding, weighs, isFinal, restsOnTime, judge: judgeOne }) => {
       if (lack !== undefined) return result(name, "unknown", sentence(lack.message));
       if (record.events.length === 0 && reads !== "calls")
         return result(name, "unknown", "No events were kept.");
-      const judged = judgeOne(value, seesEnding ? subject : earlier);
-      return weighs !== undefined && hasLoad && value !== false
-        ? withEvidence(judged, weighs, earlier)
-        : judged;
+      const seen = seesEnding ? subject : earlier;
+      const judged = judgeOne(value, seen);
+      const weighed =
+        weighs !== undefined && hasLoad && value !== false ? withEvidence(judged, weighs, earlier) : judged;
+      return withStandstills(
+        weighed,
+        seen,
+        () => restsOnTime?.(value, seen, judged) ?? isFinal?.(value) !== true,
+      );
     });
   const mistake = dialect.mistakeIn?.(record) ?? null;
+  if (mistake !== null && isBreakdownOnWaking(subject)) {
+    const cutShort = results.map(({ words }) => result(words, "unknown", "The run ended early."));
+    return { verdict: "unknown", results: [...cutShort, excused(mistake, subject)], broken: null };
+  }
   // The crash was not planned, so the algorithm is not to blame for what follows from it.
   if (mistake !== null)
     return { verdict: "violated", results: [...results.map(unjudged), mistake], broken: null };

@@ -25,6 +25,12 @@ export interface JudgeEntry<Name extends ExpectationName, View extends NodeView 
   readonly reads: "calls" | "local" | "messages";
   /** True when later events cannot undo a violation. */
   readonly isFinal?: (value: ValueOf<Name>) => boolean;
+  /** Whether a standstill of the lab may have caused this violation. Without it, that goes for each that is not final. */
+  readonly restsOnTime?: (
+    value: ValueOf<Name>,
+    subject: Subject<View>,
+    violation: ExpectationResult,
+  ) => boolean;
   /** True when it judges the final reads too. */
   readonly seesEnding?: true;
   /** For a judge that says that nothing went wrong with this type of data: after a load, its pass needs evidence. */

@@ -160,6 +160,7 @@ function otherAct(event: RecordedEvent, node: string): Act | null {
     case "settings":
     case "disk-copy":
     case "lease-ended":
+    case "stood-still":
       return { kind: "note", title: labSentence(event, false).replace(/\.$/, "") };
     default:
       return null;

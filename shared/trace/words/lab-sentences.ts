@@ -7,6 +7,7 @@ import type { Detail, RecordedEvent } from "../../events/event.ts";
 import { type DetailOf, fieldOf, typed } from "../../events/typed.ts";
 import { duration } from "../../text/time.ts";
 import { keyOutcome, sentTitle } from "../keys/requests.ts";
+import { describeStandstills } from "../standstills.ts";
 
 /** `isSimulated`: the nodes are not processes. */
 export function labSentence(event: RecordedEvent, isSimulated: boolean): string {
@@ -30,6 +31,8 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
     }
     case "lease-ended":
       return `The faults of ${node} ended by themselves, because it did not hear the lab.`;
+    case "stood-still":
+      return `${describeStandstills([{ ms: detail.ms ?? 0 }])}.`;
     case "property-broken":
       return `A property is broken: ${detail.text ?? "the recording does not say which."}`;
     case "property-held":

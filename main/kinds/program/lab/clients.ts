@@ -17,6 +17,7 @@ import type { Envelope } from "./envelope.ts";
 import type { Misbehaviours } from "../../../lab/hosting/misbehaviours.ts";
 import type { ProgramTrace } from "./trace.ts";
 import type { LabRecorder } from "../../../../shared/lab/types.ts";
+import { afterAwake } from "../../../standstill.ts";
 
 /** The host's own clients are numbered from here, apart from those of a load. */
 const firstOwnNumber = 1_001;
@@ -29,7 +30,7 @@ interface Request {
   readonly op: "internal" | "get" | "put";
   readonly type: string;
   readonly sentAt: number;
-  readonly timer: NodeJS.Timeout;
+  readonly cancelTimeout: () => void;
   readonly resolve: (exchange: Exchange) => void;
   isDelivered: boolean;
 }
@@ -95,7 +96,7 @@ export class Clients {
       else this.#stray(from!, dest, text, session.hasLeft ? "departed-client" : "unexpected-reply");
       return;
     }
-    clearTimeout(request.timer);
+    request.cancelTimeout();
     session.requests.delete(id);
     const { trace } = this.#options;
     const outcome = body["type"] === "error" ? { ok: false, error: errorNameOf(body) } : { ok: true };
@@ -119,8 +120,8 @@ export class Clients {
   close(): void {
     this.isClosed = true;
     for (const { requests } of this.#sessions.values()) {
-      for (const { id, timer, resolve } of requests.values()) {
-        clearTimeout(timer);
+      for (const { id, cancelTimeout, resolve } of requests.values()) {
+        cancelTimeout();
         resolve({ body: null, request: id });
       }
       requests.clear();
@@ -169,13 +170,13 @@ export class Clients {
       if (session.requests.has(number)) this.#giveUp(session, number);
     };
     // When the lab was busy, its timers fire before it reads a reply that is there already.
-    const timer = setTimeout(() => setImmediate(expire), timeoutMs);
+    const cancelTimeout = afterAwake(timeoutMs, () => setImmediate(expire));
     const request: Request = {
       id: asRequestId(`${name}.${number}`),
       op,
       type: typeof type === "string" ? type : "",
       sentAt: now(),
-      timer,
+      cancelTimeout,
       resolve,
       isDelivered: false,
     };
@@ -200,7 +201,7 @@ export class Clients {
   #giveUp(session: Session, number: number): void {
     const { requests, givenUp } = session;
     const request = requests.get(number)!;
-    clearTimeout(request.timer);
+    request.cancelTimeout();
     requests.delete(number);
     if (givenUp.add(number).size > givenUpMax) givenUp.delete(givenUp.values().next().value!);
     if (request.isDelivered) this.#recordTimeout(session, request);

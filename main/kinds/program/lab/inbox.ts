@@ -8,6 +8,7 @@
 import type { Writable } from "node:stream";
 import { lineOfMessage } from "../../../../shared/kinds/program/host/message.ts";
 import type { Envelope } from "./envelope.ts";
+import { awakeNow } from "../../../standstill.ts";
 
 const pieceBytes = 4_096;
 /** A process that takes nothing for this long has stopped reading. */
@@ -24,7 +25,7 @@ export class Inbox {
   #chars = 0;
   #isPaused = false;
   #isScheduled = false;
-  #movedAt = performance.now();
+  #movedAt = awakeNow();
 
   constructor(stdin: Writable, onDelivered: (envelope: Envelope, line: string) => void) {
     this.#stdin = stdin;
@@ -32,7 +33,7 @@ export class Inbox {
   }
 
   get hasStoppedReading(): boolean {
-    return !this.#isPaused && this.#stdin.writableLength > 0 && performance.now() - this.#movedAt > stalledMs;
+    return !this.#isPaused && this.#stdin.writableLength > 0 && awakeNow() - this.#movedAt > stalledMs;
   }
 
   /** The messages that the process is behind with. One that is paused or has stopped reading has none. */
@@ -53,7 +54,7 @@ export class Inbox {
 
   setPaused(isPaused: boolean): void {
     this.#isPaused = isPaused;
-    this.#movedAt = performance.now();
+    this.#movedAt = awakeNow();
     this.#schedule();
   }
 
@@ -83,7 +84,7 @@ export class Inbox {
     while (!this.#isPaused && stdin.writable && stdin.writableLength === 0) {
       const piece = this.#nextPiece();
       if (piece === "") return;
-      this.#movedAt = performance.now();
+      this.#movedAt = awakeNow();
       stdin.write(piece, this.#onWritten);
     }
   }

@@ -26,6 +26,7 @@ import { Command } from "./command.ts";
 import type { Host, Hosted, Opened } from "./host.ts";
 import { isListening, type Listener, listenersOf } from "./listeners.ts";
 import * as say from "./sentences.ts";
+import { afterAwake, awakeNow } from "../../../standstill.ts";
 
 const pollMs = 25;
 const readyPollMs = 100;
@@ -197,12 +198,12 @@ export class Start {
     const taken = await this.takenPortOf(planned);
     if (taken !== null) throw taken;
     const command = await this.#spawn(planned);
-    const deadline = performance.now() + this.#limitMs;
+    const deadline = awakeNow() + this.#limitMs;
     for (const { name, port } of this.#portsOf(planned)) {
       while (!(await isListening(port))) {
         // It may end again and again until a later step brings its database back.
         if (planned.restart && !isFirst && command.hasExited) return command;
-        if (performance.now() > deadline) throw await this.#neverListens(command, name, port);
+        if (awakeNow() > deadline) throw await this.#neverListens(command, name, port);
         await this.#wait(pollMs);
       }
     }
@@ -228,13 +229,13 @@ export class Start {
    * of them has failed: that failure is the one to report.
    */
   async #untilTrue(ask: () => Promise<true | string>, commands: readonly Command[]): Promise<void> {
-    for (let since = performance.now(); ; await this.#wait(readyPollMs)) {
+    for (let since = awakeNow(); ; await this.#wait(readyPollMs)) {
       const answer = await ask();
       const { lives } = this.#host;
       if (answer === true || lives.values().some(({ stage }) => stage === "ended")) return;
       const stages = this.#part.nodes.map((node) => lives.get(node)?.stage);
-      if (stages.includes("set-up") || stages.includes("launching")) since = performance.now();
-      if (performance.now() - since < this.#limitMs) continue;
+      if (stages.includes("set-up") || stages.includes("launching")) since = awakeNow();
+      if (awakeNow() - since < this.#limitMs) continue;
       const culprit = { node: this.#node, name: "", lines: commands.flatMap((each) => each.lastLines()) };
       throw new StartFailure("never-ready", say.neverReady(culprit, answer, this.#limitMs));
     }
@@ -265,9 +266,9 @@ export class Start {
   /** Null when the limit has passed. */
   #within<Result>(ended: Promise<Result>): Promise<Result | null> {
     const { promise, resolve } = Promise.withResolvers<Result | null>();
-    const timer = setTimeout(resolve, this.#limitMs, null);
+    const cancel = afterAwake(this.#limitMs, () => resolve(null));
     void ended.then(resolve);
-    return promise.finally(() => clearTimeout(timer));
+    return promise.finally(cancel);
   }
 
   #culprit(command: Command): say.Culprit {

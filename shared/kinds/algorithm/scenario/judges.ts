@@ -46,8 +46,18 @@ const judgeOf =
     return { ...judged, detail: { property: name, isBroken: Boolean(broken) } };
   };
 
+function assumesMaxDelay(subject: Subject): boolean {
+  const run = checked(subject);
+  return typeof run !== "string" && typeof run.algorithm.definition.maxDelay === "number";
+}
+
 export const algorithmJudges: Judges<keyof typeof algorithmFormat.expectations> = {
-  always: { judge: judgeOf("always"), reads: "local", isFinal: ({ is }) => is },
+  always: {
+    judge: judgeOf("always"),
+    reads: "local",
+    isFinal: ({ is }) => is,
+    restsOnTime: ({ is }, subject) => !is || assumesMaxDelay(subject),
+  },
   "at-end": { judge: judgeOf("atEnd"), reads: "local" },
 };
 

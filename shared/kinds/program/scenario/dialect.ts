@@ -12,7 +12,7 @@ import { judgeFigures } from "./judge-figures.ts";
 import { programMistake } from "./mistake.ts";
 import { nemesisOf } from "./nemesis.ts";
 import { programProblems } from "./problems.ts";
-import { judgeWorkload } from "./workload.ts";
+import { judgeWorkload, workloadRestsOnTime } from "./workload.ts";
 
 /** What a scenario of programs has where its file says nothing. It differs from the schema's defaults. */
 function withProgramDefaults(scenario: Scenario, source: ScenarioSource): Scenario {
@@ -31,7 +31,7 @@ function withProgramDefaults(scenario: Scenario, source: ScenarioSource): Scenar
 }
 
 const judges: Judges<keyof typeof programFormat.expectations> = {
-  workload: { judge: judgeWorkload, reads: "calls", seesEnding: true },
+  workload: { judge: judgeWorkload, reads: "calls", seesEnding: true, restsOnTime: workloadRestsOnTime },
   figures: { judge: judgeFigures, reads: "calls", seesEnding: true },
 };
 

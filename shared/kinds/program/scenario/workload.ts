@@ -25,6 +25,8 @@ import { untestedKind } from "./fault-figures.ts";
 import { warningsOf } from "./mistake.ts";
 import { resultFieldsOf } from "../../../trace/proof.ts";
 import { onlyAtTheEnd } from "../../../checks/evidence/missing.ts";
+import { isFailedByStandstill, mayLackCalm } from "../../../scenario/expectations/standstills.ts";
+import type { ExpectationResult } from "../../../scenario/run.types.ts";
 
 type Wanted = Parameters<Judge<"workload">>[0];
 
@@ -39,8 +41,7 @@ export const judgeWorkload: Judge<"workload"> = (wanted, subject) => {
     return result(words, "unknown", "The run ended early, so its history is not checked.");
   const history = historyFor(model, record, client);
   const { untested, sentences } = untestedKind(subject);
-  // Maelstrom makes no other final reads than those after a calm, and tries no write again.
-  const usual = history.filter((each) => !isRetry(each) && (workload.isEventual || !each.isFinal));
+  const usual = usualIn(history, workload);
   const failing = failingKinds(usual).filter((attempts) => !isExcusedByReplay(attempts, history, subject));
   // A kind that succeeds only after the load is unknown: a busy machine does that to a correct program, and a deadlock to
   // a wrong one.
@@ -87,6 +88,26 @@ function isExcusedByReplay(
   const withEnding = history.filter(({ f }) => f === attempts[0]!.f);
   const hasRecovered = withEnding.some(({ outcome }) => outcome === "ok");
   return mayFailInReplay(hasRecovered ? attempts : withEnding, history, placedFaults(record, faults));
+}
+
+/** Maelstrom makes no other final reads than those after a calm, and tries no write again. */
+const usualIn = (history: History, { isEventual }: Workload): History =>
+  history.filter((each) => !isRetry(each) && (isEventual || !each.isFinal));
+
+/** The demands for answers are judged again without the failures of a standstill. */
+export function workloadRestsOnTime(wanted: Wanted, subject: Subject, violation: ExpectationResult): boolean {
+  const { scenario, record, client } = subject;
+  const workload = workloads[programSettingsOf(scenario.cluster).workload];
+  const { maelstromRules = false } = wanted;
+  if (violation.refuted !== undefined) return workload.isEventual === true && mayLackCalm(violation, subject);
+  if (!maelstromRules && malformed(historyFor(workload.model, record, client)) !== null) return false;
+  const calls = record.calls.filter((call) => !isFailedByStandstill(call, subject));
+  const history = historyFor(workload.model, { calls, events: [] }, client);
+  const usual = usualIn(history, workload);
+  const never = failingKinds(maelstromRules ? usual : history).filter(
+    (attempts) => !isExcusedByReplay(attempts, history, subject),
+  );
+  return never.length === 0 && demandMissed(workload, wanted, usual, subject) === null;
 }
 
 function demandMissed(

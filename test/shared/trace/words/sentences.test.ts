@@ -20,6 +20,7 @@ const ofLab: { readonly [Name in keyof LabEventDetails]: Detail } = {
   disconnected: { node: "A" },
   gap: { node: "A", events: 3 },
   "lease-ended": { node: "A" },
+  "stood-still": { from: 1_000, to: 16_000, ms: 15_000 },
   kill: { node: "A" },
   pause: { node: "A" },
   resume: { node: "A" },

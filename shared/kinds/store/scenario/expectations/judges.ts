@@ -34,6 +34,9 @@ const eventual =
     return result(name, "unknown", found);
   };
 
+/** For a promise that holds under any timing. */
+const never = (): boolean => false;
+
 export const storeJudges: Judges<Name, StoreView> = {
   stamps: { judge: judgeStamps, reads: "messages" },
   "earlier-by-wall-clock": { judge: judgeEarlierByWallClock, reads: "messages" },
@@ -42,15 +45,22 @@ export const storeJudges: Judges<Name, StoreView> = {
   "delivery-violations": { judge: judgeDeliveryViolations, reads: "messages" },
   held: { judge: judgeHeld, reads: "messages" },
   "unique-ids": { judge: judgeUniqueIds, reads: "calls", weighs: "ids", isFinal: (areUnique) => areUnique },
-  "no-lost-writes": { judge: eventual("no-lost-writes", judgeNoLostWrites), reads: "calls", weighs: "keys" },
+  "no-lost-writes": {
+    judge: eventual("no-lost-writes", judgeNoLostWrites),
+    reads: "calls",
+    weighs: "keys",
+    restsOnTime: never,
+  },
   "latest-values": { judge: eventual("latest-values", judgeLatestValues), reads: "calls", weighs: "keys" },
   "explained-reads": {
     judge: eventual("explained-reads", judgeExplainedReads),
+    restsOnTime: never,
     reads: "calls",
     weighs: "keys",
   },
   "causal-sessions": {
     judge: eventual("causal-sessions", judgeCausalSessions),
+    restsOnTime: never,
     reads: "calls",
     weighs: "keys",
   },

@@ -1,0 +1,38 @@
+/** The times in which the lab itself stood still, as when its machine slept. */
+import { labLane, type RecordedEvent } from "../events/event.ts";
+import { detailOf } from "../events/typed.ts";
+import type { TimeMs } from "../ids.ts";
+import { duration } from "../text/time.ts";
+
+/** `from` and `to` are equal where the clock of the events stood still too. */
+export interface Standstill {
+  readonly from: TimeMs;
+  readonly to: TimeMs;
+  readonly ms: TimeMs;
+}
+
+export function standstillsIn(events: readonly RecordedEvent[]): Standstill[] {
+  return events
+    .filter(({ node, name }) => name === "stood-still" && node === labLane)
+    .map((event) => {
+      const { from = event.at, to = event.at, ms = 0 } = detailOf(event, "stood-still");
+      return { from, to, ms };
+    });
+}
+
+/** A clause: "The lab stood still for 15 s". */
+export function describeStandstills(standstills: readonly Pick<Standstill, "ms">[]): string {
+  const length = duration(standstills.reduce((sum, { ms }) => sum + ms, 0));
+  return standstills.length === 1
+    ? `The lab stood still for ${length}`
+    : `The lab stood still ${standstills.length} times, for ${length} in all`;
+}
+
+/** At most one. */
+export function standstillWarnings(events: readonly RecordedEvent[]): string[] {
+  const standstills = standstillsIn(events);
+  if (standstills.length === 0) return [];
+  return [
+    `${describeStandstills(standstills)}, as when the machine sleeps. The run did not count that time.`,
+  ];
+}
