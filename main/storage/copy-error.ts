@@ -18,5 +18,5 @@ export const isShortage = (error: unknown): boolean =>
 function adviceFor(cause: unknown): string {
   if (isShortage(cause)) return "Close other programs, or raise the limit of open files.";
   if ((cause as NodeJS.ErrnoException).code === undefined) return "Try again.";
-  return `Make room there, or name another folder in ${process.platform === "win32" ? "TEMP" : "TMPDIR"}.`;
+  return `Check that it can be written and has room, or name another in ${process.platform === "win32" ? "TEMP" : "TMPDIR"}.`;
 }
