@@ -13,6 +13,7 @@ import type { Scenario } from "../../shared/scenario/schema.ts";
 import type { Seen } from "../../shared/scenario/smaller/operations.ts";
 import { markFolder } from "../files/mark.ts";
 import { shellWord } from "../files/path.ts";
+import { fullPathsOf } from "../scenario/relative-paths.ts";
 import { runFiles } from "../scenario/run-file-names.ts";
 import { type RunFacts, RunFiles } from "../scenario/run-files.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
@@ -26,12 +27,15 @@ interface FailureNotes {
   readonly load?: readonly Seen[] | undefined;
   /** The full path of the scenario that was run, if it had a file. */
   readonly file?: string | undefined;
+  /** The files that it named. Without them, smaller plans would fail in other ways. */
+  readonly paths: readonly string[];
 }
 
 const notesSchema = z.object({
   failure: failureSchema,
   load: z.custom<readonly Seen[]>(Array.isArray).optional(),
   file: z.string().optional(),
+  paths: z.array(z.string()),
 });
 
 export interface FailedRun extends FailureNotes {
@@ -49,7 +53,12 @@ export function failureNotesOf(
   if (failure?.verdict !== "violated" || !isOnlyReal(scenario.cluster)) return undefined;
   const real = signsOf(scenario, played);
   return (
-    real && { failure: { ...failure, real }, load: loadOf(scenario, played), file: file && resolve(file) }
+    real && {
+      failure: { ...failure, real },
+      load: loadOf(scenario, played),
+      file: file && resolve(file),
+      paths: fullPathsOf({ scenario }),
+    }
   );
 }
 
@@ -87,7 +96,12 @@ export function readFailedRun(folder: string, version: string): FailedRun {
   const files = new RunFiles(folder, null);
   const changed = [runFiles.scenario, runFiles.failure].find((name) => !files.has(name));
   if (changed !== undefined) throw refusal(`its ${changed} was changed or deleted`);
-  return { ...notesSchema.parse(JSON.parse(readFileSync(join(folder, runFiles.failure), "utf8"))), folder };
+  const notes = notesSchema.parse(JSON.parse(readFileSync(join(folder, runFiles.failure), "utf8")));
+  const gone = notes.paths.find((path) => !existsSync(path));
+  if (gone === undefined) return { ...notes, folder };
+  throw badInput(
+    `The run in ${folder} used ${gone}, which is gone: put it back, or hunt your scenario anew.`,
+  );
 }
 
 /** Copies the run's own files into a new folder. */

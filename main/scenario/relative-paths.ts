@@ -10,7 +10,7 @@ import type { ScenarioText } from "./kind-files.ts";
 import { filesOf, withPaths } from "./locate-code.ts";
 
 /** The full paths that a located scenario has. */
-export const fullPathsOf = ({ scenario }: ScenarioText): string[] =>
+export const fullPathsOf = ({ scenario }: Pick<ScenarioText, "scenario">): string[] =>
   [...filesOf(scenario), ...(kindFilesOf(scenario.cluster).pathsOf?.(scenario) ?? [])].filter(isAbsolute);
 
 /** The text of a located scenario, for a file in `folder`. */

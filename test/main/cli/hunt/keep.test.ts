@@ -12,7 +12,7 @@ const refusal = (words: string) => ({ status: 2, stderr: expect.stringContaining
 it("keeps a failure that tests the algorithm beside it, with its seed, until that one is mended", async () => {
   const { cwd, lightcone, read, write } = algorithmFolder();
   write("mutex.ts", exampleWith('throw new Error("planted")'));
-  const { keep } = JSON.parse(lightcone("hunt mutex.ts --seeds 7 --jobs 1 --json").stdout) as {
+  const { keep } = JSON.parse(lightcone("hunt mutex.ts --seeds 7 --jobs 1 --budget 30 --json").stdout) as {
     keep: string;
   };
   expect(keep).toBe(`lightcone keep ${join("hunt-mutex", "seed-7")} mutex-seed-7.yaml --algorithm mutex.ts`);

@@ -1,6 +1,6 @@
 /** A hunt on real servers finds the one fault that a failure needs. This server keeps its data only in memory. */
 import { cpSync, rmSync, writeFileSync } from "node:fs";
-import { join, sep } from "node:path";
+import { join } from "node:path";
 import { expect, it } from "vitest";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { inProcess } from "../../../command/in-process.ts";
@@ -70,5 +70,5 @@ it("a failed run names the hunt that shrinks it to a few operations, which are k
   expect((await copy.cli("run a-seed-1.yaml --allow-code")).code).toBe(1);
   expect((await cli("run a-seed-1.yaml --allow-code")).code).toBe(0);
   rmSync(program);
-  expect(quickly(hunt).stderr).toContain(`${sep}set.mjs`);
+  expect(quickly(hunt).stderr).toContain("set.mjs, which is gone");
 }, 300_000);
