@@ -32,7 +32,8 @@ export function findDistant(operations: readonly TracedOperation[], focus: Focus
 
 /**
  * The statements and messages that nodes sent for the `folded` operations. While a node also serves one that is `shown`,
- * or within a transaction that touches the topic, a step must name the folded operation's key, and be its only such step.
+ * or within a transaction that touches the topic, only a final read's step is known: the only one that names its key.
+ * Any other transaction folds whole, or not at all.
  */
 export function findStepsFor(
   eventLog: EventLog,
@@ -46,17 +47,21 @@ export function findStepsFor(
     ({ kind, touches, isNotable, arrow }) =>
       (kind === "statement" || kind === "message") && !touches && !isNotable && !arrow?.lost,
   );
-  return new Set(
+  const found = new Set(
     folded.flatMap((traced) => {
       const during = plain.filter((step) => isServing([traced], step.lane, timeOf(step)));
       const names = topicMatcher({ keys: keysOf(traced.operation), elements: [] });
       const isItsOwn = (step: Candidate) =>
-        names(step.text) && during.every((other) => other === step || other.text !== step.text);
+        traced.operation.isFinal &&
+        names(step.text) &&
+        during.every((other) => other === step || other.text !== step.text);
       return during.filter(
         (step) => !(related.has(step) || isServing(shown, step.lane, timeOf(step))) || isItsOwn(step),
       );
     }),
   );
+  const open = new Set(steps.flatMap((step) => (found.has(step) ? [] : (step.transaction ?? []))));
+  return new Set([...found].filter((step) => related.has(step) || !open.has(step.transaction ?? "")));
 }
 
 /** The step leaves its group, which may touch the topic. */

@@ -167,6 +167,13 @@ describe("the operations on other keys", () => {
     expect(run.steps.map(({ text }) => text)).toContain("SELECT 'acct-5'");
   });
 
+  it("leave no transaction half folded", () => {
+    const run = saving(() => {});
+    run.operate("check", "acct-5", () => ["BEGIN", "SELECT 'acct-5'"].map((text) => run.ask(1, text)));
+    run.operate("check", "acct-4", () => run.ask(1, "COMMIT"));
+    expect(run.sent).toEqual(["BEGIN", "SELECT 'acct-5'", "COMMIT"]);
+  });
+
   it.each([false, true])("do not hide that the wrong read asks for another key; long: %s", (isLong) => {
     const run = new ApplicationRun();
     if (isLong) run.lengthen();
