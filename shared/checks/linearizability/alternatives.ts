@@ -4,7 +4,7 @@
  * The blame falls on the first answer that no order gets past. But an earlier answer may have been wrong and still
  * possible, and then a right answer reveals it. So an answer is cleared only if a contradiction remains without it.
  */
-import type { Model } from "../models/model.ts";
+import type { Action, Model } from "../models/model.ts";
 import type { History, Operation } from "../types.ts";
 import { type Budget, inTime } from "./budget.ts";
 import type { Decision } from "./call.ts";
@@ -50,24 +50,46 @@ export function findFalseRefusals(
     .filter((refusal) => decideWithout(refusal, kept, model, whole, budget) === "valid");
 }
 
+/** Maximum number of other answers to one write that are tried. */
+const answersMax = 8;
+
 /**
- * Whether another answer to a user's write would explain the `kept` operations. The write keeps its effect: that an
- * acknowledged write is lost does not make its answer wrong.
+ * Another answer to a user's write, as JSON, which would explain all answers up to the end of `shown`. The write keeps
+ * its effect: that an acknowledged write is lost does not make its answer wrong.
  */
-function fitsWithOtherAnswer(
+export function findOtherAnswer(
   write: Operation,
-  kept: History,
   model: Model,
   whole: Problem,
+  shown: History,
   budget: Budget,
-): boolean {
-  const unanswered = (each: Operation): Operation =>
-    each.id === write.id ? { ...each, outcome: "unknown" } : each;
-  const lenient: Model = {
-    ...model,
-    compile: (operations, ...rest) => model.compile(operations.map(unanswered), ...rest),
+): string | undefined {
+  const end = endOf(shown);
+  const kept = whole.operations.filter(({ returned }) => returned <= end);
+  const unanswered = model.compile([{ ...write, outcome: "unknown" }], () => {}).actions[0]!;
+  const fits = (isAllowed: (answer: string | undefined) => boolean): boolean => {
+    const answering: Action = {
+      ...unanswered,
+      effect: `another answer to ${unanswered.effect}`,
+      apply: (state) => (isAllowed(unanswered.expected?.(state)) ? unanswered.apply(state) : null),
+    };
+    const compile: Model["compile"] = (operations, ...rest) => {
+      const { actions, ...compiled } = model.compile(operations, ...rest);
+      const changed = actions.map((action, index) =>
+        operations[index]!.id === write.id ? answering : action,
+      );
+      return { ...compiled, actions: changed };
+    };
+    return inTime(() => decideKept({ ...model, compile }, whole, kept, budget, { states })) === "valid";
   };
-  return inTime(() => decideKept(lenient, whole, kept, budget, { states })) === "valid";
+  const possible = new Set<string | undefined>();
+  const allowAny = (answer: string | undefined) => {
+    possible.add(answer);
+    return true;
+  };
+  if (!fits(allowAny)) return undefined;
+  // The search has ended with the answer that fits, or soon after it.
+  return [...possible].slice(-answersMax).findLast((answer) => fits((other) => other === answer));
 }
 
 /** `shown` are the operations of the counter-example. */
@@ -81,13 +103,14 @@ export function findAlternatives(
   const end = endOf(shown);
   const shownIds = new Set(shown.map(({ id }) => id));
   const isCleared = (doubted: Operation): boolean => {
+    if (doubted.access === "write")
+      return findOtherAnswer(doubted, model, whole, shown, budget) === undefined;
     const isRead = whole.calls.some(({ operation, action }) => operation.id === doubted.id && action.isRead);
     // A stale node repeats its answer, so further reads do not clear a read.
     const kept = whole.calls
       .filter(({ operation, action }) => !(isRead && action.isRead) || shownIds.has(operation.id))
       .map(({ operation }) => operation)
       .filter(({ returned }) => returned <= end);
-    if (doubted.access === "write") return !fitsWithOtherAnswer(doubted, kept, model, whole, budget);
     return decideWithout(doubted, kept, model, whole, budget) === "invalid";
   };
   return judgedAmong(model, shown).filter((operation) => operation.id !== blamedId && !isCleared(operation));

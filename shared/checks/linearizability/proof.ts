@@ -4,7 +4,7 @@ import { suspectsOf } from "../suspects.ts";
 import { refKey } from "../recorded/event-refs.ts";
 import { answered, asked, blamed, describeAlternatives, withAlternatives } from "../describe.ts";
 import { asRecorded } from "../answers/errors.ts";
-import { type Model, placeOf } from "../models/model.ts";
+import { type Model, placeOf, shortened } from "../models/model.ts";
 import { cutShort } from "../shrink.ts";
 import type {
   Blame,
@@ -17,7 +17,7 @@ import type {
   Refutation,
 } from "../types.ts";
 import { inShort } from "../value.ts";
-import { findAlternatives, findFalseRefusals } from "./alternatives.ts";
+import { findAlternatives, findFalseRefusals, findOtherAnswer } from "./alternatives.ts";
 import { Budget, inTime } from "./budget.ts";
 import { type Example, lastJudged, type Smallest, smallestInvalid } from "./counter-example.ts";
 import type { Problem, Violation } from "./decide.ts";
@@ -60,11 +60,21 @@ export function counterExampleOf(
       ? `found ${inShort(rest.anomaly.value!)}, which no successful operation had written by then`
       : rest.blame!.reason;
   const blame = withAlternatives({ ...rest.blame!, reason }, alternatives);
+  // An order says itself what the model expects.
+  const otherAnswers = alternatives
+    .filter(({ access }) => access === "write" && rest.order === undefined)
+    .flatMap((write) => {
+      const answer = findOtherAnswer(write, model, whole, operations, new Budget(limits));
+      return answer === undefined
+        ? []
+        : `The model would explain them if the ${nameOf(write)} had answered ${shortened(answer)}.`;
+    });
   const counterExample = {
     operations,
     why: [
       ...why,
       ...describeAlternatives(blame, operations),
+      ...otherAnswers,
       ...(refused?.why ?? []),
       ...refusals.map(describeRefusal),
     ],

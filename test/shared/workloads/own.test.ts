@@ -109,7 +109,9 @@ describe("the suspects", () => {
       ["add", "bob", "taken"],
       ["list", null, "bob", final],
     ];
-    expect(suspectsIn(judge({ model: names }, lines))).toEqual([1, 2]);
+    const verdict = judge({ model: names }, lines);
+    expect(suspectsIn(verdict)).toEqual([1, 2]);
+    expect(verdict.counterExample!.why.at(-1)).toMatch(/if the add "bob" .* had answered "yours"\.$/);
   });
 
   it.each<[string, Line, number]>([
