@@ -36,11 +36,8 @@ export function huntEnding(ended: EndedHunt): string[] {
     ...next,
     ...(page === null ? [] : [reportLine(page)]),
   ];
-  return endingLines(
-    { finding, word: verdict, reasons, warnings: untestedWarnings(results) },
-    last,
-    terminalColumns(),
-  );
+  const warnings = untestedWarnings(results).map((text) => ["warning", text] as const);
+  return endingLines({ finding, word: verdict, reasons, warnings }, last, terminalColumns());
 }
 
 /** For a failure whose run was not kept. */
