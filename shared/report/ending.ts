@@ -8,7 +8,7 @@
 import { wrapped } from "../text/layout.ts";
 import type { Finding, Report, Row } from "./types.ts";
 
-export const endingLinesMax = 10;
+const endingLinesMax = 10;
 /** A pipe has no width, but somebody may still read it. */
 const findingLettersMax = 300;
 const cutMark = " … (the rest is above)";
@@ -18,7 +18,7 @@ export const margin = " ".repeat(10);
 /** A line with a command or a path. It is never broken, so that it can be pasted. */
 export const commandLine = (label: string, text: string): string => `${label}:`.padEnd(margin.length) + text;
 
-export interface Answer {
+interface Answer {
   /** What was found, if the reasons do not say it. The caller prints a long one whole further up. */
   readonly finding: string | null;
   /** The command's word for the verdict. */

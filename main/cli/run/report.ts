@@ -15,7 +15,7 @@ export const terminalColumns = ({ isTTY, columns } = process.stdout): number =>
   isTTY && columns > 40 ? Math.min(readableColumns, columns - 1) : Infinity;
 
 /** What a command adds to the report. */
-export interface Additions {
+interface Additions {
   /** Lines above the run's files, such as an algorithm's assumptions. */
   readonly details?: readonly string[] | undefined;
   readonly warnings?: readonly string[];
