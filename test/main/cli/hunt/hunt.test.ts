@@ -206,7 +206,7 @@ describe("lightcone hunt", () => {
   it("refuses a file that is no scenario, and does not wait for its time then", () => {
     for (const [name, why] of [
       [scenario("empty.yaml", ""), /^empty\.yaml.*\n$/],
-      [".", /^\. cannot be read: it is a folder\.\n$/],
+      [".", /^\. is not the folder of a run, because it has no run\.json\.\n$/],
       ["nowhere.yaml", /^nowhere\.yaml cannot be read.*\n$/],
     ] as const) {
       const { status, stderr } = lightcone("hunt", name, "--time", "1h");
