@@ -4,7 +4,7 @@ import { faultSentence } from "../../faults/table.ts";
 import { isSameJson } from "../../text/canonical.ts";
 import { bands } from "../../trace/faults/bands.ts";
 import { togetherMs as oneActMs } from "../../trace/faults/network.ts";
-import { resetsLink } from "../../trace/faults/resets.ts";
+import { resetsLink } from "../../trace/faults/hits.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { labLane, type RecordedEvent } from "../../events/event.ts";
 import { sentenceOf } from "../../trace/words/sentences.ts";

@@ -1,4 +1,4 @@
-/** Fault hits: counts the messages, bytes and answers that a fault met. */
+/** Fault hits: the messages, bytes, answers and connections that a fault met. */
 import type { TimeMs } from "../../ids.ts";
 import { type Band, stopsLink } from "./bands.ts";
 import { isRecord, texts } from "../../events/detail.ts";
@@ -159,4 +159,11 @@ export class Traffic {
         : { heldBytes: totalBytes(stopped.filter(isHeld)) }),
     };
   }
+}
+
+/** Whether the event is a reset that has ended connections, and was aimed at those between the two nodes. */
+export function resetsLink(event: RecordedEvent, one: string, other: string): boolean {
+  const { from, to, connections = 0 } = detailOf(event, "reset");
+  const goes = (start: string, end: string) => (from ?? start) === start && (to ?? end) === end;
+  return connections > 0 && (goes(one, other) || goes(other, one));
 }

@@ -3,7 +3,7 @@ import type { TimeMs } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../events/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { bands } from "../../../trace/faults/bands.ts";
-import { resetsLink } from "../../../trace/faults/resets.ts";
+import { resetsLink } from "../../../trace/faults/hits.ts";
 import { blindnessOf } from "../../../trace/outside.ts";
 import { isUndecoded } from "./missing-answers.ts";
 import type { Statement } from "./statements.ts";
