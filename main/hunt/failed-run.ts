@@ -4,7 +4,7 @@
  * A real run cannot be repeated, so a hunt that searched anew might not fail at all. The run therefore leaves in
  * failure.json all that minimising needs, and the hunt takes the failure as found.
  */
-import { copyFileSync, existsSync, readFileSync } from "node:fs";
+import { copyFileSync, existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { z } from "zod";
 import { badInput } from "../../shared/contract/errors.ts";
@@ -15,7 +15,7 @@ import { markFolder } from "../files/mark.ts";
 import { shellWord } from "../files/path.ts";
 import { fullPathsOf } from "../scenario/relative-paths.ts";
 import { runFiles } from "../scenario/run-file-names.ts";
-import { type RunFacts, RunFiles } from "../scenario/run-files.ts";
+import { readRunFile, type RunFacts, RunFiles } from "../scenario/run-files.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
 import { failureOf } from "./failure.ts";
 import { failureSchema, type FoundFailure } from "./ledger-file.ts";
@@ -96,7 +96,7 @@ export function readFailedRun(folder: string, version: string): FailedRun {
   const files = new RunFiles(folder, null);
   const changed = [runFiles.scenario, runFiles.failure].find((name) => !files.has(name));
   if (changed !== undefined) throw refusal(`its ${changed} was changed or deleted`);
-  const notes = notesSchema.parse(JSON.parse(readFileSync(join(folder, runFiles.failure), "utf8")));
+  const notes = notesSchema.parse(JSON.parse(readRunFile(folder, runFiles.failure)));
   const gone = notes.paths.find((path) => !existsSync(path));
   if (gone === undefined) return { ...notes, folder };
   throw badInput(

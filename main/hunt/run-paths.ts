@@ -2,14 +2,13 @@
  * The paths in the scenario.yaml of a hunt's run. They count from the run's folder, so that a copy of the project tests
  * that copy. So they are written anew whenever the hunt moves the folder, from the full paths that the recording has.
  */
-import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import { closing } from "../files/with-file.ts";
 import { withRelativePaths } from "../scenario/relative-paths.ts";
 import { runFiles } from "../scenario/run-file-names.ts";
-import { holdsCopy, RunFiles, sha256Of } from "../scenario/run-files.ts";
+import { holdsCopy, rewriteRunFile, RunFiles } from "../scenario/run-files.ts";
 import { SessionFile } from "../sessions/file.ts";
 
 /** `place` is where the run in `folder` is going to lie. A scenario that somebody has edited stays as it is. */
@@ -18,11 +17,7 @@ export function fitPaths(folder: string, place = folder): void {
   if (files.facts?.files === undefined || !files.has(runFiles.scenario)) return;
   const text = recordedScenario(folder, place);
   if (text === undefined || holdsCopy(folder, { file: runFiles.scenario, text })) return;
-  const [scenarioFile, factsFile] = [join(folder, runFiles.scenario), join(folder, runFiles.run)];
-  const facts = JSON.parse(readFileSync(factsFile, "utf8")) as { files: Record<string, string> };
-  writeFileSync(scenarioFile, text);
-  facts.files[runFiles.scenario] = sha256Of(scenarioFile);
-  writeFileSync(factsFile, `${JSON.stringify(facts, null, 2)}\n`);
+  rewriteRunFile(folder, runFiles.scenario, text);
 }
 
 /** Undefined when the recording is gone or damaged, or has no scenario that this version reads. */

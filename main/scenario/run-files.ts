@@ -7,7 +7,7 @@
  * doubtful file stays, or is set aside if a new run needs its name.
  */
 import { createHash } from "node:crypto";
-import { lstatSync, readdirSync, readFileSync, readSync, rmdirSync, rmSync } from "node:fs";
+import { lstatSync, readdirSync, readFileSync, readSync, rmdirSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { z } from "zod";
 import type { Source } from "../../shared/guard/types.ts";
@@ -63,7 +63,17 @@ export type RunFacts = z.infer<typeof runSchema>;
 
 /** Throws when there is no valid run.json in the folder. */
 export const readRunFacts = (folder: string): RunFacts =>
-  runSchema.parse(JSON.parse(readFileSync(join(folder, runFiles.run), "utf8")));
+  runSchema.parse(JSON.parse(readRunFile(folder, runFiles.run)));
+
+export const readRunFile = (folder: string, name: string): string => readFileSync(join(folder, name), "utf8");
+
+/** Gives a file of a complete run another text, which still counts as the run's own. */
+export function rewriteRunFile(folder: string, name: string, text: string): void {
+  const facts = JSON.parse(readRunFile(folder, runFiles.run)) as RunFacts;
+  writeFileSync(join(folder, name), text);
+  const files = { ...facts.files, [name]: sha256Of(join(folder, name)) };
+  writeFileSync(join(folder, runFiles.run), `${JSON.stringify({ ...facts, files }, null, 2)}\n`);
+}
 
 const verdictSchema = z.strictObject({
   verdict: z.enum(["holds", "violated", "unknown"]),
