@@ -64,6 +64,7 @@ class OwnGenerator implements Generator {
       random: draw,
       ids: new Map(),
       lastUnique: 0,
+      given: new Set(),
       taken: new Set(),
       answered: (f) => {
         if (!this.#answered.has(f)) throw new TypeError(`there is no operation "${f}", but ${listed(names)}`);

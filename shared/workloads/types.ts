@@ -54,6 +54,8 @@ export interface Origin {
   readonly draws?: number[] | undefined;
   /** The ids of the operations whose answers it has used. */
   readonly uses?: number[] | undefined;
+  /** For each item that it has picked after a look at the answers: the id of the operation that gave it, or 0. */
+  readonly picks?: number[] | undefined;
 }
 
 export interface Generator {

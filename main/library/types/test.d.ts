@@ -276,6 +276,8 @@ type WrittenLoad = {
         value?: Json | undefined;
         draws?: number[] | undefined;
         uses?: number[] | undefined;
+        picks?: number[] | undefined;
+        after?: number[] | undefined;
       }[]
     | undefined;
   keys?: number | undefined;

@@ -18,5 +18,12 @@ export const replayedSchema = z.strictObject({
       'Your own workload makes the key and the input anew from these random choices. Then "key" and "value" only show what they were.',
     ),
   uses: z.array(id).optional().describe("The earlier operations whose answers it needs. It waits for them."),
+  picks: z
+    .array(z.number().int().min(0))
+    .optional()
+    .describe(
+      "For each item that it picks from a list: the operation whose answer had the item, or 0 for none.",
+    ),
+  after: z.array(id).optional().describe("Other earlier operations. It begins when they have ended."),
 });
 export type Replayed = z.infer<typeof replayedSchema>;

@@ -8,6 +8,9 @@ import type { Client } from "./client.ts";
 import { workloadOf } from "./generator.ts";
 import { LoadClients } from "./load-clients.ts";
 
+const waitsFor = ({ client, uses = [], after = [] }: Replayed, earlier: Replayed): boolean =>
+  client === earlier.client || uses.includes(earlier.id) || after.includes(earlier.id);
+
 export class ReplayedLoad {
   readonly clients: LoadClients;
   readonly #load: NonNullable<Scenario["load"]>;
@@ -48,14 +51,13 @@ export class ReplayedLoad {
 
   #sendDue(): void {
     const isReady = (each: Replayed, index: number) =>
-      this.#unsent.has(each) &&
-      !this.#due.slice(0, index).some(({ id, client }) => client === each.client || each.uses?.includes(id));
+      this.#unsent.has(each) && !this.#due.slice(0, index).some((earlier) => waitsFor(each, earlier));
     for (let next = this.#due.find(isReady); next && !this.#isStopped; next = this.#due.find(isReady))
       this.#send(next);
   }
 
   #send(operation: Replayed): void {
-    const { id, client, f, key, value, draws, uses } = operation;
+    const { id, client, f, key, value, draws, uses, picks } = operation;
     const { generator } = this.clients;
     const done = () => {
       this.#due.splice(this.#due.indexOf(operation), 1);
@@ -63,7 +65,7 @@ export class ReplayedLoad {
     };
     this.#unsent.delete(operation);
     const invocation = generator.again
-      ? generator.again(f, { draws, uses })
+      ? generator.again(f, { draws, uses, picks })
       : { type: this.#type, f, ...(key !== undefined && { key }), ...(value !== undefined && { value }) };
     if (invocation === undefined) done();
     else this.clients.send(invocation, { id, client, ...generator.origin?.() }, done);

@@ -23,6 +23,12 @@ it("keeps nodes and times, and waits for a busy client and for a needed answer",
   ]);
 });
 
+it("begins an operation when those under `after` have ended", () => {
+  const scenario = scenarioOf("echo", 3, load.replace("value: d", "value: d, after: [3]"));
+  const { calls } = played(scenario, { answerMs: () => 100 });
+  expect(calls.find(({ call }) => call.node === "n2")!.invokedAt).toBe(110);
+});
+
 it("is written as it is read", () => {
   const scenario = scenarioOf("echo", 3, load);
   expect(parseScenario(scenarioToYaml(scenario), "a.yaml")).toEqual(scenario);
